@@ -40,6 +40,8 @@ export interface LabProgress {
   readonly runs: { readonly [step: string]: string }
   /** The attempt counts by step id. Omitted until the first attempt is counted. */
   readonly attempts?: AttemptsByStep
+  /** For each observation that is marked by figure, whether each figure of its last answer is right. */
+  readonly marks?: { readonly [step: string]: readonly boolean[] }
   /** The text in the editor, by the name of the skeleton's file. */
   readonly drafts?: { readonly [file: string]: string }
   /** The student's source by step id: the latest version that passed, or the latest tested version if none passed. */

@@ -40,7 +40,7 @@ const localised = record(inAllLanguages(() => v.exactOptional(text(textLengthMax
 
 const during = v.exactOptional(choice(['run', 'fault', ...faultKinds]))
 const measure = { measure: choice(labMeasures), during }
-const noteFields = {
+const noteFilter = {
   note: name,
   node: v.exactOptional(name),
   where: v.exactOptional(
@@ -48,6 +48,10 @@ const noteFields = {
   ),
   during,
   since: during,
+}
+const after = v.exactOptional(record(noteFilter))
+const noteFields = {
+  ...noteFilter,
   take: v.exactOptional(
     choice(['count', 'sum', 'max', 'first', 'last', 'afterMs', 'firstAtSeconds', 'lastAtSeconds', 'nodes']),
   ),
@@ -198,13 +202,32 @@ const programming = record({
 export type ProgrammingStepSpec = v.InferOutput<typeof programming>
 
 const quantity = measureOrNote(measure, noteFields)
-const figure = record({
+const measureOrNoteAfter = measureOrNote(measure, { ...noteFields, after })
+const faultTime = record({ fault: choice(faultKinds), take: choice(['startSeconds', 'endSeconds']) })
+const operand = selectVariant([number, faultTime, measureOrNoteAfter], (input) =>
+  typeof input === 'number' ? number : isObject(input) && 'fault' in input ? faultTime : measureOrNoteAfter,
+)
+const tolerance = v.exactOptional(numberWithin(0, 1e12))
+const numberFigure = record({
   label: localised,
   unit: v.exactOptional(localised),
-  value: quantity,
-  minus: v.exactOptional(quantity),
-  tolerance: v.exactOptional(numberWithin(0, 1e12)),
+  value: operand,
+  minus: v.exactOptional(operand),
+  per: v.exactOptional(operand),
+  times: v.exactOptional(operand),
+  tolerance,
 })
+const eventFigure = record({
+  label: localised,
+  event: record({ ...noteFilter, after, take: v.exactOptional(choice(['first', 'last'])) }),
+})
+const figure = selectVariant([numberFigure, eventFigure], (input) =>
+  isObject(input) && 'event' in input ? eventFigure : numberFigure,
+)
+const optionIds = v.pipe(
+  list(id, 20),
+  v.minLength(1, () => problem('labFile.noCorrectOption')),
+)
 const observation = record({
   kind: v.literal('observation'),
   id,
@@ -223,7 +246,21 @@ const stepGuard = v.variant(
   [
     record({ kind: v.literal('story'), id, text: localised }),
     record({ kind: v.literal('prediction'), ...questionFields }),
-    record({ kind: v.literal('question'), ...questionFields }),
+    record({
+      kind: v.literal('question'),
+      ...questionFields,
+      correct: selectVariant([id, optionIds], (input) => (Array.isArray(input) ? optionIds : id)),
+    }),
+    record({
+      kind: v.literal('number'),
+      id,
+      points,
+      question: localised,
+      unit: v.exactOptional(localised),
+      correct: number,
+      tolerance,
+      hint: v.exactOptional(localised),
+    }),
     record({
       kind: v.literal('estimate'),
       id,
@@ -323,6 +360,7 @@ const progress = record({
   answers: storedAnswersGuard,
   runs: mapOf(name),
   attempts: attemptsGuard,
+  marks: v.exactOptional(mapOf(list(flag(), 10))),
   drafts: sourcesGuard,
   programs: sourcesGuard,
   plays: playsGuard,

@@ -1,5 +1,5 @@
 /** A learner's answers and attempts at a lab's steps. */
-import type { EstimateStep, Lab, LabStep } from './lab.ts'
+import type { EstimateStep, Lab, LabStep, NumberStep } from './lab.ts'
 
 /**
  * An answer: an option's id, a free text, an estimated number, the figures of an observation, or, for a history, an
@@ -79,7 +79,36 @@ export function finalFirstAnswers(
 
 /** The steps that take an answer. */
 export type QuestionStep = LabStep & {
-  readonly kind: 'prediction' | 'question' | 'estimate' | 'observation' | 'history' | 'free-text'
+  readonly kind: 'prediction' | 'question' | 'number' | 'estimate' | 'observation' | 'history' | 'free-text'
+}
+
+/** The answer that selects these options. */
+export function selectionOf(ids: readonly string[]): string {
+  return [...new Set(ids)].sort().join('; ')
+}
+
+/** The ids of the options that an answer selects. */
+export function selectedIn(answer: LabAnswer): string[] {
+  return String(answer)
+    .split(';')
+    .map((id) => id.trim())
+}
+
+/** Whether an answer agrees with the key that the step itself holds. */
+export function isKey(
+  step: NumberStep | (LabStep & { readonly kind: 'prediction' | 'question' }),
+  answer: LabAnswer | null,
+): boolean {
+  if (step.kind !== 'number')
+    return step.isMultiple && answer !== null
+      ? selectionOf(selectedIn(answer)) === step.correct
+      : answer === step.correct
+  // The margin covers the error of binary fractions, at any magnitude.
+  const margin = Math.abs(step.correct) * 1e-12
+  return (
+    typeof answer === 'number' &&
+    Math.abs(answer - step.correct) <= (step.tolerance ?? 0) * (1 + 1e-9) + margin
+  )
 }
 
 /** Whether a guess is within the step's `closeFactor` of the measured value. */

@@ -7,7 +7,7 @@ import { mapProse, withoutFormulas } from './formulas.ts'
 import type { Lab } from './lab.ts'
 import { mainFault, servedAgainMs, findNextLeader } from './main-fault.ts'
 import { labMeasures } from '../measure/metric-keys.ts'
-import { noteKindsFor, quantityOf, formatQuantity, type Quantity } from './quantity.ts'
+import { noteKindsFor, quantityOf, formatQuantity, type RunQuantity } from './quantity.ts'
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import { mutantKey } from '../protocol/contract.ts'
 
@@ -56,7 +56,7 @@ const readers = {
 export const factNames: readonly string[] = [...Object.keys(readers), ...labMeasures]
 
 /** All facts of a run: the standard ones, and those that its step defines. */
-export function factsOf(run: LabRun, stepFacts: { readonly [name: string]: Quantity } = {}): Facts {
+export function factsOf(run: LabRun, stepFacts: { readonly [name: string]: RunQuantity } = {}): Facts {
   const runData = collectRunData(run, noteKindsFor(Object.values(stepFacts)))
   return {
     ...mapValues(readers, (read) => read(runData)),

@@ -1,7 +1,7 @@
 /** Display names for a lab's steps, questions and answers. */
 import type { Language } from '../text/language.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
-import type { QuestionStep, LabAnswer } from './answers.ts'
+import { selectedIn, type QuestionStep, type LabAnswer } from './answers.ts'
 import type { Lab } from './lab.ts'
 
 /** Names a step by its number on the screen and its id in the file. */
@@ -16,9 +16,11 @@ export function questionName({ id, question }: QuestionStep, language: Language)
 
 /** An answer for display: the text of the option, or the number with its unit. */
 export function answerText(step: QuestionStep, answer: LabAnswer, language: Language): string {
-  if (step.kind === 'estimate') return `${answer} ${step.unit[language]}`
-  const option = 'options' in step ? step.options.find(({ id }) => id === answer) : undefined
-  return option === undefined ? String(answer) : plainText(option.text[language])
+  if ('unit' in step && step.unit !== undefined) return `${answer} ${step.unit[language]}`
+  if (!('options' in step)) return String(answer)
+  return selectedIn(answer)
+    .map((selected) => plainText(step.options.find(({ id }) => id === selected)?.text[language] ?? selected))
+    .join('; ')
 }
 
 /** Strips bold and code markers, for places that do not render Markdown. */

@@ -4,6 +4,7 @@ import type { Experiment } from '../experiment/experiment.ts'
 import type { NoteTable } from '../model/note.ts'
 import { prefixed, problemAt, textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
+import { selectedIn } from './answers.ts'
 import { factNames, placeholdersIn, parseFactReference } from './facts.ts'
 import type {
   EstimateStep,
@@ -15,6 +16,7 @@ import type {
   LocalizedText,
   ObservationStep,
 } from './lab.ts'
+import { operandsOf } from './observation.ts'
 import { seedsProblem } from './program.ts'
 import { boundsProblem, isNumber, quantityProblem } from './quantity-problem.ts'
 import { isReleasedLabMeasure, labMeasures } from '../measure/metric-keys.ts'
@@ -41,6 +43,7 @@ function stepProblem(step: LabStep, lab: Lab, notesOf: NotesOf): CatalogueText |
   switch (step.kind) {
     case 'story':
     case 'free-text':
+    case 'number':
     case 'history':
     case 'puzzle':
       return null
@@ -81,9 +84,10 @@ function observationProblem(step: ObservationStep, lab: Lab, notesOf: NotesOf): 
     )
   const notes = notesOf(observed.experiment)
   for (const [index, figure] of step.figures.entries())
-    for (const key of ['value', 'minus'] as const) {
-      const quantity = figure[key]
-      if (quantity === undefined) continue
+    for (const [key, quantity] of 'event' in figure
+      ? [['event', { ...figure.event, take: 'count' }] as const]
+      : operandsOf(figure)) {
+      if (typeof quantity === 'number' || !('note' in quantity)) continue
       const problem =
         quantityProblem(quantity, notes) ??
         (isNumber(quantity, notes) ? null : problemAt('take', textFor('labFile.figureNeedsNumber')))
@@ -102,14 +106,19 @@ function optionsProblem(
   lab: Lab,
 ): CatalogueText | null {
   const ids = options.map(({ id }) => id)
-  if (!ids.includes(correct))
-    return problemAt('correct', textFor('labFile.unknownCorrectOption', { correct, ids: ids.join(', ') }))
+  const correctIds = selectedIn(correct)
+  const unknown = correctIds.find((id) => !ids.includes(id))
+  if (unknown !== undefined)
+    return problemAt(
+      'correct',
+      textFor('labFile.unknownCorrectOption', { correct: unknown, ids: ids.join(', ') }),
+    )
   for (const [index, { id, why }] of options.entries()) {
     if (ids.indexOf(id) < index)
       return problemAt(`options[${index}].id`, textFor('labFile.duplicateOptionId', { id }))
-    if (id === correct && why !== null)
+    if (correctIds.includes(id) && why !== null)
       return problemAt(`options[${index}].why`, textFor('labFile.correctOptionRefuted'))
-    if (kind === 'question' && id !== correct && why === null)
+    if (kind === 'question' && !correctIds.includes(id) && why === null)
       return problemAt(`options[${index}].why`, textFor('labFile.missingRefutation'))
     const problem = why === null ? null : placeholdersProblem(`options[${index}].why`, why, null, lab)
     if (problem !== null) return problem

@@ -4,7 +4,7 @@ import type { Language } from '../text/language.ts'
 import type { CatalogueText } from '../text/catalogue-text.ts'
 import type { Requirements, SeedRange } from './program.ts'
 import type { PuzzleStep } from './puzzle.ts'
-import type { MeasureQuantity, NoteQuantity, Quantity } from './quantity.ts'
+import type { FaultQuantity, MeasureQuantity, NoteFilter, NoteQuantity, Quantity } from './quantity.ts'
 
 /** Markdown. A language that the lab lacks holds the text of its first language. */
 export type LocalizedText = { readonly [language in Language]: string }
@@ -66,9 +66,13 @@ export type LabStep =
       readonly id: string
       readonly question: LocalizedText
       readonly options: readonly LabOption[]
+      /** An option's id or, if `isMultiple`, the answer that `selectionOf` makes of the correct ids. */
       readonly correct: string
+      /** The student selects any number of options, and must select exactly the correct ones. */
+      readonly isMultiple?: true
       readonly points?: number
     }
+  | NumberStep
   | EstimateStep
   | ExperimentStep
   | ObservationStep
@@ -109,6 +113,20 @@ export interface ProgrammingStep {
   readonly seeds: SeedRange
   /** Absent in the labs of release 0.2.0; see `generatorOf`. */
   readonly generator?: GeneratorVersion
+}
+
+/** A question whose answer is a number, the same for every student. */
+export interface NumberStep {
+  readonly kind: 'number'
+  readonly id: string
+  readonly points?: number
+  readonly question: LocalizedText
+  readonly unit?: LocalizedText
+  readonly correct: number
+  /** The largest accepted difference; by default none. */
+  readonly tolerance?: number
+  /** Shown after a wrong answer. */
+  readonly hint?: LocalizedText
 }
 
 /** The student estimates a number before a run measures it. Any estimate passes. */
@@ -152,7 +170,7 @@ export interface ExperimentStep {
   readonly perStudent: boolean
 }
 
-/** The student reads figures off their own run of the experiment `about`. The step passes when all of them are right. */
+/** Questions about the student's own run of the experiment `about`. The step passes when all figures are right. */
 export interface ObservationStep {
   readonly kind: 'observation'
   readonly id: string
@@ -160,15 +178,29 @@ export interface ObservationStep {
   readonly about: string
   readonly question: LocalizedText
   readonly figures: readonly ObservedFigure[]
+  /** Set from format 3 on: each figure earns its share of the points. Otherwise only all of them together earn any. */
+  readonly isMarkedByFigure?: true
   readonly hint: LocalizedText
 }
 
-export interface ObservedFigure {
+export type ObservedFigure = EventFigure | NumberFigure
+
+/** An event that the student selects in the event list. */
+export interface EventFigure {
+  readonly label: LocalizedText
+  readonly event: NoteFilter & { readonly take?: 'first' | 'last' }
+}
+
+export type Operand = Quantity | FaultQuantity | number
+
+/** A number that the student types: (`value` − `minus`) ÷ `per` × `times`. */
+export interface NumberFigure {
   readonly label: LocalizedText
   readonly unit?: LocalizedText
-  readonly value: Quantity
-  /** Subtracted from `value`, as the start of an interval is from its end. */
-  readonly minus?: Quantity
+  readonly value: Operand
+  readonly minus?: Operand
+  readonly per?: Operand
+  readonly times?: Operand
   /** The largest accepted difference. By default, that of rounding to the digits on the screen. */
   readonly tolerance?: number
 }

@@ -1,15 +1,15 @@
-/** Observations: figures that a student reads off their own run, and whether an answer matches them. */
+/** Observations: events and numbers that a student finds in their own run, and whether an answer matches them. */
 import type { LabAnswer } from './answers.ts'
 import type { Facts } from './facts.ts'
-import type { Lab, ObservationStep, ObservedFigure } from './lab.ts'
-import type { Quantity } from './quantity.ts'
+import type { Lab, NumberFigure, ObservationStep, ObservedFigure, Operand } from './lab.ts'
+import type { RunQuantity } from './quantity.ts'
 
 /** Later answers earn nothing, so that trying one number after another does not pay. */
 export const gradedAttemptsMax = 2
 
 const separator = '; '
 
-/** An answer holds one number for each figure of the step, in order. */
+/** An answer holds one number for each figure of the step, in order. That of an event is its exact time in seconds. */
 export function answerOf(numbers: readonly number[]): string {
   return numbers.join(separator)
 }
@@ -22,40 +22,73 @@ export function numbersOf({ figures }: ObservationStep, answer: LabAnswer): numb
   return numbers.length === figures.length && numbers.every(Number.isFinite) ? numbers : null
 }
 
+/** The operands of a typed figure, by their keys in the lab's file. */
+export function operandsOf(figure: NumberFigure): [key: string, operand: Operand][] {
+  return (['value', 'minus', 'per', 'times'] as const).flatMap((key): [string, Operand][] =>
+    figure[key] === undefined ? [] : [[key, figure[key]]],
+  )
+}
+
 /** The quantities to pass to `factsOf`, whose result `expectedFigures` reads. */
-export function observedQuantities({ figures }: ObservationStep): { readonly [name: string]: Quantity } {
+export function observedQuantities({ figures }: ObservationStep): { readonly [name: string]: RunQuantity } {
   return Object.fromEntries(
-    figures.flatMap(({ value, minus }, index) => [
-      [`value${index}`, value],
-      ...(minus === undefined ? [] : [[`minus${index}`, minus]]),
-    ]),
-  ) as { readonly [name: string]: Quantity }
+    figures.flatMap((figure, index): [string, RunQuantity][] =>
+      'event' in figure
+        ? [[`event${index}`, { event: figure.event }]]
+        : operandsOf(figure).flatMap(([key, operand]): [string, RunQuantity][] =>
+            typeof operand === 'number' ? [] : [[`${key}${index}`, operand]],
+          ),
+    ),
+  )
 }
 
 /** The step's figures in a run; null if the run lacks one of them. */
 export function expectedFigures({ figures }: ObservationStep, facts: Facts): number[] | null {
-  const values = figures.map(({ minus }, index) => {
-    const [value, subtracted] = [facts[`value${index}`], minus === undefined ? 0 : facts[`minus${index}`]]
-    if (typeof value !== 'number' || typeof subtracted !== 'number') return null
-    return Number((value - subtracted).toFixed(6))
+  const values = figures.map((figure, index) => {
+    const fact = (key: string): number => {
+      const value = facts[`${key}${index}`]
+      return typeof value === 'number' ? value : NaN
+    }
+    if ('event' in figure) return fact('event')
+    const {
+      value = NaN,
+      minus = 0,
+      per = 1,
+      times = 1,
+    } = Object.fromEntries(
+      operandsOf(figure).map(([key, operand]) => [key, typeof operand === 'number' ? operand : fact(key)]),
+    )
+    return Number((((value - minus) / per) * times).toFixed(6))
   })
-  return values.every((value) => value !== null) ? values : null
+  return values.every(Number.isFinite) ? values : null
 }
 
-/**
- * Whether every number of the answer is right. There are no points for a part: a single figure often coincides with a
- * classmate's, but all of them together hardly ever do.
- */
+/** For each figure, whether the answer has it right. */
+export function figureMarks(
+  step: ObservationStep,
+  answer: LabAnswer,
+  expected: readonly number[] | null,
+): boolean[] {
+  const numbers = numbersOf(step, answer)
+  return step.figures.map(
+    (figure, index) =>
+      numbers !== null &&
+      expected !== null &&
+      Math.abs(numbers[index]! - expected[index]!) <= toleranceOf(figure) + 1e-9,
+  )
+}
+
 export function matchesFigures(
   step: ObservationStep,
   answer: LabAnswer,
   expected: readonly number[] | null,
 ): boolean {
-  const numbers = numbersOf(step, answer)
-  if (numbers === null || expected === null) return false
-  return step.figures.every(
-    (figure, index) => Math.abs(numbers[index]! - expected[index]!) <= toleranceOf(figure) + 1e-9,
-  )
+  return figureMarks(step, answer, expected).every(Boolean)
+}
+
+/** The key under which the attempts at one figure are counted. No step has such an id. */
+export function figureKey({ id }: ObservationStep, index: number): string {
+  return `${id}#${index + 1}`
 }
 
 export function observationsAbout({ steps }: Pick<Lab, 'steps'>, experiment: string): ObservationStep[] {
@@ -63,7 +96,11 @@ export function observationsAbout({ steps }: Pick<Lab, 'steps'>, experiment: str
 }
 
 /** By default, half of the last digit on the screen: times are shown to the millisecond, and the rest as integers. */
-function toleranceOf({ value, tolerance }: ObservedFigure): number {
-  const isTime = 'note' in value && (value.take === 'firstAtSeconds' || value.take === 'lastAtSeconds')
-  return tolerance ?? (isTime ? 0.0005 : 0.5)
+function toleranceOf(figure: ObservedFigure): number {
+  if ('event' in figure) return 0
+  const { value, tolerance, per, times } = figure
+  const isTime = typeof value === 'object' && 'take' in value && timeTakes.includes(value.take)
+  return tolerance ?? (isTime && per === undefined && times === undefined ? 0.0005 : 0.5)
 }
+
+const timeTakes: readonly unknown[] = ['firstAtSeconds', 'lastAtSeconds', 'startSeconds', 'endSeconds']

@@ -1,8 +1,8 @@
 /** The points that a student sees while taking a lab. */
-import { isClose, type AttemptsByStep, type GivenAnswer } from './answers.ts'
+import { isClose, isKey, type AttemptsByStep, type GivenAnswer } from './answers.ts'
 import type { Lab } from './lab.ts'
 import type { StoredPlay } from './puzzle.ts'
-import { stepScore, type Score, type ScoredStep } from './score.ts'
+import { figuresScore, stepScore, type Score, type ScoredStep } from './score.ts'
 import { pendingSteps } from './spoilers.ts'
 
 interface Progress {
@@ -12,6 +12,7 @@ interface Progress {
   readonly programs?: object
   readonly plays?: { readonly [step: string]: StoredPlay }
   readonly attempts?: AttemptsByStep
+  readonly marks?: { readonly [step: string]: readonly boolean[] }
 }
 
 /**
@@ -31,7 +32,9 @@ export function progressScore(lab: Pick<Lab, 'steps'>, step: ScoredStep, progres
   }
   if (answer === undefined) return null
   if (step.kind === 'free-text') return score(false)
-  if (step.kind === 'question') return score(answer.first === step.correct)
+  if (step.kind === 'question' || step.kind === 'number') return score(isKey(step, answer.first))
+  if (step.kind === 'observation' && step.isMarkedByFigure)
+    return figuresScore(step, progress.marks?.[step.id] ?? [], progress.attempts)
   if (step.kind === 'observation') return score(answer.first === answer.last)
   if (step.kind === 'history')
     return score(attempts === undefined ? passed && answer.first === answer.last : attempts.passedAt === 1)

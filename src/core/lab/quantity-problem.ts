@@ -1,6 +1,6 @@
 /** Validates the quantities and bounds in a lab's checks. */
 import type { NoteTable } from '../model/note.ts'
-import { problemAt, textFor, type CatalogueText } from '../text/catalogue-text.ts'
+import { prefixed, problemAt, textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { Bounds } from './lab.ts'
 import type { NoteQuantity, Quantity } from './quantity.ts'
 
@@ -24,6 +24,8 @@ export function quantityProblem(quantity: Quantity, notes: NoteTable): Catalogue
         textFor('validation.wrongType', { value: JSON.stringify(value), type }),
       )
   }
+  const afterProblem = quantity.after === undefined ? null : quantityProblem(quantity.after, notes)
+  if (afterProblem !== null) return prefixed('after.', afterProblem)
   const takesField = take === 'sum' || take === 'max' || takesOneNote(take)
   if (!takesField)
     return field === undefined && percentOf === undefined

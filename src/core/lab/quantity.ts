@@ -77,8 +77,13 @@ export interface MeasureQuantity {
   readonly during?: During
 }
 
-/** A quantity over the nodes' notes: a filter, and the value to take from the matches. */
-export interface NoteQuantity {
+/** The time at which the main fault of a kind began or ended, rounded as in the event list. */
+export interface FaultQuantity {
+  readonly fault: FaultAction['kind']
+  readonly take: 'startSeconds' | 'endSeconds'
+}
+
+export interface NoteFilter {
   readonly note: string
   /** Only this node's notes. */
   readonly node?: NodeId
@@ -87,6 +92,17 @@ export interface NoteQuantity {
   readonly during?: During
   /** Only notes from the start of that fault on, also after its end. */
   readonly since?: During
+  /** Only notes after the first that this filter matches. */
+  readonly after?: NoteFilter
+}
+
+/** The exact time of the first or last matching note, in seconds. */
+interface EventQuantity {
+  readonly event: NoteFilter & { readonly take?: 'first' | 'last' }
+}
+
+/** A quantity over the nodes' notes: a filter, and the value to take from the matches. */
+export interface NoteQuantity extends NoteFilter {
   /**
    * `count` (the default): the number of notes. `sum`, `max`, `first` or `last`: of their `field`. `afterMs`: the time
    * from the latest fault to the first note. `firstAtSeconds`, `lastAtSeconds`: a note's time, rounded as in the event
@@ -110,10 +126,23 @@ export interface NoteQuantity {
 /** A single number or name from a run. */
 export type Quantity = MeasureQuantity | NoteQuantity
 
+/** Observations also refer to faults and to single events. */
+export type RunQuantity = Quantity | FaultQuantity | EventQuantity
+
 /** A quantity's value; null if the run does not have it. */
 type QuantityValue = number | string | readonly NodeId[] | null
 
-export function quantityOf(quantity: Quantity, runData: LabRunData): QuantityValue {
+export function quantityOf(quantity: RunQuantity, runData: LabRunData): QuantityValue {
+  if ('event' in quantity) {
+    const event = matchingNotes(quantity.event, runData).at(quantity.event.take === 'last' ? -1 : 0)
+    return event === undefined ? null : event.timeUs / 1e6
+  }
+  if (!('note' in quantity) && !('measure' in quantity)) {
+    const fault = mainFault(runData, quantity.fault)
+    return fault === null
+      ? null
+      : shownSeconds(quantity.take === 'startSeconds' ? fault.fromUs : fault.untilUs)
+  }
   return 'measure' in quantity ? measureValue(quantity, runData) : noteValue(quantity, runData)
 }
 
@@ -161,7 +190,7 @@ function noteValue(quantity: NoteQuantity, runData: LabRunData): QuantityValue {
     case 'firstAtSeconds':
     case 'lastAtSeconds': {
       const event = matches.at(take === 'firstAtSeconds' ? 0 : -1)
-      return event === undefined ? null : Math.round(event.timeUs / 1000) / 1000
+      return event === undefined ? null : shownSeconds(event.timeUs)
     }
     case 'nodes':
       return matches.length === 0 ? null : [...new Set(matches.map(({ node }) => node))].sort()
@@ -179,16 +208,22 @@ function noteValue(quantity: NoteQuantity, runData: LabRunData): QuantityValue {
   }
 }
 
+function shownSeconds(timeUs: number): number {
+  return Math.round(timeUs / 1000) / 1000
+}
+
 function matchingNotes(
-  { note, node, where = {}, during = 'run', since = 'run' }: NoteQuantity,
+  { note, node, where = {}, during = 'run', since = 'run', after }: NoteFilter,
   runData: LabRunData,
 ): EventOf<'noted'>[] {
   const span = during === 'run' ? wholeRun : faultFor(during, runData)
   const start = since === 'run' ? wholeRun : faultFor(since, runData)
-  if (span === null || start === null) return []
+  const afterSeq = after === undefined ? -1 : matchingNotes(after, runData)[0]?.seq
+  if (span === null || start === null || afterSeq === undefined) return []
   return runData.notes.filter(
     (event) =>
       event.note.kind === note &&
+      event.seq > afterSeq &&
       (node === undefined || event.node === node) &&
       event.timeUs >= Math.max(span.fromUs, start.fromUs) &&
       event.timeUs <= span.untilUs &&
@@ -232,7 +267,14 @@ export function formatQuantity(value: number): string {
 /** The kinds of notes that must be collected to evaluate these quantities. */
 export function noteKindsFor(quantities: Iterable<object>): Set<string> {
   const kinds = new Set<string>()
-  for (const quantity of quantities)
-    if ('note' in quantity && typeof quantity.note === 'string') kinds.add(quantity.note)
+  const add = (quantity: {
+    readonly note?: string
+    readonly event?: object
+    readonly after?: object
+  }): void => {
+    if (quantity.note !== undefined) kinds.add(quantity.note)
+    for (const filter of [quantity.event, quantity.after]) if (filter !== undefined) add(filter)
+  }
+  for (const quantity of quantities) add(quantity)
   return kinds
 }

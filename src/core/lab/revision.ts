@@ -46,6 +46,8 @@ function criteriaOf(step: LabStep): unknown[] {
     case 'prediction':
     case 'question':
       return [step.kind, step.id, step.correct, step.options.map(({ id }) => id).sort()]
+    case 'number':
+      return [step.kind, step.id, step.correct, step.tolerance ?? 0]
     case 'free-text':
       return [step.kind, step.id]
     case 'programming':
@@ -58,6 +60,7 @@ function criteriaOf(step: LabStep): unknown[] {
         step.id,
         step.about,
         step.figures.map((figure) => ({ ...figure, label: null, unit: null })),
+        step.isMarkedByFigure ?? false,
       ]
     case 'history':
       return [

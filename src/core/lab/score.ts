@@ -1,8 +1,8 @@
 /** The scoring rule, which the student's screen and the grader share (`docs/grading.md`). */
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
-import type { Attempts } from './answers.ts'
-import type { LabStep } from './lab.ts'
-import { gradedAttemptsMax } from './observation.ts'
+import type { Attempts, AttemptsByStep } from './answers.ts'
+import type { LabStep, ObservationStep } from './lab.ts'
+import { figureKey, gradedAttemptsMax } from './observation.ts'
 
 export type ScoredStep = Exclude<LabStep, { readonly kind: 'story' | 'explanation' }>
 
@@ -17,6 +17,7 @@ const defaultPoints: { readonly [kind in ScoredStep['kind']]: number } = {
   prediction: 1,
   estimate: 1,
   question: 2,
+  number: 2,
   history: 2,
   experiment: 3,
   'free-text': 3,
@@ -52,9 +53,23 @@ export function stepScore(step: ScoredStep, { isRight, passed, attempts }: StepO
       pointsMax,
       pointsPending: 0,
     }
-  const allowsRetry = step.kind === 'question' || step.kind === 'history'
+  const allowsRetry = step.kind === 'question' || step.kind === 'number' || step.kind === 'history'
   const isRightSecond = allowsRetry && (attempts === undefined ? passed : attempts.passedAt === 2)
   return { points: isRight ? pointsMax : isRightSecond ? pointsMax / 2 : 0, pointsMax, pointsPending: 0 }
+}
+
+/** The score of an observation that is marked by figure. `marks`: whether each figure of the last answer is right. */
+export function figuresScore(
+  step: ObservationStep,
+  marks: readonly boolean[],
+  attempts: AttemptsByStep = {},
+): Score {
+  const pointsMax = pointsOf(step)
+  const shares = marks.reduce(
+    (sum, isRight, index) => sum + (isRight ? observationShare(false, attempts[figureKey(step, index)]) : 0),
+    0,
+  )
+  return { points: roundedPoints((pointsMax * shares) / step.figures.length), pointsMax, pointsPending: 0 }
 }
 
 /**

@@ -10,6 +10,7 @@ import type { Json } from '../../core/base/json.ts'
 import { migrateClockFaults } from '../../core/experiment/clock-migration.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { runSetup } from '../../core/experiment/run-setup.ts'
+import { selectionOf } from '../../core/lab/answers.ts'
 import type { HistoryStep, Lab, LabCheck, LabStep } from '../../core/lab/lab.ts'
 import { labProblems } from '../../core/lab/lab-problem.ts'
 import { defaultFreeFields } from '../../core/lab/run-match.ts'
@@ -95,8 +96,15 @@ export function parseLab(text: string, sources: LabSources): Lab {
 function completeStep(step: FileStep, path: string, file: CompleteFile, sources: LabSources): LabStep {
   switch (step.kind) {
     case 'prediction':
-    case 'question':
-      return { ...step, options: step.options.map((option) => ({ ...option, why: option.why ?? null })) }
+    case 'question': {
+      const options = step.options.map((option) => ({ ...option, why: option.why ?? null }))
+      const { correct } = step
+      return typeof correct === 'string'
+        ? { ...step, options, correct }
+        : { ...step, options, correct: selectionOf(correct), isMultiple: true }
+    }
+    case 'observation':
+      return file.format === 2 ? step : { ...step, isMarkedByFigure: true }
     case 'experiment': {
       const { solution: _solution, wrongAttempts: _wrongAttempts, ...visible } = step
       const { experiment, against = null } = step

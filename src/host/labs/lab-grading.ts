@@ -3,7 +3,7 @@ import { validateWith } from '../../contract/guard/validate.ts'
 import { answersGuard } from '../../contract/guard/lab-guard.ts'
 import { reasonOf, UserError } from '../../contract/user-error.ts'
 import { fileBytesMax } from '../../contract/text-file.ts'
-import type { LabAnswer } from '../../core/lab/answers.ts'
+import { isKey, type LabAnswer } from '../../core/lab/answers.ts'
 import { evaluateStep } from '../../core/lab/evaluate.ts'
 import { stepName } from '../../core/lab/lab-names.ts'
 import type { ExperimentStep, Lab, LabCheckItem, LabStep } from '../../core/lab/lab.ts'
@@ -154,11 +154,11 @@ function checkStep(
   if (step.kind === 'experiment') return checkRun(withAnyStudent(step), folder)
   if (step.kind === 'programming') return [{ passed: false, sentence: textFor('labProgram.needsSubmission') }]
   if (step.kind === 'puzzle') return [{ passed: false, sentence: textFor('puzzle.needsSubmission') }]
-  if (step.kind !== 'question') return null
+  if (step.kind !== 'question' && step.kind !== 'number') return null
   const answer = answers?.[step.id]
   if (answer === undefined)
     return [{ passed: false, sentence: textFor('grades.noAnswerInFile', { file: answersName }) }]
-  const passed = answer === step.correct
+  const passed = isKey(step, answer)
   return [
     {
       passed,

@@ -5,7 +5,7 @@ import type { LabAnswer } from '../../core/lab/answers.ts'
 import type { Lab, ObservationStep } from '../../core/lab/lab.ts'
 import {
   expectedFigures,
-  matchesFigures,
+  figureMarks,
   observationsAbout,
   observedQuantities,
 } from '../../core/lab/observation.ts'
@@ -27,9 +27,10 @@ export async function answerObservation(
   if (runId === undefined) throw new UserError(textFor('lab.observationNeedsRun', { number }))
   const expected = await figuresOfRun(step, runId, library)
   if (expected === null) throw new UserError(textFor('lab.runLacksFigure', { number }))
-  const isRight = matchesFigures(step, answer, expected)
-  const updated = progress.answer(lab, step, answer, isRight)
-  return isRight ? updated : progress.revoke(lab, step)
+  const marks = figureMarks(step, answer, expected)
+  const isRight = marks.every(Boolean)
+  const updated = progress.answer(lab, step, answer, isRight, marks)
+  return isRight ? updated : progress.revoke(lab, step, marks)
 }
 
 /** Revokes the observations that do not match the experiment's latest run, since that is the one to be submitted. */
@@ -39,10 +40,11 @@ export async function recheckObservations(
   progress: LabProgressStore,
   library: LibraryThread,
 ): Promise<void> {
-  const { passed, answers, runs } = progress.of(lab.id)
-  for (const step of observationsAbout(lab, experiment).filter(({ id }) => passed.includes(id))) {
+  const { answers, runs } = progress.of(lab.id)
+  for (const step of observationsAbout(lab, experiment).filter(({ id }) => id in answers)) {
     const expected = await figuresOfRun(step, runs[experiment]!, library)
-    if (!matchesFigures(step, answers[step.id]?.last ?? '', expected)) progress.revoke(lab, step)
+    const marks = figureMarks(step, answers[step.id]!.last, expected)
+    if (!marks.every(Boolean)) progress.revoke(lab, step, marks)
   }
 }
 

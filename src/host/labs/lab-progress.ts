@@ -3,6 +3,7 @@ import { progressV1Guard, progressGuard, progressV2Guard } from '../../contract/
 import type { LabInfo, LabProgress, ProgressImport } from '../../contract/lab.ts'
 import {
   recordAnswer,
+  selectedIn,
   finalFirstAnswers,
   isPrediction,
   noAttempts,
@@ -14,7 +15,7 @@ import {
   type LabAnswer,
 } from '../../core/lab/answers.ts'
 import type { Lab, ObservationStep, ProgrammingStep } from '../../core/lab/lab.ts'
-import { numbersOf } from '../../core/lab/observation.ts'
+import { figureKey, numbersOf } from '../../core/lab/observation.ts'
 import type { StoredPlay } from '../../core/lab/puzzle.ts'
 import { currentLabId, firstRelease, secondRelease } from '../../core/lab/revision.ts'
 import { VersionedFile, type StoredFormat } from '../versioned-file.ts'
@@ -87,7 +88,14 @@ export class LabProgressStore {
     }
   }
 
-  answer(lab: Lab, step: QuestionStep, answer: LabAnswer, passes: boolean): LabProgress {
+  /** `marks`: for an observation, whether each figure is right. */
+  answer(
+    lab: Lab,
+    step: QuestionStep,
+    answer: LabAnswer,
+    passes: boolean,
+    marks: readonly boolean[] = [],
+  ): LabProgress {
     const before = this.of(lab.id)
     const recorded = recordAnswer(lab, step, before.answers[step.id], answer, (id) => id in before.runs)
     const finalAnswers = this.#progress.firstAnswers?.[lab.id]?.[step.id]
@@ -96,17 +104,22 @@ export class LabProgressStore {
     // An observation's answer that was wrong can be right for a new run.
     const isNewPass = step.kind === 'observation' && passes && !before.passed.includes(step.id)
     const isAttempt = step.kind !== 'free-text' && (isNewPass || answer !== before.answers[step.id]?.last)
+    let after = isAttempt ? withAttemptCounted(before, step.id, passes) : before
+    if (step.kind === 'observation') after = withMarks(after, step, marks)
+    if (isAttempt && step.kind === 'observation' && step.isMarkedByFigure)
+      for (const [index, isRight] of marks.entries())
+        after = withAttemptCounted(after, figureKey(step, index), isRight)
     return this.#set(lab, {
-      ...(isAttempt ? withAttemptCounted(before, step.id, passes) : before),
+      ...after,
       answers: { ...before.answers, [step.id]: { ...recorded, first } },
       passed: passes ? withStep(before.passed, step.id) : before.passed,
     })
   }
 
   /** Revokes the pass of an observation whose figures are not those of the run that would be submitted. */
-  revoke(lab: Lab, { id }: ObservationStep): LabProgress {
-    const before = this.of(lab.id)
-    return this.#set(lab, { ...before, passed: before.passed.filter((step) => step !== id) })
+  revoke(lab: Lab, step: ObservationStep, marks: readonly boolean[]): LabProgress {
+    const before = withMarks(this.of(lab.id), step, marks)
+    return this.#set(lab, { ...before, passed: before.passed.filter((id) => id !== step.id) })
   }
 
   /**
@@ -217,6 +230,10 @@ export class LabProgressStore {
   }
 }
 
+function withMarks(progress: LabProgress, step: ObservationStep, marks: readonly boolean[]): LabProgress {
+  return step.isMarkedByFigure ? { ...progress, marks: { ...progress.marks, [step.id]: marks } } : progress
+}
+
 function withAttemptCounted(progress: LabProgress, step: string, passed: boolean): LabProgress {
   const attempts = attemptsOf(progress)
   return { ...progress, attempts: { ...attempts, [step]: withAttempt(attempts[step] ?? noAttempts, passed) } }
@@ -264,7 +281,8 @@ function withDraftsOf(progress: LabProgress, { drafts }: LabProgress): LabProgre
 function isAnswerTo(step: QuestionStep, answer: LabAnswer | null): boolean {
   if (answer === null) return true
   if (step.kind === 'observation') return numbersOf(step, answer) !== null
-  return 'options' in step ? step.options.some(({ id }) => id === answer) : typeof answer === 'number'
+  if (!('options' in step)) return typeof answer === 'number'
+  return selectedIn(answer).every((selected) => step.options.some(({ id }) => id === selected))
 }
 
 /** Format 1 stored only the last answer. */

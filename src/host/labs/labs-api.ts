@@ -5,7 +5,7 @@ import type { ApiSection } from '../../contract/channels.ts'
 import type { LabHistory, LabProgress } from '../../contract/lab.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { decodeText, fileBytesMax } from '../../contract/text-file.ts'
-import type { QuestionStep, LabAnswer } from '../../core/lab/answers.ts'
+import { isKey, selectedIn, type QuestionStep, type LabAnswer } from '../../core/lab/answers.ts'
 import type { Facts } from '../../core/lab/facts.ts'
 import { forStudent } from '../../core/lab/for-student.ts'
 import type { ExperimentStep, HistoryStep, Lab } from '../../core/lab/lab.ts'
@@ -166,6 +166,7 @@ function studentApi(
       const step = stepOf(lab, stepId, [
         'prediction',
         'question',
+        'number',
         'estimate',
         'observation',
         'history',
@@ -312,7 +313,7 @@ function checkAnswer(step: QuestionStep, answer: LabAnswer): void {
 
 function answerProblem(step: QuestionStep, answer: LabAnswer): string | null {
   if (step.kind === 'history' && answer === 'legal') return null
-  if (step.kind === 'estimate' || step.kind === 'history')
+  if (step.kind === 'estimate' || step.kind === 'number' || step.kind === 'history')
     return typeof answer === 'number' ? null : `answer: ${JSON.stringify(answer)} is not a number`
   if (step.kind === 'observation')
     return numbersOf(step, answer) === null
@@ -322,13 +323,14 @@ function answerProblem(step: QuestionStep, answer: LabAnswer): string | null {
     return typeof answer === 'string' && answer.trim() !== ''
       ? null
       : 'answer: expected a text that is not blank'
-  if (step.options.some(({ id }) => id === answer)) return null
+  const selected = step.isMultiple ? selectedIn(answer) : [answer]
+  if (selected.every((option) => step.options.some(({ id }) => id === option))) return null
   const optionIds = step.options.map(({ id }) => id).join(', ')
   return `answer: ${JSON.stringify(answer)} does not exist in step ${step.id}, expected one of ${optionIds}`
 }
 
 async function passes(step: QuestionStep, answer: LabAnswer, histories: CheckedHistories): Promise<boolean> {
-  if (step.kind === 'question') return answer === step.correct
+  if (step.kind === 'question' || step.kind === 'number') return isKey(step, answer)
   return step.kind !== 'history' || isCorrectAnswer(step, await histories.of(step), answer)
 }
 

@@ -6,7 +6,7 @@ import { submissionGuard } from '../../contract/guard/submission-guard.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { submissionKind } from '../../contract/submission-file.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
-import { isClose, type QuestionStep, type LabAnswer } from '../../core/lab/answers.ts'
+import { isClose, isKey, type QuestionStep, type LabAnswer } from '../../core/lab/answers.ts'
 import { evaluateStep } from '../../core/lab/evaluate.ts'
 import { factsOf, parseFactReference } from '../../core/lab/facts.ts'
 import { forStudent } from '../../core/lab/for-student.ts'
@@ -20,11 +20,16 @@ import type {
   ObservationStep,
   ProgrammingStep,
 } from '../../core/lab/lab.ts'
-import { expectedFigures, matchesFigures, observedQuantities } from '../../core/lab/observation.ts'
+import {
+  expectedFigures,
+  figureMarks,
+  matchesFigures,
+  observedQuantities,
+} from '../../core/lab/observation.ts'
 import { runMismatchProblem } from '../../core/lab/run-match.ts'
 import { seedsProblem, type SeedRange } from '../../core/lab/program.ts'
 import { findRevision, firstRelease } from '../../core/lab/revision.ts'
-import { isScored, pointsOf, stepScore, totalScore } from '../../core/lab/score.ts'
+import { figuresScore, isScored, pointsOf, stepScore, totalScore } from '../../core/lab/score.ts'
 import type { GradedStep, Submission, SubmissionGrade, SubmittedRun } from '../../core/lab/submission.ts'
 import type { PuzzleStep } from '../../core/lab/puzzle.ts'
 import { playProblems } from '../../core/puzzle/puzzle-problem.ts'
@@ -150,9 +155,10 @@ async function gradeAnswer(step: QuestionStep, work: StudentWork): Promise<Grade
   const recorded = work.submission.answers[step.id]
   const answer = recorded === undefined || String(recorded.last).trim() === '' ? null : recorded
   const attempts = work.submission.attempts?.[step.id]
-  const isCorrect = await answerPredicateOf(step, work)
+  const figures = step.kind === 'observation' ? await figuresOfSubmittedRun(step, work) : null
+  const isCorrect = await answerPredicateOf(step, figures)
   const first = answer?.first ?? null
-  const mustBeRight = step.kind === 'question' || step.kind === 'history' || step.kind === 'observation'
+  const mustBeRight = ['question', 'number', 'history', 'observation'].includes(step.kind)
   const passed = answer !== null && (!mustBeRight || isCorrect?.(answer.last) === true)
   const wasRight = isCorrect === null || first === null ? null : isCorrect(first)
   const isRight = step.kind === 'estimate' ? await isCloseEstimate(step, first, work) : wasRight === true
@@ -163,7 +169,9 @@ async function gradeAnswer(step: QuestionStep, work: StudentWork): Promise<Grade
     step: step.id,
     kind: step.kind,
     passed,
-    ...stepScore(step, { isRight, passed, attempts: answer === null ? undefined : attempts }),
+    ...(step.kind === 'observation' && step.isMarkedByFigure
+      ? figuresScore(step, figureMarks(step, answer?.last ?? '', figures), work.submission.attempts)
+      : stepScore(step, { isRight, passed, attempts: answer === null ? undefined : attempts })),
     answer,
     wasRight,
     attempts: attempts?.count ?? null,
@@ -175,14 +183,11 @@ async function gradeAnswer(step: QuestionStep, work: StudentWork): Promise<Grade
 /** Returns a predicate for the correct answers to a step, or null if the step has no right or wrong answer. */
 async function answerPredicateOf(
   step: QuestionStep,
-  work: StudentWork,
+  figures: readonly number[] | null,
 ): Promise<((answer: LabAnswer) => boolean) | null> {
   if (step.kind === 'estimate' || step.kind === 'free-text') return null
-  if (step.kind === 'observation') {
-    const expected = await figuresOfSubmittedRun(step, work)
-    return (answer) => matchesFigures(step, answer, expected)
-  }
-  if (step.kind !== 'history') return (answer) => answer === step.correct
+  if (step.kind === 'observation') return (answer) => matchesFigures(step, answer, figures)
+  if (step.kind !== 'history') return (answer) => isKey(step, answer)
   const history = await checkedHistory(step)
   return (answer) => isCorrectAnswer(step, history, answer)
 }

@@ -39,6 +39,7 @@ import type { ExperimentStep, Lab, LabCheckResult } from '../../core/lab/lab.ts'
 import type { SubmittedRun, SubmissionGrade } from '../../core/lab/submission.ts'
 import { evaluateStep } from '../../core/lab/evaluate.ts'
 import { factsOf, type Facts } from '../../core/lab/facts.ts'
+import type { RunQuantity } from '../../core/lab/quantity.ts'
 import type { Measures } from '../../core/measure/measures.ts'
 import { noWitness } from '../../core/model/verdict.ts'
 import type { ReportDocument } from '../../core/report/document.ts'
@@ -361,7 +362,7 @@ export class RunLibrary {
   }
 
   /** The run's values for the placeholders of an explanation. */
-  facts(id: string, definitions: ExperimentStep['facts']): Facts {
+  facts(id: string, definitions: { readonly [name: string]: RunQuantity }): Facts {
     return factsOf(labRun(this.#cachedFile(id)), definitions)
   }
 

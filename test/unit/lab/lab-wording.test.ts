@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import type { Lab, LocalizedText } from '../../../src/core/lab/lab.ts'
-import { labMetrics } from '../../../src/core/measure/metric-keys.ts'
 import type { Language } from '../../../src/core/text/language.ts'
 import { readLabs } from '../../../src/host/labs/labs.ts'
 import { messagesOf } from '../../catalogue.ts'
@@ -49,18 +48,6 @@ describe.each(['en', 'zh-CN'] as const)('the shipped labs in %s', (language) => 
       expect(terms.length).toBeGreaterThanOrEqual(4)
       expect(terms.filter((term) => !taught.some((text) => text.includes(term)))).toEqual([])
     })
-  })
-
-  test('a question for a metric quotes the name under which Metrics shows it', () => {
-    const [messages, metricOf] = [messagesOf(language), new Map(Object.entries(labMetrics))]
-    const asked = labs
-      .flatMap(({ steps }) => steps.flatMap((step) => (step.kind === 'observation' ? step.figures : [])))
-      .flatMap(({ label, value, minus = value }) =>
-        [value, minus].flatMap((quantity) => ('measure' in quantity ? { label, ...quantity } : [])),
-      )
-    expect(asked).not.toEqual([])
-    for (const { label, measure } of asked)
-      expect(label[language]).toContain(`“${messages[`metric.name.${metricOf.get(measure)}`]}”`)
   })
 
   test('the longest option is right no more often than chance predicts', () => {

@@ -1,11 +1,12 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { factsOf } from '../../../src/core/lab/facts.ts'
 import { forStudent } from '../../../src/core/lab/for-student.ts'
 import { progressScore } from '../../../src/core/lab/progress-score.ts'
 import type { Quantity } from '../../../src/core/lab/quantity.ts'
 import { pendingSteps } from '../../../src/core/lab/spoilers.ts'
+import { isRoleNote } from '../../../src/core/model/note.ts'
 import { narrate } from '../../../src/core/narrative/narration.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
 import { formatText } from '../../../src/core/text/format.ts'
@@ -24,7 +25,8 @@ import { temporaryFolder } from '../../../src/platform/node/folders.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
 import { runExperiment } from '../host/traced-run.ts'
 
-const text = readFileSync('resources/labs/catching-up/lab.json', 'utf8')
+/** A lab of format 2, whose figures count only together. */
+const text = readFileSync('resources/lab-revisions/001e295a/labs/catching-up/lab.json', 'utf8')
 const parse = (content: string) => parseLab(content, { presets: [], folder: null })
 const shared = parse(text)
 const step = stepOf(shared, 'own-run', ['observation'])
@@ -63,8 +65,9 @@ beforeAll(async () => {
   figures.Ben = await readFigures('Ben')
 })
 
-function begin(student: string) {
-  const lab = forStudent(shared, student)
+function begin(student: string, revision = shared) {
+  const lab = forStudent(revision, student)
+  const step = stepOf(lab, 'own-run', ['observation'])
   const store = new LabProgressStore(join(scratchFolder(), 'labs.json'))
   const check = async (run: string) => {
     store.onChecked(lab, step.about, run, true)
@@ -77,8 +80,8 @@ function begin(student: string) {
   return { lab, store, check, answer, submit, shownPoints }
 }
 
-async function gradedPoints(submission: string) {
-  const { steps } = await gradeSubmission('file', submission, [shared])
+async function gradedPoints(submission: string, revision = shared) {
+  const { steps } = await gradeSubmission('file', submission, [revision])
   return steps.find((graded) => graded.step === step.id)!.points
 }
 
@@ -132,6 +135,56 @@ test('a new run revokes figures that no longer fit, and its own figures restore 
   expect([ada.shownPoints(), await gradedPoints(await ada.submit())]).toEqual([4, 4])
 })
 
+describe('in format 3', () => {
+  const file = JSON.parse(text) as { steps: { id: string }[] }
+  const label = step.hint
+  const elected = { note: 'role', where: { leads: true }, since: 'partition' }
+  const partition = { fault: 'partition', take: 'startSeconds' }
+  const asked = [
+    { label, event: elected },
+    { label, event: { note: 'role', node: 'n1', after: elected } },
+    { label, value: { note: 'quorumLost', take: 'firstAtSeconds' }, minus: partition, per: 2, times: 1000 },
+  ]
+  const steps = file.steps.map((old) => (old.id === step.id ? { ...old, points: 6, figures: asked } : old))
+  const marked = parse(JSON.stringify({ ...file, format: 3, steps }))
+
+  /** The answers, from a scan of the trace: the partition begins at 1.5 s. */
+  function rightNumbers(): number[] {
+    const notes = [...readRunFile(join(folder.path, 'Ada')).events].filter((event) => event.kind === 'noted')
+    const roles = notes.filter(({ note }) => note.kind === 'role')
+    const leader = roles.find(({ note, timeUs }) => isRoleNote(note) && note.leads && timeUs > 1.5e6)!
+    const next = roles.find(({ node, seq }) => node === 'n1' && seq > leader.seq)!
+    return [leader.timeUs / 1e6, next.timeUs / 1e6, (parseFloat(figures.Ada) - 1.5) * 500]
+  }
+
+  test.each([
+    ['every figure at once', [[]], 6],
+    ['one figure that stays wrong', [[0]], 4],
+    ['one figure that is corrected', [[2], []], 5],
+    ['one figure that is corrected too late', [[0, 1], [1], []], 3],
+    ['a right figure that is then spoilt', [[0], [1]], 3],
+  ])('the screen and the grader agree on the points for %s', async (_name, attempts: number[][], points) => {
+    const ada = begin('Ada', marked)
+    await ada.check('Ada')
+    for (const wrong of attempts) {
+      // An event that is one microsecond later is another event.
+      const errors = [1e-6, 1e-6, 1]
+      const numbers = rightNumbers().map((number, i) => (wrong.includes(i) ? number + errors[i]! : number))
+      const { marks } = await ada.answer(numbers.join('; '))
+      expect(marks?.[step.id]).toEqual(numbers.map((_, i) => !wrong.includes(i)))
+    }
+    expect([ada.shownPoints(), await gradedPoints(await ada.submit(), marked)]).toEqual([points, points])
+  })
+
+  test('a new run takes the marks from figures that no longer fit, though the step was not passed', async () => {
+    const ada = begin('Ada', marked)
+    await ada.check('Ada')
+    await ada.answer(rightNumbers().with(2, 0).join('; '))
+    await ada.check('Ben')
+    expect(ada.shownPoints()).toBe(0)
+  })
+})
+
 function withObservation(change: object): string {
   const file = JSON.parse(text)
   return JSON.stringify({ ...file, steps: [file.steps[2], { ...file.steps[3], ...change }] })
@@ -142,6 +195,10 @@ test.each([
   [withObservation({ about: 'own-run' }), /steps\[1\]\.about: .*diverge/],
   [withObservation({ figures: [] }), /steps\[1\]\.figures: an observation needs at least one figure/],
   [withFigure({ note: 'role', take: 'nodes' }), /figures\[0\]\.value\.take: a figure must be a number/],
+  [
+    withObservation({ figures: [{ label: step.hint, event: { note: 'role', after: { note: 'elected' } } }] }),
+    /figures\[0\]\.event\.after\.note: /,
+  ],
 ])('an invalid observation is refused with its place (%#)', (content, message) => {
   expect(() => parse(content)).toThrow(message)
 })

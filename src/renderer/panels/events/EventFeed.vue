@@ -100,8 +100,32 @@ function involvesNode(event: TraceEvent, node: string): boolean {
 }
 
 function seekToEvent(event: TraceEvent): void {
+  selection.eventPicker?.(event)
   void seek(event.timeUs)
 }
+
+/** Moves the focus to the next or the previous line. From the list itself, it goes to the line at the playhead. */
+async function moveFocus({ target }: KeyboardEvent, offset: 1 | -1): Promise<void> {
+  const slot = (target as HTMLElement).closest<HTMLElement>('.slot')
+  const wanted = slot === null ? current.value : Number(slot.dataset['index']) + offset
+  const index = Math.max(0, Math.min(wanted, items.value.length - 1))
+  const line = (): HTMLElement | null | undefined => list.value?.querySelector(`[data-index="${index}"] .row`)
+  if (line() === null) {
+    rows.value.scrollToIndex(index)
+    await new Promise(requestAnimationFrame)
+    await nextTick()
+  }
+  line()?.focus()
+}
+
+watch(
+  () => selection.eventPicker,
+  async (picker) => {
+    // A narrow window shows the list only for picking.
+    await nextTick()
+    if (picker !== null) list.value?.focus()
+  },
+)
 
 const unseenCount = computed(() =>
   isFollowing.value || workbench.mode === 'replay' ? 0 : items.value.length - seenCount.value,
@@ -161,7 +185,11 @@ function resumeFollowing(): void {
 </script>
 
 <template>
-  <section class="tabs feed" :aria-label="t('feed.title')">
+  <section
+    class="tabs feed"
+    :class="{ picking: selection.eventPicker !== null }"
+    :aria-label="t('feed.title')"
+  >
     <header class="panel-head">
       <span class="small soft count">{{
         t(isFullyLoaded ? 'feed.count' : 'feed.around', { count: events.length, of: replay.feedWindow.of })
@@ -169,7 +197,15 @@ function resumeFollowing(): void {
       <FeedFilters v-model:type="type" />
     </header>
     <!-- The element is reused across runs, because a new one would not match the virtualizer's scroll offset. -->
-    <div ref="list" class="list" tabindex="0" data-testid="feed" @scroll="onScroll">
+    <div
+      ref="list"
+      class="list"
+      tabindex="0"
+      data-testid="feed"
+      @scroll="onScroll"
+      @keydown.down.prevent.stop="moveFocus($event, 1)"
+      @keydown.up.prevent.stop="moveFocus($event, -1)"
+    >
       <p v-if="events.length === 0" class="empty">
         {{
           t(
@@ -210,6 +246,11 @@ function resumeFollowing(): void {
 <style scoped>
 .feed {
   position: relative;
+}
+
+.picking {
+  outline: 2px solid var(--accent);
+  outline-offset: -2px;
 }
 
 .count {

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { isKey } from '../../../core/lab/answers.ts'
 import { classQuestions } from '../../../core/lab/class-table.ts'
 import type { SubmissionGrade } from '../../../core/lab/submission.ts'
 import { answerText } from '../../../core/lab/lab-names.ts'
@@ -21,7 +22,7 @@ const questions = computed(() =>
     const givenAnswers = answers.map(({ answer, count: times }) => ({
       text: answerText(step, answer, currentLanguage.value),
       times,
-      isRight: 'correct' in step && step.correct === answer,
+      isRight: step.kind === 'number' ? isKey(step, answer) : 'correct' in step && step.correct === answer,
     }))
     return [{ key: `${id} ${stepId}`, lab, step, count, right: rightCount, givenAnswers }]
   }),

@@ -92,7 +92,8 @@ const rows = usePanes('labRows', [53, 47])
 }
 
 @container (width < 620px) {
-  .events {
+  .events:not(.picking),
+  .left:has(+ .picking) {
     display: none;
   }
 }

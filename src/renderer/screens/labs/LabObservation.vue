@@ -6,28 +6,37 @@ import { parseNumberField } from '../../kit/number-text.ts'
 import { currentLanguage, t } from '../../kit/text.ts'
 import { useLabs } from '../../stores/library/labs.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
+import EventField from './EventField.vue'
 import Icon from '../../kit/Icon.vue'
 import Prose from '../../kit/Prose.vue'
 
-/** Figures to read off the student's own run. The feedback does not say which of them is wrong. */
+/** Events to find and numbers to work out in the student's own run. */
 const { lab, step } = defineProps<{ lab: Lab; step: ObservationStep }>()
 const labs = useLabs()
 const notices = useNotices()
 
 const lastAnswer = computed(() => labs.progress.answers[step.id]?.last)
-const saved = lastAnswer.value === undefined ? null : numbersOf(step, lastAnswer.value)
-const typed = ref(step.figures.map((_figure, index) => String(saved?.[index] ?? '')))
+const saved = computed(() => (lastAnswer.value === undefined ? null : numbersOf(step, lastAnswer.value)))
+const typed = ref(step.figures.map((_figure, index) => String(saved.value?.[index] ?? '')))
 const numbers = computed(() => typed.value.map((text) => parseNumberField(text, { min: -1e12, max: 1e12 })))
 const answer = computed(() =>
   numbers.value.every((number) => typeof number === 'number') ? answerOf(numbers.value) : null,
 )
 const hasRun = computed(() => labs.progress.passed.includes(step.about))
 const isRight = computed(() => labs.progress.passed.includes(step.id))
+/** For each figure, whether it is right; undefined if it has not been checked as it now stands. */
+const marks = computed(() =>
+  numbers.value.map((number, index) =>
+    number === saved.value?.[index] ? labs.progress.marks?.[step.id]?.[index] : undefined,
+  ),
+)
 const feedback = computed(() => {
   const attempts = labs.progress.attempts?.[step.id]
   if (isRight.value) return t('labs.right')
   if (attempts === undefined || lastAnswer.value === undefined) return ''
   if (attempts.passedAt !== null) return t('labs.figuresOfOtherRun')
+  if (step.isMarkedByFigure)
+    return t(attempts.count < gradedAttemptsMax ? 'labs.markedWrong' : 'labs.markedWrongAgain')
   return t(attempts.count < gradedAttemptsMax ? 'labs.figuresWrong' : 'labs.figuresWrongAgain')
 })
 
@@ -50,18 +59,34 @@ async function check(): Promise<void> {
     <label v-for="(figure, index) in step.figures" :key="index" class="figure">
       <span>{{ figure.label[currentLanguage] }}</span>
       <span class="entry">
+        <EventField
+          v-if="'event' in figure"
+          v-model="typed[index]!"
+          :is-locked="isRight || marks[index] === true"
+        />
         <input
+          v-else
           v-model="typed[index]"
           type="text"
           inputmode="decimal"
           autocomplete="off"
-          :readonly="isRight"
+          :readonly="isRight || marks[index] === true"
           :aria-invalid="numbers[index] === undefined && typed[index] !== ''"
         />
-        <span v-if="figure.unit" class="soft">{{ figure.unit[currentLanguage] }}</span>
+        <span v-if="'unit' in figure && figure.unit" class="soft">{{ figure.unit[currentLanguage] }}</span>
         <span v-if="numbers[index] === undefined && typed[index] !== ''" class="soft small">{{
           t('labs.figureNotNumber')
         }}</span>
+        <span
+          v-if="marks[index] !== undefined"
+          class="mark"
+          :class="{ right: marks[index] }"
+          :data-right="marks[index]"
+        >
+          <Icon :name="marks[index] ? 'check' : 'cross'" />{{
+            t(marks[index] ? 'labs.markRight' : 'labs.markWrong')
+          }}
+        </span>
       </span>
     </label>
     <button v-if="!isRight" class="button primary" type="submit" :disabled="answer === null">
@@ -106,6 +131,15 @@ async function check(): Promise<void> {
   color: var(--text-soft);
 }
 
+.mark {
+  display: flex;
+  flex: none;
+  align-items: center;
+  gap: 2px;
+  color: var(--fault);
+}
+
+.mark.right,
 .said.right {
   color: var(--ok);
 }

@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
+import { isKey, selectedIn, selectionOf } from '../../../core/lab/answers.ts'
 import type { LabStep } from '../../../core/lab/lab.ts'
 import { shuffledOptions } from '../../../core/lab/spoilers.ts'
 import { currentLanguage, t } from '../../kit/text.ts'
@@ -20,7 +21,11 @@ const notices = useNotices()
 const seed = useOptionSeed()
 const options = computed(() => shuffledOptions(step.options, `${seed} ${lab} ${step.id}`))
 const chosen = computed(() => labs.progress.answers[step.id]?.last ?? null)
-const isRight = computed(() => chosen.value === step.correct)
+const isRight = computed(() => isKey(step, chosen.value))
+const answered = computed(() => (chosen.value === null ? [] : selectedIn(chosen.value)))
+/** Where several options may be correct, ticking one is not yet an answer. */
+const ticked = ref(answered.value)
+const selected = computed(() => (step.isMultiple ? ticked.value : answered.value))
 /** Grading uses the last answer, so a correct answer cannot be changed. */
 const isLocked = computed(() => step.kind === 'question' && isRight.value)
 /** A prediction is not graded until the explanation. A question is graded at once. */
@@ -31,7 +36,9 @@ const feedback = computed(() => {
       labs.progress.answers[step.id]?.first === chosen.value ? 'labs.predicted' : 'labs.predictionFinal',
     )
   if (isRight.value) return t('labs.right')
-  return step.options.find(({ id }) => id === chosen.value)?.why?.[currentLanguage.value] ?? ''
+  if (selectionOf(selected.value) !== selectionOf(answered.value)) return ''
+  const refuted = options.value.find(({ id, why }) => why !== null && answered.value.includes(id))
+  return refuted?.why?.[currentLanguage.value] ?? (step.isMultiple ? t('labs.optionMissing') : '')
 })
 
 /** Arrow keys move the focus without selecting, because the first answer to a question counts. */
@@ -44,8 +51,14 @@ function moveFocus(event: KeyboardEvent): void {
 
 async function choose(option: string): Promise<void> {
   if (isLocked.value) return
+  if (!step.isMultiple) await submit(option)
+  else if (ticked.value.includes(option)) ticked.value = ticked.value.filter((id) => id !== option)
+  else ticked.value = [...ticked.value, option]
+}
+
+async function submit(answer: string): Promise<void> {
   try {
-    await labs.answer(lab, step.id, option)
+    await labs.answer(lab, step.id, answer)
   } catch (error) {
     notices.showError(error)
   }
@@ -55,16 +68,21 @@ async function choose(option: string): Promise<void> {
 <template>
   <div>
     <Prose :text="step.question[currentLanguage]" />
-    <div class="options" role="radiogroup" :aria-label="t(`step.${step.kind}`)">
+    <p v-if="step.isMultiple" class="soft small">{{ t('labs.selectAll') }}</p>
+    <div
+      class="options"
+      :role="step.isMultiple ? 'group' : 'radiogroup'"
+      :aria-label="t(`step.${step.kind}`)"
+    >
       <button
         v-for="option in options"
         :key="option.id"
         class="option"
         type="button"
-        role="radio"
+        :role="step.isMultiple ? 'checkbox' : 'radio'"
         :data-option="option.id"
-        :aria-checked="chosen === option.id"
-        :aria-disabled="isLocked && chosen !== option.id"
+        :aria-checked="selected.includes(option.id)"
+        :aria-disabled="isLocked && !selected.includes(option.id)"
         @click="choose(option.id)"
         @keydown.up.prevent="moveFocus"
         @keydown.down.prevent="moveFocus"
@@ -73,6 +91,15 @@ async function choose(option: string): Promise<void> {
         <FormulaText :text="option.text[currentLanguage]" />
       </button>
     </div>
+    <button
+      v-if="step.isMultiple && !isLocked"
+      class="button primary check"
+      type="button"
+      :disabled="ticked.length === 0"
+      @click="submit(selectionOf(ticked))"
+    >
+      {{ t('labs.checkAnswer') }}
+    </button>
     <p v-if="feedback" class="said" :class="{ right: step.kind === 'question' && isRight }" role="status">
       <Icon v-if="step.kind === 'question'" :name="isRight ? 'check' : 'cross'" /><FormulaText
         :text="feedback"
@@ -116,6 +143,14 @@ async function choose(option: string): Promise<void> {
   height: 10px;
   border: 1.5px solid var(--line-strong);
   border-radius: 50%;
+}
+
+.option[role='checkbox'] .mark {
+  border-radius: 2px;
+}
+
+.check {
+  margin-top: 12px;
 }
 
 .option[aria-checked='true'] .mark {

@@ -8,6 +8,7 @@ import LabExperiment from './LabExperiment.vue'
 import LabExplanation from './LabExplanation.vue'
 import LabFreeText from './LabFreeText.vue'
 import LabHistory from './LabHistory.vue'
+import LabNumber from './LabNumber.vue'
 import LabObservation from './LabObservation.vue'
 import LabProgramming from './LabProgramming.vue'
 import LabQuestion from './LabQuestion.vue'
@@ -40,6 +41,7 @@ const isPending = computed(() => {
       :lab="lab.id"
       :step="step"
     />
+    <LabNumber v-else-if="step.kind === 'number'" :lab="lab.id" :step="step" />
     <LabEstimate v-else-if="step.kind === 'estimate'" :lab="lab.id" :step="step" @saved="index++" />
     <LabExperiment v-else-if="step.kind === 'experiment'" :lab="lab.id" :step="step" />
     <LabObservation v-else-if="step.kind === 'observation'" :lab="lab" :step="step" />

@@ -22,6 +22,8 @@ function answerSummary(step: LabStep): string {
   const answer = labs.progress.answers[step.id]?.last
   if (answer === undefined || !('question' in step) || step.kind === 'history' || step.kind === 'free-text')
     return ''
+  // The answer for an event is its exact time, which the screen shows nowhere else.
+  if (step.kind === 'observation' && step.figures.some((figure) => 'event' in figure)) return ''
   return answerText(step, answer, currentLanguage.value)
 }
 

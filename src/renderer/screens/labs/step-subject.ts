@@ -17,7 +17,9 @@ export function subjectOf(steps: readonly LabStep[], index: number): LabStep | u
  * the stage.
  */
 export function experimentAskedAbout(steps: readonly LabStep[], index: number): ExperimentStep | undefined {
-  const before = steps.slice(0, index + 1).findLast(({ kind }) => kind !== 'question' && kind !== 'free-text')
+  const before = steps
+    .slice(0, index + 1)
+    .findLast(({ kind }) => kind !== 'question' && kind !== 'number' && kind !== 'free-text')
   const subject = before?.kind === 'observation' ? steps.find(({ id }) => id === before.about) : before
   return subject?.kind === 'experiment' ? subject : undefined
 }

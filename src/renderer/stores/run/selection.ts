@@ -4,6 +4,7 @@ import { computed, ref, shallowRef } from 'vue'
 import type { MessageMark } from '../../../contract/session.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import type { LogRow } from '../../../core/model/node-view.ts'
+import type { TraceEvent } from '../../../core/trace/event.ts'
 import { useStoredForm } from '../../kit/use-stored-form.ts'
 
 export type SideTab = 'events' | 'faults' | 'experiment' | 'code' | 'notes'
@@ -20,6 +21,8 @@ export const useSelection = defineStore('selection', () => {
   const pinnedUs = ref<number | null>(null)
   /** Filters the feed to this node. */
   const feedNode = ref<NodeId | null>(null)
+  /** Receives the events that the user chooses in the feed, while a question asks for one. */
+  const eventPicker = shallowRef<((event: TraceEvent) => void) | null>(null)
   const summaryIsOpen = ref(false)
   /** The run whose sequence diagram was asked for. It keeps the summary open, whatever the side panel shows. */
   const counterexampleRun = ref<string | null>(null)
@@ -81,6 +84,7 @@ export const useSelection = defineStore('selection', () => {
     hoverUs,
     pinnedUs,
     feedNode,
+    eventPicker,
     check,
     counterexampleRun,
     inspect,
