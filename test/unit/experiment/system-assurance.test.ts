@@ -96,6 +96,11 @@ describe('the verdict on a real system', () => {
     ['a crash that killed a process', crash(...killed(1)), /^set ok/],
     ['an action that returned', action(null), /^set ok/],
     ['a stale read at a replica', { after: [...add(2), ...read(2, [1])] }, /^set ok/],
+    [
+      'a read of an unacknowledged addition that is rolled back',
+      { after: [...add(2), ...add(3, 'info'), ...read(1, [1, 2, 3])] },
+      /^set ok/,
+    ],
     ['a partition that held nothing', { fault: inject('partition') }, /unknown: Nothing shows .* 0.2 s/],
     ['a crash that found no process', crash(...killed(0)), /unknown: Nothing shows/],
     ['a signal to another node', crash(...killed(1, 'n2')), /unknown: Nothing shows/],

@@ -8,15 +8,15 @@ import { groupByKey } from './findings.ts'
 import { checkSet } from './workload-checks.ts'
 
 /**
- * The set check for a real system, whose replicas may lag: a stale read is allowed, and an element is lost only if
- * every final read lacks it. Final reads that disagree about an acknowledged element decide nothing.
+ * The set check for a real system, which is about acknowledged additions alone: one is lost if every final read lacks
+ * it, and final reads that disagree about one decide nothing. Stale and dirty reads are left to `linearizable`.
  */
 export function checkSystemSet(
   history: readonly HistoryOperation[],
   budget: CheckBudget,
   assurance: Assurance,
 ): Verdict {
-  const verdict = checkSet(history, budget, { mayBeStale: true })
+  const verdict = checkSet(history, budget, { mayBeStale: true, mayRollBack: true })
   const { unexpected = 0, duplicates = 0 } = (verdict.witness.data ?? {}) as { [count: string]: number }
   if (verdict.answer === 'unknown' || unexpected + duplicates > 0) return verdict
   const sets = [...groupByKey(history)].map(([key, operations]) => ({
@@ -24,7 +24,7 @@ export function checkSystemSet(
     ...compareFinalReads(operations, assurance),
   }))
   if (verdict.answer === 'illegal' && sets.some(({ hasLoss }) => hasLoss)) return verdict
-  const disputed = sets.find(({ disputedCount }) => disputedCount > 0)
+  const disputed = sets.find(({ isDisputed }) => isDisputed)
   if (verdict.answer === 'ok' && disputed === undefined) return verdict
   const reason =
     assurance.finalReadsGap(history) ??
@@ -35,20 +35,17 @@ export function checkSystemSet(
 function compareFinalReads(
   operations: readonly HistoryOperation[],
   assurance: Assurance,
-): { readonly hasLoss: boolean; readonly disputedCount: number } {
-  const finalReads: ReadonlySet<Json>[] = []
-  // The elements that were acknowledged or read before the final reads.
-  const known = new Set<Json>()
-  for (const item of operations) {
-    if (item.outcome !== 'ok') continue
-    const elements = Array.isArray(item.value) ? (item.value as readonly Json[]) : []
-    if (item.operation.f === 'add') known.add(item.operation.element)
-    else if (assurance.isFinalRead(item)) finalReads.push(new Set(elements))
-    else for (const element of elements) known.add(element)
-  }
-  const misses = [...known].map((element) => finalReads.filter((read) => !read.has(element)).length)
+): { readonly hasLoss: boolean; readonly isDisputed: boolean } {
+  const successes = operations.filter(({ outcome }) => outcome === 'ok')
+  const finalReads = successes
+    .filter((item) => assurance.isFinalRead(item))
+    .map(({ value }) => new Set(Array.isArray(value) ? (value as readonly Json[]) : []))
+  const misses = successes
+    .flatMap(({ operation }) => (operation.f === 'add' ? [operation.element] : []))
+    .map((element) => finalReads.filter((read) => !read.has(element)).length)
+    .filter((count) => count > 0)
   return {
-    hasLoss: misses.some((count) => count > 0 && count === finalReads.length),
-    disputedCount: misses.filter((count) => count > 0 && count < finalReads.length).length,
+    hasLoss: misses.includes(finalReads.length),
+    isDisputed: misses.some((count) => count < finalReads.length),
   }
 }

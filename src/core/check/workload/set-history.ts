@@ -18,6 +18,8 @@ export interface SetCheckOptions {
   readonly mayBeUnread: boolean
   /** Whether another check covers removed elements, so that reading one back is evidence too. */
   readonly areRemovalsChecked?: boolean
+  /** Whether an addition that was never acknowledged may vanish after a read has shown it. */
+  readonly mayRollBack?: boolean
 }
 
 type Kind = 'lost' | 'unexpected' | 'gone' | 'duplicate' | 'stale'
@@ -59,7 +61,7 @@ const examplesMax = 10
  */
 export function checkSetHistory(
   { operations, initial, formatTime, toRecordedTime, isSettled, locate, budget }: WorkloadInput,
-  { mayBeStale, mayBeUnread, areRemovalsChecked = false }: SetCheckOptions,
+  { mayBeStale, mayBeUnread, areRemovalsChecked = false, mayRollBack = false }: SetCheckOptions,
 ): CheckResult | null {
   const kinds: Kind[] = ['lost', 'unexpected', 'gone', 'duplicate']
   const totals: SetTotals = {
@@ -79,7 +81,7 @@ export function checkSetHistory(
     const elements = setElements(setOperations, initial, budget)
     if (elements === null || !budget.spend(Math.ceil(elements.ids.size / 100))) return null
     const finalReads = finalReadsOf(setOperations, { mayTie: true }).filter(isSettled)
-    new SetChecker(name, elements, finalReads, { formatTime, toRecordedTime }, totals).check()
+    new SetChecker(name, elements, finalReads, { formatTime, toRecordedTime }, totals).check(mayRollBack)
   }
   const isUnread = totals.reads === 0 && totals.acknowledged > 0 && !mayBeUnread
   const readBack = totals.stable + (areRemovalsChecked ? totals.removed : 0)
@@ -149,17 +151,17 @@ class SetChecker {
     this.#totals = totals
   }
 
-  check(): void {
+  check(mayRollBack: boolean): void {
     const { ids, reads, duplicates } = this.#elements
     this.#totals.reads += reads.length
-    for (let id = 0; id < ids.size; id++) this.#checkElement(id)
+    for (let id = 0; id < ids.size; id++) this.#checkElement(id, mayRollBack)
     for (const [id, { read, count }] of duplicates) {
       const values = { reader: read.process, count, time: this.#formatTime(read.return) }
       this.#totals.findings.add('duplicate', () => this.#finding('duplicate', id, values, [read]))
     }
   }
 
-  #checkElement(id: number): void {
+  #checkElement(id: number, mayRollBack: boolean): void {
     const { additions, removed, reads, first, readIndexes } = this.#elements
     const addition = additions.get(id)
     const containingReads = readIndexes.subarray(first[id], first[id + 1])
@@ -170,7 +172,10 @@ class SetChecker {
     if (removed.has(id) && containingReads.length > 0) this.#totals.removed++
     if (removed.has(id) || (addition !== undefined && addition.outcome === 'fail')) return
     // Only an element that is known to have been added can be lost.
-    const firstProof = earliestProof(isAcknowledged ? addition : undefined, containingReads, reads)
+    const acknowledged = isAcknowledged ? addition : undefined
+    const firstProof = mayRollBack
+      ? (acknowledged ?? null)
+      : earliestProof(acknowledged, containingReads, reads)
     if (firstProof !== null && addition !== undefined)
       this.#checkRetention(id, addition, firstProof, containingReads)
   }
