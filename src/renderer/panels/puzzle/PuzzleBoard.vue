@@ -250,11 +250,14 @@ const pointedAt = ref<number | null>(null)
 }
 
 .wait {
+  position: sticky;
+  bottom: 0;
   flex: none;
   align-self: center;
   min-height: 34px;
   padding: 0 16px;
   border-color: var(--accent);
+  background: var(--panel);
 }
 
 @container (width < 800px) {
@@ -279,7 +282,11 @@ const pointedAt = ref<number | null>(null)
 
   .inbox {
     flex: 1;
-    grid-template-columns: repeat(auto-fill, minmax(190px, 1fr));
+    grid-template-columns: repeat(auto-fit, minmax(190px, 1fr));
+  }
+
+  .inbox > * {
+    max-width: 300px;
   }
 }
 </style>

@@ -21,19 +21,12 @@ defineEmits<{ move: [move: Move] }>()
 
 const { width } = useElementSize(useTemplateRef<HTMLElement>('box'), { width: 220, height: 0 })
 const view = computed(() => (status.up ? status.view : null))
-/** A cluster of one node stands for a plain server: its role and its own log entries would only distract. */
+/** A cluster of one node stands for a plain server: its role and its log would only distract. */
 const isAlone = computed(() => step.experiment.nodes === 1)
 const card = computed(() => {
-  if (view.value === null) return emptyCard
+  if (view.value === null || isAlone.value) return emptyCard
   const protocol = protocolInfoOf(step.experiment)
   const cardOf = protocol.card ?? factsCard
-  if (isAlone.value) {
-    const requests = view.value.log.filter(({ request }) => request !== undefined)
-    return {
-      ...emptyCard,
-      cells: cardOf({ ...view.value, log: requests.map((row, i) => ({ ...row, index: i + 1 })) }).cells,
-    }
-  }
   // The epoch of an entry decides several puzzles, so a tooltip is not enough.
   const { cells, ...rest } = cardOf(view.value)
   const labelOf = ({ label, version }: CardItem): string =>
@@ -74,7 +67,7 @@ const actions = computed(() =>
   <div
     ref="box"
     class="party"
-    :class="{ crashed: !status.up }"
+    :class="{ crashed: !status.up, alone: isAlone }"
     role="group"
     :aria-label="status.node"
     :data-party="status.node"
@@ -136,6 +129,17 @@ const actions = computed(() =>
 
 .stored strong {
   font-size: var(--size-title);
+}
+
+.alone .stored {
+  flex-direction: column;
+  padding-bottom: 12px;
+  font-size: var(--size-title);
+}
+
+.alone .stored strong {
+  font-size: 28px;
+  line-height: 32px;
 }
 
 .actions {

@@ -152,7 +152,7 @@ onMounted(() => update(source.load))
         <div class="status" :class="{ won: view.isWon }" role="status">
           <template v-if="view.isWon">
             <strong class="win"><Icon name="check" />{{ t('board.won', { count: moves.length }) }}</strong>
-            <p v-if="view.violation">{{ localize(view.violation) }}</p>
+            <p v-if="view.violation">{{ t('labHistory.checker', { verdict: localize(view.violation) }) }}</p>
           </template>
           <template v-else>
             <p v-if="last" class="effects">
