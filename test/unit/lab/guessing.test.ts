@@ -16,9 +16,11 @@ import {
   optionRules,
   ordersOf,
   pointsAt,
+  pointsByClicking,
   stepsOf,
   sum,
 } from './guessing.ts'
+import { breadth } from '../../soak.ts'
 
 const labs = readLabs((problem) => expect.fail(problem))
 const steps = stepsOf(labs)
@@ -56,8 +58,12 @@ test('clicking Run and answering by the best rule of length or position earns un
     ),
   )
   const forEstimates = sum(steps.filter(({ kind }) => kind === 'estimate').map(pointsOf))
-  const earned = forRuns + Math.max(...forOptions) + Math.max(...forHistories) + forEstimates
+  const forPuzzles = sum(
+    steps.filter((step) => step.kind === 'puzzle').map((step) => pointsByClicking(step, breadth(10, 100))),
+  )
+  const earned = forPuzzles + forRuns + Math.max(...forOptions) + Math.max(...forHistories) + forEstimates
   expect(forRuns).toBeGreaterThan(0)
+  expect(forPuzzles).toBeGreaterThan(0)
   expect(earned / sum(steps.map(pointsOf))).toBeLessThan(0.35)
 })
 

@@ -1,8 +1,14 @@
 /** The expected points of a student who understands nothing and answers by a fixed rule. */
 import type { LabHistory } from '../../../src/contract/lab.ts'
+import { prng } from '../../../src/core/base/prng.ts'
 import { legalHistory, type HistoryStep, type Lab, type LabOption } from '../../../src/core/lab/lab.ts'
+import type { PuzzleStep } from '../../../src/core/lab/puzzle.ts'
 import { isScored, pointsOf, stepScore, type ScoredStep } from '../../../src/core/lab/score.ts'
 import { shuffledOptions } from '../../../src/core/lab/spoilers.ts'
+import { isWon } from '../../../src/core/puzzle/goal.ts'
+import { movesOf, Play } from '../../../src/core/puzzle/play.ts'
+import { puzzleResult } from '../../../src/core/puzzle/puzzle-result.ts'
+import { studentPuzzle } from '../../../src/core/puzzle/student-puzzle.ts'
 import { isCorrectAnswer } from '../../../src/host/labs/lab-history.ts'
 
 export type ChoiceStep = Extract<ScoredStep, { options: unknown }>
@@ -86,4 +92,24 @@ export function deviationOf(steps: readonly ScoredStep[], probabilities: readonl
   return Math.sqrt(
     sum(steps.map((step, i) => pointsOf(step) ** 2 * probabilities[i]! * (1 - probabilities[i]!))),
   )
+}
+
+/** The mean points of one play of up to 30 random moves other than dropping, followed by a random prediction. */
+export function pointsByClicking(step: PuzzleStep, playCount: number): number {
+  const puzzle = studentPuzzle(step)
+  const random = prng(1, step.id)
+  const pointsOfPlay = (): number => {
+    const play = new Play(puzzle)
+    while (play.moves.length < 30) {
+      const legal = play.legalMoves().filter(({ kind }) => kind !== 'drop')
+      if (legal.length === 0) return 0
+      play.take(random.pick(legal).text)
+      if (!isWon(play)) continue
+      const moves = movesOf(play)
+      const prediction = { moves, move: random.pick(moves.map((_, index) => index + 1)) }
+      return puzzleResult(puzzle, { moves, prediction }).score.points
+    }
+    return 0
+  }
+  return mean(Array.from({ length: playCount }, pointsOfPlay))
 }

@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest'
+import { paxosInfo } from '../../src/core/protocol/paxos/info.ts'
+import type { TraceEvent } from '../../src/core/trace/event.ts'
+import { contentText, effectLines, outcomeText } from '../../src/renderer/panels/puzzle/puzzle-text.ts'
+
+const ballot = { round: 2, node: 'n2' }
+const held = (message: { type: string; [field: string]: unknown }, to = 'n3') => ({
+  id: 1,
+  from: 'n2',
+  to,
+  message,
+})
+
+test('a promise tells whether its acceptor has accepted a value, and in which ballot', () => {
+  const vote = { ballot: { round: 1, node: 'n1' }, value: 'A' }
+  expect(contentText(paxosInfo, held({ type: 'Promise', key: 'd1', ballot, vote }))).toBe(
+    'I promise 2.n2. I accepted "A" in ballot 1.n1.',
+  )
+  expect(contentText(paxosInfo, held({ type: 'Promise', key: 'd1', ballot, vote: null }))).toBe(
+    'I promise 2.n2. I have accepted nothing.',
+  )
+})
+
+test('a message that its protocol does not paraphrase shows its fields', () => {
+  expect(contentText(paxosInfo, held({ type: 'Pull', after: 3 }))).toBe('{after:3}')
+})
+
+test('a broadcast is one line among the effects of a move, and hidden messages are none', () => {
+  const prepare = { type: 'Prepare', key: 'd1', ballot }
+  const events = [held(prepare, 'n4'), held(prepare, 'n3'), held({ type: 'Pull', after: 0 })].map(
+    (sent, seq): TraceEvent => ({ kind: 'sent', seq, timeUs: 0, ...sent }),
+  )
+  expect(effectLines(paxosInfo, events, ['Pull'])).toEqual(['n2 → n3 n4: Promise me ballot 2.n2.'])
+})
+
+test('a read of nothing is not shown like an acknowledged write', () => {
+  const done = { outcome: 'ok', value: null } as const
+  expect(outcomeText({ operation: { f: 'read', key: 'x' }, ...done })).toBe('no value')
+  expect(outcomeText({ operation: { f: 'write', key: 'x', value: 1 }, ...done })).toBe('done')
+})
