@@ -6,7 +6,9 @@ import { Option } from 'commander'
 import { driverKinds } from '../contract/guard/experiment-guard.ts'
 import { reportFormats, type ReportFormat } from '../contract/run.ts'
 import { parseSeeds, type Seeds } from '../contract/seed-range.ts'
+import { systemNemeses } from '../core/model/system-nemesis.ts'
 import { workloadIds } from '../core/model/operation.ts'
+import { systemWorkloads } from '../core/model/system-bounds.ts'
 import type { Language } from '../core/text/language.ts'
 import {
   budgetOption,
@@ -17,14 +19,14 @@ import {
   verboseOption,
   type CommandContext,
 } from './command-context.ts'
-import { collect, listOf, numeric, percent, seconds, seedCount } from './option-values.ts'
+import { choiceOf, collect, listOf, numeric, percent, seconds, seedCount } from './option-values.ts'
 import type { StormOptions } from './storm-commands.ts'
 
 export function addRunCommand({ program, terminal, signal, end }: CommandContext): void {
   program
     .command('run')
     .description('help.run.description')
-    .argument('<experiment>', 'help.common.experiment')
+    .argument('[experiment]', 'help.common.experiment')
     .addOption(new Option('--driver <driver>', 'help.run.driver').choices(driverKinds))
     .option('--seed <number>', 'help.common.seed', numeric)
     .option('--duration <seconds>', 'help.common.duration', seconds)
@@ -32,6 +34,13 @@ export function addRunCommand({ program, terminal, signal, end }: CommandContext
     .option('--swarm', 'help.common.swarm')
     .addOption(generatorOption('help.common.generator'))
     .option('--without <faults>', 'help.run.without')
+    .option('--system <file>', 'help.run.system')
+    .addOption(new Option('--workload <name>', 'help.run.workload').choices(systemWorkloads))
+    .option(
+      '--nemesis <faults>',
+      'help.run.nemesis',
+      listOf((name) => choiceOf(name, systemNemeses)),
+    )
     .option('--endpoints <urls>', 'help.run.endpoints')
     .option('--user <name[:password]>', 'help.run.user')
     .addOption(budgetOption())
@@ -40,9 +49,24 @@ export function addRunCommand({ program, terminal, signal, end }: CommandContext
     .option('--out <file>', 'help.common.out')
     .option('--json', 'help.common.json')
     .addOption(languageOption())
-    .action(async (source: string, options: RunFlags) => {
+    .action(async (source: string | undefined, options: RunFlags) => {
       const { runCommand } = await import('./run-command.ts')
       end(await runCommand({ source, ...options }, terminal, signal))
+    })
+}
+
+export function addSystemCommand({ program, terminal, signal, end }: CommandContext): void {
+  program
+    .command('system')
+    .description('help.system.description')
+    .command('check')
+    .description('help.systemCheck.description')
+    .argument('<file>', 'help.systemCheck.file')
+    .option('--set <setting=value>', 'help.systemCheck.set', collect, [])
+    .addOption(languageOption())
+    .action(async (path: string, options: { readonly set: string[]; readonly language: Language }) => {
+      const { systemCheckCommand } = await import('./system-check-command.ts')
+      end(await systemCheckCommand({ path, ...options }, terminal, signal))
     })
 }
 

@@ -121,6 +121,12 @@ export const helpGroups: { readonly [group: string]: { readonly [command: string
     },
   },
   processes: {
+    system: { summary: 'help.system.summary', examples: ['system check --help'] },
+    'system check': {
+      summary: 'help.systemCheck.summary',
+      exits: 'help.systemCheck.exits',
+      examples: ['system check ./redis.ts  # needs an adapter'],
+    },
     maelstrom: { summary: 'help.maelstrom.summary', examples: ['maelstrom test --help'] },
     'maelstrom test': {
       summary: 'help.maelstromTest.summary',

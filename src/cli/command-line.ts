@@ -14,6 +14,7 @@ import {
   addRunCommand,
   addServeCommand,
   addStormCommands,
+  addSystemCommand,
 } from './command-definitions.ts'
 import { addHelp, commandsOf } from './command-help.ts'
 import { exitCodes } from './exit-code.ts'
@@ -79,6 +80,7 @@ const commandGroups: readonly CommandGroup[] = [
     ['theory'],
     async (commandContext) => (await import('./theory-command.ts')).addTheoryCommand(commandContext),
   ],
+  [['system'], addSystemCommand],
   [
     ['maelstrom'],
     async (commandContext) => (await import('./maelstrom-command.ts')).addMaelstromCommand(commandContext),

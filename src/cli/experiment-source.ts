@@ -38,6 +38,15 @@ export async function resolveExperiment(
   presets: readonly Preset[],
   overrides: ExperimentOverrides,
 ): Promise<Experiment> {
+  return withOverrides(source, await readExperimentSource(source, presets), overrides)
+}
+
+/** Applies the overrides to the fields that were read from `source`, and validates the result. */
+export async function withOverrides(
+  source: string,
+  original: object,
+  overrides: ExperimentOverrides,
+): Promise<Experiment> {
   const { driver, seed, duration, budget, deadline, set = [] } = overrides
   const flags = {
     ...(driver === undefined ? {} : { driver }),
@@ -46,7 +55,6 @@ export async function resolveExperiment(
     ...(seed === undefined ? {} : { seed }),
     ...(duration === undefined ? {} : { durationSeconds: duration }),
   }
-  const original = await readExperimentSource(source, presets)
   const settings = set.map(overrideOf)
   let changed: Experiment
   try {
@@ -102,6 +110,8 @@ function isFile(source: string): boolean {
 async function readExperimentSource(source: string, presets: readonly Preset[]): Promise<object> {
   if (isSourceCode(source)) return (await import('./protocol-file.ts')).experimentOfFile(source)
   const file = readExperimentFields(source)
+  if (file?.protocol === 'system' && file.system === undefined)
+    throw new UserError(textFor('adapter.notNamed'))
   if (file !== null) return file
   const linked = linkedText(source)
   if (linked !== null) return experimentFileOf(parseJson(linked))

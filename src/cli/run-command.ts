@@ -22,13 +22,15 @@ import { warnOfDifferentRun } from './link-warning.ts'
 import { warn, warnOfSkipped } from './notice.ts'
 import { checkRunOutputPath } from './out-file.ts'
 import { runAndSave } from './saved-run.ts'
+import type { SystemOptions } from './system-source.ts'
 import { printJson, type Terminal } from './terminal.ts'
 import { escapeLine } from './visible-text.ts'
 
-type TraceEvent = Parameters<NonNullable<RunOptions['onEvent']>>[0]
+export type TraceEvent = Parameters<NonNullable<RunOptions['onEvent']>>[0]
 
-export interface RunCommand extends ExperimentOverrides, EndpointOptions, RunOutputFlags {
-  readonly source: string
+export interface RunCommand extends ExperimentOverrides, EndpointOptions, SystemOptions, RunOutputFlags {
+  /** Only a run with `system` needs none. */
+  readonly source?: string | undefined
 }
 
 export interface RunOutputFlags {
@@ -47,13 +49,26 @@ export async function runCommand(
   terminal: Terminal,
   signal?: AbortSignal,
 ): Promise<number> {
-  const presets = readPresetsFor(command.source, warnOfSkipped(terminal, command.language))
-  const requested = await resolveExperiment(command.source, presets, command)
+  const { source, system } = command
+  if (system !== undefined) {
+    if (command.endpoints !== undefined || command.user !== undefined)
+      throw new UserError(textFor('adapter.notWithEndpoints'))
+    const { experiment, launch } = await (
+      await import('./system-source.ts')
+    ).systemRun(system, command, signal)
+    warnOfIneffectiveSettings(experiment, (command.set ?? []).map(parseAxis), command.language, terminal)
+    return runAndPrint(experiment, { ...command, launch }, terminal, signal)
+  }
+  if (command.nemesis !== undefined || command.workload !== undefined)
+    throw new UserError(textFor('adapter.optionNeedsSystem'))
+  if (source === undefined) throw new UserError(textFor('adapter.nothingToRun'))
+  const presets = readPresetsFor(source, warnOfSkipped(terminal, command.language))
+  const requested = await resolveExperiment(source, presets, command)
   const { experiment, launch } = adaptToEndpoints(requested, command, terminal) ?? {
     experiment: requested,
     launch: localLaunch(requested),
   }
-  warnOfAmbiguousFile(command, experiment, terminal)
+  warnOfAmbiguousFile({ ...command, source }, experiment, terminal)
   warnOfIneffectiveSettings(experiment, (command.set ?? []).map(parseAxis), command.language, terminal)
   return runAndPrint(experiment, { ...command, launch }, terminal, signal)
 }

@@ -6,7 +6,13 @@ import { UserError } from './user-error.ts'
  * The processes that an external run starts or connects to. A process cannot be sandboxed, so a launch is never
  * part of an experiment: only the command line or the user's own entry in the editor supplies one.
  */
-export type Launch = MaelstromLaunch | EtcdLaunch
+export type Launch = MaelstromLaunch | EtcdLaunch | ModuleLaunch
+
+/** An adapter, for the protocol `system`. */
+export interface ModuleLaunch {
+  readonly system: 'module'
+  readonly path: string
+}
 
 export interface Program {
   /** A path, or a name on PATH. It is started without a shell. */

@@ -8,6 +8,8 @@ import type { NodeId } from '../core/model/identity.ts'
 import type { InterventionAction } from '../core/model/intervention.ts'
 import type { CatalogueText } from '../core/text/catalogue-text.ts'
 import type { RunSnapshot } from '../core/driver/run-snapshot.ts'
+import type { Config } from '../core/protocol/contract.ts'
+import type { SystemManifest } from '../core/protocol/external/system-manifest.ts'
 import type { TraceEvent } from '../core/trace/event.ts'
 import type { Port } from '../platform/worker-call.ts'
 import type { NodeProblem } from './live/cluster/live-frame.ts'
@@ -118,6 +120,8 @@ export interface RunSink {
 export interface DriverEntry {
   /** Whether a program and its interpreter exist. Only the external driver implements this. */
   isFound?(program: Program): Promise<boolean>
+  /** Loads an adapter to describe its system. Only the external driver implements this. */
+  describeSystem?(path: string, config: Config, signal?: AbortSignal): Promise<SystemManifest>
   /** Starts a run on the workbench, paced by the wall clock. */
   readonly start: (
     experiment: Experiment,

@@ -8,6 +8,7 @@ import { textFor } from '../core/text/catalogue-text.ts'
  * is never executed.
  */
 export function requiredLaunch({ protocol }: Experiment, launch: Launch | undefined): Launch {
-  if (launch?.system === protocol) return launch
+  if (launch?.system === (protocol === 'system' ? 'module' : protocol)) return launch
+  if (protocol === 'system') throw new UserError(textFor('adapter.notNamed'))
   throw new UserError(textFor('process.needsCommandLine', { protocol }))
 }

@@ -310,7 +310,11 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
     packages: ['@noble/hashes', '@sqlite.org/sqlite-wasm', 'fflate'],
   },
   drivers: { zones: [...core, 'contract', 'platform', 'drivers/code', 'drivers/live/cluster'] },
-  'drivers/external': { zones: [...core, 'contract', 'platform', 'drivers', 'drivers/code'], node: true },
+  'drivers/external': {
+    zones: [...core, 'contract', 'platform', 'drivers', 'drivers/code'],
+    node: true,
+    packages: ['faultline', 'sucrase', 'valibot'],
+  },
   // The list of the desktop app's drivers, which `#drivers` resolves to.
   'drivers/drivers.ts': { zones: ['drivers', 'drivers/live/cluster', 'drivers/external'] },
   host: {

@@ -4,6 +4,7 @@ import type { FaultField } from '../../core/fault/kinds/fault-definition.ts'
 import type { Fault, FaultAction, FaultKind, PartitionShape } from '../../core/model/fault.ts'
 import {
   choice,
+  flag,
   isObject,
   list,
   numberWithin,
@@ -52,14 +53,22 @@ const targetFields = {
 function guardOf(kind: FaultKind): v.GenericSchema {
   const { targetType, fields = [] } = kindOfFault(kind)
   const settings = Object.fromEntries(fields.map((field) => [field.name, settingGuard(field)]))
-  return record({ kind: v.literal(kind), ...targetFields[targetType], ...settings, pinned, ...timeFields })
+  const permanent: v.ObjectEntries = kind === 'crash' ? { permanent: v.exactOptional(flag()) } : {}
+  return record({
+    kind: v.literal(kind),
+    ...targetFields[targetType],
+    ...settings,
+    ...permanent,
+    pinned,
+    ...timeFields,
+  })
 }
 
 function settingGuard(field: FaultField): v.GenericSchema {
   const guard =
     field.kind === 'choice'
       ? choice(field.choices)
-      : field.kind === 'table'
+      : field.kind === 'table' || field.kind === 'action'
         ? name
         : numberWithin(field.min, field.max)
   if (field.defaultValue === undefined) return guard

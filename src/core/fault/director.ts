@@ -156,10 +156,11 @@ export class FaultDirector {
     else report({})
   }
 
-  /** Heals all faults and stops the supervisor. Nodes that it would have restarted later start now. */
+  /** Heals all faults but permanent crashes, and stops the supervisor. Nodes that it would have restarted later start now. */
   healAll(nowUs: number): void {
     const waiting = this.#supervision?.end() ?? []
-    for (const id of [...this.#active.keys()]) this.heal(id, nowUs)
+    for (const [id, { fault }] of [...this.#active])
+      if (fault.kind !== 'crash' || fault.permanent !== true) this.heal(id, nowUs)
     for (const node of waiting) this.#actuator.restart(node)
   }
 

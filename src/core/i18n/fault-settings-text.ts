@@ -16,6 +16,7 @@ export function faultSettingTexts(fault: FaultAction, language: Language): strin
   return settingsOf(fault).map(({ field, value }) => {
     const name = format(`fault.field.${field.name}`)
     if (field.kind === 'choice') return `${name} ${format(`${field.keyPrefix}.${value}`)}`
+    if (field.kind === 'action') return `${name} ${value}`
     if (field.kind === 'table') return `${name} ${value || format('fault.anyTable')}`
     return `${name} ${toDisplayNumber(field, Number(value))}\u00a0${field.unit === 'share' ? '%' : field.unit}`
   })

@@ -44,7 +44,7 @@ export class CommandLog {
   }
 
   administered({ node: receiver, command }: EventOf<'administered'>): void {
-    if (command.kind === 'snapshot') return
+    if (command.kind === 'snapshot' || command.kind === 'action') return
     const node = 'to' in command ? command.to : 'node' in command ? command.node : receiver
     // No command matches if an intervention, rather than a fault, issued it.
     const issued = this.#commands.findLast(

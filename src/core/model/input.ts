@@ -12,6 +12,8 @@ export type AdminCommand =
   | { readonly kind: 'snapshot' }
   /** Manual failover: take over, regardless of the current leader. */
   | { readonly kind: 'promote' }
+  /** One of the actions of a real system's adapter. */
+  | { readonly kind: 'action'; readonly name: string }
 
 /**
  * An input to a node, which is the only way its state changes. `nowUs` is the node's monotonic clock in whole

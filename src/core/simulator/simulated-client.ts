@@ -70,6 +70,10 @@ export class SimulatedClient {
     )
   }
 
+  get isReady(): boolean {
+    return this.#source.isReady?.() !== false
+  }
+
   get snapshot(): ClientSnapshot {
     const { process, seq, pending } = this.client
     const pendingSnapshot =

@@ -59,6 +59,11 @@ export interface SimulationSetup extends RunSetup {
   readonly operations?: (client: number) => OperationSource
   /** The clients share one `RequestSchedule`, instead of each pausing between its own operations. */
   readonly sharesSchedule?: boolean
+  /**
+   * Called once, when the faults have healed and no operation is pending. The run then goes on until `beginFinalReads`,
+   * which asks the clients' sources for their final reads again.
+   */
+  readonly beforeFinalReads?: () => void
   /** Draws a message's latency, which is added to the environment's. */
   readonly latencyUs?: (from: Address, to: Address) => number
   /** Answers a message to a service: an address that is neither a node nor a client. Null: no answer. */
@@ -93,6 +98,7 @@ export class Simulation {
   #isTampered = false
   #finishing = false
   #finished = false
+  #hasBegunFinalReads = false
 
   /** `sink` gets every event of the trace as it happens. */
   constructor(setup: SimulationSetup, sink: (event: TraceEvent) => void) {
@@ -419,7 +425,16 @@ export class Simulation {
       this.#monitor === null
         ? settleUs
         : settleUsOf(protocol, monitoredSettleUs) + siteSettleUs(protocol, this.setup)
-    this.#eventQueue.after(postponedUs + limitUs, { kind: 'end' })
+    if (this.setup.beforeFinalReads === undefined)
+      this.#eventQueue.after(postponedUs + limitUs, { kind: 'end' })
+    this.#checkClientsIdle()
+  }
+
+  /** See `SimulationSetup.beforeFinalReads`. */
+  beginFinalReads(): void {
+    this.#hasBegunFinalReads = true
+    for (const client of this.#clients.values()) client.finish(0)
+    this.#eventQueue.after(this.setup.settleUs, { kind: 'end' })
     this.#checkClientsIdle()
   }
 
@@ -543,6 +558,8 @@ export class Simulation {
 
   #checkClientsIdle(): void {
     if ([...this.#clients.values()].every((client) => isFinished(client.client))) {
+      const { beforeFinalReads } = this.setup
+      if (beforeFinalReads !== undefined && !this.#hasBegunFinalReads) return beforeFinalReads()
       const quietUs = this.#monitor?.quietUs ?? 0
       if (quietUs === 0) this.#end()
       else this.#eventQueue.after(quietUs, { kind: 'end' })

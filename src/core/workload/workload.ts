@@ -47,6 +47,8 @@ export const workloadDefaults: WorkloadSettings = {
 /** The operations of one client: written values and elements are never used twice within a run. */
 export interface OperationSource {
   next(): Operation
+  /** While it is false, a shared schedule gives the client no request. */
+  isReady?(): boolean
   /** The client's final reads, after all faults are healed. They cover everything that could be lost. */
   finalReads(): Operation[]
   /**

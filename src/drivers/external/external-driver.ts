@@ -22,6 +22,9 @@ export const externalDriver: DriverEntry = {
       throw error
     }
   },
+  async describeSystem(path, config, signal) {
+    return (await import('./adapter/adapter-process.ts')).describeSystem(path, config, signal)
+  },
   async run(experiment, sink, options) {
     const launch = checkedLaunch(experiment, options.launch)
     const [{ runExternal }, { createSystem }] = await Promise.all([

@@ -96,6 +96,10 @@ export class ExternalNode {
     this.#enqueue(() => this.#system.signal(this.id, 'kill'))
   }
 
+  wipe(): void {
+    this.#enqueue(async () => this.#system.wipe?.(this.id))
+  }
+
   setPaused(isPaused: boolean): void {
     if (this.#current === null || this.#current.isPaused === isPaused) return
     this.#current.isPaused = isPaused

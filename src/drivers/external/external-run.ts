@@ -9,6 +9,7 @@ import { redactPaths } from '#platform/private-paths.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { settleSeconds, type Experiment } from '../../core/experiment/experiment.ts'
 import { runSetup } from '../../core/experiment/run-setup.ts'
+import type { Note } from '../../core/model/effect.ts'
 import { nodeIdsOf, type NodeId } from '../../core/model/identity.ts'
 import type { AbortNote } from '../../core/model/process-note.ts'
 import type { CatalogueText } from '../../core/text/catalogue-text.ts'
@@ -24,6 +25,8 @@ import { ProcessGroups } from './process-groups.ts'
 export type SystemFactory = (context: SystemContext) => ExternalSystem
 
 const noDelay = { from: 0, to: 0 }
+/** Limits the notes that wait for the clock to start. */
+const waitingNotesMax = 10_000
 
 export class ExternalRun {
   /** The setup of the simulation that is passed to `run`. The simulation's events must be passed to `onEvent`. */
@@ -32,6 +35,7 @@ export class ExternalRun {
   readonly #system: ExternalSystem
   readonly #nodes: ReadonlyMap<NodeId, ExternalNode>
   readonly #withOutput = new Set<ExternalNode>()
+  readonly #notes: (readonly [NodeId, Note])[] = []
   readonly #pausedByFault = new Set<NodeId>()
   /** Null until every node is ready. */
   #simulation: Simulation | null = null
@@ -59,12 +63,12 @@ export class ExternalRun {
       nodes: ids,
       config: completeConfig(protocolInfoOf(experiment).configFields, experiment.config),
       processes: this.#processes,
+      note: (node, note) => this.#onNote(node, note),
       abort: (node, reason) => this.#onAbort(node, reason),
     })
     const listener = {
       onOutput: (node: ExternalNode) => this.#onOutput(node),
-      onError: (node: NodeId, error: unknown) =>
-        error instanceof UserError ? this.#onAbort(node, error.sentence) : this.fail(error),
+      onError: (node: NodeId, error: unknown) => this.#onError(node, error),
     }
     this.#nodes = new Map(ids.map((id) => [id, new ExternalNode(id, this.#system, listener)]))
     const setup = runSetup(experiment)
@@ -86,6 +90,7 @@ export class ExternalRun {
       environment: { hopUs: noDelay, syncUs: noDelay },
       settleUs: Math.round(settleSeconds * 1_000_000 + finalUs),
       fingerprinted: false,
+      ...(this.#system.settle !== undefined && { beforeFinalReads: () => void this.#settle() }),
     }
   }
 
@@ -136,6 +141,8 @@ export class ExternalRun {
       else this.#pausedByFault.delete(event.node)
       this.#updatePauses()
     } else if (event.kind === 'injected' || event.kind === 'healed') this.#areLinksChanged = true
+    else if (event.kind === 'wiped') this.#nodes.get(event.node)!.wipe()
+    else if (event.kind === 'completed') this.#system.onCompleted?.(event)
   }
 
   /** Does everything that is due by the wall clock. Call it before and after changing the simulation from outside. */
@@ -181,6 +188,19 @@ export class ExternalRun {
     this.#reject(error)
   }
 
+  async #settle(): Promise<void> {
+    const nodes = [...this.#nodes.values()]
+    try {
+      await Promise.all(nodes.map((node) => node.settled))
+      await this.#system.settle?.()
+      this.advance()
+      if (!this.#isOver) this.#simulation?.beginFinalReads()
+      this.advance()
+    } catch (error) {
+      this.#onError(nodes[0]!.id, error)
+    }
+  }
+
   #watchOverload(simulation: Simulation): OverloadWatch {
     return new OverloadWatch({
       nodes: [...this.#nodes.keys()],
@@ -210,6 +230,15 @@ export class ExternalRun {
   /** The lines of one read from a pipe are recorded together. */
   #onOutput(node: ExternalNode): void {
     this.#withOutput.add(node)
+    this.#advanceSoon()
+  }
+
+  #onNote(node: NodeId, note: Note): void {
+    if (this.#notes.length < waitingNotesMax) this.#notes.push([node, note])
+    this.#advanceSoon()
+  }
+
+  #advanceSoon(): void {
     if (this.#isAdvanceDue) return
     this.#isAdvanceDue = true
     queueMicrotask(() => {
@@ -220,6 +249,7 @@ export class ExternalRun {
 
   /** Returns false if no node had output. */
   #pushOutput(simulation: Simulation): boolean {
+    for (const [node, note] of this.#notes.splice(0)) simulation.note(node, note)
     if (this.#withOutput.size === 0) return false
     const nodes = [...this.#withOutput]
     this.#withOutput.clear()
@@ -238,6 +268,11 @@ export class ExternalRun {
       },
       Math.ceil((atUs - nowUs) / 1000),
     )
+  }
+
+  #onError(node: NodeId, error: unknown): void {
+    if (error instanceof UserError) this.#onAbort(node, error.sentence)
+    else this.fail(error)
   }
 
   #onAbort(node: NodeId, reason: CatalogueText): void {

@@ -1,12 +1,13 @@
 /** The interface between the external driver and a system that runs as processes. */
 import type { SimulationSetup } from '../../core/simulator/simulation.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
-import type { Effect } from '../../core/model/effect.ts'
+import type { Effect, Note } from '../../core/model/effect.ts'
 import type { NodeId } from '../../core/model/identity.ts'
 import type { Input } from '../../core/model/input.ts'
 import type { NodeView } from '../../core/model/node-view.ts'
 import type { StderrNote } from '../../core/model/process-note.ts'
 import type { CatalogueText } from '../../core/text/catalogue-text.ts'
+import type { EventOf } from '../../core/trace/event.ts'
 import type { Config } from '../../core/protocol/contract.ts'
 import type { NetworkRules } from './network/tcp-proxy.ts'
 import type { ProcessGroups } from './process-groups.ts'
@@ -24,6 +25,12 @@ export interface ExternalSystem {
   start(node: NodeId, push: PushEffects): Promise<void>
   input(node: NodeId, input: Input): void
   signal(node: NodeId, what: 'kill' | 'pause' | 'resume'): Promise<void>
+  /** Removes the data of a node that has been killed. */
+  wipe?(node: NodeId): void
+  /** A client's operation has ended. If the client gave up, the system may cancel the request. */
+  onCompleted?(event: EventOf<'completed'>): void
+  /** Called when the faults have healed and no operation is pending. The final reads wait for it. */
+  settle?(): Promise<void>
   /** Called whenever a fault begins or ends, for a system whose nodes have connections of their own. */
   links?(rules: NetworkRules): void
   /** The known state of a running node besides its role. */
@@ -31,7 +38,8 @@ export interface ExternalSystem {
   /** Called once, however the run ends and even while `start` is pending, before the processes are killed. */
   close?(): Promise<void>
   /** Replaces the default workload generators and network latency, and adds services. */
-  readonly setup?: Pick<SimulationSetup, 'operations' | 'sharesSchedule' | 'latencyUs' | 'serve'>
+  readonly setup?: Pick<SimulationSetup, 'operations' | 'sharesSchedule' | 'latencyUs' | 'serve'> &
+    Partial<Pick<SimulationSetup, 'workload'>>
 }
 
 export interface SystemContext {
@@ -40,6 +48,8 @@ export interface SystemContext {
   /** The configuration, with defaults filled in for all of the protocol's fields. */
   readonly config: Config
   readonly processes: ProcessGroups
+  /** Records a note now, even if the node is down or paused. */
+  note(node: NodeId, note: Note): void
   /** Aborts the run because of this node; the run is still saved. `reason` is one or more complete sentences. */
   abort(node: NodeId, reason: CatalogueText): void
 }

@@ -30,6 +30,23 @@ export interface ProcessListener {
   readonly onExit: (reason: CatalogueText) => void
 }
 
+/** The end of a log, for error messages. */
+export class LastLines {
+  /** Oldest first. */
+  readonly lines: string[] = []
+
+  add(line: string): void {
+    const truncated = line.length > lastLineMax ? `${line.slice(0, lastLineMax)}…` : line
+    if (this.lines.push(truncated) > lastLinesMax) this.lines.shift()
+  }
+
+  /** Appends the lines, if there are any, to a complete sentence. */
+  appendTo(problem: CatalogueText): CatalogueText {
+    const lines = this.lines.map((line) => `\n  ${line}`).join('')
+    return lines === '' ? problem : textFor('process.withLastLines', { problem, lines })
+  }
+}
+
 export class NodeProcess {
   readonly pid: number
   /** Resolves when the process has exited and the rest of its group has been killed. */
@@ -37,7 +54,7 @@ export class NodeProcess {
   readonly #child: ChildProcessWithoutNullStreams
   /** Null once the process has been killed or has failed. */
   #listener: ProcessListener | null
-  readonly #lastLines: string[] = []
+  readonly #lastLines = new LastLines()
   /** The buffered input of the current event loop turn. */
   #batch = ''
   #hasExited = false
@@ -78,13 +95,17 @@ export class NodeProcess {
 
   /** The end of its standard error, oldest first. */
   get lastLines(): readonly string[] {
-    return this.#lastLines
+    return this.#lastLines.lines
+  }
+
+  /** Null while it runs, and if a signal ended it. */
+  get exitCode(): number | null {
+    return this.#child.exitCode
   }
 
   /** Appends the last log lines, if there are any, to a complete sentence. */
   withLastLines(problem: CatalogueText): CatalogueText {
-    const lines = this.#lastLines.map((line) => `\n  ${line}`).join('')
-    return lines === '' ? problem : textFor('process.withLastLines', { problem, lines })
+    return this.#lastLines.appendTo(problem)
   }
 
   /**
@@ -134,8 +155,7 @@ export class NodeProcess {
   #readLog(stream: Readable): void {
     const onLine = (written: string, isTruncated: boolean): void => {
       const line = redactPaths(written)
-      const truncated = line.length > lastLineMax ? `${line.slice(0, lastLineMax)}…` : line
-      if (this.#lastLines.push(truncated) > lastLinesMax) this.#lastLines.shift()
+      this.#lastLines.add(line)
       if (isWanted()) this.#listener?.onStderr(isTruncated ? `${line}…` : line)
     }
     const isWanted = (): boolean => this.#listener?.wantsStderr?.() !== false

@@ -37,7 +37,7 @@ export class ProcessGroups {
   readonly #folder = temporaryFolder()
   readonly #processes = new Set<NodeProcess>()
   readonly #running = new Map<number, ChildProcessWithoutNullStreams>()
-  readonly #pids = new Map<NodeId, number>()
+  readonly #nodes = new Map<number, NodeId>()
   /** The prefix of every process tag of this run. */
   readonly #runTag = `${randomUUID()}/`
   readonly #closing = new AbortController()
@@ -76,7 +76,7 @@ export class ProcessGroups {
       }
       const child = spawn(program.file, program.args, options)
       if (child.pid === undefined) throw (await once(child, 'error'))[0]
-      if (node !== undefined) this.#pids.set(node, child.pid)
+      if (node !== undefined) this.#nodes.set(child.pid, node)
       return this.#watch(new NodeProcess(child, child.pid, listener), child, tag)
     } catch (error) {
       const interpreter =
@@ -89,14 +89,12 @@ export class ProcessGroups {
 
   /** The time that each thread of a running node has waited for a CPU. */
   waitsOf(node: NodeId): Waits {
-    const pid = this.#pids.get(node)
-    return pid !== undefined && this.#running.has(pid) ? processWaits(pid) : new Map()
+    return new Map(this.pidsOf(node).flatMap((pid) => [...processWaits(pid)]))
   }
 
   /** The running processes that were started for a node. */
   pidsOf(node: NodeId): number[] {
-    const pid = this.#pids.get(node)
-    return pid !== undefined && this.#running.has(pid) ? [pid] : []
+    return [...this.#nodes].flatMap(([pid, owner]) => (owner === node ? [pid] : []))
   }
 
   /** While their output is not read, the processes block as soon as their pipes are full. */
@@ -125,6 +123,7 @@ export class ProcessGroups {
     void started.exited.then(() => {
       killTagged(tag)
       this.#running.delete(started.pid)
+      this.#nodes.delete(started.pid)
       update()
     })
     return started

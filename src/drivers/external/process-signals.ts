@@ -52,18 +52,33 @@ export function checkCanPause(): void {
   if (isWindows) throw new UserError(textFor('process.cannotPauseOnWindows'))
 }
 
-/** SIGSTOP is asynchronous: on Linux this resolves when every thread of the leader has stopped. */
+/**
+ * Stops the group, and on Linux also its descendants: each of PostgreSQL's processes leads a group of its own. SIGSTOP
+ * is asynchronous, so on Linux this resolves when all their threads have stopped.
+ */
 export async function stopGroup(leader: number): Promise<void> {
   checkCanPause()
   signal(-leader, 'SIGSTOP')
   const untilMs = performance.now() + stopWaitMsMax
-  const isRunning = (): boolean =>
-    statusesIn(`/proc/${leader}/task`).some(({ state }) => !'TtZX'.includes(state))
-  while (isRunning() && performance.now() < untilMs) await setTimeout(1)
+  const isRunning = (id: number): boolean =>
+    statusesIn(`/proc/${id}/task`).some(({ state }) => !'TtZX'.includes(state))
+  const stopped = new Set<number>()
+  // The search repeats, because a process may fork until it has stopped.
+  while (performance.now() < untilMs) {
+    const found = [...descendantsOf(leader)].filter((id) => !stopped.has(id))
+    if (found.length === 0) return
+    for (const id of found) {
+      signal(id, 'SIGSTOP')
+      stopped.add(id)
+    }
+    while (found.some(isRunning) && performance.now() < untilMs) await setTimeout(1)
+  }
 }
 
 export function continueGroup(leader: number): void {
-  if (!isWindows) signal(-leader, 'SIGCONT')
+  if (isWindows) return
+  for (const id of descendantsOf(leader)) signal(id, 'SIGCONT')
+  signal(-leader, 'SIGCONT')
 }
 
 function signal(target: number, name: NodeJS.Signals): void {

@@ -1,5 +1,6 @@
 import type { Launch } from '../../contract/launch.ts'
 import { required } from '../../core/base/assert.ts'
+import { AdapterSystem } from './adapter/adapter-system.ts'
 import { LocalCluster } from './etcd/local-cluster.ts'
 import { RemoteCluster } from './etcd/remote-cluster.ts'
 import type { ExternalSystem, SystemContext } from './external-system.ts'
@@ -10,6 +11,7 @@ type Factory<L extends Launch> = (launch: L, context: SystemContext) => External
 const systems: { readonly [L in Launch as L['system']]?: Factory<L> } = {
   etcd: ({ cluster }, context) =>
     cluster === undefined ? new LocalCluster(context) : new RemoteCluster(cluster, context),
+  module: (launch, context) => new AdapterSystem(launch, context),
   maelstrom: (launch, context) => new MaelstromSystem(launch, context),
 }
 

@@ -8,13 +8,19 @@ import { tagVariable } from './process-signals.ts'
 
 /**
  * The watchdog's script. Each input line lists the live process groups, and the input ends when Faultline exits. The
- * script then kills those groups and, where /proc exists, all tagged processes. It repeats until none is left, so that
- * no process writes to the folder after its removal.
+ * script then kills those groups and, where /proc exists, their descendants and all tagged processes. A tag alone is not
+ * enough, because a server may overwrite its environment. It repeats until none is left, so that no process writes to
+ * the folder after its removal.
  */
 const script = `
 trap "" HUP INT TERM
 while read -r line; do groups=$line; done
-for group in $groups; do kill -s KILL -- "-$group"; done
+kill_tree() {
+  kill -s STOP "$1"
+  for child in $(cat /proc/"$1"/task/*/children); do kill_tree "$child"; done
+  kill -s KILL "$1"
+}
+for group in $groups; do kill_tree "$group"; kill -s KILL -- "-$group"; done
 round=0
 while [ $((round += 1)) -le 100 ]; do
   files=$(grep -lsF -e "$1" /proc/[0-9]*/environ)

@@ -12,6 +12,7 @@ import {
 import { nodeIdsOf, type Address, type NodeId } from '../../model/identity.ts'
 import { problemAt, textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { ProtocolInfo } from '../../protocol/contract.ts'
+import { systemProtocol } from '../../protocol/external/system-manifest.ts'
 import { diskFaultProblem } from './disk-problem.ts'
 import type { Experiment } from '../experiment.ts'
 import { siteNameOf, targetedSite, type Site } from '../../model/sites.ts'
@@ -20,7 +21,7 @@ import { isSelector } from '../../fault/selector.ts'
 /** The first problem, such as `target: "n9" does not exist, …`, or null. Assumes the right shape. */
 export function faultProblem(
   fault: Fault,
-  experiment: Pick<Experiment, 'nodes' | 'nodeNames' | 'sites' | 'config' | 'unsafe'> & {
+  experiment: Pick<Experiment, 'nodes' | 'nodeNames' | 'sites' | 'config' | 'unsafe' | 'system'> & {
     readonly durationSeconds?: number
   },
   info: ProtocolInfo,
@@ -30,6 +31,18 @@ export function faultProblem(
     return problemAt(
       'untilMs',
       textFor('experiment.endNotAfterStart', { untilMs: fault.untilMs, atMs: fault.atMs }),
+    )
+  if (
+    fault.kind === 'crash' &&
+    fault.permanent === true &&
+    (info.id !== systemProtocol || fault.untilMs !== null)
+  )
+    return problemAt('permanent', textFor('adapter.permanentNeedsSystem'))
+  const actions = experiment.system?.actions ?? []
+  if (fault.kind === 'action' && actions.length > 0 && !actions.includes(fault.name))
+    return problemAt(
+      'name',
+      textFor('adapter.unknownAction', { name: fault.name, actions: actions.join(', ') }),
     )
   const siteProblem = siteTargetProblem(fault, experiment.sites ?? [])
   if (siteProblem !== null) return siteProblem

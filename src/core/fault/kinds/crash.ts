@@ -3,8 +3,11 @@ import type { FaultDefinition } from './fault-definition.ts'
 
 declare module '../../model/fault.ts' {
   interface FaultSettings {
-    /** Without `sync`, the seed decides whether a sync that is in progress completes. */
-    crash: { readonly target: Target; readonly sync?: 'lost' }
+    /**
+     * Without `sync`, the seed decides whether a sync that is in progress completes. With `permanent`, a node of a real
+     * system stays down for the final reads.
+     */
+    crash: { readonly target: Target; readonly sync?: 'lost'; readonly permanent?: boolean }
   }
 }
 

@@ -44,6 +44,8 @@ export type FaultField = {
     }
   /** One of the protocol's tables; forms start with none selected. */
   | { readonly kind: 'table'; readonly initialValue: '' }
+  /** One of the actions of a real system. */
+  | { readonly kind: 'action'; readonly initialValue: '' }
 )
 
 export const probability: FaultField = {

@@ -1,3 +1,4 @@
+export { action } from './operator-commands.ts'
 export { addLearner as 'add-learner' } from './operator-commands.ts'
 export { addMember as 'add-member' } from './operator-commands.ts'
 export { bandwidth } from './bandwidth.ts'

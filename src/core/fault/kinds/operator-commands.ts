@@ -11,6 +11,8 @@ declare module '../../model/fault.ts' {
     'remove-member': { readonly target: Target }
     /** Manual failover: the target is ordered to take over, regardless of the current leader. */
     promote: { readonly target: Target }
+    /** One of the actions of a real system's adapter. */
+    action: { readonly target: Target; readonly name: string }
   }
 }
 
@@ -80,5 +82,16 @@ export const promote: FaultDefinition<'promote'> = {
   draw,
   begin(active, node, { actuator, isUp }) {
     if (isUp(node)) sendCommand(active, actuator, node, { kind: 'promote' })
+  },
+}
+
+export const action: FaultDefinition<'action'> = {
+  group: 'order',
+  targetType: 'nodes',
+  command: 'action',
+  fields: [{ kind: 'action', name: 'name', initialValue: '' }],
+  draw: () => ({ target: 'random', name: '' }),
+  begin(active, node, { actuator, isUp }) {
+    if (isUp(node)) sendCommand(active, actuator, node, { kind: 'action', name: active.fault.name })
   },
 }

@@ -2,7 +2,6 @@
 import type { Note } from '../../model/effect.ts'
 import type { FaultKind } from '../../model/fault.ts'
 import type { NodeId } from '../../model/identity.ts'
-import type { AdminCommand } from '../../model/input.ts'
 import { isRoleNote } from '../../model/note.ts'
 import { systemNodesMax, systemWorkloads } from '../../model/system-bounds.ts'
 import { systemNoteOf } from '../../model/system-note.ts'
@@ -40,7 +39,7 @@ function undescribed(settings: Config): SystemManifest {
 function createInfo(system: SystemManifest, title: string, hasActions: boolean): ProtocolInfo {
   const faults: FaultKind[] = ['crash', 'pause', 'wipe', 'rolling-restart']
   if (system.network !== 'none') faults.push('partition', 'clog', 'delay')
-  if (hasActions) faults.push('action' as FaultKind)
+  if (hasActions) faults.push('action')
   return createExternalInfo({
     id: systemProtocol,
     family: 'custom',
@@ -61,7 +60,7 @@ function createInfo(system: SystemManifest, title: string, hasActions: boolean):
     workloads: system.workloads,
     leaderless: !system.hasRoles,
     ...(!system.hasCas && { rejectsCas: true }),
-    administers: hasActions ? ['action' as AdminCommand['kind']] : [],
+    administers: hasActions ? ['action'] : [],
     explain,
     names: { invariant: [], mutant: [] },
   })

@@ -26,3 +26,13 @@ export interface SystemManifest {
   /** How the proxies tell callers apart. With `none`, the nodes connect directly, and there are no network faults. */
   readonly network: 'socket' | 'per-peer' | 'none'
 }
+
+/** A setting whose default is text stays text, although `--set config.w=1` gives a number. */
+export function typedConfig(config: Config, defaults: Config): Config {
+  return Object.fromEntries(
+    Object.entries(config).map(([name, value]) => [
+      name,
+      typeof defaults[name] === 'string' ? String(value) : value,
+    ]),
+  )
+}

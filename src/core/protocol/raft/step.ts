@@ -132,6 +132,7 @@ function onAdminCommand(node: RaftNode, command: AdminCommand): void {
     case 'snapshot':
       return onSnapshotCommand(node)
     case 'promote':
+    case 'action':
       // Not supported: leadership changes only by transfer or election.
       return
     default:

@@ -25,7 +25,7 @@ export interface NetworkOptions extends Omit<ProxyPlan, 'routes'> {
 export function proxyMethod(
   addressing: 'shared' | 'per-peer' = 'shared',
   platform: string = process.platform,
-): ProxyMethod {
+): Exclude<ProxyMethod, 'header'> {
   if (platform === 'linux') return 'socket'
   return addressing === 'per-peer' ? 'per-peer' : 'none'
 }

@@ -1,0 +1,57 @@
+/** Prepares an experiment for the real system that an adapter describes. */
+import { redactPaths } from '#platform/private-paths.ts'
+import { launchText, type ModuleLaunch } from '../../contract/launch.ts'
+import { UserError } from '../../contract/user-error.ts'
+import { required } from '../../core/base/assert.ts'
+import type { ExperimentFile } from '../../core/experiment/experiment-file.ts'
+import { kindOfFault } from '../../core/fault/kinds/index.ts'
+import type { Fault } from '../../core/model/fault.ts'
+import type { Config } from '../../core/protocol/contract.ts'
+import { typedConfig, type SystemManifest } from '../../core/protocol/external/system-manifest.ts'
+import { textFor } from '../../core/text/catalogue-text.ts'
+import { driverOf } from '../run/driver-of.ts'
+
+/** Runs the adapter's code in a process of its own, so only the user may have named `path`. */
+export function describeSystem(path: string, config: Config, signal?: AbortSignal): Promise<SystemManifest> {
+  const external = driverOf('external')
+  return required(external.describeSystem?.(path, config, signal), 'The external driver describes systems.')
+}
+
+/**
+ * Returns the fields with the adapter's manifest in place of any stored one, and with the defaults for real systems.
+ * They are not validated.
+ */
+export async function withSystem(
+  path: string,
+  fields: Partial<ExperimentFile>,
+  signal?: AbortSignal,
+): Promise<{ readonly file: ExperimentFile & { system: SystemManifest }; readonly launch: ModuleLaunch }> {
+  const { protocol = 'system', config = {}, workload = {} } = fields
+  if (protocol !== 'system') throw new UserError(textFor('adapter.otherProtocol', { protocol }))
+  const system = await describeSystem(path, config, signal)
+  checkCanInject(fields.faults ?? [], system)
+  const timeoutMs = workload.policy?.timeoutMs ?? 1_500
+  const file: ExperimentFile & { system: SystemManifest } = {
+    name: system.name,
+    ...fields,
+    protocol,
+    system,
+    config: typedConfig(config, system.settings),
+    launched: redactPaths(launchText([path])),
+    workload: {
+      clients: 3 * (fields.nodes ?? system.nodes),
+      ratePerSecond: 100,
+      targeting: 'home',
+      ...workload,
+      mix: { ...(!system.hasCas && { cas: 0 }), ...workload.mix },
+      policy: { timeoutMs, giveUpMs: 2 * timeoutMs, retries: 0, ...workload.policy },
+    },
+  }
+  return { file, launch: { system: 'module', path } }
+}
+
+/** Refuses network faults, with the reason, where no proxy can tell the nodes apart. */
+export function checkCanInject(faults: readonly Fault[], { network }: SystemManifest): void {
+  if (network === 'none' && faults.some(({ kind }) => kindOfFault(kind).group === 'network'))
+    throw new UserError(textFor('proxy.needsLinux'))
+}
