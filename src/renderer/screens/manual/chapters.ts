@@ -16,7 +16,15 @@ const chapters = {
     'outages',
     'theory',
   ],
-  systems: ['own-protocols', 'own-protocols-api', 'faultline-d', 'histories', 'maelstrom', 'etcd'],
+  systems: [
+    'own-protocols',
+    'own-protocols-api',
+    'faultline-d',
+    'histories',
+    'systems-api',
+    'maelstrom',
+    'etcd',
+  ],
   teaching: ['teaching', 'labs', 'grading'],
   reference: ['cli', 'limits', 'detection', 'performance', 'compatibility', 'released-names', 'changelog'],
 }
