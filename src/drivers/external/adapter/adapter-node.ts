@@ -37,6 +37,7 @@ export class AdapterNode {
   role: Role | null = null
   /** Why the node is not ready; null if it is. */
   problem: CatalogueText | null = textFor('adapter.notStarted')
+  /** Whether `connect` has succeeded since its last start. */
   hasConnected = false
   readonly #cluster: Cluster
   readonly #processes = new Set<NodeProcess>()
@@ -100,6 +101,7 @@ export class AdapterNode {
   stopWatching(): void {
     this.push = null
     this.role = null
+    this.hasConnected = false
     this.problem = textFor('adapter.notStarted')
   }
 
@@ -171,6 +173,7 @@ export class AdapterNode {
           continue
         }
         await within(roleMsMax, adapter.call('connect', this.id, watcher))
+        if (this.push !== push) return
         this.hasConnected = true
         member = 'role'
         const role = description.hasRoles

@@ -99,6 +99,8 @@ export class AdapterSystem implements ExternalSystem {
     const { push } = node
     const answer = (reply: Reply): void => push?.([{ kind: 'reply', client, seq, reply }])
     this.#cancel(client)
+    // A request that is not sent fails definitely, which keeps the history easy to check.
+    if (!node.hasConnected) return answer({ kind: 'redirected', reason: 'the node is starting', to: null })
     if (!this.#serves(node)) return answer({ kind: 'redirected', reason: 'not the leader', to: null })
     const request = { node, member: members[operation.f] ?? operation.f }
     this.#requests.set(client, request)
