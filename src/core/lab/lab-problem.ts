@@ -220,6 +220,7 @@ function verdictProblem(name: string, experiment: Experiment, isProtocolFree: bo
   const info = protocolInfoOf(experiment)
   const applicable = checkNames({
     workload: experiment.workload.kind,
+    checks: experiment.checks,
     // The student may choose a protocol whose replicas are compared.
     copies: isProtocolFree || info.restMs !== undefined,
     invariants: info.names.invariant.map((id) => ({ id })),

@@ -133,7 +133,7 @@ const checkTable = {
   'broadcast-validity': { kind: 'execution' },
   'broadcast-agreement': { kind: 'execution' },
 
-  // The rest are for imported histories.
+  // The rest are for imported histories. A run gets the first two session guarantees on request.
   sequential: { kind: 'history' },
   fresh: { kind: 'history', requiredCounts: { reads: 'reads', readBack: 'readBack' } },
   'bank-order': { kind: 'history', requiredCounts: { readings: 'reads' }, searchesOrder: true },

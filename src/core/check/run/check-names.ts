@@ -7,6 +7,7 @@ import { isolationLevels } from '../transactions/isolation-level.ts'
 /** Names of the checks that fit the protocol and the workload, in the order of their verdicts. */
 export function checkNames(
   setup: Pick<CheckSetup, 'workload' | 'copies' | 'consistency' | 'maelstrom' | 'system'> & {
+    readonly checks?: CheckSetup['checks']
     readonly invariants: readonly { readonly id: string }[]
   },
 ): string[] {
@@ -14,7 +15,8 @@ export function checkNames(
   if (setup.maelstrom !== undefined)
     return [...new Set([...clientChecks(setup), ...requestableLevels(setup)])]
   const durability = setup.consistency === undefined ? checksWhere(({ kind }) => kind === 'durability') : []
-  return [...clientChecks(setup), ...durability, ...setup.invariants.map(({ id }) => id)]
+  const requested = sessionCheckNames(setup).filter((check) => setup.checks?.includes(check))
+  return [...clientChecks(setup), ...requested, ...durability, ...setup.invariants.map(({ id }) => id)]
 }
 
 /**
@@ -28,6 +30,11 @@ export function clientChecks({
 }: Pick<CheckSetup, 'workload' | 'copies' | 'maelstrom'>): string[] {
   const run = { workload, isMaelstrom: maelstrom !== undefined, isEventuallyConsistent: copies === true }
   return checksWhere(({ appliesTo }) => appliesTo?.(run) === true)
+}
+
+/** The session guarantees, which are checked only if an experiment's `checks` names them. */
+export function sessionCheckNames({ workload }: Pick<CheckSetup, 'workload'>): readonly string[] {
+  return workload === 'register' || workload === 'kv' ? ['read-your-writes', 'monotonic-reads'] : []
 }
 
 /** The isolation levels that a Maelstrom test or a real system may request as checks. */

@@ -3,7 +3,7 @@ import { noWitness, type Verdict } from '../../model/verdict.ts'
 import { historyOf, type HistoryOperation } from '../../trace/history.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { Assurance } from './assurance.ts'
-import { checkNames, clientChecks } from './check-names.ts'
+import { checkNames, clientChecks, sessionCheckNames } from './check-names.ts'
 import type { CheckSetup } from './check-setup.ts'
 import { dispatchChecks, type CheckContext, type DispatchOptions } from '../dispatch.ts'
 import { checkInvariants } from './invariant.ts'
@@ -38,7 +38,10 @@ export function checkTrace(
   const events = isMonitored ? [] : trace
   const monitor = isMonitored ? trace.processes : monitorProcesses(setup, trace)
   const assurance = isMonitored ? trace.assurance : collectAssurance(setup, trace)
-  const clientCheckNames = setup.maelstrom === undefined && assurance === null ? clientChecks(setup) : checks
+  const clientCheckNames =
+    setup.maelstrom === undefined && assurance === null
+      ? [...clientChecks(setup), ...sessionCheckNames(setup)]
+      : checks
   const isCancelled = (): boolean => options.cancelled?.() === true
   const invariants = setup.invariants.filter(({ id }) => checks.includes(id))
   /** The verdicts of all invariants, computed when the first is needed. */
@@ -94,6 +97,8 @@ function withViolationTime(verdict: Verdict, history: readonly HistoryOperation[
 
 function isGuaranteed(name: string, { promises, workload, copies }: CheckSetup): boolean {
   const clientCheckNames = clientChecks(copies === undefined ? { workload } : { workload, copies })
+  // Linearizability implies the session guarantees.
+  if (sessionCheckNames({ workload }).includes(name)) return promises?.includes('linearizable') ?? true
   return (
     promises === undefined || promises === null || promises.includes(name) || !clientCheckNames.includes(name)
   )

@@ -1,13 +1,14 @@
 /** The checker behind each check of a run. */
 import { assert } from '../../base/assert.ts'
 import type { ClientCheckName } from '../../model/check-table.ts'
+import { toRecordedHistory } from '../../history/recorded-operation.ts'
 import type { Verdict } from '../../model/verdict.ts'
 import type { HistoryOperation } from '../../trace/history.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { checkAgreement } from './agreement.ts'
 import type { Assurance } from './assurance.ts'
 import type { CheckBudget } from '../check-budget.ts'
-import { requestableLevels } from './check-names.ts'
+import { requestableLevels, sessionCheckNames } from './check-names.ts'
 import type { CheckSetup } from './check-setup.ts'
 import { checkConverged, checkSystemConverged } from './converged.ts'
 import { checkDurableBeforeSend } from './durable-before-send.ts'
@@ -26,6 +27,8 @@ import {
 import type { MaelstromInput } from '../maelstrom/maelstrom-input.ts'
 import { checkOkFraction } from '../maelstrom/ok-fraction.ts'
 import type { ProcessMonitor } from '../maelstrom/process-monitor.ts'
+import { sessionChecks } from '../session/session-checks.ts'
+import { withEvents } from '../workload/workload-check.ts'
 import { checkOrSet } from './or-set.ts'
 import { checkIsolationLevel } from './run-isolation.ts'
 import { checkSiblings } from './siblings.ts'
@@ -100,6 +103,7 @@ const runCheckers: { readonly [check in ClientCheckName | 'durable-before-send']
 /** Runs a check that applies to the run (see `checkNames`) and is not an invariant of its protocol. */
 export function runBuiltInCheck(check: string, input: RunCheckInput): Verdict {
   const { setup, monitor } = input
+  if (sessionCheckNames(setup).includes(check)) return checkSessions(check, input)
   // One checker decides every isolation level.
   const name = requestableLevels(setup).includes(check) ? 'strict-serializable' : check
   const { standard, maelstrom } = runCheckers[name as keyof typeof runCheckers]
@@ -116,4 +120,9 @@ export function runBuiltInCheck(check: string, input: RunCheckInput): Verdict {
     monitor,
   }
   return withClientNodes(maelstrom?.(maelstromInput, check) ?? runStandard(), maelstromInput)
+}
+
+function checkSessions(check: string, { history, budget, progress }: RunCheckInput): Verdict {
+  const input = { history: toRecordedHistory(history), budget, progress, extraOptions: { level: null } }
+  return withEvents(sessionChecks[check]!(input), history)
 }

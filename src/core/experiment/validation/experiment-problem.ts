@@ -114,6 +114,7 @@ export function checksProblem(
   if (checks === null) return null
   const applicable = checkNames({
     workload: workload.kind,
+    checks,
     invariants: protocol.names.invariant.map((id) => ({ id })),
     copies: protocol.restMs !== undefined,
     consistency: protocol.code?.manifest.consistency,
