@@ -19,7 +19,8 @@ const stage = useStageView()
 const workbench = useWorkbench()
 /** Labs ask about the checks, so these take the place that the timeline leaves below the summary. */
 const showsChecks = computed(() => stage.view === 'summary' && workbench.mode !== 'empty')
-const rows = usePanes('labRows', [53, 47])
+/** In a window of 720 px, the stage has room for two rows of cards. */
+const rows = usePanes('labRows', [56, 44])
 </script>
 
 <template>
