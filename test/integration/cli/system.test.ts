@@ -1,0 +1,188 @@
+/** Tests `run --system` and `system check` with the HTTP template, and with small adapters that keep their data in memory. */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, test } from 'vitest'
+import { readRunFile } from '../../../src/host/recording/run-file.ts'
+import { resourcesFolder } from '../../../src/platform/node/shipped.ts'
+import { cliProgram, faultline } from '../../bundle.ts'
+import { scaledTimeout } from '../../patience.ts'
+import { isSoak } from '../../soak.ts'
+import { scratchFolder } from '../../unit/host/scratch-folder.ts'
+
+const http = join(resourcesFolder, 'systems/http')
+
+/** `members` replace those of a correct one-node system, whose process records its id, a child's id and its folder. */
+function writeAdapter(members: string) {
+  const folder = scratchFolder()
+  const [path, ids, out] = ['adapter.ts', 'ids', 'run.faultline'].map((name) => join(folder, name)) as [
+    string,
+    string,
+    string,
+  ]
+  // Like PostgreSQL's, the child leads its own session and has no tag in its environment.
+  const script = `echo started; env -i setsid sleep 600 & echo "$$ $! $PWD" >> ${ids}; wait`
+  writeFileSync(
+    path,
+    `import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+    const data = new Map<string, number>(), ids = ${JSON.stringify(ids)}
+    const read = async (_: unknown, key: string) => data.get(key) ?? null
+    const write = async (_: unknown, key: string, value: number) => data.set(key, value)
+    export default { ...{
+      name: 'memory', nodes: 1, ports: ['client'], settleMs: 0, register: { read, write },
+      start: () => [{ command: ['sh', '-c', ${JSON.stringify(script)}] }],
+      connect: () => null,
+      role: async () => (existsSync(ids) ? { leads: true } : null),
+    }, ${members} }`,
+  )
+  const started = (): string[][] =>
+    (existsSync(ids) ? readFileSync(ids, 'utf8') : '')
+      .split('\n')
+      .slice(0, -1)
+      .map((line) => line.split(' '))
+  const left = (): string[] =>
+    started().flatMap(([leader, child, data]) => [
+      ...[leader!, child!].filter((id) => !'ZX'.includes(stateOf(id))),
+      ...[data!].filter(existsSync),
+    ])
+  return { path, out, started, left }
+}
+
+function stateOf(id: string): string {
+  try {
+    return /\) (\w) /.exec(readFileSync(`/proc/${id}/stat`, 'utf8'))![1]!
+  } catch {
+    return 'X'
+  }
+}
+
+const poll = <T>(read: () => T) => expect.poll(read, { timeout: scaledTimeout(20_000) })
+
+describe.runIf(process.platform === 'linux')('a real system', () => {
+  test.each([
+    ['register: { read }', /register is \{ read: .*expected \{ read\(\), write\(\), cas\?\(\) \}/],
+    ["name: await import('no-such-client')", /npm install no-such-client/],
+    ...(isSoak ? [['conect() {}', /conect is not a member of an adapter, expected connect\./] as const] : []),
+  ])('an adapter with %s is refused before anything starts', async (members, message) => {
+    const { path, started } = writeAdapter(members)
+    const { code, err } = await faultline('run', '--system', path)
+    expect([code, err, started()]).toEqual([1, expect.stringMatching(message), []])
+  })
+
+  const failures: [string, RegExp][] = [
+    [
+      "register: { write, read: async () => '5' }",
+      /n1: register\.read returned '5', expected number \| null\. Its last lines:\n {2}started/,
+    ],
+    [
+      "start: () => [{ command: ['sh', '-c', 'echo port in use; exit 3'] }]",
+      /n1: sh exited with code 3\. Its last lines:\n {2}port in use/,
+    ],
+    [
+      "install: 'apt install it', start: () => [{ command: ['no-such-engine'] }]",
+      /n1: .*no-such-engine.*apt install it/,
+    ],
+    ['startTimeoutMs: 300, role: async () => null', /n1: not ready after 0\.3 s/],
+    [
+      "prepare: (node) => node.exec(['sh', '-c', 'echo disk full; exit 1'])",
+      /n1: prepare failed: sh exited with code 1[^]*disk full/,
+    ],
+    [
+      'register: { write, read: async () => missing }',
+      /n1: .*ReferenceError: missing is not defined \(adapter\.ts:10\)/,
+    ],
+    ['register: { write, read: async () => process.exit(4) }', /adapter's process exited with code 4/],
+    ['startTimeoutMs: 300, register: { write, read() { for (;;); } }', /adapter did not respond for 10 s/],
+  ]
+  test.each(isSoak ? failures : failures.slice(0, 3))(
+    '%s ends the run, which is saved',
+    async (members, message) => {
+      const { path, out, left } = writeAdapter(members)
+      const { code, err } = await faultline('run', '--system', path, '--out', out)
+      expect([code, err]).toEqual([1, expect.stringMatching(message)])
+      expect(readRunFile(out).verdicts.map(({ answer }) => answer)).not.toContain('ok')
+      await poll(left).toEqual([])
+    },
+  )
+
+  test('the final reads wait for settleMs, and so see a loss that follows the workload', async () => {
+    const { path, left } = writeAdapter(`settleMs: 600, workloads: ['set'], set: {
+      add: async (_, key, value) => data.set(key + ' ' + value, value).set('last', Date.now()),
+      read: async (_, key) => Date.now() - data.get('last') >= 600 ? [] : [...data].filter(([name]) => name.startsWith(key)).map(([, value]) => value),
+    }`)
+    const { code, out } = await faultline('run', '--system', path, '--duration', '0.5')
+    expect([code, out]).toEqual([2, expect.stringMatching(/lost/)])
+    await poll(left).toEqual([])
+  })
+
+  test('a wipe empties the folder and prepares it again, and an action runs on its target', async () => {
+    const { path, out, started } = writeAdapter(`
+      prepare: ({ folder }) => writeFileSync(folder + '/data', '', { flag: 'wx' }),
+      actions: { mark: (_, node) => writeFileSync(ids + '.mark', node.name) }`)
+    const faults = [
+      { kind: 'wipe', target: 'n1', atMs: 100, untilMs: 200 },
+      { kind: 'action', name: 'mark', target: 'n1', atMs: 300 },
+    ]
+    const { err } = await faultline(
+      'run',
+      '--system',
+      path,
+      '--duration',
+      '0.5',
+      '--set',
+      `faults=${JSON.stringify(faults)}`,
+    )
+    expect(err).not.toMatch(/faultline:/)
+    expect(started()).toHaveLength(2)
+    expect(readFileSync(join(out, '../ids.mark'), 'utf8')).toBe('n1')
+  })
+
+  test.each(isSoak ? (['SIGKILL', 'SIGINT'] as const) : (['SIGKILL'] as const))(
+    'a pause stops the whole process tree, and nothing is left after %s',
+    async (signal) => {
+      const { path, started, left } = writeAdapter('')
+      const faults = 'faults=[{"kind":"pause","target":"n1","atMs":100}]'
+      const run = spawn(
+        process.execPath,
+        [...cliProgram, 'run', '--system', path, '--duration', '600', '--set', faults],
+        { stdio: 'ignore' },
+      )
+      try {
+        await poll(() => started()[0]?.slice(0, 2).map(stateOf)).toEqual(['T', 'T'])
+      } finally {
+        run.kill(signal)
+      }
+      await once(run, 'exit')
+      await poll(left).toEqual([])
+    },
+  )
+
+  test('an experiment alone starts nothing', async () => {
+    const { code, err } = await faultline('run', join(http, 'experiment.json'))
+    expect([code, err]).toEqual([1, expect.stringMatching(/name it with `faultline run --system`/)])
+  })
+
+  test("the HTTP template's replica gives stale reads while it is cut off", async () => {
+    const run = ['run', join(http, 'experiment.json'), '--system', join(http, 'http.ts')]
+    const { code, out } = await faultline(
+      ...run,
+      '--set',
+      'nodes=2',
+      '--set',
+      'workload.ratePerSecond=20',
+      '--duration',
+      '4',
+    )
+    expect([code, out]).toEqual([2, expect.stringMatching(/Stale read/)])
+  })
+
+  test.runIf(isSoak)(
+    'system check passes the HTTP template',
+    async () => {
+      const { code, out } = await faultline('system', 'check', join(http, 'http.ts'))
+      expect([code, out.match(/^ok /gm)?.length]).toEqual([0, 7])
+    },
+    scaledTimeout(120_000),
+  )
+})
