@@ -72,7 +72,8 @@ async function update(
 /** The button of a move disappears with it. The focus then goes to the result, or to the newest message. */
 async function keepFocus(): Promise<void> {
   await nextTick()
-  if (root.value === null || root.value.contains(document.activeElement)) return
+  const focused = document.activeElement
+  if (root.value === null || (root.value.contains(focused) && !focused!.matches(':disabled'))) return
   const newest = `[data-message="${view.value?.position.messages.at(-1)?.id}"] [data-move]`
   const targets = ['[data-result]', ...(moves.value.length > 0 ? [newest, '[data-move]'] : []), 'h1']
   targets.flatMap((selector) => root.value!.querySelector<HTMLElement>(selector) ?? [])[0]?.focus()
