@@ -165,11 +165,12 @@ export function addServeCommand({ program, signal }: CommandContext): void {
     .addOption(dataOption())
     .option('--open', 'help.common.open')
     .option('--run <run>', 'help.serve.run')
-    .action(async ({ port, open, run }: ServeFlags) => {
+    .option('--system <file>', 'help.serve.system')
+    .action(async ({ port, open, run, system }: ServeFlags) => {
       const runFile = run === undefined ? undefined : (await import('./run-source.ts')).runPath(run)
       const { serve } = await import('../server/serve.ts')
       const args = [...(port === undefined ? [] : [`--port=${port}`]), ...(open === true ? ['--open'] : [])]
-      await serve(args, signal ?? new AbortController().signal, runFile)
+      await serve(args, signal ?? new AbortController().signal, runFile, system)
     })
 }
 
@@ -270,6 +271,7 @@ interface ReplayFlags extends ListFlags {
   readonly anyway?: boolean
 }
 interface ServeFlags {
+  readonly system?: string
   readonly port?: number
   readonly open?: boolean
   readonly run?: string

@@ -133,6 +133,13 @@ const channelTable = {
   /** The path that the user chooses in the system's file dialog; null if they cancel or the shell has none. */
   'maelstrom.chooseProgram': channel().returns<string | null>(),
 
+  /** The path of the adapter that the user has chosen, or null. No channel takes such a path. */
+  'system.adapter': channel().returns<string | null>(),
+  /** Lets the user choose the adapter in the system's file dialog; null if they cancel or the shell has none. */
+  'system.choose': channel().returns<string | null>(),
+  /** Loads the chosen adapter, and returns an experiment with its defaults. */
+  'system.experiment': channel().returns<Experiment>(),
+
   /**
    * Starts an experiment as the current session. The previous session is stopped; its run stays saved if it had
    * finished.
@@ -146,6 +153,8 @@ const channelTable = {
     experiment,
     parameter<Program>('program', record({ bin: text(4_096, 1), args: list(text(10_000), 1_000) })),
   ).returns<SessionState>(),
+  /** Starts an experiment on a real system as the current session, with the chosen adapter. */
+  'session.launchSystem': channel(experiment).returns<SessionState>(),
   'session.get': channel().returns<SessionFrame | null>(),
   /**
    * Reports that a run's frames up to this number are handled. From then on, the host merges the frames that the client

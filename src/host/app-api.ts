@@ -3,6 +3,7 @@ import type { About } from '../contract/api.ts'
 import type { ApiSection, AppApi } from '../contract/channels.ts'
 import { runFileAddress } from '../contract/run.ts'
 import { withLegacyNotation } from '../core/trace/injection.ts'
+import { systemProtocol } from '../core/protocol/external/system-manifest.ts'
 import type { Workbench } from './run/workbench.ts'
 import { driverKinds } from './run/driver-of.ts'
 import type { TheoryService } from './theory/theory-service.ts'
@@ -10,7 +11,9 @@ import type { CampaignService } from './campaigns/campaign-service.ts'
 import type { CodeService } from './code/code-service.ts'
 import type { DataFolder } from './data-folder.ts'
 import { DraftStore, validDraft } from './draft-store.ts'
-import { parseExperiment, runnableExperiment, validExperiment } from './experiments/experiment-text.ts'
+import { ChosenAdapter } from './experiments/chosen-adapter.ts'
+import { experimentFileOf, parseExperiment, runnableExperiment, validExperiment } from './experiments/experiment-text.ts'
+import { parseJson } from './user-json.ts'
 import { linkedText, linkOf } from './experiments/experiment-link.ts'
 import { maelstromExperiment } from './experiments/maelstrom-experiment.ts'
 import { maelstromSamples } from './experiments/maelstrom-samples.ts'
@@ -42,6 +45,7 @@ export function createAppApi(
   const warn = (sentence: string): void => console.warn(`faultline: skipped: ${sentence}`)
   const presets = readPresets(warn)
   const drafts = new DraftStore(folder.draft, validDraft)
+  const adapter = new ChosenAdapter(options.adapter, options.chooseFile)
   const about: About = {
     version: appVersion(),
     shell: options.shell,
@@ -59,9 +63,19 @@ export function createAppApi(
     'maelstrom.samples': async () => maelstromSamples(),
     'maelstrom.experiment': async (form) => maelstromExperiment(form),
     'maelstrom.chooseProgram': async () => options.chooseFile?.() ?? null,
-    'experiments.parse': async (text) => parseExperiment(linkedText(text) ?? text),
+    'system.adapter': async () => adapter.path,
+    'system.choose': () => adapter.choose(),
+    'system.experiment': async () => (await adapter.prepare({})).experiment,
+    async 'experiments.parse'(text) {
+      const linked = linkedText(text)
+      if (linked !== null) return parseExperiment(linked)
+      const file = experimentFileOf(parseJson(text))
+      // Only the adapter knows the defaults of a real system. A link never makes it run.
+      const isUndescribed = file.protocol === systemProtocol && file.system === undefined
+      return isUndescribed ? (await adapter.prepare(file)).experiment : validExperiment(file)
+    },
     'experiments.link': async (experiment) => linkOf(validExperiment(experiment)),
-    ...sessionApi(workbench),
+    ...sessionApi(workbench, adapter),
     ...runsApi(library, workbench, uploads, options.pdf),
     ...historiesApi(histories),
     ...campaignsApi(campaigns, library, uploads),
@@ -79,11 +93,15 @@ export function createAppApi(
   }
 }
 
-function sessionApi(workbench: Workbench): ApiSection<'session'> {
+function sessionApi(workbench: Workbench, adapter: ChosenAdapter): ApiSection<'session'> {
   return {
     'session.start': async (experiment) => (await workbench.start(runnableExperiment(experiment))).state,
     async 'session.launch'(input, program) {
       const { experiment, launch } = programLaunch(validExperiment(input), program)
+      return (await workbench.start(experiment, launch)).state
+    },
+    async 'session.launchSystem'(input) {
+      const { experiment, launch } = await adapter.prepare(experimentFileOf(input))
       return (await workbench.start(experiment, launch)).state
     },
     'session.get': async () => workbench.session?.frame ?? null,

@@ -29,6 +29,8 @@ export interface HostOptions {
   readonly language?: Settings['language']
   /** Turns a report into a PDF, where the shell can. */
   readonly pdf?: (html: FileContent) => Promise<FileContent | null>
+  /** The adapter of a real system that the command line names. */
+  readonly adapter?: string | undefined
   /** Asks the user for a file's path, where the shell can. Null if they cancel. */
   readonly chooseFile?: () => Promise<string | null>
 }

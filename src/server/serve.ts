@@ -17,8 +17,11 @@ import { fatalErrorMessage } from './uncaught-error.ts'
 /** Closing waits for threads to end. Exiting without them loses nothing, because a run in progress is in its journal. */
 const closeMsMax = 10_000
 
-/** Serves the app on loopback and prints its address, which opens `runFile` if there is one. Returns after the signal aborts; throws if it cannot start. */
-export async function serve(args: readonly string[], signal: AbortSignal, runFile?: string): Promise<void> {
+/**
+ * Serves the app on loopback and prints its address, which opens `runFile` if there is one. The app can run the system
+ * of `adapter`. Returns after the signal aborts; throws if it cannot start.
+ */
+export async function serve(args: readonly string[], signal: AbortSignal, runFile?: string, adapter?: string): Promise<void> {
   const { port, shouldOpenBrowser, dataFolder } = parseServerArguments(args)
   // The limit set in engine-flags.mjs is meant for this thread only; worker threads set their own.
   setFlagsFromString('--max-semi-space-size=0')
@@ -26,11 +29,12 @@ export async function serve(args: readonly string[], signal: AbortSignal, runFil
   describeFatalErrors(fatalErrorMessage)
 
   const language = nearestLanguage(Intl.DateTimeFormat().resolvedOptions().locale)
-  const host = await createHost({ dataFolder: dataFolder ?? defaultDataFolder(), shell: 'browser', language })
+  const host = await createHost({ dataFolder: dataFolder ?? defaultDataFolder(), shell: 'browser', language, adapter })
   const closeAndRethrow = async (error: unknown): Promise<never> => {
     await host.close()
     throw error
   }
+  if (adapter !== undefined) await host.api['system.experiment']().catch(closeAndRethrow)
   const fragment = runFile === undefined ? '' : `#run=${await host.openRun(runFile).catch(closeAndRethrow)}`
   const server = await startAppServer(host, { port, pages: rendererFolder }).catch(closeAndRethrow)
   writeOutput(`Faultline is at ${server.address}${fragment}\n`)

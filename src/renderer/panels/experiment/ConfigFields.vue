@@ -47,6 +47,7 @@ function defaultText(field: ConfigField): string {
     return `${value} ${unitOf(field.name)}`.trim()
   }
   if (field.kind === 'flag') return t(field.default ? 'editor.on' : 'editor.off')
+  if (field.isOpen === true) return field.default
   return choicesOf(field).find(({ value }) => value === field.default)?.label ?? field.default
 }
 
@@ -69,6 +70,15 @@ function unitOf(name: string): string {
       :unit="unitOf(field.name)"
       @change="(value) => value !== null && draft.setConfig(field.name, value)"
     />
+    <label v-else-if="field.kind === 'choice' && field.isOpen" class="field" :title="hintFor(field)">
+      <span>{{ labelFor(field.name) }}</span>
+      <input
+        :value="valueOf(field)"
+        :disabled="editor.lock !== null"
+        spellcheck="false"
+        @change="draft.setConfig(field.name, ($event.target as HTMLInputElement).value)"
+      />
+    </label>
     <DraftChoiceField
       v-else-if="field.kind === 'choice'"
       :path="`config.${field.name}`"

@@ -108,6 +108,7 @@ function numberProps(field: FaultField & { readonly kind: 'number' }, value: num
 function settingChoices(field: FaultField, value: string) {
   if (field.kind === 'choice')
     return choices(field.choices, value, (choice) => t(`${field.keyPrefix}.${choice}`))
+  if (field.kind === 'action') return choices(workbench.experiment.system?.actions ?? [], value, String)
   return choices(
     ['', ...Object.keys(workbench.protocol?.tables ?? {})],
     value,

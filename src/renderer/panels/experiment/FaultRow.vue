@@ -43,7 +43,7 @@ function setAction(action: FaultAction): void {
 }
 
 function setKind(kind: string): void {
-  setAction(defaultAction(kind as FaultKind, targetOf(fault) ?? offeredSelectors(editor.protocol)[0]))
+  setAction(defaultAction(kind as FaultKind, targetOf(fault) ?? offeredSelectors(editor.protocol)[0], editor.experiment.system?.actions))
 }
 </script>
 

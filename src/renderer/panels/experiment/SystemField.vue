@@ -1,22 +1,26 @@
 <script setup lang="ts">
-/** The system under test: a built-in protocol, the user's own code, a Maelstrom program or etcd. */
+/** The system under test: a built-in protocol, the user's own code, or real processes. */
 import { computed } from 'vue'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
 import { externalInfos } from '../../../core/protocol/external/external-infos.ts'
+import { systemProtocol } from '../../../core/protocol/external/system-manifest.ts'
 import { t } from '../../kit/text.ts'
 import { useCodeFiles } from '../../stores/actions/use-code-files.ts'
+import { useAdapter } from '../../stores/experiment/adapter.ts'
 import { configLabel } from '../../stores/experiment/config-label.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
 import { useProtocolChoices } from '../../stores/experiment/use-protocol-choices.ts'
 import { useEditor } from '../../stores/run/editor.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { useSettings } from '../../stores/ui/settings.ts'
+import AdapterField from './AdapterField.vue'
 import DraftChoiceField from './DraftChoiceField.vue'
 import ProgramFields from './ProgramFields.vue'
 
 /** Not a valid protocol id, so it cannot collide with one. */
 const ownCode = 'own code'
 
+const adapter = useAdapter()
 const draft = useDraft()
 const editor = useEditor()
 const notices = useNotices()
@@ -25,13 +29,17 @@ const codeFiles = useCodeFiles()
 const builtInChoices = useProtocolChoices()
 
 const value = computed(() => (editor.experiment.code === undefined ? editor.experiment.protocol : ownCode))
+const realSystem = computed(() => ({
+  id: systemProtocol,
+  title: value.value === systemProtocol ? editor.protocol!.title : 'system.title',
+}))
 const choices = computed(() => [
   {
     value: ownCode,
     label: value.value === ownCode ? t(editor.protocol!.title) : t('editor.ownCode'),
     group: t('code.family'),
   },
-  ...externalInfos.map(({ id, title }) => ({
+  ...[realSystem.value, ...externalInfos].map(({ id, title }) => ({
     value: id,
     label: t(title),
     group: t(settings.isWebEdition ? 'processes.familyInPage' : 'processes.family'),
@@ -44,6 +52,7 @@ function choose(id: string): void {
   if (id === ownCode) return void codeFiles.useInDraft()
   const before = draft.experiment
   draft.setProtocol(id)
+  if (id === systemProtocol) adapter.load().catch(notices.showError)
   const names = resetSettings(before, draft.experiment)
   if (names.length > 0) notices.notify(t('editor.reset', { settings: names.join(t('editor.separator')) }))
 }
@@ -73,6 +82,7 @@ function resetSettings(before: Experiment, after: Experiment): string[] {
   <p v-if="editor.protocol?.external && settings.isWebEdition" class="section wrong">
     {{ t('start.needsApp') }}
   </p>
+  <AdapterField v-else-if="value === systemProtocol" />
   <ProgramFields v-else-if="value === 'maelstrom'" />
   <p v-else-if="value === 'etcd'" class="section small soft">{{ t('processes.etcdNeeded') }}</p>
 </template>

@@ -45,12 +45,12 @@ const disabledReason = computed(() => {
 })
 
 watch([() => workbench.protocol, () => workbench.ids.length], () => {
-  action.value = defaultAction(action.value.kind, defaultTarget())
+  action.value = defaultAction(action.value.kind, defaultTarget(), workbench.experiment.system?.actions)
 })
 
 function choose(kind: FaultKind): void {
   const previousTarget = defaultsToAllNodes(action.value.kind) ? null : targetOf(action.value)
-  action.value = defaultAction(kind, selection.node ?? previousTarget ?? defaultTarget())
+  action.value = defaultAction(kind, selection.node ?? previousTarget ?? defaultTarget(), workbench.experiment.system?.actions)
 }
 
 /** A field that rejects its text still holds its previous value, which must not be submitted in its place. */

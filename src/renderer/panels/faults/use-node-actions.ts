@@ -61,7 +61,7 @@ export function useNodeActions(nodeOf: () => NodeId): ComputedRef<NodeActions> {
   function diskActions(target: NodeId): readonly NodeAction[] {
     return [
       createAction(t('faults.wipe'), () => faults.toggle('wipe', target), reasonIfDown()),
-      ...diskFaults.map((kind) => ({
+      ...diskFaults.filter(allows).map((kind) => ({
         ...injectAction(t(`fault.kind.${kind}`), defaultAction(kind, target)),
         description: t(`fault.about.${kind}`),
       })),
@@ -87,15 +87,18 @@ export function useNodeActions(nodeOf: () => NodeId): ComputedRef<NodeActions> {
       ['transferLeadership', injectAction(t('faults.handOver'), { kind: 'transfer-leadership', target })],
       ['snapshot', createAction(t('faults.snapshot'), snapshot, reasonIfPast() ?? reasonIfDown())],
     ]
-    return all.flatMap(([kind, entry]) =>
-      workbench.protocol?.administers?.includes(kind) === true ? [entry] : [],
+    const ofAdapter = (workbench.experiment.system?.actions ?? []).map((name) =>
+      injectAction(name, { kind: 'action', target, name }, reasonIfDown()),
     )
+    return all
+      .flatMap(([kind, entry]) => (workbench.protocol?.administers?.includes(kind) === true ? [entry] : []))
+      .concat(ofAdapter)
   }
 
   return computed(() => ({
     main: main(nodeOf()),
     more: moreActions(nodeOf()),
-    disk: diskFaults.some(allows) ? diskActions(nodeOf()) : [],
+    disk: allows('wipe') ? diskActions(nodeOf()) : [],
     byzantine: allows('byzantine') ? byzantineActions(nodeOf()) : [],
     commands: operatorCommands(nodeOf()),
   }))

@@ -23,13 +23,13 @@ const selection = useSelection()
 const aliasOf = useNodeAlias()
 
 /**
- * An external process has no log or database tab, because Faultline cannot read its log or disk. A Maelstrom program
- * has no state tab either.
+ * An external process has no log or database tab, because Faultline cannot read its log or disk. Only a system with
+ * a card has a state tab.
  */
 const tabs = computed(() => {
   const external = workbench.protocol?.external
   if (external === undefined) return ['state', 'log', 'database', 'messages']
-  return external.carriesMessages ? ['stderr', 'messages'] : ['state', 'stderr', 'messages']
+  return workbench.protocol?.card === undefined ? ['stderr', 'messages'] : ['state', 'stderr', 'messages']
 })
 const chosenTab = ref('')
 const tab = computed({
@@ -84,7 +84,7 @@ const epoch = computed(() => {
     <TabsRoot v-model="tab" class="tabs body">
       <TabsList class="tab-list" :aria-label="t('inspector.title')">
         <TabsTrigger v-for="name in tabs" :key="name" class="tab" :value="name">{{
-          t(`inspector.${name}`)
+          t(name === 'stderr' && workbench.experiment.system ? 'system.output' : `inspector.${name}`)
         }}</TabsTrigger>
       </TabsList>
       <TabsContent class="tab-body" value="state"

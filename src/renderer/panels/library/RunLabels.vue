@@ -43,8 +43,9 @@ const { labels } = defineProps<{
   border-style: dashed;
 }
 
-/* This label is informational, not a warning. */
-.run-label.busy {
+/* These labels are informational, not warnings. */
+.run-label.busy,
+.run-label.untested {
   color: var(--text-soft);
   font-weight: 400;
 }

@@ -8,6 +8,7 @@ import { resultPage, showsSequence } from '../../../core/report/result/result-pa
 import { MarkupView } from '../../kit/markup-view.ts'
 import { currentLanguage, localize, t } from '../../kit/text.ts'
 import { usePlayhead } from '../../stores/actions/use-playhead.ts'
+import { useRunLabels } from '../../stores/library/use-run-labels.ts'
 import { useRunSummary } from '../../stores/run/run-summary.ts'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useStageView } from '../../stores/run/stage-views.ts'
@@ -32,6 +33,12 @@ const { width } = useElementSize(useTemplateRef<HTMLElement>('content'))
 const answers = computed(() => {
   const result = summaryStore.summary?.result
   return result && answersMarkup(answerViews(result, currentLanguage.value), width.value)
+})
+const labelsOf = useRunLabels()
+const untested = computed(() => {
+  const { experiment, measures } = workbench
+  const kinds = measures?.faults.map(({ kind }) => kind) ?? []
+  return labelsOf(experiment, kinds, null).find(({ kind }) => kind === 'untested')
 })
 const isRunning = computed(() => workbench.phase === 'running' || workbench.phase === 'paused')
 const page = computed(() => {
@@ -87,6 +94,9 @@ async function goTo(atUs: number): Promise<void> {
       <div v-else :aria-live="isRunning ? 'off' : 'polite'" data-testid="story-head">
         <MarkupView :markup="answers" />
       </div>
+      <p v-if="isDone && untested" class="small soft" data-testid="untested">
+        {{ t('system.notTested', { faults: untested.text }) }}
+      </p>
       <ResultChart v-if="page" :run="page" :options="chartOptions" :at-us="playheadUs" @seek="goTo" />
       <ol v-if="pictures.length > 0" class="pictures" :aria-label="t('page.pictures')">
         <li v-for="(picture, i) in pictures" :key="i">

@@ -9,6 +9,8 @@ import { useNotices } from '../ui/notices.ts'
 import { useSettings } from '../ui/settings.ts'
 import { useMaelstromProgram } from '../experiment/maelstrom-program.ts'
 import { useMaelstromDraft } from './use-maelstrom-draft.ts'
+import { useShowDraft } from './use-show-draft.ts'
+import { systemProtocol } from '../../../core/protocol/external/system-manifest.ts'
 import { t } from '../../kit/text.ts'
 import { useReplay } from '../run/replay.ts'
 import { useSelection } from '../run/selection.ts'
@@ -76,6 +78,7 @@ function useRun(): RunControl['run'] {
   const settings = useSettings()
   const maelstrom = useMaelstromProgram()
   const editMaelstrom = useMaelstromDraft()
+  const showDraft = useShowDraft()
   const labs = useLabs()
   return async (experiment) => {
     if (draft.isLab && labs.isStageLocked)
@@ -91,6 +94,11 @@ function useRun(): RunControl['run'] {
     if (program !== undefined && (program.bin === '' || experiment !== undefined)) {
       await editMaelstrom(isDraft ? undefined : requested)
       return notices.notify(t('processes.needsProgram'))
+    }
+    // An adapter gets the settings as they are, so those from a link or lab are shown before they run.
+    if (named.protocol === systemProtocol && experiment !== undefined) {
+      await showDraft({ experiment: requested, rejected: {} })
+      return notices.notify(t(settings.isWebEdition ? 'start.needsApp' : 'system.reviewFirst'))
     }
     selection.clear()
     replay.close()

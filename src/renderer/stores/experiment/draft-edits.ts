@@ -11,6 +11,7 @@ import {
 import { isBaseLatency } from '../../../core/fault/base-latency.ts'
 import type { Fault } from '../../../core/model/fault.ts'
 import { maelstromInfo } from '../../../core/protocol/external/maelstrom-info.ts'
+import { systemProtocol } from '../../../core/protocol/external/system-manifest.ts'
 import { protocolInfos } from '../../../core/protocol/protocol-infos.ts'
 import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
 import { configWithSiteDefaults, withSiteDefaultsUpdated } from '../../../core/experiment/site-defaults.ts'
@@ -43,7 +44,7 @@ export function withProtocol(experiment: Experiment, info: ProtocolInfo): Experi
 }
 
 function withOtherProtocol(experiment: Experiment, info: ProtocolInfo): Experiment {
-  const { secret: _secret, code: _code, nodeNames: _names, launched: _launched, ...retained } = experiment
+  const { secret: _secret, code: _code, nodeNames: _names, launched: _launched, system: _system, ...retained } = experiment
   const { min, max, default: nodesDefault } = info.nodeCount
   const fitsNodes =
     experiment.nodes >= min &&
@@ -58,9 +59,9 @@ function withOtherProtocol(experiment: Experiment, info: ProtocolInfo): Experime
   const preferred = info.configFields.flatMap((field): [string, string][] =>
     'preferred' in field ? [[field.name, field.preferred]] : [],
   )
-  // Maelstrom's clients have their own timeouts and targeting.
+  // The clients of Maelstrom and of real systems have their own timeouts and targeting.
   const { workload } =
-    experiment.protocol === maelstromInfo.id
+    [maelstromInfo.id, systemProtocol].includes(experiment.protocol)
       ? withExperimentDefaults({ name: '', protocol: info.id }, info)
       : experiment
   const builtInDriver = driverCapabilities[experiment.driver].needsLaunch

@@ -17,7 +17,8 @@ export function defaultsToAllNodes(kind: FaultKind): boolean {
 }
 
 /** A fault of that kind with its default settings. */
-export function defaultAction(kind: FaultKind, target: string): FaultAction {
+export function defaultAction(kind: FaultKind, target: string, actions: readonly string[] = []): FaultAction {
+  if (kind === 'action') return { kind, target, name: actions[0] ?? '' }
   const { targetType, fields = [] } = kindOfFault(kind)
   if (targetType === 'sides') return { kind: 'partition', shape: 'halves', clients: 'everywhere' }
   const settings = fields

@@ -18,6 +18,7 @@ import type {
   SessionFrame,
   SessionState,
 } from '../../../contract/session.ts'
+import { systemProtocol } from '../../../core/protocol/external/system-manifest.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { batched } from './frame-batch.ts'
 import { appendReceived, type ReceivedMark } from './received-messages.ts'
@@ -126,7 +127,7 @@ export const useSession = defineStore('session', () => {
   async function start(experiment: Experiment, program?: Program): Promise<void> {
     if (isActive.value && isOpenEnded(state.value!.experiment)) await finishAndWait()
     const started = await (program === undefined
-      ? apiClient().request('session.start', experiment)
+      ? apiClient().request(experiment.protocol === systemProtocol ? 'session.launchSystem' : 'session.start', experiment)
       : apiClient().request('session.launch', experiment, program))
     if (state.value?.runId === started.runId) return
     clear()

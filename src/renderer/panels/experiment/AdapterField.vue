@@ -1,0 +1,54 @@
+<script setup lang="ts">
+/** The adapter of a real system. It cannot be typed: the user chooses it in a dialog or on the command line. */
+import { computed, onMounted } from 'vue'
+import { t } from '../../kit/text.ts'
+import { useAdapter } from '../../stores/experiment/adapter.ts'
+import { useEditor } from '../../stores/run/editor.ts'
+import { useNotices } from '../../stores/ui/notices.ts'
+import { useSettings } from '../../stores/ui/settings.ts'
+
+const adapter = useAdapter()
+const editor = useEditor()
+const notices = useNotices()
+const settings = useSettings()
+const hasDialog = computed(() => settings.about?.shell === 'window')
+const hint = computed(() => {
+  if (adapter.path !== null) return 'system.adapterWarning'
+  return hasDialog.value ? 'system.chooseAdapter' : 'system.serveAdapter'
+})
+
+onMounted(() => adapter.refresh().catch(notices.showError))
+</script>
+
+<template>
+  <div v-if="editor.lock === null" class="section small" data-testid="adapter">
+    <code v-if="adapter.path !== null" class="mono">{{ adapter.path }}</code>
+    <p class="soft">{{ t(hint) }}</p>
+    <button v-if="hasDialog" class="button" type="button" @click="adapter.choose().catch(notices.showError)">
+      {{ t('processes.choose') }}
+    </button>
+    <button
+      v-if="adapter.path !== null"
+      class="button"
+      type="button"
+      :title="t('system.reloadHint')"
+      @click="adapter.load().catch(notices.showError)"
+    >
+      {{ t('system.reload') }}
+    </button>
+  </div>
+</template>
+
+<style scoped>
+code {
+  overflow-wrap: anywhere;
+}
+
+p {
+  margin: 0 0 4px;
+}
+
+.button + .button {
+  margin-left: 8px;
+}
+</style>
