@@ -44,7 +44,8 @@ export function resultLines(
 }
 
 function titleLine({ experiment }: RunRecord, language: Language): string {
-  const { name, protocol, driver, seed } = experiment
+  const { name, driver, seed } = experiment
+  const protocol = experiment.system?.name ?? experiment.protocol
   const bug = injectedBugOf(experiment)
   const values = { protocol, driver: formatKey(`report.driver.${driver}`, language), seed, bug: bug ?? '' }
   const setup = formatText(textFor(bug === null ? 'terminal.setup' : 'terminal.setup.bug', values), language)

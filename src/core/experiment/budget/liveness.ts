@@ -4,6 +4,7 @@ import { textFor } from '../../text/catalogue-text.ts'
 import { isLivenessCheck } from '../../model/check-table.ts'
 import { noWitness, type Verdict } from '../../model/verdict.ts'
 import { completeConfig } from '../../protocol/contract.ts'
+import { systemProtocol } from '../../protocol/external/system-manifest.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { budgetOf } from '../all-faults.ts'
 import type { Experiment } from '../experiment.ts'
@@ -35,6 +36,8 @@ export function enforcedLiveness(experiment: Experiment, measures: Measures): Ve
 /** The liveness verdict to display: the recorded one, or else an advisory one (`promised: false`). */
 export function livenessOf({ experiment, measures, verdicts }: CheckedRun): Verdict {
   const recorded = verdicts.find(({ check }) => isLivenessCheck(check))
+  if (recorded === undefined && experiment.protocol === systemProtocol)
+    return { check: 'liveness', ...undecided('not-required', 'system.noBound'), witness: noWitness, promised: false }
   return recorded ?? { ...checkLiveness(budgetOf(experiment), measures), promised: false }
 }
 

@@ -32,11 +32,15 @@ const neededShareMax = 1 / 2
 const sufficientShareMin = 3 / 4
 
 export function whyAnswer(
-  { measures, verdicts }: Pick<NarratedRun, 'measures' | 'verdicts'>,
+  { experiment, measures, verdicts }: Pick<NarratedRun, 'experiment' | 'measures' | 'verdicts'>,
   { data, service }: Omit<Result, 'why'>,
 ): WhyAnswer {
   if (measures === null) return answer('unknown', textFor('why.unknown'))
   if (data.state === 'lost' || data.state === 'wrong') {
+    // A real system cannot be re-run without its faults, but the time before them is such a run.
+    const violatedUs = verdicts?.find(({ check }) => check === data.checks[0])?.atUs ?? Infinity
+    if (experiment.system !== undefined && violatedUs < (measures.faults[0]?.fromUs ?? 0))
+      return answer('no-fault', textFor('why.no-fault'), textFor('system.beforeFaults'))
     const outcomeOf = ({ count }: DataRemainder): Outcome => {
       if (count === 0) return { name: `${data.state}.none`, isGone: true }
       return count < data.count
