@@ -12,7 +12,12 @@ import type { CodeService } from './code/code-service.ts'
 import type { DataFolder } from './data-folder.ts'
 import { DraftStore, validDraft } from './draft-store.ts'
 import { ChosenAdapter } from './experiments/chosen-adapter.ts'
-import { experimentFileOf, parseExperiment, runnableExperiment, validExperiment } from './experiments/experiment-text.ts'
+import {
+  experimentFileOf,
+  parseExperiment,
+  runnableExperiment,
+  validExperiment,
+} from './experiments/experiment-text.ts'
 import { parseJson } from './user-json.ts'
 import { linkedText, linkOf } from './experiments/experiment-link.ts'
 import { maelstromExperiment } from './experiments/maelstrom-experiment.ts'

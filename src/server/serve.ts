@@ -21,7 +21,12 @@ const closeMsMax = 10_000
  * Serves the app on loopback and prints its address, which opens `runFile` if there is one. The app can run the system
  * of `adapter`. Returns after the signal aborts; throws if it cannot start.
  */
-export async function serve(args: readonly string[], signal: AbortSignal, runFile?: string, adapter?: string): Promise<void> {
+export async function serve(
+  args: readonly string[],
+  signal: AbortSignal,
+  runFile?: string,
+  adapter?: string,
+): Promise<void> {
   const { port, shouldOpenBrowser, dataFolder } = parseServerArguments(args)
   // The limit set in engine-flags.mjs is meant for this thread only; worker threads set their own.
   setFlagsFromString('--max-semi-space-size=0')
@@ -29,7 +34,12 @@ export async function serve(args: readonly string[], signal: AbortSignal, runFil
   describeFatalErrors(fatalErrorMessage)
 
   const language = nearestLanguage(Intl.DateTimeFormat().resolvedOptions().locale)
-  const host = await createHost({ dataFolder: dataFolder ?? defaultDataFolder(), shell: 'browser', language, adapter })
+  const host = await createHost({
+    dataFolder: dataFolder ?? defaultDataFolder(),
+    shell: 'browser',
+    language,
+    adapter,
+  })
   const closeAndRethrow = async (error: unknown): Promise<never> => {
     await host.close()
     throw error

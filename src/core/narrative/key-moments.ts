@@ -4,6 +4,7 @@ import { checkInfoOf } from '../model/check-table.ts'
 import type { Disruption } from '../model/disruption.ts'
 import type { NodeId } from '../model/identity.ts'
 import { isBlockedNote, isRoleNote } from '../model/note.ts'
+import { systemNoteOf } from '../model/system-note.ts'
 import { clusterAt } from '../trace/playback.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { Verdict } from '../model/verdict.ts'
@@ -309,7 +310,10 @@ function findFirstReaction(
   incident: Incident,
   untilUs: number,
 ): EventOf<'noted'> | undefined {
-  const notes = narratedEvents.filter((event) => event.kind === 'noted')
+  // The evidence that a fault acted is Faultline's own, and no reaction of a node.
+  const notes = narratedEvents
+    .filter((event) => event.kind === 'noted')
+    .filter(({ note }) => systemNoteOf(note) === null)
   const earlierKinds = new Set(
     notes.filter(({ timeUs }) => timeUs < incident.atUs).map(({ note }) => note.kind),
   )

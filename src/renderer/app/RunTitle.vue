@@ -54,7 +54,7 @@ const branch = computed(() => {
   }
 })
 const labelsOf = useRunLabels()
-/** The labels for the faults that happened or, before a run, that are scheduled. */
+/** The labels for the faults that happened or, before a run, that are scheduled. The Summary says what was not tested. */
 const labels = computed(() => {
   const injectedKinds = workbench.faultEvents.flatMap((event) =>
     event.kind === 'injected' ? [event.faultKind] : [],
@@ -64,7 +64,7 @@ const labels = computed(() => {
     workbench.experiment,
     workbench.mode === 'empty' ? scheduledKinds : injectedKinds,
     workbench.measures,
-  )
+  ).filter(({ kind }) => kind !== 'untested')
 })
 </script>
 

@@ -17,7 +17,12 @@ test.skipIf(process.platform === 'win32')(
     const mark = join(folder, 'loaded')
     writeFileSync(other, `import fs from 'node:fs'; fs.writeFileSync(${JSON.stringify(mark)}, '')`)
 
-    const named = await startServer(data, process.env, [cliProgram, 'serve', '--system', join(folder, 'http.ts')])
+    const named = await startServer(data, process.env, [
+      cliProgram,
+      'serve',
+      '--system',
+      join(folder, 'http.ts'),
+    ])
     const described = await named.ask<Experiment>('system.experiment')
     const experiment = { ...described, durationSeconds: 600, launched: other }
     const foreign = { ...experiment, system: { ...described.system!, name: 'Another' } }

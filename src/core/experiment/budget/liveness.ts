@@ -37,7 +37,12 @@ export function enforcedLiveness(experiment: Experiment, measures: Measures): Ve
 export function livenessOf({ experiment, measures, verdicts }: CheckedRun): Verdict {
   const recorded = verdicts.find(({ check }) => isLivenessCheck(check))
   if (recorded === undefined && experiment.protocol === systemProtocol)
-    return { check: 'liveness', ...undecided('not-required', 'system.noBound'), witness: noWitness, promised: false }
+    return {
+      check: 'liveness',
+      ...undecided('not-required', 'system.noBound'),
+      witness: noWitness,
+      promised: false,
+    }
   return recorded ?? { ...checkLiveness(budgetOf(experiment), measures), promised: false }
 }
 

@@ -34,7 +34,9 @@ export function describeCircumstances(
   const failover = takeovers.find(({ sinceUs, untilUs, fromUs }) =>
     containsMost({ fromUs: sinceUs, untilUs: Math.max(fromUs, untilUs) }),
   )
-  if (anomaly === 'lostWrites' && failover !== undefined)
+  // A real system's old leader may acknowledge writes long after the takeover.
+  const isLate = run.info.external !== undefined && last * windowUs > (failover?.fromUs ?? 0)
+  if (anomaly === 'lostWrites' && failover !== undefined && !isLate)
     return textFor('figure.when.failover', { when, old: failover.old, node: failover.node })
   // Where a leader orders the writes, a partition alone loses none.
   if (anomaly === 'lostWrites' && hasStableLeader(run.info)) return when

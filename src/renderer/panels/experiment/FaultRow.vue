@@ -43,7 +43,13 @@ function setAction(action: FaultAction): void {
 }
 
 function setKind(kind: string): void {
-  setAction(defaultAction(kind as FaultKind, targetOf(fault) ?? offeredSelectors(editor.protocol)[0], editor.experiment.system?.actions))
+  setAction(
+    defaultAction(
+      kind as FaultKind,
+      targetOf(fault) ?? offeredSelectors(editor.protocol)[0],
+      editor.experiment.system?.actions,
+    ),
+  )
 }
 </script>
 

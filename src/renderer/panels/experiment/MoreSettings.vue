@@ -111,10 +111,12 @@ const livenessChoices = computed(() => [
     <p v-if="experiment.unsafe" class="section small soft">{{ t('editor.unsafeAbout') }}</p>
     <DiskFields v-if="editor.protocol?.external === undefined" />
     <SupervisorFields />
-    <h2 class="section">
-      {{ t('editor.config', { protocol: editor.protocol ? t(editor.protocol.title) : '' }) }}
-    </h2>
-    <ConfigFields />
+    <template v-if="experiment.system === undefined">
+      <h2 class="section">
+        {{ t('editor.config', { protocol: editor.protocol ? t(editor.protocol.title) : '' }) }}
+      </h2>
+      <ConfigFields />
+    </template>
     <p v-if="configProblem" class="section" :class="{ wrong: !experiment.unsafe }" role="alert">
       {{ configProblem }}
     </p>

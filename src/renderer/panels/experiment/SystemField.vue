@@ -14,6 +14,7 @@ import { useEditor } from '../../stores/run/editor.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { useSettings } from '../../stores/ui/settings.ts'
 import AdapterField from './AdapterField.vue'
+import ConfigFields from './ConfigFields.vue'
 import DraftChoiceField from './DraftChoiceField.vue'
 import ProgramFields from './ProgramFields.vue'
 
@@ -85,4 +86,5 @@ function resetSettings(before: Experiment, after: Experiment): string[] {
   <AdapterField v-else-if="value === systemProtocol" />
   <ProgramFields v-else-if="value === 'maelstrom'" />
   <p v-else-if="value === 'etcd'" class="section small soft">{{ t('processes.etcdNeeded') }}</p>
+  <ConfigFields v-if="value === systemProtocol" />
 </template>

@@ -50,7 +50,11 @@ watch([() => workbench.protocol, () => workbench.ids.length], () => {
 
 function choose(kind: FaultKind): void {
   const previousTarget = defaultsToAllNodes(action.value.kind) ? null : targetOf(action.value)
-  action.value = defaultAction(kind, selection.node ?? previousTarget ?? defaultTarget(), workbench.experiment.system?.actions)
+  action.value = defaultAction(
+    kind,
+    selection.node ?? previousTarget ?? defaultTarget(),
+    workbench.experiment.system?.actions,
+  )
 }
 
 /** A field that rejects its text still holds its previous value, which must not be submitted in its place. */

@@ -16,7 +16,7 @@ export const useAdapter = defineStore('adapter', () => {
   async function load(): Promise<void> {
     await refresh()
     if (path.value === null) return
-    const fresh = await apiClient().request('system.experiment')
+    const { launched: _, ...fresh } = await apiClient().request('system.experiment')
     const { protocol, system, name, faults, durationSeconds, seed, notes } = draft.experiment
     if (protocol !== fresh.protocol) return
     const retained = { name, faults, durationSeconds, seed, notes }

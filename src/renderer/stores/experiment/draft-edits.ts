@@ -44,7 +44,14 @@ export function withProtocol(experiment: Experiment, info: ProtocolInfo): Experi
 }
 
 function withOtherProtocol(experiment: Experiment, info: ProtocolInfo): Experiment {
-  const { secret: _secret, code: _code, nodeNames: _names, launched: _launched, system: _system, ...retained } = experiment
+  const {
+    secret: _secret,
+    code: _code,
+    nodeNames: _names,
+    launched: _launched,
+    system: _system,
+    ...retained
+  } = experiment
   const { min, max, default: nodesDefault } = info.nodeCount
   const fitsNodes =
     experiment.nodes >= min &&
@@ -60,10 +67,9 @@ function withOtherProtocol(experiment: Experiment, info: ProtocolInfo): Experime
     'preferred' in field ? [[field.name, field.preferred]] : [],
   )
   // The clients of Maelstrom and of real systems have their own timeouts and targeting.
-  const { workload } =
-    [maelstromInfo.id, systemProtocol].includes(experiment.protocol)
-      ? withExperimentDefaults({ name: '', protocol: info.id }, info)
-      : experiment
+  const { workload } = [maelstromInfo.id, systemProtocol].includes(experiment.protocol)
+    ? withExperimentDefaults({ name: '', protocol: info.id }, info)
+    : experiment
   const builtInDriver = driverCapabilities[experiment.driver].needsLaunch
     ? experimentDefaults.driver
     : experiment.driver

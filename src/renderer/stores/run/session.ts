@@ -127,7 +127,10 @@ export const useSession = defineStore('session', () => {
   async function start(experiment: Experiment, program?: Program): Promise<void> {
     if (isActive.value && isOpenEnded(state.value!.experiment)) await finishAndWait()
     const started = await (program === undefined
-      ? apiClient().request(experiment.protocol === systemProtocol ? 'session.launchSystem' : 'session.start', experiment)
+      ? apiClient().request(
+          experiment.protocol === systemProtocol ? 'session.launchSystem' : 'session.start',
+          experiment,
+        )
       : apiClient().request('session.launch', experiment, program))
     if (state.value?.runId === started.runId) return
     clear()
