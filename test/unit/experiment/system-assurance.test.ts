@@ -3,6 +3,10 @@ import { experimentOf } from '../../../src/core/experiment/experiment-of.ts'
 import type { ExperimentFile } from '../../../src/core/experiment/experiment-file.ts'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { checkRun, RunChecker } from '../../../src/core/experiment/run-checker.ts'
+import { livenessOf } from '../../../src/core/experiment/budget/liveness.ts'
+import { whyAnswer } from '../../../src/core/narrative/result/why-answer.ts'
+import { dataAnswer } from '../../../src/core/narrative/result/data-answer.ts'
+import { serviceAnswer } from '../../../src/core/narrative/result/service-answer.ts'
 import { runLabels } from '../../../src/core/experiment/run-label.ts'
 import type { SystemManifest } from '../../../src/core/protocol/external/system-manifest.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
@@ -69,11 +73,15 @@ const passing = {
   finalReads: [...read(1, [1, 2]), ...read(2, [1, 2])],
 }
 
-function verdictsOf(change: Partial<typeof passing>, fields: Partial<ExperimentFile> = {}): string[] {
-  const experiment = experimentWith(fields)
-  const trace = Object.values({ ...passing, ...change })
+function traceOf(change: Partial<typeof passing>): TraceEvent[] {
+  return Object.values({ ...passing, ...change })
     .flat()
     .map((body, i) => ({ ...body, seq: i + 1, timeUs: 100_000 * i }) as TraceEvent)
+}
+
+function verdictsOf(change: Partial<typeof passing>, fields: Partial<ExperimentFile> = {}): string[] {
+  const experiment = experimentWith(fields)
+  const trace = traceOf(change)
   const { verdicts } = checkRun(experiment, trace)
   const incremental = new RunChecker(experiment)
   for (const event of trace) incremental.observe(event)
@@ -179,4 +187,12 @@ test('the run of a real system lists the faults that it did not test', () => {
   const experiment = experimentWith()
   const [label] = runLabels(experiment, protocolInfoOf(experiment), ['partition'])
   expect(formatText(label!.details[0]!, 'en')).toMatch(/^crashes, pauses, power loss \(fsync\), .*clock/)
+})
+
+test('the result of a real system claims no recovery bound, and blames no fault for an earlier violation', () => {
+  const experiment = experimentWith()
+  const trace = traceOf({ before: [...add(1), ...read(1, [1, 9])] })
+  const run = { experiment, ...checkRun(experiment, trace), narratedEvents: [] }
+  expect(livenessOf(run)).toMatchObject({ answer: 'unknown', kind: 'not-required' })
+  expect(whyAnswer(run, { data: dataAnswer(run), service: serviceAnswer(run) }).state).toBe('no-fault')
 })
