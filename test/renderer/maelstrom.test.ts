@@ -94,7 +94,7 @@ describe('The System field', () => {
   test('leaves a valid draft after every change of system and of Maelstrom workload', () => {
     editorApp()
     const draft = useDraft()
-    for (const system of ['etcd', 'maelstrom', 'etcd', 'paxos', 'maelstrom', 'raft']) {
+    for (const system of ['etcd', 'maelstrom', 'etcd', 'system', 'paxos', 'maelstrom', 'raft']) {
       draft.setProtocol(system)
       expect(useEditor().problems, system).toEqual([])
       for (const workload of system === 'maelstrom' ? maelstromWorkloads : []) {
@@ -140,13 +140,20 @@ describe('The System field', () => {
     },
   )
 
+  test('shows a linked experiment on a real system, and starts no adapter', async () => {
+    const app = editorApp()
+    await inComponent(useRunControl).run({ ...stored, protocol: 'system', config: {} })
+    expect(useDraft().experiment.protocol).toBe('system')
+    expect(app.calls.filter(({ channel }) => /^(session|system)\./.test(channel))).toEqual([])
+  })
+
   test('disables real processes in the web edition, and says why', async () => {
     installApp()
     useSettings().about = { ...aboutApp, shell: 'page' }
     const command = inComponent(useExperimentCommands).value.find(({ id }) => id === 'maelstrom')
     expect(command?.disabledReason).toContain('cannot start processes')
     const disabled = mounted(ExperimentEditor).findAll('optgroup[label*="cannot start"] option:disabled')
-    expect(disabled.map((option) => option.text()).sort()).toEqual(['Maelstrom program', 'etcd'])
+    expect(disabled.map((option) => option.text()).sort()).toEqual(['Maelstrom program', 'Your system', 'etcd'])
     await inComponent(useRunControl).run(stored)
     expect(useNotices().notices[0]?.text).toContain('cannot start processes')
   })

@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import { cpSync, existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -18,7 +19,7 @@ test.skipIf(process.platform === 'win32')(
     writeFileSync(other, `import fs from 'node:fs'; fs.writeFileSync(${JSON.stringify(mark)}, '')`)
 
     const named = await startServer(data, process.env, [
-      cliProgram,
+      ...cliProgram,
       'serve',
       '--system',
       join(folder, 'http.ts'),
@@ -34,6 +35,7 @@ test.skipIf(process.platform === 'win32')(
     await named.ask('session.finish')
     await done
     named.child.kill('SIGTERM')
+    await once(named.child, 'close')
 
     const plain = await startServer(data)
     const run = await plain.ask<{ experiment: Experiment }>('runs.open', runId)

@@ -2,6 +2,7 @@
 import type { FaultReport, Measures } from '../../measure/measures.ts'
 import { dataSuspects, mainDisruption } from '../../measure/disruption/suspects.ts'
 import { inferredBlame, type Blame, type DataRemainder, type ServiceRemainder } from '../../model/blame.ts'
+import { systemProtocol } from '../../protocol/external/system-manifest.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { injectionLabel } from '../../trace/injection.ts'
 import { interventionClause } from '../disruption-rows.ts'
@@ -39,7 +40,7 @@ export function whyAnswer(
   if (data.state === 'lost' || data.state === 'wrong') {
     // A real system cannot be re-run without its faults, but the time before them is such a run.
     const violatedUs = verdicts?.find(({ check }) => check === data.checks[0])?.atUs ?? Infinity
-    if (experiment.system !== undefined && violatedUs < (measures.faults[0]?.fromUs ?? 0))
+    if (experiment.protocol === systemProtocol && violatedUs < (measures.faults[0]?.fromUs ?? 0))
       return answer('no-fault', textFor('why.no-fault'), textFor('system.beforeFaults'))
     const outcomeOf = ({ count }: DataRemainder): Outcome => {
       if (count === 0) return { name: `${data.state}.none`, isGone: true }
