@@ -153,7 +153,11 @@ describe('The System field', () => {
     const command = inComponent(useExperimentCommands).value.find(({ id }) => id === 'maelstrom')
     expect(command?.disabledReason).toContain('cannot start processes')
     const disabled = mounted(ExperimentEditor).findAll('optgroup[label*="cannot start"] option:disabled')
-    expect(disabled.map((option) => option.text()).sort()).toEqual(['Maelstrom program', 'Your system', 'etcd'])
+    expect(disabled.map((option) => option.text()).sort()).toEqual([
+      'Maelstrom program',
+      'Your system',
+      'etcd',
+    ])
     await inComponent(useRunControl).run(stored)
     expect(useNotices().notices[0]?.text).toContain('cannot start processes')
   })
