@@ -4,6 +4,7 @@ import type { Locator, Page } from '@playwright/test'
 import type { CommitmentMessage } from '../../src/core/protocol/atomic-commitment/messages.ts'
 import { request } from './app-request.ts'
 import { expect, test } from './app.fixture.ts'
+import { chooseEvent, figureFields } from './observation-form.ts'
 import { cliOutput } from './recorded-file.ts'
 import { t } from './screen-text.ts'
 import { Workbench } from './workbench.ts'
@@ -27,41 +28,39 @@ async function open(app: Page, lab: string, prediction: string, estimate?: strin
   return bench
 }
 
-async function enterFigures(bench: Workbench, figures: readonly string[]): Promise<void> {
-  const fields = bench.page.getByRole('group', { name: t('step.observation') }).getByRole('textbox')
-  for (const [index, figure] of figures.entries()) await fields.nth(index).fill(figure)
-  await bench.button('labs.checkFigures').click()
-}
-
 /** Goes to the observation, uses up its attempts, which opens the explanation, and goes on. */
-async function failObservation(bench: Workbench, figureCount: number): Promise<void> {
+async function failObservation(bench: Workbench): Promise<void> {
+  const { page } = bench
   await bench.button('labs.next').click()
-  for (const [figure, feedback] of [
-    ['1', 'labs.figuresWrong'],
-    ['2', 'labs.figuresWrongAgain'],
-  ] as const) {
-    await enterFigures(bench, Array<string>(figureCount).fill(figure))
-    await expect(bench.page.getByText(t(feedback))).toBeVisible()
+  await expect(bench.phase).toHaveText(t('bench.recorded'))
+  for (const [attempt, feedback] of ['labs.markedWrong', 'labs.markedWrongAgain'].entries()) {
+    for (const field of await figureFields(page).all())
+      if ((await field.getAttribute('type')) === 'text') await field.fill(String(attempt - 9))
+      else await chooseEvent(field, '', attempt * 500_000)
+    await bench.button('labs.checkFigures').click()
+    await expect(page.getByText(t(feedback))).toBeVisible()
   }
   await bench.button('labs.next').click()
 }
 
-/** Reads the figures of the leader-dies lab off the event list and Metrics, as its hint describes. */
-async function failoverFigures(app: Page, successor: string): Promise<string[]> {
-  await app.getByRole('button', { name: t('feed.showFilters'), exact: true }).click()
-  await app.getByRole('combobox', { name: t('feed.filterType') }).selectOption('roles')
-  const rows = app.getByTestId('feed').locator('.row')
-  await rows.filter({ hasText: `${successor} is elected leader` }).scrollIntoViewIfNeeded()
-  const lines = await rows.allInnerTexts()
-  const afterCrash = lines.slice(lines.findIndex((line) => line.includes('is elected leader')) + 1)
-  const timeOf = (text: string): string => /^[\d.]+/.exec(afterCrash.find((line) => line.includes(text))!)![0]
-  await app.getByRole('radio', { name: t('stage.metrics') }).click()
-  const succeeded = /Succeeded\s+(\d+)/.exec(await app.locator('[data-metric=throughput]').innerText())![1]!
-  return [timeOf('election timeout fires'), timeOf('is elected leader'), succeeded]
+/** Answers the observation of the leader-dies lab: at first with a wrong duration, and then correctly. */
+async function findFailover(bench: Workbench, successor: string): Promise<void> {
+  const { page } = bench
+  const fields = figureFields(page)
+  const crash = page.getByTestId('feed').locator('.row').filter({ hasText: 'Crash injected' })
+  const crashSeconds = parseFloat(await crash.innerText())
+  await chooseEvent(fields.nth(0), 'election timeout fires', crashSeconds * 1e6)
+  await chooseEvent(fields.nth(1), `${successor} is elected leader`, crashSeconds * 1e6)
+  await fields.nth(2).fill('0')
+  await bench.button('labs.checkFigures').click()
+  const marks = ['labs.markRight', 'labs.markRight', 'labs.markWrong'].map((key) => t(key))
+  await expect(page.locator('[data-right]')).toHaveText(marks)
+  await fields.nth(2).fill((parseFloat(await fields.nth(0).innerText()) - crashSeconds).toFixed(3))
+  await bench.button('labs.checkFigures').click()
 }
 
-/** Reads the figures of the one-machine-more lab off the events of the controller and of the new owner. */
-async function migrationFigures(app: Page): Promise<string[]> {
+/** Answers the observation of the one-machine-more lab from the events of the controller and of the new owner. */
+async function findMigration(app: Page): Promise<void> {
   await app.getByRole('button', { name: t('feed.showFilters'), exact: true }).click()
   const linesOf = async (node: string, text: string): Promise<number[][]> => {
     await app.getByRole('combobox', { name: t('feed.filter') }).selectOption(node)
@@ -72,7 +71,11 @@ async function migrationFigures(app: Page): Promise<string[]> {
   const [, , moved, keys] = (await linesOf('n1', 'keys moved'))[0]!
   const batches = await linesOf('n6', 'has persisted')
   const received = batches.reduce((sum, [, count]) => sum + count!, 0)
-  return [keys! - moved!, moved! - received, batches[0]![0], batches.at(-1)![0]].map(String)
+  const fields = figureFields(app)
+  await fields.nth(0).fill(String(keys! - moved!))
+  await fields.nth(1).fill(String(moved! - received))
+  await fields.nth(2).click()
+  await app.getByTestId('feed').locator('.row').filter({ hasText: 'has persisted' }).last().click()
 }
 
 /** Starts the step's run and waits until it is running; until then the previous run is still displayed. */
@@ -129,7 +132,7 @@ test('The leader-dies lab fails a run without a crash, passes one with a failove
   await finishAndSubmit(bench, true)
   await bench.button('labs.next').click()
   await expect(bench.phase).toHaveText(t('bench.recorded'))
-  await enterFigures(bench, await failoverFigures(app, next))
+  await findFailover(bench, next)
   await expect(app.getByText(t('labs.right'), { exact: true })).toBeVisible()
   await bench.button('labs.next').click()
   await expect(app.getByText(t('labs.predictionRight'))).toHaveCount(2)
@@ -217,7 +220,7 @@ test(
     await bench.runFor(7)
     await expect(bench.verdict).toHaveAttribute('data-answer', 'illegal')
     await finishAndSubmit(bench, true)
-    await failObservation(bench, 3)
+    await failObservation(bench)
     await app.locator('[data-option]:not([data-option=keeps-log-in-memory])').first().click()
     await expect(app.getByRole('status')).not.toContainText(t('labs.right'))
     await app.locator('[data-option=keeps-log-in-memory]').click()
@@ -233,7 +236,7 @@ test(
   async ({ app }) => {
     const bench = await open(app, 'two-proposers', 'soon')
     await runAndSubmit(bench, true)
-    await failObservation(bench, 3)
+    await failObservation(bench)
     await runAndSubmit(bench, false)
     await expect(app.getByTestId('lab-result')).toContainText(
       'What should a proposer do after it is preempted?',
@@ -266,7 +269,8 @@ test('A completed lab shows its key points and the next lab, and saves a submiss
   await runAndSubmit(bench, true)
   await bench.button('labs.next').click()
   await expect(bench.phase).toHaveText(t('bench.recorded'))
-  await enterFigures(bench, await migrationFigures(app))
+  await findMigration(app)
+  await bench.button('labs.checkFigures').click()
   await expect(app.getByText(t('labs.right'), { exact: true })).toBeVisible()
   await bench.button('labs.next').click()
   await guess()
@@ -350,15 +354,23 @@ test('A whole lab can be completed by keyboard, and each step receives the focus
 
   await next('observation')
   await expect(bench.phase).toHaveText(t('bench.recorded'))
-  for (const figure of ['1', '2', '3']) {
+  for (const field of await app.getByTestId('event-field').all()) {
     await keyboard.press('Tab')
-    await keyboard.type(figure)
+    await keyboard.press('Enter')
+    await expect(app.getByTestId('feed')).toBeFocused()
+    await keyboard.press('ArrowDown')
+    await expect(focused).toContainText(`${leader} is down`)
+    await keyboard.press('Enter')
+    await expect(field).toBeFocused()
+    await expect(field).toContainText(`${leader} is down`)
   }
+  await keyboard.press('Tab')
+  await keyboard.type('3')
   await keyboard.press('Enter')
-  await expect(app.getByText(t('labs.figuresWrong'))).toBeVisible()
+  await expect(app.getByText(t('labs.markedWrong'))).toBeVisible()
   await keyboard.type('4')
   await keyboard.press('Enter')
-  await expect(app.getByText(t('labs.figuresWrongAgain'))).toBeVisible()
+  await expect(app.getByText(t('labs.markedWrongAgain'))).toBeVisible()
 
   await next('explanation')
   const clock = app.getByTestId('clock')

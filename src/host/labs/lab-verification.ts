@@ -15,6 +15,8 @@ import {
   observationsAbout,
   observedQuantities,
 } from '../../core/lab/observation.ts'
+import { narrate } from '../../core/narrative/narration.ts'
+import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
 import type { Language } from '../../core/text/language.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { measureRun } from '../recording/remeasure.ts'
@@ -199,11 +201,28 @@ function recordFigures(run: LabRun, { lab, seed, result }: Trial): void {
       result.problems.push(problemAt(path, textFor('labFile.figureHasNoValue', { seed })))
       continue
     }
+    for (const [index, figure] of step.figures.entries())
+      if ('event' in figure && !isListed(run, figures[index]!))
+        result.problems.push(
+          problemAt(`${path}.figures[${index}]`, textFor('labFile.eventNotListed', { seed })),
+        )
     const [other] = [...bySeed].find(([, answer]) => matchesFigures(step, answer, figures)) ?? []
     if (other !== undefined)
       result.warnings.push(problemAt(path, textFor('labFile.figuresCoincide', { seed, other })))
     bySeed.set(seed, answerOf(figures))
   }
+}
+
+/** Whether the event list has a note at exactly that time. */
+function isListed({ experiment, events }: LabRun, seconds: number): boolean {
+  const info = protocolInfoOf(experiment)
+  const timeUs = Math.round(seconds * 1e6)
+  return [...events].some(
+    (event) =>
+      event.timeUs === timeUs &&
+      event.kind === 'noted' &&
+      narrate(event, (...args) => info.explain(...args)).length > 0,
+  )
 }
 
 function tryWrongAttempt(wrong: WrongAttempt, index: number, trial: Trial): void {

@@ -44,7 +44,7 @@ function watchedSteps(lab: Lab) {
     })
 }
 
-test('clicking Run and answering by the best rule of length or position earns under 35 % of the points', () => {
+test('clicking Run and answering by the best rule of length or position earns under 25 % of the points', () => {
   const forRuns = sum(labs.flatMap(watchedSteps).map(pointsOf))
   const forOptions = optionRules.map(([, rule]) =>
     sum(choices.map((step, i) => mean(attemptsBy(rule, step, orders[i]!).map((at) => pointsAt(step, at))))),
@@ -58,13 +58,20 @@ test('clicking Run and answering by the best rule of length or position earns un
     ),
   )
   const forEstimates = sum(steps.filter(({ kind }) => kind === 'estimate').map(pointsOf))
+  // Likewise, the event list has only ten lines, of which the student tries two.
+  const forEvents = sum(
+    steps
+      .filter((step) => step.kind === 'observation')
+      .map((step) => pointsOf(step) * mean(step.figures.map((figure) => ('event' in figure ? 1.5 / 10 : 0)))),
+  )
   const forPuzzles = sum(
     steps.filter((step) => step.kind === 'puzzle').map((step) => pointsByClicking(step, breadth(10, 100))),
   )
-  const earned = forPuzzles + forRuns + Math.max(...forOptions) + Math.max(...forHistories) + forEstimates
+  const earned =
+    forPuzzles + forRuns + forEvents + Math.max(...forOptions) + Math.max(...forHistories) + forEstimates
   expect(forRuns).toBeGreaterThan(0)
   expect(forPuzzles).toBeGreaterThan(0)
-  expect(earned / sum(steps.map(pointsOf))).toBeLessThan(0.35)
+  expect(earned / sum(steps.map(pointsOf))).toBeLessThan(0.25)
 })
 
 // The rules of one kind share the points among them, so they cannot all lie below the mean of guessing.

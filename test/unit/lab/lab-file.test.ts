@@ -8,7 +8,7 @@ import { readPresets } from '../../../src/host/presets/presets.ts'
 
 const presets = readPresets((message) => expect.fail(message))
 /** The complete example lab from the documentation. */
-const [, example] = /```json\n(\{\n {2}"format": 2[\s\S]*?\n\})\n```/.exec(
+const [, example] = /```json\n(\{\n {2}"format": 3[\s\S]*?\n\})\n```/.exec(
   readFileSync('docs/labs.md', 'utf8'),
 )!
 

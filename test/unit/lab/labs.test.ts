@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
+import { operandsOf } from '../../../src/core/lab/observation.ts'
 import { evaluateChecks } from '../../../src/core/lab/evaluate.ts'
 import { runMismatchProblem } from '../../../src/core/lab/run-match.ts'
 import { solutionsOf } from '../../../src/host/labs/lab-solutions.ts'
@@ -41,6 +42,16 @@ describe.each(labs.map((lab) => [lab.id, lab] as const))('the lab %s', (id, lab)
         expect(sentence.values.what ?? 'lab.').toMatch(/^lab\./)
     }
   })
+})
+
+test('no figure can be copied from the screen: each is an event to find, or a formula', () => {
+  const copied = labs.flatMap(({ id, steps }) =>
+    steps
+      .flatMap((step) => (step.kind === 'observation' ? step.figures : []))
+      .filter((figure) => !('event' in figure) && operandsOf(figure).length === 1)
+      .map(({ label }) => `${id}: ${label.en}`),
+  )
+  expect(copied).toEqual([])
 })
 
 test('every lab whose seeds can vary asks about a run of the student’s own', () => {

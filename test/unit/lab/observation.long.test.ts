@@ -204,10 +204,11 @@ test.each([
 })
 
 test.each([
-  [{ measure: 'nodes' }, 'the figures of seed 1 are also accepted with seed 2'],
-  [{ note: 'snapshotInstalled', take: 'firstAtSeconds' }, 'run lacks one of the figures'],
-])('check-file reports the figure %j', (value, message) => {
-  const content = withFigure(value)
+  [{ value: { measure: 'nodes' } }, 'the figures of seed 1 are also accepted with seed 2'],
+  [{ value: { note: 'snapshotInstalled', take: 'firstAtSeconds' } }, 'run lacks one of the figures'],
+  [{ event: { note: 'committed' } }, 'the event list has no line for this event'],
+])('check-file reports the figure %j', (figure, message) => {
+  const content = withObservation({ figures: [{ label: step.hint, ...figure }] })
   const lab = parse(content)
   const [result] = verifyExperiments(lab, solutionsOf(content, lab), { solution: 2, wrongAttempt: 0 })
   const reported = [...result!.problems, ...result!.warnings].map((sentence) => formatText(sentence, 'en'))

@@ -53,6 +53,8 @@ const rows = useVirtualizer(
     getScrollElement: () => list.value,
     estimateSize: () => rowPx,
     overscan: 12,
+    // What follows the line at the playhead, such as the reaction to a fault, is in view too.
+    scrollPaddingEnd: 4 * rowPx,
     getItemKey: (index: number) => keyOf(items.value[index]),
   })),
 )
