@@ -45,9 +45,9 @@ jobs:
         with:
           node-version: 24
           cache: npm
-      - name: Chinese font, a screen, Redis and etcd
+      - name: Chinese font, a screen, Redis, PostgreSQL and etcd
         if: runner.os == 'Linux'
-        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends fonts-noto-cjk xvfb redis-server etcd-server
+        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends fonts-noto-cjk xvfb redis-server redis-sentinel postgresql etcd-server
       - run: npm ci --ignore-scripts
       - run: npm test
       - if: runner.os == 'Linux'

@@ -1,8 +1,8 @@
 /**
- * `faultline init`: writes a starter protocol, and the files that an editor needs to type-check it in a folder without
- * node_modules.
+ * `faultline init`: writes a starter protocol or a system's template, and the files that an editor needs to type-check
+ * it in a folder without node_modules.
  */
-import { existsSync, lstatSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, lstatSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { basename, dirname, join, resolve } from 'node:path'
 import { UserError } from '../contract/user-error.ts'
@@ -23,6 +23,22 @@ export interface InitCommand {
   readonly language: Language
 }
 
+/** For each folder of resources/systems/: its client package, and the setting that changes its experiment's outcome. */
+const systemTemplates = {
+  redis: { client: 'ioredis', fix: 'wait=1' },
+  postgres: { client: 'pg', fix: 'synchronous=true' },
+  mongodb: { client: 'mongodb', fix: 'majority=true' },
+  http: { client: null, fix: null },
+}
+
+export type SystemTemplate = keyof typeof systemTemplates
+
+export interface InitSystemCommand {
+  readonly folder: string
+  readonly system: SystemTemplate
+  readonly language: Language
+}
+
 const compilerOptions = {
   strict: true,
   noEmit: true,
@@ -36,16 +52,10 @@ export function initCommand({ file: named, example, language }: InitCommand, ter
   const stem = /[\\/]$/.test(named) ? `${named}protocol` : named
   const file = /\.[cm]?ts$/i.test(stem) ? stem : `${stem}.ts`
   const folder = dirname(file)
-  const exists = (path: string): boolean =>
-    withDiskErrors(path, () => lstatSync(path, { throwIfNoEntry: false }) !== undefined)
   if (/\.([cm]?js|d\.ts)$/i.test(named))
     throw new UserError(problemAt(named, textFor('source.starterNeedsTsExtension')))
   if (exists(file)) throw new UserError(problemAt(file, textFor('source.wouldOverwrite')))
-  const write = (path: string, text: string): void => {
-    if (exists(path)) return warn(terminal, textFor('source.existingFileKept', { path }), language)
-    withDiskErrors(path, () => writeFileSync(path, text, { flag: 'wx' }))
-    reportSaved(terminal, path, language)
-  }
+  const write = (path: string, text: string): void => writeNew(path, text, terminal, language)
   withDiskErrors(folder, () => mkdirSync(folder, { recursive: true }))
   write(
     file,
@@ -53,7 +63,7 @@ export function initCommand({ file: named, example, language }: InitCommand, ter
       ? readTemplate('starter.ts').replace("name: 'starter'", `name: '${protocolNameOf(file)}'`)
       : readTemplate(`${example}.ts`),
   )
-  if (!isInstalledFor(file)) {
+  if (!isInstalledFor(file, 'faultline')) {
     write(join(folder, 'faultline.d.ts'), ambientDeclarations())
     write(join(folder, 'tsconfig.json'), `${JSON.stringify({ compilerOptions }, null, 2)}\n`)
   }
@@ -61,6 +71,38 @@ export function initCommand({ file: named, example, language }: InitCommand, ter
     `${escapeLine(formatText(textFor('source.testHint', { command: shellCommand(['test', file]) }), language))}\n`,
   )
   return exitCodes.ok
+}
+
+export function initSystemCommand({ folder, system, language }: InitSystemCommand, terminal: Terminal): number {
+  const source = join(resourcesFolder, 'systems', system)
+  const names = readdirSync(source).sort()
+  // Another system's experiment.json, if kept, would not fit this adapter.
+  const taken = names.map((name) => join(folder, name)).find(exists)
+  if (taken !== undefined) throw new UserError(problemAt(taken, textFor('source.wouldOverwrite')))
+  withDiskErrors(folder, () => mkdirSync(folder, { recursive: true }))
+  for (const name of names)
+    writeNew(join(folder, name), readFileSync(join(source, name), 'utf8'), terminal, language)
+  const adapter = join(folder, `${system}.ts`)
+  if (!isInstalledFor(adapter, 'faultline') && !exists(join(folder, 'faultline.d.ts')))
+    writeNew(join(folder, 'faultline.d.ts'), ambientDeclarations(), terminal, language)
+  const say = (key: string, command: string): void =>
+    terminal.out(`${escapeLine(formatText(textFor(key, { command }), language))}\n`)
+  const { client, fix } = systemTemplates[system]
+  const run = ['run', join(folder, 'experiment.json'), '--system', adapter]
+  if (client !== null && !isInstalledFor(adapter, client)) say('source.installClientHint', `npm install ${client}`)
+  say('source.runSystemHint', shellCommand(run))
+  if (fix !== null) say('source.fixSystemHint', shellCommand([...run, '--set', `config.${fix}`]))
+  return exitCodes.ok
+}
+
+function exists(path: string): boolean {
+  return withDiskErrors(path, () => lstatSync(path, { throwIfNoEntry: false }) !== undefined)
+}
+
+function writeNew(path: string, text: string, terminal: Terminal, language: Language): void {
+  if (exists(path)) return warn(terminal, textFor('source.existingFileKept', { path }), language)
+  withDiskErrors(path, () => writeFileSync(path, text, { flag: 'wx' }))
+  reportSaved(terminal, path, language)
 }
 
 function readTemplate(name: string): string {
@@ -77,12 +119,12 @@ function protocolNameOf(file: string): string {
 }
 
 /**
- * Whether the `faultline` package is installed for this file. If so, ambient declarations would hide the package's own.
+ * Whether a package is installed for this file. If `faultline` is, ambient declarations would hide the package's own.
  */
-function isInstalledFor(file: string): boolean {
-  const folders = createRequire(resolve(file)).resolve.paths('faultline') ?? []
+function isInstalledFor(file: string, name: string): boolean {
+  const folders = createRequire(resolve(file)).resolve.paths(name) ?? []
   return folders.some(
-    (folder) => basename(folder) === 'node_modules' && existsSync(join(folder, 'faultline')),
+    (folder) => basename(folder) === 'node_modules' && existsSync(join(folder, name)),
   )
 }
 

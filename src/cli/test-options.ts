@@ -2,7 +2,7 @@
 import { Option, type Command } from 'commander'
 import { parseSeeds } from '../contract/seed-range.ts'
 import { generatorOption, languageOption, validateWorkers, type CommandContext } from './command-context.ts'
-import type { InitCommand } from './init-command.ts'
+import type { InitCommand, SystemTemplate } from './init-command.ts'
 import { collect, numeric, seconds } from './option-values.ts'
 import type { TestCommand } from './test-command.ts'
 
@@ -35,13 +35,18 @@ export function addTestCommands({ program, terminal, signal, end }: CommandConte
   program
     .command('init')
     .description('help.init.description')
-    .argument('[protocol]', 'help.init.protocol', 'protocol.ts')
+    .argument('[protocol]', 'help.init.protocol')
     .addOption(
       new Option('--example <name>', 'help.init.example').choices(['abd', 'chain', 'raft', 'broadcast']),
     )
+    .addOption(
+      new Option('--system <name>', 'help.init.system').choices(['redis', 'postgres', 'mongodb', 'http']).conflicts('example'),
+    )
     .addOption(languageOption())
-    .action(async (file: string, options: Omit<InitCommand, 'file'>) => {
-      const { initCommand } = await import('./init-command.ts')
-      end(initCommand({ file, ...options }, terminal))
+    .action(async (path: string | undefined, options: Omit<InitCommand, 'file'> & { system?: SystemTemplate }) => {
+      const { initCommand, initSystemCommand } = await import('./init-command.ts')
+      const { system, language } = options
+      if (system !== undefined) end(initSystemCommand({ folder: path ?? '.', system, language }, terminal))
+      else end(initCommand({ file: path ?? 'protocol.ts', ...options }, terminal))
     })
 }

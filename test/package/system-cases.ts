@@ -1,0 +1,81 @@
+/** The published anomalies of real engines, run from the templates as a user would: installed, and never as root. */
+import { execFile } from 'node:child_process'
+import { delimiter, dirname, isAbsolute } from 'node:path'
+import { promisify } from 'node:util'
+import { ensureMongodb, ensurePostgres } from '../../build/bootstrap/database-servers.mjs'
+import { ensureRedisServer } from '../../build/bootstrap/redis-server.mjs'
+import type { Installation } from './installed-tarball.ts'
+
+export type Engine = keyof typeof engines
+
+export interface SystemCase {
+  readonly engine: Engine
+  readonly name: string
+  readonly experiment: string
+  /** Settings, besides the experiment's, with which the anomaly appears. */
+  readonly broken: readonly string[]
+  /** Each of these removes it. */
+  readonly fixes: readonly string[]
+}
+
+export interface Outcome {
+  readonly code: number
+  readonly answer: 'ok' | 'illegal' | 'unknown'
+  readonly labels: readonly string[]
+  readonly result: { readonly data: { readonly lostWrites: number; readonly text: string } }
+  /** The user's home and temporary folder. */
+  readonly home: string
+}
+
+const engines = {
+  redis: { ensure: ensureRedisServer, client: 'ioredis@6.2.0' },
+  postgres: { ensure: ensurePostgres, client: 'pg@8.23.1' },
+  mongodb: { ensure: ensureMongodb, client: 'mongodb@7.10.1' },
+}
+
+const row = (engine: Engine, name: string, experiment: string, fixes: string[], broken: string[] = []): SystemCase => ({ engine, name, experiment, fixes, broken })
+
+export const systemCases: readonly SystemCase[] = [
+  row('redis', 'lost writes', 'experiment', ['wait=1']),
+  row('redis', 'lost writes despite min-replicas-to-write', 'experiment', [], ['minReplicas=1']),
+  row('postgres', 'lost commits', 'experiment', ['synchronous=true']),
+  row('postgres', 'lost update', 'lost-update', ['isolation=repeatable-read']),
+  row('postgres', 'write skew', 'write-skew', ['isolation=serializable']),
+  row('mongodb', 'rolled-back writes', 'experiment', ['majority=true']),
+  row('mongodb', 'dirty read', 'dirty-read', ['readConcern=majority', 'readConcern=linearizable']),
+  row('mongodb', 'stale read', 'stale-read', ['readConcern=linearizable']),
+]
+
+const execute = promisify(execFile)
+
+/** Finds or installs the engines, one at a time. Returns the path of each one that is available. */
+export async function ensureEngines(wanted: readonly Engine[]): Promise<Map<Engine, string>> {
+  const paths = new Map<Engine, string>()
+  for (const engine of wanted) {
+    const { path, reason } = await engines[engine].ensure()
+    if (path === undefined) process.stderr.write(`skipped: ${reason}\n`)
+    else paths.set(engine, path)
+  }
+  return paths
+}
+
+/** Installs the engines' clients, and returns the function that runs a template's experiment with some settings. */
+export async function systemRunner(installation: Installation, paths: ReadonlyMap<Engine, string>) {
+  const clients = [...paths.keys()].map((engine) => engines[engine].client)
+  const flags = ['--prefix', installation.folder, '--prefer-offline', '--no-audit', '--ignore-scripts']
+  await execute('npm', ['install', ...flags, ...clients], { cwd: installation.folder })
+  const folders = [...paths.values()].filter((path) => isAbsolute(path)).map((path) => dirname(path))
+  return async ({ engine, experiment }: SystemCase, settings: readonly string[]): Promise<Outcome> => {
+    const { options, home } = installation.newUser()
+    const env = { ...options.env, PATH: [options.env.PATH, ...folders, process.env.PATH].join(delimiter) }
+    await execute('faultline', ['init', '--system', engine], { ...options, env })
+    const sets = settings.flatMap((setting) => ['--set', `config.${setting}`])
+    const args = ['run', `${experiment}.json`, '--system', `./${engine}.ts`, '--json', ...sets]
+    const { code = 0, stdout, stderr } = await execute('faultline', args, { ...options, env, maxBuffer: Infinity }).then(
+      (output) => ({ ...output, code: 0 }),
+      (error: unknown) => error as { code?: number; stdout: string; stderr: string },
+    )
+    if (code === 1 || stdout === '') throw new Error(stderr)
+    return { ...(JSON.parse(stdout) as Outcome), code, home }
+  }
+}

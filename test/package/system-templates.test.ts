@@ -1,0 +1,36 @@
+/** The templates of `faultline init --system`, against real engines. The runs mostly wait, so they go side by side. */
+import { readdirSync } from 'node:fs'
+import { afterAll, beforeAll, test } from 'vitest'
+import { breadth, isSoak } from '../soak.ts'
+import { installTarball, type Installation } from './installed-tarball.ts'
+import { ensureEngines, systemCases, systemRunner, type Engine } from './system-cases.ts'
+
+const wanted = breadth<Engine[]>(['redis', 'postgres'], ['redis', 'postgres', 'mongodb'])
+const paths = await ensureEngines(process.platform === 'linux' ? wanted : [])
+const cases = systemCases.filter(
+  ({ engine, experiment, fixes }) => wanted.includes(engine) && fixes.length > 0 && (isSoak || experiment === 'experiment'),
+)
+
+let installation: Installation | undefined
+let run: Awaited<ReturnType<typeof systemRunner>>
+beforeAll(async () => {
+  if (paths.size === 0) return
+  installation = await installTarball()
+  run = await systemRunner(installation, paths)
+})
+afterAll(() => installation?.remove())
+
+for (const systemCase of cases) {
+  const { engine, name, experiment, fixes } = systemCase
+  const options = { concurrent: !isSoak, skip: !paths.has(engine) }
+  test(`${engine} shows ${name}, but not with ${fixes.at(-1)}`, options, async ({ expect }) => {
+    const [broken, fixed] = await Promise.all([run(systemCase, []), run(systemCase, fixes.slice(-1))])
+    expect(broken.code, broken.result.data.text).toBe(2)
+    if (experiment === 'experiment') expect(broken.result.data.lostWrites).toBeGreaterThan(0)
+    // A busy machine may make a pass unknown, but never a violation.
+    const isOverloaded = fixed.labels.some((label) => label.startsWith('host overloaded'))
+    expect(isOverloaded ? [0, 3] : [0], fixed.result.data.text).toContain(fixed.code)
+    for (const { home } of [broken, fixed])
+      expect(readdirSync(home).filter((entry) => entry.startsWith('faultline-'))).toEqual([])
+  })
+}
