@@ -29,6 +29,7 @@ import { sandboxBench } from './sandbox-bench.ts'
 import { simulatorBench } from './simulator-bench.ts'
 import { startBench } from './start-bench.ts'
 import { statementsBench } from './statements-bench.ts'
+import { anomaliesBench, systemsBench } from './systems-bench.ts'
 import { theoryBench } from './theory-bench.ts'
 import { timeBench } from './time-bench.ts'
 import { transactionsBench } from './transactions-bench.ts'
@@ -43,6 +44,7 @@ const benches: { readonly [name: string]: Bench } = {
   simulator: simulatorBench,
   recording: recordingBench,
   maelstrom: maelstromBench,
+  systems: systemsBench,
   campaign: campaignBench,
   code: codeBench,
   bugs: realBugsBench,
@@ -65,7 +67,8 @@ const benches: { readonly [name: string]: Bench } = {
     await pageBench(emit)
   },
   board: boardBench,
-  // Takes ten minutes, so it runs only when named.
+  // These two take ten minutes or more, so they run only when named.
+  anomalies: anomaliesBench,
   sandbox: sandboxBench,
   detectors: detectorsBench,
   theory: theoryBench,
@@ -84,7 +87,7 @@ const unknown = [
   ...positionals.filter((name) => !(name in benches)),
   ...Object.keys(others).map((name) => `--${name}`),
 ]
-const names = positionals.length > 0 ? positionals : Object.keys(benches).filter((name) => name !== 'sandbox')
+const names = positionals.length > 0 ? positionals : Object.keys(benches).filter((name) => name !== 'sandbox' && name !== 'anomalies')
 if (help === true || unknown.length > 0) {
   if (unknown.length > 0) console.error(`There is no bench ${unknown.join(', ')}.`)
   console.error(`npm run bench -- [${Object.keys(benches).join('] [')}] [--json]`)

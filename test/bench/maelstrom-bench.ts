@@ -107,7 +107,7 @@ async function runHosted(options: MaelstromOptions, launch: MaelstromLaunch) {
   }
 }
 
-function heapBytes(): number {
+export function heapBytes(): number {
   setFlagsFromString('--expose-gc')
   ;(runInNewContext('gc') as () => void)()
   return process.memoryUsage().heapUsed

@@ -404,3 +404,16 @@ describe("a user's protocol file works with the other commands", () => {
     expect((json() as { cells: unknown[] }).cells).toHaveLength(2)
   })
 })
+
+test('init --system writes a template, names its missing client, and writes nothing over another', async () => {
+  const folder = join(scratchFolder(), 'pg')
+  const { code, out } = await faultline('init', '--system', 'postgres', folder)
+  expect([code, out]).toEqual([0, expect.stringContaining('npm install pg\n')])
+  const written = readdirSync(folder)
+  expect(written).toEqual(expect.arrayContaining(['experiment.json', 'postgres.ts']))
+  expect(await faultline('init', '--system', 'redis', folder)).toMatchObject({
+    code: 1,
+    err: expect.stringContaining('experiment.json'),
+  })
+  expect(readdirSync(folder)).toEqual(written)
+})

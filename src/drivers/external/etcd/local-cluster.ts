@@ -9,7 +9,7 @@ import { textFor } from '../../../core/text/catalogue-text.ts'
 import { stderrNote, type ExternalSystem, type PushEffects, type SystemContext } from '../external-system.ts'
 import { LoopbackNetwork, proxyMethod } from '../network/loopback-network.ts'
 import { loopbackUrl } from '../network/ports.ts'
-import type { NetworkRules } from '../network/tcp-proxy.ts'
+import type { NetworkRules, ProxyMethod } from '../network/tcp-proxy.ts'
 import type { NodeProcess } from '../node-process.ts'
 import { Gateway } from './gateway.ts'
 import { MemberClient, type Leaders } from './member-client.ts'
@@ -24,6 +24,7 @@ const startMs = 60_000
 
 export class LocalCluster implements ExternalSystem {
   readonly #context: SystemContext
+  readonly #method: ProxyMethod
   readonly #token = randomUUID()
   readonly #leaders: Leaders = new Map()
   readonly #members = new Map<NodeId, Member>()
@@ -31,8 +32,10 @@ export class LocalCluster implements ExternalSystem {
   #network: LoopbackNetwork | null = null
   #isClosed = false
 
-  constructor(context: SystemContext) {
+  /** etcd cannot have an address per peer, but names itself in every request that carries Raft messages. */
+  constructor(context: SystemContext, method: ProxyMethod = proxyMethod() === 'socket' ? 'socket' : 'header') {
     this.#context = context
+    this.#method = method
   }
 
   /** The first start waits for a leader. A restart does not: the cluster may lack a quorum until a later fault heals. */
@@ -95,8 +98,7 @@ export class LocalCluster implements ExternalSystem {
       nodes,
       ports: ['client', 'peer'],
       seed: experiment.seed,
-      // etcd cannot have an address per peer, but names itself in every request that carries Raft messages.
-      method: proxyMethod() === 'socket' ? 'socket' : 'header',
+      method: this.#method,
       callerHeader: 'X-PeerURLs',
       processesOf: (node) => processes.pidsOf(node),
       onEvidence: () => {},

@@ -1,0 +1,121 @@
+import { join } from 'node:path'
+import { ensureEtcd } from '../../build/bootstrap/etcd-server.mjs'
+import { LocalCluster } from '../../src/drivers/external/etcd/local-cluster.ts'
+import type { ProxyMethod } from '../../src/drivers/external/network/tcp-proxy.ts'
+import { runExternal } from '../../src/drivers/external/run-external.ts'
+import { validExperiment } from '../../src/host/experiments/experiment-text.ts'
+import { withSystem } from '../../src/host/experiments/system-experiment.ts'
+import { runExperiment, saveAs } from '../../src/host/run/run-experiment.ts'
+import { temporaryFolder } from '../../src/platform/node/folders.ts'
+import { resourcesFolder } from '../../src/platform/node/shipped.ts'
+import { installTarball } from '../package/installed-tarball.ts'
+import { ensureEngines, systemCases, systemRunner, type Outcome } from '../package/system-cases.ts'
+import { numberText, type Figure } from './figure.ts'
+import { heapBytes } from './maelstrom-bench.ts'
+import { ratioInTurns } from './ratio-in-turns.ts'
+
+const seconds = 6
+const runsPerCase = 5
+
+/** Measures the cost of the proxy, and of checking a real system through an adapter. */
+export async function systemsBench(report: (figure: Figure) => void): Promise<void> {
+  if ((await ensureEtcd()).path !== undefined)
+    report({
+      name: '3 etcd members through the proxy, writes/s',
+      ...(await ratioInTurns([() => etcdRate(), () => etcdRate('none')], 3)),
+      unit: 'of direct',
+      limit: { is: 'above', value: 0.8 },
+    })
+  if (!(await ensureEngines(['redis'])).has('redis')) return
+  const busy = await runRedis(null)
+  report({
+    name: 'Redis with Sentinel, recorded and checked',
+    value: busy.operations / (seconds + busy.checkSeconds),
+    unit: 'ops/s',
+    limit: { is: 'above', value: 2_000 },
+    detail: `${busy.operations} in ${seconds} s, and ${numberText(busy.checkSeconds)} s to check`,
+  })
+  report({
+    name: 'heap growth per operation',
+    value: busy.bytes / busy.laterOperations,
+    unit: 'bytes',
+    limit: null,
+    detail: `over ${busy.laterOperations} operations`,
+  })
+  const idle = await runRedis(2)
+  report({ name: 'heap growth at 2 ops/s', value: idle.bytes / 1024, unit: 'KiB', limit: null, detail: `over ${idle.laterOperations} operations` })
+}
+
+/** Counts the runs in which each published anomaly appears, and those with its fix. */
+export async function anomaliesBench(report: (figure: Figure) => void): Promise<void> {
+  const paths = await ensureEngines(['redis', 'postgres', 'mongodb'])
+  const installation = await installTarball()
+  try {
+    const run = await systemRunner(installation, paths)
+    for (const systemCase of systemCases.filter(({ engine }) => paths.has(engine))) {
+      const variants = [systemCase.broken, ...systemCase.fixes.map((fix) => [fix])]
+      const rounds: Outcome[][] = []
+      while (rounds.length < runsPerCase)
+        rounds.push(await Promise.all(variants.map((settings) => run(systemCase, settings))))
+      for (const [index, settings] of variants.entries()) {
+        const answers = rounds.map((round) => round[index]!.answer)
+        report({
+          name: [`${systemCase.engine}: ${systemCase.name}`, ...settings].join(', '),
+          value: answers.filter((answer) => answer === 'illegal').length,
+          unit: `of ${runsPerCase} runs`,
+          limit: index === 0 ? { is: 'above', value: runsPerCase - 2 } : { is: 'below', value: 1 },
+          detail: answers.join(' '),
+        })
+      }
+    }
+  } finally {
+    installation.remove()
+  }
+}
+
+async function etcdRate(method?: ProxyMethod): Promise<number> {
+  const workload = { kind: 'kv', clients: 16, ratePerSecond: null, mix: { read: 0, write: 1, cas: 0 } }
+  const experiment = validExperiment({ name: 'etcd', protocol: 'etcd', workload, durationSeconds: seconds })
+  let count = 0
+  const sink = {
+    take(events: readonly { kind: string; outcome?: unknown }[]) {
+      count += events.filter(({ kind, outcome }) => kind === 'completed' && outcome === 'ok').length
+    },
+    shorten() {},
+  }
+  await runExternal(experiment, (context) => new LocalCluster(context, method), sink, {})
+  return count / seconds
+}
+
+/** `bytes` and `laterOperations` are what was added between a third of the run and its end. */
+async function runRedis(ratePerSecond: number | null) {
+  const { file, launch } = await withSystem(join(resourcesFolder, 'systems/redis/redis.ts'), {
+    workload: { kind: 'register', clients: 24, keys: 16, ratePerSecond },
+    durationSeconds: seconds,
+  })
+  const folder = temporaryFolder()
+  const samples: { operations: number; bytes: number; atMs: number }[] = []
+  let operations = 0
+  try {
+    await runExperiment(validExperiment(file), {
+      launch,
+      output: saveAs(() => join(folder.path, 'run.faultline')),
+      onEvent(event) {
+        if (event.kind === 'completed' && event.outcome === 'ok') operations++
+      },
+      onProgress({ phase, nowUs }) {
+        const isDue = samples.length === 0 ? nowUs > (seconds * 1_000_000) / 3 : samples.length === 1 && phase === 'judging'
+        if (isDue) samples.push({ operations, bytes: heapBytes(), atMs: performance.now() })
+      },
+    })
+    const [first, last] = [samples[0]!, samples[1]!]
+    return {
+      operations,
+      checkSeconds: (performance.now() - last.atMs) / 1000,
+      bytes: last.bytes - first.bytes,
+      laterOperations: last.operations - first.operations,
+    }
+  } finally {
+    folder.remove()
+  }
+}
