@@ -1,4 +1,6 @@
-type Found = { readonly path: string; readonly reason?: undefined } | { readonly path?: undefined; readonly reason: string }
+type Found =
+  | { readonly path: string; readonly reason?: undefined }
+  | { readonly path?: undefined; readonly reason: string }
 
 export function ensurePostgres(): Promise<Found>
 export function ensureMongodb(): Promise<Found>

@@ -14,5 +14,10 @@ export function ensurePostgres() {
 
 /** Debian has no MongoDB. */
 export function ensureMongodb() {
-  return ensureServerProgram({ program: 'mongod', debianPackages: [], condaPackage: 'mongodb', folder: 'mongodb' })
+  return ensureServerProgram({
+    program: 'mongod',
+    debianPackages: [],
+    condaPackage: 'mongodb',
+    folder: 'mongodb',
+  })
 }

@@ -3,7 +3,11 @@ import { ensureServerProgram } from './server-program.mjs'
 
 /** Puts a real etcd on the PATH of this process and its children, where Faultline looks for it. */
 export async function ensureEtcd() {
-  const found = await ensureServerProgram({ program: 'etcd', debianPackages: ['etcd-server'], folder: 'etcd' })
+  const found = await ensureServerProgram({
+    program: 'etcd',
+    debianPackages: ['etcd-server'],
+    folder: 'etcd',
+  })
   if (found.path !== undefined && isAbsolute(found.path))
     process.env.PATH = `${process.env.PATH}${delimiter}${dirname(found.path)}`
   return found

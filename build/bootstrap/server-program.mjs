@@ -10,11 +10,18 @@ const installMsMax = 5 * 60 * 1000
  * A server that tests need: an installed one, Debian's package, or conda-forge's in a scratch folder, in this order.
  * Returns `{ path }`, or `{ reason }` if there is none.
  */
-export async function ensureServerProgram({ program, debianPackages, condaPackage = program, folder, debianPaths = () => [] }) {
+export async function ensureServerProgram({
+  program,
+  debianPackages,
+  condaPackage = program,
+  folder,
+  debianPaths = () => [],
+}) {
   const find = () => [program, ...debianPaths(), inScratch(folder, 'bin', program)].find(isRunnable)
   const existingPath = find()
   if (existingPath !== undefined) return { path: existingPath }
-  const isInstalled = debianPackages.length > 0 && isRootOnDebian() && (await installDebianPackages(debianPackages))
+  const isInstalled =
+    debianPackages.length > 0 && isRootOnDebian() && (await installDebianPackages(debianPackages))
   if (!isInstalled) await installFromCondaForge(condaPackage, inScratch(folder))
   const path = find()
   return path === undefined ? { reason: `no ${program}` } : { path }

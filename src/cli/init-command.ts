@@ -28,7 +28,7 @@ const systemTemplates = {
   redis: { client: 'ioredis', fix: 'wait=1' },
   postgres: { client: 'pg', fix: 'synchronous=true' },
   mongodb: { client: 'mongodb', fix: 'majority=true' },
-  http: { client: null, fix: null },
+  http: { client: null, fix: 'reads=primary' },
 }
 
 export type SystemTemplate = keyof typeof systemTemplates
@@ -73,7 +73,10 @@ export function initCommand({ file: named, example, language }: InitCommand, ter
   return exitCodes.ok
 }
 
-export function initSystemCommand({ folder, system, language }: InitSystemCommand, terminal: Terminal): number {
+export function initSystemCommand(
+  { folder, system, language }: InitSystemCommand,
+  terminal: Terminal,
+): number {
   const source = join(resourcesFolder, 'systems', system)
   const names = readdirSync(source).sort()
   // Another system's experiment.json, if kept, would not fit this adapter.
@@ -89,9 +92,10 @@ export function initSystemCommand({ folder, system, language }: InitSystemComman
     terminal.out(`${escapeLine(formatText(textFor(key, { command }), language))}\n`)
   const { client, fix } = systemTemplates[system]
   const run = ['run', join(folder, 'experiment.json'), '--system', adapter]
-  if (client !== null && !isInstalledFor(adapter, client)) say('source.installClientHint', `npm install ${client}`)
+  if (client !== null && !isInstalledFor(adapter, client))
+    say('source.installClientHint', `npm install ${client}`)
   say('source.runSystemHint', shellCommand(run))
-  if (fix !== null) say('source.fixSystemHint', shellCommand([...run, '--set', `config.${fix}`]))
+  say('source.fixSystemHint', shellCommand([...run, '--set', `config.${fix}`]))
   return exitCodes.ok
 }
 
@@ -123,9 +127,7 @@ function protocolNameOf(file: string): string {
  */
 function isInstalledFor(file: string, name: string): boolean {
   const folders = createRequire(resolve(file)).resolve.paths(name) ?? []
-  return folders.some(
-    (folder) => basename(folder) === 'node_modules' && existsSync(join(folder, name)),
-  )
+  return folders.some((folder) => basename(folder) === 'node_modules' && existsSync(join(folder, name)))
 }
 
 /**

@@ -40,13 +40,17 @@ export function addTestCommands({ program, terminal, signal, end }: CommandConte
       new Option('--example <name>', 'help.init.example').choices(['abd', 'chain', 'raft', 'broadcast']),
     )
     .addOption(
-      new Option('--system <name>', 'help.init.system').choices(['redis', 'postgres', 'mongodb', 'http']).conflicts('example'),
+      new Option('--system <name>', 'help.init.system')
+        .choices(['redis', 'postgres', 'mongodb', 'http'])
+        .conflicts('example'),
     )
     .addOption(languageOption())
-    .action(async (path: string | undefined, options: Omit<InitCommand, 'file'> & { system?: SystemTemplate }) => {
-      const { initCommand, initSystemCommand } = await import('./init-command.ts')
-      const { system, language } = options
-      if (system !== undefined) end(initSystemCommand({ folder: path ?? '.', system, language }, terminal))
-      else end(initCommand({ file: path ?? 'protocol.ts', ...options }, terminal))
-    })
+    .action(
+      async (path: string | undefined, options: Omit<InitCommand, 'file'> & { system?: SystemTemplate }) => {
+        const { initCommand, initSystemCommand } = await import('./init-command.ts')
+        const { system, language } = options
+        if (system !== undefined) end(initSystemCommand({ folder: path ?? '.', system, language }, terminal))
+        else end(initCommand({ file: path ?? 'protocol.ts', ...options }, terminal))
+      },
+    )
 }

@@ -87,7 +87,10 @@ const unknown = [
   ...positionals.filter((name) => !(name in benches)),
   ...Object.keys(others).map((name) => `--${name}`),
 ]
-const names = positionals.length > 0 ? positionals : Object.keys(benches).filter((name) => name !== 'sandbox' && name !== 'anomalies')
+const names =
+  positionals.length > 0
+    ? positionals
+    : Object.keys(benches).filter((name) => name !== 'sandbox' && name !== 'anomalies')
 if (help === true || unknown.length > 0) {
   if (unknown.length > 0) console.error(`There is no bench ${unknown.join(', ')}.`)
   console.error(`npm run bench -- [${Object.keys(benches).join('] [')}] [--json]`)

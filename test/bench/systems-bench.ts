@@ -43,7 +43,13 @@ export async function systemsBench(report: (figure: Figure) => void): Promise<vo
     detail: `over ${busy.laterOperations} operations`,
   })
   const idle = await runRedis(2)
-  report({ name: 'heap growth at 2 ops/s', value: idle.bytes / 1024, unit: 'KiB', limit: null, detail: `over ${idle.laterOperations} operations` })
+  report({
+    name: 'heap growth at 2 ops/s',
+    value: idle.bytes / 1024,
+    unit: 'KiB',
+    limit: null,
+    detail: `over ${idle.laterOperations} operations`,
+  })
 }
 
 /** Counts the runs in which each published anomaly appears, and those with its fix. */
@@ -104,7 +110,10 @@ async function runRedis(ratePerSecond: number | null) {
         if (event.kind === 'completed' && event.outcome === 'ok') operations++
       },
       onProgress({ phase, nowUs }) {
-        const isDue = samples.length === 0 ? nowUs > (seconds * 1_000_000) / 3 : samples.length === 1 && phase === 'judging'
+        const isDue =
+          samples.length === 0
+            ? nowUs > (seconds * 1_000_000) / 3
+            : samples.length === 1 && phase === 'judging'
         if (isDue) samples.push({ operations, bytes: heapBytes(), atMs: performance.now() })
       },
     })

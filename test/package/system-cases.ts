@@ -33,7 +33,13 @@ const engines = {
   mongodb: { ensure: ensureMongodb, client: 'mongodb@7.10.1' },
 }
 
-const row = (engine: Engine, name: string, experiment: string, fixes: string[], broken: string[] = []): SystemCase => ({ engine, name, experiment, fixes, broken })
+const row = (
+  engine: Engine,
+  name: string,
+  experiment: string,
+  fixes: string[],
+  broken: string[] = [],
+): SystemCase => ({ engine, name, experiment, fixes, broken })
 
 export const systemCases: readonly SystemCase[] = [
   row('redis', 'lost writes', 'experiment', ['wait=1']),
@@ -71,7 +77,11 @@ export async function systemRunner(installation: Installation, paths: ReadonlyMa
     await execute('faultline', ['init', '--system', engine], { ...options, env })
     const sets = settings.flatMap((setting) => ['--set', `config.${setting}`])
     const args = ['run', `${experiment}.json`, '--system', `./${engine}.ts`, '--json', ...sets]
-    const { code = 0, stdout, stderr } = await execute('faultline', args, { ...options, env, maxBuffer: Infinity }).then(
+    const {
+      code = 0,
+      stdout,
+      stderr,
+    } = await execute('faultline', args, { ...options, env, maxBuffer: Infinity }).then(
       (output) => ({ ...output, code: 0 }),
       (error: unknown) => error as { code?: number; stdout: string; stderr: string },
     )

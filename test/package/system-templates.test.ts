@@ -8,7 +8,8 @@ import { ensureEngines, systemCases, systemRunner, type Engine } from './system-
 const wanted = breadth<Engine[]>(['redis', 'postgres'], ['redis', 'postgres', 'mongodb'])
 const paths = await ensureEngines(process.platform === 'linux' ? wanted : [])
 const cases = systemCases.filter(
-  ({ engine, experiment, fixes }) => wanted.includes(engine) && fixes.length > 0 && (isSoak || experiment === 'experiment'),
+  ({ engine, experiment, fixes }) =>
+    wanted.includes(engine) && fixes.length > 0 && (isSoak || experiment === 'experiment'),
 )
 
 let installation: Installation | undefined

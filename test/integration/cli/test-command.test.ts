@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process'
-import { mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
@@ -406,14 +406,14 @@ describe("a user's protocol file works with the other commands", () => {
 })
 
 test('init --system writes a template, names its missing client, and writes nothing over another', async () => {
-  const folder = join(scratchFolder(), 'pg')
-  const { code, out } = await faultline('init', '--system', 'postgres', folder)
+  const target = join(folder, 'pg')
+  const { code, out } = await faultline('init', '--system', 'postgres', target)
   expect([code, out]).toEqual([0, expect.stringContaining('npm install pg\n')])
-  const written = readdirSync(folder)
+  const written = readdirSync(target)
   expect(written).toEqual(expect.arrayContaining(['experiment.json', 'postgres.ts']))
-  expect(await faultline('init', '--system', 'redis', folder)).toMatchObject({
+  expect(await faultline('init', '--system', 'redis', target)).toMatchObject({
     code: 1,
     err: expect.stringContaining('experiment.json'),
   })
-  expect(readdirSync(folder)).toEqual(written)
+  expect(readdirSync(target)).toEqual(written)
 })

@@ -33,7 +33,10 @@ export class LocalCluster implements ExternalSystem {
   #isClosed = false
 
   /** etcd cannot have an address per peer, but names itself in every request that carries Raft messages. */
-  constructor(context: SystemContext, method: ProxyMethod = proxyMethod() === 'socket' ? 'socket' : 'header') {
+  constructor(
+    context: SystemContext,
+    method: ProxyMethod = proxyMethod() === 'socket' ? 'socket' : 'header',
+  ) {
     this.#context = context
     this.#method = method
   }
