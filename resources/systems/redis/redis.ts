@@ -42,8 +42,8 @@ export default defineSystem({
       `sentinel announce-ip ${own.sentinel.host}`,
       `sentinel announce-port ${own.sentinel.port}`,
       `sentinel monitor main ${primary} ${Math.floor(node.all.length / 2) + 1}`,
-      'sentinel down-after-milliseconds main 1000',
-      'sentinel failover-timeout main 2000',
+      'sentinel down-after-milliseconds main 3000',
+      'sentinel failover-timeout main 3000',
       // A sentinel may otherwise need 10 s to find the replicas, and an early fault causes no failover.
       ...replicas.map((address) => `sentinel known-replica main ${address}`),
     ])
