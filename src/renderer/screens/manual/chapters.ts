@@ -21,6 +21,7 @@ const chapters = {
     'own-protocols-api',
     'faultline-d',
     'histories',
+    'systems',
     'systems-api',
     'maelstrom',
     'etcd',
