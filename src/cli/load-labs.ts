@@ -4,7 +4,7 @@ import type { Language } from '../core/text/language.ts'
 import { problemAt, textFor } from '../core/text/catalogue-text.ts'
 import { isFolder, pathExists, listFolder } from '../platform/node/files.ts'
 import { defaultDataFolder } from '../platform/node/folders.ts'
-import { earlierRevisions } from '../host/labs/lab-revisions.ts'
+import { gradedRevisions } from '../host/labs/lab-revisions.ts'
 import { readAllLabs, labFileName, readLab } from '../host/labs/labs.ts'
 import { warnOfSkipped } from './notice.ts'
 import type { Terminal } from './terminal.ts'
@@ -20,20 +20,18 @@ export function loadLabRevisions(
   language: Language,
   folder?: string,
 ): ReturnType<typeof readAllLabs> {
-  const folderLabs = folder === undefined ? [] : readLabFolder(folder)
-  return [...folderLabs, ...loadLabs(terminal, language), ...earlierRevisions(defaultDataFolder())]
+  const files = folder === undefined ? [] : labFilesIn(folder)
+  // An invalid lab is an error here, because the user asked for this folder explicitly.
+  const folderLabs = files.map((path) => readLab(path))
+  return [...folderLabs, ...loadLabs(terminal, language), ...gradedRevisions(defaultDataFolder(), files)]
 }
 
-/**
- * Reads the folder of one lab, or a folder of lab folders. An invalid lab is an error here, because the user asked for
- * this folder explicitly.
- */
-function readLabFolder(folder: string): ReturnType<typeof readAllLabs> {
+/** The lab files in the folder of one lab, or in a folder of lab folders. */
+function labFilesIn(folder: string): string[] {
   if (!isFolder(folder)) throw new UserError(problemAt(folder, textFor('grades.noSuchLabFolder')))
-  const labs = ['.', ...listFolder(folder)]
+  const files = ['.', ...listFolder(folder)]
     .map((name) => resolve(folder, name, labFileName))
     .filter((path) => pathExists(path))
-    .map((path) => readLab(path))
-  if (labs.length === 0) throw new UserError(problemAt(folder, textFor('grades.noLabsInFolder')))
-  return labs
+  if (files.length === 0) throw new UserError(problemAt(folder, textFor('grades.noLabsInFolder')))
+  return files
 }

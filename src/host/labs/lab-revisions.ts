@@ -3,6 +3,7 @@
  * that release. `lab-revisions/<hash>` in the data folder holds a revision of a teacher's lab.
  */
 import {
+  baseNameOf,
   joinPath,
   isFolder,
   pathExists,
@@ -17,7 +18,7 @@ import type { Lab } from '../../core/lab/lab.ts'
 import { currentLabId, hasSameGrading, hasSamePoints, releases } from '../../core/lab/revision.ts'
 import { withDiskErrors } from '../../platform/disk-problem.ts'
 import { readPresets } from '../presets/presets.ts'
-import { isShipped, labFileName, teacherLabsFolder, readLabs } from './labs.ts'
+import { isShipped, labFileName, teacherLabsFolder, readLabOrNothing, readLabs } from './labs.ts'
 
 const folderName = 'lab-revisions'
 
@@ -27,26 +28,39 @@ const folderName = 'lab-revisions'
  */
 const ignore = (): void => undefined
 
-/**
- * Returns the labs of every earlier release, newest first, and the archived revisions of teachers' labs. A teacher's
- * lab is read once per release, because it inherits from that release's presets.
- */
+/** The revisions that a learner may have begun: those of the releases, and the archived ones of teachers' labs. */
 export function earlierRevisions(dataFolder: string): Lab[] {
   const archive = joinPath(dataFolder, folderName)
   const archived = (isFolder(archive) ? listFolder(archive) : []).map((name) => joinPath(archive, name))
-  const teacherFolders = [teacherLabsFolder(dataFolder), ...archived]
+  const readOwn = (presets: Preset[]): Lab[] =>
+    [teacherLabsFolder(dataFolder), ...archived].flatMap((folder) => readLabs(ignore, folder, presets))
+  const own = readOwn(readPresets(ignore)).map((lab): Lab => ({ ...lab, earlier: { release: null } }))
+  return [...own, ...revisionsOfReleases(readOwn)]
+}
+
+/**
+ * The earlier revisions that grading uses. They leave out the archive, so that a grade depends only on the teacher's
+ * current file. `files` take precedence over the labs in the data folder.
+ */
+export function gradedRevisions(dataFolder: string, files: readonly string[] = []): Lab[] {
+  const given = files.map((path) => baseNameOf(joinPath(path, '..')))
+  return revisionsOfReleases((presets) => [
+    ...files.flatMap((path) => readLabOrNothing(path, ignore, presets)),
+    ...readLabs(ignore, teacherLabsFolder(dataFolder), presets).filter(({ id }) => !given.includes(id)),
+  ])
+}
+
+/** The labs of every release, newest first. A teacher's lab is read once per release, since it inherits its presets. */
+function revisionsOfReleases(readOwn: (presets: Preset[]) => Lab[]): Lab[] {
   const builtInFolders = [joinPath(resourcesFolder, 'labs')]
   let presets = readPresets(ignore)
-  const read = (folders: readonly string[]): Lab[] =>
-    folders.flatMap((folder) => readLabs(ignore, folder, presets))
-  const revisions = read(teacherFolders).map((lab): Lab => ({ ...lab, earlier: { release: null } }))
-  for (const release of releases) {
+  return releases.flatMap((release) => {
     presets = presetsOfRelease(release, presets)
     builtInFolders.unshift(joinPath(resourcesFolder, folderName, release, 'labs'))
-    const labs = uniqueById(read(builtInFolders).map((lab) => ({ ...lab, id: currentLabId(lab.id) })))
-    revisions.push(...[...labs, ...read(teacherFolders)].map((lab) => ({ ...lab, earlier: { release } })))
-  }
-  return revisions
+    const builtIn = builtInFolders.flatMap((folder) => readLabs(ignore, folder, presets))
+    const labs = uniqueById(builtIn.map((lab) => ({ ...lab, id: currentLabId(lab.id) })))
+    return [...labs, ...readOwn(presets)].map((lab) => ({ ...lab, earlier: { release } }))
+  })
 }
 
 /**
@@ -63,7 +77,7 @@ export function presetsOfRelease(release: string, later: readonly Preset[]): Pre
   return uniqueById([...(isFolder(folder) ? readPresets(ignore, folder) : []), ...later])
 }
 
-/** Copies a teacher's lab, so that work for this revision can be graded after the lab is edited. */
+/** Copies a teacher's lab, so that a learner can finish this revision after the lab is edited. */
 export function archiveTeacherLab({ id, hash, steps, images = {} }: Lab, dataFolder: string): void {
   const [from, to] = [joinPath(teacherLabsFolder(dataFolder), id), joinPath(dataFolder, folderName, hash, id)]
   if (pathExists(joinPath(to, labFileName))) return

@@ -23,7 +23,7 @@ import { isCorrectAnswer, checkedHistory } from './lab-history.ts'
 import { submissionFile } from './submission.ts'
 import { answerObservation, recheckObservations } from './lab-observations.ts'
 import { LabProgressStore } from './lab-progress.ts'
-import { archiveTeacherLab, earlierRevisions, isGradedAsCurrent } from './lab-revisions.ts'
+import { archiveTeacherLab, earlierRevisions, gradedRevisions, isGradedAsCurrent } from './lab-revisions.ts'
 import { findLab, isShipped, installLab, stepOf } from './labs.ts'
 import { programsApi, type ProgramsApi } from './programs-api.ts'
 import { exportProgress, importProgress } from './progress-backup.ts'
@@ -63,6 +63,7 @@ class LabRegistry {
   readonly #progress: LabProgressStore
   #current: readonly Lab[] = []
   #earlier: readonly Lab[] | null = null
+  #graded: readonly Lab[] | null = null
 
   constructor(
     dataFolder: string,
@@ -99,6 +100,10 @@ class LabRegistry {
     return [...this.#current, ...(this.#earlier ??= earlierRevisions(this.#dataFolder))]
   }
 
+  get gradedRevisions(): Lab[] {
+    return [...this.#current, ...(this.#graded ??= gradedRevisions(this.#dataFolder))]
+  }
+
   /** The lab for the current student. */
   find(id: string): Lab {
     return forStudent(findLab(this.labs, id), this.student)
@@ -121,6 +126,7 @@ class LabRegistry {
   #load(): void {
     this.#current = this.#read()
     this.#earlier = null
+    this.#graded = null
     try {
       for (const lab of this.#current) if (!isShipped(lab.id)) archiveTeacherLab(lab, this.#dataFolder)
     } catch (error) {
@@ -251,7 +257,7 @@ function teacherApi(
   const teacherPoints = (): TeacherPointsStore =>
     (store ??= new TeacherPointsStore(joinPath(dataFolder, 'teacher-points.json')))
   return {
-    'labs.grade': (file, seeds) => call('grade', file, registry.revisions, seeds),
+    'labs.grade': (file, seeds) => call('grade', file, registry.gradedRevisions, seeds),
     'labs.teacherPoints': async () => teacherPoints().read(),
     'labs.givePoints': async (freeText, points) => teacherPoints().set(freeText, points),
     'labs.openFile': async ({ name, content, encoding }) => {

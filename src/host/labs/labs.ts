@@ -9,6 +9,7 @@ import {
   writeAtomically,
 } from '#platform/files.ts'
 import { resourcesFolder } from '#platform/shipped.ts'
+import type { Preset } from '../../contract/preset.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { fileBytesMax } from '../../contract/text-file.ts'
 import { course } from '../../core/lab/course.ts'
@@ -38,15 +39,21 @@ export function readLabs(
   return (isFolder(folder) ? listFolder(folder) : [])
     .map((name) => joinPath(folder, name, labFileName))
     .filter((path) => pathExists(path))
-    .flatMap((path) => {
-      try {
-        return [readLab(path, presets)]
-      } catch (error) {
-        onProblem((error as Error).message)
-        return []
-      }
-    })
+    .flatMap((path) => readLabOrNothing(path, onProblem, presets))
     .sort((a, b) => coursePosition(a.id) - coursePosition(b.id) || (a.id < b.id ? -1 : 1))
+}
+
+export function readLabOrNothing(
+  path: string,
+  onProblem: (sentence: string) => void,
+  presets: Preset[],
+): Lab[] {
+  try {
+    return [readLab(path, presets)]
+  } catch (error) {
+    onProblem((error as Error).message)
+    return []
+  }
 }
 
 /** The bundled labs, followed by those in the data folder. */

@@ -29,7 +29,7 @@ import {
 import { runMismatchProblem } from '../../core/lab/run-match.ts'
 import { seedsProblem, type SeedRange } from '../../core/lab/program.ts'
 import { findRevision, firstRelease } from '../../core/lab/revision.ts'
-import { figuresScore, isScored, pointsOf, stepScore, totalScore } from '../../core/lab/score.ts'
+import { figuresScore, isScored, stepScore, totalScore } from '../../core/lab/score.ts'
 import type { GradedStep, Submission, SubmissionGrade, SubmittedRun } from '../../core/lab/submission.ts'
 import type { PuzzleStep } from '../../core/lab/puzzle.ts'
 import { playProblems } from '../../core/puzzle/puzzle-problem.ts'
@@ -87,7 +87,8 @@ export async function gradeSubmission(
   const lab = forStudent(revision, submission.student)
   const replays = new SubmissionReplays(submission, signal)
   try {
-    const work = { lab, submission, replays }
+    const isEdited = findRevision(labs, lab.id, submission.lab.hash) === undefined
+    const work = { lab, submission, replays, isEdited }
     const steps: GradedStep[] = []
     for (const step of lab.steps.filter(isScored))
       if (step.kind === 'puzzle') steps.push(gradePuzzle(step, work))
@@ -109,15 +110,28 @@ export async function gradeSubmission(
   }
 }
 
-/** The revision that a submission was done for, or else the current one. */
+/** The released revision that a submission was done for, or else the current one, as after a teacher's correction. */
 function revisionFor(
-  { lab: { id, hash }, runs }: Submission,
+  { lab: { id, hash }, runs, student }: Submission,
   labs: readonly Lab[],
 ): { revision: Lab; remarks: CatalogueText[] } {
   const current = findLab(labs, id)
   const submittedRevision = findRevision(labs, current.id, hash)
-  if (submittedRevision === undefined)
-    return { revision: current, remarks: [textFor('lab.hand-in.older-lab')] }
+  if (submittedRevision === undefined) {
+    // The student's release may have had other presets, from which a teacher's lab inherits.
+    const readings = isShipped(current.id)
+      ? []
+      : labs.filter((lab) => lab === current || (lab.id === current.id && lab.earlier !== undefined))
+    const fitting = readings.find((lab) =>
+      forStudent(lab, student).steps.every(
+        (step) =>
+          step.kind !== 'experiment' ||
+          !(step.id in runs) ||
+          runMismatchProblem(step, runs[step.id]!.experiment) === null,
+      ),
+    )
+    return { revision: fitting ?? current, remarks: [textFor('lab.hand-in.older-lab')] }
+  }
   // The second release imported progress from the first, and submitted those old runs under its own revision. Grade
   // them by the first release's steps.
   const firstSteps = findRevision(labs, current.id, firstRelease)?.steps ?? []
@@ -126,14 +140,10 @@ function revisionFor(
     return firstSteps.find((first) => first.kind === step.kind && first.id === step.id) ?? step
   })
   const revision = { ...submittedRevision, steps }
-  if (!isGradedAsCurrent(revision, current))
-    return { revision, remarks: [textFor('lab.hand-in.earlier-revision')] }
-  // A teacher may change the points after the class has submitted.
-  const weighted = steps.map((step) => {
-    const currentStep = current.steps.filter(isScored).find(({ id: stepId }) => stepId === step.id)
-    return currentStep === undefined ? step : { ...step, points: pointsOf(currentStep) }
-  })
-  return { revision: { ...submittedRevision, steps: weighted }, remarks: [] }
+  return {
+    revision,
+    remarks: isGradedAsCurrent(revision, current) ? [] : [textFor('lab.hand-in.earlier-revision')],
+  }
 }
 
 function remarksOn(steps: readonly GradedStep[], lab: Lab): CatalogueText[] {
@@ -149,18 +159,27 @@ interface StudentWork {
   readonly lab: Lab
   readonly submission: Submission
   readonly replays: SubmissionReplays
+  /** Whether the lab has changed since the student worked on it. */
+  readonly isEdited: boolean
 }
 
 async function gradeAnswer(step: QuestionStep, work: StudentWork): Promise<GradedStep> {
   const recorded = work.submission.answers[step.id]
   const answer = recorded === undefined || String(recorded.last).trim() === '' ? null : recorded
-  const attempts = work.submission.attempts?.[step.id]
   const figures = step.kind === 'observation' ? await figuresOfSubmittedRun(step, work) : null
   const isCorrect = await answerPredicateOf(step, figures)
   const first = answer?.first ?? null
   const mustBeRight = ['question', 'number', 'history', 'observation'].includes(step.kind)
-  const passed = answer !== null && (!mustBeRight || isCorrect?.(answer.last) === true)
   const wasRight = isCorrect === null || first === null ? null : isCorrect(first)
+  const isLastRight = answer !== null && isCorrect?.(answer.last) === true
+  // Under a wrong key, a student had to abandon a right first answer, and the recorded pass means nothing.
+  const isRekeyed = work.isEdited && mustBeRight && step.kind !== 'observation'
+  const passed = answer !== null && (!mustBeRight || isLastRight || (isRekeyed && wasRight === true))
+  const counted = work.submission.attempts?.[step.id]
+  const attempts =
+    isRekeyed && counted !== undefined
+      ? { ...counted, passedAt: isLastRight ? (counted.passedAt === 2 ? 2 : counted.count) : null }
+      : counted
   const isRight = step.kind === 'estimate' ? await isCloseEstimate(step, first, work) : wasRight === true
   const name = stepName(work.lab, step.id)
   const reason =

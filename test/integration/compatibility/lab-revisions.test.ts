@@ -40,7 +40,7 @@ test('work of the first release passes for learner and teacher, until the learne
   expect(await ask('labs.open', id)).toMatchObject({ hash: findLab(labs, id).hash })
 })
 
-test('a teacher who edits a lab does not fail work for its former revision', async () => {
+test('a teacher’s edit applies to earlier submissions, while a learner finishes the revision that they began', async () => {
   const { ask } = await startServer(releasedCopy(secondRelease, 'data'))
   await ask('labs.answer', 'four-nodes', 'how-many', 'one')
   // Only its wording changes, so the learner sees the corrected lab.
@@ -50,7 +50,10 @@ test('a teacher who edits a lab does not fail work for its former revision', asy
   const harder = fixture(secondRelease, 'labs/four-nodes/lab.json').replace('"min": 2000', '"min": 900000')
   await ask('labs.openFile', asFile(harder))
   const handed = fixture(secondRelease, 'hand-ins/four-nodes.handin')
-  expect(await ask('labs.grade', asFile(handed))).toMatchObject({ passed: true, remarks: earlierRemark })
+  expect(await ask('labs.grade', asFile(handed))).toMatchObject({
+    passed: false,
+    remarks: expect.arrayContaining([{ key: 'lab.hand-in.older-lab', values: {} }]) as unknown,
+  })
   expect(await ask('labs.open', 'four-nodes')).toMatchObject((JSON.parse(handed) as Submission).lab)
 })
 
