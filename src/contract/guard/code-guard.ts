@@ -137,7 +137,7 @@ const assumptions = {
 /** The requirements that only a lab can set. */
 const labRequirements = {
   majorityServes: v.exactOptional(flag()),
-  algorithm: v.exactOptional(choice(['raft'])),
+  algorithm: v.exactOptional(choice(['raft', 'abd'])),
 }
 
 /** The members of a definition that a lab's programming step fixes. A lab always checks liveness. */

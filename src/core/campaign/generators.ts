@@ -37,7 +37,7 @@ export function generalStrategy(seed: number, isLeaderless: boolean): GeneralStr
 export function generator3Strategies(seed: number, { hasLeader }: Manifest, isDuel: boolean): StrategyName[] {
   const special: { readonly [remainder: number]: readonly StrategyName[] } = {
     1: ['minority-lost'],
-    3: ['rejoining-nodes'],
+    3: ['rejoining-nodes', 'partial-writes'],
     5: ['sender-lost'],
     7: ['minority-lost'],
     9: ['late-rejoining-nodes'],

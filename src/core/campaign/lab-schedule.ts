@@ -3,7 +3,10 @@ import type { CodeFault, Manifest } from '../code/manifest.ts'
 import type { Experiment } from '../experiment/experiment.ts'
 import type { Fault } from '../model/fault.ts'
 import { nodeIds } from '../model/identity.ts'
+import type { Intervention } from '../model/intervention.ts'
+import type { Operation } from '../model/operation.ts'
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
+import { idleRatePerSecond } from '../workload/client-timing.ts'
 import { withTriggers, type Schedule } from './triggers/schedule.ts'
 
 /** About one seed in this many removes a minority. */
@@ -18,6 +21,54 @@ export function withRejoiningNodes(
   const durationSeconds = base.durationSeconds + (profile === 'late-rejoining-nodes' ? 1 : 0)
   const largest = { ...base, nodes: Math.max(...manifest.nodes), durationSeconds }
   return withTriggers(largest, protocolInfoOf(largest), profile)
+}
+
+/**
+ * Aims at ABD's write-back. In each round, a write reaches only the node that coordinates it. That node then serves a
+ * read, and is isolated once it has heard the others, and a later read asks them. Every message takes one hop's time, so
+ * the faults need no message names.
+ */
+export function withPartialWrites(base: Experiment): Schedule {
+  const hopMs = 20
+  const roundMs = 25 * hopMs
+  const nodes = nodeIds(3)
+  const durationMs = nodes.length * roundMs
+  const faults: Fault[] = [
+    { kind: 'delay', links: 'all', meanMs: hopMs, jitterMs: 0, atMs: 0, untilMs: durationMs },
+  ]
+  const interventions: Intervention[] = []
+  for (const [round, target] of nodes.entries()) {
+    const at = (hops: number): number => round * roundMs + hops * hopMs
+    const isolate = (from: number, to: number): number =>
+      faults.push({ kind: 'partition', shape: 'isolate', target, atMs: at(from), untilMs: at(to) })
+    const ask = (hops: number, node: string, operation: Operation): number =>
+      interventions.push({
+        kind: 'ask',
+        client: `c${interventions.length + 1}`,
+        node,
+        operation,
+        atMs: at(hops),
+      })
+    ask(1, target, { f: 'write', key: 'x', value: 1 + round })
+    isolate(3.5, 5)
+    ask(6, target, { f: 'read', key: 'x' })
+    isolate(8.5, 20)
+    ask(10, nodes[(round + 1) % nodes.length]!, { f: 'read', key: 'x' })
+  }
+  const workload = {
+    ...base.workload,
+    keys: 1,
+    clients: interventions.length,
+    ratePerSecond: idleRatePerSecond,
+  }
+  return {
+    ...base,
+    nodes: nodes.length,
+    workload,
+    durationSeconds: durationMs / 1000,
+    faults,
+    deeds: interventions,
+  }
 }
 
 /** Removes one minority for good. The seeds take the minorities in turn, so that every node of every cluster is in one. */

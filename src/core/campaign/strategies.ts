@@ -12,7 +12,7 @@ import { withSenderLost } from './broadcast-schedule.ts'
 import { clockPatternKinds } from './clock-patterns.ts'
 import { withContention, withDuelingProposers } from './decree-schedule.ts'
 import { withoutRoles } from './fault-patterns.ts'
-import { withMinorityLost, withRejoiningNodes } from './lab-schedule.ts'
+import { withMinorityLost, withPartialWrites, withRejoiningNodes } from './lab-schedule.ts'
 import { withRandomFaults } from './random-schedule.ts'
 import type { ProfileName } from './triggers/profiles.ts'
 import { withTriggers, type Schedule } from './triggers/schedule.ts'
@@ -76,6 +76,15 @@ export const strategies: { readonly [name in StrategyName]: Strategy } = {
   'late-rejoining-nodes': {
     applies: isRaftLab,
     schedule: ({ base, manifest }) => withRejoiningNodes(base, manifest, 'late-rejoining-nodes'),
+  },
+  'partial-writes': {
+    applies: ({ algorithm, workload, nodes, faults }) =>
+      algorithm === 'abd' &&
+      workload === 'register' &&
+      nodes.includes(3) &&
+      faults.includes('partition') &&
+      faults.includes('delay'),
+    schedule: ({ base }) => withPartialWrites(base),
   },
 }
 

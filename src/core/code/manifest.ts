@@ -71,8 +71,8 @@ export interface Manifest {
   readonly invariants: readonly string[]
   /** Set only by a lab: some seeds remove a minority for good, and require service from the other nodes. */
   readonly majorityServes?: boolean
-  /** Set only by a lab: the algorithm whose rules the views must obey. */
-  readonly algorithm?: 'raft'
+  /** Set only by a lab: the algorithm at whose rules schedules are aimed. Raft's are also checked on the views. */
+  readonly algorithm?: 'raft' | 'abd'
   /** Whether a node reported the role `leader` in a short run without faults. */
   readonly hasLeader: boolean
 }

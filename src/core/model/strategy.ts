@@ -24,5 +24,6 @@ export const strategyNames = [
   'minority-lost',
   'rejoining-nodes',
   'late-rejoining-nodes',
+  'partial-writes',
 ] as const
 export type StrategyName = (typeof strategyNames)[number]

@@ -63,6 +63,45 @@ describe.each(stages)('$name', ({ step, solution, wrongAttempts }) => {
   })
 })
 
+describe('a mechanically mutated solution loses points', () => {
+  const half = 'ctx.nodes.length / 2'
+  /** One mutant for each occurrence of a text. */
+  const mutantsOf = (name: string, text: string, replacement: string) =>
+    stage(name)
+      .solution.split(text)
+      .slice(1)
+      .map((_, index) => {
+        let count = 0
+        const source = stage(name).solution.replaceAll(text, () => (count++ === index ? replacement : text))
+        return { name, change: `${replacement} (occurrence ${index + 1})`, source }
+      })
+  // ABD has one test for the quorums of both phases of both operations, so each is also weakened by itself.
+  const phases = ['read', 'write'].flatMap((f) =>
+    ['Have', 'Stored'].map((type) => `operation.request.f === '${f}' && message.type === '${type}'`),
+  )
+  const groups = [
+    ...['true', ...phases].map((phase) =>
+      mutantsOf('write-abd/quorums', half, `(${half} - Number(${phase}))`),
+    ),
+    mutantsOf('write-raft/partitions', half, `(${half} - 1)`),
+    mutantsOf(
+      'write-raft/partitions',
+      'if (log[index]!.term === term) commitUpTo(ctx, state, index)',
+      'commitUpTo(ctx, state, log.length - 1)',
+    ),
+    mutantsOf('broadcast-order/fifo', 'state.waiting.find(isReady);', 'state.waiting[0];'),
+    mutantsOf('broadcast-order/causal', 'after[node]! <= clock[node]!', 'true'),
+  ]
+
+  test('and every mutation applies', () => {
+    expect(groups.filter(({ length }) => length === 0)).toEqual([])
+  })
+
+  test.each(groups.flat())('$name with $change', async ({ name, source }) => {
+    expect(await grade(stage(name).step, source)).not.toBeNull()
+  })
+})
+
 test.each(['write-raft/partitions', 'write-abd/quorums'])('%s needs no persistence', async (name) => {
   const { step, solution } = stage(name)
   const source = solution.replaceAll('ctx.persist(', 'void (')
