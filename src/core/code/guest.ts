@@ -135,6 +135,11 @@ export function createGuest({
   let effects: Effect[] = []
   let writes: DurableWrite[] | null = null
 
+  /** All contexts share these getters. With getters of its own, each would be a slow dictionary in V8. */
+  const clocks = {
+    now: { enumerable: true, get: () => input.nowUs / 1000 },
+    wallClock: { enumerable: true, get: () => (input.wallUs ?? input.nowUs) / 1000 },
+  }
   const copyIfShared = <T>(value: T): T => (sharesObjects ? (copier.copy(value, 'the input') as T) : value)
   const note = (note: CodeNote): void => void effects.push({ kind: 'note', note })
 
@@ -245,7 +250,7 @@ export function createGuest({
             copier.copy(declared.disk, 'disk') as { readonly [key: string]: Json },
             (from.disk ?? []).map(([key, value]) => [key, copier.copy(value, 'disk')]),
           )
-    const ctx = Object.freeze({
+    const ctx = {
       id: setup.id,
       incarnation,
       disk: disk?.contents,
@@ -253,12 +258,6 @@ export function createGuest({
       peers: Object.freeze(setup.nodes.filter((id) => id !== setup.id)),
       config: Object.freeze({ ...setup.config }),
       mutant: setup.mutant,
-      get now() {
-        return input.nowUs / 1000
-      },
-      get wallClock() {
-        return (input.wallUs ?? input.nowUs) / 1000
-      },
       random: () => random(node),
       send: (to: unknown, message: unknown) => send(node, to, message),
       reply(answered: unknown, result: unknown) {
@@ -310,7 +309,8 @@ export function createGuest({
         countOutput(node, 'ctx.agree', copier.size())
         note({ kind: 'agree', key: rules.name(key, 'ctx.agree: the key', 200), value })
       },
-    })
+    }
+    Object.freeze(Object.defineProperties(ctx, clocks))
     const node: Node = {
       definition,
       setup,
