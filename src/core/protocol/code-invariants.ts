@@ -13,7 +13,7 @@ import type { NodeId } from '../model/identity.ts'
 import { literal, textFor } from '../text/catalogue-text.ts'
 import type { Violation } from '../model/verdict.ts'
 import type { TraceEvent } from '../trace/event.ts'
-import type { Invariant, InvariantFold } from '../trace/invariant.ts'
+import type { ClusterContext, Invariant, InvariantFold } from '../trace/invariant.ts'
 import { broadcastFold } from './code-broadcast.ts'
 import { exceptionText } from './code-explain.ts'
 import { raftRulesFold } from './code-raft-rules.ts'
@@ -46,7 +46,7 @@ export function codeInvariants(code: ProtocolCode): Invariant[] {
     ...(code.manifest.algorithm === 'raft'
       ? [invariant(raftRulesCheck, ({ nodes }) => raftRulesFold(nodes))]
       : []),
-    ...code.manifest.invariants.map((name) => invariant(name, ({ nodes }) => viewFold(code, name, nodes))),
+    ...code.manifest.invariants.map((name) => invariant(name, (context) => viewFold(code, name, context))),
   ]
 }
 
@@ -113,31 +113,61 @@ function agreeFold(): InvariantFold {
   }
 }
 
-function viewFold(code: ProtocolCode, name: string, nodes: readonly NodeId[]): InvariantFold {
-  const engine = findEngine(code)
-  const latest = new Map<
+/** The latest view and log of each running node. All invariants of a run share one. */
+class LatestViews {
+  views: CodeView[] = []
+  logs: { [node: NodeId]: readonly CodeLogEntry[] } = {}
+  readonly #nodes: readonly NodeId[]
+  readonly #latest = new Map<
     NodeId,
     { readonly view: CodeView; readonly log: readonly CodeLogEntry[]; readonly seq: number }
   >()
+  #last: TraceEvent | null = null
+
+  constructor(nodes: readonly NodeId[]) {
+    this.#nodes = nodes
+  }
+
+  /** The events that showed them. */
+  get events(): number[] {
+    return [...this.#latest.values()].map(({ seq }) => seq)
+  }
+
+  /** Returns whether the event shows a view. An event counts once, however many invariants pass it on. */
+  observe(event: TraceEvent): boolean {
+    if (event.kind === 'crashed') this.#latest.delete(event.node)
+    const note = noteOf(event)
+    if (event.kind !== 'noted' || note?.kind !== 'view') return false
+    if (event === this.#last) return true
+    this.#last = event
+    const previous = this.#latest.get(event.node)?.log ?? []
+    const log = note.log === undefined ? previous : previous.slice(0, note.log.kept).concat(note.log.appended)
+    const view = Object.assign({}, note.view, { id: event.node })
+    this.#latest.set(event.node, { view, log, seq: event.seq })
+    this.views = []
+    this.logs = {}
+    for (const node of this.#nodes) {
+      const shown = this.#latest.get(node)
+      if (shown === undefined) continue
+      this.logs[node] = shown.log
+      this.views.push(shown.view)
+    }
+    return true
+  }
+}
+
+const latestViews = new WeakMap<ClusterContext, LatestViews>()
+
+function viewFold(code: ProtocolCode, name: string, context: ClusterContext): InvariantFold {
+  const engine = findEngine(code)
+  const latest = latestViews.get(context) ?? new LatestViews(context.nodes)
+  latestViews.set(context, latest)
   let count = 0
   return {
     observe(event) {
-      if (event.kind === 'crashed') latest.delete(event.node)
-      const note = noteOf(event)
-      if (event.kind !== 'noted' || note?.kind !== 'view' || engine === null) return null
+      if (engine === null || !latest.observe(event)) return null
       count++
-      const previous = latest.get(event.node)?.log ?? []
-      const log =
-        note.log === undefined ? previous : previous.slice(0, note.log.kept).concat(note.log.appended)
-      latest.set(event.node, { view: Object.assign({}, note.view, { id: event.node }), log, seq: event.seq })
-      const logs: { [node: NodeId]: readonly CodeLogEntry[] } = {}
-      const views: CodeView[] = []
-      for (const node of nodes) {
-        const shown = latest.get(node)
-        if (shown === undefined) continue
-        logs[node] = shown.log
-        views.push(shown.view)
-      }
+      const { views, logs } = latest
       try {
         if (engine.call('holds', name, views, logs)) return null
       } catch (error) {
@@ -150,7 +180,7 @@ function viewFold(code: ProtocolCode, name: string, nodes: readonly NodeId[]): I
         sentence: Object.values(logs).every(({ length }) => length === 0)
           ? textFor('code.invariant.broken', values)
           : textFor('code.invariant.brokenWithLogs', { ...values, ...logExcerpts(logs) }),
-        events: [...latest.values()].map(({ seq }) => seq),
+        events: latest.events,
       }
     },
     subscription: { events: ['crashed'], notes: ['view'] },
