@@ -90,21 +90,23 @@ test('A violating sample history lists its counterexample, which can be navigate
   await expect(page.locator('[data-sample]').first()).toBeVisible()
 })
 
-test('A lost update shows its dependency cycle, and clicking an edge focuses its operations', async ({
-  app: page,
-}) => {
-  const analysis = new AnalysisScreen(page)
-  await analysis.show()
-  await analysis.sample('lost-update')
-  const edges = page.getByTestId('cycle').getByRole('button')
-  await expect(edges).toHaveCount(2)
-  await edges.first().click()
-  await expect(analysis.focusedOperation).toContainText('append x')
-  expect(await screenProblemsOf(page)).toEqual([])
-  await page.getByLabel(t('analysis.level')).selectOption('read-committed')
-  await page.getByRole('button', { name: t('analysis.judge'), exact: true }).click()
-  await expect(analysis.answer).toHaveAttribute('data-answer', 'ok')
-})
+test(
+  'A lost update shows its dependency cycle, and clicking an edge focuses its operations',
+  { tag: '@soak' },
+  async ({ app: page }) => {
+    const analysis = new AnalysisScreen(page)
+    await analysis.show()
+    await analysis.sample('lost-update')
+    const edges = page.getByTestId('cycle').getByRole('button')
+    await expect(edges).toHaveCount(2)
+    await edges.first().click()
+    await expect(analysis.focusedOperation).toContainText('append x')
+    expect(await screenProblemsOf(page)).toEqual([])
+    await page.getByLabel(t('analysis.level')).selectOption('read-committed')
+    await page.getByRole('button', { name: t('analysis.judge'), exact: true }).click()
+    await expect(analysis.answer).toHaveAttribute('data-answer', 'ok')
+  },
+)
 
 test('A truncated history file is rejected with its line number, and a valid file opens afterwards', async ({
   app: page,
@@ -211,20 +213,21 @@ function hardHistory(): string {
   return [head, ...operations, late, ...impossiblePops].map((line) => JSON.stringify(line)).join('\n') + '\n'
 }
 
-test('A run from the library opens in Histories with its history and verdict', async ({
-  app: page,
-  dataFolder,
-}) => {
-  const workbench = new Workbench(page)
-  const analysis = new AnalysisScreen(page)
-  const file = await recordedFile('stale-read', 1, dataFolder)
-  await workbench.open('app.runs')
-  const chooser = page.waitForEvent('filechooser')
-  await workbench.button('runs.import').click()
-  await (await chooser).setFiles(file)
-  await page.locator('tr[data-run]').getByRole('checkbox').check()
-  await page.getByRole('button', { name: t('analysis.analyse') }).click()
-  await expect(analysis.answer).toHaveAttribute('data-answer', 'illegal')
-  await expect(page.getByTestId('history-canvas')).toBeVisible()
-  expect(await screenProblemsOf(page)).toEqual([])
-})
+test(
+  'A run from the library opens in Histories with its history and verdict',
+  { tag: '@soak' },
+  async ({ app: page, dataFolder }) => {
+    const workbench = new Workbench(page)
+    const analysis = new AnalysisScreen(page)
+    const file = await recordedFile('stale-read', 1, dataFolder)
+    await workbench.open('app.runs')
+    const chooser = page.waitForEvent('filechooser')
+    await workbench.button('runs.import').click()
+    await (await chooser).setFiles(file)
+    await page.locator('tr[data-run]').getByRole('checkbox').check()
+    await page.getByRole('button', { name: t('analysis.analyse') }).click()
+    await expect(analysis.answer).toHaveAttribute('data-answer', 'illegal')
+    await expect(page.getByTestId('history-canvas')).toBeVisible()
+    expect(await screenProblemsOf(page)).toEqual([])
+  },
+)

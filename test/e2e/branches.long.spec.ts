@@ -60,19 +60,21 @@ test('While a run is in progress, its past shows the causes of a message, and a 
   await expect(page.getByText(/^The runs diverge at 1\.20\d s\. .*Crash injected on/)).toBeVisible()
 })
 
-test('A preset of a real outage names its source, and one click compares it with its deciding setting', async ({
-  app: page,
-}) => {
-  await new Workbench(page).runPreset('kafka-deaf-leader')
-  // The panel closes when a run starts, and when it ends.
-  await new Workbench(page).runToEnd()
-  await new Workbench(page).openSideTab('editor.title')
-  await page.getByText(t('story.published')).click()
-  await expect(page.getByRole('link', { name: 'https://github.com/apache/kafka/pull/14428' })).toBeVisible()
-  await page.getByRole('button', { name: 'Compare with check-quorum' }).click()
-  await expect(page.getByRole('region', { name: /^A: checkQuorum=false · Raft/ })).toBeVisible()
-  await expect(page.getByRole('region', { name: /^B: checkQuorum=true · Raft/ })).toBeVisible()
-  await expect(page.getByTestId('trade')).toHaveText(/^With checkQuorum=true, the longest outage is /)
-  await new Workbench(page).openDetails()
-  await expect(page.locator('[data-figure=leaderChanges] td')).toHaveText(['0', '1', '+1'])
-})
+test(
+  'A preset of a real outage names its source, and one click compares it with its deciding setting',
+  { tag: '@soak' },
+  async ({ app: page }) => {
+    await new Workbench(page).runPreset('kafka-deaf-leader')
+    // The panel closes when a run starts, and when it ends.
+    await new Workbench(page).runToEnd()
+    await new Workbench(page).openSideTab('editor.title')
+    await page.getByText(t('story.published')).click()
+    await expect(page.getByRole('link', { name: 'https://github.com/apache/kafka/pull/14428' })).toBeVisible()
+    await page.getByRole('button', { name: 'Compare with check-quorum' }).click()
+    await expect(page.getByRole('region', { name: /^A: checkQuorum=false · Raft/ })).toBeVisible()
+    await expect(page.getByRole('region', { name: /^B: checkQuorum=true · Raft/ })).toBeVisible()
+    await expect(page.getByTestId('trade')).toHaveText(/^With checkQuorum=true, the longest outage is /)
+    await new Workbench(page).openDetails()
+    await expect(page.locator('[data-figure=leaderChanges] td')).toHaveText(['0', '1', '+1'])
+  },
+)

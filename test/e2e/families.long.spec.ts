@@ -4,46 +4,48 @@ import { untranslatedKeys } from './screen-checks.ts'
 import { t } from './screen-text.ts'
 import { Workbench } from './workbench.ts'
 
-test('Every question opens on the start view, and a preset of it runs, without an untranslated key', async ({
-  app,
-}) => {
-  test.slow(isSoak)
-  const bench = new Workbench(app)
-  const questions = app.locator('[data-question]')
-  await expect(questions).toHaveCount(10)
-  const ids = await questions.evaluateAll((all) =>
-    all.map((element) => element.getAttribute('data-question')),
-  )
-  let lastRun = 'none'
-  for (const question of ids) {
-    await app.locator(`[data-question=${question}]`).press('Enter')
-    await expect(bench.button('start.back')).toBeVisible()
-    expect(await app.evaluate(untranslatedKeys), `the start view with ${question} open`).toEqual([])
-    if (!isSoak && question !== ids[0]) {
-      await bench.button('start.back').click()
-      continue
+test(
+  'Every question opens on the start view, and a preset of it runs, without an untranslated key',
+  { tag: '@soak' },
+  async ({ app }) => {
+    test.slow(isSoak)
+    const bench = new Workbench(app)
+    const questions = app.locator('[data-question]')
+    await expect(questions).toHaveCount(10)
+    const ids = await questions.evaluateAll((all) =>
+      all.map((element) => element.getAttribute('data-question')),
+    )
+    let lastRun = 'none'
+    for (const question of ids) {
+      await app.locator(`[data-question=${question}]`).press('Enter')
+      await expect(bench.button('start.back')).toBeVisible()
+      expect(await app.evaluate(untranslatedKeys), `the start view with ${question} open`).toEqual([])
+      if (!isSoak && question !== ids[0]) {
+        await bench.button('start.back').click()
+        continue
+      }
+      const preset = app.locator('[data-preset]').first()
+      const id = await preset.getAttribute('data-preset')
+      await preset.press('Enter')
+      // The previous run occupies the workbench until the new one starts.
+      await expect(bench.phase, id!).not.toHaveAttribute('data-bench-run', lastRun)
+      // The summary replaces the cluster and the feed when the run ends, so they are examined after that.
+      await app
+        .getByRole('radio', { name: t('stage.summary'), exact: true, checked: true })
+        .waitFor({ timeout: 0 })
+      expect(await app.evaluate(untranslatedKeys), `the summary of ${id}`).toEqual([])
+      await app.getByRole('radio', { name: t('stage.cluster'), exact: true }).click()
+      await expect(app.locator('.node:not([data-look=idle])').first(), id!).toBeVisible()
+      await bench.openSideTab('feed.title')
+      await expect(app.getByTestId('feed').getByRole('listitem').first(), id!).toBeVisible()
+      await app.locator('.node').first().click()
+      expect(await app.evaluate(untranslatedKeys), `${id} on the workbench`).toEqual([])
+      await app.keyboard.press('Escape')
+      lastRun = (await bench.phase.getAttribute('data-bench-run')) ?? ''
+      await app.getByRole('button', { name: 'Home' }).click()
     }
-    const preset = app.locator('[data-preset]').first()
-    const id = await preset.getAttribute('data-preset')
-    await preset.press('Enter')
-    // The previous run occupies the workbench until the new one starts.
-    await expect(bench.phase, id!).not.toHaveAttribute('data-bench-run', lastRun)
-    // The summary replaces the cluster and the feed when the run ends, so they are examined after that.
-    await app
-      .getByRole('radio', { name: t('stage.summary'), exact: true, checked: true })
-      .waitFor({ timeout: 0 })
-    expect(await app.evaluate(untranslatedKeys), `the summary of ${id}`).toEqual([])
-    await app.getByRole('radio', { name: t('stage.cluster'), exact: true }).click()
-    await expect(app.locator('.node:not([data-look=idle])').first(), id!).toBeVisible()
-    await bench.openSideTab('feed.title')
-    await expect(app.getByTestId('feed').getByRole('listitem').first(), id!).toBeVisible()
-    await app.locator('.node').first().click()
-    expect(await app.evaluate(untranslatedKeys), `${id} on the workbench`).toEqual([])
-    await app.keyboard.press('Escape')
-    lastRun = (await bench.phase.getAttribute('data-bench-run')) ?? ''
-    await app.getByRole('button', { name: 'Home' }).click()
-  }
-})
+  },
+)
 
 test('The search field finds a preset by keywords, and Enter runs the first match', async ({ app }) => {
   const field = app.getByRole('searchbox', { name: t('start.find') })

@@ -42,19 +42,23 @@ test('Dragging a line across the topology partitions the cluster and names both 
   await expect(bench.button('bench.finish')).toBeVisible()
 })
 
-test('A manually injected partition appears in the schedule of the saved experiment', async ({ app }) => {
-  const bench = new Workbench(app)
-  await bench.setUp()
-  await bench.button('bench.run').click()
-  const leader = await bench.leaderId()
-  await bench.chooseFromNodeMenu(leader, 'faults.isolate')
-  await expect(app.getByRole('button', { name: /^Heal Partition/ })).toBeVisible()
-  await bench.openSideTab('editor.title')
-  const saved = app.waitForEvent('download')
-  await bench.choose('menu.file', 'editor.save')
-  const { faults } = JSON.parse(readFileSync(await (await saved).path(), 'utf8')) as { faults: unknown }
-  expect(faults).toMatchObject([{ kind: 'partition', target: leader }])
-})
+test(
+  'A manually injected partition appears in the schedule of the saved experiment',
+  { tag: '@soak' },
+  async ({ app }) => {
+    const bench = new Workbench(app)
+    await bench.setUp()
+    await bench.button('bench.run').click()
+    const leader = await bench.leaderId()
+    await bench.chooseFromNodeMenu(leader, 'faults.isolate')
+    await expect(app.getByRole('button', { name: /^Heal Partition/ })).toBeVisible()
+    await bench.openSideTab('editor.title')
+    const saved = app.waitForEvent('download')
+    await bench.choose('menu.file', 'editor.save')
+    const { faults } = JSON.parse(readFileSync(await (await saved).path(), 'utf8')) as { faults: unknown }
+    expect(faults).toMatchObject([{ kind: 'partition', target: leader }])
+  },
+)
 
 test(
   'A node shows its state, its log, the tables on its disk and its messages',
@@ -105,23 +109,25 @@ test('A run with an injected bug gets a violation verdict, whose panel names the
   await expect(app.getByTestId('answer-data')).toHaveAttribute('data-tone', 'good')
 })
 
-test('A fault schedule is classified before it runs, and the result is checked against that classification', async ({
-  app,
-}) => {
-  const bench = new Workbench(app)
-  await bench.setUp('simulated', 6)
-  await bench.openSideTab('faults.title')
-  await app.getByRole('radio', { name: 'Rolling restart' }).click()
-  await bench.button('faults.schedule').click()
-  const label = app.getByTestId('budget')
-  await expect(label).toContainText('Must survive')
-  await bench.run()
-  await bench.runToEnd()
-  await bench.openSideTab('faults.title')
-  await expect(label).toContainText('Passed: no guarantee was violated')
-  await expect(app.locator('.schedule')).toContainText('0.4 s of node downtime')
-  await app.getByRole('radio', { name: 'Network', exact: true }).click()
-  await app.getByRole('radio', { name: 'Corrupt' }).click()
-  await bench.button('faults.schedule').click()
-  await expect(label).toContainText('Beyond the fault model')
-})
+test(
+  'A fault schedule is classified before it runs, and the result is checked against that classification',
+  { tag: '@soak' },
+  async ({ app }) => {
+    const bench = new Workbench(app)
+    await bench.setUp('simulated', 6)
+    await bench.openSideTab('faults.title')
+    await app.getByRole('radio', { name: 'Rolling restart' }).click()
+    await bench.button('faults.schedule').click()
+    const label = app.getByTestId('budget')
+    await expect(label).toContainText('Must survive')
+    await bench.run()
+    await bench.runToEnd()
+    await bench.openSideTab('faults.title')
+    await expect(label).toContainText('Passed: no guarantee was violated')
+    await expect(app.locator('.schedule')).toContainText('0.4 s of node downtime')
+    await app.getByRole('radio', { name: 'Network', exact: true }).click()
+    await app.getByRole('radio', { name: 'Corrupt' }).click()
+    await bench.button('faults.schedule').click()
+    await expect(label).toContainText('Beyond the fault model')
+  },
+)

@@ -34,13 +34,17 @@ test('A link to a lost write opens the run at the linked time, where it can be b
   await expect(app.getByText(/^Branch at [\d.]+ s$/)).toBeVisible()
 })
 
-test('A truncated link and a link with a million nodes are rejected with a notice', async ({ app }) => {
-  const bench = new Workbench(app)
-  const notices = app.getByRole('list', { name: t('app.notices') })
-  await bench.openLink(linkTo('leader-dies').slice(0, -30))
-  await expect(notices).toContainText('truncated or corrupted')
-  await bench.openLink(linkTo('leader-dies', { nodes: 1_000_000 }))
-  await expect(notices).toContainText(/nodes: 1000000/)
-  await bench.openLink('https://page.example/#lab=leader-dies')
-  await expect(app.locator('[data-step=story]')).toBeVisible()
-})
+test(
+  'A truncated link and a link with a million nodes are rejected with a notice',
+  { tag: '@soak' },
+  async ({ app }) => {
+    const bench = new Workbench(app)
+    const notices = app.getByRole('list', { name: t('app.notices') })
+    await bench.openLink(linkTo('leader-dies').slice(0, -30))
+    await expect(notices).toContainText('truncated or corrupted')
+    await bench.openLink(linkTo('leader-dies', { nodes: 1_000_000 }))
+    await expect(notices).toContainText(/nodes: 1000000/)
+    await bench.openLink('https://page.example/#lab=leader-dies')
+    await expect(app.locator('[data-step=story]')).toBeVisible()
+  },
+)

@@ -118,20 +118,24 @@ test('The Course screen warns that storage may be erased, and restores and saves
   expect(JSON.parse(readFileSync(await (await saved).path(), 'utf8'))).toEqual(backup)
 })
 
-test('A run completes although the first request for its worker script is aborted', async ({ browser }) => {
-  const server = await servePage()
-  const context = await browser.newContext({ serviceWorkers: 'block' })
-  let requests = 0
-  await context.route('**/simulate.worker.js', (route) =>
-    requests++ === 0 ? route.abort() : route.continue(),
-  )
-  const page = await context.newPage()
-  await page.goto(`${server.address}#preset=leader-dies`)
-  await new Workbench(page).runToEnd()
-  expect(requests).toBe(2)
-  await context.close()
-  await server.close()
-})
+test(
+  'A run completes although the first request for its worker script is aborted',
+  { tag: '@soak' },
+  async ({ browser }) => {
+    const server = await servePage()
+    const context = await browser.newContext({ serviceWorkers: 'block' })
+    let requests = 0
+    await context.route('**/simulate.worker.js', (route) =>
+      requests++ === 0 ? route.abort() : route.continue(),
+    )
+    const page = await context.newPage()
+    await page.goto(`${server.address}#preset=leader-dies`)
+    await new Workbench(page).runToEnd()
+    expect(requests).toBe(2)
+    await context.close()
+    await server.close()
+  },
+)
 
 test('The start view, a run, its summary and the space-time view fit a phone screen', async ({ app }) => {
   await app.setViewportSize({ width: 390, height: 844 })
@@ -153,22 +157,23 @@ test('The start view, a run, its summary and the space-time view fit a phone scr
   await checkLayout('space-time')
 })
 
-test('A live run recorded by the CLI opens in the web edition, and its nodes can be inspected', async ({
-  app,
-  dataFolder,
-}) => {
-  const file = join(dataFolder, 'live.faultline')
-  await cliOutput(['run', 'leader-dies', '--duration', '1', '--out', file])
-  const bench = new Workbench(app)
-  await bench.open('app.runs')
-  const chooser = app.waitForEvent('filechooser')
-  await bench.button('runs.import').click()
-  await (await chooser).setFiles(file)
-  await app.locator('tr[data-run]').getByRole('button').first().click()
-  await app.getByRole('radio', { name: t('stage.cluster') }).click()
-  await bench.chooseFromNodeMenu('n1', 'faults.inspect')
-  await expect(bench.inspector).toContainText('Commit index')
-})
+test(
+  'A live run recorded by the CLI opens in the web edition, and its nodes can be inspected',
+  { tag: '@soak' },
+  async ({ app, dataFolder }) => {
+    const file = join(dataFolder, 'live.faultline')
+    await cliOutput(['run', 'leader-dies', '--duration', '1', '--out', file])
+    const bench = new Workbench(app)
+    await bench.open('app.runs')
+    const chooser = app.waitForEvent('filechooser')
+    await bench.button('runs.import').click()
+    await (await chooser).setFiles(file)
+    await app.locator('tr[data-run]').getByRole('button').first().click()
+    await app.getByRole('radio', { name: t('stage.cluster') }).click()
+    await bench.chooseFromNodeMenu('n1', 'faults.inspect')
+    await expect(bench.inspector).toContainText('Commit index')
+  },
+)
 
 for (const problem of ['full', 'cleared'] as const) {
   test(
@@ -200,15 +205,19 @@ for (const problem of ['full', 'cleared'] as const) {
   )
 }
 
-test('A second tab warns about the first, and the library lists the runs of both', async ({ app }) => {
-  const bench = new Workbench(app)
-  await bench.recordShortRun('from the first')
-  const other = await app.context().newPage()
-  await other.goto(new URL('/', app.url()).href)
-  await expect(other.getByRole('list', { name: t('app.notices') })).toContainText(t('storage.shared'))
-  const second = new Workbench(other)
-  await second.recordShortRun('from the second')
-  await bench.open('app.runs')
-  await expect(app.locator('tr[data-run]')).toHaveCount(2)
-  await other.close()
-})
+test(
+  'A second tab warns about the first, and the library lists the runs of both',
+  { tag: '@soak' },
+  async ({ app }) => {
+    const bench = new Workbench(app)
+    await bench.recordShortRun('from the first')
+    const other = await app.context().newPage()
+    await other.goto(new URL('/', app.url()).href)
+    await expect(other.getByRole('list', { name: t('app.notices') })).toContainText(t('storage.shared'))
+    const second = new Workbench(other)
+    await second.recordShortRun('from the second')
+    await bench.open('app.runs')
+    await expect(app.locator('tr[data-run]')).toHaveCount(2)
+    await other.close()
+  },
+)

@@ -34,26 +34,27 @@ async function downloadFromMenu(
   return { name: file.suggestedFilename(), content: readFileSync(await file.path()) }
 }
 
-test('Each stage view is exported as a self-contained SVG and as a PNG', async ({
-  app: page,
-  dataFolder,
-}) => {
-  await new Workbench(page).open('app.runs')
-  await importFile(page, await recordedFile('leader-dies', 1, dataFolder))
-  await page.locator('tr[data-run]').getByRole('button').first().click()
-  for (const view of ['cluster', 'space-time', 'logs']) {
-    await page.getByRole('radio', { name: t(`stage.${view}`) }).click()
-    const stage = page.locator('main')
-    const svg = await downloadFromMenu(page, stage, 'app.takePicture', 'svg')
-    expect(svg.name).toMatch(new RegExp(`-${view}\\.svg$`))
-    // The SVG has real text and does not depend on the page's styles.
-    expect(svg.content.toString('utf8')).toMatch(/^<svg [^]*>n3<[^]*<\/svg>\n$/)
-    expect(svg.content.toString('utf8')).not.toMatch(/var\(|<image|class=/)
-    const png = await downloadFromMenu(page, stage, 'app.takePicture', 'png')
-    expect(png.content.subarray(1, 4).toString()).toBe('PNG')
-    expect(png.content.length).toBeGreaterThan(5_000)
-  }
-})
+test(
+  'Each stage view is exported as a self-contained SVG and as a PNG',
+  { tag: '@soak' },
+  async ({ app: page, dataFolder }) => {
+    await new Workbench(page).open('app.runs')
+    await importFile(page, await recordedFile('leader-dies', 1, dataFolder))
+    await page.locator('tr[data-run]').getByRole('button').first().click()
+    for (const view of ['cluster', 'space-time', 'logs']) {
+      await page.getByRole('radio', { name: t(`stage.${view}`) }).click()
+      const stage = page.locator('main')
+      const svg = await downloadFromMenu(page, stage, 'app.takePicture', 'svg')
+      expect(svg.name).toMatch(new RegExp(`-${view}\\.svg$`))
+      // The SVG has real text and does not depend on the page's styles.
+      expect(svg.content.toString('utf8')).toMatch(/^<svg [^]*>n3<[^]*<\/svg>\n$/)
+      expect(svg.content.toString('utf8')).not.toMatch(/var\(|<image|class=/)
+      const png = await downloadFromMenu(page, stage, 'app.takePicture', 'png')
+      expect(png.content.subarray(1, 4).toString()).toBe('PNG')
+      expect(png.content.length).toBeGreaterThan(5_000)
+    }
+  },
+)
 
 test('Runs can be imported, compared, replayed, exported, deleted and restored', async ({
   app: page,

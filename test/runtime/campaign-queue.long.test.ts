@@ -170,27 +170,30 @@ describe.skipIf(program === undefined)('a campaign distributed through Redis', (
     expect(withWrongPassword.stderr).toBe(`faultline: ${redis.address}: rejected the password\n`)
   })
 
-  test('reports an unresponsive Redis, and stops on one Ctrl+C before or after noticing it', async () => {
-    const [early, late] = [worker(), worker()]
-    const mainCampaign = campaign(experimentFile, ...seeds, '--out', join(folder, 'kept'))
-    await Promise.all([
-      early.waitForStderr(/waiting for jobs/),
-      late.waitForStderr(/waiting for jobs/),
-      mainCampaign.waitForStderr(progressPattern),
-    ])
-    redis.suspend()
-    await early.end('SIGINT')
-    await Promise.all([
-      late.waitForStderr(/is not responding/),
-      mainCampaign.waitForStderr(/is not responding/),
-    ])
-    await mainCampaign.end('SIGINT')
-    expect([await early.code, await mainCampaign.code]).toEqual([0, 130])
-    expect(mainCampaign.stderr).toContain('--resume')
-    redis.resume()
-    await late.waitForStderr(/is responding again/)
-    expect(await reportOf(campaign(experimentFile, '--seeds', '1..3'))).toMatchObject({ passed: 3 })
-  })
+  test.runIf(isSoak)(
+    'reports an unresponsive Redis, and stops on one Ctrl+C before or after noticing it',
+    async () => {
+      const [early, late] = [worker(), worker()]
+      const mainCampaign = campaign(experimentFile, ...seeds, '--out', join(folder, 'kept'))
+      await Promise.all([
+        early.waitForStderr(/waiting for jobs/),
+        late.waitForStderr(/waiting for jobs/),
+        mainCampaign.waitForStderr(progressPattern),
+      ])
+      redis.suspend()
+      await early.end('SIGINT')
+      await Promise.all([
+        late.waitForStderr(/is not responding/),
+        mainCampaign.waitForStderr(/is not responding/),
+      ])
+      await mainCampaign.end('SIGINT')
+      expect([await early.code, await mainCampaign.code]).toEqual([0, 130])
+      expect(mainCampaign.stderr).toContain('--resume')
+      redis.resume()
+      await late.waitForStderr(/is responding again/)
+      expect(await reportOf(campaign(experimentFile, '--seeds', '1..3'))).toMatchObject({ passed: 3 })
+    },
+  )
 
   test('needs no admin permission, and takes the password from the environment', async () => {
     const link = await openLink()
