@@ -91,7 +91,7 @@ async function openFile(): Promise<void> {
 </template>
 
 <style scoped>
-/* Four labs in a row, and the whole course on a screen of 1280 × 720. */
+/* Four labs in a row. */
 .page-body {
   max-width: 1280px;
   padding: 16px 24px;
