@@ -149,7 +149,9 @@ export class FaultDirector {
     const report = (networkEffect: Partial<FaultEffect>): void => {
       const { writesLost, commandsGiven } = active
       const nodeEffect = { writesLost, commandsGiven, ...kind.effect?.(active, nowUs, this.#actuator) }
-      const effect = { ...noEffect, ...nodeEffect, ...networkEffect }
+      const isUncounted = this.#actuator.hasOwnConnections === true && kind.targetType === 'links'
+      const duration = isUncounted && { linkFaultUs: nowUs - active.sinceUs }
+      const effect = { ...noEffect, ...nodeEffect, ...networkEffect, ...duration }
       this.#emit({ kind: 'healed', fault: id, faultKind: fault.kind, effect })
     }
     if (active.hasRule) this.#actuator.removeRule(id, (counts) => report(effectOf(counts)))

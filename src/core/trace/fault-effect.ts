@@ -26,6 +26,8 @@ export interface FaultEffect {
   readonly illUs?: number
   /** The duration of a partition. It is set only if the messages between the nodes cannot be counted. */
   readonly partitionedUs?: number
+  /** The duration of another fault on links whose messages cannot be counted. */
+  readonly linkFaultUs?: number
   /** The number of disks whose contents were changed without their nodes' knowledge, if any. */
   readonly disksHarmed?: number
   /** The number of corrupted messages, if any. */

@@ -168,3 +168,22 @@ describe('the fault director', () => {
     expect(healedEvents()[0]!.effect.clockErrorUs).toBe(70_000)
   })
 })
+
+test('a delay on connections whose messages cannot be counted reports its duration, and so is not inert', () => {
+  const topology = topologyOf(['n1', 'n2', 'n3'], [], {})
+  director = new FaultDirector(
+    { ...actuator, hasOwnConnections: true },
+    prng(1, 'faults'),
+    topology,
+    (event) => events.push(event),
+  )
+  director.heal(director.inject(fault({ kind: 'delay', links: 'n1', meanMs: 5, jitterMs: 0 }), 100), 350)
+  expect(healedEvents().map(({ effect }) => effect.linkFaultUs)).toEqual([250])
+})
+
+test('a permanent crash outlasts the healing of all faults', () => {
+  director.inject(fault({ kind: 'crash', target: 'n1', permanent: true }), 0)
+  director.inject(fault({ kind: 'crash', target: 'all' }), 0)
+  director.healAll(1)
+  expect(calls.filter((call) => call.startsWith('restart'))).toEqual(['restart n2', 'restart n3'])
+})
