@@ -5,7 +5,7 @@ import { problemAt, textFor } from '../core/text/catalogue-text.ts'
 import { isFolder, pathExists, listFolder } from '../platform/node/files.ts'
 import { defaultDataFolder } from '../platform/node/folders.ts'
 import { gradedRevisions } from '../host/labs/lab-revisions.ts'
-import { isShipped, readAllLabs, labFileName, readLab } from '../host/labs/labs.ts'
+import { readAllLabs, labFileName, readLab } from '../host/labs/labs.ts'
 import { warnOfSkipped } from './notice.ts'
 import type { Terminal } from './terminal.ts'
 
@@ -23,10 +23,7 @@ export function loadLabRevisions(
   const files = folder === undefined ? [] : labFilesIn(folder)
   // An invalid lab is an error here, because the user asked for this folder explicitly.
   const folderLabs = files.map((path) => readLab(path))
-  const installed = loadLabs(terminal, language).filter(
-    ({ id }) => isShipped(id) || !folderLabs.some((lab) => lab.id === id),
-  )
-  return [...folderLabs, ...installed, ...gradedRevisions(defaultDataFolder(), files)]
+  return [...folderLabs, ...loadLabs(terminal, language), ...gradedRevisions(defaultDataFolder(), files)]
 }
 
 /** The lab files in the folder of one lab, or in a folder of lab folders. */

@@ -83,11 +83,12 @@ export async function gradeSubmission(
   const problem = seeds === undefined ? null : seedsProblem(seeds)
   if (problem !== null) throw new UserError(problem)
   const submission = parseSubmission(text)
-  const { revision, remarks: revisionRemarks } = revisionFor(submission, labs)
+  const revisions = applicableRevisions(findLab(labs, submission.lab.id), labs)
+  const { revision, remarks: revisionRemarks } = revisionFor(submission, revisions)
   const lab = forStudent(revision, submission.student)
   const replays = new SubmissionReplays(submission, signal)
   try {
-    const isEdited = findRevision(labs, lab.id, submission.lab.hash) === undefined
+    const isEdited = findRevision(revisions, lab.id, submission.lab.hash) === undefined
     const work = { lab, submission, replays, isEdited }
     const steps: GradedStep[] = []
     for (const step of lab.steps.filter(isScored))
@@ -110,6 +111,13 @@ export async function gradeSubmission(
   }
 }
 
+/** Of a teacher's lab, only the current file counts, also as read with the presets of each release. */
+function applicableRevisions(current: Lab, labs: readonly Lab[]): Lab[] {
+  const revisions = labs.filter(({ id }) => id === current.id)
+  if (isShipped(current.id)) return revisions
+  return revisions.filter((lab) => lab === current || typeof lab.earlier?.release === 'string')
+}
+
 /** The released revision that a submission was done for, or else the current one, as after a teacher's correction. */
 function revisionFor(
   { lab: { id, hash }, runs, student }: Submission,
@@ -119,9 +127,7 @@ function revisionFor(
   const submittedRevision = findRevision(labs, current.id, hash)
   if (submittedRevision === undefined) {
     // The student's release may have had other presets, from which a teacher's lab inherits.
-    const readings = isShipped(current.id)
-      ? []
-      : labs.filter((lab) => lab === current || (lab.id === current.id && lab.earlier !== undefined))
+    const readings = isShipped(current.id) ? [] : labs
     const fitting = readings.find((lab) =>
       forStudent(lab, student).steps.every(
         (step) =>

@@ -93,7 +93,7 @@ test('points that the teacher changes later apply to earlier submissions', async
     { ...lab, hash: 'new', steps },
     lab,
   ])
-  expect(grade).toMatchObject({ points: 14, pointsMax: 19, remarks: [] })
+  expect(grade).toMatchObject({ points: 14, pointsMax: 19, remarks: [{ key: 'lab.hand-in.older-lab' }] })
 })
 
 test('every failed step has a reason, and no points are pending without a free-text answer', async () => {
