@@ -14,7 +14,7 @@ export interface SystemCase {
   readonly experiment: string
   /** Settings, besides the experiment's, with which the anomaly appears. */
   readonly broken: readonly string[]
-  /** Each of these removes it. */
+  /** Each of these removes it. Only the last rules out every violation, so the tests use that. */
   readonly fixes: readonly string[]
 }
 
@@ -42,7 +42,8 @@ const row = (
 ): SystemCase => ({ engine, name, experiment, fixes, broken })
 
 export const systemCases: readonly SystemCase[] = [
-  row('redis', 'lost writes', 'experiment', ['wait=1']),
+  // With wait=1, Sentinel may still promote the one replica that lacks a write.
+  row('redis', 'lost writes', 'experiment', ['wait=1', 'wait=2']),
   row('redis', 'lost writes despite min-replicas-to-write', 'experiment', [], ['minReplicas=1']),
   row('postgres', 'lost commits', 'experiment', ['synchronous=true']),
   row('postgres', 'lost update', 'lost-update', ['isolation=repeatable-read']),

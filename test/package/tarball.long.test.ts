@@ -68,7 +68,7 @@ describe.skipIf(process.platform === 'win32')('The installed tarball', () => {
       tarball.files.filter(
         ({ path }) =>
           /^(src|test)\/|\.(ts|vue|map)$/.test(path) &&
-          !/^resources\/(protocols|labs|lab-revisions)\//.test(path),
+          !/^resources\/(protocols|systems|labs|lab-revisions)\//.test(path),
       ),
     ).toEqual([])
     const packages = readdirSync(join(folder, 'node_modules')).filter((name) => !name.startsWith('.'))
