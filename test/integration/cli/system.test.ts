@@ -60,7 +60,7 @@ function stateOf(id: string): string {
 const poll = <T>(read: () => T) => expect.poll(read, { timeout: scaledTimeout(20_000) })
 
 describe.runIf(process.platform === 'linux')('a real system', () => {
-  test.each([
+  test.each<readonly [string, RegExp]>([
     ['register: { read }', /register is \{ read: .*expected \{ read\(\), write\(\), cas\?\(\) \}/],
     ["name: await import('no-such-client')", /npm install no-such-client/],
     ...(isSoak ? [['conect() {}', /conect is not a member of an adapter, expected connect\./] as const] : []),
