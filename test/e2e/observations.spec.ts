@@ -23,7 +23,7 @@ test(
   "Every lab's observation can be answered on the screen for the model solution's run",
   { tag: ['@soak', '@node'] },
   async ({ app, dataFolder }, testInfo) => {
-    test.setTimeout(600_000)
+    test.setTimeout(testInfo.timeout * 20)
     const bench = new Workbench(app)
     const { layout } = await request(app, 'settings.get')
     await request(app, 'settings.set', { layout: { ...layout, [studentSetting]: 'Ada' } })

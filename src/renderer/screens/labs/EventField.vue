@@ -51,7 +51,7 @@ onUnmounted(stop)
 <template>
   <button
     ref="button"
-    class="field"
+    class="event"
     type="button"
     data-testid="event-field"
     :aria-pressed="isPicking"
@@ -68,7 +68,7 @@ onUnmounted(stop)
 </template>
 
 <style scoped>
-.field {
+.event {
   flex: 1;
   padding: 5px 10px;
   border: 1px solid var(--line-strong);
@@ -77,7 +77,7 @@ onUnmounted(stop)
   text-align: left;
 }
 
-.field[aria-pressed='true'] {
+.event[aria-pressed='true'] {
   border-color: var(--accent);
   background: var(--accent-ground);
 }
