@@ -146,6 +146,8 @@ const solution = record(attempt)
 export type AttemptSpec = v.InferOutput<typeof solution>
 const wrongAttempt = record({ name: text(200, 1), ...attempt, feedback: v.exactOptional(text(1_000, 1)) })
 
+/** A copy, because the JSON Schema generator turns every use of a variant's default member into a reference. */
+const optionId = { ...id }
 const questionFields = {
   id,
   points,
@@ -249,7 +251,7 @@ const stepGuard = v.variant(
     record({
       kind: v.literal('question'),
       ...questionFields,
-      correct: selectVariant([id, optionIds], (input) => (Array.isArray(input) ? optionIds : id)),
+      correct: selectVariant([optionId, optionIds], (input) => (Array.isArray(input) ? optionIds : optionId)),
     }),
     record({
       kind: v.literal('number'),
