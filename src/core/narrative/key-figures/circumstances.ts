@@ -31,12 +31,12 @@ export function describeCircumstances(
   )
   if (replaced !== undefined)
     return textFor('figure.when.replaced', { when, old: replaced.old, node: replaced.node })
-  const failover = takeovers.find(({ sinceUs, untilUs, fromUs }) =>
-    containsMost({ fromUs: sinceUs, untilUs: Math.max(fromUs, untilUs) }),
+  // Times are known to a window, so the whole of the last one must precede the takeover.
+  const failover = takeovers.find(
+    ({ sinceUs, fromUs }) =>
+      (last + 1) * windowUs <= fromUs && containsMost({ fromUs: sinceUs, untilUs: fromUs }),
   )
-  // A real system's old leader may acknowledge writes long after the takeover.
-  const isLate = run.info.external !== undefined && last * windowUs > (failover?.fromUs ?? 0)
-  if (anomaly === 'lostWrites' && failover !== undefined && !isLate)
+  if (anomaly === 'lostWrites' && failover !== undefined)
     return textFor('figure.when.failover', { when, old: failover.old, node: failover.node })
   // Where a leader orders the writes, a partition alone loses none.
   if (anomaly === 'lostWrites' && hasStableLeader(run.info)) return when
