@@ -150,7 +150,7 @@ describe('a crash and a partition that leave no quorum', () => {
 describe('the summary of an incident', () => {
   it.each([
     ['deaf-leader', /the leader n2 had been cut off and was not replaced/, /minority|isolated/],
-    ['one-broken-link', /a leader was elected twice/, /no mechanism/],
+    ['one-broken-link', /a node took over as leader twice/, /no mechanism/],
     ['semi-sync-falls-back', /133 writes lost.* fell back to asynchronous/, /waits for some/],
     ['slow-clock-drops-writes', /discarded 20 acknowledged writes.* clock skew/, /0 lost writes/],
     ['sloppy-quorum', /Sloppy quorums .* 47 reads were stale.* partitioned/, /every read quorum overlaps/],
@@ -172,8 +172,8 @@ describe('the summary of an incident', () => {
       const { fromUs, untilUs } = disruptions[0]!
       const count = leaders.filter(({ timeUs }) => timeUs >= fromUs && timeUs <= untilUs).length
       const chinese = summaryText(story, 'zh-CN')
-      expect(summary.disruptions[0]).toContain(`a leader was elected ${count} times`)
-      expect(chinese.disruptions[0]).toContain(`选出了 ${count} 次领导者`)
+      expect(summary.disruptions[0]).toContain(`a node took over as leader ${count} times`)
+      expect(chinese.disruptions[0]).toContain(`先后 ${count} 次有节点成为领导者`)
       expect(JSON.stringify([summary, chinese])).not.toMatch(/cut off|通信受阻/)
     })
 
