@@ -6,6 +6,7 @@ import { useNavigation } from '../../src/renderer/stores/ui/navigation.ts'
 import { openDebugMenu } from './debug-menu.ts'
 import NodeActions from '../../src/renderer/panels/faults/NodeActions.vue'
 import { useFaults, type Faults } from '../../src/renderer/stores/actions/use-faults.ts'
+import { useFaultLimit } from '../../src/renderer/stores/actions/use-fault-limit.ts'
 import { useNodeActions } from '../../src/renderer/panels/faults/use-node-actions.ts'
 import { useSession } from '../../src/renderer/stores/run/session.ts'
 import TransportRow from '../../src/renderer/panels/timeline/TransportRow.vue'
@@ -14,17 +15,17 @@ import type { FakeApp } from './fake-app.ts'
 import { mounted, installApp } from './mounted.ts'
 import { experiment, frame, state } from './samples.ts'
 
-function showEtcd(phase: 'running' | 'done'): FakeApp {
+function showExternal(phase: 'running' | 'done', protocol = 'etcd'): FakeApp {
   const app = installApp()
   useNavigation().go({ view: 'workbench' })
   useSession().handleFrames(
-    frame({ state: state({ phase, experiment: experiment({ protocol: 'etcd', driver: 'external' }) }) }),
+    frame({ state: state({ phase, experiment: experiment({ protocol, driver: 'external' }) }) }),
   )
   return app
 }
 
 test("an etcd member's menu offers only crashes, pauses and partitions", () => {
-  showEtcd('running')
+  showExternal('running')
   const Labels = defineComponent(() => {
     const actions = useNodeActions(() => 'n1')
     return () =>
@@ -35,8 +36,20 @@ test("an etcd member's menu offers only crashes, pauses and partitions", () => {
   expect(mounted(Labels).text()).toBe('Crash,Pause,Isolate,Drop incoming messages')
 })
 
+test.each([
+  ['etcd', /^0 Faultline cannot reach the disks/],
+  ['system', /^1 Faultline can wipe a node’s disk, but cannot inject other disk faults/],
+])('the disk faults in the node menu of %s agree with its stated limits', (protocol, expected) => {
+  showExternal('running', protocol)
+  const Menu = defineComponent(() => {
+    const [actions, { reason }] = [useNodeActions(() => 'n1'), useFaultLimit()]
+    return () => `${actions.value.disk.length} ${reason.value}`
+  })
+  expect(mounted(Menu).text()).toMatch(expected)
+})
+
 test('a drag can partition etcd members but not cut one link, and explains why', async () => {
-  const app = showEtcd('running')
+  const app = showExternal('running')
   let faults!: Faults
   mounted(
     defineComponent(() => {
@@ -52,7 +65,7 @@ test('a drag can partition etcd members but not cut one link, and explains why',
 })
 
 test('a finished etcd run offers no other driver, branch or shrink, and explains why', async () => {
-  showEtcd('done')
+  showExternal('done')
   expect(mounted(TransportRow).text()).not.toMatch(/simulated|Keep running/)
   expect(mounted(NodeActions, { node: 'n1' }).text()).toContain('cannot be replayed, branched')
   const item = await openDebugMenu()

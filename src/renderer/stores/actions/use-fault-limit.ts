@@ -17,6 +17,7 @@ export function useFaultLimit(): FaultLimit {
     allows: (kind) => external.value?.faults.includes(kind) ?? true,
     reason: computed(() => {
       if (external.value === undefined) return null
+      if (external.value.faults.includes('wipe')) return t('bench.whyOnlyWipe')
       return t(external.value.carriesMessages ? 'bench.whyProcesses' : 'bench.whyOwnConnections')
     }),
   }
