@@ -74,7 +74,9 @@ const family: RunFamily = {
 }
 
 /** Mounts the comparison of a ten-second run and a twelve-second branch in which n1 crashes at 4 s. */
-async function sideBySide(): Promise<ReturnType<typeof mounted>> {
+async function sideBySide(
+  details: Record<string, Partial<RunDetail>> = {},
+): Promise<ReturnType<typeof mounted>> {
   const starts = ['n1', 'n2', 'n3'].map((node) => ({ kind: 'started', node, incarnation: 1 }) as const)
   const crashEvent = { kind: 'crashed', node: 'n1', incarnation: 1, lost: [], atMs: 4_000 } as const
   const events = { before: trace(...starts), after: trace(...starts, crashEvent) }
@@ -82,7 +84,10 @@ async function sideBySide(): Promise<ReturnType<typeof mounted>> {
   installApp(
     fakeApp({
       'runs.open': async (id) =>
-        runDetail({ summary: summary({ id, durationUs: id === 'before' ? 10_000_000 : 12_000_000 }) }),
+        runDetail({
+          summary: summary({ id, durationUs: id === 'before' ? 10_000_000 : 12_000_000 }),
+          ...details[id],
+        }),
       'runs.window': async (id, { lanes }) => {
         const found = lanes.includes('story') ? events[id as 'before' | 'after'] : []
         return { before, events: found, of: found.length }
@@ -136,4 +141,20 @@ test('Comparing a deleted run returns to the run list with a notice', async () =
   await flushPromises()
   expect(useNavigation().route).toEqual({ view: 'runs' })
   expect(useNotices().notices.map(({ text }) => text)).toContain('There is no run before in the library.')
+})
+
+test('Each run of a real system says what it did not test, and a simulated run does not', async () => {
+  const system = experiment({ protocol: 'system', driver: 'external', config: {} })
+  const action = { kind: 'crash', target: 'n1' } as const
+  const injected = {
+    kind: 'injected',
+    fault: 'f1',
+    faultKind: 'crash',
+    targets: ['n1'],
+    action,
+    sides: [],
+  } as const
+  const page = await sideBySide({ after: { experiment: system, measures: measure(trace(injected)) } })
+  expect(page.find('[data-testid="untested-A"]').exists()).toBe(false)
+  expect(page.get('[data-testid="untested-B"]').text()).toMatch(/^Not tested: pauses, partitions, power loss/)
 })

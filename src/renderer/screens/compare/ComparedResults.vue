@@ -2,13 +2,14 @@
 /** The results of two runs in two columns, on the same scales, under the trade between them. */
 import { useElementSize } from '@vueuse/core'
 import { computed, useTemplateRef } from 'vue'
+import { documentLabels } from '../../../core/report/document.ts'
 import { answerMarkup, answerViews } from '../../../core/report/result/answers.ts'
 import { chartGutter, commonScale, layoutChart } from '../../../core/report/result/chart.ts'
 import { pictureAt } from '../../../core/report/result/pictures.ts'
 import type { ResultPage } from '../../../core/report/result/result-page.ts'
 import { tradeMarkup } from '../../../core/report/result/trade.ts'
 import { MarkupView } from '../../kit/markup-view.ts'
-import { currentLanguage, t } from '../../kit/text.ts'
+import { currentLanguage, localizeAll, t } from '../../kit/text.ts'
 import ResultChart from '../../panels/result/ResultChart.vue'
 import ResultPicture from '../../panels/result/ResultPicture.vue'
 import CompareHead from './CompareHead.vue'
@@ -41,6 +42,10 @@ const rows = computed(() => {
     return { title: first.title, isSame, cells: cells.map(answerMarkup) }
   })
 })
+/** What each run did not test, if it is of a real system. */
+const untested = computed(() =>
+  pages.map((page) => documentLabels(page).find(({ kind }) => kind === 'untested')),
+)
 const chartOptions = computed(() => {
   const span = { fromUs: 0, untilUs: Math.max(pages[0].endUs, pages[1].endUs) }
   const plotWidth = (width.value - chartGutter - 32) / 2
@@ -80,6 +85,11 @@ const pictures = computed(() => pictureSources.value.map((at, i) => at(Math.min(
         <span v-else class="hidden-text">{{ 'AB'[i] }}</span>
         <MarkupView v-for="(part, j) in parts" :key="j" :markup="part" />
       </div>
+    </template>
+    <template v-for="(label, i) in untested" :key="i">
+      <p v-if="label" class="small soft" :class="`side-${i}`" :data-testid="`untested-${'AB'[i]}`">
+        {{ t('system.notTested', { faults: localizeAll(label.details) }) }}
+      </p>
     </template>
     <ResultChart
       v-for="(page, i) in pages"
