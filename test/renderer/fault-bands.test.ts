@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { mergeSimultaneous, type FaultBand } from '../../src/renderer/stores/run/fault-bands.ts'
+import { mergeSimultaneous, plannedBands, type FaultBand } from '../../src/renderer/stores/run/fault-bands.ts'
 
 test('Faults of one kind that begin and end together are one band', () => {
   const band = (id: string, text: string, fromUs: number): FaultBand => {
@@ -31,4 +31,9 @@ test('link faults that a live run injects milliseconds apart share a band; crash
     band('crash', 'n2', 3_000),
   ]
   expect(mergeSimultaneous(bands).map(({ text }) => text)).toEqual(['a b', 'c', 'n1', 'n2'])
+})
+
+test("A scheduled action's band has the action's name", () => {
+  const promote = { kind: 'action', name: 'promote', target: 'n2', atMs: 1_000, untilMs: null } as const
+  expect(plannedBands([promote], 0, 2_000_000)[0]!.text).toBe('“promote” n2')
 })

@@ -13,8 +13,8 @@ export function formatTarget(text: string, language: Language): string {
   return translateWords(text, translate)
 }
 
-/** Translates each word up to the first site, whose name is the user's text and may contain spaces. */
+/** Translates each word up to the first site, whose name is the user's text and may contain spaces. Quoted text is one word. */
 export function translateWords(text: string, translate: (word: string) => string): string {
   const end = text.includes('site:') ? text.indexOf('site:') : text.length
-  return text.slice(0, end).replace(/\S+/g, (word) => translate(word)) + text.slice(end)
+  return text.slice(0, end).replace(/“[^”]*”|\S+/g, (word) => translate(word)) + text.slice(end)
 }

@@ -96,3 +96,8 @@ export const membershipFaults: readonly FaultKind[] = ['add-member', 'add-learne
 export function targetsOf(faults: readonly Fault[]): NodeId[] {
   return [...new Set(faults.flatMap((fault) => ('target' in fault ? (fault.target ?? []) : [])))]
 }
+
+/** An adapter's action with its target, for display: `“promote” n2`. The quotes keep the name from being translated. */
+export function actionTargetText(name: string, target: string): string {
+  return `“${name}” ${target}`
+}

@@ -1,4 +1,4 @@
-import type { FaultAction, PartitionShape } from '../model/fault.ts'
+import { actionTargetText, type FaultAction, type PartitionShape } from '../model/fault.ts'
 import type { NodeId } from '../model/identity.ts'
 import type { TraceEvent } from './event.ts'
 import { siteNameOf, siteTarget } from '../model/sites.ts'
@@ -58,11 +58,13 @@ export function injectionTargetText(faultKind: string, injection: Injection): st
 }
 
 /**
- * The fault's targets for display, where `|` always means a full cut: `bridge n1 ↔ n2 ↔ n3`, `one-way n1 → n2 n3`.
- * `formatTarget` translates the shape.
+ * The fault's targets for display, where `|` always means a full cut: `bridge n1 ↔ n2 ↔ n3`, `one-way n1 → n2 n3`,
+ * `“promote” n2`. `formatTarget` translates the shape.
  */
 export function injectionLabel(faultKind: string, injection: Injection): string {
   const text = injectionTargetText(faultKind, injection)
+  if ('action' in injection && injection.action.kind === 'action' && text !== '')
+    return actionTargetText(injection.action.name, text)
   const bridge = bridgeSidesOf(injection)
   if (bridge !== null) return `bridge ${bridge.join(' ↔ ')}`
   if (shapeOf(injection) !== 'one-way') return text

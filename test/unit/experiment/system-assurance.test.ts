@@ -7,6 +7,7 @@ import { livenessOf } from '../../../src/core/experiment/budget/liveness.ts'
 import { whyAnswer } from '../../../src/core/narrative/result/why-answer.ts'
 import { dataAnswer } from '../../../src/core/narrative/result/data-answer.ts'
 import { serviceAnswer } from '../../../src/core/narrative/result/service-answer.ts'
+import { chartFaults } from '../../../src/core/report/result/chart-faults.ts'
 import { runLabels } from '../../../src/core/experiment/run-label.ts'
 import type { SystemManifest } from '../../../src/core/protocol/external/system-manifest.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
@@ -195,4 +196,14 @@ test('the result of a real system claims no recovery bound, and blames no fault 
   const run = { experiment, ...checkRun(experiment, trace), narratedEvents: [] }
   expect(livenessOf(run)).toMatchObject({ answer: 'unknown', kind: 'not-required' })
   expect(whyAnswer(run, { data: dataAnswer(run), service: serviceAnswer(run) }).state).toBe('no-fault')
+})
+
+test("the timeline gives an action's name as the adapter wrote it", () => {
+  const experiment = experimentWith()
+  const { measures } = checkRun(
+    experiment,
+    traceOf({ fault: inject('action', 'f1', { name: 'make leader now' }) }),
+  )
+  expect(chartFaults({ experiment, measures }, 'en')[0]!.label).toBe('Operator action: “make leader now” n1')
+  expect(chartFaults({ experiment, measures }, 'zh-CN')[0]!.label).toBe('运维操作：“make leader now” n1')
 })
