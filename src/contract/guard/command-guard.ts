@@ -17,3 +17,10 @@ export const commandGuard = v.variant(
   ],
   (issue) => problem('experiment.unknownCommand', { input: describeValue(issue.input) }),
 ) satisfies v.GenericSchema<unknown, AdminCommand>
+
+/** A command in a trace, where it may also be an adapter's action. Only a fault issues one. */
+export const recordedCommandGuard = v.variant(
+  'kind',
+  [...commandGuard.options, record({ kind: v.literal('action'), name: text(40, 1) })],
+  commandGuard.message,
+) satisfies v.GenericSchema<unknown, AdminCommand>

@@ -4,7 +4,7 @@ import { wallErrorParts } from '../../core/model/clock-setting.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import type { EventKind, TraceEvent } from '../../core/trace/event.ts'
 import { UserError } from '../user-error.ts'
-import { commandGuard } from './command-guard.ts'
+import { recordedCommandGuard } from './command-guard.ts'
 import { interventionActionGuard } from './intervention-guard.ts'
 import { injectionRecord } from './injection-guard.ts'
 import { choice, mapOf, numberWithin, problem, record, describeValue, text, wholeNumber } from './field.ts'
@@ -67,7 +67,7 @@ const members = {
   },
   dropped: { ...messageFields, reason: choice(['cut', 'loss', 'down', 'stale', 'hand']) },
   fired: { node: address, timer: name },
-  administered: { node: address, command: commandGuard },
+  administered: { node: address, command: recordedCommandGuard },
   woke: {
     node: address,
     clock: record({

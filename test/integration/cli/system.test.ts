@@ -132,9 +132,12 @@ describe.runIf(process.platform === 'linux')('a real system', () => {
       '0.5',
       '--set',
       `faults=${JSON.stringify(faults)}`,
+      '--out',
+      out,
     )
     expect(err).not.toMatch(/faultline:/)
     expect(started()).toHaveLength(2)
+    expect((await faultline('report', out, '--format', 'edn')).err).toBe('')
     expect(readFileSync(join(out, '../ids.mark'), 'utf8')).toBe('n1')
   })
 
