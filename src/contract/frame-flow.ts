@@ -3,11 +3,9 @@ import type { MessageMark, SessionFrame } from './session.ts'
 
 /**
  * The host sends this many frames ahead of the latest acknowledgement. A busy page receives only one or two per redraw,
- * so each further frame in flight adds to its lag.
+ * so each further frame in flight adds to its lag. With one, the host would wait even for a page that keeps up.
  */
-export const framesInFlightMax = 3
-/** Less than the window, so that a page that keeps up never makes the host wait. */
-export const framesPerAcknowledgement = 2
+export const framesInFlightMax = 2
 
 type MessageDelta = Pick<SessionFrame, 'messages' | 'retold'>
 

@@ -37,12 +37,19 @@ test('Frames that arrive in one task lose no message and no delivery', () => {
   expect(session.messages).toEqual({ sample: [delivered(3), inFlight(4)], of: 15 })
 })
 
-test('the page acknowledges the first frame of a run, and then the newest after every two', () => {
+test('the page acknowledges the newest frame of each batch', () => {
   const app = installApp(fakeApp({ 'session.acknowledge': () => Promise.resolve() }))
   const session = useSession()
   const of = (runId: string, number: number) => frame({ state: state({ runId }), number })
   for (const numbers of [[1], [2], [3, 4], [5], [6, 7, 8, 9, 10, 11]])
     session.handleFrames(...numbers.map((number) => of('a', number)))
   session.handleFrames(of('b', 1))
-  expect(app.calls.map(({ parameters }) => parameters.join(' '))).toEqual(['a 1', 'a 4', 'a 11', 'b 1'])
+  expect(app.calls.map(({ parameters }) => parameters.join(' '))).toEqual([
+    'a 1',
+    'a 2',
+    'a 4',
+    'a 5',
+    'a 11',
+    'b 1',
+  ])
 })

@@ -17,7 +17,7 @@ const frameAt = (i: number, phase = 'running') =>
     measures: i % 7 === 0 ? { i } : null,
   }) as unknown as UnnumberedFrame
 
-/** A minute of frames for a page that takes `costMs` for each frame, one at a time, and acknowledges every second. */
+/** A minute of frames for a page that takes `costMs` for each frame, one at a time, and acknowledges it. */
 function watch(costMs: number, acknowledges = true) {
   const inFlight: SessionFrame[] = []
   const shown: SessionFrame[] = []
@@ -29,7 +29,7 @@ function watch(costMs: number, acknowledges = true) {
     if (frame === undefined) continue
     shown.push(frame)
     lagMsMax = Math.max(lagMsMax, nowMs - frame.state.nowUs / 1000)
-    if (acknowledges && frame.number % 2 === 1) window.acknowledge(frame.number)
+    if (acknowledges) window.acknowledge(frame.number)
   }
   window.push(frameAt(1200, 'done'))
   return { frames: [...shown, ...inFlight], lagMsMax }
@@ -68,6 +68,6 @@ test('frames for a page that has closed are held for two seconds at most', () =>
   const sizes: number[] = []
   const window = new FrameWindow(({ events }) => sizes.push(events.length))
   window.acknowledge(0)
-  for (let i = 0; i < 83; i++) window.push(frameAt(i))
-  expect(sizes).toEqual([1, 1, 1, 40, 40])
+  for (let i = 0; i < 82; i++) window.push(frameAt(i))
+  expect(sizes).toEqual([1, 1, 40, 40])
 })

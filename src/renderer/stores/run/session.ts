@@ -2,7 +2,7 @@
 import { until } from '@vueuse/core'
 import { defineStore } from 'pinia'
 import { computed, markRaw, shallowRef } from 'vue'
-import { framesPerAcknowledgement, messageBatch } from '../../../contract/frame-flow.ts'
+import { messageBatch } from '../../../contract/frame-flow.ts'
 import type { Program } from '../../../contract/launch.ts'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
 import type { InterventionAction } from '../../../core/model/intervention.ts'
@@ -49,7 +49,6 @@ export const useSession = defineStore('session', () => {
   const acceptsFaults = computed(() => state.value?.phase === 'running' || state.value?.phase === 'paused')
   /** The id of the last cleared run, so that a late frame cannot bring it back. */
   let dismissedRunId: string | null = null
-  let acknowledgedNumber = -Infinity
 
   const listen = (): (() => void) => apiClient().listen('session', batched(handleFrames))
 
@@ -74,13 +73,11 @@ export const useSession = defineStore('session', () => {
     if (accepted.length > 0) acknowledge(accepted.at(-1)!)
   }
 
-  /** Lets the host send further frames. After a failure, the next frame is acknowledged instead. */
+  /** Lets the host send further frames. Acknowledgements are cumulative, so the next one makes up for a failure. */
   function acknowledge({ state: { runId }, number }: SessionFrame): void {
-    if (number - acknowledgedNumber < framesPerAcknowledgement) return
-    acknowledgedNumber = number
     apiClient()
       .request('session.acknowledge', runId, number)
-      .catch(() => (acknowledgedNumber = -Infinity))
+      .catch(() => undefined)
   }
 
   function apply(frame: SessionFrame): void {
@@ -100,7 +97,6 @@ export const useSession = defineStore('session', () => {
   }
 
   function clear(): void {
-    acknowledgedNumber = -Infinity
     nodes.value = []
     lastViews.clear()
     verdicts.value = null
