@@ -69,6 +69,8 @@ export interface SessionFrame {
   readonly judgedUs: number
   /** The measures so far; null if unchanged since the previous frame. */
   readonly measures: Measures | null
+  /** Set if it stands for several frames, which the host held because the page was behind. */
+  readonly isMerged?: true
 }
 
 /** A sample of messages for display. `of` is the total number of messages. */

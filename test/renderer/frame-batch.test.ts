@@ -1,6 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import type { MessageMark } from '../../src/contract/session.ts'
 import { useSession } from '../../src/renderer/stores/run/session.ts'
+import { useInTurn } from '../../src/renderer/stores/run/use-in-turn.ts'
 import { fakeApp } from './fake-app.ts'
 import { installApp } from './mounted.ts'
 import { frame, state } from './samples.ts'
@@ -52,4 +53,20 @@ test('the page acknowledges the newest frame of each batch', () => {
     'a 11',
     'b 1',
   ])
+})
+
+test('a page that is behind updates one costly part per redraw, and all of them once it catches up or pauses', () => {
+  installApp()
+  const session = useSession()
+  const parts = (['cards', 'clients', 'chart'] as const).map((part) =>
+    useInTurn(part, () => session.state?.nowUs),
+  )
+  const shownAt = (nowUs: number, isLate: boolean, phase: 'running' | 'paused' = 'running') => {
+    session.handleFrames(frame({ state: state({ nowUs, phase }), ...(isLate && { isMerged: true }) }))
+    return parts.map(({ value }) => value).join(' ')
+  }
+  expect(shownAt(1, false)).toBe('1 1 1')
+  expect([2, 3, 4, 5].map((nowUs) => shownAt(nowUs, true))).toEqual(['2 1 1', '2 3 1', '2 3 4', '5 3 4'])
+  expect(shownAt(6, false)).toBe('6 6 6')
+  expect(shownAt(7, true, 'paused')).toBe('7 7 7')
 })

@@ -60,5 +60,6 @@ function merged(frames: readonly UnnumberedFrame[]): UnnumberedFrame {
     events: frames.flatMap(({ events }) => events),
     verdicts: frames.findLast(({ verdicts }) => verdicts !== null)?.verdicts ?? null,
     measures: frames.findLast(({ measures }) => measures !== null)?.measures ?? null,
+    isMerged: true,
   }
 }

@@ -49,7 +49,8 @@ test.each([100, 700, 20_000])(
     expect(frames.flatMap(({ events }) => events.map(({ seq }) => seq))).toEqual(all)
     expect(frames.flatMap(({ messages }) => messages.sample.map(({ id }) => id))).toEqual(all)
     expect(frames.reduce((sum, { messages }) => sum + messages.of, 0)).toBe(3 * 1201)
-    for (const { events, verdicts, measures } of frames) {
+    for (const { events, verdicts, measures, isMerged = false } of frames) {
+      expect(isMerged).toBe(events.length > 1)
       const i = events.findLast(({ seq }) => seq % 7 === 0)?.seq
       expect([verdicts, measures]).toEqual(i === undefined ? [null, null] : [[i], { i }])
     }

@@ -10,6 +10,7 @@ import { useDataAnswer } from '../../stores/run/data-answer.ts'
 import { usePendingFaults } from '../../stores/run/pending-faults.ts'
 import { useReplay } from '../../stores/run/replay.ts'
 import { useTimeView } from '../../stores/run/time-view.ts'
+import { useInTurn } from '../../stores/run/use-in-turn.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import ResultChart from '../result/ResultChart.vue'
 import { useChartFaults } from './use-chart-faults.ts'
@@ -37,7 +38,7 @@ watch(
     frameMs = nowMs
   },
 )
-const latest = computed(() => {
+const latest = useInTurn('chart', () => {
   const { mode, phase, measures, verdicts, protocol, elapsedUs, experiment } = workbench
   const isDone = phase === 'done'
   const endUs = Math.min(experiment.durationSeconds * 1_000_000, isDone ? elapsedUs : Infinity)

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** The clients at their places, with their current operations and waiting times. */
-import { computed } from 'vue'
 import type { ClientPlace } from '../../../core/diagram/client-places.ts'
 import type { ClientId } from '../../../core/model/identity.ts'
 import Icon from '../../kit/Icon.vue'
 import { t } from '../../kit/text.ts'
 import { durationText } from '../../kit/time-text.ts'
+import { useInTurn } from '../../stores/run/use-in-turn.ts'
 import OperationField from './OperationField.vue'
 import { useClientRows, type ClientRow } from './use-client-rows.ts'
 import { useClientSides } from './use-client-sides.ts'
@@ -23,7 +23,7 @@ const icons = {
   unanswered: 'cross',
 } as const
 
-const shown = computed(() => {
+const shown = useInTurn('clients', () => {
   const byClient = new Map(rows.value.map((row) => [row.client, row]))
   return places.flatMap(({ clients, isNarrow, left, top, width, height }) => {
     const own = clients.flatMap((client) => byClient.get(client) ?? [])

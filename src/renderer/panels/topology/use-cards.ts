@@ -4,6 +4,7 @@ import type { NodeFrame } from '../../../contract/session.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import { emptyCard, type CardMark, type NodeCard } from '../../../core/model/node-card.ts'
 import { textFor } from '../../../core/text/catalogue-text.ts'
+import { useInTurn } from '../../stores/run/use-in-turn.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 
 export interface Cards {
@@ -22,7 +23,7 @@ export function useCards(frames: Ref<readonly NodeFrame[]>, unreplayed: Ref<read
     const { protocol, isPast, isLightRecording } = workbench
     return protocol?.card !== undefined && !(isPast && (isLightRecording || protocol.external !== undefined))
   })
-  const cards = computed(() => {
+  const cards = useInTurn('cards', () => {
     const cardOf = workbench.protocol?.card
     const entries = frames.value.flatMap(({ node, up, view }): [NodeId, NodeCard][] => {
       if (cardOf === undefined || !up) return []

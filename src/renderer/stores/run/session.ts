@@ -42,6 +42,8 @@ export const useSession = defineStore('session', () => {
   const updatedMessages = shallowRef<readonly MessageMark[]>([])
   /** The newest sampled messages, newest last. */
   const receivedMessages = shallowRef<readonly ReceivedMark[]>([])
+  /** For how many batches of frames in a row the page has been behind the running cluster. */
+  const lateBatchCount = shallowRef(0)
   const isActive = computed(() => {
     const phase = state.value?.phase
     return phase !== undefined && phase !== 'done' && phase !== 'failed'
@@ -70,6 +72,8 @@ export const useSession = defineStore('session', () => {
     const batch = messageBatch(accepted.filter((frame) => frame.state.runId === state.value?.runId))
     messages.value = batch.messages
     updatedMessages.value = batch.retold
+    const isLate = state.value?.phase === 'running' && accepted.some(({ isMerged }) => isMerged)
+    lateBatchCount.value = isLate ? lateBatchCount.value + 1 : 0
     if (accepted.length > 0) acknowledge(accepted.at(-1)!)
   }
 
@@ -97,6 +101,7 @@ export const useSession = defineStore('session', () => {
   }
 
   function clear(): void {
+    lateBatchCount.value = 0
     nodes.value = []
     lastViews.clear()
     verdicts.value = null
@@ -159,6 +164,7 @@ export const useSession = defineStore('session', () => {
     messages,
     updatedMessages,
     receivedMessages,
+    lateBatchCount,
   }
   return {
     ...runState,
