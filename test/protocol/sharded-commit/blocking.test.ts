@@ -131,13 +131,18 @@ it('neither a card nor a log marks a successful read as aborted', () => {
   expect(records.every(({ isReleased }) => isReleased)).toBe(true)
 })
 
-it('a duplicate prepare does not reopen a transaction that has ended in the log', () => {
+it.each([200, 4])('a duplicate prepare does not reopen a transaction (snapshotEvery %i)', (snapshotEvery) => {
   const setup = setupOf(shardedCommit)
   const faults: Fault[] = [
     { kind: 'duplicate', links: 'all', probability: 1, lateMs: 100, atMs: 0, untilMs: durationMs },
   ]
   const simulation = new Simulation(
-    { ...setup, workload: { ...setup.workload, clients: 1, ratePerSecond: 10 }, faults },
+    {
+      ...setup,
+      config: { ...setup.config, snapshotEvery },
+      workload: { ...setup.workload, clients: 1, ratePerSecond: 10 },
+      faults,
+    },
     () => undefined,
   )
   const ended = new Set<string>()

@@ -108,6 +108,8 @@ function transactionsOf(parts: readonly GroupMembership[]): LogRow[] {
       const isApplied = base.index + i + 1 <= applied
       const isRefused =
         isApplied && command.kind === 'prepare' && !shardDataOf(part).prepared.has(command.txid)
+      // After a snapshot, such a prepare may also be the duplicate of one whose transaction has ended.
+      if (isRefused && base.index > 0) return
       const row = rowAfter(command, isApplied, rows.get(command.txid), isRead.get(command.txid))
       rows.set(command.txid, isRefused ? { ...row, epoch: 'REFUSED', status: 'decided' } : row)
     })
