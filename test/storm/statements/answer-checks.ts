@@ -301,12 +301,15 @@ export function checkWhyAnswer(
       text,
       [
         [new RegExp(`(?:outage of|the outage lasts) ${time}`), (number, unit) => canLast(number, unit)],
-        [/(?:there is )?no outage/, () => outages.length === 0],
         [
-          /not this outage|this outage does not occur/,
+          /no outage here|this outage does not occur;/,
           () => !outages.some((outage) => overlaps(outage, service.period!)),
         ],
-        [/(\d+) (?:requests? (?:is|are) )?not on time/, (number) => Number(number) === missed.length],
+        [/(?:there is )?no outage/, () => outages.length === 0],
+        [
+          /(\d+) (?:requests? (?:is|are) (?:still )?)?not on time/,
+          (number) => Number(number) === missed.length,
+        ],
         [
           /no disruption|service is not disrupted/,
           () =>

@@ -66,7 +66,8 @@ export function whyAnswer(
         ? { name: 'missed.none', isGone: true }
         : { name: 'missed', values: { count: missed } }
     if (outageUs > 0) return { name: 'outage', values: { time: seconds(outageUs) } }
-    return { name: missed === 0 ? 'outage.none' : 'outage.notThen', isGone: true }
+    // The re-run's missed requests may belong to an outage at another time.
+    return { name: missed === 0 ? 'outage.none' : 'outage.notThen', values: { count: missed }, isGone: true }
   }
   const main = mainDisruption(measures)
   const blame = measures.serviceBlame ?? inferredBlame(main?.faults ?? [])
