@@ -74,7 +74,7 @@ test('The Metrics view shows totals, reasons and hover values, and follows a run
   ])
   expect(view.get('[data-figure=availability]').text()).toBe('90.0 %')
   expect(view.get('[data-figure=convergence]').text()).toBe('30 ms')
-  expect(view.text()).toContain('Stale reads: not measurable (this workload cannot show them).')
+  expect(view.text()).toContain('Stale reads: this workload cannot show them.')
   useSelection().hoverUs = 1.5 * second
   useSession().handleFrames(frame({ measures: { ...measures, availability: 0.8 } }))
   await flushPromises()

@@ -36,7 +36,7 @@ import { pictureMarkup } from './result/picture-markup.ts'
 import { picturesOf } from './result/pictures.ts'
 import { showsSequence } from './result/result-page.ts'
 import { explainedBudget } from './budget-text.ts'
-import { verdictsBySeverity, verdictsTable, verdictSummary, violationLine } from './verdict-summary.ts'
+import { listedVerdicts, verdictsTable, verdictSummary, violationLine } from './verdict-summary.ts'
 import { siteTable } from './site-figures.ts'
 
 /**
@@ -271,7 +271,7 @@ function compactJson(value: object): string {
 
 /** Every check, violations first. Invariants that held have no finding, so they form a compact list. */
 function verdictList(document: ReportDocument, language: Language): string {
-  const verdicts = verdictsBySeverity(document)
+  const verdicts = listedVerdicts(document)
   const rows: string[] = []
   const held: string[] = []
   for (const [i, [check, answer, finding]] of verdictsTable(document, language).entries()) {

@@ -115,10 +115,7 @@ export function unmeasuredNotes(figures: readonly Figure[], language: Language):
       .map(({ id }) => formatKey(`metric.name.${id}`, language))
       .map((name, i) => (i === 0 ? name : name.toLowerCase()))
       .join(formatKey('metric.comma', language))
-    return formatText(
-      textFor('metric.pair', { name: names, value: textFor('metric.notMeasurable', { reason }) }),
-      language,
-    )
+    return formatText(textFor('metric.pair', { name: names, value: textFor(reason) }), language)
   })
 }
 

@@ -23,7 +23,7 @@ import { protectionTexts } from '../i18n/protection-text.ts'
 import { documentLabels, type ReportDocument } from './document.ts'
 import { maelstromRows } from './maelstrom-figures.ts'
 import { metricIds } from './metric-charts.ts'
-import { allFigures, figureText, metricFigures, type Figure } from './metric-figures.ts'
+import { allFigures, metricFigures, type Figure } from './metric-figures.ts'
 import type { NamedIncident } from './named-incidents.ts'
 import type { Placement } from '../model/sites.ts'
 
@@ -152,7 +152,7 @@ export function definitionsTable({ measures }: ReportDocument, language: Languag
 function figureRows(figures: readonly Figure[], language: Language): Table {
   return figures.map((figure) => [
     formatKey(`metric.name.${figure.id}`, language),
-    formatText(figureText(figure), language),
+    formatText(figure.value, language),
   ])
 }
 

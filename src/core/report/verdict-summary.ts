@@ -5,7 +5,7 @@ import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { listedToneOf, type Verdict } from '../model/verdict.ts'
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import { formatText, formatKey } from '../text/format.ts'
-import { outcomeName, verdictLabel, verdictStatement } from '../i18n/verdict-text.ts'
+import { isNotRequired, outcomeName, verdictLabel, verdictStatement } from '../i18n/verdict-text.ts'
 import type { ProtocolChoice } from '../protocol/contract.ts'
 import { joinSentences } from './report-overview.ts'
 import type { ReportDocument } from './document.ts'
@@ -27,7 +27,7 @@ export function verdictsBySeverity(run: CheckedRun): Verdict[] {
   return reportedVerdicts(run).sort((a, b) => rank(a) - rank(b) || timeUs(a) - timeUs(b))
 }
 
-/** The verdicts in one sentence: the violated checks by name, counts of the others, and liveness. */
+/** The verdicts in one sentence: the violated checks by name, counts of the others, and liveness if required. */
 export function verdictSummary(run: CheckedRun, language: Language): string {
   const info = protocolInfoOf(run.experiment)
   const liveness = livenessOf(run)
@@ -41,7 +41,7 @@ export function verdictSummary(run: CheckedRun, language: Language): string {
     ...countText('unknown'),
     ...countText('ok'),
     ...countText('inapplicable'),
-    ...(liveness.answer === 'illegal' ? [] : [verdictLabel(liveness, info)]),
+    ...(liveness.answer === 'illegal' || isNotRequired(liveness) ? [] : [verdictLabel(liveness, info)]),
   ]
   const text = parts.map((part) => formatText(part, language)).join(formatKey('result.separator', language))
   return formatText(textFor('result.verdict', { text }), language)
@@ -52,12 +52,17 @@ export function violationLine(run: CheckedRun, language: Language): string[] {
   return run.verdicts.some((item) => listedToneOf(item) === 'illegal') ? [verdictSummary(run, language)] : []
 }
 
-/** One row for each of `verdictsBySeverity`. */
+/** The verdicts that a report lists. Liveness that is not required was not checked. */
+export function listedVerdicts(run: CheckedRun): Verdict[] {
+  return verdictsBySeverity(run).filter((verdict) => !isNotRequired(verdict))
+}
+
+/** One row for each of `listedVerdicts`. */
 export function verdictsTable(
   run: CheckedRun,
   language: Language,
 ): [check: string, answer: string, finding: string][] {
-  return verdictsBySeverity(run).map((verdict) => {
+  return listedVerdicts(run).map((verdict) => {
     const texts = verdictTexts(verdict, run.experiment).map((item) =>
       formatText(item, language, { shortTimes: true }),
     )

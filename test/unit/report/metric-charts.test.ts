@@ -104,7 +104,7 @@ describe('the totals', () => {
   test('of a run without requests are not measurable, with the reason', () => {
     const figures = metricIds.flatMap((id) => metricFigures(id, empty))
     expect(figures.filter(({ isMeasured }) => isMeasured).map(({ id }) => id)).toEqual(['deadline'])
-    expect(figuresText(figures, 'en')).toContain('not measurable (no request was sent)')
+    expect(figuresText(figures, 'en')).toContain(': no request was sent.')
     expect(figuresText(figures, 'zh-CN')).not.toMatch(/[a-z]{3}/)
   })
 
