@@ -75,7 +75,7 @@ test('a lost quorum takes priority, and a leaderless protocol reports no missing
   const allFollowers = [nodeState('n1', 'follower'), nodeState('n2', 'follower'), nodeState('n3', 'follower')]
   expect(captionTexts([], allFollowers, protocolInfoOf({ protocol: 'dynamo' }))).toEqual([
     '3 of 3 nodes are up',
-    'All nodes are up. Click a node or a link to inject a fault.',
+    'All nodes are up.',
   ])
 })
 
