@@ -32,3 +32,9 @@ test.each(['primary-backup', 'raft', 'system'])(
     )
   },
 )
+
+test('a circumstance that holds for nine of ten lost writes is not claimed for all', () => {
+  expect(whenLost('primary-backup', [1, 0, 0, 0, 9], 300_000)).toBe(
+    'between 0.0 and 0.5 s, mostly while n1 went on acting as leader although n2 had replaced it',
+  )
+})
