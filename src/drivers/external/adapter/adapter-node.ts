@@ -72,7 +72,7 @@ export class AdapterNode {
   exec(command: readonly string[]): Promise<string | null> {
     return new Promise((resolve) => {
       const onExit = (exit: CatalogueText, isSuccess: boolean): void =>
-        resolve(isSuccess ? null : formatText(exitText({ command }, exit), 'en'))
+        resolve(isSuccess ? null : `${command[0]} ${formatText(exit, 'en')}`)
       this.#spawn({ command }, onExit).catch((error: unknown) =>
         this.#cluster.context.abort(this.id, reasonOf(error)),
       )
