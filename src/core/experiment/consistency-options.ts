@@ -1,6 +1,7 @@
 import type { ConsistencyOptions } from '../measure/consistency/consistency-meter.ts'
 import { nodeIdsOf } from '../model/identity.ts'
 import { completeConfig, type Protocol } from '../protocol/contract.ts'
+import { systemProtocol } from '../protocol/external/system-manifest.ts'
 import type { Experiment } from './experiment.ts'
 import { protocolOf } from '../protocol/protocol-of.ts'
 
@@ -20,6 +21,7 @@ export function consistencyOptions(
     workload: workload.kind,
     recording,
     hasAtomicCommit: 'blocked' in notes,
+    ...(protocol.id === systemProtocol && { isSystem: true }),
     ...(replicas !== undefined && { replicas: (listener) => replicas(setup, listener) }),
   }
 }

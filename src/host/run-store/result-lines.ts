@@ -76,11 +76,14 @@ function answerLines(result: Result, language: Language): string[] {
 function checkLines(run: RunRecord, { data }: Result, room: number, language: Language): string[] {
   const info = protocolInfoOf(run.experiment)
   const isMain = ({ check }: Verdict): number => Number(check === data.checks[0])
+  // A real system's lost writes are counted even if none of its checks is about them.
+  const isUnnamed = (verdict: Verdict): boolean =>
+    !isSafetyCheck(verdict) || (run.experiment.system !== undefined && data.state !== 'unknown')
   const [main, ...others] = verdictsBySeverity(run)
     .filter(
       (verdict) =>
         verdict.answer === 'illegal' ||
-        (verdict.answer === 'unknown' && !isSafetyCheck(verdict) && run.verdicts.includes(verdict)),
+        (verdict.answer === 'unknown' && isUnnamed(verdict) && run.verdicts.includes(verdict)),
     )
     .sort((a, b) => isMain(b) - isMain(a))
   if (main === undefined) return []

@@ -14,6 +14,7 @@ import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
 import { formatText } from '../../../src/core/text/format.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { noEffect } from '../../../src/core/trace/fault-effect.ts'
+import { resultLines } from '../../../src/host/run-store/result-lines.ts'
 
 const manifest: SystemManifest = {
   name: 'Store',
@@ -206,4 +207,58 @@ test("the timeline gives an action's name as the adapter wrote it", () => {
   )
   expect(chartFaults({ experiment, measures }, 'en')[0]!.label).toBe('Operator action: “make leader now” n1')
   expect(chartFaults({ experiment, measures }, 'zh-CN')[0]!.label).toBe('运维操作：“make leader now” n1')
+})
+
+describe('the lost writes of a real system', () => {
+  const fault = [...inject('crash'), ...killed(1)]
+  function resultOf(change: Partial<typeof passing>, fields: Partial<ExperimentFile> = {}) {
+    const experiment = experimentWith(fields)
+    const trace = traceOf(change)
+    const run = { experiment, ...checkRun(experiment, trace), narratedEvents: [] }
+    const answers = { data: dataAnswer(run), service: serviceAnswer(run) }
+    const result = { ...answers, why: whyAnswer(run, answers) }
+    const settledUs = trace.find((event) => event.kind === 'noted' && event.note.kind === 'settled')?.timeUs
+    return { run, result, settledUs, ...result }
+  }
+
+  test('are the additions that every final read lacks, in the verdict, the figure and the answer', () => {
+    const subsets = [[], [1], [2], [1, 2]]
+    for (const first of subsets)
+      for (const second of subsets) {
+        const lost = [1, 2].filter((element) => !first.includes(element) && !second.includes(element))
+        const state = lost.length > 0 ? 'lost' : first.length + second.length < 4 ? 'unknown' : 'safe'
+        const { run, data } = resultOf({ finalReads: [...read(1, first), ...read(2, second)] })
+        expect(data).toMatchObject({ state, lostWrites: lost.length })
+        const { answer, sentence, witness } = run.verdicts[0]!
+        expect(answer).toBe({ lost: 'illegal', unknown: 'unknown', safe: 'ok' }[state])
+        if (state !== 'lost') continue
+        expect(witness.data).toMatchObject({ lost: lost.length })
+        expect(sentence.values).toMatchObject({ element: String(lost[0]) })
+      }
+  })
+
+  test('are not counted from reads before the cluster settled', () => {
+    const { data } = resultOf({ end: [], finalReads: read(1, [1]) }, { durationSeconds: 0.5 })
+    expect(data).toMatchObject({ state: 'unknown', lostWrites: null })
+  })
+
+  const staleThenLost = { before: [...add(1), ...read(2, [])], fault, finalReads: read(2, [2]) }
+
+  test('date from the final reads, not from a stale read before the fault', () => {
+    const { run, why, settledUs } = resultOf(staleThenLost)
+    expect(run.verdicts[0]!.atUs).toBeGreaterThan(settledUs!)
+    expect(why).toMatchObject({ state: 'inferred', faults: ['f1'] })
+  })
+
+  test('get no cause if a stale read before the fault violates another check', () => {
+    const { data, why } = resultOf(staleThenLost, { checks: ['linearizable'] })
+    expect([data.state, why.state]).toEqual(['lost', 'unknown'])
+  })
+
+  test('do not hide why the only check is undecided: one node has no replica to compare with', () => {
+    const { run, result } = resultOf({ fault, finalReads: read(1, [2]) }, { checks: ['converged'] })
+    const lines = resultLines({ ...run, durationUs: 1_000_000 } as never, result, 'en').join('\n')
+    expect(lines).toContain('1 write lost')
+    expect(lines).toContain('? Convergence not decided: No key has final reads from two nodes')
+  })
 })

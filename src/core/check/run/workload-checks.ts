@@ -18,10 +18,10 @@ import { checkRunHistory } from '../workload/workload-check.ts'
 export function checkSet(
   history: readonly HistoryOperation[],
   budget: CheckBudget,
-  { mayBeStale = false, mayRollBack = false } = {},
+  { mayBeStale = false } = {},
 ): Verdict {
   return checkRunHistory('set', history, budget, (input) =>
-    checkSetHistory(input, { mayBeStale, mayRollBack, mayBeUnread: true }),
+    checkSetHistory(input, { mayBeStale, mayBeUnread: true }),
   )
 }
 

@@ -9,7 +9,7 @@ import { quantiles } from './quantiles.ts'
 import { setElements, type SetElements } from './set-elements.ts'
 import type { WorkloadInput } from './workload-check.ts'
 import { workloadObjects } from './workload-object.ts'
-import { findingOf, undecided } from '../../model/finding.ts'
+import { findingOf, undecided, type Undecided } from '../../model/finding.ts'
 
 export interface SetCheckOptions {
   /** Whether a read may miss an element that was known before it began, if a later read has it again. */
@@ -18,8 +18,11 @@ export interface SetCheckOptions {
   readonly mayBeUnread: boolean
   /** Whether another check covers removed elements, so that reading one back is evidence too. */
   readonly areRemovalsChecked?: boolean
-  /** Whether an addition that was never acknowledged may vanish after a read has shown it. */
-  readonly mayRollBack?: boolean
+  /**
+   * Selects the reads of a real system's settled cluster. They alone show a loss, of an acknowledged addition that they
+   * all lack.
+   */
+  readonly isDeciding?: (read: RecordedOperation) => boolean
 }
 
 type Kind = 'lost' | 'unexpected' | 'gone' | 'duplicate' | 'stale'
@@ -49,6 +52,8 @@ interface SetTotals {
   /** The elements that some read shows and whose removal was invoked. They cannot count as lost. */
   removed: number
   reads: number
+  /** Why the deciding reads leave open whether an addition was lost. */
+  doubt: Undecided | null
 }
 
 const examplesMax = 10
@@ -61,7 +66,7 @@ const examplesMax = 10
  */
 export function checkSetHistory(
   { operations, initial, formatTime, toRecordedTime, isSettled, locate, budget }: WorkloadInput,
-  { mayBeStale, mayBeUnread, areRemovalsChecked = false, mayRollBack = false }: SetCheckOptions,
+  { mayBeStale, mayBeUnread, areRemovalsChecked = false, isDeciding }: SetCheckOptions,
 ): CheckResult | null {
   const kinds: Kind[] = ['lost', 'unexpected', 'gone', 'duplicate']
   const totals: SetTotals = {
@@ -76,12 +81,13 @@ export function checkSetHistory(
     neverRead: 0,
     removed: 0,
     reads: 0,
+    doubt: null,
   }
   for (const { name, operations: setOperations } of workloadObjects(operations, 'workload.the-set')) {
     const elements = setElements(setOperations, initial, budget)
     if (elements === null || !budget.spend(Math.ceil(elements.ids.size / 100))) return null
     const finalReads = finalReadsOf(setOperations, { mayTie: true }).filter(isSettled)
-    new SetChecker(name, elements, finalReads, { formatTime, toRecordedTime }, totals).check(mayRollBack)
+    new SetChecker(name, elements, finalReads, { formatTime, toRecordedTime }, totals).check(isDeciding)
   }
   const isUnread = totals.reads === 0 && totals.acknowledged > 0 && !mayBeUnread
   const readBack = totals.stable + (areRemovalsChecked ? totals.removed : 0)
@@ -89,7 +95,10 @@ export function checkSetHistory(
     readBack === 0 && totals.removed > 0
       ? undecided('no-evidence', 'set.all-removed')
       : ({ answer: 'ok', sentence: okText(totals) } as const)
-  const result = totals.findings.toResult(isUnread ? unreadResult : pass, dataOf(totals, readBack))
+  const result = totals.findings.toResult(
+    isUnread ? unreadResult : (totals.doubt ?? pass),
+    dataOf(totals, readBack),
+  )
   if (result.answer !== 'illegal') return result
   const places = [
     ...locate('writes', () => totals.missing),
@@ -151,17 +160,18 @@ class SetChecker {
     this.#totals = totals
   }
 
-  check(mayRollBack: boolean): void {
+  check(isDeciding: SetCheckOptions['isDeciding']): void {
     const { ids, reads, duplicates } = this.#elements
     this.#totals.reads += reads.length
-    for (let id = 0; id < ids.size; id++) this.#checkElement(id, mayRollBack)
+    const firstDeciding = isDeciding === undefined ? null : countWhile(reads, (read) => !isDeciding(read))
+    for (let id = 0; id < ids.size; id++) this.#checkElement(id, firstDeciding)
     for (const [id, { read, count }] of duplicates) {
       const values = { reader: read.process, count, time: this.#formatTime(read.return) }
       this.#totals.findings.add('duplicate', () => this.#finding('duplicate', id, values, [read]))
     }
   }
 
-  #checkElement(id: number, mayRollBack: boolean): void {
+  #checkElement(id: number, firstDeciding: number | null): void {
     const { additions, removed, reads, first, readIndexes } = this.#elements
     const addition = additions.get(id)
     const containingReads = readIndexes.subarray(first[id], first[id + 1])
@@ -173,11 +183,10 @@ class SetChecker {
     if (removed.has(id) || (addition !== undefined && addition.outcome === 'fail')) return
     // Only an element that is known to have been added can be lost.
     const acknowledged = isAcknowledged ? addition : undefined
-    const firstProof = mayRollBack
-      ? (acknowledged ?? null)
-      : earliestProof(acknowledged, containingReads, reads)
+    const firstProof =
+      firstDeciding !== null ? (acknowledged ?? null) : earliestProof(acknowledged, containingReads, reads)
     if (firstProof !== null && addition !== undefined)
-      this.#checkRetention(id, addition, firstProof, containingReads)
+      this.#checkRetention(id, addition, firstProof, containingReads, firstDeciding)
   }
 
   /** A read must not show an element whose addition was not invoked by its end. */
@@ -201,6 +210,7 @@ class SetChecker {
     addition: RecordedOperation,
     proof: RecordedOperation,
     containingReads: Int32Array,
+    firstDeciding: number | null,
   ): void {
     const { reads } = this.#elements
     const totals = this.#totals
@@ -218,8 +228,15 @@ class SetChecker {
       else this.#recordStable(0)
       return
     }
-    const isLost = present < absent
-    const read = reads[isLost ? Math.max(start, present + 1) : absent]!
+    // The element is lost if this read and all later ones lack it.
+    const lostFrom = Math.max(start, firstDeciding ?? present + 1)
+    const isLost = present < lostFrom && lostFrom <= absent
+    if (firstDeciding !== null && !isLost && absent >= Math.min(lostFrom, reads.length - 1))
+      totals.doubt ??=
+        lostFrom < reads.length
+          ? undecided('ambiguous', 'system.gap.replicasDiffer', { key: this.#key })
+          : undecided('no-evidence', 'system.gap.noFinalReads')
+    const read = reads[isLost ? lostFrom : absent]!
     const values = {
       reader: read.process,
       [proof === addition ? 'writer' : 'other']: proof.process,
@@ -231,7 +248,8 @@ class SetChecker {
     if (isLost) {
       if (addition.outcome === 'ok') totals.missing.push(addition)
       totals.findings.add(isKnownByAdder ? 'lost' : 'gone', () => {
-        const name = !isKnownByAdder ? 'gone' : this.#isLossProved(containingReads) ? 'lost' : 'stale-or-lost'
+        const isProved = firstDeciding !== null || this.#isLossProved(containingReads)
+        const name = !isKnownByAdder ? 'gone' : isProved ? 'lost' : 'stale-or-lost'
         return this.#finding(name, id, values, [addition, proof, read])
       })
       return

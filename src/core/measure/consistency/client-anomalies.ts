@@ -31,6 +31,9 @@ export const dataTypes: { readonly [W in WorkloadId]: (() => KeyHistory) | null 
   kafka: null,
 }
 
+/** The replicas of a real system may still lag at the final reads, so the last of them does not decide alone. */
+export const systemDataTypes: typeof dataTypes = { ...dataTypes, set: () => new CollectionHistory('every') }
+
 interface KeyState {
   /** Null after an operation of another data type (sent manually); the key is ignored from then on. */
   history: KeyHistory | null

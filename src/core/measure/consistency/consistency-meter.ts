@@ -1,8 +1,9 @@
 import type { WorkloadId } from '../../model/operation.ts'
+import { systemNoteOf } from '../../model/system-note.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import type { Recording } from '../../trace/recording.ts'
 import type { ReplicaListener, ReplicaModel } from '../../trace/replica-model.ts'
-import { ClientAnomalies, dataTypes } from './client-anomalies.ts'
+import { ClientAnomalies, dataTypes, systemDataTypes } from './client-anomalies.ts'
 import type { Consistency, ConsistencySeries, NotMeasurable } from './consistency.ts'
 import { Divergence } from './divergence.ts'
 import { InDoubt } from './in-doubt.ts'
@@ -15,6 +16,8 @@ export interface ConsistencyOptions {
   readonly recording?: Recording
   readonly replicas?: (listener: ReplicaListener) => ReplicaModel
   readonly hasAtomicCommit?: boolean
+  /** Whether an adapter ran the system. Its final reads begin when the cluster has settled. */
+  readonly isSystem?: boolean
 }
 
 /** Folds a trace into the consistency measures. Taking a snapshot does not change later ones. */
@@ -37,9 +40,15 @@ export class ConsistencyMeter {
   #reads = 0
   #ageMsSum = 0
   #overwrittenWrites = 0
+  /** Null unless an adapter ran the system. */
+  #settledUs: number | null
 
-  constructor({ workload, recording, replicas, hasAtomicCommit }: ConsistencyOptions, windowUs: number) {
-    const dataType = workload === undefined ? null : dataTypes[workload]
+  constructor(
+    { workload, recording, replicas, hasAtomicCommit, isSystem }: ConsistencyOptions,
+    windowUs: number,
+  ) {
+    const dataType = workload === undefined ? null : (isSystem ? systemDataTypes : dataTypes)[workload]
+    this.#settledUs = isSystem ? Infinity : null
     this.#windowUs = windowUs
     this.#clients = dataType === null ? null : new ClientAnomalies(dataType)
     this.#isReplicaStateOmitted = replicas !== undefined && recording === 'light'
@@ -64,6 +73,8 @@ export class ConsistencyMeter {
     }
     if (kind === 'completed') return this.#onCompleted(event)
     if (kind === 'noted') this.#unreadable.noted(event)
+    if (kind === 'noted' && this.#settledUs !== null && systemNoteOf(event.note)?.kind === 'settled')
+      this.#settledUs = timeUs
     if (kind === 'noted' && event.note.kind === 'overwritten' && this.#countsOverwrites)
       this.#overwrittenWrites++
     this.#divergence?.observe(event)
@@ -112,8 +123,9 @@ export class ConsistencyMeter {
   /** The lost writes, key by key; empty while there is no evidence either way. */
   losses(workUntilUs: number): Loss[] {
     const isRolledBack = this.#reliableDivergence()?.model.rollbackTest?.() ?? null
-    if (this.#clients === null || (this.#nowUs < workUntilUs && isRolledBack === null)) return []
-    return this.#clients.losses(workUntilUs, isRolledBack)
+    const finalReadsUs = this.#settledUs ?? workUntilUs
+    if (this.#clients === null || (this.#nowUs < finalReadsUs && isRolledBack === null)) return []
+    return this.#clients.losses(finalReadsUs, isRolledBack)
   }
 
   #reliableDivergence(): Divergence | null {

@@ -40,8 +40,11 @@ export function whyAnswer(
   if (data.state === 'lost' || data.state === 'wrong') {
     // A real system cannot be re-run without its faults, but the time before them is such a run.
     const violatedUs = verdicts?.find(({ check }) => check === data.checks[0])?.atUs ?? Infinity
-    if (experiment.protocol === systemProtocol && violatedUs < (measures.faults[0]?.fromUs ?? 0))
-      return answer('no-fault', textFor('why.no-fault'), textFor('system.beforeFaults'))
+    if (experiment.protocol === systemProtocol && violatedUs < (measures.faults[0]?.fromUs ?? 0)) {
+      // A loss shows only in the final reads, so that violation may have been a stale read, and the loss a fault's doing.
+      const state = data.state === 'lost' ? 'unknown' : 'no-fault'
+      return answer(state, textFor(`why.${state}`), textFor('system.beforeFaults'))
+    }
     const outcomeOf = ({ count }: DataRemainder): Outcome => {
       if (count === 0) return { name: `${data.state}.none`, isGone: true }
       return count < data.count
