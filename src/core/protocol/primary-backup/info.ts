@@ -141,7 +141,7 @@ function configProblem(config: Config, nodes: number): CatalogueText | null {
   return textFor('primary-backup.problem.acknowledgements', { wanted, backups })
 }
 
-/** The view service shows the view, and a server its log. A primary marks and counts the records that a backup lacks. */
+/** The view service shows the view, and a server its log. A primary marks and counts records that await a backup's ack. */
 function card(view: NodeView): NodeCard {
   if (view.role === 'primary-backup.role.view-service')
     return rowsCard([
