@@ -25,12 +25,14 @@ test('a message that its protocol does not paraphrase shows its fields', () => {
   expect(contentText(paxosInfo, held({ type: 'Pull', after: 3 }))).toBe('{after:3}')
 })
 
-test('a broadcast is one line among the effects of a move, and hidden messages are none', () => {
+test('a broadcast is one line among the effects of a move, and hidden messages are only named', () => {
   const prepare = { type: 'Prepare', key: 'd1', ballot }
   const events = [held(prepare, 'n4'), held(prepare, 'n3'), held({ type: 'Pull', after: 0 })].map(
     (sent, seq): TraceEvent => ({ kind: 'sent', seq, timeUs: 0, ...sent }),
   )
-  expect(effectLines(paxosInfo, events, ['Pull'])).toEqual(['n2 → n3 n4: Promise me ballot 2.n2.'])
+  const hidden = 'Sent, but never delivered in this puzzle: Pull.'
+  expect(effectLines(paxosInfo, events, ['Pull'])).toEqual(['n2 → n3 n4: Promise me ballot 2.n2.', hidden])
+  expect(effectLines(paxosInfo, events.slice(2), ['Pull'])).toEqual([hidden])
 })
 
 test('a read of nothing is not shown like an acknowledged write', () => {

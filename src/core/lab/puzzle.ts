@@ -13,7 +13,7 @@ import type { Score } from './score.ts'
 
 export { movesMax } from '../model/move-limit.ts'
 
-/** A win earns full points with up to this many moves more than the best known one. */
+/** A win earns full points with up to this many moves more than the reference solution. */
 export const spareMoves = 2
 
 /** The moves that a puzzle allows only a number of times. Delivering and dropping are always allowed. */
@@ -173,7 +173,7 @@ export interface PuzzleView {
   readonly isWon: boolean
   /** The checker's finding, if the goal names a check and that is violated. */
   readonly violation: CatalogueText | null
-  /** The length of the best known win, and of the student's shortest one. */
+  /** The length of the reference solution, and of the student's shortest one. */
   readonly bestKnown: number
   readonly ownBest: number | null
   /** Null until the student has predicted, and always if the step has no `correct`. */

@@ -9,7 +9,7 @@ import { movesOf, Play } from './play.ts'
 /** The number of random openings to try before the student gets the teacher's own. */
 const drawsMax = 60
 
-/** The puzzle that belongs to `step.seed`. Its `solution` is the best known win. */
+/** The puzzle that belongs to `step.seed`. Its `solution` is a win, though not always the shortest. */
 export function studentPuzzle(step: PuzzleStep): PuzzleStep {
   if (step.seed === undefined) return withNames(step, new Map())
   const random = prng(step.seed, `puzzle ${step.id}`)

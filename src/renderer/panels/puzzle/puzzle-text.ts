@@ -73,7 +73,7 @@ export function moveText(protocol: ProtocolInfo, move: Move): string {
   }
 }
 
-/** One line for each narrated event and each message. Equal messages of one sender share a line. */
+/** One line for each narrated event and each message. Equal messages of one sender share a line, as do all hidden ones. */
 export function effectLines(
   protocol: ProtocolInfo,
   events: readonly TraceEvent[],
@@ -93,5 +93,9 @@ export function effectLines(
     const recipients = sent.filter((other) => other.from === from && other.text === text).map(({ to }) => to)
     return [t('board.sends', { from, to: [...new Set(recipients)].sort().join(' '), text })]
   })
+  const types = hidden
+    .filter((type) => events.some((event) => event.kind === 'sent' && event.message.type === type))
+    .map((type) => messageName(protocol, type))
+  if (types.length > 0) lines.push(t('board.sendsHidden', { types: types.join(', ') }))
   return lines.length === 0 ? [t('board.noEffect')] : [...new Set(lines)]
 }
