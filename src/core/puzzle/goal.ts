@@ -4,7 +4,7 @@ import { unreachable } from '../base/unreachable.ts'
 import { checkTrace } from '../check/run/check-trace.ts'
 import { checkSetup } from '../experiment/run-setup.ts'
 import type { GoalCondition } from '../lab/puzzle.ts'
-import type { CatalogueText } from '../text/catalogue-text.ts'
+import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { movesOf, playMoves, type Play } from './play.ts'
 
 export function isWon(play: Play): boolean {
@@ -53,7 +53,10 @@ export function violationOf(play: Play): CatalogueText | null {
 
 function findingOf(check: string, { rules, trace }: Play): CatalogueText | null {
   const [verdict] = checkTrace({ ...checkSetup(rules.experiment), checks: [check] }, trace)
-  return verdict?.answer === 'illegal' ? verdict.sentence : null
+  if (verdict?.answer !== 'illegal') return null
+  // Only final reads tell a lost write from a stale read, and a play has none.
+  const isMissed = verdict.kind === 'lost-write' || verdict.kind === 'stale-read'
+  return isMissed ? textFor('puzzle.missedWrite') : verdict.sentence
 }
 
 function hasFields(value: object, fields: object): boolean {

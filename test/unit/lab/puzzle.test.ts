@@ -3,9 +3,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
 import { UserError } from '../../../src/contract/user-error.ts'
-import { runSetup } from '../../../src/core/experiment/run-setup.ts'
+import { checkTrace } from '../../../src/core/check/run/check-trace.ts'
+import { checkSetup, runSetup } from '../../../src/core/experiment/run-setup.ts'
 import { forStudent } from '../../../src/core/lab/for-student.ts'
 import type { PuzzleStep, StoredPlay } from '../../../src/core/lab/puzzle.ts'
+import { violationOf } from '../../../src/core/puzzle/goal.ts'
 import { playMoves } from '../../../src/core/puzzle/play.ts'
 import { playProblem } from '../../../src/core/puzzle/puzzle-problem.ts'
 import { studentPuzzle } from '../../../src/core/puzzle/student-puzzle.ts'
@@ -49,6 +51,34 @@ describe.each(builtInPuzzles().map(({ lab: id, step: puzzle }) => [puzzle.id, id
     })
   },
 )
+
+test('the run of a play that loses an increment reports the loss', () => {
+  const puzzle = stepOf(readLab('resources/labs/holding-the-lock/lab.json'), 'lost-update', ['puzzle'])
+  const { experiment } = playMoves(puzzle, puzzle.solution)
+  const trace: TraceEvent[] = []
+  new Simulation(runSetup(experiment), (event) => trace.push(event)).advance(60_000_000)
+  expect(checkTrace({ ...checkSetup(experiment), checks: ['counter'] }, trace)).toMatchObject([
+    { answer: 'illegal', kind: 'lost-write' },
+  ])
+})
+
+test('a request may update only a key that the run reads at its end', () => {
+  const text = readFileSync('resources/labs/holding-the-lock/lab.json', 'utf8')
+  const file = JSON.parse(text) as { steps: { id: string }[] }
+  const requests = { first: { client: 'c1', operation: { f: 'increment', key: 'x', by: 1 } } }
+  const steps = file.steps.filter(({ id }) => id === 'lost-update').map((item) => ({ ...item, requests }))
+  expect(() => parseLab(JSON.stringify({ ...file, steps }), { presets: [], folder: null })).toThrow(
+    /requests\.first\.operation\.key: "x".*c1, c2, c3/,
+  )
+})
+
+test('a play has no final reads, so a missed write is called neither lost nor stale', () => {
+  const puzzle = stepOf(readLab('resources/labs/r-plus-w/lab.json'), 'stale-read', ['puzzle'])
+  const play = playMoves(puzzle, ['request write', 'deliver n1>n3 Store', 'request read'])
+  expect(formatText(violationOf(play)!, 'en')).toBe(
+    'A read misses a write that was acknowledged before the read began.',
+  )
+})
 
 test('outside the warm-ups, random play and a classmate’s moves rarely earn full points', () => {
   const odds = builtInPuzzles()
