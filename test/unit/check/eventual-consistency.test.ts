@@ -389,6 +389,14 @@ describe('the convergence checker', () => {
       ],
     ],
     [
+      'returns unknown if only one client made final reads',
+      'unknown converged.one-reader',
+      [
+        ['c1', add(1), 'ok'],
+        ['c1', readSet, 'ok', [1]],
+      ],
+    ],
+    [
       'ignores a key that was read only once',
       'ok converged.ok',
       [

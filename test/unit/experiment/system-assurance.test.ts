@@ -259,6 +259,6 @@ describe('the lost writes of a real system', () => {
     const { run, result } = resultOf({ fault, finalReads: read(1, [2]) }, { checks: ['converged'] })
     const lines = resultLines({ ...run, durationUs: 1_000_000 } as never, result, 'en').join('\n')
     expect(lines).toContain('1 write lost')
-    expect(lines).toContain('? Convergence not decided: No key has final reads from two nodes')
+    expect(lines).toContain('? Convergence not decided: No key has final reads by two processes')
   })
 })

@@ -6,7 +6,7 @@ import type { Assurance } from './assurance.ts'
 import { finalReads } from './findings.ts'
 import { checkConvergedHistory } from '../workload/converged-history.ts'
 import { isRead } from '../workload/final-reads.ts'
-import { checkRunHistory, unknownResult } from '../workload/workload-check.ts'
+import { checkRunHistory } from '../workload/workload-check.ts'
 import { workloadObjects } from '../workload/workload-object.ts'
 import { undecided } from '../../model/finding.ts'
 
@@ -55,9 +55,6 @@ export function checkSystemConverged(
       reads: own.filter((op) => op.outcome === 'ok' && assurance.isFinalRead(history[op.index]!)),
       late: own.filter((op) => op.outcome === 'info' && !isRead(op)),
     }))
-    // One client at each node makes the final reads.
-    return objects.some(({ reads }) => reads.length > 1)
-      ? checkConvergedHistory(objects)
-      : unknownResult(undecided('no-evidence', 'system.gap.oneReplica'))
+    return checkConvergedHistory(objects)
   })
 }

@@ -6,7 +6,7 @@ import { textFor } from '../../text/catalogue-text.ts'
 import { noFinalReads } from './counter-bounds.ts'
 import { FindingCollector, type CheckFinding, type CheckResult } from '../finding-collector.ts'
 import { isRead, finalReadsOf } from './final-reads.ts'
-import { workloadCheck } from './workload-check.ts'
+import { unknownResult, workloadCheck } from './workload-check.ts'
 import { workloadObjects } from './workload-object.ts'
 import { undecided, type Undecided } from '../../model/finding.ts'
 
@@ -43,7 +43,8 @@ export function checkConvergedHistory(objects: readonly FinalReadGroup[]): Check
   const findings = new FindingCollector<'differ'>(['differ'])
   let unknownReason: Undecided | null = null
   const compared = objects.filter(({ reads }) => new Set(reads.map((op) => op.process)).size > 1)
-  if (compared.length === 0) return noFinalReads()
+  if (objects.every(({ reads }) => reads.length === 0)) return noFinalReads()
+  if (compared.length === 0) return unknownResult(undecided('no-evidence', 'converged.one-reader'))
   for (const { name, reads, late } of compared) {
     const first = reads[0]!
     const text = canonicalJson(comparableValue(first))
