@@ -1,10 +1,13 @@
 import { globSync, readFileSync } from 'node:fs'
+import { posix } from 'node:path'
 import { flushPromises } from '@vue/test-utils'
 import { expect, test } from 'vitest'
+import { formatKey } from '../../src/core/text/format.ts'
 import { languages, type Language } from '../../src/core/text/language.ts'
 import { screens } from '../../src/renderer/app/navigation/screens.ts'
-import { chaptersOf } from '../../src/renderer/screens/manual/chapters.ts'
+import { partsOf } from '../../src/renderer/screens/manual/chapters.ts'
 import ManualView from '../../src/renderer/screens/manual/ManualView.vue'
+import { movedHeadings } from '../../src/renderer/screens/manual/moved-headings.ts'
 import { manualHash, pageHtml } from '../../src/renderer/screens/manual/page-html.ts'
 import { readManual } from '../../src/renderer/stores/library/manual/manual-files.ts'
 import { readPage } from '../../src/renderer/stores/library/manual/manual-page.ts'
@@ -30,14 +33,42 @@ test.each(languages)('in %s, every link and help button leads to a heading of th
   expect(allIn(html, /<img src="[^"]*\/(.*?\.png)"/g)).toEqual(['result.png', 'workbench.png'])
 })
 
-test('the contents list every file of docs/ once, under its first heading', () => {
-  const listed = chaptersOf(readManual('en').pages).flatMap(({ pages }) => pages)
+test('the chapters list every page once, and a file of docs/ under its first heading', () => {
+  const { pages } = readManual('en')
+  const listed = partsOf(pages).flatMap(({ chapters }) => chapters.flatMap((chapter) => chapter.pages))
+  expect(listed.map(({ name }) => name).sort()).toEqual(pages.map(({ name }) => name).sort())
   const titles = globSync('docs/*.md').map((path) =>
     /^# (.*)/.exec(readFileSync(path, 'utf8'))![1]!.replaceAll('`', ''),
   )
   const fromDocs = listed.filter(({ path }) => path.startsWith('docs/'))
   expect(fromDocs.map(({ title }) => title).sort()).toEqual(titles.sort())
 })
+
+test('docs/README.md has the parts, chapters and pages of the app, in the same order', () => {
+  const inApp = partsOf(readManual('en').pages).flatMap(({ name, chapters }) => [
+    `## ${formatKey(`manual.part.${name}`, 'en')}`,
+    ...chapters.flatMap((chapter) => [
+      `### ${formatKey(`manual.chapter.${chapter.name}`, 'en')}`,
+      ...chapter.pages.map(({ path }) => posix.relative('docs', path)).filter((path) => path !== 'README.md'),
+    ]),
+  ])
+  const headingsAndLinks = /^##+ .*|(?<=\]\()(?!zh-CN)[^)]+/gm
+  expect(readFileSync('docs/README.md', 'utf8').match(headingsAndLinks)).toEqual(inApp)
+})
+
+const releasedIds = globSync('test/released/*/manual-sections.json').flatMap(
+  (path) => JSON.parse(readFileSync(path, 'utf8')) as string[],
+)
+
+test.each(languages)(
+  'in %s, every released heading still exists or has moved to one that does',
+  (language) => {
+    const ids = new Set(readManual(language).pages.flatMap(({ sections }) => sections.map(({ id }) => id)))
+    expect(releasedIds).toContain('cli.exit-codes')
+    expect(releasedIds.filter((id) => !ids.has(id)).sort()).toEqual([...movedHeadings.keys()].sort())
+    expect([...movedHeadings.values()].filter((id) => !ids.has(id))).toEqual([])
+  },
+)
 
 test('angle brackets stay text, and a website is a link to a new window', () => {
   const page = readPage('docs/a.md', '# A\n\n<name> [site](https://example.org/x%3A)\n\n## B\n\n## B', 'en')
@@ -64,6 +95,12 @@ test('an unknown page or section gives a message', async () => {
     expect.stringContaining('no section "limits.nowhere"'),
   ])
   expect((await shown('limits')).notices).toEqual([])
+})
+
+test('a link to a moved heading opens the page that has its content', async () => {
+  const { text, notices } = await shown('disks.erasure-codes')
+  expect(text).toMatch(/^The experiment file.*Reed-Solomon/s)
+  expect(notices).toEqual([])
 })
 
 test('in Chinese, two pages are translated, and the others say that they are in English', async () => {

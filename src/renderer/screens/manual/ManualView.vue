@@ -5,9 +5,10 @@ import { currentLanguage, t } from '../../kit/text.ts'
 import { useManual } from '../../stores/library/manual/manual.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
-import { chaptersOf, firstPage } from './chapters.ts'
+import { firstPage, partsOf } from './chapters.ts'
 import ManualText from './ManualText.vue'
 import { markMatch } from './mark-match.ts'
+import { movedHeadings } from './moved-headings.ts'
 import { manualHash } from './page-html.ts'
 
 const manual = useManual()
@@ -16,12 +17,17 @@ const notices = useNotices()
 const reader = useTemplateRef('reader')
 const contents = useTemplateRef('contents')
 
-const id = computed(() => (navigation.route.view === 'manual' ? navigation.route.id : undefined) ?? firstPage)
+const id = computed(() => {
+  const named = (navigation.route.view === 'manual' ? navigation.route.id : undefined) ?? firstPage
+  return movedHeadings.get(named) ?? named
+})
 const page = computed(() => manual.content.pages.find(({ name }) => name === id.value.split('.')[0]))
-const chapters = computed(() => chaptersOf(manual.content.pages))
+const parts = computed(() => partsOf(manual.content.pages))
 /** The contents show the open chapter's pages only, and a click on another chapter opens its first page. */
 const openChapter = computed(() =>
-  chapters.value.find(({ pages }) => pages.some((one) => one === page.value)),
+  parts.value
+    .flatMap(({ chapters }) => chapters)
+    .find(({ pages }) => pages.some((one) => one === page.value)),
 )
 const headings = computed(() => page.value?.sections.filter(({ depth }) => depth === 2) ?? [])
 
@@ -59,20 +65,23 @@ function followLink(event: MouseEvent): void {
       <button class="button" type="button" @click="navigation.paletteIsOpen = true">
         {{ t('manual.search') }}
       </button>
-      <template v-for="chapter in chapters" :key="chapter.name">
-        <a class="chapter" :href="manualHash + chapter.pages[0]!.name">{{
-          t(`manual.chapter.${chapter.name}`)
-        }}</a>
-        <a
-          v-for="{ name, title, language } in chapter === openChapter ? chapter.pages : []"
-          :key="name"
-          class="entry"
-          :href="manualHash + name"
-          :lang="language"
-          :aria-current="name === page?.name ? 'page' : undefined"
-        >
-          {{ title }}
-        </a>
+      <template v-for="part in parts" :key="part.name">
+        <p class="part small">{{ t(`manual.part.${part.name}`) }}</p>
+        <template v-for="chapter in part.chapters" :key="chapter.name">
+          <a class="chapter" :href="manualHash + chapter.pages[0]!.name">{{
+            t(`manual.chapter.${chapter.name}`)
+          }}</a>
+          <a
+            v-for="{ name, title, language } in chapter === openChapter ? chapter.pages : []"
+            :key="name"
+            class="entry"
+            :href="manualHash + name"
+            :lang="language"
+            :aria-current="name === page?.name ? 'page' : undefined"
+          >
+            {{ title }}
+          </a>
+        </template>
       </template>
     </nav>
     <div ref="reader" class="reader">
@@ -129,8 +138,11 @@ nav a:hover {
   background: var(--panel);
 }
 
+nav .part {
+  margin-top: 12px;
+}
+
 nav a.chapter {
-  margin-top: 6px;
   color: var(--text);
   font-weight: 600;
 }

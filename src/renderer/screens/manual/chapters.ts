@@ -2,42 +2,42 @@ import type { ManualPage } from '../../stores/library/manual/manual-page.ts'
 
 export const firstPage = 'getting-started'
 
-/** The title of each is `manual.chapter.<name>`. A page that is not listed ends the last chapter. */
-const chapters = {
-  start: [firstPage, 'readme', 'install'],
-  experiments: [
-    'experiments',
-    'metrics',
-    'verdicts',
-    'broken-runs',
-    'campaigns',
-    'sites',
-    'disks',
-    'outages',
-    'theory',
-  ],
-  systems: [
-    'own-protocols',
-    'own-protocols-api',
-    'faultline-d',
-    'histories',
-    'systems',
-    'systems-api',
-    'maelstrom',
-    'etcd',
-  ],
-  teaching: ['teaching', 'labs', 'grading'],
-  reference: ['cli', 'limits', 'detection', 'performance', 'compatibility', 'released-names', 'changelog'],
+/** The pages of each chapter, in the order of docs/README.md. Titles are `manual.part.<name>` and `manual.chapter.<name>`. */
+const parts = {
+  guides: {
+    start: [firstPage, 'install', 'readme', 'contents'],
+    cluster: ['broken-runs', 'campaigns', 'outages', 'theory'],
+    course: ['teaching', 'grading'],
+    protocol: ['own-protocols', 'tutorial', 'maelstrom'],
+    system: ['systems', 'histories', 'etcd'],
+  },
+  reference: {
+    experiments: ['experiments', 'sites', 'disks', 'verdicts', 'metrics', 'limits'],
+    interfaces: ['cli', 'own-protocols-api', 'faultline-d', 'systems-api', 'labs'],
+    project: [
+      'detection',
+      'performance',
+      'compatibility',
+      'released-names',
+      'changelog',
+      'architecture',
+      'internals',
+      'contributing',
+    ],
+  },
 }
 
-export function chaptersOf(pages: readonly ManualPage[]): { name: string; pages: ManualPage[] }[] {
-  const listed = Object.values(chapters).flat()
-  const others = pages.filter(({ name }) => !listed.includes(name))
-  return Object.entries(chapters).map(([name, names], index, all) => ({
-    name,
-    pages: [
-      ...names.flatMap((pageName) => pages.filter((page) => page.name === pageName)),
-      ...(index === all.length - 1 ? others : []),
-    ],
+export interface Part {
+  readonly name: string
+  readonly chapters: readonly { readonly name: string; readonly pages: readonly ManualPage[] }[]
+}
+
+export function partsOf(pages: readonly ManualPage[]): Part[] {
+  return Object.entries(parts).map(([part, chapters]) => ({
+    name: part,
+    chapters: Object.entries<string[]>(chapters).map(([chapter, names]) => ({
+      name: chapter,
+      pages: names.flatMap((name) => pages.filter((page) => page.name === name)),
+    })),
   }))
 }

@@ -36,16 +36,18 @@ export function readManual(language: Language): Manual {
   return manuals.get(language)!
 }
 
-/** A page is in English unless `docs/<language>/` has a file of its name. */
+/** A page is in English unless it has a translation: `docs/<language>/NAME.md`, or at the root `NAME.<language>.md`. */
 function pagesIn(language: Language): ManualPage[] {
   return Object.entries(texts)
-    .filter(([path]) => !/^docs\/.+\//.test(path))
+    .filter(([path]) => !/^docs\/.+\/|\..+\.md$/.test(path))
     .map(([path, text]) => {
       const markdown = path.endsWith('.md')
         ? text
         : `# ${path.replace(/.*\//, '')}\n\n\`\`\`ts\n${text}\`\`\`\n`
       const original = readPage(path, markdown, 'en')
-      const translatedPath = `docs/${language}/${original.name}.md`
+      const translatedPath = path.includes('/')
+        ? `docs/${language}/${original.name}.md`
+        : path.replace('.md', `.${language}.md`)
       const translation = texts[translatedPath]
       return translation === undefined ? original : readPage(translatedPath, translation, language, original)
     })

@@ -58,8 +58,9 @@ export function readPage(
 
 /** The same in every language. It has no dot. */
 export function pageNameOf(path: string): string {
+  if (path === 'docs/README.md') return 'contents'
   return path
-    .replace(/^.*\/|\.\w+$/g, '')
+    .replace(/^.*\/|(\.[a-z]{2}-[A-Z]{2})?\.\w+$/g, '')
     .replaceAll('.', '-')
     .toLowerCase()
 }

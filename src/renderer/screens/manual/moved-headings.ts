@@ -1,0 +1,6 @@
+/** Users save links to the manual. For each heading of a release that is gone, this names the section that has its content. */
+export const movedHeadings: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    'disks.erasure-codes': 'experiments.erasure-codes',
+  }),
+)
