@@ -50,7 +50,10 @@ export function messagesIn(area: string, language: Language): Area {
   return messages
 }
 
-/** A key starts with its area. Earlier releases also stored texts whose key is their English text. */
+/**
+ * A key starts with its area, except that `setting.raft.preVote` belongs to its protocol's. Earlier releases also stored
+ * texts whose key is their English text.
+ */
 export function areaOf(key: string): string {
-  return /^([a-z][\w-]*)\.\w/.exec(key)?.[1] ?? 'released'
+  return /^(?:setting\.(?!shared\.))?([a-z][\w-]*)\.\w/.exec(key)?.[1] ?? 'released'
 }
