@@ -98,7 +98,7 @@ test.each([
   ['src/core/model/clock.ts', "import { ref } from 'vue'"],
   ['src/core/protocol/raft/step.ts', "import { view } from '../paxos/state.ts'"],
   ['src/core/protocol/raft/step.ts', "import { protocols } from '../registry.ts'"],
-  ['src/core/protocol/raft/step.ts', "import { raftFigures } from './key-figures.ts'"],
+  ['src/core/protocol/raft/key-figures.ts', "import type { Run } from '../../narrative/narrated-run.ts'"],
   ['src/core/protocol/raft/step.ts', "import { step } from '../sharded-commit/machine.ts'"],
   ['src/core/protocol/sharded-commit/step.ts', "import { lastIndex } from '../raft/state.ts'"],
   ['src/core/protocol/sharded-commit/step.ts', "import { paxos } from '../paxos/machine.ts'"],

@@ -80,8 +80,6 @@ export function zoneOf(path: string): string | undefined {
   if (path.startsWith('src/drivers/live/cluster/')) return 'drivers/live/cluster'
   if (path.startsWith('src/drivers/code/')) return 'drivers/code'
   if (path.startsWith('src/drivers/external/')) return 'drivers/external'
-  // A protocol's key figures describe a finished run, so its state machine must not import them.
-  if (/^src\/core\/protocol\/[^/]+\/key-figures\.ts$/.test(path)) return 'core/narrative'
   if (path === 'src/drivers/drivers.ts') return 'drivers/drivers.ts'
   // The files at the top of the renderer start the app.
   if (folder === 'renderer') return subfolder?.includes('.') ? 'renderer/app' : `renderer/${subfolder}`

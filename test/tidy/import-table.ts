@@ -99,7 +99,7 @@ export const loadableByRenderer: Readonly<Record<string, readonly RegExp[]>> = {
   'src/core/debug/explore/': [],
   'src/core/check/': [/(check-names|anomaly|isolation-level|linearization-points)\.ts$/],
   'src/core/protocol/': [
-    /^(protocol-infos|protocol-info-of|code-info|code-explain|contract|effects|nested|tolerance)\.ts$/,
+    /^(protocol-infos|protocol-info-of|code-info|code-explain|contract|effects|key-figure|nested|tolerance)\.ts$/,
     /^[^/]+\/(info|key-figures|explain|membership)\.ts$/,
     /^(?!atomic-commitment\/)[^/]+\/(messages|state)\.ts$/,
     /^external\/[^/]+\.ts$/,
@@ -158,6 +158,8 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
   'core/code': { zones: ['core/base', 'core/text', 'core/model'] },
   'core/protocol': {
     zones: ['core/base', 'core/text', 'core/model', 'core/trace', 'core/detect', 'core/code'],
+    // Key figures read a run's measures.
+    types: ['core/measure'],
   },
   'core/node': { zones: ['core/base', 'core/text', 'core/model'], types: ['core/fault'] },
   'core/check': { zones: ['core/base', 'core/text', 'core/model', 'core/trace', 'core/history'] },

@@ -5,7 +5,7 @@ import type { Cause, Disruption, DisruptionEvidence } from '../model/disruption.
 import type { ErasureNote } from '../protocol/erasure-coded/messages.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { TraceEvent } from '../trace/event.ts'
-import { duration } from './key-figures/key-figure.ts'
+import { duration } from '../protocol/key-figure.ts'
 import { nameList } from './name-list.ts'
 
 export interface DisruptionRow extends Pick<Disruption, 'fromUs' | 'untilUs' | 'faults'> {

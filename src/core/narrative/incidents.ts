@@ -6,31 +6,13 @@ import { isRoleNote } from '../model/note.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
+import type { Incident, Leader } from '../trace/incident.ts'
 import { legacyNotation, shapeOf, sidesOf, namedSites } from '../trace/injection.ts'
 import { clusterAfter, clusterAtStart, type ClusterAtTime } from '../trace/playback.ts'
 import { nameList } from './name-list.ts'
 import { narrate } from './narration.ts'
 import type { NarratedExperiment } from './narrated-run.ts'
 import { siteNameOf } from '../model/sites.ts'
-
-/** Faults of one kind that start together, described as one. */
-export interface Incident {
-  readonly kind: string
-  /** The time at which the fault took effect. A live node crashes some time after the command. */
-  readonly atUs: number
-  /** Null if the fault lasted to the end. */
-  readonly untilUs: number | null
-  /** The affected nodes; for a partition, those isolated from most others. */
-  readonly nodes: readonly NodeId[]
-  /** The nodes that led just before, highest epoch first. */
-  readonly leaders: readonly Leader[]
-  readonly events: readonly EventOf<'injected'>[]
-}
-
-export interface Leader {
-  readonly node: NodeId
-  readonly role: string
-}
 
 /** A fault that starts within this time is a condition of the cluster, not an event of the run. */
 export const initialPeriodUs = 100_000

@@ -11,9 +11,10 @@ import type { Verdict } from '../model/verdict.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
 import { describeEvent } from './describe-event.ts'
-import type { KeyFigure } from './key-figures/key-figure.ts'
+import type { KeyFigure } from '../protocol/key-figure.ts'
 import { describeOutcome, endUs, type ViolatedCheck, type Contradiction } from './summary-violations.ts'
-import { initialPeriodUs, hasStableLeader, nextLeader, describeIncident, type Incident } from './incidents.ts'
+import { initialPeriodUs, hasStableLeader, nextLeader, describeIncident } from './incidents.ts'
+import type { Incident } from '../trace/incident.ts'
 
 /** A key moment of the run. */
 export interface KeyMoment {

@@ -7,7 +7,7 @@ import type { Language } from '../text/language.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import { completeConfig, mutantKey, type ProtocolInfo } from '../protocol/contract.ts'
-import type { KeyFigure } from './key-figures/key-figure.ts'
+import type { KeyFigure } from '../protocol/key-figure.ts'
 import { keyFiguresOf } from './key-figures/key-figures.ts'
 import { violationOf } from './key-figures/violation.ts'
 import { formatText } from '../text/format.ts'
@@ -22,13 +22,8 @@ import {
   type ViolatedCheck,
   type Contradiction,
 } from './summary-violations.ts'
-import {
-  initialPeriodUs,
-  incidentsOf,
-  withoutLinkConditions,
-  withoutUnmatchedFaults,
-  type Incident,
-} from './incidents.ts'
+import { initialPeriodUs, incidentsOf, withoutLinkConditions, withoutUnmatchedFaults } from './incidents.ts'
+import type { Incident } from '../trace/incident.ts'
 import type { NarratedExperiment, NarratedRun } from './narrated-run.ts'
 import { dataAnswer } from './result/data-answer.ts'
 import type { Result } from './result/result.ts'

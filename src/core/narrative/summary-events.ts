@@ -2,7 +2,7 @@
 import type { ProtocolInfo } from '../protocol/contract.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
 import { laneOf } from '../trace/lane.ts'
-import { sourcesFor } from './key-figures/key-figures.ts'
+import { sourcesFor } from './key-figures/sources.ts'
 import { narrate } from './narration.ts'
 
 /**

@@ -3,8 +3,8 @@ import { overlapping } from '../measure/availability/spans.ts'
 import type { Measures, Series } from '../measure/measures.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { HistoryOperation } from '../trace/history.ts'
-import { sum } from './key-figures/key-figure.ts'
-import type { Incident } from './incidents.ts'
+import { sum } from '../protocol/key-figure.ts'
+import type { Incident } from '../trace/incident.ts'
 
 /** The throughput and latency in one part of a run. */
 export interface Phase {

@@ -1,7 +1,7 @@
 /** Describes the success rate and availability of a run, for its summary. */
 import type { Measures } from '../measure/measures.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
-import { duration, percent } from './key-figures/key-figure.ts'
+import { duration, percent } from '../protocol/key-figure.ts'
 
 /** If availability and the share of successful operations differ by this much, the summary says what availability measures. */
 const shareGapMin = 0.2

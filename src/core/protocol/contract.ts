@@ -25,6 +25,7 @@ import type { DurabilityRule } from '../trace/durability-rule.ts'
 import type { Invariant } from '../trace/invariant.ts'
 import type { ReplicaListener, ReplicaModel } from '../trace/replica-model.ts'
 import type { ProtocolCode } from '../code/manifest.ts'
+import type { ProtocolFigures } from './key-figure.ts'
 import type { SystemManifest } from './external/system-manifest.ts'
 import { delaysPerOperation, longestOneWayMs, type Placement } from '../model/sites.ts'
 
@@ -337,6 +338,8 @@ export interface ProtocolInfo {
   configProblem(config: Config, nodes: number): CatalogueText | null
   /** The event feed's sentence for a note, or null to hide it. */
   explain(note: Note, node: NodeId): CatalogueText | null
+  /** Its own figures for a run's summary, besides those of shared mechanisms such as failover. */
+  readonly keyFigures?: ProtocolFigures
   /** A message in its sender's words, for puzzles. Without it, or for null, they list the message's fields. */
   paraphrase?(message: Message): CatalogueText | null
 }

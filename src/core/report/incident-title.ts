@@ -1,6 +1,7 @@
 /** The titles of faults in a report's timeline. */
 import { findFaultKind } from '../fault/kinds/index.ts'
-import { isOneWay, siteClause, siteNamesOf, type Incident } from '../narrative/incidents.ts'
+import { isOneWay, siteClause, siteNamesOf } from '../narrative/incidents.ts'
+import type { Incident } from '../trace/incident.ts'
 import { nameList } from '../narrative/name-list.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { bridgeSidesOf, shapeOf } from '../trace/injection.ts'

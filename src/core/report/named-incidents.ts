@@ -1,6 +1,7 @@
 import type { Language } from '../text/language.ts'
 import { formatText } from '../text/format.ts'
-import { initialPeriodUs, incidentsOf, withoutLinkConditions, type Incident } from '../narrative/incidents.ts'
+import { initialPeriodUs, incidentsOf, withoutLinkConditions } from '../narrative/incidents.ts'
+import type { Incident } from '../trace/incident.ts'
 import { nodesOf, workUntilUs, type ReportDocument } from './document.ts'
 import { incidentTitle } from './incident-title.ts'
 

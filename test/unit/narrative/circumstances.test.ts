@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { measure } from '../../../src/core/measure/measures.ts'
 import { describeCircumstances } from '../../../src/core/narrative/key-figures/circumstances.ts'
-import type { MeasuredRun } from '../../../src/core/narrative/key-figures/key-figure.ts'
+import type { MeasuredRun } from '../../../src/core/narrative/key-figures/figure-source.ts'
 import { findProtocolInfo } from '../../../src/core/protocol/protocol-info-of.ts'
 import { formatText } from '../../../src/core/text/format.ts'
 

@@ -3,7 +3,8 @@ import { canonicalJson } from '../../base/canonical-json.ts'
 import type { TransactionStep } from '../../model/operation.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { describeCircumstances } from './circumstances.ts'
-import { countFigure, duration, type FigureSource, type KeyFigure, type MeasuredRun } from './key-figure.ts'
+import { countFigure, duration, type KeyFigure } from '../../protocol/key-figure.ts'
+import type { FigureSource, MeasuredRun } from './figure-source.ts'
 
 export const anomalyFigures: FigureSource = {
   figures: (run) => [...disagreements(run), ...duplicates(run), ...measuredAnomalies(run)],

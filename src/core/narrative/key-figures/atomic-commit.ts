@@ -3,15 +3,8 @@
  */
 import type { ThreePhaseNote } from '../../protocol/three-phase-commit/messages.ts'
 import { blockagesOf } from '../../trace/blockages.ts'
-import {
-  countFigure,
-  withEvents,
-  notesOf,
-  timeFigure,
-  type FigureSource,
-  type KeyFigure,
-  type MeasuredRun,
-} from './key-figure.ts'
+import { countFigure, withEvents, notesOf, timeFigure, type KeyFigure } from '../../protocol/key-figure.ts'
+import type { FigureSource, MeasuredRun } from './figure-source.ts'
 
 export const atomicCommitFigures: FigureSource = {
   protocols: ['two-phase-commit', 'three-phase-commit', 'sharded-commit'],

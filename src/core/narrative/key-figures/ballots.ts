@@ -1,15 +1,7 @@
 /** Key figures for duelling proposers, which preempt each other's ballots. */
 import type { Note } from '../../model/effect.ts'
-import {
-  countFigure,
-  duration,
-  withEvents,
-  notesOf,
-  sum,
-  type FigureSource,
-  type KeyFigure,
-  type MeasuredRun,
-} from './key-figure.ts'
+import { countFigure, duration, withEvents, notesOf, sum, type KeyFigure } from '../../protocol/key-figure.ts'
+import type { FigureSource, MeasuredRun } from './figure-source.ts'
 
 export const ballotFigures: FigureSource = {
   protocols: ['paxos', 'multi-paxos'],

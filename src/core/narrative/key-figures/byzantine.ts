@@ -1,5 +1,6 @@
 /** Key figures that compare the number of Byzantine nodes with the number that the protocol tolerates. */
-import { countFigure, type FigureSource, type KeyFigure, type MeasuredRun } from './key-figure.ts'
+import { countFigure, type KeyFigure } from '../../protocol/key-figure.ts'
+import type { FigureSource, MeasuredRun } from './figure-source.ts'
 
 export const byzantineFigures: FigureSource = {
   figures: byzantineNodes,

@@ -3,7 +3,8 @@ import { isRoleNote } from '../../model/note.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { Span } from '../../measure/availability/spans.ts'
 import { hasStableLeader } from '../incidents.ts'
-import { sum, type MeasuredRun } from './key-figure.ts'
+import { sum } from '../../protocol/key-figure.ts'
+import type { MeasuredRun } from './figure-source.ts'
 
 /** A circumstance is named if at least this fraction of the anomalies occurred under it. */
 const fractionMin = 0.75

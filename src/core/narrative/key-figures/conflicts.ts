@@ -3,14 +3,8 @@ import type { Json } from '../../base/json.ts'
 import type { MultiPrimaryNote } from '../../protocol/multi-primary/messages.ts'
 import { nameList } from '../name-list.ts'
 import { describeLoss } from './anomalies.ts'
-import {
-  countFigure,
-  withEvents,
-  notesOf,
-  type FigureSource,
-  type KeyFigure,
-  type MeasuredRun,
-} from './key-figure.ts'
+import { countFigure, withEvents, notesOf, type KeyFigure } from '../../protocol/key-figure.ts'
+import type { FigureSource, MeasuredRun } from './figure-source.ts'
 
 export const conflictFigures: FigureSource = {
   protocols: ['multi-primary', 'dynamo'],

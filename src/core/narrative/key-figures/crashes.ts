@@ -2,14 +2,8 @@
 import type { NodeId } from '../../model/identity.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { totalUs } from '../../measure/availability/spans.ts'
-import {
-  countFigure,
-  withEvents,
-  timeFigure,
-  type FigureSource,
-  type KeyFigure,
-  type MeasuredRun,
-} from './key-figure.ts'
+import { countFigure, withEvents, timeFigure, type KeyFigure } from '../../protocol/key-figure.ts'
+import type { FigureSource, MeasuredRun } from './figure-source.ts'
 
 export const crashFigures: FigureSource = {
   isAboutService: true,

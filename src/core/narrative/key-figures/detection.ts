@@ -5,15 +5,8 @@ import { findFaultKind } from '../../fault/kinds/index.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { nameList } from '../name-list.ts'
-import {
-  countFigure,
-  withEvents,
-  sum,
-  timeFigure,
-  type FigureSource,
-  type KeyFigure,
-  type MeasuredRun,
-} from './key-figure.ts'
+import { countFigure, withEvents, sum, timeFigure, type KeyFigure } from '../../protocol/key-figure.ts'
+import type { FigureSource, MeasuredRun } from './figure-source.ts'
 
 export const detectionFigures: FigureSource = {
   notes: Object.keys(detectorNotes),

@@ -1,6 +1,7 @@
 /** Key figures for damaged rows: their outcome, and which protection made the difference. */
 import { protectionOf } from '../../disk/protection.ts'
-import { countFigure, type FigureSource, type KeyFigure, type MeasuredRun } from './key-figure.ts'
+import { countFigure, type KeyFigure } from '../../protocol/key-figure.ts'
+import type { FigureSource, MeasuredRun } from './figure-source.ts'
 
 export const diskFigures: FigureSource = {
   figures: damage,

@@ -2,16 +2,10 @@
 import { findFaultKind } from '../../fault/kinds/index.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { RoleNote } from '../../model/note.ts'
-import { hasStableLeader, type Incident } from '../incidents.ts'
-import {
-  duration,
-  withEvents,
-  notesOf,
-  timeFigure,
-  type FigureSource,
-  type KeyFigure,
-  type MeasuredRun,
-} from './key-figure.ts'
+import { hasStableLeader } from '../incidents.ts'
+import type { Incident } from '../../trace/incident.ts'
+import { duration, withEvents, notesOf, timeFigure, type KeyFigure } from '../../protocol/key-figure.ts'
+import type { FigureSource, MeasuredRun } from './figure-source.ts'
 
 export const failoverFigures: FigureSource = {
   isAboutService: true,

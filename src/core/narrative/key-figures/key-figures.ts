@@ -1,8 +1,8 @@
 /** Selects the key figures of a run's summary. */
 import { isLivenessCheck } from '../../model/check-table.ts'
-import type { ProtocolInfo } from '../../protocol/contract.ts'
-import type { FigureSource, KeyFigure, MeasuredRun } from './key-figure.ts'
-import { figureSources } from './sources.ts'
+import type { KeyFigure } from '../../protocol/key-figure.ts'
+import type { MeasuredRun } from './figure-source.ts'
+import { sourcesFor } from './sources.ts'
 
 const figuresMax = 3
 
@@ -17,8 +17,4 @@ export function keyFiguresOf(run: MeasuredRun): readonly KeyFigure[] {
     .filter((figure, _, all) => all.find(({ name }) => name === figure.name) === figure)
   const shown = figures.filter(({ isImplied }) => isImplied !== true).slice(0, figuresMax)
   return figures.filter((figure) => figure.isImplied === true || shown.includes(figure))
-}
-
-export function sourcesFor({ id }: ProtocolInfo): readonly FigureSource[] {
-  return figureSources.filter(({ protocols }) => protocols?.includes(id) ?? true)
 }

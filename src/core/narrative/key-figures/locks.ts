@@ -1,14 +1,8 @@
 /** Key figures for leases and sessions that expire while held, and for the fencing tokens that make that harmless. */
 import type { LockNote } from '../../protocol/consensus-lock/messages.ts'
 import type { LeaseLockNote } from '../../protocol/lease-lock/messages.ts'
-import {
-  countFigure,
-  withEvents,
-  notesOf,
-  type FigureSource,
-  type KeyFigure,
-  type MeasuredRun,
-} from './key-figure.ts'
+import { countFigure, withEvents, notesOf, type KeyFigure } from '../../protocol/key-figure.ts'
+import type { FigureSource, MeasuredRun } from './figure-source.ts'
 
 export const lockFigures: FigureSource = {
   protocols: ['lease-lock', 'consensus-lock'],

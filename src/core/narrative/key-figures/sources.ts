@@ -1,37 +1,33 @@
-/** Every source of key figures, the most specific first: a summary takes the first figures that apply. */
-import { anomalyFigures } from './anomalies.ts'
+/** The sources of key figures in order of rank: a summary takes the first figures that apply. */
+import type { ProtocolInfo } from '../../protocol/contract.ts'
+import type { ProtocolFigures } from '../../protocol/key-figure.ts'
+import { availabilityDuring } from '../summary-phases.ts'
+import { anomalyFigures, describeLoss } from './anomalies.ts'
 import { atomicCommitFigures } from './atomic-commit.ts'
 import { ballotFigures } from './ballots.ts'
 import { byzantineFigures } from './byzantine.ts'
+import { describeCircumstances } from './circumstances.ts'
 import { conflictFigures } from './conflicts.ts'
 import { crashFigures } from './crashes.ts'
 import { detectionFigures } from './detection.ts'
 import { diskFigures } from './disks.ts'
-import { dynamoFigures } from '../../protocol/dynamo/key-figures.ts'
-import { erasureCodedFigures } from '../../protocol/erasure-coded/key-figures.ts'
 import { failoverFigures } from './failover.ts'
-import type { FigureSource } from './key-figure.ts'
+import type { FigureSource } from './figure-source.ts'
 import { lockFigures } from './locks.ts'
 import { networkFigures } from './network.ts'
-import { primaryBackupFigures } from '../../protocol/primary-backup/key-figures.ts'
-import { publishSubscribeFigures } from '../../protocol/publish-subscribe/key-figures.ts'
-import { raftFigures } from '../../protocol/raft/key-figures.ts'
 import { randomFaultFigures } from './random-faults.ts'
 import { retryFigures } from './retries.ts'
-import { shardingFigures } from '../../protocol/sharding/key-figures.ts'
 
-export const figureSources: readonly FigureSource[] = [
+const specificSources: readonly FigureSource[] = [
   randomFaultFigures,
   byzantineFigures,
   diskFigures,
-  erasureCodedFigures,
   lockFigures,
-  shardingFigures,
   atomicCommitFigures,
   conflictFigures,
-  dynamoFigures,
-  primaryBackupFigures,
-  publishSubscribeFigures,
+]
+
+const generalSources: readonly FigureSource[] = [
   detectionFigures,
   anomalyFigures,
   crashFigures,
@@ -39,5 +35,24 @@ export const figureSources: readonly FigureSource[] = [
   failoverFigures,
   retryFigures,
   networkFigures,
-  raftFigures,
 ]
+
+/** A protocol's own figures precede the general ones, unless they are only about availability or speed. */
+export function sourcesFor({ id, keyFigures }: ProtocolInfo): readonly FigureSource[] {
+  const own = keyFigures === undefined ? [] : [sourceOf(keyFigures)]
+  const rest = keyFigures?.isAboutService ? [...generalSources, ...own] : [...own, ...generalSources]
+  return [...specificSources, ...rest].filter(({ protocols }) => protocols?.includes(id) ?? true)
+}
+
+function sourceOf(own: ProtocolFigures): FigureSource {
+  return {
+    ...own,
+    figures: (run) =>
+      own.figures({
+        ...run,
+        availabilityDuring: (incident) => availabilityDuring(run.measures.series, incident),
+        describeLoss: (count) => describeLoss(run, count),
+        describeCircumstances: (anomaly) => describeCircumstances(run, anomaly),
+      }),
+  }
+}

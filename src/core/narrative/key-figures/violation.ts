@@ -3,7 +3,7 @@ import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { ProtocolInfo } from '../../protocol/contract.ts'
 import { clientVisibleViolation, type ViolatedCheck } from '../summary-violations.ts'
 import { checkName } from '../../i18n/verdict-text.ts'
-import type { KeyFigure } from './key-figure.ts'
+import type { KeyFigure } from '../../protocol/key-figure.ts'
 
 /** Further violated checks are named up to this number, and counted beyond it. */
 const namedMax = 3

@@ -14,6 +14,7 @@ import {
 import { phasesOfForward, tables } from './state.ts'
 import type { DynamoMessage } from './messages.ts'
 import { explain, paraphrase } from './explain.ts'
+import { keyFigures } from './key-figures.ts'
 import { timeoutMsFor } from '../../model/sites.ts'
 import { lateMessageMs } from '../../model/client-contract.ts'
 
@@ -140,6 +141,7 @@ export const dynamoInfo: ProtocolInfo = {
   },
   paraphrase,
   explain,
+  keyFigures,
 }
 
 /**

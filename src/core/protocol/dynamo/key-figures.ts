@@ -1,22 +1,20 @@
 /** Key figures for overlapping quorums and hinted handoff. */
 import type { DynamoNote } from './messages.ts'
-import { describeCircumstances } from '../../narrative/key-figures/circumstances.ts'
 import {
   countFigure,
   withEvents,
   notesOf,
-  type FigureSource,
+  type ProtocolFigures,
   type KeyFigure,
-  type MeasuredRun,
-} from '../../narrative/key-figures/key-figure.ts'
+  type FigureRun,
+} from '../key-figure.ts'
 
-export const dynamoFigures: FigureSource = {
-  protocols: ['dynamo'],
+export const keyFigures: ProtocolFigures = {
   notes: ['hinted', 'handedOff'],
   figures: (run) => [...sloppyQuorums(run), ...hints(run), ...quorums(run)],
 }
 
-function hints(run: MeasuredRun): readonly KeyFigure[] {
+function hints(run: FigureRun): readonly KeyFigure[] {
   const notes = notesOf<DynamoNote>(run)
   const [hinted, handedOff] = [notes('hinted'), notes('handedOff')]
   if (hinted.length === 0) return []
@@ -25,16 +23,16 @@ function hints(run: MeasuredRun): readonly KeyFigure[] {
 }
 
 /** Reports stale reads despite R + W > N, in a run that used fallback nodes. */
-function sloppyQuorums(run: MeasuredRun): readonly KeyFigure[] {
+function sloppyQuorums(run: FigureRun): readonly KeyFigure[] {
   const { config, measures } = run
-  const when = describeCircumstances(run, 'staleReads')
+  const when = run.describeCircumstances('staleReads')
   const isOverlapping = Number(config['R']) + Number(config['W']) > Number(config['N'])
   if (when === null || !isOverlapping || notesOf<DynamoNote>(run)('hinted').length === 0) return []
   return [countFigure('staleReads', measures.consistency.staleReads!, 'figure.quorums.sloppy', { when })]
 }
 
 /** Sloppy quorums need not overlap, whatever their sizes. */
-function quorums({ config, measures }: MeasuredRun): readonly KeyFigure[] {
+function quorums({ config, measures }: FigureRun): readonly KeyFigure[] {
   const { staleReads } = measures.consistency
   if (staleReads === null || config['sloppy'] === true) return []
   const sizes = { n: Number(config['N']), r: Number(config['R']), w: Number(config['W']) }

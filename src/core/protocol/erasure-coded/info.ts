@@ -5,6 +5,7 @@ import type { MessagePurposes } from '../../model/purpose.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { Config, ProtocolInfo } from '../contract.ts'
 import { explain } from './explain.ts'
+import { keyFigures } from './key-figures.ts'
 import type { ErasureMessage } from './messages.ts'
 import { settingsOf, tables } from './state.ts'
 
@@ -98,6 +99,7 @@ export const erasureCodedInfo: ProtocolInfo = {
   card: (view) => keysCard(view, { tentative: cardMark('open', 'noFragment') }),
   configProblem,
   explain,
+  keyFigures,
 }
 
 function configProblem(config: Config, nodes: number): CatalogueText | null {

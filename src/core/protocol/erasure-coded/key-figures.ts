@@ -4,21 +4,20 @@ import {
   notesOf,
   sum,
   withEvents,
-  type FigureSource,
+  type ProtocolFigures,
   type KeyFigure,
-  type MeasuredRun,
-} from '../../narrative/key-figures/key-figure.ts'
+  type FigureRun,
+} from '../key-figure.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import type { ErasureNote } from './messages.ts'
 import { settingsOf } from './state.ts'
 
-export const erasureCodedFigures: FigureSource = {
-  protocols: ['erasure-coded'],
+export const keyFigures: ProtocolFigures = {
   notes: ['unrecoverable', 'rebuilt', 'degraded'],
   figures: (run) => [...lostKeys(run), ...repairTraffic(run), ...degradedReads(run), storageOverhead(run)],
 }
 
-function lostKeys(run: MeasuredRun): readonly KeyFigure[] {
+function lostKeys(run: FigureRun): readonly KeyFigure[] {
   const notes = notesOf<ErasureNote>(run)('unrecoverable')
   if (notes.length === 0) return []
   const keys = new Set(notes.map(({ note }) => note.key))
@@ -28,7 +27,7 @@ function lostKeys(run: MeasuredRun): readonly KeyFigure[] {
   return [withEvents(figure, notes[0])]
 }
 
-function repairTraffic(run: MeasuredRun): readonly KeyFigure[] {
+function repairTraffic(run: FigureRun): readonly KeyFigure[] {
   const notes = notesOf<ErasureNote>(run)('rebuilt')
   if (notes.length === 0) return []
   const fetchedBytes = sum(notes.map(({ note }) => note.fetchedBytes))
@@ -37,7 +36,7 @@ function repairTraffic(run: MeasuredRun): readonly KeyFigure[] {
   return [withEvents(figure, notes[0], notes.at(-1))]
 }
 
-function degradedReads(run: MeasuredRun): readonly KeyFigure[] {
+function degradedReads(run: FigureRun): readonly KeyFigure[] {
   const notes = notesOf<ErasureNote>(run)('degraded')
   if (notes.length === 0) return []
   const figure = countFigure('degradedReads', notes.length, 'figure.erasure.degraded')
@@ -45,7 +44,7 @@ function degradedReads(run: MeasuredRun): readonly KeyFigure[] {
 }
 
 /** For a value that fits its block. It includes the padding to a multiple of k, but no labels or checksums. */
-function storageOverhead({ config, nodes }: MeasuredRun): KeyFigure {
+function storageOverhead({ config, nodes }: FigureRun): KeyFigure {
   const { k, m, blockBytes } = settingsOf(config, nodes.length)
   const storedBytes = nodes.length * Math.ceil(blockBytes / k)
   const value = storedBytes / blockBytes

@@ -9,6 +9,7 @@ import { viewServiceOf } from './membership.ts'
 import { modes, tables } from './state.ts'
 import type { PrimaryBackupMessage } from './messages.ts'
 import { explain, paraphrase } from './explain.ts'
+import { keyFigures } from './key-figures.ts'
 
 const configFields: readonly ConfigField[] = [
   { kind: 'choice', name: 'mode', default: 'synchronous', choices: modes },
@@ -130,6 +131,7 @@ export const primaryBackupInfo: ProtocolInfo = {
   configProblem,
   paraphrase,
   explain,
+  keyFigures,
 }
 
 function configProblem(config: Config, nodes: number): CatalogueText | null {

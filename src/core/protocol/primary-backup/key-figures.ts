@@ -3,24 +3,22 @@
  * replaced.
  */
 import type { RoleNote } from '../../model/note.ts'
-import { describeLoss } from '../../narrative/key-figures/anomalies.ts'
 import {
   countFigure,
   duration,
   notesOf,
   timeFigure,
-  type FigureSource,
+  type ProtocolFigures,
   type KeyFigure,
-  type MeasuredRun,
-} from '../../narrative/key-figures/key-figure.ts'
+  type FigureRun,
+} from '../key-figure.ts'
 
-export const primaryBackupFigures: FigureSource = {
-  protocols: ['primary-backup'],
+export const keyFigures: ProtocolFigures = {
   notes: ['discarded', 'degraded'],
   figures: (run) => [...twoPrimaries(run), ...replication(run)],
 }
 
-function replication(run: MeasuredRun): readonly KeyFigure[] {
+function replication(run: FigureRun): readonly KeyFigure[] {
   const {
     consistency: { lostWrites },
     latencyMs,
@@ -28,7 +26,7 @@ function replication(run: MeasuredRun): readonly KeyFigure[] {
     series,
   } = run.measures
   if (lostWrites === null || latencyMs === null || leaderChanges === 0) return []
-  const values = { loss: describeLoss(run, lostWrites), latency: duration(latencyMs.p50 * 1000) }
+  const values = { loss: run.describeLoss(lostWrites), latency: duration(latencyMs.p50 * 1000) }
   const firstLostUs = (series.lostWrites?.findIndex((count) => count > 0) ?? 0) * series.windowUs
   const fallback = notesOf(run)('degraded').findLast(({ timeUs }) => timeUs < firstLostUs + series.windowUs)
   if (lostWrites > 0 && fallback !== undefined) {
@@ -46,7 +44,7 @@ function replication(run: MeasuredRun): readonly KeyFigure[] {
   return [{ ...figure, events: lostWrites > 0 ? notesOf(run)('discarded').slice(0, 1) : [] }]
 }
 
-function twoPrimaries(run: MeasuredRun): readonly KeyFigure[] {
+function twoPrimaries(run: FigureRun): readonly KeyFigure[] {
   const { staleReads } = run.measures.consistency
   const isolation = run.incidents.find(
     ({ kind, nodes, leaders }) => kind === 'partition' && nodes.some((node) => node === leaders[0]?.node),

@@ -6,6 +6,7 @@ import { settingsText, type ProtocolInfo, type ConfigField } from '../contract.t
 import { publisherOf, publishersOf } from './membership.ts'
 import type { PubSubMessage } from './messages.ts'
 import { explain } from './explain.ts'
+import { keyFigures } from './key-figures.ts'
 
 const configFields: readonly ConfigField[] = [
   { kind: 'choice', name: 'delivery', default: 'log', choices: ['fire-and-forget', 'log'] },
@@ -92,4 +93,5 @@ export const publishSubscribeInfo: ProtocolInfo = {
     return textFor('publish-subscribe.problem.acknowledgements', { wanted, subscribers: nodes - 1 })
   },
   explain,
+  keyFigures,
 }

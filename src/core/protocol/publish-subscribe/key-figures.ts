@@ -5,25 +5,24 @@ import {
   withEvents,
   notesOf,
   sum,
-  type FigureSource,
+  type ProtocolFigures,
   type KeyFigure,
-  type MeasuredRun,
-} from '../../narrative/key-figures/key-figure.ts'
+  type FigureRun,
+} from '../key-figure.ts'
 
-export const publishSubscribeFigures: FigureSource = {
-  protocols: ['publish-subscribe'],
+export const keyFigures: ProtocolFigures = {
   notes: ['missed', 'caughtUp'],
   figures: (run) => [...missed(run), ...caughtUp(run)],
 }
 
-function missed(run: MeasuredRun): readonly KeyFigure[] {
+function missed(run: FigureRun): readonly KeyFigure[] {
   const gaps = notesOf<PubSubNote>(run)('missed')
   const count = sum(gaps.map(({ note }) => note.upTo - note.from + 1))
   if (count === 0) return []
   return [withEvents(countFigure('missedEntries', count, 'figure.missed'), gaps[0])]
 }
 
-function caughtUp(run: MeasuredRun): readonly KeyFigure[] {
+function caughtUp(run: FigureRun): readonly KeyFigure[] {
   const fetches = notesOf<PubSubNote>(run)('caughtUp')
   const count = sum(fetches.map(({ note }) => note.count))
   if (count === 0) return []

@@ -15,6 +15,7 @@ import {
 } from '../contract.ts'
 import type { RaftMessage } from './messages.ts'
 import { explain, paraphrase } from './explain.ts'
+import { keyFigures } from './key-figures.ts'
 
 const nodesMax = 9
 
@@ -164,6 +165,7 @@ export const raftInfo: ProtocolInfo = {
   configProblem,
   paraphrase,
   explain,
+  keyFigures,
 }
 
 function configProblem(config: Config, nodes: number): CatalogueText | null {

@@ -4,13 +4,12 @@ import {
   countFigure,
   withEvents,
   notesOf,
-  type FigureSource,
+  type ProtocolFigures,
   type KeyFigure,
-  type MeasuredRun,
-} from '../../narrative/key-figures/key-figure.ts'
+  type FigureRun,
+} from '../key-figure.ts'
 
-export const raftFigures: FigureSource = {
-  protocols: ['raft'],
+export const keyFigures: ProtocolFigures = {
   isAboutService: true,
   figures: (run) => [...leaseReads(run), ...preVotes(run)],
 }
@@ -18,14 +17,14 @@ export const raftFigures: FigureSource = {
 /** A few failed pre-votes accompany most network faults. */
 const preVotesMin = 5
 
-function leaseReads({ config, measures }: MeasuredRun): readonly KeyFigure[] {
+function leaseReads({ config, measures }: FigureRun): readonly KeyFigure[] {
   const { leaderChanges: changes, consistency } = measures
   if (config['read'] !== 'lease' || changes === 0 || consistency.staleReads === null) return []
   return [countFigure('staleReads', consistency.staleReads, 'figure.leaseReads', { changes })]
 }
 
 /** Pre-votes since the first fault, if none of them led to an election. */
-function preVotes(run: MeasuredRun): readonly KeyFigure[] {
+function preVotes(run: FigureRun): readonly KeyFigure[] {
   const [first] = run.incidents
   const [leader] = first?.leaders ?? []
   if (first === undefined || leader === undefined) return []

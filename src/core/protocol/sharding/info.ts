@@ -7,6 +7,7 @@ import { methods, ownerIn, placementOf, rebalanced, type Method, type Placement 
 import type { ShardingMessage } from './messages.ts'
 import { tables } from './state.ts'
 import { explain } from './explain.ts'
+import { keyFigures } from './key-figures.ts'
 
 const configFields: readonly ConfigField[] = [
   { kind: 'choice', name: 'placement', default: 'ring', choices: methods },
@@ -82,6 +83,7 @@ export const shardingInfo: ProtocolInfo = {
     ),
   configProblem,
   explain,
+  keyFigures,
 }
 
 function needs({ nodes, config }: Cluster): NeedsOf {

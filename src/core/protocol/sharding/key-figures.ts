@@ -1,24 +1,22 @@
 /** Key figures for the keys that a reconfiguration moves, and for the crash of an unreplicated owner. */
 import { textFor } from '../../text/catalogue-text.ts'
 import type { ShardingNote } from './messages.ts'
-import { availabilityDuring } from '../../narrative/summary-phases.ts'
 import {
   countFigure,
   withEvents,
   notesOf,
   percent,
-  type FigureSource,
+  type ProtocolFigures,
   type KeyFigure,
-  type MeasuredRun,
-} from '../../narrative/key-figures/key-figure.ts'
+  type FigureRun,
+} from '../key-figure.ts'
 
-export const shardingFigures: FigureSource = {
-  protocols: ['sharding'],
+export const keyFigures: ProtocolFigures = {
   notes: ['configured', 'measured'],
   figures: (run) => [...rebalancing(run), ...ownerDown(run)],
 }
 
-function rebalancing(run: MeasuredRun): readonly KeyFigure[] {
+function rebalancing(run: FigureRun): readonly KeyFigure[] {
   const notes = notesOf<ShardingNote>(run)
   const owners = new Map(
     notes('configured').map(({ note: { configuration } }) => [
@@ -43,13 +41,13 @@ function rebalancing(run: MeasuredRun): readonly KeyFigure[] {
   return [withEvents(figure, first, second)]
 }
 
-function ownerDown(run: MeasuredRun): readonly KeyFigure[] {
+function ownerDown(run: FigureRun): readonly KeyFigure[] {
   const configured = notesOf<ShardingNote>(run)('configured')
   for (const incident of run.incidents.filter(({ kind }) => kind === 'crash')) {
     const owners =
       configured.findLast(({ timeUs }) => timeUs <= incident.atUs)?.note.configuration.owners ?? []
     const down = incident.nodes.filter((node) => owners.includes(node))
-    const availability = availabilityDuring(run.measures.series, incident)
+    const availability = run.availabilityDuring(incident)
     // Another owner that stopped meanwhile would falsify both the count and the availability.
     const isOnlyFailure = !run.incidents.some(
       (other) =>

@@ -3,7 +3,7 @@ import type { RequestCounts, RequestState } from '../../measure/availability/ans
 import type { ListedMiss } from '../../measure/availability/request-log.ts'
 import type { Span } from '../../measure/availability/spans.ts'
 import type { Measures } from '../../measure/measures.ts'
-import { percent } from '../../narrative/key-figures/key-figure.ts'
+import { percent } from '../../protocol/key-figure.ts'
 import { seconds } from '../../narrative/result/service-answer.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import { sumIn, type ChartFrame, type Column } from './chart-frame.ts'

@@ -5,7 +5,7 @@ import type { Experiment } from '../../../core/experiment/experiment.ts'
 import type { Fault } from '../../../core/model/fault.ts'
 import { nodeIds } from '../../../core/model/identity.ts'
 import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
-import type { Incident } from '../../../core/narrative/incidents.ts'
+import type { Incident } from '../../../core/trace/incident.ts'
 
 /** A variation of a run: its question (`story.if-…`), and the change with its time. */
 export interface WhatIf {

@@ -1,11 +1,10 @@
 /** The types and constructors of key figures. */
-import type { Measures } from '../../measure/measures.ts'
-import type { Note } from '../../model/effect.ts'
-import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
-import type { ProtocolInfo, Cluster } from '../../protocol/contract.ts'
-import type { EventOf, TraceEvent } from '../../trace/event.ts'
-import type { Incident } from '../incidents.ts'
-import type { NarratedRun } from '../narrated-run.ts'
+import type { Measures } from '../measure/measures.ts'
+import type { Note } from '../model/effect.ts'
+import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
+import type { EventOf, TraceEvent } from '../trace/event.ts'
+import type { Incident } from '../trace/incident.ts'
+import type { Cluster } from './contract.ts'
 
 /** A number that shows the effect of one mechanism in a run, with the sentence that explains it. */
 export interface KeyFigure {
@@ -19,29 +18,38 @@ export interface KeyFigure {
   readonly events?: readonly TraceEvent[]
 }
 
-/** A measured run with its complete protocol settings and its injected faults. */
-export interface MeasuredRun extends NarratedRun, Cluster {
-  readonly info: ProtocolInfo
+/** A run, as a protocol's key figures see it. */
+export interface FigureRun extends Cluster {
+  /** At least the faults, crashes, roles and the notes that `ProtocolFigures.notes` lists, oldest first. */
+  readonly narratedEvents: readonly TraceEvent[]
+  readonly endUs: number
   readonly measures: Measures
   readonly incidents: readonly Incident[]
+  /** The mean availability during an incident, from 0 to 1; null if none was measured. */
+  availabilityDuring(incident: Incident): number | null
+  /** A clause for the loss of this many acknowledged writes. */
+  describeLoss(count: number): CatalogueText
+  /** A clause that says when the anomalies occurred; null if there were none. */
+  describeCircumstances(anomaly: 'lostWrites' | 'staleReads'): CatalogueText | null
 }
 
-/** The key figures of one protocol or mechanism. */
-export interface FigureSource {
-  /** The protocols that the source applies to. If omitted, it applies to all. */
-  readonly protocols?: readonly string[]
-  /** The kinds of notes that the source reads. Light recordings lack them, so their absence proves nothing there. */
+/** The numbers that a run's summary gives for one protocol. */
+export interface ProtocolFigures {
+  /**
+   * The kinds of notes that `figures` reads; `explain` must narrate them. Light recordings lack them, so their absence
+   * proves nothing there.
+   */
   readonly notes?: readonly string[]
   /** True for figures about availability or speed. They are left out once a safety guarantee is violated. */
   readonly isAboutService?: true
   /** Returns the figures, most important first; none if the mechanism played no part in the run. */
-  figures(run: MeasuredRun): readonly KeyFigure[]
+  figures(run: FigureRun): readonly KeyFigure[]
 }
 
 export type NoteEvent<N extends Note> = EventOf<'noted'> & { readonly note: N }
 
 /** Returns a function that selects a run's notes of one kind, typed by the protocol's union of notes. */
-export function notesOf<N extends Note>({ narratedEvents }: MeasuredRun) {
+export function notesOf<N extends Note>({ narratedEvents }: Pick<FigureRun, 'narratedEvents'>) {
   return <K extends N['kind']>(kind: K): readonly NoteEvent<N & { readonly kind: K }>[] =>
     narratedEvents.filter(
       (event): event is NoteEvent<N & { readonly kind: K }> =>
