@@ -4,8 +4,7 @@ import { expect, test } from 'vitest'
 import { faultline, faultlineJson } from '../bundle.ts'
 import { scratchFolder } from '../unit/host/scratch-folder.ts'
 
-const file = (name: string) =>
-  fileURLToPath(new URL(`../unit/findings/experiments/${name}.json`, import.meta.url))
+const file = (name: string) => fileURLToPath(new URL(`../inputs/experiments/${name}.json`, import.meta.url))
 const placeholder = /\{\w+\}|\{"key"|\b[a-z-]+\.(trouble|state)\.\w+/
 
 test.each(['run', 'campaign'])('%s refuses a misspelled message type and names the file', async (command) => {
@@ -21,7 +20,7 @@ test('run lists an intervention with its matches, after --set has repaired its t
 })
 
 test.each(['unsafe=true', 'config.checkQuorum=true'])('--set %s repairs a refused file', async (setting) => {
-  const args = ['run', file('p9-lease-without-check-quorum'), '--duration', '1']
+  const args = ['run', file('lease-without-check-quorum'), '--duration', '1']
   expect((await faultline(...args)).code).toBe(1)
   expect((await faultline(...args, '--set', setting)).out).toContain('Data safe?')
 })

@@ -4,8 +4,7 @@ import { expect, test } from 'vitest'
 import { faultline, faultlineJson } from '../bundle.ts'
 import { scratchFolder } from '../unit/host/scratch-folder.ts'
 
-const file = (name: string) =>
-  fileURLToPath(new URL(`../unit/findings/experiments/${name}.json`, import.meta.url))
+const file = (name: string) => fileURLToPath(new URL(`../inputs/experiments/${name}.json`, import.meta.url))
 
 async function runAndSave(name: string, ...flags: string[]) {
   const path = join(scratchFolder(), 'run.faultline')

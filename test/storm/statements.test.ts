@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { validExperiment } from '../../src/host/experiments/experiment-text.ts'
 import { breadth } from '../soak.ts'
-import { experimentFile } from '../unit/findings/experiment-file.ts'
+import { experimentFile } from '../unit/experiment/experiment-file.ts'
 import { checkStatements, randomExperiment, trialOf, type Trial } from './statements/trial.ts'
 
 /** One seed for each protocol. The benchmark uses other seeds. */

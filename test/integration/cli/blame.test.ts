@@ -6,7 +6,7 @@ import type { ResultText } from '../../../src/core/narrative/result/result-text.
 import { runExperiment, saveAs } from '../../../src/host/run/run-experiment.ts'
 import { readRunFile } from '../../../src/host/recording/run-file.ts'
 import { faultlineJson } from '../../bundle.ts'
-import { experimentFile } from '../../unit/findings/experiment-file.ts'
+import { experimentFile } from '../../unit/experiment/experiment-file.ts'
 import { scratchFolder } from '../../unit/host/scratch-folder.ts'
 
 const json = faultlineJson<{ disruptions: Disruption[]; result: ResultText }>

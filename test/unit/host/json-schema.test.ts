@@ -21,7 +21,7 @@ describe('the experiment schema', () => {
   it('accepts every preset and every regression experiment', () => {
     const files = [
       ...pathsIn('resources/presets').map((path) => jsonAt(path).experiment as Record<string, unknown>),
-      ...pathsIn('test/unit/findings/experiments').map(jsonAt),
+      ...pathsIn('test/inputs/experiments').map(jsonAt),
     ]
     expect(files.length).toBeGreaterThan(70)
     for (const file of files) expect(isExperiment(file) ? [] : [file, isExperiment.errors]).toEqual([])

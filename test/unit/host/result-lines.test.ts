@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { widthOf, wrapToWidth } from '../../../src/core/text/display-width.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
-import { outputOf } from '../findings/checked-run.ts'
-import { experimentFile } from '../findings/experiment-file.ts'
+import { outputOf } from './checked-run.ts'
+import { experimentFile } from '../experiment/experiment-file.ts'
 import { preset } from '../replay/replayed-run.ts'
 
 describe.each([

@@ -8,7 +8,7 @@ import { allFigures, describeAnomalies, figureOf } from '../../../src/core/repor
 import { seedResult } from '../../../src/host/campaigns/seed-result.ts'
 import { figuresOf } from '../../../src/host/run-store/run-result.ts'
 import { messagesOf } from '../../catalogue.ts'
-import { experimentFile } from '../findings/experiment-file.ts'
+import { experimentFile } from '../experiment/experiment-file.ts'
 
 const crash = (atMs: number, untilMs: number) => ({ kind: 'crash', target: 'all', atMs, untilMs })
 const raftExperiment = (...faults: object[]) =>

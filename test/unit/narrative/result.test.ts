@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { formatHeadline, resultText } from '../../../src/core/narrative/result/result-text.ts'
 import { resultOf } from '../../../src/core/narrative/run-summary.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
-import { outputOf } from '../findings/checked-run.ts'
-import { experimentFile } from '../findings/experiment-file.ts'
+import { outputOf } from '../host/checked-run.ts'
+import { experimentFile } from '../experiment/experiment-file.ts'
 import { preset } from '../replay/replayed-run.ts'
 
 const run = (file: object) =>

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { checkExperiment } from '../../../src/core/experiment/check-experiment.ts'
-import { experimentFile } from '../findings/experiment-file.ts'
+import { experimentFile } from '../experiment/experiment-file.ts'
 import { traceOf } from '../replay/replayed-run.ts'
 
-const file = 'p2-backlog-survives-a-crash'
+const file = 'backlog-survives-a-crash'
 const slow = { kind: 'slow-node', target: 'n1', atMs: 1000, untilMs: 2000, stepMs: 100 }
 
 /** The requests to the only node, in the order in which it processed or lost them. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { checkExperiment } from '../../../src/core/experiment/check-experiment.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { historyOf } from '../../../src/core/trace/history.ts'
-import { experimentFile } from './experiment-file.ts'
+import { experimentFile } from '../experiment/experiment-file.ts'
 
 const measuresOf = (name: string, change: object = {}) =>
   checkExperiment(experimentFile(name, change), { fingerprinted: false }).measures

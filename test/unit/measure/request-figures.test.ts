@@ -3,8 +3,8 @@ import { checkExperiment } from '../../../src/core/experiment/check-experiment.t
 import { recoveryMsMax } from '../../../src/core/measure/metrics.ts'
 import { protocolInfos } from '../../../src/core/protocol/protocol-infos.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
-import { outputOf } from './checked-run.ts'
-import { experimentFile } from './experiment-file.ts'
+import { outputOf } from '../host/checked-run.ts'
+import { experimentFile } from '../experiment/experiment-file.ts'
 
 const run = (name: string, change = {}) => outputOf(experimentFile(name, change))
 const median = (values: number[]) => values.toSorted((a, b) => a - b)[Math.ceil(values.length / 2) - 1]

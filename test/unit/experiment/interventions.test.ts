@@ -18,7 +18,7 @@ const matchesOf = (change: object) =>
 
 describe('names in interventions', () => {
   test.each([
-    ['p7-misspelled-interventions', /deeds\[0\]\.timer: "elction" .* election, heartbeat/],
+    ['misspelled-interventions', /deeds\[0\]\.timer: "elction" .* election, heartbeat/],
     ['misspelt-message', /deeds\[0\]\.next\.type: "AppendEntry" .* AppendEntries/],
   ])('%s opens and replays, but a new run is rejected with the list of valid names', (name, message) => {
     const experiment = experimentFile(name)
@@ -104,9 +104,7 @@ describe('fields without effect', () => {
 })
 
 test('a violation mentions that a wiped coordinator reused the transaction id', () => {
-  const { verdicts } = checkExperiment(
-    experimentFile('p9-coordinator-loses-its-log', { durationSeconds: 3.5 }),
-  )
+  const { verdicts } = checkExperiment(experimentFile('coordinator-loses-its-log', { durationSeconds: 3.5 }))
   expect(formatText(verdicts.find(({ check }) => check === 'AC1')!.sentence, 'en')).toMatch(
     /The id T1-\d+ names two transactions: n1 lost its log/,
   )

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { checkTrace } from '../../../src/core/check/run/check-trace.ts'
-import type { ExperimentFile } from '../../../src/core/experiment/experiment-file.ts'
-import { experimentOf } from '../../../src/core/experiment/experiment-of.ts'
-import { checkSetup, runSetup } from '../../../src/core/experiment/run-setup.ts'
-import { Simulation } from '../../../src/core/simulator/simulation.ts'
-import type { TraceEvent } from '../../../src/core/trace/event.ts'
+import { checkTrace } from '../../src/core/check/run/check-trace.ts'
+import type { ExperimentFile } from '../../src/core/experiment/experiment-file.ts'
+import { experimentOf } from '../../src/core/experiment/experiment-of.ts'
+import { checkSetup, runSetup } from '../../src/core/experiment/run-setup.ts'
+import { Simulation } from '../../src/core/simulator/simulation.ts'
+import type { TraceEvent } from '../../src/core/trace/event.ts'
 
 interface Run {
   readonly trace: readonly TraceEvent[]
@@ -14,7 +14,7 @@ interface Run {
 }
 
 function load(name: string): ExperimentFile {
-  const text = readFileSync(new URL(`experiments/${name}.json`, import.meta.url), 'utf8')
+  const text = readFileSync(new URL(`../inputs/experiments/${name}.json`, import.meta.url), 'utf8')
   return JSON.parse(text) as ExperimentFile
 }
 
@@ -55,13 +55,13 @@ function elections({ trace }: Run): { node: string; atMs: number }[] {
 
 describe('Raft follower reads', () => {
   it('ignore a ReadIndex response addressed to the previous incarnation', () => {
-    const file = load('p1-follower-read-after-restart')
+    const file = load('follower-read-after-restart')
     expect(simulate(file).violated).toEqual([])
     expect(simulate({ ...file, mutant: 'reuses-read-ids' }).violated).toContain('linearizable')
   })
 
   it.each([1, 2, 3, 4])('are linearizable with restarts shorter than the link delay, seed %i', (seed) => {
-    expect(simulate({ ...load('p1-follower-read-faults-only'), seed }).violated).toEqual([])
+    expect(simulate({ ...load('follower-read-faults-only'), seed }).violated).toEqual([])
   })
 })
 
@@ -72,7 +72,7 @@ describe('a node that can send but not receive', () => {
     ['raft', 'leader'],
     ['raft', 'follower'],
   ] as const)('does not block or keep disrupting %s as its %s', (protocol, target) => {
-    const file = load('p5-multi-paxos-deaf-leader')
+    const file = load('multi-paxos-deaf-leader')
     const run = simulate({ ...file, protocol, faults: file.faults!.map((fault) => ({ ...fault, target })) })
     // Two timeouts of 150 ms to step down, two to elect, and one client timeout of 500 ms.
     expect(longestGapMs(run, 1000)).toBeLessThan(1100)
@@ -82,13 +82,13 @@ describe('a node that can send but not receive', () => {
 })
 
 it('Raft elects a leader although two of four nodes have damaged uncommitted entries', () => {
-  const run = simulate(load('p6-raft-repair-deadlock'))
+  const run = simulate(load('raft-repair-deadlock'))
   expect(longestGapMs(run, 1500)).toBeLessThan(1000)
   expect(run.violated).toEqual([])
 })
 
 it('Raft resends a lost TimeoutNow within one heartbeat interval', () => {
-  const run = simulate(load('p9-lost-timeout-now'))
+  const run = simulate(load('lost-timeout-now'))
   expect(elections(run).map(({ node }) => node)).toEqual(['n1', 'n2'])
   // The transfer starts at 1000 ms, heartbeats are 100 ms apart, and an election takes a few milliseconds.
   expect(elections(run)[1]!.atMs).toBeLessThan(1120)
@@ -96,7 +96,7 @@ it('Raft resends a lost TimeoutNow within one heartbeat interval', () => {
 })
 
 describe('a distant replica needs one snapshot and then follows the log', () => {
-  const file = load('p12-multi-paxos-snapshot-stream')
+  const file = load('multi-paxos-snapshot-stream')
 
   it.each([
     ['Snapshot', file],
@@ -136,7 +136,7 @@ describe('consensus lock', () => {
 
 it('Multi-Paxos invariants notice two operations under one command id', () => {
   const run = simulate({
-    ...load('p5-multi-paxos-deaf-leader'),
+    ...load('multi-paxos-deaf-leader'),
     nodes: 4,
     durationSeconds: 2,
     faults: [{ kind: 'byzantine', target: 'leader', behaviour: 'equivocate', atMs: 1000, untilMs: null }],

@@ -7,7 +7,7 @@ import { parseExperiment } from '../../../src/host/experiments/experiment-text.t
 import { buildExperiment } from '../experiment/budget-fixtures.ts'
 
 const twoRemovals = parseExperiment(
-  readFileSync(new URL('experiments/p10-refused-removal.json', import.meta.url), 'utf8'),
+  readFileSync(new URL('../../inputs/experiments/refused-removal.json', import.meta.url), 'utf8'),
 )
 
 describe.each(['full', 'light'] as const)('in a %s recording', (recording) => {

@@ -88,7 +88,7 @@ it('two of five clients stranded in a minority give 60 % while the partition las
 })
 
 it('a cluster without a majority from 0.1 s to 6 s has an outage of about 5.9 s', () => {
-  const file = readFileSync(new URL('experiments/p4-outage-not-counted.json', import.meta.url), 'utf8')
+  const file = readFileSync(new URL('../../inputs/experiments/no-majority.json', import.meta.url), 'utf8')
   const measures = simulate(JSON.parse(file) as object)
   expect(measures).toMatchObject({ availability: 0, downtimes: [{ isOpen: true }] })
   expect(Math.abs(measures.longestOutageMs - 5_900)).toBeLessThan(100)

@@ -6,7 +6,7 @@ import { runSetup } from '../../../src/core/experiment/run-setup.ts'
 import { protocolOf } from '../../../src/core/protocol/protocol-of.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
 
-const path = new URL('./experiments/p7-round-robin-skips-a-node.json', import.meta.url)
+const path = new URL('../../inputs/experiments/round-robin-skips-a-node.json', import.meta.url)
 const file = JSON.parse(readFileSync(path, 'utf8')) as ExperimentFile
 
 describe.each(['round-robin', 'least-loaded', 'power-of-two'] as const)(

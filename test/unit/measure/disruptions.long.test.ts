@@ -14,7 +14,7 @@ import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { historyOf } from '../../../src/core/trace/history.ts'
 import { withoutListedFaults } from '../../../src/host/experiments/without-faults.ts'
 import { withBlame } from '../../../src/host/run/run-blame.ts'
-import { experimentFile } from './experiment-file.ts'
+import { experimentFile } from '../experiment/experiment-file.ts'
 
 function run(experiment: Experiment) {
   const events: TraceEvent[] = []
@@ -86,17 +86,17 @@ describe('recovery time after a partial failure', () => {
   it('is 5 s for a lock store that is down for 5 s', () => {
     const faults = [{ kind: 'crash', target: 'n1', atMs: 1_000, untilMs: 6_000 }]
     const { measures, disruptions } = run(
-      experimentFile('p1-recovery-time', { protocol: 'lease-lock', nodes: 5, faults }),
+      experimentFile('inert-fault-in-outage', { protocol: 'lease-lock', nodes: 5, faults }),
     )
     expect(disruptions).toMatchObject([{ affects: 'writes', evidence: { role: 'lockStore' } }])
     expect(recoverySeconds(measures)).toBeCloseTo(5, 0)
   })
 
   it('is not shortened by an ineffective fault or a rejected command during the outage', () => {
-    const inert = run(experimentFile('p1-recovery-time'))
+    const inert = run(experimentFile('inert-fault-in-outage'))
     expect(inert.recoveries.map(({ interrupted }) => interrupted)).toEqual([true, false])
     expect(recoverySeconds(inert.measures)).toBeCloseTo(6.16, 1)
-    const refused = run(experimentFile('p6-unclean-election'))
+    const refused = run(experimentFile('unclean-election'))
     expect(refused.recoveries[2]!.recoveryMs).toBeGreaterThanOrEqual(10_000 - 4_500)
     expect(refused.recoveries[3]!.interrupted).toBe(false)
   })
@@ -154,7 +154,7 @@ describe('the summary of an incident', () => {
     ['semi-sync-falls-back', /133 writes lost.* fell back to asynchronous/, /waits for some/],
     ['slow-clock-drops-writes', /discarded 20 acknowledged writes.* clock skew/, /0 lost writes/],
     ['sloppy-quorum', /Sloppy quorums .* 47 reads were stale.* partitioned/, /every read quorum overlaps/],
-    ['p4-slow-member', /222 false suspicions.* began at the slow n3/, /bad link/],
+    ['slow-member', /222 false suspicions.* began at the slow n3/, /bad link/],
   ])('%s names the mechanism that the trace shows', (name, expected, unexpected) => {
     const { text } = run(experimentFile(name))
     expect(text).toMatch(expected)
@@ -196,7 +196,7 @@ describe('the summary of an incident', () => {
   })
 
   it('blames links whose round trip outlasts the timeout, although they are slow throughout', async () => {
-    const { disruptions } = await run(experimentFile('p6-dynamo-long-links')).blamed()
+    const { disruptions } = await run(experimentFile('dynamo-long-links')).blamed()
     expect(disruptions).toMatchObject([{ cause: 'slow-network', blame: { method: 'rerun', sets: [['f1']] } }])
   })
 
@@ -210,7 +210,7 @@ describe('the summary of an incident', () => {
 
 describe('unusual runs', () => {
   const raftExperiment = (change: object): Experiment =>
-    experimentFile('p1-recovery-time', { durationSeconds: 4, ...change })
+    experimentFile('inert-fault-in-outage', { durationSeconds: 4, ...change })
   const allDown = { kind: 'crash', target: 'all', atMs: 1_000 }
 
   it('have no disruption without a fault, or with only an ineffective one', () => {

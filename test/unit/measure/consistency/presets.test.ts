@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest'
-import type { Experiment } from '../../../src/core/experiment/experiment.ts'
-import type { Verdict } from '../../../src/core/model/verdict.ts'
-import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
-import { renderCounterexampleBars } from '../../../src/core/report/counterexample-bars.ts'
-import { historyOf } from '../../../src/core/trace/history.ts'
-import { formatText } from '../../../src/core/text/format.ts'
+import type { Experiment } from '../../../../src/core/experiment/experiment.ts'
+import type { Verdict } from '../../../../src/core/model/verdict.ts'
+import { protocolInfoOf } from '../../../../src/core/protocol/protocol-info-of.ts'
+import { renderCounterexampleBars } from '../../../../src/core/report/counterexample-bars.ts'
+import { historyOf } from '../../../../src/core/trace/history.ts'
+import { formatText } from '../../../../src/core/text/format.ts'
 import {
   describeOutcome,
   violatedChecks,
   contradictionOf,
   clientVisibleViolation,
-} from '../../../src/core/narrative/summary-violations.ts'
-import { checkRun } from '../../../src/core/experiment/run-checker.ts'
-import { preset, traceOf } from '../replay/replayed-run.ts'
+} from '../../../../src/core/narrative/summary-violations.ts'
+import { checkRun } from '../../../../src/core/experiment/run-checker.ts'
+import { preset, traceOf } from '../../replay/replayed-run.ts'
 
 function run(id: string, change: Partial<Experiment> = {}) {
   const experiment = preset(id, change)
