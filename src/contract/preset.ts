@@ -3,6 +3,21 @@ import type { Language } from '../core/text/language.ts'
 
 type Translated = { readonly [language in Language]: string }
 
+/** The topics of the start screen, in display order. */
+export const presetTopics = [
+  'crashes',
+  'partitions',
+  'slow',
+  'failureDetection',
+  'disks',
+  'consistency',
+  'byzantine',
+  'locks',
+  'sharding',
+  'published',
+] as const
+export type PresetTopic = (typeof presetTopics)[number]
+
 /** The kind of a published report. Only an `outage` interrupted a service in production. */
 export const publicationKinds = ['outage', 'incident', 'test', 'bug', 'proposal'] as const
 
@@ -40,6 +55,10 @@ export interface Preset {
   readonly keywords?: { readonly [language in Language]: readonly string[] } | undefined
   /** The experiment's name in earlier releases, which their run files and links still carry. */
   readonly formerName?: string | undefined
+  /** Where the start screen lists it. The presets of earlier releases have no topic. */
+  readonly topic?: PresetTopic | undefined
+  /** Orders the presets of a topic, the lowest first. Those without a position come last. */
+  readonly position?: number | undefined
   /**
    * The verdict of a correct build: `illegal` for injected bugs and faults beyond the fault model, `unpromised` for
    * anomalies that the configuration allows.

@@ -1,9 +1,8 @@
 import { flushPromises } from '@vue/test-utils'
 import { describe, expect, test } from 'vitest'
 import type { About } from '../../src/contract/api.ts'
-import type { Preset } from '../../src/contract/preset.ts'
+import type { Preset, PresetTopic } from '../../src/contract/preset.ts'
 import PresetTopics from '../../src/renderer/screens/start/PresetTopics.vue'
-import { presetsByTopic } from '../../src/renderer/stores/library/preset-topics.ts'
 import { usePresets } from '../../src/renderer/stores/library/presets.ts'
 import { useSettings } from '../../src/renderer/stores/ui/settings.ts'
 import { fakeApp } from './fake-app.ts'
@@ -12,22 +11,28 @@ import { presetQueries } from './preset-queries.ts'
 import { experiment, state } from './samples.ts'
 import { shippedPresets } from './shipped-presets.ts'
 
-function preset(id: string, protocol: string): Preset {
+function preset(id: string, protocol: string, topic: PresetTopic, position?: number): Preset {
   const title = { en: `The ${id}`, 'zh-CN': `场景 ${id}` }
-  return { id, title, story: title, expected: 'ok', experiment: experiment({ protocol, name: id }) }
+  return {
+    id,
+    title,
+    story: title,
+    topic,
+    position,
+    expected: 'ok',
+    experiment: experiment({ protocol, name: id }),
+  }
 }
 
 const samplePresets = [
-  preset('stale-read', 'raft'),
-  preset('pbft-slow-primary', 'pbft'),
-  preset('leader-dies', 'raft'),
-  preset('paxos-duel', 'paxos'),
+  preset('stale-read', 'raft', 'consistency'),
+  preset('paxos-duel', 'paxos', 'slow'),
+  preset('leader-dies', 'raft', 'crashes'),
+  preset('pbft-slow-primary', 'pbft', 'slow', 10),
 ]
 
-test('Each preset belongs to exactly one topic', () => {
-  expect(Object.values(presetsByTopic).flat().toSorted()).toEqual(
-    shippedPresets.map(({ id }) => id).toSorted(),
-  )
+test('Every shipped preset has a topic', () => {
+  expect(shippedPresets.filter(({ topic }) => topic === undefined).map(({ id }) => id)).toEqual([])
 })
 
 describe.each(['en', 'zh-CN'] as const)('With the interface in %s', (language) => {

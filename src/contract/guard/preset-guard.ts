@@ -1,7 +1,7 @@
 import * as v from 'valibot'
-import { publicationKinds } from '../preset.ts'
+import { presetTopics, publicationKinds } from '../preset.ts'
 import { experimentGuard } from './experiment-guard.ts'
-import { choice, list, record, text, translated } from './field.ts'
+import { choice, list, record, text, translated, wholeNumber } from './field.ts'
 
 const localised = translated(text(1_000, 1))
 const keywords = list(text(100, 1), 20)
@@ -15,6 +15,8 @@ export const presetGuard = record({
   story: localised,
   keywords: v.optional(translated(keywords)),
   formerName: v.optional(text(1_000, 1)),
+  topic: v.optional(choice(presetTopics)),
+  position: v.optional(wholeNumber(0, 10_000)),
   expected: choice(['ok', 'illegal', 'unpromised']),
   experiment: experimentGuard,
   published: v.optional(

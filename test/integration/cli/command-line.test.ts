@@ -333,7 +333,16 @@ describe('faultline lists', () => {
     expect(await faultline('presets', '--json')).toBe(0)
     const presets = json<object[]>()
     expect(presets.length).toBeGreaterThanOrEqual(8)
-    expect(Object.keys(presets[0]!)).toEqual(['id', 'title', 'story', 'keywords', 'expected', 'experiment'])
+    expect(Object.keys(presets[0]!)).toEqual([
+      'id',
+      'title',
+      'story',
+      'keywords',
+      'topic',
+      'position',
+      'expected',
+      'experiment',
+    ])
     expect(await faultline('presets', '--language', 'zh-CN')).toBe(0)
     expect(printed.out).toContain('领导者宕机')
   })

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed, nextTick, ref } from 'vue'
+import { presetTopics, type PresetTopic } from '../../../contract/preset.ts'
 import { search } from '../../kit/search.ts'
 import { t } from '../../kit/text.ts'
-import { presetsFor, topicIds, type PresetTopic } from '../../stores/library/preset-topics.ts'
+import { presetsFor } from '../../stores/library/preset-topics.ts'
 import { useRunControl } from '../../stores/actions/use-run-control.ts'
 import { usePresets } from '../../stores/library/presets.ts'
 import { usePresetTexts } from '../../stores/library/use-preset-texts.ts'
@@ -72,7 +73,7 @@ function runFirst(): void {
     <p v-if="presets.presets.length === 0" class="soft none">{{ t('start.noPresets') }}</p>
     <p v-else-if="isSearching && shown.length === 0" class="soft none">{{ t('start.noneFound') }}</p>
     <ul v-if="!isSearching && openTopic === null" class="questions">
-      <li v-for="topic in topicIds" :key="topic">
+      <li v-for="topic in presetTopics" :key="topic">
         <button class="question" type="button" :data-question="topic" @click="open(topic)">
           <Icon :name="icons[topic]" />
           <span>{{ t(`question.${topic}`) }}</span>

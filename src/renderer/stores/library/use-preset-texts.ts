@@ -2,7 +2,6 @@ import type { Preset } from '../../../contract/preset.ts'
 import { findProtocolInfo } from '../../../core/protocol/protocol-info-of.ts'
 import type { SearchTexts } from '../../kit/search.ts'
 import { currentLanguage, t } from '../../kit/text.ts'
-import { presetsFor, topicIds } from './preset-topics.ts'
 
 export interface PresetTexts extends SearchTexts {
   /** The title of its protocol. */
@@ -12,10 +11,9 @@ export interface PresetTexts extends SearchTexts {
 /** Returns a preset's searchable texts. Titles and keywords match in both languages, whichever is displayed. */
 export function usePresetTexts(): (preset: Preset) => PresetTexts {
   return (preset) => {
-    const { id, title, story, keywords, formerName, expected, experiment } = preset
+    const { id, title, story, keywords, formerName, topic, expected, experiment } = preset
     const info = findProtocolInfo(experiment)
     const protocol = info === null ? experiment.protocol : t(info.title)
-    const topics = topicIds.filter((topic) => presetsFor(topic, [preset]).length > 0)
     // Interleaved, so that a keyword's position counts the same in either language.
     const ranked = Object.values(keywords ?? {})
       .flatMap((list) => [...list.entries()])
@@ -28,7 +26,7 @@ export function usePresetTexts(): (preset: Preset) => PresetTexts {
         story[currentLanguage.value],
         formerName ?? '',
         info === null ? '' : t(`family.${info.family}`),
-        ...topics.map((topic) => t(`question.${topic}`)),
+        topic === undefined ? '' : t(`question.${topic}`),
         t(`expected.${expected}`),
       ],
     }
