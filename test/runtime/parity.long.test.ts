@@ -17,28 +17,40 @@ import { isSoak } from '../soak.ts'
 import { threeSites, withSites } from '../unit/experiment/site-fixtures.ts'
 import { LiveTrial } from './live-trial.ts'
 
+const presets = readPresets(expect.unreachable)
+const experimentOf = (id: string): Experiment => presets.find((preset) => preset.id === id)!.experiment
+
 /** Presets that violate no guarantee, and the seconds to which they are shortened: enough for timeouts to expire in a fault. */
-const safe = Object.entries({
+const chosen = Object.entries({
   'leader-dies': 4,
   'two-phase-commit-coordinator-dies': 4,
   'pbft-equivocating-primary': 4,
   'minority-cut-off': 5,
-  'duelling-leaders': 4,
   'three-phase-commit-coordinator-dies': 8,
   'membership-one-bad-link': 4,
-  'publish-subscribe-log': 4,
   'lease-lock-fencing': 6,
   'paxos-minority-crash': 4,
   'dynamo-strict-quorums': 4,
   'dynamo-siblings': 4,
-  'multi-primary-crdt': 4,
   'primary-backup-synchronous': 4,
   'primary-backup-semi-synchronous': 4,
   'sharded-commit-coordinator-dies': 5,
   'consensus-lock-paused-holder': 5,
   'sharding-ring': 4,
-  'erasure-coded-degraded-reads': 4,
 })
+
+/** Every other protocol is compared by its first preset that has a fault and violates no guarantee. */
+const others = protocols
+  .filter(({ id }) => !chosen.some(([preset]) => experimentOf(preset).protocol === id))
+  .flatMap(({ id }) =>
+    presets
+      .filter(
+        ({ expected, experiment }) =>
+          experiment.protocol === id && expected === 'ok' && experiment.faults.length > 0,
+      )
+      .slice(0, 1),
+  )
+const safe = [...chosen, ...others.map(({ id }): [string, number] => [id, 4])]
 
 /** Presets with one fault, under which any progress of all clients violates a check. */
 const violating = [
@@ -46,9 +58,6 @@ const violating = [
   'multi-primary-last-writer-wins',
   'retried-transaction',
 ]
-
-const presets = readPresets(expect.unreachable)
-const experimentOf = (id: string): Experiment => presets.find((preset) => preset.id === id)!.experiment
 
 test('the soak run compares every protocol', () => {
   const compared = new Set(safe.map(([id]) => experimentOf(id).protocol))

@@ -212,3 +212,5 @@ export const latencyMsDuringFault: Count = ({
     .sort((a, b) => a - b)
   return [latencies[latencies.length >> 2]!, latencies[(3 * latencies.length) >> 2]!]
 }
+
+export const faultCount: Count = ({ experiment }) => experiment.faults.length

@@ -1,0 +1,11 @@
+import type { Lessons } from '../../unit/host/preset-lessons.ts'
+import * as count from '../../unit/host/trace-counts.ts'
+
+export const lessons: Lessons = {
+  'duelling-leaders': ['preemptions', count.noteCount('preempted'), /# times and livelocked/],
+  'paxos-with-a-traitor': [
+    'byzantineNodes',
+    count.faultCount,
+    /violated.* # of 4 nodes was Byzantine.* tolerates none/,
+  ],
+}

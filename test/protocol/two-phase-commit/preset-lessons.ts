@@ -1,0 +1,6 @@
+import type { Lessons } from '../../unit/host/preset-lessons.ts'
+import * as count from '../../unit/host/trace-counts.ts'
+
+export const lessons: Lessons = {
+  'two-phase-commit-coordinator-dies': ['inDoubtMsMax', count.inDoubtMsMax, /in doubt for up to #: .* locks/],
+}
