@@ -1,5 +1,6 @@
 import type { ProtocolInfo } from '../contract.ts'
 import { explain } from './explain.ts'
+import { keyFigures } from './key-figures.ts'
 
 export const templateInfo: ProtocolInfo = {
   id: 'template',
@@ -21,8 +22,10 @@ export const templateInfo: ProtocolInfo = {
   sessions: true,
   names: { invariant: ['T1'], mutant: ['everybody-answers', 'forgets-on-restart', 'answers-before-fsync'] },
   messages: {},
+  timers: [],
   tables: { registers: 'name', sessions: 'name' },
   log: null,
   configProblem: () => null,
   explain,
+  keyFigures,
 }
