@@ -403,8 +403,11 @@ const channelTable = {
   'histories.cancel': channel().returns<void>(),
 
   'labs.list': channel().returns<readonly LabInfo[]>(),
-  /** Returns a lab with the placeholders in its texts filled in from the student's own runs, where those exist. */
-  'labs.open': channel(['id', id]).returns<Lab>(),
+  /**
+   * Returns a lab with the placeholders in its texts filled in from the student's own runs, where those exist.
+   * `format` is the newest lab format that the caller reads, by default 2. It selects the revision of a lab without work.
+   */
+  'labs.open': channel(['id', id], parameter<number | undefined>('format', v.optional(wholeNumber(2, 1000)))).returns<Lab>(),
   /** Records an answer: an option's id, an estimated number, or the `index` of the selected operation. */
   'labs.answer': channel(
     ['id', id],
@@ -448,6 +451,8 @@ const channelTable = {
     inlineFile,
     parameter<SeedRange | undefined>('seeds', v.optional(seedRangeGuard)),
   ).returns<SubmissionGrade>(),
+  /** The current revision of a lab, followed by its earlier ones. */
+  'labs.revisions': channel(['id', id]).returns<readonly Lab[]>(),
   'labs.teacherPoints': channel().returns<StoredTeacherPoints>(),
   /** Stores a teacher's points for a free text; null removes them. */
   'labs.givePoints': channel(parameter<FreeTextId>('freeText', freeTextIdGuard), [

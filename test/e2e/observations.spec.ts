@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { studentSetting } from '../../src/contract/api.ts'
 import { factsOf } from '../../src/core/lab/facts.ts'
 import { forStudent } from '../../src/core/lab/for-student.ts'
+import { labFormat } from '../../src/core/lab/lab.ts'
 import { expectedFigures, observedQuantities } from '../../src/core/lab/observation.ts'
 import { narrate } from '../../src/core/narrative/narration.ts'
 import { protocolInfoOf } from '../../src/core/protocol/protocol-info-of.ts'
@@ -31,6 +32,7 @@ test(
     for (const lab of readLabs(console.error).map((shared) => forStudent(shared, 'Ada'))) {
       const step = lab.steps.find((candidate) => candidate.kind === 'observation')
       if (step === undefined) continue
+      await request(app, 'labs.open', lab.id, labFormat)
       const solutions = solutionsOf(readFileSync(`resources/labs/${lab.id}/lab.json`, 'utf8'), lab)
       const pass = async (id: string): Promise<string> => {
         const { experiment, against } = stepOf(lab, id, ['experiment'])

@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test'
 import { studentSetting } from '../../src/contract/api.ts'
 import { isPrediction } from '../../src/core/lab/answers.ts'
 import { forStudent } from '../../src/core/lab/for-student.ts'
-import type { Lab } from '../../src/core/lab/lab.ts'
+import { labFormat, type Lab } from '../../src/core/lab/lab.ts'
 import type { PuzzleStep } from '../../src/core/lab/puzzle.ts'
 import { studentPuzzle } from '../../src/core/puzzle/student-puzzle.ts'
 import { readLabs } from '../../src/host/labs/labs.ts'
@@ -31,6 +31,7 @@ export function builtInPuzzles(): LabPuzzle[] {
 export async function openPuzzle(page: Page, { lab, index }: LabPuzzle): Promise<void> {
   const { layout } = await request(page, 'settings.get')
   await request(page, 'settings.set', { layout: { ...layout, [studentSetting]: student } })
+  await request(page, 'labs.open', lab.id, labFormat)
   for (const step of lab.steps.slice(0, index).filter(isPrediction))
     await request(page, 'labs.answer', lab.id, step.id, 'options' in step ? step.options[0]!.id : 1)
   await page.evaluate((hash) => history.replaceState(null, '', hash), `#lab=${lab.id}`)

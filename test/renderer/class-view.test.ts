@@ -51,7 +51,7 @@ async function mountGraded(
   installApp(
     fakeApp({
       'labs.grade': async () => grade,
-      'labs.open': async () => lab,
+      'labs.revisions': async () => [lab],
       'labs.teacherPoints': async () => ({ entries, problem: null }),
       'labs.givePoints': givePoints,
     }),

@@ -9,6 +9,9 @@ import type { FaultQuantity, MeasureQuantity, NoteFilter, NoteQuantity, Quantity
 /** Markdown. A language that the lab lacks holds the text of its first language. */
 export type LocalizedText = { readonly [language in Language]: string }
 
+/** The newest format of `lab.json`. */
+export const labFormat = 3
+
 /**
  * A guided lab as read from its folder (`docs/labs.md`), with defaults filled in and its experiments ready to run.
  * Steps are done in order. Checks read recorded runs, never clicks.

@@ -1,15 +1,19 @@
 /** Observations: events and numbers that a student finds in their own run, and whether an answer matches them. */
+import { inAllLanguages } from '../text/language.ts'
 import type { LabAnswer } from './answers.ts'
 import type { Facts } from './facts.ts'
 import type { Lab, NumberFigure, ObservationStep, ObservedFigure, Operand } from './lab.ts'
-import type { RunQuantity } from './quantity.ts'
+import { shownSeconds, type RunQuantity } from './quantity.ts'
 
 /** Later answers earn nothing, so that trying one number after another does not pay. */
 export const gradedAttemptsMax = 2
 
 const separator = '; '
 
-/** An answer holds one number for each figure of the step, in order. That of an event is its exact time in seconds. */
+/**
+ * An answer holds one number for each figure of the step, in order. That of an event is its time in seconds, exact or
+ * rounded as in the event list.
+ */
 export function answerOf(numbers: readonly number[]): string {
   return numbers.join(separator)
 }
@@ -70,12 +74,12 @@ export function figureMarks(
   expected: readonly number[] | null,
 ): boolean[] {
   const numbers = numbersOf(step, answer)
-  return step.figures.map(
-    (figure, index) =>
-      numbers !== null &&
-      expected !== null &&
-      Math.abs(numbers[index]! - expected[index]!) <= toleranceOf(figure) + 1e-9,
-  )
+  return step.figures.map((figure, index) => {
+    if (numbers === null || expected === null) return false
+    const exact = expected[index]!
+    const accepted = 'event' in figure ? [exact, shownSeconds(Math.round(exact * 1e6))] : [exact]
+    return accepted.some((value) => Math.abs(numbers[index]! - value) <= toleranceOf(figure) + 1e-9)
+  })
 }
 
 export function matchesFigures(
@@ -93,6 +97,19 @@ export function figureKey({ id }: ObservationStep, index: number): string {
 
 export function observationsAbout({ steps }: Pick<Lab, 'steps'>, experiment: string): ObservationStep[] {
   return steps.filter((step) => step.kind === 'observation').filter(({ about }) => about === experiment)
+}
+
+/** For callers that read format 2, in which every figure has a `value`: that of an event is its time. */
+export function withEventTimes(lab: Lab): Lab {
+  const withTime = (figure: ObservedFigure): ObservedFigure => {
+    if (!('event' in figure)) return figure
+    const take = figure.event.take === 'last' ? 'lastAtSeconds' : 'firstAtSeconds'
+    return { ...figure, value: { ...figure.event, take }, unit: inAllLanguages(() => 's'), tolerance: 0 }
+  }
+  const steps = lab.steps.map((step) =>
+    step.kind === 'observation' ? { ...step, figures: step.figures.map(withTime) } : step,
+  )
+  return { ...lab, steps }
 }
 
 /** By default, half of the last digit on the screen: times are shown to the millisecond, and the rest as integers. */

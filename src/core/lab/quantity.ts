@@ -208,7 +208,7 @@ function noteValue(quantity: NoteQuantity, runData: LabRunData): QuantityValue {
   }
 }
 
-function shownSeconds(timeUs: number): number {
+export function shownSeconds(timeUs: number): number {
   return Math.round(timeUs / 1000) / 1000
 }
 

@@ -76,6 +76,8 @@ export interface SubmissionGrade extends Score {
   /** Absent unless the file is from a course platform. */
   readonly uploader?: Uploader
   readonly lab: string
+  /** The hash of the revision that the submission names. */
+  readonly revision: string
   readonly madeAt: string
   readonly passed: boolean
   readonly steps: readonly GradedStep[]

@@ -3,6 +3,7 @@ import { formatText } from '../text/format.ts'
 import type { LabAnswer } from '../lab/answers.ts'
 import { answerText, findQuestionStep, questionName, stepName, titleOf } from '../lab/lab-names.ts'
 import type { Lab } from '../lab/lab.ts'
+import { findRevision } from '../lab/revision.ts'
 import {
   failureReasons,
   freeTextOf,
@@ -34,7 +35,7 @@ export function classCsv(
   const text = (value: Cell[1]): string =>
     typeof value === 'object' ? formatText(value, language) : String(value)
   const joined = (sentences: readonly CatalogueText[]): string => sentences.map(text).join(' ')
-  const steps = new StepColumns(labs, language)
+  const steps = new StepColumns(inNamingOrder(labs, grades), language)
   const graded = grades.map((grade): Cell[][] => [
     resultCells([
       grade.file,
@@ -78,6 +79,20 @@ export function classCsv(
   })
   // Without a byte order mark, Excel misreads Chinese names.
   return `\uFEFF${csvText([header, ...lines].map((line) => line.map(withoutFormula)))}`
+}
+
+/**
+ * The first revision that has a step gives its columns their number and question. If a whole class worked on released
+ * revisions, those come first, so that an update does not rename the columns.
+ */
+function inNamingOrder(labs: readonly Lab[], grades: readonly SubmissionGrade[]): Lab[] {
+  const isUnused = ({ id, earlier }: Lab): boolean =>
+    earlier === undefined &&
+    grades.every(
+      ({ lab, revision }) =>
+        lab !== id || typeof findRevision(labs, id, revision)?.earlier?.release === 'string',
+    )
+  return [...labs.filter((lab) => !isUnused(lab)), ...labs.filter(isUnused)]
 }
 
 function resultCells(values: readonly Cell[1][]): Cell[] {

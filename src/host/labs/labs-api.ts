@@ -8,8 +8,8 @@ import { decodeText, fileBytesMax } from '../../contract/text-file.ts'
 import { isKey, selectedIn, type QuestionStep, type LabAnswer } from '../../core/lab/answers.ts'
 import type { Facts } from '../../core/lab/facts.ts'
 import { forStudent } from '../../core/lab/for-student.ts'
-import type { ExperimentStep, HistoryStep, Lab } from '../../core/lab/lab.ts'
-import { numbersOf } from '../../core/lab/observation.ts'
+import { labFormat, type ExperimentStep, type HistoryStep, type Lab } from '../../core/lab/lab.ts'
+import { numbersOf, withEventTimes } from '../../core/lab/observation.ts'
 import { findRevision } from '../../core/lab/revision.ts'
 import type { Language } from '../../core/text/language.ts'
 import { problemAt } from '../../core/text/catalogue-text.ts'
@@ -31,7 +31,10 @@ import { puzzlesApi, type PuzzlesApi } from './puzzles-api.ts'
 import { TeacherPointsStore } from './teacher-points-store.ts'
 
 type LabsApi = ApiSection<'labs'>
-type TeacherChannel = 'labs.grade' | 'labs.teacherPoints' | 'labs.givePoints' | 'labs.openFile'
+type TeacherChannel = 'labs.grade' | 'labs.revisions' | 'labs.teacherPoints' | 'labs.givePoints' | 'labs.openFile'
+
+/** The format that a caller reads unless it names one. Up to release 0.3.0, none could. */
+const defaultLabFormat = 2
 
 /** The host's API for the guided labs. */
 export function labsApi(
@@ -47,7 +50,7 @@ export function labsApi(
     ...studentApi(registry, progress, library),
     ...programsApi((id) => registry.find(id), progress, code),
     ...puzzlesApi(
-      (id) => registry.find(id),
+      (id) => registry.find(id, labFormat),
       () => registry.current,
       progress,
     ),
@@ -61,6 +64,8 @@ class LabRegistry {
   readonly #read: () => readonly Lab[]
   readonly #settings: () => Settings
   readonly #progress: LabProgressStore
+  /** For each lab, the newest format in which a caller has opened it. */
+  readonly #openedFormats = new Map<string, number>()
   #current: readonly Lab[] = []
   #earlier: readonly Lab[] | null = null
   #graded: readonly Lab[] | null = null
@@ -104,9 +109,19 @@ class LabRegistry {
     return [...this.#current, ...(this.#graded ??= gradedRevisions(this.#dataFolder))]
   }
 
-  /** The lab for the current student. */
-  find(id: string): Lab {
-    return forStudent(findLab(this.labs, id), this.student)
+  /**
+   * The lab for the current student. A built-in lab without work is in its newest revision of a format that its callers
+   * read, so a program that predates a format gets the steps that it was written for.
+   */
+  find(id: string, format: number = defaultLabFormat): Lab {
+    const lab = findLab(this.labs, id)
+    const opened = Math.max(format, this.#openedFormats.get(lab.id) ?? format)
+    this.#openedFormats.set(lab.id, opened)
+    const readable =
+      lab.format > opened && isShipped(lab.id) && this.#progress.revisionOf(lab.id) === null
+        ? this.revisions.find((revision) => revision.id === lab.id && revision.format <= opened)
+        : lab
+    return forStudent(readable ?? lab, this.student)
   }
 
   get student(): string {
@@ -162,10 +177,11 @@ function studentApi(
   if (revealedLabs().length > 0) publishRevealed().catch(() => undefined)
   return {
     'labs.list': async () => registry.labs.map((lab) => progress.info(lab, isShipped(lab.id))),
-    'labs.open': async (id) => {
-      const lab = registry.find(id)
+    'labs.open': async (id, format = defaultLabFormat) => {
+      const lab = registry.find(id, format)
       const facts = await runFacts.of(lab, progress.of(lab.id).runs)
-      return withFactsFilledIn(progress.isBugRevealed(lab) ? withoutSecrets(lab) : lab, facts)
+      const filled = withFactsFilledIn(progress.isBugRevealed(lab) ? withoutSecrets(lab) : lab, facts)
+      return format < lab.format ? withEventTimes(filled) : filled
     },
     'labs.answer': async (id, stepId, answer) => {
       const lab = registry.find(id)
@@ -258,6 +274,10 @@ function teacherApi(
     (store ??= new TeacherPointsStore(joinPath(dataFolder, 'teacher-points.json')))
   return {
     'labs.grade': (file, seeds) => call('grade', file, registry.gradedRevisions, seeds),
+    'labs.revisions': async (id) => {
+      const lab = findLab(registry.current, id)
+      return registry.revisions.filter((revision) => revision.id === lab.id)
+    },
     'labs.teacherPoints': async () => teacherPoints().read(),
     'labs.givePoints': async (freeText, points) => teacherPoints().set(freeText, points),
     'labs.openFile': async ({ name, content, encoding }) => {

@@ -105,7 +105,7 @@ export async function gradeSubmission(
       ...remarksOn(steps, lab),
       ...(isShipped(lab.id) ? [] : playProblems(revision, 0)),
     ]
-    return { file, student, studentId, lab: lab.id, madeAt, passed, ...totalScore(steps), steps, remarks }
+    return { file, student, studentId, lab: lab.id, revision: submission.lab.hash, madeAt, passed, ...totalScore(steps), steps, remarks }
   } finally {
     replays.close()
   }

@@ -13,19 +13,6 @@ import { releasedCopy } from '../../unit/released-fixtures.ts'
 import { startServer } from '../server-process.ts'
 import { observe, type Observations } from './interface-probe.ts'
 
-/** The watched runs that puzzles have replaced. */
-const replacedSteps = [
-  'no-answer/careful',
-  'whose-value/own',
-  'fourth-node/five',
-  'three-of-five-disks/counted',
-  'new-disk/lucky',
-  'one-phase-more/cut',
-  'r-plus-w/concurrent',
-  'holding-the-lock/expires',
-]
-const figureKeys = (...keys: string[]) => keys.map((key) => `steps.figures.${key}`)
-
 /** The differences that docs/compatibility.md lists. */
 const documented: Record<string, Observations> = {
   [firstRelease]: {
@@ -34,32 +21,7 @@ const documented: Record<string, Observations> = {
     ),
     'check @pending.edn --model register --json': ['exit=0'],
   },
-  [secondRelease]: {
-    'ids of labs': [
-      'no-answer/careful',
-      'one-phase-more/cut',
-      'fourth-node/five',
-      'three-of-five-disks/counted',
-      'new-disk/lucky',
-      'holding-the-lock/expires',
-    ],
-    'labs check @hand-ins/two-phase-commit-blocks --json': ['exit=2'],
-  },
-  '28ac5f2d': { 'ids of labs': replacedSteps },
-  '001e295a': {
-    'ids of labs': replacedSteps,
-    'labs.open ["two-phase-commit-blocks"]': figureKeys(
-      'unit',
-      'unit.en',
-      'unit.zh-CN',
-      'value',
-      'value.note',
-      'value.take',
-      'value.field',
-      'tolerance',
-    ),
-    'labs.open ["leader-dies"]': figureKeys('value.where.leads', 'value.measure'),
-  },
+  [secondRelease]: { 'labs check @hand-ins/two-phase-commit-blocks --json': ['exit=2'] },
 }
 
 test('the commands, flags, ids, JSON keys, CSV columns, exit codes and routes of every release still exist', async () => {

@@ -2,10 +2,12 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import type { FileContent } from '../../../src/contract/api.ts'
+import { labFormat, type Lab } from '../../../src/core/lab/lab.ts'
 import { findRevision, firstRelease, secondRelease } from '../../../src/core/lab/revision.ts'
 import type { Submission, SubmissionGrade } from '../../../src/core/lab/submission.ts'
+import { classCsv } from '../../../src/core/report/class-csv.ts'
 import { earlierRevisions } from '../../../src/host/labs/lab-revisions.ts'
-import { findLab, readLabs } from '../../../src/host/labs/labs.ts'
+import { findLab, readLabs, stepOf } from '../../../src/host/labs/labs.ts'
 import { gradeSubmission } from '../../../src/host/labs/submission-grading.ts'
 import { scratchFolder } from '../../unit/host/scratch-folder.ts'
 import { releasedFixtures } from '../../unit/released-files.ts'
@@ -37,7 +39,7 @@ test('work of the first release passes for learner and teacher, until the learne
   expect(grade.steps.find(({ step }) => step === 'block')).toMatchObject({ passed: true })
 
   await ask('labs.reset', id)
-  expect(await ask('labs.open', id)).toMatchObject({ hash: findLab(labs, id).hash })
+  expect(await ask('labs.open', id, labFormat)).toMatchObject({ hash: findLab(labs, id).hash })
 })
 
 test('a teacher’s edit applies to earlier submissions, while a learner finishes the revision that they began', async () => {
@@ -55,6 +57,42 @@ test('a teacher’s edit applies to earlier submissions, while a learner finishe
     remarks: expect.arrayContaining([{ key: 'lab.hand-in.older-lab', values: {} }]) as unknown,
   })
   expect(await ask('labs.open', 'four-nodes')).toMatchObject((JSON.parse(handed) as Submission).lab)
+})
+
+test('a program that names no lab format gets the steps of release 0.3.0, and the app the current ones', async () => {
+  const { ask } = await startServer(scratchFolder())
+  const released = (JSON.parse(fixture('001e295a', 'revisions.json')) as { labs: Record<string, string> }).labs
+  const current = readLabs((problem) => expect.fail(problem))
+  for (const { id, format, hash } of current.filter((lab) => lab.id in released))
+    expect(await ask('labs.open', id), id).toMatchObject({ hash: format === 2 ? hash : released[id] })
+
+  const { experiment } = stepOf(await ask<Lab>('labs.open', 'no-answer'), 'careful', ['experiment'])
+  const run = await ask<string>('runs.carryOut', experiment, null)
+  expect(await ask('labs.check', 'no-answer', 'careful', run)).toMatchObject({ passed: true })
+  const grade = await ask<SubmissionGrade>('labs.grade', await ask('labs.handIn', 'no-answer', 'student'))
+  expect(grade.steps.find(({ step }) => step === 'careful')).toMatchObject({ points: 3 })
+
+  const { hash } = await ask<Lab>('labs.open', 'leader-dies', labFormat)
+  expect(hash).toBe(findLab(current, 'leader-dies').hash)
+  const opened = await ask<Lab>('labs.open', 'leader-dies')
+  expect(opened.hash).toBe(hash)
+  expect(stepOf(opened, 'own-run', ['observation']).figures[1]).toMatchObject({
+    unit: { en: 's' },
+    value: { note: 'role', where: { leads: true }, since: 'crash', take: 'firstAtSeconds' },
+  })
+})
+
+test('the CSV columns of work for release 0.3.0 keep the step numbers of that release', async () => {
+  const hashes = (JSON.parse(fixture('001e295a', 'revisions.json')) as { labs: Record<string, string> }).labs
+  const submission = JSON.parse(fixture('001e295a', 'hand-ins/leader-dies.handin')) as Submission
+  const labs = [...readLabs((problem) => expect.fail(problem)), ...earlierRevisions(scratchFolder())]
+  const headerFor = async (hash: string): Promise<string> => {
+    const empty = { ...submission, lab: { id: 'fourth-node', hash }, answers: {}, runs: {} }
+    const grades = [await gradeSubmission('file', JSON.stringify(empty), labs)]
+    return classCsv({ grades, refused: [] }, labs, 'en').split('\n')[0]!
+  }
+  expect(await headerFor(hashes['fourth-node']!)).toMatch(/step 4 \(five\).*step 5 \(half\)/)
+  expect(await headerFor(findLab(labs, 'fourth-node').hash)).toContain('step 4 (half)')
 })
 
 test('progress of release 0.2.0 is submitted with the points that it had then', async () => {

@@ -19,6 +19,7 @@ export function grade(
     student,
     studentId,
     lab: lab.id,
+    revision: lab.hash,
     madeAt,
     passed: true,
     ...score,

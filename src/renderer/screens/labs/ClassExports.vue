@@ -38,7 +38,7 @@ async function fill(): Promise<void> {
   try {
     const gradebook = readGradebook(await readTextFile(file, fileBytesMax.gradebook))
     if ('problem' in gradebook) throw new UserError(gradebook.problem)
-    const filled = fillGradebook(gradebook, results.grades, results.labs, currentLanguage.value, {
+    const filled = fillGradebook(gradebook, results.grades, results.revisions, currentLanguage.value, {
       column: column.value.trim() || undefined,
       outOf: cellNumber(outOf.value.trim()) ?? undefined,
       lab: lab.value || undefined,
@@ -60,7 +60,7 @@ async function fill(): Promise<void> {
         @click="
           saveCsv(
             'class.csv',
-            classCsv({ grades: results.grades, refused: results.rejected }, results.labs, currentLanguage),
+            classCsv({ grades: results.grades, refused: results.rejected }, results.revisions, currentLanguage),
           )
         "
       >

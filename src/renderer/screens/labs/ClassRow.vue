@@ -27,7 +27,7 @@ const freeTexts = computed(() => grade.steps.filter((step) => freeTextOf(step) !
 const programs = computed(() => grade.steps.filter(({ source }) => source !== undefined))
 
 function questionOf({ step }: GradedStep): string {
-  return findQuestionStep(step, grade.lab, results.labs)?.question[currentLanguage.value] ?? step
+  return findQuestionStep(step, grade.lab, results.revisions)?.question[currentLanguage.value] ?? step
 }
 
 /** A resubmission does not inherit points, but the teacher need not grade the same text twice. */

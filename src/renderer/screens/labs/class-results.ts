@@ -19,8 +19,9 @@ export const useClassResults = defineStore('class-results', () => {
   const graded = shallowRef<readonly SubmissionGrade[]>([])
   const rejected = shallowRef<readonly RejectedSubmission[]>([])
   const skipped = shallowRef<readonly string[]>([])
-  /** The labs that the submissions name. */
-  const labs = shallowRef<readonly Lab[]>([])
+  /** The labs that the submissions name, each followed by its earlier revisions. */
+  const revisions = shallowRef<readonly Lab[]>([])
+  const labs = computed(() => revisions.value.filter(({ earlier }) => earlier === undefined))
   const progress = shallowRef<{ readonly done: number; readonly all: number } | null>(null)
   const stored = shallowRef<StoredTeacherPoints>({ entries: [], problem: null })
   let isStopped = false
@@ -46,7 +47,7 @@ export const useClassResults = defineStore('class-results', () => {
         else await gradeFile(file, seeds)
       }
       const ids = new Set(graded.value.map(({ lab }) => lab))
-      labs.value = await Promise.all([...ids].map((id) => host().request('labs.open', id)))
+      revisions.value = (await Promise.all([...ids].map((id) => host().request('labs.revisions', id)))).flat()
     } finally {
       progress.value = null
     }
@@ -96,5 +97,5 @@ export const useClassResults = defineStore('class-results', () => {
     await host().request('labs.givePoints', id, points)
   }
 
-  return { grades, stored, rejected, skipped, labs, progress, grade, stop, givePoints }
+  return { grades, stored, rejected, skipped, labs, revisions, progress, grade, stop, givePoints }
 })

@@ -2,7 +2,7 @@ import { defineStore } from 'pinia'
 import { computed, shallowRef } from 'vue'
 import type { LabAnswer } from '../../../core/lab/answers.ts'
 import type { FileContent } from '../../../contract/api.ts'
-import type { Lab, LabCheckResult } from '../../../core/lab/lab.ts'
+import { labFormat, type Lab, type LabCheckResult } from '../../../core/lab/lab.ts'
 import { lastReadableStep } from '../../../core/lab/spoilers.ts'
 import type { LabInfo, LabProgress, ProgramResult } from '../../../contract/lab.ts'
 import { apiClient } from '../../api/api-client.ts'
@@ -56,7 +56,7 @@ export const useLabs = defineStore('labs', () => {
 
   async function open(id: string): Promise<void> {
     opened.value = null
-    const [found] = await Promise.all([apiClient().request('labs.open', id), load()])
+    const [found] = await Promise.all([apiClient().request('labs.open', id, labFormat), load()])
     opened.value = found
   }
 
@@ -65,14 +65,14 @@ export const useLabs = defineStore('labs', () => {
     setProgress(id, await apiClient().request('labs.answer', id, step, value))
     // Once the injected bug is found, its name is shown.
     if (opened.value?.steps.some((candidate) => candidate.kind === 'question' && candidate.id === step))
-      opened.value = await apiClient().request('labs.open', id)
+      opened.value = await apiClient().request('labs.open', id, labFormat)
   }
 
   /** Submits a run in the library for a step. The explanations then refer to that run. */
   async function check(id: string, step: string, runId: string): Promise<LabCheckResult> {
     noteWork(id)
     const result = await apiClient().request('labs.check', id, step, runId)
-    const [updatedLab] = await Promise.all([apiClient().request('labs.open', id), load()])
+    const [updatedLab] = await Promise.all([apiClient().request('labs.open', id, labFormat), load()])
     if (opened.value?.id === id) opened.value = updatedLab
     return result
   }
