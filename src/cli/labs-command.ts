@@ -53,7 +53,11 @@ function labSummaries(revisions: ReturnType<typeof loadLabRevisions>): object[] 
       const all = [...current, ...released.flatMap(({ steps }) => steps)]
       const steps = all
         .filter((step) => all.find((other) => other.id === step.id) === step)
-        .map((step) => ({ id: step.id, kind: step.kind, ...(!current.includes(step) && { isRetired: true }) }))
+        .map((step) => ({
+          id: step.id,
+          kind: step.kind,
+          ...(!current.includes(step) && { isRetired: true }),
+        }))
       return { id, title, belief, summary, minutes, languages, needs, steps }
     })
 }

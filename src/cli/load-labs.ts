@@ -4,7 +4,7 @@ import type { Language } from '../core/text/language.ts'
 import { problemAt, textFor } from '../core/text/catalogue-text.ts'
 import { isFolder, pathExists, listFolder } from '../platform/node/files.ts'
 import { defaultDataFolder } from '../platform/node/folders.ts'
-import { gradedRevisions } from '../host/labs/lab-revisions.ts'
+import { earlierRevisions } from '../host/labs/lab-revisions.ts'
 import { readAllLabs, labFileName, readLab } from '../host/labs/labs.ts'
 import { warnOfSkipped } from './notice.ts'
 import type { Terminal } from './terminal.ts'
@@ -23,7 +23,7 @@ export function loadLabRevisions(
   const files = folder === undefined ? [] : labFilesIn(folder)
   // An invalid lab is an error here, because the user asked for this folder explicitly.
   const folderLabs = files.map((path) => readLab(path))
-  return [...folderLabs, ...loadLabs(terminal, language), ...gradedRevisions(defaultDataFolder(), files)]
+  return [...folderLabs, ...loadLabs(terminal, language), ...earlierRevisions(defaultDataFolder(), files)]
 }
 
 /** The lab files in the folder of one lab, or in a folder of lab folders. */

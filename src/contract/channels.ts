@@ -407,7 +407,10 @@ const channelTable = {
    * Returns a lab with the placeholders in its texts filled in from the student's own runs, where those exist.
    * `format` is the newest lab format that the caller reads, by default 2. It selects the revision of a lab without work.
    */
-  'labs.open': channel(['id', id], parameter<number | undefined>('format', v.optional(wholeNumber(2, 1000)))).returns<Lab>(),
+  'labs.open': channel(
+    ['id', id],
+    parameter<number | undefined>('format', v.optional(wholeNumber(2, 1000))),
+  ).returns<Lab>(),
   /** Records an answer: an option's id, an estimated number, or the `index` of the selected operation. */
   'labs.answer': channel(
     ['id', id],

@@ -39,7 +39,17 @@ function submission({ madeAt = '2026-01-01T00:00:00Z', text = 'Because.', points
   } as const
   const steps = [{ ...step, ...score, wasRight: null, attempts: null, run: null, items: [] }]
   const student = { student: 'Student 001', studentId: 'S001' }
-  return { ...student, ...score, file: '', lab: 'lab', madeAt, passed: true, steps, remarks: [] }
+  return {
+    ...student,
+    ...score,
+    file: '',
+    lab: 'lab',
+    revision: '',
+    madeAt,
+    passed: true,
+    steps,
+    remarks: [],
+  }
 }
 
 /** Starts a fresh app and grades one submission. */

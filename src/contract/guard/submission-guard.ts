@@ -18,6 +18,7 @@ export const submissionGuard = record({
   student: text(200, 1),
   studentId: v.exactOptional(text(200)),
   lab: record({ id, hash: text(100, 1) }),
+  tasks: v.exactOptional(mapOf(text(100, 1))),
   madeAt: text(40, 1),
   answers: storedAnswersGuard,
   attempts: attemptsGuard,

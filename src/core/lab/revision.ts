@@ -38,7 +38,8 @@ export function hasSamePoints(first: Lab, second: Lab): boolean {
   return points(first) === points(second)
 }
 
-function criteriaOf(step: LabStep): unknown[] {
+/** All that decides whether work for a step is accepted. */
+export function criteriaOf(step: LabStep): unknown[] {
   switch (step.kind) {
     case 'story':
     case 'explanation':

@@ -9,7 +9,7 @@ export type ScoredStep = Exclude<LabStep, { readonly kind: 'story' | 'explanatio
 export interface Score {
   readonly points: number
   readonly pointsMax: number
-  /** The part of `pointsMax` that belongs to free text which the teacher has not graded yet. */
+  /** The part of `pointsMax` that is not graded yet: free text, or work for a task that has changed. */
   readonly pointsPending: number
 }
 

@@ -5,6 +5,7 @@ import type { AttemptsByStep, GivenAnswer, LabAnswer } from './answers.ts'
 import type { LabCheckItem, LabStep } from './lab.ts'
 import type { StoredPlay } from './puzzle.ts'
 import type { Score } from './score.ts'
+import type { Tasks } from './tasks.ts'
 import type { Uploader } from './uploader.ts'
 
 /** One JSON file per student and lab. It holds no results: the grader computes them. */
@@ -14,6 +15,8 @@ export interface Submission {
   readonly student: string
   readonly studentId?: string
   readonly lab: { readonly id: string; readonly hash: string }
+  /** Recorded for a teacher's lab, so that a corrected key can be told from a changed task. */
+  readonly tasks?: Tasks
   /** ISO 8601, UTC. */
   readonly madeAt: string
   readonly answers: { readonly [step: string]: GivenAnswer }
@@ -106,6 +109,11 @@ export interface ClassQuestion {
 /** The messages of the failed checks in these steps. */
 export function failureReasons(steps: readonly GradedStep[]): CatalogueText[] {
   return steps.flatMap(({ items }) => items.flatMap(({ passed, sentence }) => (passed ? [] : [sentence])))
+}
+
+/** Whether a step could not be graded, because its task has changed and the former one is unknown. */
+export function awaitsFormerLab(step: GradedStep): boolean {
+  return step.pointsPending > 0 && freeTextOf(step) === null
 }
 
 /** The text that the teacher has to grade; null if the step is not an answered free-text step. */

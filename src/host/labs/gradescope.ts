@@ -79,7 +79,8 @@ function testOf(step: GradedStep, format: (sentence: CatalogueText) => string): 
       name: format(textFor('grades.gradedByTeacher', { step: step.step, pointsMax: step.pointsMax })),
       output: freeTextOf(step) ?? reasons.map(format).join('\n'),
     }
-  if (step.passed && step.points < step.pointsMax) reasons.push(textFor('grades.firstAnswerCounts'))
+  if (step.passed && step.points + step.pointsPending < step.pointsMax)
+    reasons.push(textFor('grades.firstAnswerCounts'))
   return {
     name: step.step,
     score: step.points,

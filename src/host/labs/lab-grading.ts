@@ -9,9 +9,11 @@ import { stepName } from '../../core/lab/lab-names.ts'
 import type { ExperimentStep, Lab, LabCheckItem, LabStep } from '../../core/lab/lab.ts'
 import { runMismatchProblem, defaultFreeFields } from '../../core/lab/run-match.ts'
 import { currentLabId, firstRelease, hasSameGrading } from '../../core/lab/revision.ts'
+import { withCurrentKeys } from '../../core/lab/tasks.ts'
 import type { Language } from '../../core/text/language.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import { formatText } from '../../core/text/format.ts'
+import { isFormerFile } from './lab-revisions.ts'
 import { findLab, labIds } from './labs.ts'
 import { labRun } from '../run-store/lab-run.ts'
 import { openRunFile } from '../recording/run-file.ts'
@@ -53,6 +55,7 @@ export function gradeFolder(
   const current = labId === null ? detectLab(folder, submitted, labs) : findLab(labs, labId)
   const revisions = labs
     .filter(({ id }) => id === current.id)
+    .map((lab) => (isFormerFile(lab, current) ? withCurrentKeys(lab, current) : lab))
     .filter((lab, index, all) => all.findIndex((other) => hasSameGrading(other, lab)) === index)
     .filter((lab) => submitted.every((step) => isRunOf(lab, step, folder)))
   const grades = (revisions.length > 0 ? revisions : [current]).map((lab) => ({

@@ -28,39 +28,44 @@ const folderName = 'lab-revisions'
  */
 const ignore = (): void => undefined
 
-/** The revisions that a learner may have begun: those of the releases, and the archived ones of teachers' labs. */
-export function earlierRevisions(dataFolder: string): Lab[] {
+/**
+ * The labs of every release, newest first, and the former files of teachers' labs, whose `earlier.release` is null.
+ * A teacher's file is read once per release, since it inherits that release's presets. `files` replace the labs in the
+ * data folder, which then count as former files.
+ */
+export function earlierRevisions(dataFolder: string, files: readonly string[] = []): Lab[] {
   const archive = joinPath(dataFolder, folderName)
   const archived = (isFolder(archive) ? listFolder(archive) : []).map((name) => joinPath(archive, name))
-  const readOwn = (presets: Preset[]): Lab[] =>
-    [teacherLabsFolder(dataFolder), ...archived].flatMap((folder) => readLabs(ignore, folder, presets))
-  const own = readOwn(readPresets(ignore)).map((lab): Lab => ({ ...lab, earlier: { release: null } }))
-  return [...own, ...revisionsOfReleases(readOwn)]
-}
-
-/**
- * The earlier revisions that grading uses. They leave out the archive, so that a grade depends only on the teacher's
- * current file. `files` take precedence over the labs in the data folder.
- */
-export function gradedRevisions(dataFolder: string, files: readonly string[] = []): Lab[] {
   const given = files.map((path) => baseNameOf(joinPath(path, '..')))
-  return revisionsOfReleases((presets) => [
-    ...files.flatMap((path) => readLabOrNothing(path, ignore, presets)),
-    ...readLabs(ignore, teacherLabsFolder(dataFolder), presets).filter(({ id }) => !given.includes(id)),
-  ])
-}
-
-/** The labs of every release, newest first. A teacher's lab is read once per release, since it inherits its presets. */
-function revisionsOfReleases(readOwn: (presets: Preset[]) => Lab[]): Lab[] {
+  const readOwn = (presets: Preset[]): { current: Lab[]; former: Lab[] } => {
+    const installed = readLabs(ignore, teacherLabsFolder(dataFolder), presets)
+    const replaced = installed.filter(({ id }) => given.includes(id))
+    return {
+      current: [
+        ...files.flatMap((path) => readLabOrNothing(path, ignore, presets)),
+        ...installed.filter((lab) => !replaced.includes(lab)),
+      ],
+      former: [...replaced, ...archived.flatMap((folder) => readLabs(ignore, folder, presets))],
+    }
+  }
   const builtInFolders = [joinPath(resourcesFolder, 'labs')]
   let presets = readPresets(ignore)
-  return releases.flatMap((release) => {
+  const formerFiles = readOwn(presets).former
+  const released = releases.flatMap((release) => {
     presets = presetsOfRelease(release, presets)
     builtInFolders.unshift(joinPath(resourcesFolder, folderName, release, 'labs'))
     const builtIn = builtInFolders.flatMap((folder) => readLabs(ignore, folder, presets))
     const labs = uniqueById(builtIn.map((lab) => ({ ...lab, id: currentLabId(lab.id) })))
-    return [...labs, ...readOwn(presets)].map((lab) => ({ ...lab, earlier: { release } }))
+    const { current, former } = readOwn(presets)
+    formerFiles.push(...former)
+    return [...labs, ...current].map((lab) => ({ ...lab, earlier: { release } }))
   })
+  return [...released, ...formerFiles.map((lab) => ({ ...lab, earlier: { release: null } }))]
+}
+
+/** Whether a revision of a teacher's lab is another file than the current one. */
+export function isFormerFile(revision: Lab, current: Lab): boolean {
+  return revision !== current && !isShipped(current.id) && typeof revision.earlier?.release !== 'string'
 }
 
 /**
@@ -77,7 +82,7 @@ export function presetsOfRelease(release: string, later: readonly Preset[]): Pre
   return uniqueById([...(isFolder(folder) ? readPresets(ignore, folder) : []), ...later])
 }
 
-/** Copies a teacher's lab, so that a learner can finish this revision after the lab is edited. */
+/** Copies a teacher's lab, so that work for this revision can be finished and graded after the lab is edited. */
 export function archiveTeacherLab({ id, hash, steps, images = {} }: Lab, dataFolder: string): void {
   const [from, to] = [joinPath(teacherLabsFolder(dataFolder), id), joinPath(dataFolder, folderName, hash, id)]
   if (pathExists(joinPath(to, labFileName))) return

@@ -23,7 +23,7 @@ import { isCorrectAnswer, checkedHistory } from './lab-history.ts'
 import { submissionFile } from './submission.ts'
 import { answerObservation, recheckObservations } from './lab-observations.ts'
 import { LabProgressStore } from './lab-progress.ts'
-import { archiveTeacherLab, earlierRevisions, gradedRevisions, isGradedAsCurrent } from './lab-revisions.ts'
+import { archiveTeacherLab, earlierRevisions, isGradedAsCurrent } from './lab-revisions.ts'
 import { findLab, isShipped, installLab, stepOf } from './labs.ts'
 import { programsApi, type ProgramsApi } from './programs-api.ts'
 import { exportProgress, importProgress } from './progress-backup.ts'
@@ -31,7 +31,12 @@ import { puzzlesApi, type PuzzlesApi } from './puzzles-api.ts'
 import { TeacherPointsStore } from './teacher-points-store.ts'
 
 type LabsApi = ApiSection<'labs'>
-type TeacherChannel = 'labs.grade' | 'labs.revisions' | 'labs.teacherPoints' | 'labs.givePoints' | 'labs.openFile'
+type TeacherChannel =
+  | 'labs.grade'
+  | 'labs.revisions'
+  | 'labs.teacherPoints'
+  | 'labs.givePoints'
+  | 'labs.openFile'
 
 /** The format that a caller reads unless it names one. Up to release 0.3.0, none could. */
 const defaultLabFormat = 2
@@ -68,7 +73,6 @@ class LabRegistry {
   readonly #openedFormats = new Map<string, number>()
   #current: readonly Lab[] = []
   #earlier: readonly Lab[] | null = null
-  #graded: readonly Lab[] | null = null
 
   constructor(
     dataFolder: string,
@@ -105,10 +109,6 @@ class LabRegistry {
     return [...this.#current, ...(this.#earlier ??= earlierRevisions(this.#dataFolder))]
   }
 
-  get gradedRevisions(): Lab[] {
-    return [...this.#current, ...(this.#graded ??= gradedRevisions(this.#dataFolder))]
-  }
-
   /**
    * The lab for the current student. A built-in lab without work is in its newest revision of a format that its callers
    * read, so a program that predates a format gets the steps that it was written for.
@@ -141,7 +141,6 @@ class LabRegistry {
   #load(): void {
     this.#current = this.#read()
     this.#earlier = null
-    this.#graded = null
     try {
       for (const lab of this.#current) if (!isShipped(lab.id)) archiveTeacherLab(lab, this.#dataFolder)
     } catch (error) {
@@ -273,7 +272,7 @@ function teacherApi(
   const teacherPoints = (): TeacherPointsStore =>
     (store ??= new TeacherPointsStore(joinPath(dataFolder, 'teacher-points.json')))
   return {
-    'labs.grade': (file, seeds) => call('grade', file, registry.gradedRevisions, seeds),
+    'labs.grade': (file, seeds) => call('grade', file, registry.revisions, seeds),
     'labs.revisions': async (id) => {
       const lab = findLab(registry.current, id)
       return registry.revisions.filter((revision) => revision.id === lab.id)

@@ -6,7 +6,16 @@ import { submissionGuard } from '../../contract/guard/submission-guard.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { submissionKind } from '../../contract/submission-file.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
-import { isClose, isKey, type QuestionStep, type LabAnswer } from '../../core/lab/answers.ts'
+import {
+  isClose,
+  isKey,
+  noAttempts,
+  selectedIn,
+  type Attempts,
+  type GivenAnswer,
+  type QuestionStep,
+  type LabAnswer,
+} from '../../core/lab/answers.ts'
 import { evaluateStep } from '../../core/lab/evaluate.ts'
 import { factsOf, parseFactReference } from '../../core/lab/facts.ts'
 import { forStudent } from '../../core/lab/for-student.ts'
@@ -22,6 +31,7 @@ import type {
 } from '../../core/lab/lab.ts'
 import {
   expectedFigures,
+  figureKey,
   figureMarks,
   matchesFigures,
   observedQuantities,
@@ -29,8 +39,17 @@ import {
 import { runMismatchProblem } from '../../core/lab/run-match.ts'
 import { seedsProblem, type SeedRange } from '../../core/lab/program.ts'
 import { findRevision, firstRelease } from '../../core/lab/revision.ts'
-import { figuresScore, isScored, stepScore, totalScore } from '../../core/lab/score.ts'
+import {
+  figuresScore,
+  isScored,
+  roundedPoints,
+  stepScore,
+  totalScore,
+  type Score,
+  type ScoredStep,
+} from '../../core/lab/score.ts'
 import type { GradedStep, Submission, SubmissionGrade, SubmittedRun } from '../../core/lab/submission.ts'
+import { tasksOf, withCurrentKeys } from '../../core/lab/tasks.ts'
 import type { PuzzleStep } from '../../core/lab/puzzle.ts'
 import { playProblems } from '../../core/puzzle/puzzle-problem.ts'
 import { puzzleResult } from '../../core/puzzle/puzzle-result.ts'
@@ -39,7 +58,7 @@ import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogu
 import { recordedExperiment } from '../recording/recording-guard.ts'
 import { parseJson, TruncatedJson } from '../user-json.ts'
 import { isCorrectAnswer, checkedHistory } from './lab-history.ts'
-import { isGradedAsCurrent } from './lab-revisions.ts'
+import { isFormerFile, isGradedAsCurrent } from './lab-revisions.ts'
 import { findLab, isShipped, stepOf } from './labs.ts'
 import { testProgram } from './program-test.ts'
 import { SubmissionReplays, type SubmissionReplay } from './submission-replays.ts'
@@ -83,39 +102,97 @@ export async function gradeSubmission(
   const problem = seeds === undefined ? null : seedsProblem(seeds)
   if (problem !== null) throw new UserError(problem)
   const submission = parseSubmission(text)
-  const revisions = applicableRevisions(findLab(labs, submission.lab.id), labs)
+  const current = findLab(labs, submission.lab.id)
+  const { id } = current
+  const revisions = labs.filter((lab) => lab.id === id && !isFormerFile(lab, current))
   const { revision, remarks: revisionRemarks } = revisionFor(submission, revisions)
   const lab = forStudent(revision, submission.student)
   const replays = new SubmissionReplays(submission, signal)
   try {
-    const isEdited = findRevision(revisions, lab.id, submission.lab.hash) === undefined
-    const work = { lab, submission, replays, isEdited }
-    const steps: GradedStep[] = []
-    for (const step of lab.steps.filter(isScored))
-      if (step.kind === 'puzzle') steps.push(gradePuzzle(step, work))
-      else if (step.kind === 'programming')
-        steps.push(await gradeProgram({ ...step, seeds: seeds ?? step.seeds }, work, signal))
-      else
-        steps.push(await (step.kind === 'experiment' ? gradeExperiment(step, work) : gradeAnswer(step, work)))
+    const isEdited = findRevision(revisions, id, submission.lab.hash) === undefined
+    const work = { lab, submission, replays, isEdited, signal, seeds }
+    const { steps, remarks: editRemarks } =
+      isEdited && !isShipped(id)
+        ? await gradeAfterEdit(work, findRevision(labs, id, submission.lab.hash))
+        : { steps: await gradeSteps(work), remarks: [] }
     const { student, madeAt } = submission
     const studentId = submission.studentId?.trim() || null
     const passed = steps.every((step) => step.passed)
     const remarks = [
       ...revisionRemarks,
+      ...editRemarks,
       ...remarksOn(steps, lab),
       ...(isShipped(lab.id) ? [] : playProblems(revision, 0)),
     ]
-    return { file, student, studentId, lab: lab.id, revision: submission.lab.hash, madeAt, passed, ...totalScore(steps), steps, remarks }
+    return {
+      file,
+      student,
+      studentId,
+      lab: lab.id,
+      revision: submission.lab.hash,
+      madeAt,
+      passed,
+      ...totalScore(steps),
+      steps,
+      remarks,
+    }
   } finally {
     replays.close()
   }
 }
 
-/** Of a teacher's lab, only the current file counts, also as read with the presets of each release. */
-function applicableRevisions(current: Lab, labs: readonly Lab[]): Lab[] {
-  const revisions = labs.filter(({ id }) => id === current.id)
-  if (isShipped(current.id)) return revisions
-  return revisions.filter((lab) => lab === current || typeof lab.earlier?.release === 'string')
+async function gradeSteps(work: StudentWork): Promise<GradedStep[]> {
+  const steps: GradedStep[] = []
+  for (const step of work.lab.steps.filter(isScored)) steps.push(await gradeStep(step, work))
+  return steps
+}
+
+async function gradeStep(step: ScoredStep, work: StudentWork): Promise<GradedStep> {
+  if (step.kind === 'puzzle') return gradePuzzle(step, work)
+  if (step.kind === 'programming') return gradeProgram({ ...step, seeds: work.seeds ?? step.seeds }, work)
+  return step.kind === 'experiment' ? gradeExperiment(step, work) : gradeAnswer(step, work)
+}
+
+/**
+ * Grades work for a teacher's lab that has been edited since. Points that the current file withholds for a changed task
+ * are decided by the former file, or else stay pending. So a missing former file never changes a decided point.
+ */
+async function gradeAfterEdit(
+  work: StudentWork,
+  formerFile: Lab | undefined,
+): Promise<Pick<SubmissionGrade, 'steps' | 'remarks'>> {
+  const { lab, submission } = work
+  const former = formerFile === undefined ? null : forStudent(formerFile, submission.student)
+  const [tasks, asked] = [tasksOf(lab), former === null ? submission.tasks : tasksOf(former)]
+  const rekeyed = former === null ? null : withCurrentKeys(former, lab)
+  const steps: GradedStep[] = []
+  const remarks: CatalogueText[] = []
+  for (const graded of await gradeSteps(work)) {
+    const name = stepName(lab, graded.step)
+    const withheld = roundedPoints(graded.pointsMax - graded.points - graded.pointsPending)
+    const mayHaveChanged =
+      asked === undefined ? !isDecidedByKey(graded, lab) : asked[graded.step] !== tasks[graded.step]
+    const formerStep = rekeyed?.steps.filter(isScored).find(({ id }) => id === graded.step)
+    if (!mayHaveChanged || (graded.passed && withheld === 0)) steps.push(graded)
+    else if (rekeyed === null) {
+      const sentence = textFor('grades.needsFormerLab', { name, revision: submission.lab.hash })
+      steps.push({ ...graded, pointsPending: withheld, items: [failedItem(sentence)] })
+    } else if (formerStep === undefined) remarks.push(textFor('grades.stepAddedSince', { name }))
+    else {
+      const regraded = await gradeStep(formerStep, { ...work, lab: rekeyed })
+      steps.push(regraded.points >= graded.points ? regraded : graded)
+      if (regraded.points >= graded.points) remarks.push(textFor('grades.gradedByFormerTask', { name }))
+    }
+  }
+  if (steps.length === 0) throw new UserError(textFor('grades.noStepInCommon'))
+  return { steps, remarks }
+}
+
+/** For submissions that record no tasks: whether the work is a passed step, or an answer that the key can decide. */
+function isDecidedByKey({ step: id, passed, answer }: GradedStep, { steps }: Lab): boolean {
+  const step = steps.find((candidate) => candidate.id === id)!
+  if (answer === null || !('options' in step)) return passed || (answer !== null && step.kind === 'number')
+  return selectedIn(answer.first ?? answer.last).every((option) => step.options.some((o) => o.id === option))
 }
 
 /** The released revision that a submission was done for, or else the current one, as after a teacher's correction. */
@@ -161,7 +238,7 @@ function remarksOn(steps: readonly GradedStep[], lab: Lab): CatalogueText[] {
   })
 }
 
-interface StudentWork {
+interface StudentWork extends SubmissionOptions {
   readonly lab: Lab
   readonly submission: Submission
   readonly replays: SubmissionReplays
@@ -178,13 +255,13 @@ async function gradeAnswer(step: QuestionStep, work: StudentWork): Promise<Grade
   const mustBeRight = ['question', 'number', 'history', 'observation'].includes(step.kind)
   const wasRight = isCorrect === null || first === null ? null : isCorrect(first)
   const isLastRight = answer !== null && isCorrect?.(answer.last) === true
-  // Under a wrong key, a student had to abandon a right first answer, and the recorded pass means nothing.
-  const isRekeyed = work.isEdited && mustBeRight && step.kind !== 'observation'
+  // Under a wrong key, a student had to abandon a right first answer.
+  const isRekeyed = work.isEdited && mustBeRight
   const passed = answer !== null && (!mustBeRight || isLastRight || (isRekeyed && wasRight === true))
   const counted = work.submission.attempts?.[step.id]
   const attempts =
     isRekeyed && counted !== undefined
-      ? { ...counted, passedAt: isLastRight ? (counted.passedAt === 2 ? 2 : counted.count) : null }
+      ? rekeyedAttempts(step, counted, wasRight === true, isLastRight)
       : counted
   const isRight = step.kind === 'estimate' ? await isCloseEstimate(step, first, work) : wasRight === true
   const name = stepName(work.lab, step.id)
@@ -195,7 +272,7 @@ async function gradeAnswer(step: QuestionStep, work: StudentWork): Promise<Grade
     kind: step.kind,
     passed,
     ...(step.kind === 'observation' && step.isMarkedByFigure
-      ? figuresScore(step, figureMarks(step, answer?.last ?? '', figures), work.submission.attempts)
+      ? scoreByFigure(step, answer, figures, work)
       : stepScore(step, { isRight, passed, attempts: answer === null ? undefined : attempts })),
     answer,
     wasRight,
@@ -203,6 +280,36 @@ async function gradeAnswer(step: QuestionStep, work: StudentWork): Promise<Grade
     run: null,
     items: passed ? [] : [failedItem(reason)],
   }
+}
+
+/** The attempts under a key that may have been corrected since they were counted. Only the first and last are known. */
+function rekeyedAttempts(
+  { kind }: QuestionStep,
+  { count, passedAt }: Attempts,
+  isFirstRight: boolean,
+  isLastRight: boolean,
+): Attempts {
+  // An observation's first answer may have been right for a run that the student has since replaced.
+  if (isFirstRight || (kind === 'observation' && isLastRight && passedAt === 1)) return { count, passedAt: 1 }
+  if (isLastRight) return { count, passedAt: passedAt === 2 ? 2 : count }
+  return { count, passedAt: passedAt === count ? null : passedAt }
+}
+
+function scoreByFigure(
+  step: ObservationStep,
+  answer: GivenAnswer | null,
+  figures: readonly number[] | null,
+  { submission, isEdited }: StudentWork,
+): Score {
+  const last = figureMarks(step, answer?.last ?? '', figures)
+  if (!isEdited) return figuresScore(step, last, submission.attempts)
+  const first = figureMarks(step, answer?.first ?? '', figures)
+  const attempts = last.map((isRight, index): [string, Attempts] => {
+    const key = figureKey(step, index)
+    return [key, rekeyedAttempts(step, submission.attempts?.[key] ?? noAttempts, first[index]!, isRight)]
+  })
+  const marks = last.map((isRight, index) => isRight || first[index]!)
+  return figuresScore(step, marks, Object.fromEntries(attempts))
 }
 
 /** Returns a predicate for the correct answers to a step, or null if the step has no right or wrong answer. */
@@ -272,16 +379,12 @@ function gradePuzzle(step: PuzzleStep, { lab, submission }: StudentWork): Graded
   }
 }
 
-async function gradeProgram(
-  step: ProgrammingStep,
-  work: StudentWork,
-  signal: AbortSignal | undefined,
-): Promise<GradedStep> {
+async function gradeProgram(step: ProgrammingStep, work: StudentWork): Promise<GradedStep> {
   const name = stepName(work.lab, step.id)
   const source = work.submission.programs?.[step.id]
   if (typeof source !== 'string')
     return checkedStep(step, { run: null, items: [failedItem(textFor('labProgram.noCode', { name }))] }, work)
-  const result = await testProgram(step, source, { signal })
+  const result = await testProgram(step, source, { signal: work.signal })
   const items = [{ ...result, sentence: problemAt(name, result.sentence) }]
   return {
     ...checkedStep(step, { run: null, items }, work),

@@ -4,11 +4,13 @@ import { UserError } from '../../contract/user-error.ts'
 import { submissionExtension, submissionKind } from '../../contract/submission-file.ts'
 import type { SubmittedRun, Submission } from '../../core/lab/submission.ts'
 import type { Lab } from '../../core/lab/lab.ts'
+import { tasksOf } from '../../core/lab/tasks.ts'
 import { winProblem } from '../../core/puzzle/puzzle-result.ts'
 import { studentPuzzle } from '../../core/puzzle/student-puzzle.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import type { LibraryThread } from '../run-store/library-thread.ts'
 import { safeFileName } from '../run-store/safe-file-name.ts'
+import { isShipped } from './labs.ts'
 
 /** A student's answers, runs and code for a lab, as one file. An empty `studentId` is left out. */
 export async function submissionFile(
@@ -50,6 +52,7 @@ export async function submissionFile(
     student,
     ...(studentId === '' ? {} : { studentId }),
     lab: { id: lab.id, hash: lab.hash },
+    ...(isShipped(lab.id) ? {} : { tasks: tasksOf(lab) }),
     madeAt: new Date().toISOString(),
     answers,
     ...(attempts === undefined ? {} : { attempts }),

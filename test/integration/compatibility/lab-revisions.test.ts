@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import type { FileContent } from '../../../src/contract/api.ts'
+import { studentSetting, type FileContent } from '../../../src/contract/api.ts'
 import { labFormat, type Lab } from '../../../src/core/lab/lab.ts'
 import { findRevision, firstRelease, secondRelease } from '../../../src/core/lab/revision.ts'
 import type { Submission, SubmissionGrade } from '../../../src/core/lab/submission.ts'
@@ -42,7 +42,7 @@ test('work of the first release passes for learner and teacher, until the learne
   expect(await ask('labs.open', id, labFormat)).toMatchObject({ hash: findLab(labs, id).hash })
 })
 
-test('a teacher’s edit applies to earlier submissions, while a learner finishes the revision that they began', async () => {
+test('a teacher’s stricter check spares earlier submissions, and a learner finishes the revision that they began', async () => {
   const { ask } = await startServer(releasedCopy(secondRelease, 'data'))
   await ask('labs.answer', 'four-nodes', 'how-many', 'one')
   // Only its wording changes, so the learner sees the corrected lab.
@@ -53,7 +53,7 @@ test('a teacher’s edit applies to earlier submissions, while a learner finishe
   await ask('labs.openFile', asFile(harder))
   const handed = fixture(secondRelease, 'hand-ins/four-nodes.handin')
   expect(await ask('labs.grade', asFile(handed))).toMatchObject({
-    passed: false,
+    passed: true,
     remarks: expect.arrayContaining([{ key: 'lab.hand-in.older-lab', values: {} }]) as unknown,
   })
   expect(await ask('labs.open', 'four-nodes')).toMatchObject((JSON.parse(handed) as Submission).lab)
@@ -61,16 +61,20 @@ test('a teacher’s edit applies to earlier submissions, while a learner finishe
 
 test('a program that names no lab format gets the steps of release 0.3.0, and the app the current ones', async () => {
   const { ask } = await startServer(scratchFolder())
-  const released = (JSON.parse(fixture('001e295a', 'revisions.json')) as { labs: Record<string, string> }).labs
+  const released = (JSON.parse(fixture('001e295a', 'revisions.json')) as { labs: Record<string, string> })
+    .labs
   const current = readLabs((problem) => expect.fail(problem))
   for (const { id, format, hash } of current.filter((lab) => lab.id in released))
     expect(await ask('labs.open', id), id).toMatchObject({ hash: format === 2 ? hash : released[id] })
 
-  const { experiment } = stepOf(await ask<Lab>('labs.open', 'no-answer'), 'careful', ['experiment'])
-  const run = await ask<string>('runs.carryOut', experiment, null)
-  expect(await ask('labs.check', 'no-answer', 'careful', run)).toMatchObject({ passed: true })
+  await ask('settings.set', { layout: { [studentSetting]: 'student' } })
+  const lab = await ask<Lab>('labs.open', 'no-answer')
+  for (const step of ['forgetful', 'careful']) {
+    const run = await ask<string>('runs.carryOut', stepOf(lab, step, ['experiment']).experiment, null)
+    expect(await ask('labs.check', lab.id, step, run), step).toMatchObject({ passed: true })
+  }
   const grade = await ask<SubmissionGrade>('labs.grade', await ask('labs.handIn', 'no-answer', 'student'))
-  expect(grade.steps.find(({ step }) => step === 'careful')).toMatchObject({ points: 3 })
+  expect(grade.steps.find(({ step }) => step === 'careful')).toMatchObject({ passed: true })
 
   const { hash } = await ask<Lab>('labs.open', 'leader-dies', labFormat)
   expect(hash).toBe(findLab(current, 'leader-dies').hash)

@@ -1,8 +1,12 @@
-import { expect, test } from 'vitest'
-import { archiveTeacherLab, gradedRevisions } from '../../../src/host/labs/lab-revisions.ts'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, test } from 'vitest'
+import { archiveTeacherLab, earlierRevisions } from '../../../src/host/labs/lab-revisions.ts'
 import { installLab } from '../../../src/host/labs/labs.ts'
 import { gradeSubmission } from '../../../src/host/labs/submission-grading.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
+import { fill } from './filled-gradebook.ts'
+import { completeLab, lab, labFolder, perfectPlan, type StudentPlan } from './generated-submissions.ts'
 
 const text = { en: 'Text' }
 
@@ -36,7 +40,7 @@ test('a corrected key and weight apply to earlier submissions, although the wron
   const data = scratchFolder()
   const wrong = installLab(labFile('a', 2), data)
   archiveTeacherLab(wrong, data)
-  const labs = [installLab(labFile('b', 6), data), ...gradedRevisions(data)]
+  const labs = [installLab(labFile('b', 6), data), ...earlierRevisions(data)]
   const grade = async (first: string, last: string, count: number, passedAt: number | null) => {
     const submission = {
       kind: 'faultline-hand-in',
@@ -57,4 +61,84 @@ test('a corrected key and weight apply to earlier submissions, although the wron
   expect(await grade('c', 'b', 2, null)).toEqual([3, true])
   expect(await grade('a', 'a', 1, 1)).toEqual([0, false])
   expect(await grade('c', 'a', 2, 2)).toEqual([0, false])
+})
+
+describe('an edited lab', () => {
+  const original = readFileSync(join(labFolder, 'lab.json'), 'utf8')
+  type Edit = readonly [from: string, to: string]
+  const moreNodes: Edit = ['"nodes": 3', '"nodes": 5']
+  const stricterCheck: Edit = ['"fault": "crash" }', '"fault": "partition" }']
+  const heavierRun: Edit = ['"points": 4', '"points": 10']
+  const addedStep: Edit = [
+    '{ "kind": "free-text"',
+    '{ "kind": "number", "id": "new", "question": { "en": "?" }, "correct": 2 }, { "kind": "free-text"',
+  ]
+
+  async function gradeAfter(
+    edits: readonly Edit[],
+    { isArchived = false, plan = {} as Partial<StudentPlan>, hasTasks = true },
+  ) {
+    const data = scratchFolder()
+    if (isArchived) archiveTeacherLab(installLab(original, data), data)
+    const edited = installLab(
+      edits.reduce((file, [from, to]) => file.replace(from, to), original),
+      data,
+    )
+    expect(edited.hash).not.toBe(lab.hash)
+    const submission = JSON.parse((await completeLab({ ...perfectPlan, ...plan })).content) as object
+    const content = JSON.stringify({ ...submission, ...(!hasTasks && { tasks: undefined }) })
+    const revisions = isArchived ? earlierRevisions(data) : []
+    return gradeSubmission('a.handin', content, [edited, ...revisions])
+  }
+
+  // Unedited, the work earns 1 + 1 + 4 + 2 of 13 points, and 5 for free text are pending.
+  test.each([
+    ['experiment', moreNodes],
+    ['check', stricterCheck],
+  ])('with another %s passes earlier work, at the current weight', async (_, edit) => {
+    expect(await gradeAfter([edit, heavierRun], { isArchived: true })).toMatchObject({
+      passed: true,
+      points: 14,
+      pointsMax: 19,
+      pointsPending: 5,
+    })
+  })
+
+  test.each([true, false])(
+    'without its former file leaves a changed step pending, and out of the gradebook (tasks recorded: %s)',
+    async (hasTasks) => {
+      const grade = await gradeAfter([stricterCheck], { hasTasks })
+      expect(grade).toMatchObject({ points: 4, pointsPending: 9 })
+      expect(grade.steps[2]!.items).toMatchObject([{ sentence: { key: 'grades.needsFormerLab' } }])
+      const gradebook = 'Student,ID,SIS User ID,graded (1)\nPoints Possible,,,13\nStudent 001,1,S001,\n'
+      expect(fill(gradebook, grade)).toMatchObject({
+        text: gradebook,
+        problems: [expect.stringContaining('former file')],
+      })
+    },
+  )
+
+  test.each([true, false])('fails a run for an unchanged task (archived: %s)', async (isArchived) => {
+    const grade = await gradeAfter([heavierRun], { isArchived, plan: { crashes: false } })
+    expect(grade.steps[2]).toMatchObject({ passed: false, points: 0, pointsPending: 0 })
+  })
+
+  test('does not count a step that the student was never asked', async () => {
+    expect(await gradeAfter([addedStep], { isArchived: true })).toMatchObject({ passed: true, pointsMax: 13 })
+    expect(await gradeAfter([addedStep], {})).toMatchObject({ pointsMax: 15, pointsPending: 7 })
+  })
+
+  test('with another option still applies the corrected key', async () => {
+    const edits: Edit[] = [
+      ['{ "id": "no",', '{ "id": "maybe", "text": { "en": "Maybe" } }, { "id": "no",'],
+      ['"correct": "yes"', '"correct": "no"'],
+    ]
+    for (const [prediction, points] of [
+      ['yes', 0],
+      ['no', 1],
+    ] as const)
+      expect((await gradeAfter(edits, { isArchived: true, plan: { prediction } })).steps[0]).toMatchObject({
+        points,
+      })
+  })
 })

@@ -176,6 +176,25 @@ describe('in format 3', () => {
     expect([ada.shownPoints(), await gradedPoints(await ada.submit(), marked)]).toEqual([points, points])
   })
 
+  test('an event may be given by its time in the event list', async () => {
+    const ada = begin('Ada', marked)
+    await ada.check('Ada')
+    const { marks } = await ada.answer(
+      rightNumbers()
+        .map((number) => number.toFixed(3))
+        .join('; '),
+    )
+    expect(marks?.[step.id]).toEqual([true, true, true])
+  })
+
+  test('a corrected figure gives the points for a right answer that the wrong key rejected', async () => {
+    const wrongKey = parse(JSON.stringify({ ...file, format: 3, steps }).replace('"per":2', '"per":4'))
+    const ada = begin('Ada', wrongKey)
+    await ada.check('Ada')
+    await ada.answer(rightNumbers().join('; '))
+    expect([ada.shownPoints(), await gradedPoints(await ada.submit(), marked)]).toEqual([4, 6])
+  })
+
   test('a new run takes the marks from figures that no longer fit, though the step was not passed', async () => {
     const ada = begin('Ada', marked)
     await ada.check('Ada')

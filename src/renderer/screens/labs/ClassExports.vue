@@ -60,7 +60,11 @@ async function fill(): Promise<void> {
         @click="
           saveCsv(
             'class.csv',
-            classCsv({ grades: results.grades, refused: results.rejected }, results.revisions, currentLanguage),
+            classCsv(
+              { grades: results.grades, refused: results.rejected },
+              results.revisions,
+              currentLanguage,
+            ),
           )
         "
       >
