@@ -1,5 +1,6 @@
 /**
- * Runs the `faultline ...` lines in the fenced code blocks of a page against the installed tarball.
+ * Runs the `faultline ...` lines in the fenced code blocks of a page against the installed tarball, and compares
+ * the output that the page shows with the real one.
  *
  * - The commands of a page run in order, through `sh`, in one new folder. It starts with the files that a reader would
  *   bring: test/inputs/documented, a link to `resources`, the lab `my-lab`, and submissions in `class` and `submissions.zip`.
@@ -9,8 +10,26 @@
  *   This is also required of a command with a pipe or a shell variable.
  * - A code block becomes a file if the paragraph before it ends with a colon and its last code span is the name of a
  *   .json, .jsonl, .edn, .csv, .mjs or .ts file. Save this as `race.json`:
+ *   A `diff` block changes the file that an earlier block saved.
+ * - A `text` block is an excerpt of what the last command above it printed. So is any other block that is not source
+ *   code, commands or a file. A line `…` stands for any lines, and `…` within a line for any part of it. All white
+ *   space is equal. These words may follow `text`:
+ *   - `varies 452 1.3`: these figures stand for any number.
+ *   - `not-run`: the command above is only parsed, so there is nothing to compare with.
+ *   - `not-output`: Faultline does not print this. It is a log format, for example.
+ * - A translation runs after its original, in the same folder. Of the original's commands, it repeats only those whose
+ *   output it shows, usually with `--language`.
  */
-import { chmodSync, cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
+import {
+  chmodSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { zipSync } from 'fflate'
@@ -18,13 +37,25 @@ import { commandsOf, helpGroups } from '../../src/cli/command-help.ts'
 import type * as CommandLine from '../../src/cli/command-line.ts'
 import { rootFolder } from '../../src/platform/node/shipped.ts'
 import { releasedFixtures } from '../unit/released-files.ts'
-import { stepsOf, type DocumentedCommand } from './documented-steps.ts'
+import { stepsOf, type DocumentedCommand, type ShownOutput } from './documented-steps.ts'
 import type { Installation, User } from './installed-tarball.ts'
+import { firstWrongLine } from './shown-output.ts'
 
-export const pages = ['README.md', ...readdirSync(join(rootFolder, 'docs')).map((name) => `docs/${name}`)]
-  .filter((name) => name.endsWith('.md'))
-  .map((name) => ({ name, markdown: readFileSync(join(rootFolder, name), 'utf8') }))
-  .filter(({ markdown }) => stepsOf(markdown).some(({ kind }) => kind === 'command'))
+/** Each English page, followed by its translation if it has one. */
+export const pages = [
+  ['README.md', 'README.zh-CN.md'],
+  ...readdirSync(join(rootFolder, 'docs'))
+    .filter((name) => name.endsWith('.md'))
+    .map((name) => [`docs/${name}`, `docs/zh-CN/${name}`]),
+]
+  .map((names) => ({
+    name: names[0]!,
+    versions: names
+      .map((name) => join(rootFolder, name))
+      .filter((path) => existsSync(path))
+      .map((path) => readFileSync(path, 'utf8')),
+  }))
+  .filter(({ versions }) => versions.some((markdown) => stepsOf(markdown).length > 0))
 
 /** A submission from release 0.2.0 that earns all 5 points of the `leader-dies` lab. */
 export const submission = readFileSync(join(releasedFixtures, '28ac5f2d/hand-ins/leader-dies.handin'))
@@ -45,19 +76,46 @@ export async function helpExamples(installation: Installation): Promise<string[]
     })
 }
 
-/** Runs the documented commands, and returns the line and the reason of each failure. */
-export async function failuresIn(markdown: string, installation: Installation): Promise<string[]> {
+/** Runs the commands of a page and then of its translations, and returns the line and the reason of each failure. */
+export async function failuresIn(versions: readonly string[], installation: Installation): Promise<string[]> {
   const user = installation.newUser()
   addReadersFiles(user.home, installation)
   const failures: string[] = []
-  for (const step of stepsOf(markdown)) {
-    if (step.kind === 'file') saveWritable(join(user.home, step.name), step.text)
-    else {
-      const failure = await (step.isParsedOnly ? parseFailure(step, installation) : runFailure(step, user))
-      if (failure !== null) failures.push(`${step.line}\n${failure}`)
+  const checked = new Set<string>()
+  for (const markdown of versions) {
+    const steps = stepsOf(markdown)
+    const outputsAndCommands = steps.filter((step) => step.kind !== 'file')
+    let printed: Printed = 'no command'
+    for (const step of steps) {
+      if (step.kind === 'file') saveWritable(join(user.home, step.name), step.text)
+      else if (step.kind === 'output') failures.push(...outputFailures(step, printed))
+      else {
+        const isShown = outputsAndCommands[outputsAndCommands.indexOf(step) + 1]?.kind === 'output'
+        if (!isShown && checked.has(step.shellLine)) continue
+        const { failure, text } = step.isParsedOnly
+          ? { failure: await parseFailure(step, installation), text: null }
+          : await run(step, user)
+        printed = text === null ? 'not run' : { text, by: step.shellLine }
+        if (failure !== null) failures.push(`${step.line}\n${failure}`)
+      }
     }
+    for (const step of steps) if (step.kind === 'command') checked.add(step.shellLine)
   }
   return failures
+}
+
+type Printed = { readonly text: string; readonly by: string } | 'not run' | 'no command'
+
+function outputFailures({ text, marker }: ShownOutput, printed: Printed): string[] {
+  const failure = (reason: string): string[] => [`${text.split('\n')[0]}\n${reason}`]
+  const [word, ...figures] = marker
+  if (printed === 'no command') return failure('follows no command: add one, or mark it "text not-output"')
+  if (printed === 'not run')
+    return word === 'not-run' ? [] : failure('follows a command that is only parsed: mark it "text not-run"')
+  if (word !== undefined && word !== 'varies') return failure(`follows a command that runs: remove "${word}"`)
+  if (!/[\p{L}\d]/u.test(text)) return failure('shows nothing to compare')
+  const line = firstWrongLine(text, printed.text, figures)
+  return line === null ? [] : [`${line}\nis not in the output of ${printed.by}, which is:\n${printed.text}`]
 }
 
 function addReadersFiles(home: string, { packageFolder }: Installation): void {
@@ -78,17 +136,19 @@ function saveWritable(path: string, text: string): void {
   chmodSync(path, 0o666)
 }
 
-async function runFailure(
+/** `text` has both streams, as a terminal shows them. */
+async function run(
   { shellLine, exitCode, needsShell }: DocumentedCommand,
   user: User,
-): Promise<string | null> {
-  if (needsShell) return 'has a pipe or a variable: mark it with "# needs ..."'
-  const { code, stderr } = await user.shell(shellLine).then(
-    () => ({ code: 0, stderr: '' }),
-    (error: { code: number; stderr: string }) => error,
+): Promise<{ failure: string | null; text: string }> {
+  if (needsShell) return { failure: 'has a pipe or a variable: mark it with "# needs ..."', text: '' }
+  const { code, stdout } = await user.shell(`exec 2>&1; ${shellLine}`).then(
+    (text) => ({ code: 0, stdout: text }),
+    (error: { code: number; stdout: string }) => error,
   )
   const isStarved = exitCode === 0 && code === 3 && shellLine.includes('--driver live')
-  return code === exitCode || isStarved ? null : `exited with ${code}: ${stderr.slice(-400)}`
+  const failure = code === exitCode || isStarved ? null : `exited with ${code}: ${stdout.slice(-400)}`
+  return { failure, text: stdout }
 }
 
 async function parseFailure(

@@ -17,7 +17,8 @@ let user: User
 const shell = (line: string): Promise<string> => user.shell(line)
 const save = (name: string, content: string | Uint8Array): void =>
   writeFileSync(join(user.home, name), content)
-const codeBlock = (lines: readonly string[]): string => ['```sh', ...lines, '```'].join('\n')
+const codeBlock = (lines: readonly string[], language = 'sh'): string =>
+  ['```' + language, ...lines, '```\n'].join('\n')
 
 // Running more documentation pages at once would starve the live clusters that their commands start.
 vi.setConfig({ maxConcurrency: 2 })
@@ -35,11 +36,12 @@ describe.skipIf(process.platform === 'win32')('The installed tarball', () => {
       const examples = await helpExamples(installation)
       expect(examples.length).toBeGreaterThan(25)
       expect(examples).not.toContainEqual([])
-      expect(await failuresIn(codeBlock(examples.flat()), installation)).toEqual([])
+      expect(await failuresIn([codeBlock(examples.flat())], installation)).toEqual([])
     })
 
-    test.each(pages)('of $name', async ({ markdown }) => {
-      expect(await failuresIn(markdown, installation)).toEqual([])
+    test.each(pages)('of $name', async ({ versions }) => {
+      // As one text, so that the real output can be pasted from the failure.
+      expect((await failuresIn(versions, installation)).join('\n\n')).toBe('')
     })
 
     test('and finds a wrong exit code, an unknown flag and an unmarked pipe', async () => {
@@ -49,8 +51,37 @@ describe.skipIf(process.platform === 'win32')('The installed tarball', () => {
         'faultline models | head',
         'faultline serve --port 1  # runs until stopped',
       ]
-      const failures = await failuresIn(codeBlock(lines), installation)
+      const failures = await failuresIn([codeBlock(lines)], installation)
       expect(failures.map((failure) => failure.split('\n')[0])).toEqual(lines.slice(0, 3))
+    })
+
+    test('and finds output that is stale or escapes the comparison, also in a translation', async () => {
+      const page = [
+        codeBlock(['before any command'], 'text'),
+        codeBlock(['a log format'], 'text not-output'),
+        codeBlock(['faultline --version']),
+        codeBlock([appVersion()], 'text'),
+        codeBlock([appVersion().replace(/^[\d.]+/, '9.9')], 'text varies 9.9'),
+        codeBlock(['0.0.1'], 'text'),
+        codeBlock(['0.0.2'], ''),
+        codeBlock(['0.0.3'], 'text not-run'),
+        codeBlock(['…'], 'text'),
+        codeBlock(['faultline serve  # runs until stopped']),
+        codeBlock(['marked'], 'text not-run'),
+        codeBlock(['unmarked'], 'text'),
+      ]
+      const translation = [codeBlock(['faultline --version']), codeBlock(['0.0.4'], 'text')]
+      const failures = await failuresIn([page.join(''), translation.join('')], installation)
+      expect(failures.map((failure) => failure.split('\n')[0])).toEqual([
+        'before any command',
+        '0.0.1',
+        '0.0.2',
+        '0.0.3',
+        '…',
+        'unmarked',
+        '0.0.4',
+      ])
+      expect(failures[1]).toContain(`\n${appVersion()}\n`)
     })
   })
 

@@ -36,6 +36,16 @@ test.each([
   )
 })
 
+test('a translation may show the output of a command in its own language', () => {
+  const page = (flag: string, output: string): string =>
+    ['```sh', `faultline test a.ts${flag}`, '```', '```text', output, '```'].join('\n')
+  const original = { path: 'docs/a.md', text: page('', 'passed') }
+  const offences = (text: string): string[] =>
+    translatedPageOffences([original, { path: 'docs/zh-CN/a.md', text }])
+  expect(offences(page(' --language zh-CN', '通过'))).toEqual([])
+  expect(offences(page(' --seeds 1', '通过'))).toHaveLength(1)
+})
+
 const fakeRepository: Repository = {
   exists: (path) => ['src/core', 'src/core/model/input.ts', 'package.json'].includes(path),
   top: ['src', 'test'],

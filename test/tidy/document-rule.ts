@@ -49,11 +49,15 @@ export function linkOffences(documents: readonly SourceText[], { exists }: Repos
 /**
  * Reports a page in `docs/<language>/` that differs from the English one in its heading levels, code blocks, links or
  * number of table rows and list items. The app gives a translated heading the anchor of the original at the same position.
+ * A command may add `--language`, and so its output in a `text` block may differ.
  */
 export function translatedPageOffences(documents: readonly SourceText[]): string[] {
   const parts: Record<string, (text: string) => unknown> = {
     headings: (text) => withoutFences(text).match(/^#+ /gm),
-    'code blocks': (text) => text.match(/^```[\s\S]*?^```/gm),
+    'code blocks': (text) =>
+      text
+        .match(/^```[\s\S]*?^```/gm)
+        ?.map((block) => (block.startsWith('```text') ? 'text' : block.replace(/ --language \S+/g, ''))),
     'table rows and list items': (text) => withoutFences(text).match(/^(\||-|\d+\.) /gm),
     links: (text) =>
       relativeLinksIn(text)
