@@ -80,7 +80,7 @@ async function printComparison(
     signal: command.signal,
     deadlineMs: command.deadline,
   }
-  const { result, heading, note, rows } = await withRun(first, (left) =>
+  const { result, heading, note, rows, untested } = await withRun(first, (left) =>
     withRun(second, (right) => compareRuns(left, right, command.language, options)),
   )
   if (command.json === true) printJson(terminal, result)
@@ -98,6 +98,16 @@ async function printComparison(
     const lines = [
       escapeLine(formatText(heading, command.language)),
       ...textTable(table, 'left'),
+      ...untested.flatMap((faults, i) =>
+        faults === undefined
+          ? []
+          : escapeLine(
+              formatText(
+                textFor('system.notTestedIn', { run: [first, second][i]!, faults }),
+                command.language,
+              ),
+            ),
+      ),
       ...(note === null
         ? []
         : [formatText(note, command.language), formatText(textFor('cli.deadlineHint'), command.language)]),

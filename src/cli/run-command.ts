@@ -53,11 +53,14 @@ export async function runCommand(
   if (system !== undefined) {
     if (command.endpoints !== undefined || command.user !== undefined)
       throw new UserError(textFor('adapter.notWithEndpoints'))
-    const { experiment, launch } = await (
-      await import('./system-source.ts')
-    ).systemRun(system, command, signal)
+    const { systemRun, systemWarning } = await import('./system-source.ts')
+    const { experiment, launch } = await systemRun(system, command, signal)
     warnOfIneffectiveSettings(experiment, (command.set ?? []).map(parseAxis), command.language, terminal)
-    return runAndPrint(experiment, { ...command, launch }, terminal, signal)
+    const onEvent = (event: TraceEvent): void => {
+      const warning = systemWarning(event)
+      if (warning !== null) terminal.err(`faultline: ${formatText(warning, command.language)}\n`)
+    }
+    return runAndPrint(experiment, { ...command, launch, onEvent }, terminal, signal)
   }
   if (command.nemesis !== undefined || command.workload !== undefined)
     throw new UserError(textFor('adapter.optionNeedsSystem'))

@@ -1,16 +1,16 @@
 /** `faultline system check`: short runs that show whether an adapter does what real tests rely on. */
 import type { Fault } from '../core/model/fault.ts'
 import { isReadOnly, type Operation, type WorkloadId } from '../core/model/operation.ts'
+import type { Verdict } from '../core/model/verdict.ts'
 import { textFor, type CatalogueText } from '../core/text/catalogue-text.ts'
 import { formatText } from '../core/text/format.ts'
 import type { Language } from '../core/text/language.ts'
-import { runAnswer } from '../host/run-store/run-result.ts'
 import { runExperiment } from '../host/run/run-experiment.ts'
 import { exitCodes } from './exit-code.ts'
 import { withOverrides, type Experiment } from './experiment-source.ts'
 import { shellCommand } from './shell-command.ts'
 import type { TraceEvent } from './run-command.ts'
-import { systemRun } from './system-source.ts'
+import { systemRun, systemWarning } from './system-source.ts'
 import type { Terminal } from './terminal.ts'
 
 export interface SystemCheck {
@@ -26,7 +26,7 @@ interface Finding {
 
 interface Trial {
   readonly events: readonly TraceEvent[]
-  readonly answer: string
+  readonly verdicts: readonly Verdict[]
 }
 
 /** Stops at the first run that is aborted, since the later ones would be too. */
@@ -59,7 +59,7 @@ export async function systemCheckCommand(
       onAborted: (reason) => reasons.push(reason),
     })
     for (const reason of reasons) terminal.err(`faultline: ${formatText(reason, language)}\n`)
-    return reasons.length === 0 ? { events, answer: runAnswer(record) } : null
+    return reasons.length === 0 ? { events, verdicts: record.verdicts } : null
   }
   for (const workload of workloads) {
     const trial = await run(workload, { durationSeconds: 2 })
@@ -85,7 +85,7 @@ export async function systemCheckCommand(
   return code
 }
 
-function operationsFinding(workload: WorkloadId, { events, answer }: Trial, command: string): Finding {
+function operationsFinding(workload: WorkloadId, { events, verdicts }: Trial, command: string): Finding {
   const operations = operationsOf(events)
   const succeeded = operations.filter(({ outcome }) => outcome === 'ok')
   const never = operations.findLast(
@@ -97,8 +97,12 @@ function operationsFinding(workload: WorkloadId, { events, answer }: Trial, comm
       f: never.operation.f,
       reason: never.reason ?? '',
     })
-  if (answer === 'illegal') return failed('adapter.check.violation', { workload, command })
-  if (answer !== 'ok') return failed('adapter.check.undecided', { workload, command })
+  const violated = verdicts.find(({ answer }) => answer === 'illegal')
+  if (violated !== undefined)
+    return failed('adapter.check.violation', { workload, reason: violated.sentence, command })
+  const undecided = verdicts.find(({ answer }) => answer === 'unknown')
+  if (undecided !== undefined)
+    return failed('adapter.check.undecided', { workload, reason: undecided.sentence, command })
   return passed('adapter.check.operations', { workload, ok: succeeded.length, count: operations.length })
 }
 
@@ -114,18 +118,25 @@ function cutFinding({ events }: Trial): Finding {
 function pauseFinding({ events }: Trial): Finding {
   const signalled = noteOf<{ signal: string; processes: number }>(events, 'signalled')
   const resumed = events.findIndex(({ kind }) => kind === 'resumed')
-  const isServed = operationsOf(events.slice(resumed)).some(({ outcome }) => outcome === 'ok')
-  return signalled?.signal === 'pause' && signalled.processes > 0 && isServed
+  if (signalled?.signal !== 'pause' || signalled.processes === 0) return failed('adapter.check.notPaused')
+  const later = operationsOf(events.slice(resumed))
+  return later.some(({ outcome }) => outcome === 'ok')
     ? passed('adapter.check.pause')
-    : failed('adapter.check.notResumed')
+    : failed('adapter.check.notResumed', { reason: later.at(-1)?.reason ?? '–' })
 }
 
 function restartFinding({ events }: Trial): Finding {
   const settled = events.findIndex((event) => event.kind === 'noted' && event.note.kind === 'settled')
-  if (settled === -1) return failed('adapter.check.notSettled')
-  const reads = operationsOf(events.slice(settled)).filter(
-    ({ operation, outcome }) => isReadOnly(operation) && outcome === 'ok',
-  )
+  if (settled === -1) {
+    const count = noteOf<{ leaders: number }>(events, 'unsettled')?.leaders ?? 0
+    const [problem = textFor('adapter.leaderCount', { count })] = events.flatMap(
+      (event) => systemWarning(event) ?? [],
+    )
+    return failed('adapter.check.notSettled', { problem })
+  }
+  const attempts = operationsOf(events.slice(settled)).filter(({ operation }) => isReadOnly(operation))
+  const reads = attempts.filter(({ outcome }) => outcome === 'ok')
+  if (reads.length === 0) return failed('adapter.check.noRead', { reason: attempts.at(-1)?.reason ?? '–' })
   // The only numbers that a read returns are written values.
   const hasData = reads.some(({ value }) => [value].flat(3).some((item) => typeof item === 'number'))
   return hasData ? passed('adapter.check.restart') : failed('adapter.check.noData')

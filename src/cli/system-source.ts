@@ -1,9 +1,10 @@
-/** The experiment of `run --system`. */
+/** The experiment of `run --system`, and its warnings. */
 import type { ModuleLaunch } from '../contract/launch.ts'
 import { UserError } from '../contract/user-error.ts'
 import { systemNemesisSchedule, nemesisSeconds, type SystemNemesis } from '../core/model/system-nemesis.ts'
 import type { WorkloadId } from '../core/model/operation.ts'
-import { textFor } from '../core/text/catalogue-text.ts'
+import { systemNoteOf } from '../core/model/system-note.ts'
+import { textFor, type CatalogueText } from '../core/text/catalogue-text.ts'
 import { overrideOf } from '../host/campaigns/setting-text.ts'
 import { runnableExperiment } from '../host/experiments/experiment-text.ts'
 import { checkCanInject, withSystem } from '../host/experiments/system-experiment.ts'
@@ -13,6 +14,7 @@ import {
   type Experiment,
   type ExperimentOverrides,
 } from './experiment-source.ts'
+import type { TraceEvent } from './run-command.ts'
 
 export interface SystemOptions {
   readonly system?: string | undefined
@@ -61,4 +63,13 @@ export async function systemRun(
     experiment: runnableExperiment({ ...experiment, faults: [...experiment.faults, ...added] }),
     launch,
   }
+}
+
+/** A problem that does not end the run, and that a violation would hide. It may end with lines of a log. */
+export function systemWarning(event: TraceEvent): CatalogueText | null {
+  if (event.kind !== 'noted') return null
+  const note = systemNoteOf(event.note)
+  if (note?.kind === 'unsettled') return note.problem ?? null
+  if (note?.kind !== 'action' || note.error === null) return null
+  return textFor('system.note.actionFailed', { node: event.node, name: note.name, error: note.error })
 }

@@ -60,11 +60,15 @@ export async function anomaliesBench(report: (figure: Figure) => void): Promise<
     const run = await systemRunner(installation, paths)
     for (const systemCase of systemCases.filter(({ engine }) => paths.has(engine))) {
       const variants = [systemCase.broken, ...systemCase.fixes.map((fix) => [fix])]
-      const rounds: Outcome[][] = []
-      while (rounds.length < runsPerCase)
-        rounds.push(await Promise.all(variants.map((settings) => run(systemCase, settings))))
+      const rounds: string[][] = []
+      while (rounds.length < runsPerCase) {
+        const round: string[] = []
+        // One at a time, because a starved cluster shows nothing.
+        for (const settings of variants) round.push(await answerOf(run(systemCase, settings)))
+        rounds.push(round)
+      }
       for (const [index, settings] of variants.entries()) {
-        const answers = rounds.map((round) => round[index]!.answer)
+        const answers = rounds.map((round) => round[index]!)
         report({
           name: [`${systemCase.engine}: ${systemCase.name}`, ...settings].join(', '),
           value: answers.filter((answer) => answer === 'illegal').length,
@@ -76,6 +80,16 @@ export async function anomaliesBench(report: (figure: Figure) => void): Promise<
     }
   } finally {
     installation.remove()
+  }
+}
+
+/** A run that ends with an error is one more outcome, so that the other counts are kept. */
+async function answerOf(outcome: Promise<Outcome>): Promise<string> {
+  try {
+    return (await outcome).answer
+  } catch (error) {
+    process.stderr.write(`${String(error)}\n`)
+    return 'error'
   }
 }
 

@@ -54,6 +54,8 @@ export default defineSystem({
     const client = { data: open(listen.data), sentinel: open(listen.sentinel) }
     try {
       await Promise.all([client.data.connect(), client.sentinel.connect()])
+      // By default an old primary is demoted up to 20 s after a heal. Redis 6 lacks this command.
+      await client.sentinel.call('sentinel', 'debug', 'publish-period', 500, 'info-period', 1000).catch(() => {})
       return client
     } catch (error) {
       close(client)

@@ -53,7 +53,8 @@ const targetFields = {
 function guardOf(kind: FaultKind): v.GenericSchema {
   const { targetType, fields = [] } = kindOfFault(kind)
   const settings = Object.fromEntries(fields.map((field) => [field.name, settingGuard(field)]))
-  const permanent: v.ObjectEntries = kind === 'crash' ? { permanent: v.exactOptional(flag()) } : {}
+  const permanent: v.ObjectEntries =
+    kind === 'crash' || kind === 'partition' ? { permanent: v.exactOptional(flag()) } : {}
   return record({
     kind: v.literal(kind),
     ...targetFields[targetType],

@@ -1,9 +1,13 @@
 import { unknownSystem, type SystemModel } from '../measure/disruption/system-model.ts'
 import { nodeIdsOf, clientIds } from '../model/identity.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
+import { systemProtocol } from '../protocol/external/system-manifest.ts'
 import { clusterOf } from '../protocol/tolerance.ts'
 import type { Experiment } from './experiment.ts'
 import { topologyOf } from '../model/sites.ts'
+
+/** A poll every 100 ms, and its answer on a busy machine. */
+const roleLagUs = 500_000
 
 /** The model of an experiment's cluster and clients, for the disruption analysis. */
 export function systemModelOf(experiment: Experiment, info: ProtocolInfo): SystemModel {
@@ -16,6 +20,7 @@ export function systemModelOf(experiment: Experiment, info: ProtocolInfo): Syste
     ...topologyOf(cluster.nodes, clientIds(workload.clients), experiment),
     needs: faultModel.needs?.(cluster) ?? null,
     hasLeader: leaderless !== true && leadsBriefly !== true,
+    ...(info.id === systemProtocol && { roleLagUs }),
     isPinned: workload.targeting === 'home',
     recoveryUs: recoveryMs === null ? unknownSystem.recoveryUs : recoveryMs * 1000,
     timeoutUs: 1000 * Math.min(...(faultModel.timeouts ?? []).map((name) => Number(cluster.config[name]))),

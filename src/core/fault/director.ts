@@ -1,5 +1,5 @@
 import type { Prng } from '../base/prng.ts'
-import type { Fault, FaultAction, FaultKind } from '../model/fault.ts'
+import { isPermanent, type Fault, type FaultAction, type FaultKind } from '../model/fault.ts'
 import type { NodeId } from '../model/identity.ts'
 import { Supervision, type RestartPlan } from '../recovery/supervision.ts'
 import type { SupervisorSettings } from '../recovery/supervisor.ts'
@@ -158,11 +158,10 @@ export class FaultDirector {
     else report({})
   }
 
-  /** Heals all faults but permanent crashes, and stops the supervisor. Nodes that it would have restarted later start now. */
+  /** Heals all faults but permanent ones, and stops the supervisor. Nodes that it would have restarted later start now. */
   healAll(nowUs: number): void {
     const waiting = this.#supervision?.end() ?? []
-    for (const [id, { fault }] of [...this.#active])
-      if (fault.kind !== 'crash' || fault.permanent !== true) this.heal(id, nowUs)
+    for (const [id, { fault }] of [...this.#active]) if (!isPermanent(fault)) this.heal(id, nowUs)
     for (const node of waiting) this.#actuator.restart(node)
   }
 

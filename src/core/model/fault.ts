@@ -92,6 +92,11 @@ export type Fault = FaultAction & { readonly atMs: number; readonly untilMs: num
 
 export const membershipFaults: readonly FaultKind[] = ['add-member', 'add-learner', 'remove-member']
 
+/** Whether the fault is not healed when the workload ends. */
+export function isPermanent(action: FaultAction): boolean {
+  return 'permanent' in action && action.permanent
+}
+
 /** The targets of these faults: node names and selectors. */
 export function targetsOf(faults: readonly Fault[]): NodeId[] {
   return [...new Set(faults.flatMap((fault) => ('target' in fault ? (fault.target ?? []) : [])))]

@@ -1,4 +1,5 @@
 /** The notes by which the run of a real system records what its faults did. Light recordings keep them. */
+import type { CatalogueText } from '../text/catalogue-text.ts'
 import type { Note } from './effect.ts'
 import type { NodeId } from './identity.ts'
 
@@ -9,7 +10,7 @@ export type SystemNote =
   | { readonly kind: 'action'; readonly name: string; readonly error: string | null }
   /** The network fault with this id held or delayed traffic between two nodes. */
   | { readonly kind: 'acted'; readonly fault: string }
-  /** A connection between two nodes that does not pass through the proxy. */
+  /** A connection between two nodes around the proxy. `portName` is null for a port that the system has not declared. */
   | {
       readonly kind: 'bypass'
       readonly from: NodeId
@@ -17,12 +18,17 @@ export type SystemNote =
       readonly port: number
       readonly portName: string | null
     }
-  /** A partition held a caller that is no node's process. */
+  /** A partition held a caller that is no node's process, so it may have been wider than intended. */
   | { readonly kind: 'unidentified'; readonly to: NodeId; readonly portName: string }
   /** Every operation that is invoked after this note is a final read. */
   | { readonly kind: 'settled' }
-  /** No final reads follow. `unready` lists the nodes that did not answer. */
-  | { readonly kind: 'unsettled'; readonly leaders: number; readonly unready: string }
+  /** No final reads follow. `unready` lists the nodes that did not answer, and `problem` has the first one's log. */
+  | {
+      readonly kind: 'unsettled'
+      readonly leaders: number
+      readonly unready: string
+      readonly problem?: CatalogueText
+    }
 
 const requiredFields: ReadonlyMap<string, { readonly [field: string]: 'string' | 'number' }> = new Map(
   Object.entries({

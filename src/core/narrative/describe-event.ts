@@ -44,7 +44,10 @@ function describeDetailEvent(event: DetailEvent, types: { readonly [id: number]:
     case 'fired':
       return textFor('trace.fired', { node: event.node, timer: event.timer })
     case 'administered':
-      return textFor('trace.administered', { node: event.node, command: event.command.kind })
+      return textFor('trace.administered', {
+        node: event.node,
+        command: event.command.kind === 'action' ? event.command.name : event.command.kind,
+      })
     case 'wrote': {
       const tables = [...new Set(event.writes.map(({ table }) => table))]
       return textFor('trace.wrote', { node: event.node, tables: tables.join(', ') })

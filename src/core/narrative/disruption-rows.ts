@@ -35,7 +35,7 @@ export function disruptionRows(measures: Measures, events: readonly TraceEvent[]
         blame,
         time: textFor('disruption.time', { from: seconds(fromUs), until: seconds(untilUs) }),
         affected: withCounts(affectedOf(item), item),
-        cause: unrecoverableCause(item, events) ?? causeOf(item),
+        cause: unrecoverableCause(item, events) ?? causeOf(item, isPause(item, measures)),
         ending: endingOf(item, measures),
       }
     })
@@ -92,11 +92,20 @@ function unrecoverableCause(
   return textFor('disruption.cause.unrecoverable', { k: notes[0]!.needed })
 }
 
-function causeOf(disruption: Disruption): CatalogueText {
+/** Whether the nodes that the cause names were stopped by pauses alone. */
+function isPause({ faults: ids, evidence }: Disruption, { faults }: Measures): boolean {
+  const own = faults.filter(({ fault }) => ids.includes(fault))
+  return (
+    own.every(({ kind }) => kind === 'pause') &&
+    evidence.nodes.every((node) => own.some(({ targets }) => targets.includes(node)))
+  )
+}
+
+function causeOf(disruption: Disruption, isPaused: boolean): CatalogueText {
   const { inDoubt, intervention } = disruption.evidence
   if (intervention !== undefined && disruption.cause === 'intervention')
     return interventionClause(intervention)
-  const main = mainCauseOf(disruption)
+  const main = mainCauseOf(disruption, isPaused)
   const cause =
     intervention === undefined
       ? main
@@ -118,11 +127,12 @@ export function interventionClause({
   })
 }
 
-function mainCauseOf({ cause, evidence, missed }: Disruption): CatalogueText {
+function mainCauseOf({ cause, evidence, missed }: Disruption, isPaused: boolean): CatalogueText {
   const { nodes, role, isCutOff, challenger, leaderWas, elections, errors, processorWait } = evidence
   const nodeValues = { nodes: nameList(nodes), count: nodes.length }
   const causeText = (variant: string, values: CatalogueText['values'] = {}): CatalogueText =>
     textFor(`disruption.cause.${variant}`, { ...nodeValues, ...values })
+  const stopped = (variant: string): string => (isPaused ? `${variant}.paused` : variant)
   if (errors !== undefined) return causeText('errors', { errors: nameList(errors) })
   if (processorWait !== undefined)
     return 2 * processorWait.requests >= missed
@@ -130,9 +140,9 @@ function mainCauseOf({ cause, evidence, missed }: Disruption): CatalogueText {
       : causeText('processorWait.partly', { count: processorWait.requests })
   if (evidence.clients !== undefined) return clientCause(evidence)
   if (cause === 'no-quorum')
-    return evidence.needed === 1 && nodes.length > 0 ? causeText('node-down') : quorumCause(evidence)
+    return evidence.needed === 1 && nodes.length > 0 ? causeText(stopped('node-down')) : quorumCause(evidence)
   if (role !== undefined)
-    return causeText(isCutOff === true ? 'unreachable' : 'missing', {
+    return causeText(isCutOff === true ? 'unreachable' : stopped('missing'), {
       role: textFor(`disruption.role.${role}`, nodeValues),
     })
   if (isCutOff === true) return causeText(nodes.length === 0 ? 'partition.stranded' : 'partition.clients')
@@ -140,6 +150,7 @@ function mainCauseOf({ cause, evidence, missed }: Disruption): CatalogueText {
   if (challenger !== undefined && cause === 'failover')
     return causeText('failover.challenged', { challenger })
   if (leaderWas !== undefined) return causeText(`${cause}.${leaderWas}`)
+  if (cause === 'node-down') return causeText(stopped(cause))
   return causeText(cause === 'in-doubt' && nodes.length === 0 ? 'in-doubt.some' : cause)
 }
 

@@ -1,10 +1,17 @@
 /** Says when and how two runs first differ, for the terminal and the app. */
 import type { ProtocolInfo } from '../protocol/contract.ts'
+import { systemProtocol } from '../protocol/external/system-manifest.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { formatText } from '../text/format.ts'
 import type { Language } from '../text/language.ts'
 import type { TraceEvent } from '../trace/event.ts'
 import { narrate } from './narration.ts'
+
+/** The reason why the first difference between runs of these protocols means nothing, or null. */
+export function incomparableText(first: string, second: string): CatalogueText | null {
+  if (first !== second) return textFor('compare.otherSystem')
+  return first === systemProtocol ? textFor('system.incomparable') : null
+}
 
 /** `events` has each run's event at that time, or null if the run had ended; `protocols` is in the same order. */
 export function divergenceText(

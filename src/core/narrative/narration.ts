@@ -141,6 +141,8 @@ function describeInjection(event: EventOf<'injected'>): CatalogueText {
     const behaviour = `fault.betrayal.${text.split(' ').at(-1)}`
     return textFor('fault.injected.byzantine', { targets: targetNames, behaviour })
   }
+  if ('action' in event && event.action.kind === 'action')
+    return textFor('fault.injected.action', { targets: targetNames, name: event.action.name })
   const shape = shapeOf(event)
   const sides = bridgeSidesOf(event)
   if (sides !== null)

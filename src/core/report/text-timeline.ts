@@ -46,7 +46,7 @@ export function timelineLines(
   const axis = new Axis(Math.min(run.durationUs, run.experiment.durationSeconds * 1_000_000))
   const rows = [
     ...faultRows(run, result, axis, language),
-    requestRow(run.measures, axis, language),
+    requestRow(run, axis, language),
     consistencyRow(run, result, axis, language),
     { label: '', marks: axis.ticks(language), legend: [footer] },
   ].map((row) => ({ ...row, label: wrapToWidth(row.label, labelWidthMax, 1)[0]! }))
@@ -151,7 +151,8 @@ function faultRows(
   return rows
 }
 
-function requestRow({ requests, series, deadlineMs }: Measures, axis: Axis, language: Language): Row {
+function requestRow({ experiment, measures }: DrawnRun, axis: Axis, language: Language): Row {
+  const { requests, series, deadlineMs } = measures
   const { misses } = series.requests
   const layer = (state: 'onTime' | 'slow' | 'unanswered'): readonly Span[] =>
     state === 'onTime' || misses === undefined
@@ -160,7 +161,10 @@ function requestRow({ requests, series, deadlineMs }: Measures, axis: Axis, lang
   const deadline = textFor('story.milliseconds', { value: deadlineMs })
   const legend = (['onTime', 'slow', 'unanswered'] as const)
     .filter((state) => state === 'onTime' || requests[state] > 0)
-    .map((state) => textFor(`terminal.${state}`, { count: requests[state], deadline }))
+    .map((state) => {
+      const name = state === 'unanswered' && experiment.system !== undefined ? 'errors' : state
+      return textFor(`terminal.${name}`, { count: requests[state], deadline })
+    })
   return {
     label: formatKey('terminal.requests', language),
     marks: axis.draw([

@@ -5,7 +5,6 @@
  * Invariant: an operation's recorded interval contains its real one. The clock is advanced to now before any output is
  * recorded, and input is written no earlier than its recorded time.
  */
-import { redactPaths } from '#platform/private-paths.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { settleSeconds, type Experiment } from '../../core/experiment/experiment.ts'
 import { runSetup } from '../../core/experiment/run-setup.ts'
@@ -18,7 +17,7 @@ import { clientContractOf, completeConfig, type Protocol } from '../../core/prot
 import type { Simulation, SimulationSetup } from '../../core/simulator/simulation.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { ExternalNode } from './external-node.ts'
-import type { ExternalSystem, SystemContext } from './external-system.ts'
+import { withRedactedPaths, type ExternalSystem, type SystemContext } from './external-system.ts'
 import { overloadTickMs, OverloadWatch, currentThreadWaits, relayName } from './overload-watch.ts'
 import { ProcessGroups } from './process-groups.ts'
 
@@ -132,6 +131,7 @@ export class ExternalRun {
   /** Turns the events of the fault director into starts and signals. */
   observe(event: TraceEvent): void {
     if (this.#isOver) return
+    this.#system.observe?.(event)
     if (event.kind === 'started') this.#nodes.get(event.node)!.start()
     else if (event.kind === 'crashed') {
       this.#pausedByFault.delete(event.node)
@@ -142,7 +142,6 @@ export class ExternalRun {
       this.#updatePauses()
     } else if (event.kind === 'injected' || event.kind === 'healed') this.#areLinksChanged = true
     else if (event.kind === 'wiped') this.#nodes.get(event.node)!.wipe()
-    else if (event.kind === 'completed') this.#system.onCompleted?.(event)
   }
 
   /** Does everything that is due by the wall clock. Call it before and after changing the simulation from outside. */
@@ -299,10 +298,4 @@ export class ExternalRun {
       await this.#processes.close()
     }
   }
-}
-
-function withRedactedPaths(text: CatalogueText): CatalogueText {
-  const redact = (_key: string, value: unknown): unknown =>
-    typeof value === 'string' ? redactPaths(value) : value
-  return JSON.parse(JSON.stringify(text), redact) as CatalogueText
 }

@@ -1,4 +1,5 @@
 /** The interface between the external driver and a system that runs as processes. */
+import { redactPaths } from '#platform/private-paths.ts'
 import type { SimulationSetup } from '../../core/simulator/simulation.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { Effect, Note } from '../../core/model/effect.ts'
@@ -7,7 +8,7 @@ import type { Input } from '../../core/model/input.ts'
 import type { NodeView } from '../../core/model/node-view.ts'
 import type { StderrNote } from '../../core/model/process-note.ts'
 import type { CatalogueText } from '../../core/text/catalogue-text.ts'
-import type { EventOf } from '../../core/trace/event.ts'
+import type { TraceEvent } from '../../core/trace/event.ts'
 import type { Config } from '../../core/protocol/contract.ts'
 import type { NetworkRules } from './network/tcp-proxy.ts'
 import type { ProcessGroups } from './process-groups.ts'
@@ -27,8 +28,8 @@ export interface ExternalSystem {
   signal(node: NodeId, what: 'kill' | 'pause' | 'resume'): Promise<void>
   /** Removes the data of a node that has been killed. */
   wipe?(node: NodeId): void
-  /** A client's operation has ended. If the client gave up, the system may cancel the request. */
-  onCompleted?(event: EventOf<'completed'>): void
+  /** Called with each event as it happens, before the signal that it may lead to. */
+  observe?(event: TraceEvent): void
   /** Called when the faults have healed and no operation is pending. The final reads wait for it. */
   settle?(): Promise<void>
   /** Called whenever a fault begins or ends, for a system whose nodes have connections of their own. */
@@ -58,4 +59,11 @@ export interface SystemContext {
 export function stderrNote(line: string): Effect {
   const note: StderrNote = { kind: 'stderr', line }
   return { kind: 'note', note }
+}
+
+/** The text as a run file may store it. */
+export function withRedactedPaths(text: CatalogueText): CatalogueText {
+  const redact = (_key: string, value: unknown): unknown =>
+    typeof value === 'string' ? redactPaths(value) : value
+  return JSON.parse(JSON.stringify(text), redact) as CatalogueText
 }

@@ -3,12 +3,13 @@ import type { RunDivergence } from '../../contract/run.ts'
 import type { Language } from '../../core/text/language.ts'
 import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import type { Measures } from '../../core/measure/measures.ts'
-import { divergenceText } from '../../core/narrative/divergence-text.ts'
+import { divergenceText, incomparableText } from '../../core/narrative/divergence-text.ts'
 import { findProtocolInfo } from '../../core/protocol/protocol-info-of.ts'
 import type { ReplayDifference } from '../../core/debug/replay/difference.ts'
 import { TraceComparison } from '../../core/debug/replay/trace-comparison.ts'
 import { formatText, formatKey } from '../../core/text/format.ts'
 import { comparedFigures, sharedDeadlineNote } from '../../core/report/compared-figures.ts'
+import { documentLabels } from '../../core/report/document.ts'
 import { figureText } from '../../core/report/metric-figures.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { yieldOrAbort } from '../../platform/event-loop.ts'
@@ -56,6 +57,8 @@ export async function compareRuns(
   readonly heading: CatalogueText
   readonly note: CatalogueText | null
   readonly rows: string[][]
+  /** For each run of a real system, the faults that it did not test. */
+  readonly untested: readonly (CatalogueText | undefined)[]
 }> {
   const difference = await firstDifference(first, second, options)
   const deadlinesMs = [first.record.measures.deadlineMs, second.record.measures.deadlineMs] as const
@@ -70,6 +73,9 @@ export async function compareRuns(
     },
     heading: headingOf(difference, first, second, language),
     note: sharedDeadlineNote(deadlineMs, deadlinesMs),
+    untested: [first, second].map(
+      ({ record }) => documentLabels(record).find(({ kind }) => kind === 'untested')?.details[0],
+    ),
     rows: comparedFigures(a.record.measures, b.record.measures).map(({ id, figures }) => [
       formatKey(`metric.name.${id}`, language).toLowerCase(),
       ...figures.map((figure) => formatText(figureText(figure), language)),
@@ -85,7 +91,8 @@ function headingOf(
 ): CatalogueText {
   if (difference === null) return textFor('compare.same')
   const [a, b] = [first.record.experiment, second.record.experiment]
-  if (a.protocol !== b.protocol) return textFor('compare.otherSystem')
+  const incomparable = incomparableText(a.protocol, b.protocol)
+  if (incomparable !== null) return incomparable
   const protocols = [findProtocolInfo(a), findProtocolInfo(b)]
   return divergenceText(divergenceAt(difference, first, second), protocols, language)
 }

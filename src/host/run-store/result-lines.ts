@@ -48,7 +48,8 @@ function titleLine({ experiment }: RunRecord, language: Language): string {
   const protocol = experiment.system?.name ?? experiment.protocol
   const bug = injectedBugOf(experiment)
   const values = { protocol, driver: formatKey(`report.driver.${driver}`, language), seed, bug: bug ?? '' }
-  const setup = formatText(textFor(bug === null ? 'terminal.setup' : 'terminal.setup.bug', values), language)
+  const variant = bug !== null ? '.bug' : name === experiment.system?.name ? '.named' : ''
+  const setup = formatText(textFor(`terminal.setup${variant}`, values), language)
   return wrapToWidth(name, Math.max(20, width - widthOf(setup)), 1)[0]! + setup
 }
 

@@ -42,8 +42,8 @@ const creationMsMax = 60_000
 /** A temporary folder that is removed when the process exits. The next process removes those of killed ones. */
 export function temporaryFolder(parent = tmpdir()): TemporaryFolder {
   removeAbandonedFolders(parent)
-  const path = mkdtempSync(join(parent, prefix))
-  const release = tryLockFile(join(path, 'lock'))
+  const path = withDiskErrors(parent, () => mkdtempSync(join(parent, prefix)))
+  let release: (() => void) | null = null
   const dispose = (): void => {
     process.removeListener('exit', dispose)
     release?.()
@@ -54,6 +54,7 @@ export function temporaryFolder(parent = tmpdir()): TemporaryFolder {
     }
   }
   process.once('exit', dispose)
+  release = withDiskErrors(parent, () => tryLockFile(join(path, 'lock')))
   return { path, remove: dispose }
 }
 

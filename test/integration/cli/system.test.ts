@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { readRunFile } from '../../../src/host/recording/run-file.ts'
+import { openRunFile, readRunFile } from '../../../src/host/recording/run-file.ts'
 import { resourcesFolder } from '../../../src/platform/node/shipped.ts'
 import { cliProgram, faultline } from '../../bundle.ts'
 import { scaledTimeout } from '../../patience.ts'
@@ -86,7 +86,7 @@ describe.runIf(process.platform === 'linux')('a real system', () => {
     ['startTimeoutMs: 300, role: async () => null', /n1: not ready after 0\.3 s/],
     [
       "prepare: (node) => node.exec(['sh', '-c', 'echo disk full; exit 1'])",
-      /n1: prepare failed: sh exited with code 1[^]*disk full/,
+      /n1: prepare failed: sh exited with code 1\. Its last lines:\n {2}disk full/,
     ],
     [
       'register: { write, read: async () => missing }',
@@ -114,6 +114,45 @@ describe.runIf(process.platform === 'linux')('a real system', () => {
     const { code, out } = await faultline('run', '--system', path, '--duration', '0.5')
     expect([code, out]).toEqual([2, expect.stringMatching(/lost/)])
     await poll(left).toEqual([])
+  })
+
+  const scheduled = (...faults: object[]) => [
+    '--duration',
+    '0.5',
+    '--set',
+    `faults=${JSON.stringify(faults)}`,
+  ]
+
+  test('an action that throws and a node that does not get ready again are both reported', async () => {
+    const { path } = writeAdapter(`startTimeoutMs: ${scaledTimeout(2_000)},
+      actions: { fix() { throw new Error('No way.') } },
+      role: async () => (readFileSync(ids, 'utf8').split('\\n').length === 2 ? { leads: true } : null)`)
+    const faults = scheduled(
+      { kind: 'action', name: 'fix', target: 'n1', atMs: 100 },
+      { kind: 'crash', target: 'n1', atMs: 499 },
+    )
+    const { code, err } = await faultline('run', '--system', path, ...faults)
+    expect(code).toBe(3)
+    expect(err).toMatch(/The action fix failed on n1: (No way \(adapter\.ts:\d+\)|cancelled)/)
+    expect(err).toMatch(/n1: not ready after \S+ s\. role returned null\. Its last lines:\n {2}started/)
+  })
+
+  test('the final reads leave out a node that a permanent partition isolates', async () => {
+    const { path, out } = writeAdapter('nodes: 2, role: async (_, { index }) => ({ leads: index === 0 })')
+    const faults = scheduled({
+      kind: 'partition',
+      shape: 'isolate',
+      target: 'n2',
+      atMs: 100,
+      permanent: true,
+    })
+    await faultline('run', '--system', path, ...faults, '--out', out)
+    const file = openRunFile(out)
+    const events = [...file.trace]
+    file.close()
+    const settled = events.findIndex((event) => event.kind === 'noted' && event.note.kind === 'settled')
+    const readers = events.slice(settled).flatMap((event) => (event.kind === 'invoked' ? event.client : []))
+    expect([readers, events.filter(({ kind }) => kind === 'healed')]).toEqual([['c1'], []])
   })
 
   test('a wipe empties the folder and prepares it again, and an action runs on its target', async () => {

@@ -7,6 +7,7 @@ import { livenessOf } from '../../../src/core/experiment/budget/liveness.ts'
 import { whyAnswer } from '../../../src/core/narrative/result/why-answer.ts'
 import { dataAnswer } from '../../../src/core/narrative/result/data-answer.ts'
 import { serviceAnswer } from '../../../src/core/narrative/result/service-answer.ts'
+import { disruptionRows } from '../../../src/core/narrative/disruption-rows.ts'
 import { chartFaults } from '../../../src/core/report/result/chart-faults.ts'
 import { runLabels } from '../../../src/core/experiment/run-label.ts'
 import type { SystemManifest } from '../../../src/core/protocol/external/system-manifest.ts'
@@ -127,6 +128,26 @@ describe('the verdict on a real system', () => {
       { before: [...add(1), ...add(2)], after: add(3, 'fail') },
       /unknown: .* after/,
     ],
+    [
+      'only reads before the fault',
+      { before: read(1, []), after: [...add(1), ...add(2)] },
+      /unknown: No write succeeded before/,
+    ],
+    [
+      'only reads after the fault',
+      { before: [...add(1), ...add(2)], after: [...add(3, 'fail'), ...read(1, [1, 2])] },
+      /unknown: No write succeeded after/,
+    ],
+    [
+      'an action that threw, after a partition that held nothing',
+      { fault: [...inject('partition', 'f2'), ...action('read-only').fault] },
+      /unknown: The action promote .* read-only\. Nothing shows/,
+    ],
+    [
+      'writes that stop without a fault',
+      { fault: [], after: [...add(2), ...[3, 4, 5, 6, 7, 8].flatMap((element) => add(element, 'fail'))] },
+      /unknown: No write succeeded from 0.4 s to the end: refused/,
+    ],
     ['reads before the cluster settled', { end: [] }, /unknown: There are no final reads/],
     ['two leaders at the end', { end: unsettled(''), finalReads: [] }, /unknown/],
     [
@@ -157,6 +178,27 @@ describe('the verdict on a real system', () => {
     ],
   ])('with %s', (_, change, expected) => {
     expect(verdictsOf(change)).toEqual([expect.stringMatching(expected)])
+  })
+
+  describe('with registers', () => {
+    const write = (key: string, value: number) => call(1, { f: 'write', key, value })
+    const get = (key: string, value: number | null) => call(1, { f: 'read', key }, value)
+    const verdictOf = (change: Partial<typeof passing>) =>
+      verdictsOf(
+        { before: write('x', 1), ...crash(...killed(1)), ...change },
+        { workload: { kind: 'register' } },
+      )[0]
+
+    test('needs a final read of a value from before a crash', () => {
+      expect(verdictOf({ after: write('x', 2), finalReads: get('x', 2) })).toMatch(/unknown: No final read/)
+      expect(verdictOf({ after: write('y', 2), finalReads: get('x', 1) })).toMatch(/^linearizable ok/)
+      expect(verdictOf({ after: write('y', 2), finalReads: get('x', null) })).toMatch(/^linearizable illegal/)
+    })
+
+    test('takes a compare-and-set that found another value for a read', () => {
+      const after = call(1, { f: 'cas', key: 'x', from: 5, to: 6 }, false)
+      expect(verdictOf({ after, finalReads: get('x', 1) })).toMatch(/unknown: No write succeeded after/)
+    })
   })
 
   test('is unknown if a scheduled fault never began', () => {
@@ -260,5 +302,51 @@ describe('the lost writes of a real system', () => {
     const lines = resultLines({ ...run, durationUs: 1_000_000 } as never, result, 'en').join('\n')
     expect(lines).toContain('1 write lost')
     expect(lines).toContain('? Convergence not decided: No key has final reads by two processes')
+  })
+})
+
+test('the result of a real system calls an error an error, and names an action that it blames', () => {
+  const experiment = experimentWith({ name: 'Store', durationSeconds: 4 })
+  const refused = Array.from({ length: 10 }, (_, i) => add(10 + i, 'fail')).flat()
+  const fault = inject('action', 'f1', { name: 'promote' })
+  const trace = traceOf({ fault, after: [...refused, ...add(2)], finalReads: read(1, [2]) })
+  const run = { experiment, ...checkRun(experiment, trace), narratedEvents: [] }
+  const answers = { data: dataAnswer(run), service: serviceAnswer(run) }
+  const result = { ...answers, why: whyAnswer(run, answers) }
+  const lines = resultLines({ ...run, durationUs: 4_000_000 } as never, result, 'en').join('\n')
+  expect(lines).toMatch(/^Store \(external processes/)
+  expect(lines).toContain('the action “promote” on n1')
+  expect(lines).toContain('10 errors or timeouts')
+  expect(lines).not.toContain('unanswered')
+})
+
+describe('the disruptions of a real system', () => {
+  const leads = (node: string) =>
+    note({ kind: 'role', role: 'system.role.leader', leads: true, epoch: 0 }, node)
+  const writes = (client: number, length: number, outcome: string) =>
+    Array.from({ length }, () => call(client, { f: 'add', key: 's1', element: count }, null, outcome)).flat()
+  function causesOf(...parts: object[][]): string[] {
+    const trace = parts.flat().map((body, i) => ({ ...body, seq: i + 1, timeUs: 50_000 * i }) as TraceEvent)
+    const workload = { clients: 2, targeting: 'home' } as const
+    const { measures } = checkRun(experimentWith({ durationSeconds: trace.length / 20, workload }), trace)
+    return disruptionRows(measures).map(({ cause }) => formatText(cause, 'en'))
+  }
+
+  test('blame the crashed leader, although its successor serves a moment before it is asked for its role', () => {
+    const crash = [...inject('crash'), { kind: 'crashed', node: 'n1' }]
+    const failover = [
+      ...writes(2, 30, 'fail'),
+      ...writes(2, 1, 'ok'),
+      ...writes(2, 1, 'fail'),
+      ...leads('n2'),
+    ]
+    expect(causesOf(leads('n1'), writes(2, 5, 'ok'), crash, failover, writes(2, 5, 'ok'))).toEqual([
+      'the leader n1 had stopped',
+    ])
+  })
+
+  test('call a paused node paused', () => {
+    const pause = [...inject('pause'), { kind: 'paused', node: 'n1' }]
+    expect(causesOf(leads('n2'), writes(1, 5, 'ok'), pause, writes(1, 30, 'info'))).toEqual(['n1 was paused'])
   })
 })

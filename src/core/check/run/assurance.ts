@@ -7,9 +7,10 @@ import { groupBy } from '../../base/group-by.ts'
 import type { Json } from '../../base/json.ts'
 import { undecided, type Undecided } from '../../model/finding.ts'
 import type { NodeId } from '../../model/identity.ts'
+import { isReadOnly, type Operation } from '../../model/operation.ts'
 import { systemNoteOf, type SystemNote } from '../../model/system-note.ts'
 import type { Verdict } from '../../model/verdict.ts'
-import { textFor } from '../../text/catalogue-text.ts'
+import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import type { HistoryOperation } from '../../trace/history.ts'
 import type { SystemChecks } from './check-setup.ts'
@@ -31,6 +32,12 @@ const signalledKinds: { readonly [signal: string]: readonly string[] } = {
   pause: ['pause'],
   wipe: ['wipe'],
 }
+const killingKinds: readonly string[] = ['crash', 'rolling-restart', 'wipe']
+/** Writes have stopped if this many failed in a row, for this long. Fewer may be transactions that conflict. */
+const failedWritesMin = 5
+const failedWritesUsMin = 1_000_000
+/** A verdict gives at most this many reasons. */
+const gapsMax = 3
 
 /** Collects the evidence from a trace. */
 export class Assurance {
@@ -56,8 +63,13 @@ export class Assurance {
 
   /** Turns a pass without evidence into `unknown`. A violation stays a violation. */
   assured(verdict: Verdict, history: readonly HistoryOperation[], checks: SystemChecks): Verdict {
-    const gap = verdict.answer === 'ok' ? this.#findGap(history, checks) : null
-    return gap === null ? verdict : { ...verdict, ...gap }
+    const gaps = verdict.answer === 'ok' ? this.#findGaps(history, checks) : []
+    if (gaps.length === 0) return verdict
+    const sentence = gaps
+      .slice(0, gapsMax)
+      .map((found) => found.sentence)
+      .reduce((first, second) => textFor('system.gap.both', { first, second }))
+    return { ...verdict, ...gaps[0]!, sentence }
   }
 
   /** The reason why the final reads are missing or incomplete, or null. */
@@ -102,32 +114,85 @@ export class Assurance {
     return record
   }
 
-  #findGap(history: readonly HistoryOperation[], { unreachedFaults }: SystemChecks): Undecided | null {
-    if (this.#bypass !== null) {
-      const { from, to, port } = this.#bypass
-      return gap('bypass', { from, to, port: String(port) })
-    }
+  /** Every reason why the run is no evidence of a pass, the most specific first. */
+  #findGaps(history: readonly HistoryOperation[], { unreachedFaults }: SystemChecks): Undecided[] {
     const workload = history.filter((item) => !this.isFinalRead(item))
-    const successes = workload.filter(isOk)
-    const firstSuccessSeq = successes.reduce((first, { events }) => Math.min(first, events[1]!), Infinity)
-    const lastSuccessSeq = successes.at(-1)?.events[0] ?? 0
+    const writes = workload.filter(isAcknowledgedWrite)
+    const firstWriteSeq = writes.reduce((first, { events }) => Math.min(first, events[1]!), Infinity)
+    const lastWriteSeq = writes.at(-1)?.events[0] ?? 0
     const lastCallSeq = workload.at(-1)?.events[0] ?? 0
-    for (const { injected, healedSeq, hasActed, error } of this.#faults.values()) {
-      const time = textFor('story.seconds', { value: (injected.timeUs / 1_000_000).toFixed(1) })
-      const fault = { kind: `fault.kind.${injected.faultKind}`, time }
-      if (!hasActed && error !== null)
-        return gap('actionFailed', { name: actionOf(injected) ?? '', time, error })
-      if (!hasActed) return gap('notActed', fault)
-      if (firstSuccessSeq > injected.seq) return gap('noneBefore', fault)
-      // A fault that outlasts the workload needs a success after its start.
-      if (lastSuccessSeq < (healedSeq < lastCallSeq ? healedSeq : injected.seq))
-        return gap('noneAfter', fault)
-    }
-    return (
-      this.finalReadsGap(history) ??
-      (unreachedFaults > 0 ? gap('unreached', { count: unreachedFaults }) : null)
+    const faults = [...this.#faults.values()]
+    const missed = faults.filter(({ hasActed }) => !hasActed)
+    const acted = faults.filter(({ hasActed }) => hasActed)
+    const early = acted.find(({ injected }) => firstWriteSeq > injected.seq)
+    // A fault that outlasts the workload needs a write after its start.
+    const late = acted.find(
+      ({ injected, healedSeq }) => lastWriteSeq < (healedSeq < lastCallSeq ? healedSeq : injected.seq),
+    )
+    const unread = this.finalReadsGap(history)
+    // A value that survived the first kill has survived the later ones too.
+    const kill = acted.find(({ injected }) => killingKinds.includes(injected.faultKind))
+    const isSurvivalUntested =
+      kill !== undefined && early === undefined && unread === null && !this.#hasSurvivor(history, kill)
+    const bypass = this.#bypass
+    return [
+      bypass && gap('bypass', { from: bypass.from, to: bypass.to, port: String(bypass.port) }),
+      ...missed.map(
+        ({ injected, error }) =>
+          error !== null &&
+          gap('actionFailed', { name: actionOf(injected) ?? '', time: timeOf(injected), error }),
+      ),
+      ...missed.map((fault) => fault.error === null && faultGap('notActed', fault)),
+      unread,
+      early && faultGap('noneBefore', early),
+      late && faultGap('noneAfter', late),
+      late === undefined && this.#stoppedGap(workload, lastCallSeq),
+      isSurvivalUntested && faultGap('noSurvivor', kill),
+      unreachedFaults > 0 && gap('unreached', { count: unreachedFaults }),
+    ].flatMap((found) => found || [])
+  }
+
+  /** A system may also stop accepting writes long after the last fault, or without one. */
+  #stoppedGap(workload: readonly HistoryOperation[], lastCallSeq: number): Undecided | null {
+    const isFaulty = [...this.#faults.values()].some(
+      ({ injected, healedSeq }) => injected.faultKind !== 'action' && healedSeq > lastCallSeq,
+    )
+    const updates = workload.filter(({ operation }) => !isReadOnly(operation))
+    const failed = updates.slice(updates.findLastIndex(isOk) + 1)
+    if (isFaulty || failed.length < failedWritesMin) return null
+    const [first, last] = [failed[0]!, failed.at(-1)!]
+    if (last.callUs - first.callUs < failedWritesUsMin) return null
+    return gap('stopped', { time: timeOf({ timeUs: first.callUs }), reason: first.reason ?? '–' })
+  }
+
+  /** Whether a final read returned a value that was written before the fault. No value is written twice. */
+  #hasSurvivor(history: readonly HistoryOperation[], { injected }: FaultRecord): boolean {
+    const earlier = new Set<unknown>(
+      history.flatMap(({ operation, events }) => (events[0] < injected.seq ? writtenValues(operation) : [])),
+    )
+    return history.some(
+      (item) => this.isFinalRead(item) && [item.value as unknown].flat(3).some((value) => earlier.has(value)),
     )
   }
+}
+
+/** A compare-and-set that found another value has only read. */
+function isAcknowledgedWrite({ operation, outcome, value }: HistoryOperation): boolean {
+  return outcome === 'ok' && !isReadOnly(operation) && (operation.f !== 'cas' || value === true)
+}
+
+function writtenValues(operation: Operation): unknown[] {
+  if (operation.f === 'txn') return operation.steps.flatMap(([f, , value]) => (f === 'r' ? [] : [value]))
+  if (operation.f === 'write') return [operation.value]
+  return operation.f === 'cas' ? [operation.to] : operation.f === 'add' ? [operation.element] : []
+}
+
+function faultGap(name: string, { injected }: FaultRecord): Undecided {
+  return gap(name, { kind: `fault.kind.${injected.faultKind}`, time: timeOf(injected) })
+}
+
+function timeOf({ timeUs }: { readonly timeUs: number }): CatalogueText {
+  return textFor('story.seconds', { value: (timeUs / 1_000_000).toFixed(1) })
 }
 
 function actionOf(injected: EventOf<'injected'>): string | null {

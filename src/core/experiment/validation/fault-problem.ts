@@ -3,6 +3,7 @@ import { expectedCrashes, expectedCrashesMax, type RandomFailures } from '../../
 import { faultKinds, kindOfFault } from '../../fault/kinds/index.ts'
 import {
   clientLinks,
+  isPermanent,
   selectors,
   type FaultKind,
   type Fault,
@@ -32,12 +33,10 @@ export function faultProblem(
       'untilMs',
       textFor('experiment.endNotAfterStart', { untilMs: fault.untilMs, atMs: fault.atMs }),
     )
-  if (
-    fault.kind === 'crash' &&
-    fault.permanent === true &&
-    (info.id !== systemProtocol || fault.untilMs !== null)
-  )
+  if (isPermanent(fault) && (info.id !== systemProtocol || fault.untilMs !== null))
     return problemAt('permanent', textFor('adapter.permanentNeedsSystem'))
+  if (isPermanent(fault) && fault.kind === 'partition' && ['bridge', 'ring'].includes(fault.shape))
+    return problemAt('permanent', textFor('adapter.permanentNeedsSides'))
   const actions = experiment.system?.actions ?? []
   if (fault.kind === 'action' && actions.length > 0 && !actions.includes(fault.name))
     return problemAt(

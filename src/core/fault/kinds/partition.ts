@@ -13,6 +13,8 @@ declare module '../../model/fault.ts' {
        * `everywhere`, except that a partition that names a site keeps clients with their sites.
        */
       readonly clients?: 'everywhere' | 'home'
+      /** In a real system, the partition stays for the final reads, which are made on its largest side. */
+      readonly permanent?: boolean
     }
   }
 }

@@ -247,12 +247,13 @@ function isSupported(
 function hasWorkingLeader(episode: Episode, requests: readonly ClientRequest[], analysis: Analysis): boolean {
   if (episode.scope !== 'needs' || (episode.cause !== 'failover' && episode.cause !== 'stuck-leader'))
     return false
+  const lagUs = episode.evidence.successor === undefined ? 0 : (analysis.history.model.roleLagUs ?? 0)
   return requests.some(
     (request) =>
       request.reason === null &&
       !isReadOnly(request.operation) &&
       request.fromUs > episode.fromUs &&
-      request.untilUs < episode.untilUs &&
+      request.untilUs < episode.untilUs - lagUs &&
       sharesCondition(request, episode, analysis),
   )
 }

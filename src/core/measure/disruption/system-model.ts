@@ -8,6 +8,8 @@ export interface SystemModel extends Topology {
   readonly needs: NeedsOf | null
   /** Whether the protocol has a long-lived leader. */
   readonly hasLeader: boolean
+  /** Set for a real system: its nodes are asked for their roles, so a change is recorded about this late at most. */
+  readonly roleLagUs?: number
   /** Each client asks only its home node. */
   readonly isPinned: boolean
   /** The time that the protocol may take to serve again after a fault. */

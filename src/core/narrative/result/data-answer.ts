@@ -5,6 +5,7 @@ import { checkInfoOf } from '../../model/check-table.ts'
 import type { WorkloadId } from '../../model/operation.ts'
 import { briefReason, isAbortNote } from '../../model/process-note.ts'
 import type { Verdict } from '../../model/verdict.ts'
+import { systemProtocol } from '../../protocol/external/system-manifest.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { NarratedRun } from '../narrated-run.ts'
@@ -157,7 +158,9 @@ function safetyOf({ experiment, measures }: CheckedRun, held: readonly Verdict[]
     }
   const { lostWrites = null, staleReads = null } = measures?.consistency ?? {}
   const isFresh = held.some(({ check, promised }) => freshnessChecks.includes(check) && promised !== false)
-  const lead = lostWrites === null ? 'held' : isFresh || collections.includes(kind) ? 'safe' : 'noLossFound'
+  // A real system has no invariants that would see a lost write which a later one hides.
+  const isExact = collections.includes(kind) || (isFresh && experiment.protocol !== systemProtocol)
+  const lead = lostWrites === null ? 'held' : isExact ? 'safe' : 'noLossFound'
   const mayBeStale =
     protocolInfoOf(experiment).restMs !== undefined ||
     held.some(({ check, promised }) => promised === false && checkInfoOf(check).kind === 'history')

@@ -3,6 +3,7 @@ import type { RequestCounts } from '../../measure/availability/answer.ts'
 import type { Impact } from '../../measure/availability/impact.ts'
 import { lengthUs } from '../../measure/availability/spans.ts'
 import type { Measures } from '../../measure/measures.ts'
+import { systemProtocol } from '../../protocol/external/system-manifest.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { duration } from '../../protocol/key-figure.ts'
@@ -24,7 +25,7 @@ export function serviceAnswer({
   return {
     ...(measures === null
       ? { state: 'unknown', lead: textFor('service.unknown'), detail: null }
-      : statementOf(measures, protocolInfoOf(experiment).external === undefined)),
+      : statementOf(measures, experiment)),
     ...(measures?.requests ?? { ...none, reads: none, writes: none, refusal: null }),
     deadlineMs: measures?.deadlineMs ?? null,
     period: impact && { fromUs: impact.fromUs, untilUs: impact.untilUs, isOpen: impact.isOpen },
@@ -32,7 +33,10 @@ export function serviceAnswer({
   }
 }
 
-function statementOf(measures: Measures, canBeSimulated: boolean): Statement {
+function statementOf(measures: Measures, experiment: NarratedRun['experiment']): Statement {
+  const canBeSimulated = protocolInfoOf(experiment).external === undefined
+  // Most of a real system's unanswered requests did get a reply: an error, such as the abort of a transaction.
+  const hasErrors = experiment.protocol === systemProtocol
   const { requests, impact, deadlineMs, processorWaitMs, notMeasurable } = measures
   const { onTime, slow, unanswered, atStartup = none } = requests
   const values = {
@@ -47,7 +51,8 @@ function statementOf(measures: Measures, canBeSimulated: boolean): Statement {
   const isAllOnTime = slow + unanswered === 0
   if (notMeasurable === 'no-requests') return statement('unknown', 'noRequests')
   if (isAllOnTime && onTime > 0) return statement('served', 'served')
-  const tally = `tally.${unanswered === 0 ? 'slow' : slow > 0 ? 'both' : onTime > 0 ? 'unanswered' : 'none'}`
+  const missed = hasErrors ? 'errors' : slow > 0 ? 'both' : onTime > 0 ? 'unanswered' : 'none'
+  const tally = `tally.${unanswered === 0 ? 'slow' : missed}`
   if (impact === null && notMeasurable === null) return statement('served', 'afterStartup', tally)
   if (processorWaitMs !== undefined)
     return {
@@ -56,16 +61,20 @@ function statementOf(measures: Measures, canBeSimulated: boolean): Statement {
       detail: textFor(`service.overloaded.${canBeSimulated ? 'simulate' : 'retry'}`),
     }
   if (impact === null) return statement('unknown', 'unknown', 'tooShort')
-  const { state, lead } = impactStatement(impact, measures)
+  const { state, lead } = impactStatement(impact, measures, hasErrors)
   const { refusal } = requests
   const isRefused = state === 'partial' && refusal !== null
   const detail = isRefused
-    ? textFor('service.tally.refused', { ...values, refusal })
+    ? textFor(`service.tally.${hasErrors ? 'errors.' : ''}refused`, { ...values, refusal })
     : textFor(`service.${tally}`, values)
   return { state, lead, detail }
 }
 
-function impactStatement(impact: Impact, { requests, downtimes }: Measures): Omit<Statement, 'detail'> {
+function impactStatement(
+  impact: Impact,
+  { requests, downtimes }: Measures,
+  hasErrors: boolean,
+): Omit<Statement, 'detail'> {
   const { kind, clients, isOpen } = impact
   const time = seconds(lengthUs(impact))
   const statement = (state: Statement['state'], key: string, values: CatalogueText['values']) => ({
@@ -84,7 +93,11 @@ function impactStatement(impact: Impact, { requests, downtimes }: Measures): Omi
   if (kind === 'clients') {
     const count = clients.length
     const key = count === 1 ? 'client' : count > namedMax ? 'clients.many' : 'clients'
-    return statement('partial', key, { clients: nameList(clients.slice(0, namedMax)), count, time })
+    return statement('partial', hasErrors ? `${key}.errors` : key, {
+      clients: nameList(clients.slice(0, namedMax)),
+      count,
+      time,
+    })
   }
   if (kind === 'reads' || kind === 'writes') {
     const count = total(requests[kind])

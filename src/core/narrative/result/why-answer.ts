@@ -172,6 +172,8 @@ function faultName(report: FaultReport, all: readonly FaultReport[]): CatalogueT
       targets.length > 0 && 'action' in rest && 'target' in rest.action && kind !== 'partition'
     const nodes =
       targets.length > namedNodesMax ? textFor('why.nodes', { count: targets.length }) : nameList(targets)
+    if (isOnNodes && rest.action.kind === 'action')
+      return textFor('why.fault.action', { name: rest.action.name, nodes })
     const isNamed = namedKinds.includes(kind) && (isOnNodes || ['partition', 'loss', 'delay'].includes(kind))
     return textFor(`why.fault.${isNamed ? kind : isOnNodes ? 'onNodes' : 'other'}`, {
       kind: `fault.kind.${kind}`,

@@ -1,4 +1,4 @@
-/** What Faultline and the process that runs an adapter say to each other: one JSON value per line. */
+/** The messages between Faultline and the process that runs an adapter: one JSON value per line. */
 import type { NodeId } from '../../../core/model/identity.ts'
 import type { Operation, Reply, WorkloadId } from '../../../core/model/operation.ts'
 import type { Config } from '../../../core/protocol/contract.ts'

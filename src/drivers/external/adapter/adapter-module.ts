@@ -123,12 +123,15 @@ export function returned<T>(member: string, value: unknown, [guard, expected]: S
   throw new UserError(textFor('adapter.invalidResult', { member, found: shown(value), expected }))
 }
 
-/** The first line of an error and of its cause, which is all that `fetch` says about a failure. */
+/**
+ * The first line of an error and of its cause, which is all that `fetch` says about a failure. It becomes part of a
+ * sentence, so it has no full stop.
+ */
 export function errorText(error: unknown): string {
-  if (!(error instanceof Error)) return typeof error === 'string' ? error.slice(0, 300) : shown(error)
-  const [line = ''] = (error.message || error.name).split('\n')
-  const cause = error.cause instanceof Error ? `: ${error.cause.message.split('\n')[0]}` : ''
-  return (line + cause).slice(0, 300)
+  const clause = (text: string): string => text.split('\n', 1)[0]!.replace(/(?<!\.)\.\s*$/, '')
+  if (!(error instanceof Error)) return typeof error === 'string' ? clause(error).slice(0, 300) : shown(error)
+  const cause = error.cause instanceof Error ? `: ${clause(error.cause.message)}` : ''
+  return (clause(error.message || error.name) + cause).slice(0, 300)
 }
 
 /** An error with the line of the adapter that it came from, if its stack has one. */

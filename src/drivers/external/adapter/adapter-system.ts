@@ -1,7 +1,10 @@
 /** Any system that an adapter describes, as a cluster of local processes behind a proxy. */
+import { statfsSync } from 'node:fs'
 import { setTimeout as delay } from 'node:timers/promises'
 import type { ModuleLaunch } from '../../../contract/launch.ts'
 import { reasonOf, UserError } from '../../../contract/user-error.ts'
+import type { Sides } from '../../../core/fault/partition.ts'
+import { isPermanent } from '../../../core/model/fault.ts'
 import { clientIds, type ClientId, type NodeId } from '../../../core/model/identity.ts'
 import type { Input } from '../../../core/model/input.ts'
 import type { NodeView } from '../../../core/model/node-view.ts'
@@ -9,8 +12,14 @@ import type { Operation, Reply } from '../../../core/model/operation.ts'
 import type { StderrNote } from '../../../core/model/process-note.ts'
 import type { SystemNote } from '../../../core/model/system-note.ts'
 import { textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
-import type { EventOf } from '../../../core/trace/event.ts'
-import type { ExternalSystem, PushEffects, SystemContext } from '../external-system.ts'
+import type { EventOf, TraceEvent } from '../../../core/trace/event.ts'
+import { shapeOf } from '../../../core/trace/injection.ts'
+import {
+  withRedactedPaths,
+  type ExternalSystem,
+  type PushEffects,
+  type SystemContext,
+} from '../external-system.ts'
 import { LoopbackNetwork, proxyMethod } from '../network/loopback-network.ts'
 import { loopback } from '../network/ports.ts'
 import type { NetworkRules } from '../network/tcp-proxy.ts'
@@ -27,15 +36,22 @@ interface Request {
 
 interface Failures {
   readonly count: number
+  /** How many of them the adapter reported. The others are timeouts. */
+  readonly errors: number
   readonly node: AdapterNode
   readonly reason: string
 }
 
 /** The rate of a workload without a limit. Its clients need the shared schedule too, which skips idle nodes. */
 const ratePerSecondMax = 1_000_000
-/** An operation that failed this often, and never succeeded, is taken for a defect of the adapter. */
+/**
+ * An operation that failed this often, and never succeeded, is taken for a defect of the adapter. On an overloaded
+ * machine, timeouts do not count.
+ */
 const failuresMin = 5
 const pingMs = 1_000
+/** A disk with less room than this counts as full. */
+const freeBytesMin = 64 * 1024
 
 const members: { readonly [f in Operation['f']]?: string } = {
   read: 'register.read',
@@ -58,10 +74,16 @@ export class AdapterSystem implements ExternalSystem {
   readonly #failures = new Map<string, Failures | null>()
   readonly #actions = new Set<Promise<void>>()
   readonly #closing = new AbortController()
+  /** The sides of each permanent partition. Of equally large sides, the last is preferred. */
+  readonly #lastingSides = new Map<string, Sides>()
+  /** The nodes that stay cut off for the final reads. Empty until the workload has ended. */
+  #cutOff: readonly NodeId[] = []
   #opening: Promise<void> | null = null
   #forming: Promise<void> | null = null
   #cluster: Cluster | null = null
   #actionCount = 0
+  #wasOverloaded = false
+  #lastFailed: AdapterNode | null = null
 
   constructor({ path }: ModuleLaunch, context: SystemContext) {
     const { experiment, nodes } = context
@@ -109,20 +131,23 @@ export class AdapterSystem implements ExternalSystem {
         if (this.#requests.get(client) !== request) return
         this.#requests.delete(client)
         if (reply.kind === 'done') this.#failures.set(request.member, null)
-        else if (reply.kind !== 'redirected') this.#countFailure(request, reply.reason)
+        else if (reply.kind !== 'redirected') this.#countFailure(request, reply.reason, 1)
         answer(reply)
       },
       (error: unknown) => node.abort(reasonOf(error)),
     )
   }
 
-  onCompleted({ client, op, outcome, reason }: EventOf<'completed'>): void {
-    this.#lastCompleted.set(client, op)
-    if (outcome === 'ok') return
-    const request = this.#requests.get(client)
-    if (request !== undefined) this.#countFailure(request, reason ?? '')
-    this.#cancel(client)
-    this.#clients.onFailure(this.#clientIds.indexOf(client))
+  observe(event: TraceEvent): void {
+    if (event.kind === 'completed') this.#onCompleted(event)
+    else if (event.kind === 'crashed') this.#clients.onKill()
+    else if (event.kind === 'starved') this.#wasOverloaded = true
+    else if (event.kind === 'healed') this.#lastingSides.delete(event.fault)
+    else if (event.kind === 'injected' && 'action' in event && isPermanent(event.action)) {
+      // The target is the first side of `isolate`, and the second of `one-way`.
+      const isOneWay = shapeOf(event) === 'one-way'
+      this.#lastingSides.set(event.fault, isOneWay ? event.sides.toReversed() : event.sides)
+    }
   }
 
   async signal(id: NodeId, signal: 'kill' | 'pause' | 'resume'): Promise<void> {
@@ -149,12 +174,24 @@ export class AdapterSystem implements ExternalSystem {
   /** A deposed leader discards its writes only when it learns of its successor. An earlier read would hide the loss. */
   async settle(): Promise<void> {
     const { description, network } = this.#cluster!
+    this.#checkDisk()
     for (const [member, failures] of this.#failures)
-      if (failures !== null && failures.count >= failuresMin) {
+      if (failures !== null && failures[this.#wasOverloaded ? 'errors' : 'count'] >= failuresMin) {
         const { node, count, reason } = failures
         return node.abort(textFor('adapter.neverSucceeded', { member, count, reason }))
       }
     await Promise.all(this.#actions)
+    for (const sides of this.#lastingSides.values()) {
+      const size = (side: readonly NodeId[]): number =>
+        this.#running.filter(({ id }) => side.includes(id)).length
+      this.#cutOff = [
+        ...this.#cutOff,
+        ...sides
+          .toSorted((a, b) => size(a) - size(b))
+          .slice(0, -1)
+          .flat(),
+      ]
+    }
     const deadlineMs = performance.now() + description.startTimeoutMs + description.settleMs
     const [first] = this.#context.nodes as [NodeId]
     let stable = { leader: undefined as AdapterNode | undefined, sinceMs: performance.now() }
@@ -166,7 +203,11 @@ export class AdapterSystem implements ExternalSystem {
       if (this.#isHealthy && nowMs - stable.sinceMs >= description.settleMs) break
       if (nowMs < deadlineMs) continue
       const unready = this.#unready.map(({ id }) => id).join(', ')
-      return this.#note(first, { kind: 'unsettled', leaders: this.#leaders.length, unready })
+      const [node] = this.#unready
+      const seconds = description.startTimeoutMs / 1000
+      const error = node?.error(textFor('adapter.notReady', { seconds, problem: node.problem! }))
+      const problem = error && { problem: withRedactedPaths(error.sentence) }
+      return this.#note(first, { kind: 'unsettled', leaders: this.#leaders.length, unready, ...problem })
     }
     await network.findBypasses()
     this.#clients.readFinallyAt(this.#running.filter((node) => this.#serves(node)).map(({ id }) => id))
@@ -181,8 +222,9 @@ export class AdapterSystem implements ExternalSystem {
     await this.#cluster?.network.close()
   }
 
+  /** The running nodes, without those that stay cut off. */
   get #running(): AdapterNode[] {
-    return [...this.#nodes.values()].filter(({ push }) => push !== null)
+    return [...this.#nodes.values()].filter(({ id, push }) => push !== null && !this.#cutOff.includes(id))
   }
 
   get #unready(): AdapterNode[] {
@@ -190,7 +232,7 @@ export class AdapterSystem implements ExternalSystem {
   }
 
   get #leaders(): AdapterNode[] {
-    return [...this.#nodes.values()].filter(({ role }) => role?.leads === true)
+    return this.#running.filter(({ role }) => role?.leads === true)
   }
 
   get #isHealthy(): boolean {
@@ -293,12 +335,24 @@ export class AdapterSystem implements ExternalSystem {
   /** A synchronous loop in the adapter would otherwise look like an outage of the system. */
   async #watchAdapter(): Promise<never> {
     const limitMs = Math.max(10_000, this.#cluster!.description.startTimeoutMs / 2)
-    for (; ; await this.#pause(pingMs))
+    for (; ; await this.#pause(pingMs)) {
+      this.#checkDisk()
       await within(limitMs, this.#adapter.call('ping')).catch((error: unknown) => {
         throw error instanceof AdapterError
           ? new UserError(textFor('adapter.blocked', { seconds: limitMs / 1000 }))
           : error
       })
+    }
+  }
+
+  /** A system that outlives a full disk refuses writes, which would look like the effect of a fault. */
+  #checkDisk(): void {
+    const node = this.#lastFailed
+    if (node === null) return
+    const { blocks, bsize, bfree, bavail } = statfsSync(this.#context.processes.folder)
+    // Some file systems report no size, and root may use the reserved blocks.
+    if (blocks > 0 && bsize * (process.getuid?.() === 0 ? bfree : bavail) < freeBytesMin)
+      node.abort(textFor('adapter.diskFull'))
   }
 
   #act(node: AdapterNode, name: string): void {
@@ -313,14 +367,27 @@ export class AdapterSystem implements ExternalSystem {
     this.#actions.add(done)
   }
 
+  /** If the client gave up, its request is cancelled. */
+  #onCompleted({ client, op, outcome, reason }: EventOf<'completed'>): void {
+    this.#lastCompleted.set(client, op)
+    if (outcome === 'ok') return
+    const request = this.#requests.get(client)
+    if (request !== undefined) this.#countFailure(request, reason ?? '', 0)
+    this.#cancel(client)
+    this.#clients.onFailure(this.#clientIds.indexOf(client))
+  }
+
   #cancel(client: ClientId): void {
     const request = this.#requests.get(client)
     this.#requests.delete(client)
     if (request !== undefined) this.#adapter.tell('cancel', request.node.id, client)
   }
 
-  #countFailure({ member, node }: Request, reason: string): void {
+  #countFailure({ member, node }: Request, reason: string, errors: number): void {
+    this.#lastFailed = node
     const before = this.#failures.get(member)
-    if (before !== null) this.#failures.set(member, { count: (before?.count ?? 0) + 1, node, reason })
+    if (before === null) return
+    const count = (before?.count ?? 0) + 1
+    this.#failures.set(member, { count, errors: (before?.errors ?? 0) + errors, node, reason })
   }
 }

@@ -1,11 +1,15 @@
 /**
  * The operations of a real system's clients. Each client stays at its node, so that a node that is cut off is still
  * asked. Writers there spend the fault waiting for timeouts, so the first of a node's several clients only reads.
+ *
+ * A write to a register would hide that the value before it was lost. So whenever a node is killed, the clients move on to
+ * new registers, and the final reads cover the old ones too.
  */
 import { prng } from '../../../core/base/prng.ts'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
-import type { Operation } from '../../../core/model/operation.ts'
+import { keysOf } from '../../../core/model/need.ts'
+import { isReadOnly, isTransactional, type Operation } from '../../../core/model/operation.ts'
 import { operationSource, type OperationSource } from '../../../core/workload/workload.ts'
 
 /** The pause after an operation that did not succeed. A node that is down would otherwise fill the history. */
@@ -14,6 +18,7 @@ const failurePauseMs = 50
 const setReadPauseMs = 250
 const finalReadPauseUs = 200_000
 const finalReadsUsMax = 5_000_000
+const keysPerFinalRead = 16
 
 export class PinnedClients {
   readonly #experiment: Experiment
@@ -23,7 +28,11 @@ export class PinnedClients {
   readonly #reads: OperationSource
   readonly #updates: OperationSource
   readonly #pausedUntilMs: number[] = []
+  readonly #writtenKeys = new Set<string>()
   #finalReadNodes: readonly NodeId[] = []
+  /** Counts the sets of registers, from 1. */
+  #generation = 1
+  #isGenerationWritten = false
 
   /** `serves` says whether the clients of a node should send requests now. */
   constructor(experiment: Experiment, nodes: readonly NodeId[], serves: (node: NodeId) => boolean) {
@@ -50,7 +59,11 @@ export class PinnedClients {
         (targeting === 'any' || this.#serves(home)) && performance.now() >= (this.#pausedUntilMs[index] ?? 0),
       next: () => {
         if (onlyReads && kind === 'set') this.#pause(index, setReadPauseMs)
-        return (onlyReads ? this.#reads : this.#updates).next()
+        const operation = this.#inGeneration((onlyReads ? this.#reads : this.#updates).next())
+        if (isReadOnly(operation)) return operation
+        this.#isGenerationWritten = true
+        for (const key of keysOf(operation)) this.#writtenKeys.add(key)
+        return operation
       },
       onResult: (operation, value) => {
         unread.delete(operation)
@@ -58,7 +71,7 @@ export class PinnedClients {
       },
       finalReads: () => {
         const isChosen = index < length && this.#finalReadNodes.includes(home)
-        unread = new Set(isChosen ? this.#updates.finalReads() : [])
+        unread = new Set(isChosen ? this.#finalReads() : [])
         return [...unread]
       },
       nextFinalRead: (elapsedUs) => {
@@ -74,9 +87,35 @@ export class PinnedClients {
     this.#pause(index, failurePauseMs)
   }
 
+  onKill(): void {
+    const { kind } = this.#experiment.workload
+    if (this.#isGenerationWritten && (kind === 'register' || kind === 'rw-register')) this.#generation++
+    this.#isGenerationWritten = false
+  }
+
   /** Until this is called, there are no final reads. */
   readFinallyAt(nodes: readonly NodeId[]): void {
     this.#finalReadNodes = nodes
+  }
+
+  #inGeneration(operation: Operation): Operation {
+    if (this.#generation === 1) return operation
+    const renamed = (key: string): string => `${key}_${this.#generation}`
+    if (operation.f === 'txn')
+      return { f: 'txn', steps: operation.steps.map(([f, key, value]) => [f, renamed(key), value]) }
+    return 'key' in operation ? { ...operation, key: renamed(operation.key) } : operation
+  }
+
+  /** Unlike the workloads' own, these cover every key that may have been written. */
+  #finalReads(): Operation[] {
+    const { kind } = this.#experiment.workload
+    const keys = [...this.#writtenKeys]
+    if (kind === 'set' || keys.length === 0) return this.#updates.finalReads()
+    if (!isTransactional(kind)) return keys.map((key) => ({ f: 'read', key }))
+    return Array.from({ length: Math.ceil(keys.length / keysPerFinalRead) }, (_, i) => ({
+      f: 'txn',
+      steps: keys.slice(i * keysPerFinalRead, (i + 1) * keysPerFinalRead).map((key) => ['r', key, null]),
+    }))
   }
 
   #pause(index: number, ms: number): void {

@@ -13,6 +13,7 @@ import { prng, type Prng } from '../../../core/base/prng.ts'
 import { delayBy, type NetworkRule } from '../../../core/fault/network.ts'
 import { link } from '../../../core/fault/partition.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
+import type { SystemNote } from '../../../core/model/system-note.ts'
 import { textFor } from '../../../core/text/catalogue-text.ts'
 import { loopback } from './ports.ts'
 import { SocketTable, type Roots } from './socket-table.ts'
@@ -26,19 +27,7 @@ export type ProxyMethod = 'socket' | 'per-peer' | 'header' | 'none'
 /** The rules in force, by the id of their fault. */
 export type NetworkRules = ReadonlyMap<string, NetworkRule>
 
-export type NetworkEvidence =
-  /** The fault has held or delayed bytes, the end of a stream or a new connection between two nodes. */
-  | { readonly kind: 'acted'; readonly fault: string }
-  /** A connection that does not pass the proxy. `portName` is null for a port that the system has not declared. */
-  | {
-      readonly kind: 'bypass'
-      readonly from: NodeId
-      readonly to: NodeId
-      readonly port: number
-      readonly portName: string | null
-    }
-  /** A cut has held a caller that is no node's process, so it may have been wider than intended. */
-  | { readonly kind: 'unidentified'; readonly to: NodeId; readonly portName: string }
+export type NetworkEvidence = Extract<SystemNote, { kind: 'acted' | 'bypass' | 'unidentified' }>
 
 /** One listener of the proxy. */
 export interface Route {
@@ -83,7 +72,7 @@ export class TcpProxy {
   readonly #prng: Prng
   readonly #listeners = new Map<Route, Server>()
   readonly #reported = new Set<string>()
-  /** What is to be tried again when the rules change. */
+  /** The held connections and deliveries, which are tried again when the rules change. */
   readonly #held = new Set<() => void>()
   #rules: NetworkRules = new Map()
   #nextTable: Promise<SocketTable> | null = null

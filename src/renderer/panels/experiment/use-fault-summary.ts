@@ -2,7 +2,7 @@ import type { Experiment } from '../../../core/experiment/experiment.ts'
 import { isBaseLatency } from '../../../core/fault/base-latency.ts'
 import { isAfterEnd } from '../../../core/fault/unreached-faults.ts'
 import { faultSettingTexts } from '../../../core/i18n/fault-settings-text.ts'
-import { clientLinks, type Fault } from '../../../core/model/fault.ts'
+import { clientLinks, isPermanent, type Fault } from '../../../core/model/fault.ts'
 import { nodeIdsOf } from '../../../core/model/identity.ts'
 import { textFor } from '../../../core/text/catalogue-text.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
@@ -60,7 +60,7 @@ export function useFaultSummary(): (fault: Fault, experiment: Experiment) => Fau
       time: t(fault.untilMs === null ? 'schedule.fromTime' : 'schedule.span', { from, to }),
       kind: isBaseLatency(fault) ? t('editor.latency') : t(`fault.kind.${fault.kind}`),
       target: target(fault),
-      settings: settings(fault).join(' · '),
+      settings: [...settings(fault), ...(isPermanent(fault) ? [t('system.permanent')] : [])].join(' · '),
       warnings: warnings(fault, experiment),
     }
   }

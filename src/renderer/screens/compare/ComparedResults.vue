@@ -42,7 +42,7 @@ const rows = computed(() => {
     return { title: first.title, isSame, cells: cells.map(answerMarkup) }
   })
 })
-/** What each run did not test, if it is of a real system. */
+/** For each run of a real system, the faults that it did not test. */
 const untested = computed(() =>
   pages.map((page) => documentLabels(page).find(({ kind }) => kind === 'untested')),
 )

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { RunDivergence } from '../../../contract/run.ts'
-import { divergenceText } from '../../../core/narrative/divergence-text.ts'
+import { divergenceText, incomparableText } from '../../../core/narrative/divergence-text.ts'
 import Icon from '../../kit/Icon.vue'
 import { currentLanguage, localize, t } from '../../kit/text.ts'
 import { secondsText } from '../../kit/time-text.ts'
@@ -23,7 +23,8 @@ const view = useTimeView()
 const text = computed(() => {
   if (divergence === undefined) return t('compare.looking')
   if (divergence === null) return t('compare.same')
-  if (runs[0]!.experiment.protocol !== runs[1]!.experiment.protocol) return t('compare.otherSystem')
+  const incomparable = incomparableText(runs[0]!.experiment.protocol, runs[1]!.experiment.protocol)
+  if (incomparable !== null) return localize(incomparable)
   const protocols = runs.map(({ protocol }) => protocol)
   return localize(divergenceText(divergence, protocols, currentLanguage.value))
 })

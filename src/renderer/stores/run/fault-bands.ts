@@ -1,7 +1,7 @@
 /** Turns faults into bands on the time axis. */
 import { findFaultKind } from '../../../core/fault/kinds/index.ts'
 import type { FaultReport } from '../../../core/measure/measures.ts'
-import { actionTargetText, type Fault } from '../../../core/model/fault.ts'
+import type { Fault } from '../../../core/model/fault.ts'
 import { targetText } from '../../../core/fault/target-text.ts'
 import { isInert } from '../../../core/trace/fault-effect.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
@@ -96,7 +96,7 @@ export function plannedBands(schedule: readonly Fault[], nowUs: number, endUs: n
       .map((fault, i) => ({
         id: `planned ${i}`,
         kind: fault.kind,
-        text: fault.kind === 'action' ? actionTargetText(fault.name, fault.target) : targetText(fault),
+        text: targetText(fault),
         fromUs: fault.atMs * 1000,
         toUs: fault.untilMs === null ? endUs : fault.untilMs * 1000,
         isPlanned: true,
