@@ -1,5 +1,4 @@
 /** Checks the names that a puzzle uses whenever its lab is loaded. `labs check-file` also plays it. */
-import { prng } from '../../core/base/prng.ts'
 import { checkNames } from '../../core/check/run/check-names.ts'
 import { driverCapabilities } from '../../core/experiment/experiment.ts'
 import { checkSetup, runSetup } from '../../core/experiment/run-setup.ts'
@@ -7,10 +6,10 @@ import { configProblem } from '../../core/experiment/validation/config-problem.t
 import { interventionProblem } from '../../core/experiment/validation/intervention-problem.ts'
 import type { GoalCondition, PuzzleStep } from '../../core/lab/puzzle.ts'
 import { clientIds, nodeIdsOf } from '../../core/model/identity.ts'
-import { isReadOnly, type Operation } from '../../core/model/operation.ts'
+import type { Operation } from '../../core/model/operation.ts'
 import { correctRules } from '../../core/puzzle/correct-replay.ts'
 import { prefixed, problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
-import { operationSource } from '../../core/workload/workload.ts'
+import { keysOfFinalReads, unreadKeyOf } from '../../core/workload/unread-key.ts'
 
 /** Each problem begins with its path in the step. */
 export function puzzleProblems(step: PuzzleStep): CatalogueText[] {
@@ -35,14 +34,10 @@ export function puzzleProblems(step: PuzzleStep): CatalogueText[] {
     names.flatMap((name, index) => unknown(`${path}[${index}]`, name, known))
   const within = (path: string, problem: CatalogueText | null): CatalogueText[] =>
     problem === null ? [] : [prefixed(`${path}.`, problem)]
-  const keysRead = operationSource(workload, 0, prng(0, 'final reads'))
-    .finalReads()
-    .flatMap((read) => (isReadOnly(read) && 'key' in read ? [read.key] : []))
-  // The play's run could not find a lost update of a key that its final reads omit.
-  const keyProblems = (path: string, operation: Operation): CatalogueText[] =>
-    keysRead.length > 0 && !isReadOnly(operation) && 'key' in operation
-      ? unknown(path, operation.key, keysRead)
-      : []
+  const keyProblems = (path: string, operation: Operation): CatalogueText[] => {
+    const key = unreadKeyOf(operation, workload)
+    return key === null ? [] : unknown(path, key, keysOfFinalReads(workload))
+  }
   const conditionProblems = (condition: GoalCondition, index: number): CatalogueText[] => {
     const path = `goal[${index}]`
     if (condition.kind === 'violated')

@@ -127,6 +127,17 @@ describe('Data', () => {
     ['a loss that no check saw', { consistency: { lostWrites: 2 } }, 'lost', /^No, at least 2 writes lost/],
     ['no final reads', { consistency: { lostWrites: null } }, 'safe', /^Yes, all \d+ checks held/],
     ['final reads that failed', { consistency: { unreadKeys: ['x'] } }, 'unknown', /1 key not read back/],
+    [
+      'a write by hand to a key that the final reads omit',
+      {
+        experiment: {
+          ...record.experiment,
+          deeds: [{ kind: 'ask', client: 'c1', operation: { f: 'write', key: 'own', value: 1 }, atMs: 0 }],
+        },
+      },
+      'unknown',
+      /1 key not read back.* not own\./,
+    ],
     ['no verdicts yet', { verdicts: null }, 'unknown', /nothing has been checked/],
     [
       'an undecided check',

@@ -8,6 +8,7 @@ import type { Verdict } from '../../model/verdict.ts'
 import { systemProtocol } from '../../protocol/external/system-manifest.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
+import { unreadKeyOf } from '../../workload/unread-key.ts'
 import type { NarratedRun } from '../narrated-run.ts'
 import {
   anomalyOf,
@@ -141,14 +142,26 @@ function doubtOf(
     )
   }
   const { unreadKeys = [] } = measures?.consistency ?? {}
-  return unreadKeys.length === 0 ? null : doubt('unread', unreadKeys.length, textFor('data.unread.detail'))
+  if (unreadKeys.length > 0) return doubt('unread', unreadKeys.length, textFor('data.unread.detail'))
+  const keys = keysOutsideWorkload(experiment)
+  return keys.length === 0
+    ? null
+    : doubt('unread', keys.length, textFor('data.unread.outside', { keys: keys.join(', ') }))
+}
+
+function keysOutsideWorkload({ deeds = [], workload }: CheckedRun['experiment']): string[] {
+  const asks = deeds.filter((intervention) => intervention.kind === 'ask')
+  return [...new Set(asks.flatMap(({ operation }) => unreadKeyOf(operation, workload) ?? []))]
 }
 
 function safetyOf({ experiment, measures }: CheckedRun, held: readonly Verdict[]): Statement {
   const { kind } = experiment.workload
   const count = held.length
   const { onTime = 0, slow = 0 } = measures?.requests.writes ?? {}
-  const nothing = withoutData.includes(kind) ? 'none' : onTime + slow === 0 ? 'unwritten' : null
+  const operations = Object.values(protocolInfoOf(experiment).code?.manifest.operations ?? {})
+  const isReadOnly = operations.length > 0 && operations.every(({ readOnly }) => readOnly)
+  const unwritten = isReadOnly ? 'readOnly' : 'unwritten'
+  const nothing = withoutData.includes(kind) ? 'none' : onTime + slow === 0 ? unwritten : null
   if (nothing !== null)
     return {
       state: 'safe',
