@@ -58,7 +58,7 @@ test('A node that refuses to start stays marked after the fault has ended', () =
 
 test('A lock holder shows its fencing token and its lease, unless its clock is faulty', () => {
   expect(accessibleLabel(holder(5_040_000), withFaults())).toContain(
-    '(Holds lock k1 · fencing token 19 · lease expires in 40 ms)',
+    '(Holds lock k1 · fencing token 19 · by its own count, the lease expires in 40 ms)',
   )
   expect(accessibleLabel(holder(4_960_000), withFaults())).toContain('lease expired 40 ms ago')
   const events = trace({ kind: 'injected', fault: 'f1', faultKind: 'clock', targets: ['n1'], text: 'n1' })

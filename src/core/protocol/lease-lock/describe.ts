@@ -28,7 +28,7 @@ function describeStore(node: Store): NodeView {
     leader: node.layout.store,
     progress: { decided: held.length, length: leases.length },
     facts: [
-      fact('held', held.map(([lock, { owner }]) => `${lock}: ${owner}`).join(', ')),
+      fact('held', held.map(([lock, { owner }]) => `${lock}: ${owner!.split('.')[0]}`).join(', ')),
       fact('tokens', leases.map(([lock, { token }]) => `${lock}: ${token}`).join(', ')),
       fact('waiting', [...node.waiters].map(([lock, all]) => `${lock}: ${all.length}`).join(', ')),
       fact('requests', String(node.requests)),
@@ -79,7 +79,9 @@ function describeWorker(node: Worker): NodeView {
       { ...fact('phase', turn === null ? '' : `lease-lock.phase.${turn.phase}`), isKey: turn !== null },
       fact('lock', turn === null ? '' : turn.job.key),
       fact('owner', turn?.owner ?? ''),
-      fact('token', turn === null || turn.token === 0 ? '' : String(turn.token)),
+      holds && node.settings.variant !== 'fencing'
+        ? { ...fact('token', 'lease-lock.tokenUnused'), isKey: true }
+        : fact('token', holds ? String(turn.token) : ''),
       fact('queue', String(node.jobs.length)),
       fact('lateWrites', String(node.lateWrites)),
     ],
