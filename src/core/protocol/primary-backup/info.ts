@@ -150,6 +150,13 @@ function card(view: NodeView): NodeCard {
       cardItem(textFor('card.label.primary'), verbatim(view.leader ?? '–')),
       ...factRows(view, 'primary-backup', { dead: 'dead' }),
     ])
+  // A snapshot replaces the log, and an empty card would suggest that the data is gone.
+  if (view.log.length === 0 && view.progress.length > 0) {
+    const rows = Object.entries(view.store).map(([key, value]) =>
+      cardItem(verbatim(key), verbatim(JSON.stringify(value))),
+    )
+    return { ...rowsCard(rows), status: textFor('card.status.snapshot', { index: view.progress.length }) }
+  }
   const marks = { applied: cardMark('done', 'applied'), tentative: cardMark('open', 'unconfirmed') }
   const count = Number(view.facts.find(({ label }) => label === 'primary-backup.fact.unreplicated')?.value)
   const log = logCard(view, marks, null)
