@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { paxosInfo } from '../../src/core/protocol/paxos/info.ts'
+import { primaryBackupInfo } from '../../src/core/protocol/primary-backup/info.ts'
 import type { TraceEvent } from '../../src/core/trace/event.ts'
 import { contentText, effectLines, outcomeText } from '../../src/renderer/panels/puzzle/puzzle-text.ts'
 
@@ -35,8 +36,26 @@ test('a broadcast is one line among the effects of a move, and hidden messages a
   expect(effectLines(paxosInfo, events.slice(2), ['Pull'])).toEqual([hidden])
 })
 
+test('a takeover is one line, although the node passes through two roles', () => {
+  const role = (name: string) => ({
+    kind: 'role',
+    role: `primary-backup.role.${name}`,
+    leads: name === 'primary',
+    epoch: 3,
+  })
+  const events = [
+    role('collecting'),
+    { kind: 'tookOver', number: 3, position: { index: 2 } },
+    role('primary'),
+  ].map((note, seq): TraceEvent => ({ kind: 'noted', seq, timeUs: 0, node: 'n3', note }))
+  expect(effectLines(primaryBackupInfo, events, [])).toEqual(['n3 becomes primary of view 3 with 2 records.'])
+})
+
 test('a read of nothing is not shown like an acknowledged write', () => {
   const done = { outcome: 'ok', value: null } as const
   expect(outcomeText({ operation: { f: 'read', key: 'x' }, ...done })).toBe('no value')
   expect(outcomeText({ operation: { f: 'write', key: 'x', value: 1 }, ...done })).toBe('done')
+  const response = held({ type: 'Response', seq: 1, reply: { kind: 'done', value: null } }, 'c1')
+  const clients = [{ client: 'c1', operations: [{ operation: { f: 'read', key: 'x' } as const, ...done }] }]
+  expect(contentText(paxosInfo, response, clients)).toBe('Request 1 finds no value.')
 })

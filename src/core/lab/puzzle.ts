@@ -171,6 +171,10 @@ export interface PuzzleView {
   /** Whether each condition of `step.goal` holds. */
   readonly goal: readonly boolean[]
   readonly isWon: boolean
+  /** No sequence of the remaining moves wins. False also if there are too many sequences to try. */
+  readonly isLost: boolean
+  /** The nodes that are there only for the shuffling of roles: neither the student nor the solution involves them. */
+  readonly idleNodes: readonly NodeId[]
   /** The checker's finding, if the goal names a check and that is violated. */
   readonly violation: CatalogueText | null
   /** The length of the reference solution, and of the student's shortest one. */
@@ -190,6 +194,8 @@ export interface PuzzleReplay {
   readonly predicted: number
   /** The number of the move at which the correct protocol first acts differently; null if none shows that. */
   readonly differsAt: number | null
+  /** The nodes that act differently at that move. */
+  readonly differingNodes: readonly NodeId[]
   readonly frames: readonly {
     readonly played: MadeMove & { readonly position: Position }
     /** `move` is null if it is impossible there, as when its message was never sent. */

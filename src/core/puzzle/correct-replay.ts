@@ -2,6 +2,7 @@
 import { canonicalJson } from '../base/canonical-json.ts'
 import type { Json } from '../base/json.ts'
 import type { CorrectProtocol, PuzzleReplay, PuzzleRules } from '../lab/puzzle.ts'
+import type { NodeId } from '../model/identity.ts'
 import type { TraceEvent } from '../trace/event.ts'
 import { Play } from './play.ts'
 
@@ -18,7 +19,7 @@ export function correctReplay(
   rules: PuzzleRules,
   correct: CorrectProtocol,
   moves: readonly string[],
-): { readonly frames: PuzzleReplay['frames']; readonly differsAt: number | null } {
+): Omit<PuzzleReplay, 'predicted'> {
   const [play, other] = [new Play(rules), new Play(correctRules(rules, correct))]
   const frames = moves.map((text) => ({
     played: { ...play.take(text)!, position: play.position },
@@ -26,7 +27,14 @@ export function correctReplay(
   }))
   const outputs = (events: readonly TraceEvent[]): string => outputsOf(events, correct.differsIn)
   const index = frames.findIndex((frame) => outputs(frame.played.events) !== outputs(frame.correct.events))
-  return { frames, differsAt: index === -1 ? null : index + 1 }
+  const frame = frames[index]
+  if (frame === undefined) return { frames, differsAt: null, differingNodes: [] }
+  const outputsBy = (node: NodeId, events: readonly TraceEvent[]): string =>
+    outputs(events.filter((event) => ('node' in event ? event.node : 'from' in event && event.from) === node))
+  const differingNodes = frame.played.position.nodes
+    .map(({ node }) => node)
+    .filter((node) => outputsBy(node, frame.played.events) !== outputsBy(node, frame.correct.events))
+  return { frames, differsAt: index + 1, differingNodes }
 }
 
 /** The messages and notes with these names, without their times and ids. */

@@ -7,8 +7,30 @@ import type { GoalCondition } from '../lab/puzzle.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { movesOf, playMoves, type Play } from './play.ts'
 
+/** The search for a win replays at most this many plays, since it delays the drawing of a move. */
+const continuationsMax = 20
+
 export function isWon(play: Play): boolean {
   return play.rules.goal.every((condition) => holds(condition, play))
+}
+
+/** Whether no continuation of a play that is not won yet wins. False if there are too many to try them all. */
+export function isLost(play: Play): boolean {
+  // Otherwise a dropped message is as good as one that stays in flight.
+  const needsDrops = play.rules.goal.some(({ kind }) => kind === 'quiet' || kind === 'blocked')
+  const continuationsOf = (from: Play): string[][] =>
+    from
+      .legalMoves()
+      .filter(({ kind }) => needsDrops || kind !== 'drop')
+      .map(({ text }) => [...movesOf(from), text])
+  const continuations = continuationsOf(play)
+  for (const moves of continuations) {
+    if (continuations.length > continuationsMax) return false
+    const next = playMoves(play.rules, moves)
+    if (isWon(next)) return false
+    continuations.push(...continuationsOf(next))
+  }
+  return true
 }
 
 export function holds(condition: GoalCondition, play: Play): boolean {

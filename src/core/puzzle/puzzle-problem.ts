@@ -41,7 +41,7 @@ export function solutionProblem(puzzle: PuzzleStep): CatalogueText | null {
   const { length } = play.moves
   if (length < solution.length) return problemAt(`solution[${length}]`, notPossible(solution[length]!, play))
   const unmet = puzzle.goal.findIndex((condition) => !holds(condition, play))
-  if (unmet !== -1) return problemAt('solution', textFor('puzzle.goalNotMet', { index: unmet }))
+  if (unmet !== -1) return problemAt('solution', goalNotMet(unmet, play))
   const count = winAmong(puzzle, solution)!.length
   if (count < length) return problemAt(`solution[${count}]`, textFor('puzzle.alreadyWon'))
   if (correct === undefined) return null
@@ -50,6 +50,11 @@ export function solutionProblem(puzzle: PuzzleStep): CatalogueText | null {
   return correctReplay(puzzle, correct, solution).differsAt === null
     ? problemAt('correct.differsIn', textFor('puzzle.noDifference'))
     : null
+}
+
+function goalNotMet(index: number, { position }: Play): CatalogueText {
+  const messages = position.messages.map(({ from, to, message }) => `${from}>${to} ${message.type}`)
+  return textFor('puzzle.goalNotMet', { index, messages: messages.join('; ') || textFor('validation.none') })
 }
 
 function notPossible(move: string, play: Play): CatalogueText {

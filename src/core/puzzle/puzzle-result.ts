@@ -2,16 +2,18 @@
 import {
   movesMax,
   spareMoves,
+  type MadeMove,
   type PuzzleReplay,
   type PuzzleStep,
   type PuzzleView,
   type StoredPlay,
 } from '../lab/puzzle.ts'
 import { pointsOf, roundedPoints, type Score } from '../lab/score.ts'
+import type { NodeId } from '../model/identity.ts'
 import { problemAt, textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { correctReplay } from './correct-replay.ts'
-import { holds, isWon, violationOf } from './goal.ts'
-import { playMoves, type Play } from './play.ts'
+import { holds, isLost, isWon, violationOf } from './goal.ts'
+import { Play, playMoves } from './play.ts'
 
 export interface PuzzleResult {
   /** Won, and predicted if the puzzle asks for that. */
@@ -69,6 +71,11 @@ export function puzzleView(
     budgetLeft,
     goal,
     isWon: won,
+    isLost: !won && isLost(play),
+    idleNodes: idleNodes(puzzle, [
+      ...moves,
+      ...(replay?.frames ?? []).flatMap(({ played, correct }) => [played, correct]),
+    ]),
     violation: violationOf(play),
     bestKnown: puzzle.solution.length,
     ownBest,
@@ -76,6 +83,18 @@ export function puzzleView(
     score: ownBest === null ? null : score,
     problem: impossibleMove(play, stored.moves),
   }
+}
+
+function idleNodes(puzzle: PuzzleStep, moves: readonly Pick<MadeMove, 'events'>[]): NodeId[] {
+  const reference = new Play(puzzle)
+  const { nodes, messages } = reference.position
+  for (const move of puzzle.solution) reference.take(move)
+  const events = [...reference.moves, ...moves].flatMap((made) => made.events)
+  const involved = [...messages, ...events, ...Object.values(puzzle.requests)].flatMap((item) =>
+    'to' in item ? [item.from, item.to] : 'node' in item ? [item.node] : [],
+  )
+  const shuffled = puzzle.roles.flat().map((member) => member.split(' ')[0])
+  return nodes.map(({ node }) => node).filter((node) => shuffled.includes(node) && !involved.includes(node))
 }
 
 /** Null if all moves are possible and win. */

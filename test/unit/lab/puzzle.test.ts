@@ -7,9 +7,11 @@ import { checkTrace } from '../../../src/core/check/run/check-trace.ts'
 import { checkSetup, runSetup } from '../../../src/core/experiment/run-setup.ts'
 import { forStudent } from '../../../src/core/lab/for-student.ts'
 import type { PuzzleStep, StoredPlay } from '../../../src/core/lab/puzzle.ts'
+import { correctReplay } from '../../../src/core/puzzle/correct-replay.ts'
 import { violationOf } from '../../../src/core/puzzle/goal.ts'
 import { playMoves } from '../../../src/core/puzzle/play.ts'
 import { playProblem } from '../../../src/core/puzzle/puzzle-problem.ts'
+import { puzzleView } from '../../../src/core/puzzle/puzzle-result.ts'
 import { studentPuzzle } from '../../../src/core/puzzle/student-puzzle.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import { formatText } from '../../../src/core/text/format.ts'
@@ -78,6 +80,25 @@ test('a play has no final reads, so a missed write is called neither lost nor st
   expect(formatText(violationOf(play)!, 'en')).toBe(
     'A read misses a write that was acknowledged before the read began.',
   )
+})
+
+describe('the board', () => {
+  const viewOf = (id: string, stepId: string, moves: string[]) =>
+    puzzleView(stepOf(readLab(`resources/labs/${id}/lab.json`), stepId, ['puzzle']), { moves })
+
+  test('says that the goal is out of reach once a client has its response, but not while it can retry', () => {
+    const delivered = ['deliver c1>n1 Request']
+    expect(viewOf('no-answer', 'pay-twice', [...delivered, 'deliver n1>c1 Response']).isLost).toBe(true)
+    expect(viewOf('no-answer', 'pay-twice', [...delivered, 'drop n1>c1 Response']).isLost).toBe(false)
+  })
+
+  test('sets aside the workers that have no request', () => {
+    expect(viewOf('holding-the-lock', 'lost-update', []).idleNodes).toEqual(['n5', 'n6', 'n7'])
+  })
+
+  test('marks the proposer that must adopt the reported value', () => {
+    expect(correctReplay(step, step.correct!, step.solution).differingNodes).toEqual(['n2'])
+  })
 })
 
 test('outside the warm-ups, random play and a classmate’s moves rarely earn full points', () => {
@@ -196,7 +217,7 @@ describe('a submitted play', () => {
 })
 
 test.each([
-  [{ solution: step.solution.slice(0, -1) }, 'solution: does not win'],
+  [{ solution: step.solution.slice(0, -1) }, /solution: does not win.* in flight: .*n2>n5 Accept/],
   [{ solution: ['deliver n1>n2 Vote'] }, /solution\[0\]: .* deliver n1>n3 Prepare/],
   [{ solution: [...step.solution, 'drop n1>n5 Prepare'] }, 'solution[12]: the puzzle is already won'],
   [{ opening: [...step.opening, ...step.solution] }, 'goal: already holds'],

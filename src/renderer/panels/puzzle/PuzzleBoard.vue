@@ -21,8 +21,10 @@ const protocol = computed(() => protocolInfoOf(view.step.experiment))
 const areClientsAbove = computed(() =>
   ['Request', 'Response'].every((type) => view.step.automatic.includes(type)),
 )
+const idle = computed(() => view.position.nodes.filter(({ node }) => view.idleNodes.includes(node)))
 const columns = computed(() => {
-  const { clients, nodes, messages } = view.position
+  const { clients, messages } = view.position
+  const nodes = view.position.nodes.filter((status) => !idle.value.includes(status))
   const parties = [...(areClientsAbove.value ? [] : clients), ...nodes].map((party) => {
     const address = 'client' in party ? party.client : party.node
     return { party, address, inbox: messages.filter(({ to }) => to === address) }
@@ -112,6 +114,7 @@ const pointedAt = ref<number | null>(null)
               v-for="held in inbox"
               :key="held.id"
               v-bind="{ protocol, held }"
+              :clients="view.position.clients"
               :has-cue="held.id === cued"
               :legal-moves="view.legalMoves"
               @move="onMove"
@@ -122,6 +125,18 @@ const pointedAt = ref<number | null>(null)
           </ul>
         </div>
       </div>
+    </div>
+    <div v-if="idle.length > 0" class="idle">
+      <span class="soft small">{{ t('board.idleNodes') }}</span>
+      <PuzzleNode
+        v-for="status in idle"
+        :key="status.node"
+        :step="view.step"
+        :status="status"
+        :legal-moves="view.legalMoves"
+        is-idle
+        @move="onMove"
+      />
     </div>
     <button v-if="wait" class="button wait" type="button" :data-move="wait.text" @click="onMove(wait)">
       <Icon name="wait" />{{ t('board.button.wait', { seconds: wait.ms / 1000 }) }}
@@ -145,7 +160,12 @@ const pointedAt = ref<number | null>(null)
   container-type: inline-size;
 }
 
-.clients {
+.idle {
+  align-items: center;
+}
+
+.clients,
+.idle {
   display: flex;
   flex-wrap: wrap;
   gap: 8px;

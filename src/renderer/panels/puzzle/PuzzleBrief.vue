@@ -11,6 +11,10 @@ import PuzzleMoveList from './PuzzleMoveList.vue'
 const { view } = defineProps<{ view: PuzzleView }>()
 
 const protocol = computed(() => protocolInfoOf(view.step.experiment))
+/** A cluster of one node stands for a plain server, whose election is no part of the story. */
+const opening = computed(() =>
+  view.opening.filter(({ move }) => view.step.experiment.nodes > 1 || move.kind !== 'fire'),
+)
 const rules = computed(() => {
   const { automatic, hidden, latestOnly } = view.step
   const about = (key: string, types: readonly string[]): string[] =>
@@ -28,10 +32,10 @@ const rules = computed(() => {
 <template>
   <section>
     <Prose :text="view.step.text[currentLanguage]" />
-    <details v-if="view.opening.length + rules.length > 0" class="soft small">
+    <details v-if="opening.length + rules.length > 0" class="soft small">
       <summary>{{ t('board.opening') }}</summary>
       <p v-for="rule in rules" :key="rule">{{ rule }}</p>
-      <PuzzleMoveList :protocol="protocol" :moves="view.opening" />
+      <PuzzleMoveList :protocol="protocol" :moves="opening" />
     </details>
   </section>
 </template>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Position, PuzzleReplay, PuzzleStep } from '../../../core/lab/puzzle.ts'
+import type { NodeId } from '../../../core/model/identity.ts'
 import { factsCard } from '../../../core/model/node-card.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import Icon from '../../kit/Icon.vue'
@@ -10,7 +11,11 @@ import PuzzleClient from './PuzzleClient.vue'
 import PuzzleNode from './PuzzleNode.vue'
 
 /** One move of a win, beside the same move on the correct protocol. The model is the move's number, from 1. */
-const { step, replay } = defineProps<{ step: PuzzleStep; replay: PuzzleReplay }>()
+const { step, replay } = defineProps<{
+  step: PuzzleStep
+  replay: PuzzleReplay
+  idleNodes: readonly NodeId[]
+}>()
 const number = defineModel<number>({ required: true })
 
 const protocol = computed(() => protocolInfoOf(step.experiment))
@@ -22,19 +27,26 @@ const correctTitle = computed(() => {
     ? t('board.otherSettings', { settings: settings.join(', ') })
     : t('board.correct')
 })
-const differingNodes = computed(() => {
+/** The key of each node's tag. States may differ before the move that the question asks for. */
+const tags = computed(() => {
   const { card = factsCard } = protocol.value
   const shown = ({ up, view }: Position['nodes'][number]): string =>
     JSON.stringify(up && view !== null ? [view.role, view.epoch, card(view), view.store] : null)
   const { played, correct } = frame.value
-  return played.position.nodes
-    .filter((status, i) => shown(status) !== shown(correct.position.nodes[i]!))
-    .map(({ node }) => node)
+  const acting = number.value === replay.differsAt ? replay.differingNodes : []
+  return new Map([
+    ...played.position.nodes
+      .filter((status, i) => shown(status) !== shown(correct.position.nodes[i]!))
+      .map(({ node }): [NodeId, string] => [node, 'board.otherState']),
+    ...acting.map((node): [NodeId, string] => [node, 'board.differs']),
+  ])
 })
 const sides = computed(() => {
   const { played, correct } = frame.value
-  const [playedLines, correctLines] = [played, correct].map(({ move, events }) =>
-    move === null ? [t('board.impossible')] : effectLines(protocol.value, events, step.hidden),
+  const [playedLines, correctLines] = [played, correct].map(({ move, events, position }) =>
+    move === null
+      ? [t('board.impossible')]
+      : effectLines(protocol.value, events, step.hidden, position.clients),
   ) as [string[], string[]]
   return [
     {
@@ -80,14 +92,12 @@ function go(by: number): void {
       </ul>
       <div class="cards">
         <PuzzleNode
-          v-for="status in position.nodes"
+          v-for="status in position.nodes.filter(({ node }) => !idleNodes.includes(node))"
           :key="status.node"
           v-bind="{ step, status }"
-          :class="{ differing: differingNodes.includes(status.node) }"
+          :class="{ tagged: tags.has(status.node), differing: tags.get(status.node) === 'board.differs' }"
         >
-          <strong v-if="differingNodes.includes(status.node)" class="tag small">{{
-            t('board.differs')
-          }}</strong>
+          <strong v-if="tags.has(status.node)" class="tag small">{{ t(tags.get(status.node)!) }}</strong>
         </PuzzleNode>
         <PuzzleClient v-for="state in position.clients" :key="state.client" class="wide" :state="state" />
       </div>
@@ -170,8 +180,11 @@ h2 {
   gap: 10px 6px;
 }
 
-.cards .differing {
+.tagged {
   position: relative;
+}
+
+.cards .differing {
   border-color: var(--tone);
 }
 
@@ -181,6 +194,10 @@ h2 {
   right: 8px;
   padding: 0 6px;
   border-radius: 8px;
+  background: var(--raised);
+}
+
+.differing .tag {
   background: var(--tone);
   color: var(--ground);
 }

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { HeldMessage, Move } from '../../../core/lab/puzzle.ts'
+import type { HeldMessage, Move, Position } from '../../../core/lab/puzzle.ts'
 import { messageName } from '../../../core/model/message-names.ts'
 import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
 import Icon from '../../kit/Icon.vue'
@@ -9,9 +9,10 @@ import { addressColour } from './address-colour.ts'
 import { contentText } from './puzzle-text.ts'
 
 /** A message that waits beside its recipient. The whole card delivers it. */
-const { protocol, held, legalMoves } = defineProps<{
+const { protocol, held, clients, legalMoves } = defineProps<{
   protocol: ProtocolInfo
   held: HeldMessage
+  clients: Position['clients']
   legalMoves: readonly Move[]
   /** Says how to deliver it, for a student who has not moved yet. */
   hasCue: boolean
@@ -20,7 +21,7 @@ defineEmits<{ move: [move: Move] }>()
 
 const actionKeys = { deliver: 'message.deliver', duplicate: 'message.double', drop: 'message.drop' } as const
 const type = computed(() => messageName(protocol, held.message.type))
-const content = computed(() => contentText(protocol, held))
+const content = computed(() => contentText(protocol, held, clients))
 const actions = computed(() =>
   Object.entries(actionKeys).flatMap(([kind, key]) => {
     const move = legalMoves.find(

@@ -16,7 +16,13 @@ const {
   step,
   status,
   legalMoves = [],
-} = defineProps<{ step: PuzzleStep; status: Position['nodes'][number]; legalMoves?: readonly Move[] }>()
+} = defineProps<{
+  step: PuzzleStep
+  status: Position['nodes'][number]
+  legalMoves?: readonly Move[]
+  /** Shows only the node's name and its moves. */
+  isIdle?: boolean
+}>()
 defineEmits<{ move: [move: Move] }>()
 
 const { width } = useElementSize(useTemplateRef<HTMLElement>('box'), { width: 220, height: 0 })
@@ -67,12 +73,13 @@ const actions = computed(() =>
   <div
     ref="box"
     class="party"
-    :class="{ crashed: !status.up, alone: isAlone }"
+    :class="{ crashed: !status.up, alone: isAlone, idle: isIdle }"
     role="group"
     :aria-label="status.node"
     :data-party="status.node"
   >
-    <div class="frame" :style="{ height: `${height}px` }">
+    <span v-if="isIdle" class="mono soft">{{ status.node }}</span>
+    <div v-else class="frame" :style="{ height: `${height}px` }">
       <NodeCard
         :id="status.node"
         :appearance="view?.shape ?? 'down'"
@@ -81,7 +88,7 @@ const actions = computed(() =>
         v-bind="{ subtitle, card, width, height }"
       />
     </div>
-    <p v-if="stored.length > 0" class="stored mono">
+    <p v-if="stored.length > 0 && !isIdle" class="stored mono">
       <span v-for="[key, value] in stored" :key="key"
         >{{ key }} = <strong>{{ valueText(value) }}</strong></span
       >
@@ -113,6 +120,17 @@ const actions = computed(() =>
 
 .crashed {
   border-style: dashed;
+}
+
+.idle {
+  display: flex;
+  align-items: center;
+  gap: 8px;
+  padding: 2px 8px;
+}
+
+.idle .actions {
+  padding: 0;
 }
 
 .frame {

@@ -48,9 +48,17 @@ const verdict = computed(() => {
   const isRight = chosen === number
   return { isRight, text: t(isRight ? 'board.right' : 'board.wrong', { predicted: chosen, number }) }
 })
+/** A cluster of one node stands for a plain server, so a finding in its protocol's terms would only confuse. */
+const finding = computed(() => {
+  const { step, violation } = view.value!
+  return violation === null || step.experiment.nodes === 1
+    ? step.goal.map(({ label }) => label[currentLanguage.value]).join(' · ')
+    : t('labHistory.checker', { verdict: localize(violation) })
+})
 const last = computed(() => view.value?.moves.at(-1))
 const advice = computed(() => {
   if (view.value?.legalMoves.length === 0) return t('board.stuck')
+  if (view.value?.isLost) return t('board.lost')
   return t(view.value?.position.messages.length === 0 ? 'board.howToQuiet' : 'board.howTo')
 })
 
@@ -146,6 +154,7 @@ onMounted(() => update(source.load))
         :model-value="compared!"
         :step="view.step"
         :replay="replay"
+        :idle-nodes="view.idleNodes"
         @update:model-value="compare"
       />
       <template v-else>
@@ -153,16 +162,20 @@ onMounted(() => update(source.load))
         <div class="status" :class="{ won: view.isWon }" role="status">
           <template v-if="view.isWon">
             <strong class="win"><Icon name="check" />{{ t('board.won', { count: moves.length }) }}</strong>
-            <p v-if="view.violation">{{ t('labHistory.checker', { verdict: localize(view.violation) }) }}</p>
+            <p>{{ finding }}</p>
           </template>
           <template v-else>
             <p v-if="last" class="effects">
               <strong>{{ moveText(protocol, last.move) }}</strong>
-              <span v-for="line in effectLines(protocol, last.events, view.step.hidden)" :key="line">{{
-                line
-              }}</span>
+              <span
+                v-for="line in effectLines(protocol, last.events, view.step.hidden, view.position.clients)"
+                :key="line"
+                >{{ line }}</span
+              >
             </p>
-            <p :class="last && view.legalMoves.length > 0 ? 'soft small' : 'advice'">{{ advice }}</p>
+            <p :class="last && view.legalMoves.length > 0 && !view.isLost ? 'soft small' : 'advice'">
+              {{ advice }}
+            </p>
           </template>
         </div>
       </template>

@@ -1,9 +1,10 @@
 /** A puzzle's messages, moves and their effects in plain words. */
 import { unreachable } from '../../../core/base/unreachable.ts'
-import type { ClientOperation, HeldMessage, Move } from '../../../core/lab/puzzle.ts'
+import type { ClientOperation, HeldMessage, Move, Position } from '../../../core/lab/puzzle.ts'
 import type { Request, Response } from '../../../core/model/envelope.ts'
 import { isClient } from '../../../core/model/identity.ts'
 import { messageName } from '../../../core/model/message-names.ts'
+import { isRoleNote } from '../../../core/model/note.ts'
 import { isReadOnly, type Operation } from '../../../core/model/operation.ts'
 import { operationText } from '../../../core/model/operation-text.ts'
 import { narrate } from '../../../core/narrative/narration.ts'
@@ -29,14 +30,21 @@ export function outcomeText({ operation, outcome, value }: ClientOperation): str
   return value === null ? t('board.noValue') : JSON.stringify(value)
 }
 
-/** The content of a message: in its sender's words, or else as its fields. */
-export function contentText(protocol: ProtocolInfo, { from, to, message }: HeldMessage): string {
+/** The content of a message: in its sender's words, or else as its fields. `clients` tell which responses are to reads. */
+export function contentText(
+  protocol: ProtocolInfo,
+  { from, to, message }: HeldMessage,
+  clients: Position['clients'] = [],
+): string {
   if (isClient(from)) {
     const { seq, operation } = message as Request
     return t('says.client.request', { seq, operation: requestText(operation) })
   }
   if (isClient(to)) {
     const { seq, reply } = message as Response
+    const asked = clients.find(({ client }) => client === to)?.operations[seq - 1]?.operation
+    if (reply.kind === 'done' && reply.value === null && asked !== undefined && isReadOnly(asked))
+      return t('says.client.noValue', { seq })
     if (reply.kind !== 'done' || reply.value === null) return t(`says.client.${reply.kind}`, { seq })
     return t('says.client.value', { seq, value: JSON.stringify(reply.value) })
   }
@@ -78,17 +86,25 @@ export function effectLines(
   protocol: ProtocolInfo,
   events: readonly TraceEvent[],
   hidden: readonly string[],
+  clients: Position['clients'] = [],
 ): string[] {
   const sent = events.flatMap((event) =>
     event.kind === 'sent' && !hidden.includes(event.message.type)
-      ? [{ ...event, text: contentText(protocol, event) }]
+      ? [{ ...event, text: contentText(protocol, event, clients) }]
       : [],
   )
+  const sentencesOf = (event: TraceEvent) => narrate(event, (note, node) => protocol.explain(note, node))
+  const notes = events.filter((event) => event.kind === 'noted')
+  // The card shows a new role, so it needs no line where the protocol says what the node did.
+  const isRepetition = (event: TraceEvent): boolean =>
+    event.kind === 'noted' &&
+    isRoleNote(event.note) &&
+    protocol.explain(event.note, event.node) === null &&
+    notes.some(({ node, note }) => node === event.node && protocol.explain(note, node) !== null)
   const lines = events.flatMap((event) => {
     if (event.kind === 'injected' || event.kind === 'healed') return []
     const own = sent.find(({ seq }) => seq === event.seq)
-    if (own === undefined)
-      return narrate(event, (note, node) => protocol.explain(note, node)).map((text) => localize(text))
+    if (own === undefined) return isRepetition(event) ? [] : sentencesOf(event).map((text) => localize(text))
     const { from, text } = own
     const recipients = sent.filter((other) => other.from === from && other.text === text).map(({ to }) => to)
     return [t('board.sends', { from, to: [...new Set(recipients)].sort().join(' '), text })]
