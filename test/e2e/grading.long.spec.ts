@@ -36,8 +36,11 @@ test('A lab with a free text is taken, submitted, graded from a zip archive and 
   await bench.button('labs.handIn').click()
   await expect(app.getByTestId('lab-points')).toHaveText('4 of 13 points')
   await bench.button('labs.next').click()
-  await app.locator('[data-option=one]').click()
-  await app.locator('[data-option=two]').click()
+  for (const option of ['one', 'two']) {
+    await app.locator(`[data-option=${option}]`).click()
+    await bench.button('labs.checkAnswer').click()
+    await expect(app.getByRole('main').getByRole('status').first()).toBeVisible()
+  }
   await bench.button('labs.next').click()
   await app.getByRole('textbox', { name: t('step.free-text') }).fill(text)
   await bench.button('labs.next').click()

@@ -342,6 +342,9 @@ describe('A lab', () => {
     const page = mounted(LabQuestion, { lab: 'lab', step: question })
     await page.find('[data-option=a]').trigger('click')
     await flushPromises()
+    expect(page.find('.said').exists()).toBe(false)
+    await page.find('[data-testid=check-answer]').trigger('click')
+    await flushPromises()
     expect(page.find('.said').text()).toBe('Look again.')
   })
 
@@ -357,8 +360,8 @@ describe('A lab', () => {
     )
     await useLabs().open('lab')
     const page = mounted(LabQuestion, { lab: 'lab', step: question })
-    for (const option of [question.correct, 'a']) {
-      await page.find(`[data-option=${option}]`).trigger('click')
+    for (const button of [`option=${question.correct}`, 'testid=check-answer', 'option=a']) {
+      await page.find(`[data-${button}]`).trigger('click')
       await flushPromises()
     }
     expect(page.find('[aria-checked=true]').attributes('data-option')).toBe(question.correct)

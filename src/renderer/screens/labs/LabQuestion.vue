@@ -23,9 +23,10 @@ const options = computed(() => shuffledOptions(step.options, `${seed} ${lab} ${s
 const chosen = computed(() => labs.progress.answers[step.id]?.last ?? null)
 const isRight = computed(() => isKey(step, chosen.value))
 const answered = computed(() => (chosen.value === null ? [] : selectedIn(chosen.value)))
-/** Where several options may be correct, ticking one is not yet an answer. */
+/** Ticking an option is not yet an answer if a wrong one costs points at once, or if several may be correct. */
+const needsCheck = computed(() => step.kind === 'question' || step.isMultiple === true)
 const ticked = ref(answered.value)
-const selected = computed(() => (step.isMultiple ? ticked.value : answered.value))
+const selected = computed(() => (needsCheck.value ? ticked.value : answered.value))
 /** Grading uses the last answer, so a correct answer cannot be changed. */
 const isLocked = computed(() => step.kind === 'question' && isRight.value)
 /** A prediction is not graded until the explanation. A question is graded at once. */
@@ -41,7 +42,7 @@ const feedback = computed(() => {
   return refuted?.why?.[currentLanguage.value] ?? (step.isMultiple ? t('labs.optionMissing') : '')
 })
 
-/** Arrow keys move the focus without selecting, because the first answer to a question counts. */
+/** Arrow keys move the focus without selecting, because selecting a prediction saves it. */
 function moveFocus(event: KeyboardEvent): void {
   const { currentTarget, key } = event
   const option = currentTarget as HTMLElement
@@ -51,7 +52,8 @@ function moveFocus(event: KeyboardEvent): void {
 
 async function choose(option: string): Promise<void> {
   if (isLocked.value) return
-  if (!step.isMultiple) await submit(option)
+  if (!needsCheck.value) await submit(option)
+  else if (!step.isMultiple) ticked.value = [option]
   else if (ticked.value.includes(option)) ticked.value = ticked.value.filter((id) => id !== option)
   else ticked.value = [...ticked.value, option]
 }
@@ -92,10 +94,11 @@ async function submit(answer: string): Promise<void> {
       </button>
     </div>
     <button
-      v-if="step.isMultiple && !isLocked"
+      v-if="needsCheck && !isLocked"
       class="button primary check"
       type="button"
-      :disabled="ticked.length === 0"
+      data-testid="check-answer"
+      :disabled="ticked.length === 0 || selectionOf(ticked) === selectionOf(answered)"
       @click="submit(selectionOf(ticked))"
     >
       {{ t('labs.checkAnswer') }}
