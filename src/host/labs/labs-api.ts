@@ -24,7 +24,7 @@ import { submissionFile } from './submission.ts'
 import { answerObservation, recheckObservations } from './lab-observations.ts'
 import { LabProgressStore } from './lab-progress.ts'
 import { archiveTeacherLab, earlierRevisions, isGradedAsCurrent } from './lab-revisions.ts'
-import { findLab, isShipped, installLab, stepOf } from './labs.ts'
+import { findLab, isShipped, installLab, stepOf, teacherLabsStamp } from './labs.ts'
 import { programsApi, type ProgramsApi } from './programs-api.ts'
 import { exportProgress, importProgress } from './progress-backup.ts'
 import { puzzlesApi, type PuzzlesApi } from './puzzles-api.ts'
@@ -71,6 +71,7 @@ class LabRegistry {
   readonly #progress: LabProgressStore
   /** For each lab, the newest format in which a caller has opened it. */
   readonly #openedFormats = new Map<string, number>()
+  #stamp = ''
   #current: readonly Lab[] = []
   #earlier: readonly Lab[] | null = null
 
@@ -138,7 +139,13 @@ class LabRegistry {
     return lab
   }
 
+  /** Reads the labs again if a teacher has copied one into the data folder, or edited or removed one there. */
+  refresh(): void {
+    if (teacherLabsStamp(this.#dataFolder) !== this.#stamp) this.#load()
+  }
+
   #load(): void {
+    this.#stamp = teacherLabsStamp(this.#dataFolder)
     this.#current = this.#read()
     this.#earlier = null
     try {
@@ -175,7 +182,10 @@ function studentApi(
   // Later library calls are queued behind this one, and a failure during shutdown does not matter.
   if (revealedLabs().length > 0) publishRevealed().catch(() => undefined)
   return {
-    'labs.list': async () => registry.labs.map((lab) => progress.info(lab, isShipped(lab.id))),
+    'labs.list': async () => {
+      registry.refresh()
+      return registry.labs.map((lab) => progress.info(lab, isShipped(lab.id)))
+    },
     'labs.open': async (id, format = defaultLabFormat) => {
       const lab = registry.find(id, format)
       const facts = await runFacts.of(lab, progress.of(lab.id).runs)

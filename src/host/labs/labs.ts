@@ -6,6 +6,7 @@ import {
   makeFolder,
   baseNameOf,
   listFolder,
+  modifiedAtMs,
   writeAtomically,
 } from '#platform/files.ts'
 import { resourcesFolder } from '#platform/shipped.ts'
@@ -76,6 +77,17 @@ export function readAllLabs(
 /** The folder of a teacher's own labs, with a subfolder for each. */
 export function teacherLabsFolder(dataFolder: string): string {
   return joinPath(dataFolder, 'labs')
+}
+
+/** Changes whenever a file of a teacher's lab is added, saved or removed. */
+export function teacherLabsStamp(dataFolder: string): string {
+  const pathsIn = (folder: string): string[] =>
+    isFolder(folder) ? listFolder(folder).map((name) => joinPath(folder, name)) : []
+  return pathsIn(teacherLabsFolder(dataFolder))
+    .flatMap(pathsIn)
+    .filter((path) => pathExists(path))
+    .map((path) => `${path} ${modifiedAtMs(path)}`)
+    .join('\n')
 }
 
 export function isShipped(id: string): boolean {

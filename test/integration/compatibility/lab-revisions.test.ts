@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { cpSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { studentSetting, type FileContent } from '../../../src/contract/api.ts'
@@ -97,6 +97,13 @@ test('the CSV columns of work for release 0.3.0 keep the step numbers of that re
   }
   expect(await headerFor(hashes['fourth-node']!)).toMatch(/step 4 \(five\).*step 5 \(half\)/)
   expect(await headerFor(findLab(labs, 'fourth-node').hash)).toContain('step 4 (half)')
+})
+
+test('a lab that is copied into the data folder is listed without a restart', async () => {
+  const data = scratchFolder()
+  const { ask } = await startServer(data)
+  cpSync(join(releasedFixtures, secondRelease, 'labs'), join(data, 'labs'), { recursive: true })
+  expect(await ask('labs.list')).toContainEqual(expect.objectContaining({ id: 'four-nodes' }))
 })
 
 test('progress of release 0.2.0 is submitted with the points that it had then', async () => {
