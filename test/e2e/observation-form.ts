@@ -1,9 +1,8 @@
 import { expect, type Locator, type Page } from '@playwright/test'
-import { t } from './screen-text.ts'
 
 /** The fields of the open observation, for events and numbers alike. */
 export function figureFields(page: Page): Locator {
-  return page.getByRole('group', { name: t('step.observation') }).locator('input, [data-testid=event-field]')
+  return page.locator('.figure').locator('input, [data-testid=event-field]')
 }
 
 /** Scrolls through the event list as a student would, and clicks the first line with that text, from `fromUs` on. */

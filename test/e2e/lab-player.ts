@@ -1,0 +1,219 @@
+/** Plays a built-in lab on the screen, with the answers of its key and of its model solutions. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, type Locator, type Page } from '@playwright/test'
+import { studentSetting } from '../../src/contract/api.ts'
+import { unreachable } from '../../src/core/base/unreachable.ts'
+import { selectedIn } from '../../src/core/lab/answers.ts'
+import { factsOf } from '../../src/core/lab/facts.ts'
+import { forStudent } from '../../src/core/lab/for-student.ts'
+import {
+  legalHistory,
+  type EstimateStep,
+  type ExperimentStep,
+  type HistoryStep,
+  type Lab,
+  type LabStep,
+  type ObservationStep,
+} from '../../src/core/lab/lab.ts'
+import { expectedFigures, observedQuantities } from '../../src/core/lab/observation.ts'
+import { narrate } from '../../src/core/narrative/narration.ts'
+import { protocolInfoOf } from '../../src/core/protocol/protocol-info-of.ts'
+import { correctReplay } from '../../src/core/puzzle/correct-replay.ts'
+import { studentPuzzle } from '../../src/core/puzzle/student-puzzle.ts'
+import { formatText } from '../../src/core/text/format.ts'
+import type { Language } from '../../src/core/text/language.ts'
+import { loadCode } from '../../src/drivers/code/load-code.ts'
+import { simulateAttempt, type Attempt } from '../../src/host/labs/lab-attempt.ts'
+import { checkedHistory, isCorrectAnswer } from '../../src/host/labs/lab-history.ts'
+import { solutionsOf } from '../../src/host/labs/lab-solutions.ts'
+import { stepOf } from '../../src/host/labs/labs.ts'
+import { readRunFile } from '../../src/host/recording/run-file.ts'
+import { runExperiment } from '../unit/host/traced-run.ts'
+import { request } from './app-request.ts'
+import { chooseEvent, figureFields } from './observation-form.ts'
+import { playMoves, predict } from './puzzle-player.ts'
+import { uiTexts } from './screen-text.ts'
+
+const student = 'Ada'
+
+export class LabPlayer {
+  readonly lab: Lab
+  readonly #page: Page
+  readonly #dataFolder: string
+  readonly #language: Language
+  readonly #t: ReturnType<typeof uiTexts>
+  /** The id of the checked run of each experiment. */
+  readonly #runs = new Map<string, string>()
+
+  constructor(page: Page, dataFolder: string, lab: Lab, language: Language) {
+    this.lab = forStudent(lab, student)
+    this.#page = page
+    this.#dataFolder = dataFolder
+    this.#language = language
+    this.#t = uiTexts(language)
+  }
+
+  async open(): Promise<void> {
+    const page = this.#page
+    const { layout } = await request(page, 'settings.get')
+    await request(page, 'settings.set', {
+      language: this.#language,
+      layout: { ...layout, [studentSetting]: student },
+    })
+    await page.evaluate((hash) => history.replaceState(null, '', hash), `#lab=${this.lab.id}`)
+    await page.reload()
+  }
+
+  async answer(step: LabStep): Promise<void> {
+    const page = this.#page
+    const position = this.lab.steps.indexOf(step)
+    await expect(page.locator('[data-step]').nth(position)).toHaveAttribute('aria-current', 'step')
+    switch (step.kind) {
+      case 'story':
+        return
+      case 'explanation':
+        if (this.#runs.has(step.about)) await this.#untilReplayed()
+        return
+      case 'prediction':
+      case 'question':
+        for (const option of selectedIn(step.correct)) await page.locator(`[data-option="${option}"]`).click()
+        if (step.kind === 'question' || step.isMultiple) await this.#button('labs.checkAnswer').click()
+        return this.#untilSaid(step.kind === 'question' ? 'labs.right' : 'labs.predicted')
+      case 'number':
+        await page.getByLabel(this.#t('labs.yourAnswer')).fill(String(step.correct))
+        await this.#button('labs.checkAnswer').click()
+        return this.#untilSaid('labs.right')
+      case 'estimate':
+        return page.getByLabel(this.#t('labs.exactEstimate')).fill(String(await this.#estimate(step)))
+      case 'free-text':
+        await page.getByRole('textbox', { name: this.#t('step.free-text') }).fill('Because of the quorum.')
+        await this.#button('grading.saveAnswer').click()
+        return this.#untilSaid('grading.answerSaved')
+      case 'experiment':
+        return this.#run(step)
+      case 'observation':
+        return this.#observe(step)
+      case 'history':
+        return this.#blame(step)
+      case 'programming':
+        await page.getByRole('textbox', { name: step.skeleton.file }).fill(this.#file('solution.ts'))
+        await this.#button('code.saveAndTest').click()
+        return this.#untilSaid('program.passed')
+      case 'puzzle': {
+        const puzzle = studentPuzzle(step)
+        await expect(page.getByTestId('puzzle')).toHaveAttribute('aria-busy', 'false')
+        await playMoves(page, puzzle.solution)
+        if (puzzle.correct !== undefined)
+          await predict(page, correctReplay(puzzle, puzzle.correct, puzzle.solution).differsAt!)
+        return
+      }
+      default:
+        return unreachable(step)
+    }
+  }
+
+  async next({ kind }: LabStep): Promise<void> {
+    await (kind === 'estimate' ? this.#page.getByTestId('keep-guess') : this.#button('labs.next')).click()
+  }
+
+  /** An unchanged experiment is started by its button. Otherwise the API supplies the settings and the timed faults. */
+  async #run(step: ExperimentStep): Promise<void> {
+    const page = this.#page
+    const experiment = await this.#solvedExperiment(step)
+    const before = (await request(page, 'session.get'))?.state.runId
+    if (JSON.stringify(experiment) === JSON.stringify(step.experiment))
+      await this.#button('bench.run').first().click()
+    else await request(page, 'session.start', experiment)
+    const state = async () => (await request(page, 'session.get'))?.state
+    await expect.poll(async () => (await state())?.runId).not.toBe(before)
+    await request(page, 'session.setSpeed', 100).catch(async (error: unknown) => {
+      expect((await state())!.phase, String(error)).toMatch(/judging|done/)
+    })
+    const { runId } = (await state())!
+    this.#runs.set(step.id, runId)
+    await expect(page.getByTestId('phase')).toHaveAttribute('data-bench-run', runId)
+    await expect(page.getByTestId('phase')).toHaveText(this.#t('phase.done'))
+    await page.getByTestId('hand-in').click()
+    await expect(page.getByTestId('lab-result')).toContainText(this.#t('labs.stepPassed'))
+  }
+
+  async #solvedExperiment(step: ExperimentStep): Promise<Attempt['experiment']> {
+    const solution = solutionsOf(this.#file('lab.json'), this.lab).get(step.id)!.solution!
+    const experiment = { ...solution.experiment, seed: step.experiment.seed }
+    const { faults, finishAtMs } = solution
+    if (faults.length > 0) await loadCode(experiment)
+    const played = faults.length === 0 ? experiment : simulateAttempt({ ...solution, experiment }).experiment
+    return finishAtMs === null ? played : { ...played, durationSeconds: finishAtMs / 1000 }
+  }
+
+  async #estimate({ theoretical, fact }: EstimateStep): Promise<number> {
+    if (theoretical !== undefined) return theoretical
+    const [id, name] = fact.split('.') as [string, string]
+    const step = stepOf(this.lab, id, ['experiment'])
+    await loadCode(step.experiment)
+    const run = await runExperiment(await this.#solvedExperiment(step))
+    return Math.round(Number(factsOf(run, step.facts)[name]))
+  }
+
+  async #observe(step: ObservationStep): Promise<void> {
+    const run = readRunFile(join(this.#dataFolder, 'runs', `${this.#runs.get(step.about)}.faultline`))
+    const figures = expectedFigures(step, factsOf(run, observedQuantities(step)))!
+    const { explain, id: protocol } = protocolInfoOf(run.experiment)
+    await this.#untilReplayed()
+    for (const [index, figure] of step.figures.entries()) {
+      const field = figureFields(this.#page).nth(index)
+      if (!('event' in figure)) {
+        await field.fill(figures[index]!.toFixed(3))
+        continue
+      }
+      const timeUs = Math.round(figures[index]! * 1e6)
+      const [sentence] = [...run.events]
+        .filter(
+          (event) =>
+            event.timeUs === timeUs && event.kind === 'noted' && event.note.kind === figure.event.note,
+        )
+        .flatMap((event) => narrate(event, explain, protocol))
+      await chooseEvent(field, formatText(sentence!, this.#language), timeUs)
+    }
+    await this.#button('labs.checkFigures').click()
+    await this.#untilSaid('labs.right')
+  }
+
+  /** The timeline is a canvas, so the operation is chosen by keyboard: down to its process, and then to the right. */
+  async #blame(step: HistoryStep): Promise<void> {
+    const history = await checkedHistory(step)
+    const { operations } = history
+    if (isCorrectAnswer(step, history, legalHistory)) await this.#page.getByTestId('history-is-legal').click()
+    else {
+      const wanted = operations.find((_, index) => isCorrectAnswer(step, history, index))!
+      const processes = [...new Set(operations.map(({ process }) => process))].sort()
+      const earlier = operations.filter(({ process }) => process === wanted.process).indexOf(wanted)
+      const keys = [
+        ...Array<string>(processes.indexOf(wanted.process) + 1).fill('ArrowDown'),
+        'Home',
+        ...Array<string>(earlier).fill('ArrowRight'),
+        'Enter',
+      ]
+      const name = this.#t('analysis.picture', { operations: operations.length, lanes: processes.length })
+      for (const key of keys) await this.#page.getByRole('application', { name }).press(key)
+    }
+    await this.#untilSaid('labs.right')
+  }
+
+  #file(name: string): string {
+    return readFileSync(`resources/labs/${this.lab.id}/${name}`, 'utf8')
+  }
+
+  #button(key: string): Locator {
+    return this.#page.getByRole('main').getByRole('button', { name: this.#t(key), exact: true })
+  }
+
+  async #untilSaid(key: string): Promise<void> {
+    await expect(this.#page.getByRole('main').getByText(this.#t(key), { exact: true })).toBeVisible()
+  }
+
+  async #untilReplayed(): Promise<void> {
+    await expect(this.#page.getByTestId('phase')).toHaveText(this.#t('bench.recorded'))
+  }
+}
