@@ -80,6 +80,9 @@ export default defineProtocol<State, Message, 'register'>({
   // The load balancer shows the values that each client has read, and a server its own.
   view: ({ id, stored, sessions }) =>
     id === balancer
-      ? Object.fromEntries([...sessions].map(([client, { line }]) => [`${client} ←`, line]))
-      : { x: stored.value ?? '–' },
+      ? {
+          role: 'load balancer',
+          ...Object.fromEntries([...sessions].map(([client, { line }]) => [`${client} ←`, line])),
+        }
+      : { role: id === primary ? 'primary' : 'replica', x: stored.value ?? '–' },
 })

@@ -18,6 +18,6 @@ export default defineProtocol<{ answered: number }, never, 'custom', object, { f
     ctx.reply(request, price)
   },
 
-  // A view has one language, so the label is in both of the lab's.
-  view: ({ answered }) => ({ 'Answers 应答': answered }),
+  // A label is not translated, so the lab's text explains this sign.
+  view: ({ answered }) => ({ role: 'server', '✓': answered }),
 })

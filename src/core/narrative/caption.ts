@@ -124,12 +124,9 @@ function describeStatus(
   }
   if (hasStableLeader(info) && !running.some(({ view }) => view?.leads === true)) {
     const candidates = running.filter(({ view }) => view?.shape === 'candidate').map(({ node }) => node)
-    return {
-      status: textFor(
-        candidates.length > 0 ? 'caption.asksToLead' : 'caption.nobodyLeads',
-        nodeListValues(candidates),
-      ),
-    }
+    const key = candidates.length > 0 ? 'caption.asksToLead' : 'caption.nobodyLeads'
+    const ownKey = `${key}.${info.roleNames?.leader}`
+    return { status: textFor(hasMessage(ownKey) ? ownKey : key, nodeListValues(candidates)) }
   }
   const stuck = running.find(({ view }) => (view?.trouble ?? null) !== null)
   if (stuck !== undefined) return { status: stuck.view!.trouble!, node: stuck.node }

@@ -1,5 +1,6 @@
 /** The role and epoch labels of a node. */
 import type { NodeFrame } from '../../../contract/session.ts'
+import { shownRoleKey } from '../../../core/protocol/code-explain.ts'
 import { localize, t } from '../../kit/text.ts'
 import { nodeAppearance } from '../../stores/run/node-appearance.ts'
 
@@ -14,7 +15,7 @@ export function useNodeLabels(): {
       const appearance = nodeAppearance(frame)
       if (appearance === 'idle') return ''
       if (appearance === 'down') return t('topology.crashed')
-      return appearance === 'paused' ? t('topology.paused') : t(frame?.view?.role ?? '')
+      return appearance === 'paused' ? t('topology.paused') : t(shownRoleKey(frame?.view?.role ?? ''))
     },
     epoch(frame) {
       const epochText = frame?.view?.epochText ?? null
