@@ -38,7 +38,7 @@ const tags = computed(() => {
     ...played.position.nodes
       .filter((status, i) => shown(status) !== shown(correct.position.nodes[i]!))
       .map(({ node }): [NodeId, string] => [node, 'board.otherState']),
-    ...acting.map((node): [NodeId, string] => [node, 'board.differs']),
+    ...acting.map((node): [NodeId, string] => [node, 'board.actsDifferently']),
   ])
 })
 const sides = computed(() => {
@@ -95,7 +95,10 @@ function go(by: number): void {
           v-for="status in position.nodes.filter(({ node }) => !idleNodes.includes(node))"
           :key="status.node"
           v-bind="{ step, status }"
-          :class="{ tagged: tags.has(status.node), differing: tags.get(status.node) === 'board.differs' }"
+          :class="{
+            tagged: tags.has(status.node),
+            differing: tags.get(status.node) === 'board.actsDifferently',
+          }"
         >
           <strong v-if="tags.has(status.node)" class="tag small">{{ t(tags.get(status.node)!) }}</strong>
         </PuzzleNode>

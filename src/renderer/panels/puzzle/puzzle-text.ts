@@ -95,11 +95,12 @@ export function effectLines(
   )
   const sentencesOf = (event: TraceEvent) => narrate(event, (note, node) => protocol.explain(note, node))
   const notes = events.filter((event) => event.kind === 'noted')
-  // The card shows a new role, so it needs no line where the protocol says what the node did.
+  // The roles that a node passes through need no lines where the protocol says what it did.
   const isRepetition = (event: TraceEvent): boolean =>
     event.kind === 'noted' &&
     isRoleNote(event.note) &&
     protocol.explain(event.note, event.node) === null &&
+    notes.filter(({ node, note }) => node === event.node && isRoleNote(note)).length > 1 &&
     notes.some(({ node, note }) => node === event.node && protocol.explain(note, node) !== null)
   const lines = events.flatMap((event) => {
     if (event.kind === 'injected' || event.kind === 'healed') return []
