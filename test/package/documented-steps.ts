@@ -26,7 +26,7 @@ export type Step =
   | { readonly kind: 'file'; readonly name: string; readonly text: string }
 
 /** A block in any other language, or in none, counts as output. */
-const sourceLanguages = /^(sh|bash|jsonl?|csv|clojure|yaml|[jt]s|python|diff)$/
+const sourceLanguages = /^(sh|bash|jsonl?|csv|clojure|yaml|[jt]s|python)$/
 
 export function stepsOf(markdown: string): Step[] {
   const steps: Step[] = []

@@ -104,7 +104,7 @@ test('a link to a moved heading opens the page that has its content', async () =
 })
 
 test('in Chinese, two pages are translated, and the others say that they are in English', async () => {
-  for (const id of ['getting-started.next', 'own-protocols.fix-it']) {
+  for (const id of ['getting-started.next', 'own-protocols.next']) {
     const { text, notices } = await shown(id, 'zh-CN')
     expect(text).toContain('下一步')
     // Markdown leaves the asterisks where bold text ends in punctuation and a letter follows.

@@ -89,7 +89,7 @@ describe.each(['en', 'zh-CN'] as const)('With the interface in %s', (language) =
 
 test.each([
   ['api', 'en', 'own-protocols-api'],
-  ['编写自己的协议：教程', 'zh-CN', 'own-protocols'],
+  ['教程：多副本寄存器', 'zh-CN', 'own-protocols'],
   ['exit codes', 'en', 'cli.exit-codes'],
   ['last digit of Math.log', 'en', 'own-protocols-api.the-sandbox'],
 ] as const)('“%s” opens the manual at its heading or text', async (query, language, id) => {

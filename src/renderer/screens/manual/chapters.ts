@@ -8,7 +8,7 @@ const parts = {
     start: [firstPage, 'install', 'readme', 'contents'],
     cluster: ['broken-runs', 'campaigns', 'outages', 'theory'],
     course: ['teaching', 'grading'],
-    protocol: ['own-protocols', 'tutorial', 'maelstrom'],
+    protocol: ['own-protocols', 'maelstrom'],
     system: ['systems', 'histories', 'etcd'],
   },
   reference: {
