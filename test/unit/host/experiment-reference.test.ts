@@ -18,7 +18,9 @@ function namesIn(schema: unknown): string[] {
 it('the reference names every field, fault, selector, intervention and client policy', () => {
   // The settings of each protocol (allOf) are listed by `faultline protocols`.
   const { allOf: _, ...common } = jsonSchemaOf('experiment')
-  const names = new Set([...namesIn(common), ...selectors])
+  // Faultline writes the contents of `code` and `system` itself.
+  const properties = { ...(common['properties'] as object), code: {}, system: {} }
+  const names = new Set([...namesIn({ ...common, properties }), ...selectors])
   expect(names).toContain('hedgeAfterMs')
   const isNamed = (name: string) =>
     [`\`${name}\``, `"${name}"`, `| ${name} |`].some((form) => reference.includes(form))
