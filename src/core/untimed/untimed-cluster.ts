@@ -120,10 +120,11 @@ export class UntimedCluster {
     for (let index = 0; index < this.#hosts.length; index++) this.#start(index)
   }
 
-  /** Whether an invariant is violated or the run is at its limit. No further action is then taken. */
+  /** Whether the invariants that are looked for are violated, or the run is at its limit. No further action is then taken. */
   get isOver(): boolean {
     return (
-      this.#folds.firstViolated !== null ||
+      (this.#folds.firstViolated !== null &&
+        (!this.setup.needsAllInvariants || this.#folds.areAllViolated)) ||
       this.#hasThrown ||
       this.inputCount >= this.inputsMax ||
       this.messages.length >= messagesPerStepMax * this.inputsMax

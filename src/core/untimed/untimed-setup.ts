@@ -18,6 +18,8 @@ export interface UntimedSetup {
   readonly contexts: readonly NodeContext[]
   readonly contract: ClientContract
   readonly invariants: readonly Invariant[]
+  /** Whether a run goes on until all `invariants` are violated, since one violation may be the cause of another. */
+  readonly needsAllInvariants: boolean
   /** Its `checks` are those of the clients' history. */
   readonly checkSetup: CheckSetup
 }
@@ -54,6 +56,7 @@ export function untimedSetup(experiment: Experiment, checks?: readonly string[])
     })),
     contract: clientContractOf(protocol, experiment),
     invariants: setup.invariants.filter(({ id }) => !needsQuietPeriod(id) && (checks?.includes(id) ?? true)),
+    needsAllInvariants: checks !== undefined,
     checkSetup: { ...setup, invariants: [], checks: historyChecks },
   }
 }

@@ -54,7 +54,9 @@ test("Figure 8: campaign finds the violation, explore finds the lost entry, and 
   const { check, rule, before, after, story } = shrunk.json
   expect(rule).toBe('R9')
   expect(['R4', 'R5', 'R6']).toContain(check)
-  expect(after.faults).toBeLessThan(before.faults)
+  // Figure 8 needs no fault: late messages and early elections suffice.
+  expect(before.faults).toBeGreaterThan(0)
+  expect(after.faults).toBe(0)
 
   // Disable the report's timeout, or on a busy machine it would omit the point-of-no-return curve.
   const timeoutSpy = vi.spyOn(AbortSignal, 'timeout').mockReturnValue(new AbortController().signal)
@@ -64,8 +66,14 @@ test("Figure 8: campaign finds the violation, explore finds the lost entry, and 
   const html = readFileSync(pathOf('why.html'), 'utf8')
   for (const { text } of story) expect(html).toContain(text)
   expect(html).toContain(`This run was shrunk and still violates ${check}`)
-  expect(html).toContain('Point of no return')
-  expect(html).toContain('Point of no return: from here every sampled schedule fails')
+  // A script leaves nothing to randomness, so only the unshrunk run has a point of no return.
+  expect(html).toContain('Every sampled schedule fails, from t = 0')
+  expect(await runCommandLine(['report', pathOf('found.faultline'), '--out', pathOf('when.md')], quiet)).toBe(
+    0,
+  )
+  expect(readFileSync(pathOf('when.md'), 'utf8')).toContain(
+    'Point of no return: from here every sampled schedule fails',
+  )
 })
 
 test('a violating live run has a point of no return only after it is shrunk to a simulated run', async () => {
