@@ -1,26 +1,25 @@
 import { readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, test } from 'vitest'
+import { protocolInfos } from '../../src/core/protocol/protocol-infos.ts'
 import { validExperiment } from '../../src/host/experiments/experiment-text.ts'
 import { breadth } from '../soak.ts'
 import { experimentFile } from '../unit/experiment/experiment-file.ts'
 import { checkStatements, randomExperiment, trialOf, type Trial } from './statements/trial.ts'
 
 /** One seed for each protocol. The benchmark uses other seeds. */
-const seeds = Array.from({ length: breadth(16, 320) }, (_, seed) => seed)
+const seeds = Array.from({ length: protocolInfos.length * breadth(1, 20) }, (_, seed) => seed)
 
-/** Its cluster serves nobody before the first fault. */
-const lateStart = 201_261
-
-test.each([...seeds, lateStart])('every statement about random experiment %i holds', async (seed) => {
+test.each(seeds)('every statement about random experiment %i holds', async (seed) => {
   expect(checkStatements(await trialOf(randomExperiment(seed))).found).toEqual([])
 })
 
 test.each([
-  ['a PBFT primary that orders writes although it receives nothing from replicas', 200_522],
-  ['a crash that only ends the waits of a disruption', 200_498],
-  ['requests that fail while the first answer is in flight', 200_603],
-])('every statement holds about %s', async (_, seed) => {
-  expect(checkStatements(await trialOf(randomExperiment(seed))).found).toEqual([])
+  ['a cluster that serves nobody before the first fault', 201_261, 'sharding'],
+  ['a PBFT primary that orders writes although it receives nothing from replicas', 200_522, 'pbft'],
+  ['a crash that only ends the waits of a disruption', 200_498, 'two-phase-commit'],
+  ['requests that fail while the first answer is in flight', 200_603, 'sharded-commit'],
+])('every statement holds about %s', async (_, seed, protocol) => {
+  expect(checkStatements(await trialOf(randomExperiment(seed, protocol))).found).toEqual([])
 })
 
 test.each(['unfollowed-redirects', 'service-between-disruptions'])(

@@ -358,9 +358,9 @@ describe('faultline lists', () => {
       }[]
     >()
     expect(protocols.map((protocol) => protocol.id)).toEqual(registered.map(({ id }) => id))
-    for (const protocol of protocols) {
+    for (const [i, protocol] of protocols.entries()) {
       expect(['crash-recovery', 'crash-stop', 'byzantine']).toContain(protocol.faultModel.processes)
-      expect(protocol.config.length).toBeGreaterThan(0)
+      expect(protocol.config).toHaveLength(registered[i]!.configFields.length)
       expect(protocol.mutants.length).toBeGreaterThanOrEqual(4)
       for (const mutant of protocol.mutants) expect(mutant.description).not.toMatch(/^[\w-]+\.mutant\./)
     }

@@ -10,6 +10,7 @@ import { resultText, type ResultText } from '../../../src/core/narrative/result/
 import { resultOf } from '../../../src/core/narrative/run-summary.ts'
 import { summaryFilter } from '../../../src/core/narrative/summary-events.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
+import type { ProtocolInfo } from '../../../src/core/protocol/contract.ts'
 import { protocolInfos } from '../../../src/core/protocol/protocol-infos.ts'
 import { protocolOf } from '../../../src/core/protocol/protocol-of.ts'
 import { renderCsv } from '../../../src/core/report/csv.ts'
@@ -132,19 +133,22 @@ function rerunOf({ experiment, faults, deadlineUs }: ObservedRun): Rerun {
   return (ids) => known.get(ids.join()) ?? known.set(ids.join(), rerun(ids)).get(ids.join())!
 }
 
-/** Consecutive seeds cycle through the protocols. A draw that the validator refuses is replaced by the next. */
-export function randomExperiment(seed: number): Experiment {
+/**
+ * Consecutive seeds cycle through the protocols, unless one is named. A draw that the validator refuses is replaced by
+ * the next.
+ */
+export function randomExperiment(seed: number, protocol?: string): Experiment {
   const random = prng(seed, 'statements')
+  const info = protocolInfos.find(({ id }) => id === protocol) ?? protocolInfos[seed % protocolInfos.length]!
   for (;;)
     try {
-      return validExperiment(drawExperiment(seed, random))
+      return validExperiment(drawExperiment(info, seed, random))
     } catch (error) {
       if (!(error instanceof UserError)) throw error
     }
 }
 
-function drawExperiment(seed: number, random: Prng): object {
-  const info = protocolInfos[seed % protocolInfos.length]!
+function drawExperiment(info: ProtocolInfo, seed: number, random: Prng): object {
   const nodes = nodeIds(info.nodeCount.default)
   const clientCount = random.pick([1, 3, 5, 5, 5, 8])
   const placement = random.chance(0.4) ? drawSites(nodes, clientCount, random) : null
