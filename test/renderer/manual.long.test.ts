@@ -30,7 +30,10 @@ test.each(languages)('in %s, every link and help button leads to a heading of th
   expect(targets.length).toBeGreaterThan(100)
   expect(targets.filter((id) => !ids.includes(id) && !id.startsWith('https://'))).toEqual([])
   expect(new Set(ids).size).toBe(ids.length)
-  expect(allIn(html, /<img src="[^"]*\/(.*?\.png)"/g)).toEqual(['result.png', 'workbench.png'])
+  const folder = language === 'en' ? '' : `${language}/`
+  expect(new Set(allIn(html, /<img src="[^"]*\/pictures\/(.*?)\.png"/g))).toEqual(
+    new Set(['result', 'workbench', 'puzzle'].map((name) => folder + name)),
+  )
 })
 
 test('the chapters list every page once, and a file of docs/ under its first heading', () => {

@@ -7,7 +7,7 @@ const top = ['src', 'test', 'build', 'resources', '.ci', '.github']
 const repository: Repository = { exists, top, scripts: Object.keys(manifest.scripts) }
 
 const documents = [
-  ...['README.md', 'ARCHITECTURE.md', 'CONTRIBUTING.md'].flatMap(fileIfAny),
+  ...['README.md', 'README.zh-CN.md', 'ARCHITECTURE.md', 'CONTRIBUTING.md'].flatMap(fileIfAny),
   ...filesBelow('docs', '.md'),
   ...filesBelow('src/core', 'README.md'),
 ]

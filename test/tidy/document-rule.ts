@@ -47,7 +47,7 @@ export function linkOffences(documents: readonly SourceText[], { exists }: Repos
 }
 
 /**
- * Reports a page in `docs/<language>/` that differs from the English one in its heading levels, code blocks, links or
+ * Reports a page in `docs/<language>/`, or a `README.<language>.md`, that differs from the English one in its heading levels, code blocks, links or
  * number of table rows and list items. The app gives a translated heading the anchor of the original at the same position.
  * A command may add `--language`, and so its output in a `text` block may differ.
  */
@@ -61,18 +61,22 @@ export function translatedPageOffences(documents: readonly SourceText[]): string
     'table rows and list items': (text) => withoutFences(text).match(/^(\||-|\d+\.) /gm),
     links: (text) =>
       relativeLinksIn(text)
-        .map((link) => posix.basename(link.split('#')[0]!))
+        .map((link) => posix.basename(originalPathOf(link.split('#')[0]!)))
         .sort(),
   }
   return documents
-    .filter(({ path }) => /^docs\/.+\//.test(path))
+    .filter(({ path }) => originalPathOf(path) !== path)
     .flatMap(({ path, text }) => {
-      const original = documents.find((document) => document.path === `docs/${posix.basename(path)}`)
+      const original = documents.find((document) => document.path === originalPathOf(path))
       if (original === undefined) return [`${path} has no English original`]
       return Object.entries(parts)
         .filter(([, partOf]) => JSON.stringify(partOf(text)) !== JSON.stringify(partOf(original.text)))
         .map(([name]) => `${path} has other ${name} than ${original.path}`)
     })
+}
+
+function originalPathOf(path: string): string {
+  return path.replace(/^docs\/.+\//, 'docs/').replace(/^README\.[\w-]+\.md$/, 'README.md')
 }
 
 function relativeLinksIn(text: string): string[] {
