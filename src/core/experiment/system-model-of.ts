@@ -1,5 +1,6 @@
 import { unknownSystem, type SystemModel } from '../measure/disruption/system-model.ts'
 import { nodeIdsOf, clientIds } from '../model/identity.ts'
+import { idlesClients } from '../model/idle-clients.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
 import { systemProtocol } from '../protocol/external/system-manifest.ts'
 import { clusterOf } from '../protocol/tolerance.ts'
@@ -20,7 +21,7 @@ export function systemModelOf(experiment: Experiment, info: ProtocolInfo): Syste
     ...topologyOf(cluster.nodes, clientIds(workload.clients), experiment),
     needs: faultModel.needs?.(cluster) ?? null,
     hasLeader: leaderless !== true && leadsBriefly !== true,
-    ...(info.id === systemProtocol && { roleLagUs }),
+    ...(info.id === systemProtocol && { roleLagUs, idlesClients: idlesClients(experiment) }),
     isPinned: workload.targeting === 'home',
     recoveryUs: recoveryMs === null ? unknownSystem.recoveryUs : recoveryMs * 1000,
     timeoutUs: 1000 * Math.min(...(faultModel.timeouts ?? []).map((name) => Number(cluster.config[name]))),

@@ -1,5 +1,6 @@
 import type { Fault } from '../model/fault.ts'
-import { isClient } from '../model/identity.ts'
+import { isClient, type NodeId } from '../model/identity.ts'
+import { isIdleAt } from '../model/idle-clients.ts'
 import type { Intervention } from '../model/intervention.ts'
 import { linkConditions } from '../model/link-condition.ts'
 import type { MaelstromWorkload } from '../model/maelstrom-settings.ts'
@@ -112,6 +113,9 @@ class RunMeter implements Meter {
   readonly #leaders: Leadership[] = []
   /** The latest leader, until it steps down or crashes. */
   #currentLeader: string | null = null
+  /** The homes of the clients, if they are idle at nodes that do not lead, and the nodes that claim to. */
+  readonly #idleHomes: Topology['homes'] | null
+  readonly #claimants = new Set<NodeId>()
   /** New epochs that a leader began without having lost its role. */
   #renewals = 0
   readonly #shardLeaders: MeterOptions['shardLeaders']
@@ -148,6 +152,7 @@ class RunMeter implements Meter {
     this.#isCharted = options.charted ?? true
     this.#interventions = new InterventionLog(options.interventions ?? [])
     const system = options.system ?? unknownSystem
+    this.#idleHomes = system.idlesClients === true ? system.homes : null
     this.#sites = new SiteMeter(system.sites ?? [])
     this.#faults = new FaultLog(linkConditionCount, system.timeoutUs)
     this.#disruptions = new DisruptionLog(system, deadlineMs * 1000, this.#isCharted)
@@ -209,7 +214,7 @@ class RunMeter implements Meter {
         return
       case 'crashed':
         if (event.node === this.#currentLeader) this.#currentLeader = null
-        return
+        return this.#onClaim(event.node, false, timeUs)
       case 'damaged':
         return this.#damage.damaged(event)
       case 'noted':
@@ -317,9 +322,22 @@ class RunMeter implements Meter {
     if (this.#isWorkOver) return
     this.#lastCompletedUs = timeUs
     this.#service.completed(client, request, request.isRead, served)
+    if (!served) this.#endIdleWaits(timeUs)
     if (outcome !== 'ok') return
     this.#okInTime++
     if (this.#isCharted) this.#windows.acknowledged(latencyUs)
+  }
+
+  #onClaim(node: NodeId, leads: boolean, timeUs: number): void {
+    if (leads) this.#claimants.add(node)
+    else this.#claimants.delete(node)
+    this.#endIdleWaits(timeUs)
+  }
+
+  #endIdleWaits(timeUs: number): void {
+    if (this.#idleHomes === null || this.#isWorkOver) return
+    for (const [client, home] of this.#idleHomes)
+      if (isIdleAt(home, [...this.#claimants])) this.#service.idled(client, timeUs)
   }
 
   #onNoted(event: EventOf<'noted'>): void {
@@ -327,6 +345,7 @@ class RunMeter implements Meter {
     if (isCommandRejectedNote(note)) this.#faults.commands.refused(note)
     this.#damage.noted(event)
     if (!isRoleNote(note)) return
+    this.#onClaim(node, note.leads, timeUs)
     if (note.role === this.#shardLeaders?.role) this.#shardTenures.add(`${node} ${note.epoch}`)
     const isIncumbent = node === this.#currentLeader
     if (note.leads || isIncumbent) this.#currentLeader = note.leads ? node : null

@@ -29,6 +29,7 @@ export function sequenceOfRun(
     trace,
     verdict,
     nodes: nodeIds(record.experiment.nodes),
+    isOpaque: record.experiment.system !== undefined,
     explain: (note, node) => info.explain(note, node),
     replay: trace.length <= replayedEventsMax ? replayForViews(record) : undefined,
   })

@@ -325,12 +325,22 @@ describe('the disruptions of a real system', () => {
     note({ kind: 'role', role: 'system.role.leader', leads: true, epoch: 0 }, node)
   const writes = (client: number, length: number, outcome: string) =>
     Array.from({ length }, () => call(client, { f: 'add', key: 's1', element: count }, null, outcome)).flat()
-  function causesOf(...parts: object[][]): string[] {
+  function measuresOf(parts: object[][], system = manifest) {
     const trace = parts.flat().map((body, i) => ({ ...body, seq: i + 1, timeUs: 50_000 * i }) as TraceEvent)
     const workload = { clients: 2, targeting: 'home' } as const
-    const { measures } = checkRun(experimentWith({ durationSeconds: trace.length / 20, workload }), trace)
-    return disruptionRows(measures).map(({ cause }) => formatText(cause, 'en'))
+    return checkRun(experimentWith({ system, durationSeconds: trace.length / 20, workload }), trace).measures
   }
+  const causesOf = (...parts: object[][]) =>
+    disruptionRows(measuresOf(parts)).map(({ cause }) => formatText(cause, 'en'))
+
+  test('do not include the time for which the clients of a deposed leader are idle', () => {
+    const follows = note({ kind: 'role', role: 'system.role.follower', leads: false, epoch: 0 })
+    const before = [leads('n1'), leads('n2'), writes(1, 5, 'ok'), writes(2, 5, 'ok')]
+    const parts = [...before, writes(1, 1, 'fail'), follows, writes(2, 90, 'ok')]
+    // Of about 10 s, one of two clients is unserved for 0.1 s, or else for 9 s.
+    expect(measuresOf(parts, { ...manifest, serves: 'leaders' }).availability).toBeCloseTo(0.995, 2)
+    expect(measuresOf(parts).availability).toBeCloseTo(0.55, 1)
+  })
 
   test('blame the crashed leader, although its successor serves a moment before it is asked for its role', () => {
     const crash = [...inject('crash'), { kind: 'crashed', node: 'n1' }]

@@ -18,6 +18,7 @@ export class ClientLog {
   /** The time at which the request in flight was sent. */
   pendingSinceUs: number | null = null
   hasMetDeadline = false
+  wasIdled = false
   #waits: Wait[] = []
   /** The period that covers all requests that have failed since the last answer. */
   #failures: (Span & Pick<Wait, 'isBlocked'>) | null = null
@@ -33,6 +34,13 @@ export class ClientLog {
     if (wait !== null) this.#waits.push(wait)
     this.#failures = null
     this.#wasLate = isLate
+  }
+
+  /** Ends the wait of a client that stops asking. */
+  idled(nowUs: number): void {
+    if (this.pendingSinceUs !== null || this.#failures === null) return
+    this.wasIdled = true
+    this.answered(nowUs, nowUs, false)
   }
 
   /** Discards the waits recorded during startup. */

@@ -95,6 +95,10 @@ export class ServiceLog {
       else requests.logOf(client).failed(sentUs, nowUs, isLate)
   }
 
+  idled(client: ClientId, timeUs: number): void {
+    for (const requests of [this.#all, this.#reads, this.#writes]) requests.clients.get(client)?.idled(timeUs)
+  }
+
   /**
    * Returns the periods of service so far. `isOver` is true if the workload has ended, so that a cluster that has not
    * served yet never will.
@@ -149,8 +153,9 @@ export class ServiceLog {
   #unserved(requests: RequestClass, { waits, stalls }: Waiting, period: Span): Unserved {
     return [...waits].map(([client, clientWaits]) => {
       // A client that missed the deadline even before the first fault, and never met it, was not served while idle either.
+      const { hasMetDeadline, wasIdled } = requests.logOf(client)
       const isNeverServed =
-        !requests.logOf(client).hasMetDeadline && (clientWaits[0]?.fromUs ?? Infinity) < this.#firstFaultUs
+        !hasMetDeadline && !wasIdled && (clientWaits[0]?.fromUs ?? Infinity) < this.#firstFaultUs
       return isNeverServed ? [period] : unservedSpans(clientWaits, stalls)
     })
   }

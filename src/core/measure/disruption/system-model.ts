@@ -12,6 +12,8 @@ export interface SystemModel extends Topology {
   readonly roleLagUs?: number
   /** Each client asks only its home node. */
   readonly isPinned: boolean
+  /** See `idlesClients`. */
+  readonly idlesClients?: boolean
   /** The time that the protocol may take to serve again after a fault. */
   readonly recoveryUs: number
   /** The shortest timeout between nodes; Infinity if there is none. */

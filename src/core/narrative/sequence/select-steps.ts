@@ -31,6 +31,12 @@ const silentTimersMax = 3
 /** How often a step is shown that recurs during a stall. */
 const recurrencesMax = 2
 
+/** Selects the marked steps and the faults. A real system replies later, so its last input need not be a reply's cause. */
+export function selectProof(all: readonly TraceStep[]): Selection {
+  const selected = new Set(all.filter((step) => step.isMarked || isFault(step)))
+  return bounded(all, selected, { countMax: stepsMax, preferred: [] })
+}
+
 /**
  * Selects from the causal past of the marked steps (Lamport 1978): the steps with a visible effect, the messages that
  * led to them, and all faults, which act through what they prevent.

@@ -22,7 +22,13 @@ import {
   viewChanges,
   writeChanges,
 } from './fields.ts'
-import { selectBeforeStall, selectCausalPast, selectOmission, earliestCauseUs } from './select-steps.ts'
+import {
+  selectBeforeStall,
+  selectCausalPast,
+  selectOmission,
+  selectProof,
+  earliestCauseUs,
+} from './select-steps.ts'
 import type { Change, Field, Repeat, Sequence, Step, StepAction } from './sequence.ts'
 import { TraceSteps, type TraceStep } from './trace-steps.ts'
 
@@ -34,6 +40,8 @@ export interface ViolatedRun {
   readonly explain: Explain
   /** For a built-in protocol, whose views are not in the trace. Without it, steps show only their writes. */
   readonly replay?: ReplaySetup | undefined
+  /** For a real system, whose trace does not show what a request changed. Only the proof's requests are then listed. */
+  readonly isOpaque?: boolean
 }
 
 /** The views of a built-in protocol: their changes by the `seq` of a step, and the last ones. */
@@ -48,7 +56,7 @@ const repeatWindowUs = 1_000_000
 const repeatsMax = 10
 const notesMax = 3
 
-export function sequenceOf({ trace, verdict, nodes, explain, replay }: ViolatedRun): Sequence {
+export function sequenceOf({ trace, verdict, nodes, explain, replay, isOpaque }: ViolatedRun): Sequence {
   const isStall = isLivenessCheck(verdict.check)
   const lastSeq = lastSeqOf(trace, verdict)
   const traced = new TraceSteps(
@@ -65,10 +73,8 @@ export function sequenceOf({ trace, verdict, nodes, explain, replay }: ViolatedR
     omission === undefined
       ? null
       : traced.steps.filter(({ lane, event }) => lane === omission.node && event.timeUs >= sinceUs)
-  const selection =
-    accused === null
-      ? (isStall ? selectBeforeStall : selectCausalPast)(traced.steps)
-      : selectOmission(traced.steps, accused)
+  const select = isOpaque === true ? selectProof : isStall ? selectBeforeStall : selectCausalPast
+  const selection = accused === null ? select(traced.steps) : selectOmission(traced.steps, accused)
   const shown = withoutRepeatedHealings(withoutImpliedInvocations(selection.steps))
   const replayed = replay === undefined ? null : replayViews(trace, replay, shown, lastSeq)
   const { voidDeliveries } = traced

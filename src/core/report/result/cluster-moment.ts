@@ -8,6 +8,7 @@ import type { Link } from '../../fault/partition.ts'
 import { impairmentOf } from '../../measure/disruption/impairment.ts'
 import type { FaultReport, Measures } from '../../measure/measures.ts'
 import { clientIds, nodeIdsOf, type ClientId, type NodeId } from '../../model/identity.ts'
+import { idlesClients, isIdleAt } from '../../model/idle-clients.ts'
 import { isBlockedNote, isRoleNote } from '../../model/note.ts'
 import { topologyOf, type Topology } from '../../model/sites.ts'
 import { hasStableLeader } from '../../narrative/incidents.ts'
@@ -166,6 +167,12 @@ export function clusterMoments({
       stopped: nodes.filter(({ status }) => status === 'down' || status === 'paused').map(({ node }) => node),
       changes: memberChangesAt(measures.faults, atUs),
     })
+    const leaders = idlesClients(experiment) ? nodes.filter(({ leads }) => leads).map(({ node }) => node) : []
+    const clients = clientsAt(measures, [...topology.homes.keys()], atUs)?.map((moment): ClientMoment =>
+      moment.state !== 'waiting' && isIdleAt(topology.homes.get(moment.client)!, leaders)
+        ? { ...moment, state: 'idle', waitUs: 0 }
+        : moment,
+    )
     return {
       atUs,
       nodes,
@@ -175,7 +182,7 @@ export function clusterMoments({
       headings: topology.sites.length > 1 ? [] : grouping.groups.map(({ heading }) => heading),
       heading: grouping.heading,
       faults,
-      clients: clientsAt(measures, [...topology.homes.keys()], atUs),
+      clients: clients ?? null,
     }
   }
 }

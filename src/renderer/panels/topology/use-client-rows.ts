@@ -1,7 +1,8 @@
 /** What each client is doing at the playhead. */
 import { computed, type ComputedRef } from 'vue'
 import { isAnswer, requestState } from '../../../core/measure/availability/answer.ts'
-import { clientIds, type ClientId } from '../../../core/model/identity.ts'
+import { clientIds, homeOf, nodeIdsOf, type ClientId } from '../../../core/model/identity.ts'
+import { idlesClients, isIdleAt } from '../../../core/model/idle-clients.ts'
 import { operationResultText, operationText } from '../../../core/model/operation-text.ts'
 import { estimateTextWidth } from '../../../core/text/text-width.ts'
 import { t } from '../../kit/text.ts'
@@ -45,8 +46,25 @@ export function useClientRows(): ComputedRef<readonly ClientRow[]> {
         ? ''
         : t('clients.rate', { rate: Number((ratePerSecond / count).toPrecision(2)) })
     const plan = mode === 'empty' ? { text: t(`workload.${kind}`), timing: rate } : { text: '', timing: '' }
+    const leaders = idlesClients(experiment)
+      ? workbench.nodes.flatMap(({ node, view }) => (view?.leads ? node : []))
+      : []
     return clients.map((client): ClientRow => {
       const entry = latest.get(client)
+      if (
+        leaders.length > 0 &&
+        entry?.completion !== null &&
+        isIdleAt(homeOf(client, nodeIdsOf(experiment)), leaders)
+      )
+        return {
+          client,
+          state: 'idle',
+          text: t('system.idle'),
+          detail: t('system.idleHint'),
+          timing: '',
+          waitUs: 0,
+          example: 'write x 5',
+        }
       if (entry === undefined)
         return { client, state: 'idle', ...plan, detail: plan.text, waitUs: 0, example: 'write x 5' }
       const waitUs = entry.completion === null && !isOver ? nowUs - entry.sinceUs : 0
