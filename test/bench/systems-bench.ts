@@ -57,7 +57,7 @@ export async function anomaliesBench(report: (figure: Figure) => void): Promise<
   const paths = await ensureEngines(['redis', 'postgres', 'mongodb'])
   const installation = await installTarball()
   try {
-    const run = await systemRunner(installation, paths)
+    const { run } = await systemRunner(installation, paths)
     for (const systemCase of systemCases.filter(({ engine }) => paths.has(engine))) {
       const variants = [systemCase.broken, ...systemCase.fixes.map((fix) => [fix])]
       const rounds: string[][] = []

@@ -49,7 +49,8 @@ export const systemCases: readonly SystemCase[] = [
   row('postgres', 'lost update', 'lost-update', ['isolation=repeatable-read']),
   row('postgres', 'write skew', 'write-skew', ['isolation=serializable']),
   row('mongodb', 'rolled-back writes', 'experiment', ['majority=true']),
-  row('mongodb', 'dirty read', 'dirty-read', ['readConcern=majority', 'readConcern=linearizable']),
+  // With readConcern=majority no read is dirty, but one may be stale, which the same check reports.
+  row('mongodb', 'dirty read', 'dirty-read', ['readConcern=linearizable']),
   row('mongodb', 'stale read', 'stale-read', ['readConcern=linearizable']),
 ]
 
@@ -66,18 +67,16 @@ export async function ensureEngines(wanted: readonly Engine[]): Promise<Map<Engi
   return paths
 }
 
-/** Installs the engines' clients, and returns the function that runs a template's experiment with some settings. */
+/** Installs the engines' clients, and returns the functions that use a template, each time as a new user. */
 export async function systemRunner(installation: Installation, paths: ReadonlyMap<Engine, string>) {
   const clients = [...paths.keys()].map((engine) => engines[engine].client)
   const flags = ['--prefix', installation.folder, '--prefer-offline', '--no-audit', '--ignore-scripts']
   await execute('npm', ['install', ...flags, ...clients], { cwd: installation.folder })
   const folders = [...paths.values()].filter((path) => isAbsolute(path)).map((path) => dirname(path))
-  return async ({ engine, experiment }: SystemCase, settings: readonly string[]): Promise<Outcome> => {
+  async function faultline(engine: Engine, args: readonly string[]) {
     const { options, home } = installation.newUser()
     const env = { ...options.env, PATH: [options.env.PATH, ...folders, process.env.PATH].join(delimiter) }
     await execute('faultline', ['init', '--system', engine], { ...options, env })
-    const sets = settings.flatMap((setting) => ['--set', `config.${setting}`])
-    const args = ['run', `${experiment}.json`, '--system', `./${engine}.ts`, '--json', ...sets]
     const {
       code = 0,
       stdout,
@@ -87,6 +86,16 @@ export async function systemRunner(installation: Installation, paths: ReadonlyMa
       (error: unknown) => error as { code?: number; stdout: string; stderr: string },
     )
     if (code === 1 || stdout === '') throw new Error(stderr)
-    return { ...(JSON.parse(stdout) as Outcome), code, home }
+    return { code, stdout, home }
+  }
+  return {
+    /** Runs a template's experiment with some settings. */
+    run: async ({ engine, experiment }: SystemCase, settings: readonly string[]): Promise<Outcome> => {
+      const sets = settings.flatMap((setting) => ['--set', `config.${setting}`])
+      const args = ['run', `${experiment}.json`, '--system', `./${engine}.ts`, '--json', ...sets]
+      const { code, stdout, home } = await faultline(engine, args)
+      return { ...(JSON.parse(stdout) as Outcome), code, home }
+    },
+    check: (engine: Engine) => faultline(engine, ['system', 'check', `./${engine}.ts`]),
   }
 }

@@ -13,11 +13,11 @@ const cases = systemCases.filter(
 )
 
 let installation: Installation | undefined
-let run: Awaited<ReturnType<typeof systemRunner>>
+let runner: Awaited<ReturnType<typeof systemRunner>>
 beforeAll(async () => {
   if (paths.size === 0) return
   installation = await installTarball()
-  run = await systemRunner(installation, paths)
+  runner = await systemRunner(installation, paths)
 })
 afterAll(() => installation?.remove())
 
@@ -25,6 +25,7 @@ for (const systemCase of cases) {
   const { engine, name, experiment, fixes } = systemCase
   const options = { concurrent: !isSoak, skip: !paths.has(engine) }
   test(`${engine} shows ${name}, but not with ${fixes.at(-1)}`, options, async ({ expect }) => {
+    const { run } = runner
     const [broken, fixed] = await Promise.all([run(systemCase, []), run(systemCase, fixes.slice(-1))])
     expect(broken.code, broken.result.data.text).toBe(2)
     if (experiment === 'experiment') expect(broken.result.data.lostWrites).toBeGreaterThan(0)
@@ -35,3 +36,9 @@ for (const systemCase of cases) {
       expect(readdirSync(home).filter((entry) => entry.startsWith('faultline-'))).toEqual([])
   })
 }
+
+for (const engine of isSoak ? wanted : [])
+  test(`system check passes the template for ${engine}`, { skip: !paths.has(engine) }, async ({ expect }) => {
+    const { code, stdout } = await runner.check(engine)
+    expect(code, stdout).toBe(0)
+  })

@@ -24,9 +24,9 @@ export default defineSystem({
   settings: {
     synchronous: false, // a commit on n1 waits for a standby
     isolation: 'read-committed', // of transactions: read-committed, repeatable-read or serializable
-    check: '', // the isolation level to check transactions for, if not the workload's usual one
+    check: '', // the isolation level to check transactions for, if not the one that `isolation` gives
   },
-  promises: ({ check }) => (check === '' ? [] : [check]),
+  promises: ({ check, isolation }) => [check || (isolation === 'repeatable-read' ? 'snapshot-isolation' : isolation)],
   addressing: 'per-peer',
   serves: 'leaders',
   async prepare(node) {
