@@ -9,8 +9,8 @@ export function puzzlesBench(emit: (figure: Figure) => void): void {
   for (const { lab, step } of builtInPuzzles()) {
     const odds = puzzleOdds(lab, step, students, playsPerStudent)
     const limit = isWarmUp(step) ? null : ({ is: 'below', value: 5 } as const)
-    const percent = (name: string, share: number, detail: string): void =>
-      emit({ name: `${step.id}: ${name}`, value: 100 * share, unit: '%', limit, detail })
+    const percent = (name: string, share: number): void =>
+      emit({ name: `${step.id}: ${name}`, value: 100 * share, unit: '%', limit, detail: '' })
     emit({
       name: `${step.id}: students with a solution`,
       value: odds.solvable,
@@ -18,11 +18,9 @@ export function puzzlesBench(emit: (figure: Figure) => void): void {
       limit: { is: 'above', value: students - 1 },
       detail: `${odds.versions} versions`,
     })
-    percent('random play', odds.random, `${(100 * odds.randomWithoutDrops).toFixed(1)} % if it never drops`)
-    percent(
-      'a classmate’s moves',
-      odds.copied,
-      `${(100 * odds.copiedWithSkips).toFixed(1)} % if impossible moves are skipped`,
-    )
+    percent('random play', odds.random)
+    percent('random play without drops', odds.randomWithoutDrops)
+    percent('a classmate’s moves', odds.copied)
+    percent('a classmate’s possible moves', odds.copiedWithSkips)
   }
 }

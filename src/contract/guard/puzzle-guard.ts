@@ -93,6 +93,7 @@ export function puzzleFields<L extends v.GenericSchema>(localised: L) {
     ),
     roles: v.optional(list(names, 10), []),
     randomMoves: v.optional(wholeNumber(0, 10), 0),
+    spareMoves: v.optional(wholeNumber(0, 100), 2),
     solution: movesGuard,
   }
 }

@@ -13,9 +13,6 @@ import type { Score } from './score.ts'
 
 export { movesMax } from '../model/move-limit.ts'
 
-/** A win earns full points with up to this many moves more than the reference solution. */
-export const spareMoves = 2
-
 /** The moves that a puzzle allows only a number of times. Delivering and dropping are always allowed. */
 export const budgetedMoves = ['duplicate', 'fire', 'crash', 'restart', 'wait'] as const
 export type BudgetedMove = (typeof budgetedMoves)[number]
@@ -39,6 +36,8 @@ export interface PuzzleStep extends PuzzleRules {
   readonly roles: readonly (readonly string[])[]
   /** The opening is followed by 1 to this many deliveries and drops, drawn for each student. */
   readonly randomMoves: number
+  /** A win earns full points with up to this many moves more than the solution. */
+  readonly spareMoves: number
   /** A win. The student's screen gets an empty list. */
   readonly solution: readonly string[]
   /** Derived from the student's name, if the puzzle differs by student. */

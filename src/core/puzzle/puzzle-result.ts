@@ -1,7 +1,6 @@
 /** Grades a student's stored play by replaying it, for the board and for the teacher alike. */
 import {
   movesMax,
-  spareMoves,
   type MadeMove,
   type PuzzleReplay,
   type PuzzleStep,
@@ -40,7 +39,7 @@ export function puzzleResult(
   const lost = winProblem(puzzle, best)
   if (lost !== null) return { passed: false, score: score(0), ownBest: null, replay: null, problem: lost }
   const ownBest = best.length
-  const short = Number(ownBest <= puzzle.solution.length + spareMoves)
+  const short = Number(ownBest <= puzzle.solution.length + puzzle.spareMoves)
   if (puzzle.correct === undefined)
     return { passed: true, score: score((1 + short) / 2), ownBest, replay: null, problem: null }
   const problem =
@@ -93,7 +92,7 @@ function idleNodes(puzzle: PuzzleStep, moves: readonly Pick<MadeMove, 'events'>[
   const involved = [...messages, ...events, ...Object.values(puzzle.requests)].flatMap((item) =>
     'to' in item ? [item.from, item.to] : 'node' in item ? [item.node] : [],
   )
-  const shuffled = puzzle.roles.flat().map((member) => member.split(' ')[0])
+  const shuffled = puzzle.roles.flat().flatMap((member) => member.split(' '))
   return nodes.map(({ node }) => node).filter((node) => shuffled.includes(node) && !involved.includes(node))
 }
 

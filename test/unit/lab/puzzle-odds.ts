@@ -1,7 +1,7 @@
 /** Measures how often a puzzle is won without understanding it. The prediction is taken to be right. */
 import { prng, type Prng } from '../../../src/core/base/prng.ts'
 import { studentSeed } from '../../../src/core/lab/for-student.ts'
-import { differsByStudent, spareMoves, type PuzzleStep } from '../../../src/core/lab/puzzle.ts'
+import { differsByStudent, type PuzzleStep } from '../../../src/core/lab/puzzle.ts'
 import { isWon } from '../../../src/core/puzzle/goal.ts'
 import { Play } from '../../../src/core/puzzle/play.ts'
 import { winProblem } from '../../../src/core/puzzle/puzzle-result.ts'
@@ -37,7 +37,7 @@ export function puzzleOdds(lab: string, step: PuzzleStep, students: number, play
     const key = JSON.stringify([own.opening, own.requests, own.solution.length, solution])
     const length = known.get(key) ?? winAmong(own, solution)?.length ?? Infinity
     known.set(key, length)
-    const isShort = length <= own.solution.length + spareMoves
+    const isShort = length <= own.solution.length + own.spareMoves
     return { withSkips: isShort, asIs: isShort && winProblem(own, solution.slice(0, length)) === null }
   })
   return {
@@ -52,7 +52,7 @@ export function puzzleOdds(lab: string, step: PuzzleStep, students: number, play
 
 function winsAtRandom(puzzle: PuzzleStep, random: Prng, drops: boolean): boolean {
   const play = new Play(puzzle)
-  while (play.moves.length < puzzle.solution.length + spareMoves) {
+  while (play.moves.length < puzzle.solution.length + puzzle.spareMoves) {
     const moves = play.legalMoves().filter(({ kind }) => drops || kind !== 'drop')
     if (moves.length === 0) return false
     play.take(random.pick(moves).text)

@@ -33,7 +33,7 @@ const puzzleOf = (student: string): PuzzleStep =>
   studentPuzzle(stepOf(forStudent(lab, student), step.id, ['puzzle']))
 const { solution } = puzzleOf('Ada')
 /** P2c applies when the second proposer has its majority of promises. */
-const secondPromise = solution.findLastIndex((move) => move.endsWith('>n2 Promise')) + 1
+const secondPromise = solution.findLastIndex((move) => move.endsWith(' Promise')) + 1
 
 describe.each(builtInPuzzles().map(({ lab: id, step: puzzle }) => [puzzle.id, id, puzzle] as const))(
   'the puzzle %s',
@@ -93,7 +93,8 @@ describe('the board', () => {
   })
 
   test('sets aside the workers that have no request', () => {
-    expect(viewOf('holding-the-lock', 'lost-update', []).idleNodes).toEqual(['n5', 'n6', 'n7'])
+    expect(viewOf('holding-the-lock', 'lost-update', []).idleNodes).toEqual(['n5', 'n6', 'n7', 'n8', 'n9'])
+    expect(viewOf('whose-value', 'two-values', []).idleNodes).toEqual(['n3', 'n4', 'n5', 'n6'])
   })
 
   test('marks the proposer that must adopt the reported value', () => {
@@ -105,10 +106,8 @@ test('outside the warm-ups, random play and a classmate’s moves rarely earn fu
   const odds = builtInPuzzles()
     .filter(({ step: puzzle }) => !isWarmUp(puzzle))
     .map(({ lab: id, step: puzzle }) => puzzleOdds(id, puzzle, breadth(5, 30), 1))
-  const mean = (key: 'random' | 'copied'): number =>
-    odds.reduce((sum, item) => sum + item[key], 0) / odds.length
-  expect(mean('random')).toBeLessThan(0.05)
-  expect(mean('copied')).toBeLessThan(0.05)
+  for (const key of ['random', 'randomWithoutDrops', 'copied', 'copiedWithSkips'] as const)
+    expect(odds.reduce((sum, item) => sum + item[key], 0) / odds.length, key).toBeLessThan(0.05)
 })
 
 describe('a student’s play', () => {
@@ -217,12 +216,12 @@ describe('a submitted play', () => {
 })
 
 test.each([
-  [{ solution: step.solution.slice(0, -1) }, /solution: does not win.* in flight: .*n2>n5 Accept/],
-  [{ solution: ['deliver n1>n2 Vote'] }, /solution\[0\]: .* deliver n1>n3 Prepare/],
-  [{ solution: [...step.solution, 'drop n1>n5 Prepare'] }, 'solution[12]: the puzzle is already won'],
+  [{ solution: step.solution.slice(0, -1) }, /solution: does not win.* in flight: .*n2>n9 Accept/],
+  [{ solution: ['deliver n1>n2 Vote'] }, /solution\[0\]: .* deliver n1>n7 Prepare/],
+  [{ solution: [...step.solution, 'drop n2>n7 Prepare'] }, 'solution[12]: the puzzle is already won'],
   [{ opening: [...step.opening, ...step.solution] }, 'goal: already holds'],
   [{ opening: ['request C'] }, 'opening[0]: “request C”'],
-  [{ roles: [['n1', 'n2', 'n3']] }, 'roles: with these roles shuffled'],
+  [{ roles: [['n1', 'n2', 'n7']] }, 'roles: with these roles shuffled'],
   [{ correct: { ...step.correct, differsIn: ['Prepare'] } }, 'correct.differsIn: '],
   [{ hidden: ['Acepted'] }, 'hidden[0]: "Acepted"'],
   [{ goal: [{ ...step.goal[0], check: 'R1' }] }, 'goal[0].check: "R1"'],

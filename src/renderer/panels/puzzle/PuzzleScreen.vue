@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useEventListener } from '@vueuse/core'
 import { computed, nextTick, onMounted, ref, shallowRef, useTemplateRef } from 'vue'
-import { spareMoves, type Move, type PuzzleView } from '../../../core/lab/puzzle.ts'
+import { type Move, type PuzzleView } from '../../../core/lab/puzzle.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import Icon from '../../kit/Icon.vue'
 import Prose from '../../kit/Prose.vue'
@@ -213,8 +213,8 @@ onMounted(() => update(source.load))
           <strong>{{ t('board.moves', { count: moves.length }) }}</strong>
           <span class="soft">{{ t('board.best', { count: view.bestKnown }) }}</span>
         </p>
-        <p v-if="isGraded && (view.ownBest ?? Infinity) > view.bestKnown + spareMoves" class="soft small">
-          {{ t('board.fullPoints', { count: view.bestKnown + spareMoves }) }}
+        <p v-if="isGraded && (view.ownBest ?? Infinity) > view.bestKnown + view.step.spareMoves" class="soft small">
+          {{ t('board.fullPoints', { count: view.bestKnown + view.step.spareMoves }) }}
         </p>
         <ul v-if="!view.isWon" class="budget small" :aria-label="t('board.budget')">
           <li v-for="(count, kind) in view.budgetLeft" :key="kind">
