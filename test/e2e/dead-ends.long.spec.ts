@@ -47,7 +47,6 @@ test('A lab reports that another run occupies the workbench, replaces it on requ
   await bench.button('labs.next').click()
   await app.locator('[data-option]').first().click()
   await bench.button('labs.next').click()
-  await app.getByTestId('keep-guess').click()
   await bench.enterStudentName()
   const taken = t('labs.benchTaken', { name: t('bench.unnamed') })
   await expect(app.getByRole('main')).toContainText(taken)

@@ -180,7 +180,7 @@ test(
   'The bank lab passes only a run that leaves a participant in doubt',
   { tag: '@soak' },
   async ({ app }) => {
-    const bench = await open(app, 'bank-without-coordinator', 'wait', '0.5')
+    const bench = await open(app, 'bank-without-coordinator', 'wait')
     await run(bench)
     await expect(bench.node('n1')).toHaveAccessibleName(/coordinator/)
     await finishAndSubmit(bench, false)

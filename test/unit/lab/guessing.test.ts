@@ -24,7 +24,8 @@ import { breadth } from '../../soak.ts'
 
 const labs = readLabs((problem) => expect.fail(problem))
 const steps = stepsOf(labs)
-const choices = steps.filter((step) => 'options' in step)
+const withOptions = steps.filter((step) => 'options' in step)
+const choices = withOptions.filter(({ isMultiple }) => !isMultiple)
 const orders = choices.map(ordersOf)
 const historySteps = steps.filter((step) => step.kind === 'history')
 const histories = await Promise.all(historySteps.map(checkedHistory))
@@ -67,8 +68,20 @@ test('clicking Run and answering by the best rule of length or position earns un
   const forPuzzles = sum(
     steps.filter((step) => step.kind === 'puzzle').map((step) => pointsByClicking(step, breadth(10, 100))),
   )
+  // A question with several correct options gets two of its possible selections.
+  const forSelections = sum(
+    withOptions
+      .filter(({ isMultiple }) => isMultiple)
+      .map((step) => (1.5 * pointsOf(step)) / (2 ** step.options.length - 1)),
+  )
   const earned =
-    forPuzzles + forRuns + forEvents + Math.max(...forOptions) + Math.max(...forHistories) + forEstimates
+    forSelections +
+    forPuzzles +
+    forRuns +
+    forEvents +
+    Math.max(...forOptions) +
+    Math.max(...forHistories) +
+    forEstimates
   expect(forRuns).toBeGreaterThan(0)
   expect(forPuzzles).toBeGreaterThan(0)
   expect(earned / sum(steps.map(pointsOf))).toBeLessThan(0.25)

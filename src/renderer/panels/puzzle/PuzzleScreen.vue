@@ -213,7 +213,10 @@ onMounted(() => update(source.load))
           <strong>{{ t('board.moves', { count: moves.length }) }}</strong>
           <span class="soft">{{ t('board.best', { count: view.bestKnown }) }}</span>
         </p>
-        <p v-if="isGraded && (view.ownBest ?? Infinity) > view.bestKnown + view.step.spareMoves" class="soft small">
+        <p
+          v-if="isGraded && (view.ownBest ?? Infinity) > view.bestKnown + view.step.spareMoves"
+          class="soft small"
+        >
           {{ t('board.fullPoints', { count: view.bestKnown + view.step.spareMoves }) }}
         </p>
         <ul v-if="!view.isWon" class="budget small" :aria-label="t('board.budget')">
