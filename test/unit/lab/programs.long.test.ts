@@ -10,6 +10,8 @@ import { readLabs } from '../../../src/host/labs/labs.ts'
 import { wrongSource } from '../../../src/host/labs/program-verification.ts'
 import { breadth, isSoak } from '../../soak.ts'
 import { enginesOf, loadProtocolCode } from '../code/sources.ts'
+import { correctMutants } from './correct-mutants.ts'
+import { mutantsOf } from './source-mutants.ts'
 
 const read = (path: string) => readFileSync(path, 'utf8')
 const stages = readLabs((problem) => expect.fail(problem)).flatMap(({ id, steps }) =>
@@ -20,6 +22,7 @@ const stages = readLabs((problem) => expect.fail(problem)).flatMap(({ id, steps 
     }
     const { solution, wrongAttempts } = file.steps[index]!
     return {
+      lab: id,
       name: `${id}/${step.id}`,
       step,
       solution: read(`resources/labs/${id}/${solution}`),
@@ -63,44 +66,44 @@ describe.each(stages)('$name', ({ step, solution, wrongAttempts }) => {
   })
 })
 
-describe('a mechanically mutated solution loses points', () => {
-  const half = 'ctx.nodes.length / 2'
-  /** One mutant for each occurrence of a text. */
-  const mutantsOf = (name: string, text: string, replacement: string) =>
-    stage(name)
-      .solution.split(text)
-      .slice(1)
-      .map((_, index) => {
-        let count = 0
-        const source = stage(name).solution.replaceAll(text, () => (count++ === index ? replacement : text))
-        return { name, change: `${replacement} (occurrence ${index + 1})`, source }
-      })
-  // ABD has one test for the quorums of both phases of both operations, so each is also weakened by itself.
-  const phases = ['read', 'write'].flatMap((f) =>
-    ['Have', 'Stored'].map((type) => `operation.request.f === '${f}' && message.type === '${type}'`),
+describe.each([...new Set(stages.map(({ lab }) => lab))])('the mutated solution of %s', (lab) => {
+  // The last stage has the most faults, so it ends the search soonest.
+  const own = stages.filter((candidate) => candidate.lab === lab).toReversed()
+  const mutants = mutantsOf(own[0]!.solution)
+  const correct = Object.keys(correctMutants[lab] ?? {})
+
+  test('has wrong mutants, and every mutant that is listed as correct', () => {
+    const names = mutants.map(({ name }) => name)
+    expect(names).toEqual(expect.arrayContaining(correct))
+    expect(names.length).toBeGreaterThan(correct.length)
+  })
+
+  const wrong = mutants.filter(({ name }) => !correct.includes(name))
+  test.each(wrong.filter((_, index) => index % breadth(6, 1) === breadth(1, 0)))(
+    'loses points with $name',
+    async ({ source }) => {
+      for (const { step } of own) if ((await grade(step, source)) !== null) return
+      expect.fail('It passes every stage: strengthen the lab, or give the reason why it is correct.')
+    },
   )
-  const groups = [
-    ...['true', ...phases].map((phase) =>
-      mutantsOf('write-abd/quorums', half, `(${half} - Number(${phase}))`),
-    ),
-    mutantsOf('write-raft/partitions', half, `(${half} - 1)`),
-    mutantsOf(
-      'write-raft/partitions',
-      'if (log[index]!.term === term) commitUpTo(ctx, state, index)',
-      'commitUpTo(ctx, state, log.length - 1)',
-    ),
-    mutantsOf('broadcast-order/fifo', 'state.waiting.find(isReady);', 'state.waiting[0];'),
-    mutantsOf('broadcast-order/causal', 'after[node]! <= clock[node]!', 'true'),
-  ]
 
-  test('and every mutation applies', () => {
-    expect(groups.filter(({ length }) => length === 0)).toEqual([])
-  })
-
-  test.each(groups.flat())('$name with $change', async ({ name, source }) => {
-    expect(await grade(stage(name).step, source)).not.toBeNull()
-  })
+  test.runIf(isSoak).each(mutants.filter(({ name }) => correct.includes(name)))(
+    'passes the last stage with $name',
+    async ({ source }) => expect(await grade(own[0]!.step, source)).toBeNull(),
+  )
 })
+
+// ABD has one condition for the quorums of both phases of both operations, which the rules weaken only together.
+test.each(['read', 'write'].flatMap((f) => ['Have', 'Stored'].map((type) => [f, type])))(
+  'ABD loses points if a %s awaits one %s too few',
+  async (f, type) => {
+    const { step, solution } = stage('write-abd/quorums')
+    const isPhase = `operation.request.f === '${f}' && message.type === '${type}'`
+    expect(
+      await grade(step, solution.replace('ctx.nodes.length / 2', `($& - Number(${isPhase}))`)),
+    ).not.toBeNull()
+  },
+)
 
 test.each(['write-raft/partitions', 'write-abd/quorums'])('%s needs no persistence', async (name) => {
   const { step, solution } = stage(name)
