@@ -90,8 +90,10 @@ async function printComparison(
       Object.keys(answers)
         .filter((check) => answers[check] === 'illegal')
         .join(' ') || '-'
+    // The runs of a real system are often of one experiment.
+    const names = untested.some(Boolean) ? [first, second] : runs.map(({ name }) => name)
     const table = [
-      [formatText(textFor('cli.run'), command.language), ...(headings ?? runs.map(({ name }) => name))],
+      [formatText(textFor('cli.run'), command.language), ...(headings ?? names)],
       ...rows,
       [formatText(textFor('cli.checksViolated'), command.language), ...runs.map(violatedChecks)],
     ].map((row) => row.map(escapeLine))

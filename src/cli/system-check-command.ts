@@ -8,6 +8,7 @@ import type { Language } from '../core/text/language.ts'
 import { runExperiment } from '../host/run/run-experiment.ts'
 import { exitCodes } from './exit-code.ts'
 import { withOverrides, type Experiment } from './experiment-source.ts'
+import { warn } from './notice.ts'
 import { shellCommand } from './shell-command.ts'
 import type { TraceEvent } from './run-command.ts'
 import { systemRun, systemWarning } from './system-source.ts'
@@ -38,6 +39,7 @@ export async function systemCheckCommand(
   const { experiment: base, launch } = await systemRun(path, { set }, signal)
   const { workloads, hasRoles, network } = base.system!
   let code: number = exitCodes.ok
+  let wasOverloaded = false
   const print = ({ isOk, text }: Finding): void => {
     if (!isOk) code = exitCodes.illegal
     terminal.out(
@@ -58,6 +60,7 @@ export async function systemCheckCommand(
       onEvent: (event) => events.push(event),
       onAborted: (reason) => reasons.push(reason),
     })
+    wasOverloaded ||= record.measures.processorWaitMs !== undefined
     for (const reason of reasons) terminal.err(`faultline: ${formatText(reason, language)}\n`)
     return reasons.length === 0 ? { events, verdicts: record.verdicts } : null
   }
@@ -82,6 +85,7 @@ export async function systemCheckCommand(
   if (canCut) print(cutFinding(trial))
   if (canPause) print(pauseFinding(trial))
   print(restartFinding(trial))
+  if (wasOverloaded && code !== exitCodes.ok) warn(terminal, textFor('adapter.check.overloaded'), language)
   return code
 }
 
@@ -129,9 +133,9 @@ function restartFinding({ events }: Trial): Finding {
   const settled = events.findIndex((event) => event.kind === 'noted' && event.note.kind === 'settled')
   if (settled === -1) {
     const count = noteOf<{ leaders: number }>(events, 'unsettled')?.leaders ?? 0
-    const [problem = textFor('adapter.leaderCount', { count })] = events.flatMap(
-      (event) => systemWarning(event) ?? [],
-    )
+    const problem =
+      events.flatMap((event) => systemWarning(event) ?? []).at(-1) ??
+      textFor('adapter.leaderCount', { count })
     return failed('adapter.check.notSettled', { problem })
   }
   const attempts = operationsOf(events.slice(settled)).filter(({ operation }) => isReadOnly(operation))

@@ -69,7 +69,7 @@ export async function systemRun(
 export function systemWarning(event: TraceEvent): CatalogueText | null {
   if (event.kind !== 'noted') return null
   const note = systemNoteOf(event.note)
-  if (note?.kind === 'unsettled') return note.problem ?? null
+  if (note?.kind === 'nodeProblem') return note.text
   if (note?.kind !== 'action' || note.error === null) return null
   return textFor('system.note.actionFailed', { node: event.node, name: note.name, error: note.error })
 }

@@ -13,9 +13,12 @@ export class FaultLog {
   readonly #linkConditions = new Set<string>()
   readonly #linkConditionCount: number
   readonly #timeoutUs: number
+  /** For a real system, the faults on links that its proxy has seen acting. */
+  readonly #acted: Set<string> | null
 
   /** Link conditions begin at time 0, so they are the first `linkConditionCount` injections of their kinds. */
-  constructor(linkConditionCount: number, timeoutUs: number) {
+  constructor(linkConditionCount: number, timeoutUs: number, hasProxy = false) {
+    this.#acted = hasProxy ? new Set() : null
     this.#timeoutUs = timeoutUs
     this.#linkConditionCount = linkConditionCount
   }
@@ -52,9 +55,16 @@ export class FaultLog {
     this.#faults[index!] = { ...report, untilUs: timeUs, effect, inert: isInert(effect) }
   }
 
+  acted(fault: string): void {
+    this.#acted?.add(fault)
+  }
+
   reports(): FaultReport[] {
     const refused = this.commands.refusals()
     return this.#faults.map((report) => {
+      // A proxy counts no messages, so the effect has only the fault's duration, and the messages of clients.
+      if (report.effect !== null && this.#acted?.has(report.fault) === false)
+        return { ...report, inert: isInert({ ...report.effect, partitionedUs: 0, linkFaultUs: 0 }) }
       const refusals = refused.get(report.fault)
       if (refusals === undefined) return report
       return { ...report, refusals, inert: refusals.length === report.targets.length || report.inert }

@@ -6,6 +6,7 @@ import { linkConditions } from '../model/link-condition.ts'
 import type { MaelstromWorkload } from '../model/maelstrom-settings.ts'
 import { isCommandRejectedNote, isRoleNote } from '../model/note.ts'
 import type { Topology } from '../model/sites.ts'
+import { systemNoteOf } from '../model/system-note.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
 import { isAnswer } from './availability/answer.ts'
 import { availabilityFigures, availabilitySeries } from './availability/availability.ts'
@@ -154,7 +155,7 @@ class RunMeter implements Meter {
     const system = options.system ?? unknownSystem
     this.#idleHomes = system.idlesClients === true ? system.homes : null
     this.#sites = new SiteMeter(system.sites ?? [])
-    this.#faults = new FaultLog(linkConditionCount, system.timeoutUs)
+    this.#faults = new FaultLog(linkConditionCount, system.timeoutUs, options.consistency?.isSystem)
     this.#disruptions = new DisruptionLog(system, deadlineMs * 1000, this.#isCharted)
     this.#shardLeaders = options.shardLeaders
     this.#requests = new RequestLog(deadlineMs * 1000, windowUs)
@@ -344,6 +345,8 @@ class RunMeter implements Meter {
     const { node, note, timeUs } = event
     if (isCommandRejectedNote(note)) this.#faults.commands.refused(note)
     this.#damage.noted(event)
+    const evidence = systemNoteOf(note)
+    if (evidence?.kind === 'acted') this.#faults.acted(evidence.fault)
     if (!isRoleNote(note)) return
     this.#onClaim(node, note.leads, timeUs)
     if (note.role === this.#shardLeaders?.role) this.#shardTenures.add(`${node} ${note.epoch}`)

@@ -90,6 +90,9 @@ export type FaultAction = {
  */
 export type Fault = FaultAction & { readonly atMs: number; readonly untilMs: number | null }
 
+/** The kinds of fault that kill a node's process. */
+export const killingFaults: readonly string[] = ['crash', 'rolling-restart', 'wipe']
+
 export const membershipFaults: readonly FaultKind[] = ['add-member', 'add-learner', 'remove-member']
 
 /** Whether the fault is not healed when the workload ends. */

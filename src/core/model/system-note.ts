@@ -22,25 +22,24 @@ export type SystemNote =
   | { readonly kind: 'unidentified'; readonly to: NodeId; readonly portName: string }
   /** Every operation that is invoked after this note is a final read. */
   | { readonly kind: 'settled' }
-  /** No final reads follow. `unready` lists the nodes that did not answer, and `problem` has the first one's log. */
-  | {
-      readonly kind: 'unsettled'
-      readonly leaders: number
-      readonly unready: string
-      readonly problem?: CatalogueText
-    }
+  /** No final reads follow. `unready` lists the nodes that did not answer. */
+  | { readonly kind: 'unsettled'; readonly leaders: number; readonly unready: string }
+  /** A problem that does not end the run, with the end of the node's log. */
+  | { readonly kind: 'nodeProblem'; readonly text: CatalogueText }
 
-const requiredFields: ReadonlyMap<string, { readonly [field: string]: 'string' | 'number' }> = new Map(
-  Object.entries({
-    signalled: { signal: 'string', processes: 'number' },
-    action: { name: 'string' },
-    acted: { fault: 'string' },
-    bypass: { from: 'string', to: 'string', port: 'number' },
-    unidentified: { to: 'string', portName: 'string' },
-    settled: {},
-    unsettled: { leaders: 'number', unready: 'string' },
-  } as const satisfies Record<SystemNote['kind'], object>),
-)
+const requiredFields: ReadonlyMap<string, { readonly [field: string]: 'string' | 'number' | 'object' }> =
+  new Map(
+    Object.entries({
+      signalled: { signal: 'string', processes: 'number' },
+      action: { name: 'string' },
+      acted: { fault: 'string' },
+      bypass: { from: 'string', to: 'string', port: 'number' },
+      unidentified: { to: 'string', portName: 'string' },
+      settled: {},
+      nodeProblem: { text: 'object' },
+      unsettled: { leaders: 'number', unready: 'string' },
+    } as const satisfies Record<SystemNote['kind'], object>),
+  )
 
 /** Validates the shape, because the members of a note in a run file are not validated when it is opened. */
 export function systemNoteOf(note: Note): SystemNote | null {

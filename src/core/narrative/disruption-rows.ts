@@ -1,4 +1,5 @@
 /** Puts each disruption's statement into words: its time, the affected requests, the cause and the ending. */
+import { shortestOutageUs } from '../measure/availability/outages.ts'
 import { lengthUs } from '../measure/availability/spans.ts'
 import type { Measures } from '../measure/measures.ts'
 import type { Cause, Disruption, DisruptionEvidence } from '../model/disruption.ts'
@@ -35,7 +36,10 @@ export function disruptionRows(measures: Measures, events: readonly TraceEvent[]
         blame,
         time: textFor('disruption.time', { from: seconds(fromUs), until: seconds(untilUs) }),
         affected: withCounts(affectedOf(item), item),
-        cause: unrecoverableCause(item, events) ?? causeOf(item, isPause(item, measures)),
+        cause:
+          unrecoverableCause(item, events) ??
+          restartCause(item, measures) ??
+          causeOf(item, isPause(item, measures)),
         ending: endingOf(item, measures),
       }
     })
@@ -90,6 +94,16 @@ function unrecoverableCause(
   })
   if (notes.length === 0 || 2 * notes.length < missed) return null
   return textFor('disruption.cause.unrecoverable', { k: notes[0]!.needed })
+}
+
+/** Between two of its nodes, a rolling restart has not ended. */
+function restartCause(
+  { cause, faults: ids, fromUs }: Disruption,
+  { faults }: Measures,
+): CatalogueText | null {
+  const isRolling = ({ fault, kind, untilUs }: Measures['faults'][number]): boolean =>
+    ids.includes(fault) && kind === 'rolling-restart' && (untilUs ?? Infinity) > fromUs + shortestOutageUs
+  return cause === 'recovery' && faults.some(isRolling) ? textFor('disruption.cause.recovery.restart') : null
 }
 
 /** Whether the nodes that the cause names were stopped by pauses alone. */

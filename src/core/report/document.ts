@@ -96,7 +96,9 @@ export function documentLabels({
   const protocol = findProtocolInfo(experiment)
   // A run of a system that this version does not know is still listed.
   if (protocol === null) return []
-  const kinds = measures.faults.map(({ kind }) => kind)
+  // A fault that did not reach a real system has tested nothing.
+  const faults = measures.faults.filter(({ inert }) => inert !== true || experiment.system === undefined)
+  const kinds = faults.map(({ kind }) => kind)
   return runLabels(experiment, protocol, kinds, measures.processorWaitMs)
 }
 

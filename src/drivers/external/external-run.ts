@@ -35,6 +35,7 @@ export class ExternalRun {
   readonly #nodes: ReadonlyMap<NodeId, ExternalNode>
   readonly #withOutput = new Set<ExternalNode>()
   readonly #notes: (readonly [NodeId, Note])[] = []
+  readonly #endedFaults: string[] = []
   readonly #pausedByFault = new Set<NodeId>()
   /** Null until every node is ready. */
   #simulation: Simulation | null = null
@@ -63,6 +64,7 @@ export class ExternalRun {
       config: completeConfig(protocolInfoOf(experiment).configFields, experiment.config),
       processes: this.#processes,
       note: (node, note) => this.#onNote(node, note),
+      heal: (fault) => this.#onEnded(fault),
       abort: (node, reason) => this.#onAbort(node, reason),
     })
     const listener = {
@@ -237,6 +239,11 @@ export class ExternalRun {
     this.#advanceSoon()
   }
 
+  #onEnded(fault: string): void {
+    this.#endedFaults.push(fault)
+    this.#advanceSoon()
+  }
+
   #advanceSoon(): void {
     if (this.#isAdvanceDue) return
     this.#isAdvanceDue = true
@@ -249,6 +256,7 @@ export class ExternalRun {
   /** Returns false if no node had output. */
   #pushOutput(simulation: Simulation): boolean {
     for (const [node, note] of this.#notes.splice(0)) simulation.note(node, note)
+    for (const fault of this.#endedFaults.splice(0)) simulation.heal(fault)
     if (this.#withOutput.size === 0) return false
     const nodes = [...this.#withOutput]
     this.#withOutput.clear()

@@ -51,6 +51,8 @@ export interface SystemContext {
   readonly processes: ProcessGroups
   /** Records a note now, even if the node is down or paused. */
   note(node: NodeId, note: Note): void
+  /** Ends a fault that has run its course. */
+  heal(fault: string): void
   /** Aborts the run because of this node; the run is still saved. `reason` is one or more complete sentences. */
   abort(node: NodeId, reason: CatalogueText): void
 }

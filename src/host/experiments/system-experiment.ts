@@ -50,8 +50,11 @@ export async function withSystem(
   return { file, launch: { system: 'module', path } }
 }
 
-/** Refuses network faults, with the reason, where no proxy can tell the nodes apart. */
-export function checkCanInject(faults: readonly Fault[], { network }: SystemManifest): void {
+/** Refuses network faults where no proxy can tell the nodes apart, and faults on a leader that no node can be. */
+export function checkCanInject(faults: readonly Fault[], { network, hasRoles }: SystemManifest): void {
+  const isOnLeader = (fault: Fault): boolean =>
+    ('target' in fault && fault.target === 'leader') || ('links' in fault && fault.links === 'leader')
+  if (!hasRoles && faults.some(isOnLeader)) throw new UserError(textFor('adapter.leaderNeedsRole'))
   if (network === 'none' && faults.some(({ kind }) => kindOfFault(kind).group === 'network'))
     throw new UserError(textFor('proxy.needsLinux'))
 }

@@ -9,6 +9,8 @@ import { dataAnswer } from '../../../src/core/narrative/result/data-answer.ts'
 import { serviceAnswer } from '../../../src/core/narrative/result/service-answer.ts'
 import { disruptionRows } from '../../../src/core/narrative/disruption-rows.ts'
 import { chartFaults } from '../../../src/core/report/result/chart-faults.ts'
+import { documentLabels } from '../../../src/core/report/document.ts'
+import type { Verdict } from '../../../src/core/model/verdict.ts'
 import { runLabels } from '../../../src/core/experiment/run-label.ts'
 import type { SystemManifest } from '../../../src/core/protocol/external/system-manifest.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
@@ -233,6 +235,31 @@ test('the run of a real system lists the faults that it did not test', () => {
   expect(formatText(label!.details[0]!, 'en')).toMatch(/^crashes, pauses, power loss \(fsync\), .*clock/)
 })
 
+test('a partition that held no traffic is listed as not tested', () => {
+  const experiment = experimentWith()
+  const healed = { ...heal('partition')[0], effect: { ...noEffect, partitionedUs: 100_000 } }
+  const untested = (...notes: object[]) => {
+    const { measures } = checkRun(experiment, traceOf({ fault: [...inject('partition'), ...notes, healed] }))
+    return formatText(documentLabels({ experiment, measures })[0]!.details[0]!, 'en')
+  }
+  expect(untested()).toContain('partitions')
+  expect(untested(...acted)).not.toContain('partitions')
+})
+
+test('a transactional violation dates from the first read that shows it', () => {
+  const system = { ...manifest, workloads: ['list-append'] as const }
+  const experiment = experimentWith({ system, workload: { kind: 'list-append' } })
+  const append = (value: number) =>
+    call(1, { f: 'txn', steps: [['append', 'k', value]] }, [['append', 'k', value]])
+  const list = (values: number[]) => call(2, { f: 'txn', steps: [['r', 'k', null]] }, [['r', 'k', values]])
+  const before = [...append(1), ...append(2), ...list([1]), ...list([1, 2])]
+  const trace = traceOf({ before, after: append(3), finalReads: list([1, 2, 3]) })
+  // The stale read returns at 0.5 s. An acknowledged append that it lacks must come later, as the next read confirms.
+  const [{ answer, atUs }] = checkRun(experiment, trace).verdicts as [Verdict]
+  expect(answer).toBe('illegal')
+  expect([500_000, 700_000]).toContain(atUs)
+})
+
 test('the result of a real system claims no recovery bound, and blames no fault for an earlier violation', () => {
   const experiment = experimentWith()
   const trace = traceOf({ before: [...add(1), ...read(1, [1, 9])] })
@@ -286,10 +313,17 @@ describe('the lost writes of a real system', () => {
 
   const staleThenLost = { before: [...add(1), ...read(2, [])], fault, finalReads: read(2, [2]) }
 
+  test('are not blamed on a later fault that destroys nothing, nor on a kill after a read had missed them', () => {
+    const before = [...add(1), ...read(1, [1]), ...read(1, [1])]
+    const finalReads = read(2, [2])
+    expect(resultOf({ before, finalReads }).why).toMatchObject({ state: 'unknown', faults: [] })
+    expect(resultOf({ before, fault, finalReads }).why).toMatchObject({ state: 'inferred', faults: ['f1'] })
+    expect(resultOf(staleThenLost).why.state).toBe('unknown')
+  })
+
   test('date from the final reads, not from a stale read before the fault', () => {
-    const { run, why, settledUs } = resultOf(staleThenLost)
+    const { run, settledUs } = resultOf(staleThenLost)
     expect(run.verdicts[0]!.atUs).toBeGreaterThan(settledUs!)
-    expect(why).toMatchObject({ state: 'inferred', faults: ['f1'] })
   })
 
   test('get no cause if a stale read before the fault violates another check', () => {
@@ -309,7 +343,7 @@ test('the result of a real system calls an error an error, and names an action t
   const experiment = experimentWith({ name: 'Store', durationSeconds: 4 })
   const refused = Array.from({ length: 10 }, (_, i) => add(10 + i, 'fail')).flat()
   const fault = inject('action', 'f1', { name: 'promote' })
-  const trace = traceOf({ fault, after: [...refused, ...add(2)], finalReads: read(1, [2]) })
+  const trace = traceOf({ fault, after: [...refused, ...add(2)], finalReads: read(1, [1]) })
   const run = { experiment, ...checkRun(experiment, trace), narratedEvents: [] }
   const answers = { data: dataAnswer(run), service: serviceAnswer(run) }
   const result = { ...answers, why: whyAnswer(run, answers) }

@@ -5,6 +5,7 @@
 import { canonicalJson } from '../../base/canonical-json.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { Json } from '../../base/json.ts'
+import { killingFaults } from '../../model/fault.ts'
 import { undecided, type Undecided } from '../../model/finding.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { isReadOnly, type Operation } from '../../model/operation.ts'
@@ -32,7 +33,6 @@ const signalledKinds: { readonly [signal: string]: readonly string[] } = {
   pause: ['pause'],
   wipe: ['wipe'],
 }
-const killingKinds: readonly string[] = ['crash', 'rolling-restart', 'wipe']
 /** Writes have stopped if this many failed in a row, for this long. Fewer may be transactions that conflict. */
 const failedWritesMin = 5
 const failedWritesUsMin = 1_000_000
@@ -131,7 +131,7 @@ export class Assurance {
     )
     const unread = this.finalReadsGap(history)
     // A value that survived the first kill has survived the later ones too.
-    const kill = acted.find(({ injected }) => killingKinds.includes(injected.faultKind))
+    const kill = acted.find(({ injected }) => killingFaults.includes(injected.faultKind))
     const isSurvivalUntested =
       kill !== undefined && early === undefined && unread === null && !this.#hasSurvivor(history, kill)
     const bypass = this.#bypass

@@ -33,6 +33,7 @@ import { checkOrSet } from './or-set.ts'
 import { checkIsolationLevel } from './run-isolation.ts'
 import { checkSiblings } from './siblings.ts'
 import { checkSpecified } from './specified.ts'
+import { withFirstViolationTime } from './first-violation.ts'
 import { checkSystemSet } from './system-set.ts'
 import { checkBank, checkCounter, checkLog, checkSet } from './workload-checks.ts'
 
@@ -71,8 +72,12 @@ const runCheckers: { readonly [check in ClientCheckName | 'durable-before-send']
   },
   bank: { standard: ({ history, budget, setup }) => checkBank(history, budget, setup.accounts) },
   'strict-serializable': {
-    standard: ({ history, budget, setup, progress }, level) =>
-      checkIsolationLevel(level, setup.workload, history, budget, progress),
+    standard({ history, budget, setup, assurance, progress }, level) {
+      const check = (part: readonly HistoryOperation[]): Verdict =>
+        checkIsolationLevel(level, setup.workload, part, budget, part === history ? progress : () => {})
+      // The time decides whether a real system's faults are blamed.
+      return assurance === null ? check(history) : withFirstViolationTime(history, check)
+    },
     maelstrom: checkTransactions,
   },
   counter: {

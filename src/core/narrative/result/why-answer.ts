@@ -2,6 +2,7 @@
 import type { FaultReport, Measures } from '../../measure/measures.ts'
 import { dataSuspects, mainDisruption } from '../../measure/disruption/suspects.ts'
 import { inferredBlame, type Blame, type DataRemainder, type ServiceRemainder } from '../../model/blame.ts'
+import { killingFaults } from '../../model/fault.ts'
 import { systemProtocol } from '../../protocol/external/system-manifest.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { injectionLabel } from '../../trace/injection.ts'
@@ -26,6 +27,8 @@ const namedKinds = [
   'slow-node',
   'byzantine',
 ]
+/** A fault may lose the writes that were acknowledged this shortly before it, and not yet replicated. */
+const replicationLagUs = 200_000
 /** More nodes than this are only counted. */
 const namedNodesMax = 3
 /** A fault is needed if less of the effect remains without it, and a set suffices if it has this much alone. */
@@ -45,6 +48,9 @@ export function whyAnswer(
       const state = data.state === 'lost' ? 'unknown' : 'no-fault'
       return answer(state, textFor(`why.${state}`), textFor('system.beforeFaults'))
     }
+    const earlier = experiment.protocol === systemProtocol ? earlierAnomaly(measures, data.state) : null
+    if (earlier !== null)
+      return answer('unknown', textFor('why.unknown'), textFor(`system.before.${earlier}`))
     const outcomeOf = ({ count }: DataRemainder): Outcome => {
       if (count === 0) return { name: `${data.state}.none`, isGone: true }
       return count < data.count
@@ -81,6 +87,21 @@ export function whyAnswer(
   const intervention = main?.evidence.intervention
   if (why.faults.length > 0 || intervention === undefined) return why
   return { ...why, detail: textFor('why.intervention', { clause: interventionClause(intervention) }) }
+}
+
+/** The anomaly before a real system's first fault, if there is one, that makes the fault a doubtful cause. */
+function earlierAnomaly(
+  { faults: [first], series }: Measures,
+  state: 'lost' | 'wrong',
+): 'lost' | 'stale' | null {
+  if (first === undefined) return null
+  const occurs = (counts: readonly number[] | null, untilUs: number): boolean =>
+    counts?.some((count, i) => count > 0 && (i + 1) * series.windowUs <= untilUs) === true
+  const wasStale = occurs(series.staleReads, first.fromUs)
+  if (state === 'wrong') return wasStale ? 'stale' : null
+  // A kill can destroy older writes, but not if reads already missed some.
+  const explainsOlder = killingFaults.includes(first.kind) && !wasStale
+  return occurs(series.lostWrites, first.fromUs - replicationLagUs) && !explainsOlder ? 'lost' : null
 }
 
 function explain<R>(

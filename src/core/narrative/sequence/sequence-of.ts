@@ -64,7 +64,8 @@ export function sequenceOf({ trace, verdict, nodes, explain, replay, isOpaque }:
   )
   for (const event of trace) {
     if (event.seq > lastSeq) break
-    traced.observe(event)
+    // A real system's notes follow from no step.
+    if (isOpaque !== true || event.kind !== 'noted') traced.observe(event)
   }
   if (isStall) traced.markOldestOpenOperation()
   const omission = omissionOf(verdict)

@@ -13,7 +13,7 @@ import type { StderrNote } from '../../../core/model/process-note.ts'
 import type { SystemNote } from '../../../core/model/system-note.ts'
 import { textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
 import type { EventOf, TraceEvent } from '../../../core/trace/event.ts'
-import { shapeOf } from '../../../core/trace/injection.ts'
+import type { Injection } from '../../../core/trace/injection.ts'
 import {
   withRedactedPaths,
   type ExternalSystem,
@@ -46,7 +46,7 @@ interface Failures {
 const ratePerSecondMax = 1_000_000
 /**
  * An operation that failed this often, and never succeeded, is taken for a defect of the adapter. On an overloaded
- * machine, timeouts do not count.
+ * machine, timeouts only cause a warning.
  */
 const failuresMin = 5
 const pingMs = 1_000
@@ -78,6 +78,8 @@ export class AdapterSystem implements ExternalSystem {
   readonly #lastingSides = new Map<string, Sides>()
   /** The nodes that stay cut off for the final reads. Empty until the workload has ended. */
   #cutOff: readonly NodeId[] = []
+  /** The actions and rolling restarts under way, each with the targets that it has not finished. */
+  readonly #underWay = new Map<string, { readonly step: string; readonly nodes: Set<NodeId> }>()
   #opening: Promise<void> | null = null
   #forming: Promise<void> | null = null
   #cluster: Cluster | null = null
@@ -142,11 +144,11 @@ export class AdapterSystem implements ExternalSystem {
     if (event.kind === 'completed') this.#onCompleted(event)
     else if (event.kind === 'crashed') this.#clients.onKill()
     else if (event.kind === 'starved') this.#wasOverloaded = true
-    else if (event.kind === 'healed') this.#lastingSides.delete(event.fault)
-    else if (event.kind === 'injected' && 'action' in event && isPermanent(event.action)) {
-      // The target is the first side of `isolate`, and the second of `one-way`.
-      const isOneWay = shapeOf(event) === 'one-way'
-      this.#lastingSides.set(event.fault, isOneWay ? event.sides.toReversed() : event.sides)
+    else if (event.kind === 'started') this.#finishStep('restart', event.node)
+    else if (event.kind === 'injected' && 'action' in event) this.#onInjected(event.fault, event)
+    else if (event.kind === 'healed') {
+      this.#lastingSides.delete(event.fault)
+      this.#underWay.delete(event.fault)
     }
   }
 
@@ -175,11 +177,13 @@ export class AdapterSystem implements ExternalSystem {
   async settle(): Promise<void> {
     const { description, network } = this.#cluster!
     this.#checkDisk()
-    for (const [member, failures] of this.#failures)
-      if (failures !== null && failures[this.#wasOverloaded ? 'errors' : 'count'] >= failuresMin) {
-        const { node, count, reason } = failures
-        return node.abort(textFor('adapter.neverSucceeded', { member, count, reason }))
-      }
+    for (const [member, failures] of this.#failures) {
+      if (failures === null || failures.count < failuresMin) continue
+      const { node, count, errors, reason } = failures
+      const problem = textFor('adapter.neverSucceeded', { member, count, reason })
+      if (errors >= failuresMin || !this.#wasOverloaded) return node.abort(problem)
+      this.#warn(node, problem)
+    }
     await Promise.all(this.#actions)
     for (const sides of this.#lastingSides.values()) {
       const size = (side: readonly NodeId[]): number =>
@@ -205,9 +209,9 @@ export class AdapterSystem implements ExternalSystem {
       const unready = this.#unready.map(({ id }) => id).join(', ')
       const [node] = this.#unready
       const seconds = description.startTimeoutMs / 1000
-      const error = node?.error(textFor('adapter.notReady', { seconds, problem: node.problem! }))
-      const problem = error && { problem: withRedactedPaths(error.sentence) }
-      return this.#note(first, { kind: 'unsettled', leaders: this.#leaders.length, unready, ...problem })
+      if (node !== undefined)
+        this.#warn(node, textFor('adapter.notReady', { seconds, problem: node.problem! }))
+      return this.#note(first, { kind: 'unsettled', leaders: this.#leaders.length, unready })
     }
     await network.findBypasses()
     this.#clients.readFinallyAt(this.#running.filter((node) => this.#serves(node)).map(({ id }) => id))
@@ -245,6 +249,10 @@ export class AdapterSystem implements ExternalSystem {
 
   #note(node: NodeId, note: SystemNote): void {
     this.#context.note(node, note)
+  }
+
+  #warn(node: AdapterNode, problem: CatalogueText): void {
+    this.#note(node.id, { kind: 'nodeProblem', text: withRedactedPaths(node.error(problem).sentence) })
   }
 
   /** Rejects once the run has ended, which ends every loop that waits. */
@@ -364,7 +372,29 @@ export class AdapterSystem implements ExternalSystem {
           ? this.#note(node.id, { kind: 'action', name, error: error.message })
           : node.abort(reasonOf(error)),
     )
-    this.#actions.add(done)
+    this.#actions.add(done.then(() => this.#finishStep(`action ${name}`, node.id)))
+  }
+
+  #onInjected(fault: string, { action, targets, sides }: Extract<Injection, { action: unknown }>): void {
+    // The target is the first side of `isolate`, and the second of `one-way`.
+    if (action.kind === 'partition' && isPermanent(action))
+      this.#lastingSides.set(fault, action.shape === 'one-way' ? sides.toReversed() : sides)
+    if (action.kind === 'rolling-restart')
+      this.#underWay.set(fault, { step: 'restart', nodes: new Set(targets) })
+    if (action.kind === 'action') {
+      const nodes = new Set(targets.filter((id) => this.#nodes.get(id)!.push !== null))
+      this.#underWay.set(fault, { step: `action ${action.name}`, nodes })
+      if (nodes.size === 0) this.#context.heal(fault)
+    }
+  }
+
+  /** An action ends when it has returned, and a rolling restart when its last node starts. */
+  #finishStep(name: string, node: NodeId): void {
+    for (const [fault, { step, nodes }] of this.#underWay) {
+      // Another fault may restart a node before its turn.
+      const isDue = step === name && (name !== 'restart' || [...nodes][0] === node)
+      if (isDue && nodes.delete(node) && nodes.size === 0) this.#context.heal(fault)
+    }
   }
 
   /** If the client gave up, its request is cancelled. */

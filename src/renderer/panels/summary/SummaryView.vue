@@ -37,7 +37,7 @@ const answers = computed(() => {
 const labelsOf = useRunLabels()
 const untested = computed(() => {
   const { experiment, measures } = workbench
-  const kinds = measures?.faults.map(({ kind }) => kind) ?? []
+  const kinds = measures?.faults.flatMap(({ kind, inert }) => (inert ? [] : kind)) ?? []
   return labelsOf(experiment, kinds, null).find(({ kind }) => kind === 'untested')
 })
 const isRunning = computed(() => workbench.phase === 'running' || workbench.phase === 'paused')
