@@ -1,48 +1,88 @@
 import '../catalogue.ts'
 import { join } from 'node:path'
+import type { Page } from '@playwright/test'
 import { isScored, pointsOf, roundedPoints, scoreText } from '../../src/core/lab/score.ts'
 import { formatText } from '../../src/core/text/format.ts'
+import { parseLab } from '../../src/host/labs/lab-file.ts'
 import { readLabs } from '../../src/host/labs/labs.ts'
 import { isSoak } from '../soak.ts'
+import { request } from './app-request.ts'
 import { expect, test } from './app.fixture.ts'
 import { LabPlayer } from './lab-player.ts'
 
 /** A folder that gets a picture of every step that shows a result. */
 const pictures = process.env.FAULTLINE_LAB_PICTURES
-const labs = isSoak ? readLabs((problem) => expect(problem).toBeUndefined()) : []
+const tag = ['@soak', '@node']
 
-for (const [index, lab] of labs.entries()) {
+async function expectFullPoints(app: Page, player: LabPlayer): Promise<void> {
+  const { lab, language } = player
+  await player.open()
+  for (const [position, step] of lab.steps.entries()) {
+    await test.step(step.id, () => player.answer(step))
+    // A note says that the explanation is locked, or lacks its figures.
+    if (step.kind === 'explanation') await expect(app.locator('.now .note')).toHaveCount(0)
+    if (pictures !== undefined && !['story', 'prediction', 'estimate'].includes(step.kind)) {
+      await expect(app.locator('section[aria-busy=true]')).toHaveCount(0)
+      const name = `${lab.id}-${String(position + 1).padStart(2, '0')}-${step.kind}.png`
+      await app.screenshot({ path: join(pictures, name) })
+    }
+    if (position < lab.steps.length - 1) await player.next(step)
+  }
+  const sum = (isPending: boolean): number =>
+    lab.steps
+      .filter(isScored)
+      .reduce((total, step) => total + ((step.kind === 'free-text') === isPending ? pointsOf(step) : 0), 0)
+  const [points, pointsPending] = [roundedPoints(sum(false)), sum(true)]
+  await expect(app.getByTestId('lab-points')).toHaveText(
+    formatText(scoreText({ points, pointsPending, pointsMax: points + pointsPending }), language),
+  )
+}
+
+for (const [index, lab] of (isSoak ? readLabs((problem) => expect(problem).toBeUndefined()) : []).entries()) {
   // A test of a solution costs many seeds. programming.long.spec.ts plays one lab that is all programming.
   if (lab.steps.every(({ kind }) => ['story', 'prediction', 'programming', 'explanation'].includes(kind)))
     continue
-  const language = index === 0 ? 'zh-CN' : 'en'
-  test(
-    `The right answers to ${lab.id} earn full points on the screen`,
-    { tag: ['@soak', '@node'] },
-    async ({ app, dataFolder }) => {
-      const player = new LabPlayer(app, dataFolder, lab, language)
-      await player.open()
-      for (const [position, step] of player.lab.steps.entries()) {
-        await test.step(step.id, () => player.answer(step))
-        if (step.kind === 'explanation') await expect(app.locator('.now .note')).toHaveCount(0)
-        const name = `${lab.id}-${String(position + 1).padStart(2, '0')}-${step.kind}.png`
-        if (pictures !== undefined && !['story', 'prediction', 'estimate'].includes(step.kind)) {
-          await expect(app.locator('section[aria-busy=true]')).toHaveCount(0)
-          await app.screenshot({ path: join(pictures, name) })
-        }
-        if (position < lab.steps.length - 1) await player.next(step)
-      }
-      const sum = (isPending: boolean): number =>
-        lab.steps
-          .filter(isScored)
-          .reduce(
-            (total, step) => total + ((step.kind === 'free-text') === isPending ? pointsOf(step) : 0),
-            0,
-          )
-      const [points, pointsPending] = [roundedPoints(sum(false)), sum(true)]
-      await expect(app.getByTestId('lab-points')).toHaveText(
-        formatText(scoreText({ points, pointsPending, pointsMax: points + pointsPending }), language),
-      )
-    },
+  test(`The right answers to ${lab.id} earn full points on the screen`, { tag }, ({ app, dataFolder }) =>
+    expectFullPoints(app, new LabPlayer(app, dataFolder, lab, index === 0 ? 'zh-CN' : 'en')),
   )
 }
+
+test(
+  'A teacher’s lab with a duplicate, a restart, a number and several right options earns full points',
+  { tag },
+  async ({ app, dataFolder }) => {
+    const text = { en: 'Text' }
+    const steps = [
+      {
+        kind: 'puzzle',
+        id: 'twice',
+        title: text,
+        text,
+        why: text,
+        experiment: { protocol: 'paxos', nodes: 3, workload: { clients: 1 } },
+        requests: { A: { client: 'c1', node: 'n1', operation: { f: 'propose', key: 'd1', value: 'A' } } },
+        opening: ['request A'],
+        budget: { duplicate: 1, crash: 1, restart: 1 },
+        goal: [{ kind: 'noted', note: 'role', where: { leads: true }, label: text }],
+        solution: ['crash n2', 'restart n2', 'duplicate n1>n2 Prepare', 'deliver n2>n1 Promise'],
+      },
+      { kind: 'number', id: 'majority', question: { en: 'What is a majority of 5?' }, correct: 3 },
+      {
+        kind: 'question',
+        id: 'odd',
+        question: { en: 'Which numbers are odd?' },
+        options: [
+          { id: 'three', text: { en: '3' } },
+          { id: 'four', text: { en: '4' }, why: text },
+          { id: 'five', text: { en: '5' } },
+        ],
+        correct: ['three', 'five'],
+      },
+    ]
+    const texts = { title: text, belief: text, summary: text, keep: text }
+    const content = JSON.stringify({ format: 3, id: 'own', minutes: 5, ...texts, steps })
+    await request(app, 'labs.openFile', { name: 'lab.json', mediaType: '', encoding: 'utf8', content })
+    const lab = parseLab(content, { presets: [], folder: null })
+    await expectFullPoints(app, new LabPlayer(app, dataFolder, lab, 'en'))
+  },
+)

@@ -39,9 +39,9 @@ const student = 'Ada'
 
 export class LabPlayer {
   readonly lab: Lab
+  readonly language: Language
   readonly #page: Page
   readonly #dataFolder: string
-  readonly #language: Language
   readonly #t: ReturnType<typeof uiTexts>
   /** The id of the checked run of each experiment. */
   readonly #runs = new Map<string, string>()
@@ -50,7 +50,7 @@ export class LabPlayer {
     this.lab = forStudent(lab, student)
     this.#page = page
     this.#dataFolder = dataFolder
-    this.#language = language
+    this.language = language
     this.#t = uiTexts(language)
   }
 
@@ -58,7 +58,7 @@ export class LabPlayer {
     const page = this.#page
     const { layout } = await request(page, 'settings.get')
     await request(page, 'settings.set', {
-      language: this.#language,
+      language: this.language,
       layout: { ...layout, [studentSetting]: student },
     })
     await page.evaluate((hash) => history.replaceState(null, '', hash), `#lab=${this.lab.id}`)
@@ -174,7 +174,7 @@ export class LabPlayer {
             event.timeUs === timeUs && event.kind === 'noted' && event.note.kind === figure.event.note,
         )
         .flatMap((event) => narrate(event, explain, protocol))
-      await chooseEvent(field, formatText(sentence!, this.#language), timeUs)
+      await chooseEvent(field, formatText(sentence!, this.language), timeUs)
     }
     await this.#button('labs.checkFigures').click()
     await this.#untilSaid('labs.right')
