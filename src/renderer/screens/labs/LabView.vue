@@ -242,6 +242,7 @@ async function reset(): Promise<void> {
         :step="subject"
         :number="lab.steps.indexOf(subject) + 1"
       />
+      <div v-else-if="experiment === null" />
       <LabBench v-else-if="unrelatedRunName === null" />
       <div v-else class="taken">
         <strong>{{ t('labs.benchTaken', { name: titleOf(unrelatedRunName) }) }}</strong>
