@@ -88,7 +88,9 @@ function idleNodes(puzzle: PuzzleStep, moves: readonly Pick<MadeMove, 'events'>[
   const reference = new Play(puzzle)
   const { nodes, messages } = reference.position
   for (const move of puzzle.solution) reference.take(move)
-  const events = [...reference.moves, ...moves].flatMap((made) => made.events)
+  const events = [...reference.moves, ...moves]
+    .flatMap((made) => made.events)
+    .filter((event) => event.kind !== 'sent' || !puzzle.hidden.includes(event.message.type))
   const involved = [...messages, ...events, ...Object.values(puzzle.requests)].flatMap((item) =>
     'to' in item ? [item.from, item.to] : 'node' in item ? [item.node] : [],
   )

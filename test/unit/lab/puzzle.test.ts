@@ -97,6 +97,11 @@ describe('the board', () => {
     expect(viewOf('whose-value', 'two-values', []).idleNodes).toEqual(['n3', 'n4', 'n5', 'n6'])
   })
 
+  test('sets aside a learner that receives only hidden messages', () => {
+    const puzzle = puzzleOf('Ada')
+    expect(puzzleView(puzzle, { moves: [] }).idleNodes).toHaveLength(4)
+  })
+
   test('marks the proposer that must adopt the reported value', () => {
     expect(correctReplay(step, step.correct!, step.solution).differingNodes).toEqual(['n2'])
   })

@@ -80,6 +80,10 @@ const experiment = computed<ExperimentStep | null>(() => {
   const next = steps.slice(index.value).find(isExperiment) ?? steps.findLast(isExperiment)
   return experimentAskedAbout(steps, index.value) ?? next ?? null
 })
+/** Beside the texts of a lab that has only puzzles, the stage offers its experiment for free exploration. */
+const staged = computed(() =>
+  subjectOf(lab.value?.steps ?? [], 0) === undefined ? lab.value?.yourWay : experiment.value?.experiment,
+)
 /** A history or a programming step has a stage of its own. */
 const subject = computed(() => (lab.value === null ? undefined : subjectOf(lab.value.steps, index.value)))
 watchEffect(() => {
@@ -101,7 +105,7 @@ const subtitle = computed(() => {
 const unrelatedRunName = computed(() => {
   const name = session.state?.experiment.name
   if (name === undefined || replay.isOpen || lab.value === null) return null
-  return name === experiment.value?.experiment.name ? null : name
+  return name === staged.value?.name ? null : name
 })
 
 async function reportingErrors(work: () => Promise<unknown>): Promise<void> {
@@ -166,7 +170,7 @@ function prepareStage(): void {
   const referencedStep =
     step.value?.kind === 'experiment' ? undefined : experimentAskedAbout(lab.value?.steps ?? [], index.value)
   if (replay.isOpen && workbench.experiment.name !== referencedStep?.experiment.name) replay.close()
-  if (experiment.value !== null) draft.load(experiment.value.experiment)
+  if (staged.value !== undefined) draft.load(staged.value)
 }
 
 // Closes an unrelated finished run, which could be mistaken for this step's cluster.
