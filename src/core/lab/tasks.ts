@@ -7,7 +7,7 @@ import { hashOf } from '../base/hash.ts'
 import type { Json } from '../base/json.ts'
 import { selectedIn } from './answers.ts'
 import { parseFactReference } from './facts.ts'
-import type { Lab, LabStep } from './lab.ts'
+import type { Lab, LabStep, ObservationStep } from './lab.ts'
 import { criteriaOf } from './revision.ts'
 import { isScored, pointsOf, type ScoredStep } from './score.ts'
 
@@ -36,6 +36,19 @@ export function withCurrentKeys(former: Lab, current: Lab): Lab {
     return isKeyOffered ? { ...step, points, correct: edited.correct } : { ...step, points }
   })
   return { ...former, steps }
+}
+
+/**
+ * A former observation with the current figures; null unless they differ and take the same answers. They may be a
+ * correction, or suit only a changed experiment, so the grader tries both.
+ */
+export function withCurrentFigures(former: ScoredStep, current: Lab): ObservationStep | null {
+  const edited = current.steps.find(({ id }) => id === former.id)
+  if (former.kind !== 'observation' || edited?.kind !== 'observation') return null
+  const keysOf = ({ figures }: ObservationStep): string =>
+    JSON.stringify(figures.map(({ label: _, ...key }) => key))
+  const takesSameAnswers = JSON.stringify(taskOf(former, [])) === JSON.stringify(taskOf(edited, []))
+  return takesSameAnswers && keysOf(former) !== keysOf(edited) ? { ...former, figures: edited.figures } : null
 }
 
 function taskOf(step: ScoredStep, steps: readonly LabStep[]): unknown[] {

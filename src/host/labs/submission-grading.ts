@@ -49,7 +49,7 @@ import {
   type ScoredStep,
 } from '../../core/lab/score.ts'
 import type { GradedStep, Submission, SubmissionGrade, SubmittedRun } from '../../core/lab/submission.ts'
-import { tasksOf, withCurrentKeys } from '../../core/lab/tasks.ts'
+import { tasksOf, withCurrentFigures, withCurrentKeys } from '../../core/lab/tasks.ts'
 import type { PuzzleStep } from '../../core/lab/puzzle.ts'
 import { playProblems } from '../../core/puzzle/puzzle-problem.ts'
 import { puzzleResult } from '../../core/puzzle/puzzle-result.ts'
@@ -179,9 +179,15 @@ async function gradeAfterEdit(
       steps.push({ ...graded, pointsPending: withheld, items: [failedItem(sentence)] })
     } else if (formerStep === undefined) remarks.push(textFor('grades.stepAddedSince', { name }))
     else {
-      const regraded = await gradeStep(formerStep, { ...work, lab: rekeyed })
+      let regraded = await gradeStep(formerStep, { ...work, lab: rekeyed })
+      const corrected = withCurrentFigures(formerStep, lab)
+      if (corrected !== null) {
+        const other = await gradeStep(corrected, { ...work, lab: rekeyed })
+        if (other.points > regraded.points) regraded = other
+      }
       steps.push(regraded.points >= graded.points ? regraded : graded)
-      if (regraded.points >= graded.points) remarks.push(textFor('grades.gradedByFormerTask', { name }))
+      const remark = corrected === null ? 'grades.gradedByFormerTask' : 'grades.gradedByEitherKey'
+      if (regraded.points >= graded.points) remarks.push(textFor(remark, { name }))
     }
   }
   if (steps.length === 0) throw new UserError(textFor('grades.noStepInCommon'))
@@ -253,7 +259,8 @@ async function gradeAnswer(step: QuestionStep, work: StudentWork): Promise<Grade
   const isCorrect = await answerPredicateOf(step, figures)
   const first = answer?.first ?? null
   const mustBeRight = ['question', 'number', 'history', 'observation'].includes(step.kind)
-  const wasRight = isCorrect === null || first === null ? null : isCorrect(first)
+  const lacksRun = step.kind === 'observation' && figures === null
+  const wasRight = isCorrect === null || first === null || lacksRun ? null : isCorrect(first)
   const isLastRight = answer !== null && isCorrect?.(answer.last) === true
   // Under a wrong key, a student had to abandon a right first answer.
   const isRekeyed = work.isEdited && mustBeRight
@@ -265,8 +272,8 @@ async function gradeAnswer(step: QuestionStep, work: StudentWork): Promise<Grade
       : counted
   const isRight = step.kind === 'estimate' ? await isCloseEstimate(step, first, work) : wasRight === true
   const name = stepName(work.lab, step.id)
-  const reason =
-    answer === null ? textFor('grades.noAnswer', { name }) : textFor('grades.lastAnswerWrong', { name })
+  const failure = lacksRun ? 'grades.answerNotChecked' : 'grades.lastAnswerWrong'
+  const reason = textFor(answer === null ? 'grades.noAnswer' : failure, { name })
   return {
     step: step.id,
     kind: step.kind,

@@ -2,9 +2,10 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { archiveTeacherLab, earlierRevisions } from '../../../src/host/labs/lab-revisions.ts'
-import { installLab } from '../../../src/host/labs/labs.ts'
+import { installLab, stepOf } from '../../../src/host/labs/labs.ts'
 import { gradeSubmission } from '../../../src/host/labs/submission-grading.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
+import { runExperiment } from '../host/traced-run.ts'
 import { fill } from './filled-gradebook.ts'
 import { completeLab, lab, labFolder, perfectPlan, type StudentPlan } from './generated-submissions.ts'
 
@@ -140,5 +141,61 @@ describe('an edited lab', () => {
       expect((await gradeAfter(edits, { isArchived: true, plan: { prediction } })).steps[0]).toMatchObject({
         points,
       })
+  })
+})
+
+describe('an observation', () => {
+  function fileWith(figure: number, nodes: number): string {
+    const experiment = { protocol: 'raft', nodes, durationSeconds: 1 }
+    const steps = [
+      { kind: 'experiment', id: 'run', text, hint: text, experiment, checks: [] },
+      {
+        kind: 'observation',
+        id: 'own',
+        about: 'run',
+        question: text,
+        hint: text,
+        figures: [{ label: text, value: figure }],
+      },
+    ]
+    return JSON.stringify({ ...(JSON.parse(labFile('a', 1)) as object), format: 3, steps })
+  }
+
+  async function gradeAnswer(answer: string, hasRun: boolean) {
+    const data = scratchFolder()
+    const former = installLab(fileWith(10, 3), data)
+    archiveTeacherLab(former, data)
+    const run = await runExperiment(stepOf(former, 'run', ['experiment']).experiment)
+    const { id, appVersion, protocolVersion, fingerprint, experiment } = run
+    const submission = {
+      kind: 'faultline-hand-in',
+      format: 1,
+      student: 'Ada',
+      lab: { id: 'own', hash: former.hash },
+      madeAt: '2026-01-01T00:00:00.000Z',
+      answers: { own: { first: answer, last: answer } },
+      attempts: { 'own#1': { count: 1, passedAt: answer === '10' ? 1 : null } },
+      runs: hasRun ? { run: { id, appVersion, protocolVersion, fingerprint, experiment, file: null } } : {},
+    }
+    const labs = [installLab(fileWith(20, 5), data), ...earlierRevisions(data)]
+    return (await gradeSubmission('a.handin', JSON.stringify(submission), labs)).steps[1]!
+  }
+
+  test.each([
+    ['10', 4],
+    ['20', 4],
+    ['30', 0],
+  ])(
+    'whose figure and experiment have both changed gives the answer %s %i points',
+    async (answer, points) => {
+      expect(await gradeAnswer(answer, true)).toMatchObject({ points })
+    },
+  )
+
+  test('is not called wrong if its run is missing', async () => {
+    expect(await gradeAnswer('10', false)).toMatchObject({
+      wasRight: null,
+      items: [{ sentence: { key: 'grades.answerNotChecked' } }],
+    })
   })
 })
