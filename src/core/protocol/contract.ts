@@ -391,7 +391,8 @@ export interface Protocol<S = unknown, M extends Message = Message> extends Prot
    */
   create(context: NodeContext, disk: DiskImage): S
   step(state: S, input: Input<M>): Effect<M>[]
-  describe(state: S): NodeView
+  /** `nowUs` is the node's clock, if the caller shows a time after the node's last step. */
+  describe(state: S, nowUs?: number): NodeView
 }
 
 /** The part of an experiment that selects its protocol. */

@@ -75,7 +75,7 @@ export class Play {
   get position(): Position {
     const clients = [...new Set(Object.values(this.rules.requests).map(({ client }) => client))].sort()
     return {
-      nodes: this.#simulation.view(),
+      nodes: this.#simulation.view(true),
       clients: clients.map((client) => ({ client, operations: this.#operationsOf(client) })),
       messages: this.#shownMessages(),
     }

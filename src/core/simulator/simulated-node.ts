@@ -167,12 +167,17 @@ export class SimulatedNode {
     return [...this.#inbox.messages, ...held]
   }
 
-  view(): NodeView | null {
+  /** The node as of its last step or, with `isAtClock`, as of now, when a lease may have expired. */
+  view(isAtClock = false): NodeView | null {
     if (!this.isUp) return null
-    return durableView(this.#protocol.describe(this.#state), this.#protocol.log, {
-      waiting: this.#gate.writes,
-      has: (table, key) => this.#disk.image.get(table)?.has(key) ?? false,
-    })
+    return durableView(
+      this.#protocol.describe(this.#state, isAtClock ? this.#nowUs : undefined),
+      this.#protocol.log,
+      {
+        waiting: this.#gate.writes,
+        has: (table, key) => this.#disk.image.get(table)?.has(key) ?? false,
+      },
+    )
   }
 
   start(): void {

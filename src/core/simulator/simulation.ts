@@ -449,12 +449,12 @@ export class Simulation {
     return entries.findLast(isDelayed)?.atUs ?? 0
   }
 
-  view(): NodeStatusView[] {
+  view(isAtClock = false): NodeStatusView[] {
     return [...this.#nodes.values()].map((node) => ({
       node: node.id,
       up: node.isUp,
       paused: node.isPaused,
-      view: node.view(),
+      view: node.view(isAtClock),
     }))
   }
 

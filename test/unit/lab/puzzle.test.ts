@@ -102,6 +102,13 @@ describe('the board', () => {
     expect(puzzleView(puzzle, { moves: [] }).idleNodes).toHaveLength(4)
   })
 
+  test('shows no holder at the lock server once the lease has expired', () => {
+    const holders = (moves: string[]) =>
+      viewOf('holding-the-lock', 'lost-update', moves).position.nodes[0]!.view!.facts[0]!.value
+    expect(holders(['deliver n3>n1 Acquire'])).toMatch(/: n3$/)
+    expect(holders(['deliver n3>n1 Acquire', 'wait'])).toBe('–')
+  })
+
   test('marks the proposer that must adopt the reported value', () => {
     expect(correctReplay(step, step.correct!, step.solution).differingNodes).toEqual(['n2'])
   })

@@ -3,10 +3,10 @@ import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { LeaseLockNode, Resource, Store, ActiveJob, Worker } from './state.ts'
 
 /** A node's state for display. */
-export function describe(node: LeaseLockNode): NodeView {
+export function describe(node: LeaseLockNode, nowUs = node.nowUs): NodeView {
   switch (node.role) {
     case 'store':
-      return describeStore(node)
+      return describeStore(node, nowUs)
     case 'resource':
       return describeResource(node)
     case 'worker':
@@ -16,10 +16,10 @@ export function describe(node: LeaseLockNode): NodeView {
 
 const defaultView = { epoch: 1, epochText: null, trouble: null, store: {} }
 
-function describeStore(node: Store): NodeView {
+function describeStore(node: Store, nowUs: number): NodeView {
   const isReplica = node.self === node.layout.replica
   const leases = [...node.leases].sort(([a], [b]) => (a < b ? -1 : 1))
-  const held = leases.filter(([, { owner, untilUs }]) => owner !== null && (untilUs ?? Infinity) > node.nowUs)
+  const held = leases.filter(([, { owner, untilUs }]) => owner !== null && (untilUs ?? Infinity) > nowUs)
   return {
     ...defaultView,
     role: `lease-lock.role.${isReplica ? 'replica' : 'store'}`,

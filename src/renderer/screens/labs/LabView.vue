@@ -246,7 +246,7 @@ async function reset(): Promise<void> {
         :step="subject"
         :number="lab.steps.indexOf(subject) + 1"
       />
-      <div v-else-if="experiment === null" />
+      <div v-else-if="staged === undefined" />
       <LabBench v-else-if="unrelatedRunName === null" />
       <div v-else class="taken">
         <strong>{{ t('labs.benchTaken', { name: titleOf(unrelatedRunName) }) }}</strong>
