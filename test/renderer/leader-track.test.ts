@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { protocolInfoOf } from '../../src/core/protocol/protocol-info-of.ts'
 import LeaderTrack from '../../src/renderer/panels/timeline/LeaderTrack.vue'
 import { useSession } from '../../src/renderer/stores/run/session.ts'
 import { useWorkbench } from '../../src/renderer/stores/run/workbench.ts'
@@ -32,4 +33,14 @@ test('A replaced leader is drawn beside the new one until it steps down', () => 
   expect(track.findAll('.rival').map((bar) => bar.attributes('title'))).toEqual([
     'n1 also leads · 1.000 – 3.800 s',
   ])
+})
+
+test.each([
+  ['raft', true],
+  ['paxos', false],
+  ['dynamo', false],
+])('Only a protocol with a lasting leader has the track: %s', (id, isShown) => {
+  installApp()
+  const run = { feedEvents: [], elapsedUs: 1_000_000, protocol: protocolInfoOf({ protocol: id }) }
+  expect(mounted(LeaderTrack, { run }).find('.track-row').exists()).toBe(isShown)
 })

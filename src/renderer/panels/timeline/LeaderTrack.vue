@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { hasStableLeader } from '../../../core/narrative/incidents.ts'
 import { hasMessage } from '../../../core/text/catalogue.ts'
 import { periodText } from '../../kit/time-text.ts'
 import { t } from '../../kit/text.ts'
@@ -39,7 +40,11 @@ const titleOf = (
 </script>
 
 <template>
-  <div class="track-row" :class="{ stacked: rivals.length > 0 }">
+  <div
+    v-if="!run.protocol || hasStableLeader(run.protocol)"
+    class="track-row"
+    :class="{ stacked: rivals.length > 0 }"
+  >
     <span class="caption">{{ caption }}</span>
     <div class="lane">
       <template v-for="bar in bars" :key="`${bar.node} ${bar.fromUs}`">

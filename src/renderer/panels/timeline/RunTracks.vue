@@ -71,7 +71,7 @@ const tints = computed(() =>
       :now-us="run.elapsedUs"
       :protocol="run.protocol?.id"
     />
-    <LeaderTrack v-if="run.protocol?.leaderless !== true" :run="run" />
+    <LeaderTrack :run="run" />
     <QuorumTrack v-if="run.protocol?.faultModel.needs !== undefined" :run="run" />
     <RequestTrack v-if="hasRequests" :run="run" />
     <LineTrack
