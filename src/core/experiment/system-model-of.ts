@@ -7,9 +7,6 @@ import { clusterOf } from '../protocol/tolerance.ts'
 import type { Experiment } from './experiment.ts'
 import { topologyOf } from '../model/sites.ts'
 
-/** A poll every 100 ms, and its answer on a busy machine. */
-const roleLagUs = 500_000
-
 /** The model of an experiment's cluster and clients, for the disruption analysis. */
 export function systemModelOf(experiment: Experiment, info: ProtocolInfo): SystemModel {
   const { faultModel, leaderless, leadsBriefly } = info
@@ -21,7 +18,7 @@ export function systemModelOf(experiment: Experiment, info: ProtocolInfo): Syste
     ...topologyOf(cluster.nodes, clientIds(workload.clients), experiment),
     needs: faultModel.needs?.(cluster) ?? null,
     hasLeader: leaderless !== true && leadsBriefly !== true,
-    ...(info.id === systemProtocol && { roleLagUs, idlesClients: idlesClients(experiment) }),
+    ...(info.id === systemProtocol && { isOpaque: true, idlesClients: idlesClients(experiment) }),
     isPinned: workload.targeting === 'home',
     recoveryUs: recoveryMs === null ? unknownSystem.recoveryUs : recoveryMs * 1000,
     timeoutUs: 1000 * Math.min(...(faultModel.timeouts ?? []).map((name) => Number(cluster.config[name]))),

@@ -1,11 +1,14 @@
 /** Puts each disruption's statement into words: its time, the affected requests, the cause and the ending. */
 import { shortestOutageUs } from '../measure/availability/outages.ts'
 import { lengthUs } from '../measure/availability/spans.ts'
+import { faultsDuring } from '../measure/disruption/suspects.ts'
 import type { Measures } from '../measure/measures.ts'
+import { inferredBlame } from '../model/blame.ts'
 import type { Cause, Disruption, DisruptionEvidence } from '../model/disruption.ts'
 import type { ErasureNote } from '../protocol/erasure-coded/messages.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { TraceEvent } from '../trace/event.ts'
+import { faultNames } from './fault-name.ts'
 import { duration } from '../protocol/key-figure.ts'
 import { nameList } from './name-list.ts'
 
@@ -22,10 +25,15 @@ const rowsMax = 8
 const namedMax = 3
 
 /** The largest disruptions, in order of time. */
-export function disruptionRows(measures: Measures, events: readonly TraceEvent[] = []): DisruptionRow[] {
+export function disruptionRows(
+  measures: Measures,
+  events: readonly TraceEvent[] = [],
+  isRealSystem = false,
+): DisruptionRow[] {
   const largest = new Set(byCost(measures.disruptions).slice(0, rowsMax))
   return measures.disruptions
     .filter((item) => largest.has(item))
+    .map((item) => (isRealSystem ? withActiveFaults(item, measures) : item))
     .map((item) => {
       const { fromUs, untilUs, faults, blame } = item
       const seconds = (us: number): string => (us / 1_000_000).toFixed(lengthUs(item) < 1_000_000 ? 2 : 1)
@@ -36,10 +44,11 @@ export function disruptionRows(measures: Measures, events: readonly TraceEvent[]
         blame,
         time: textFor('disruption.time', { from: seconds(fromUs), until: seconds(untilUs) }),
         affected: withCounts(affectedOf(item), item),
-        cause:
-          unrecoverableCause(item, events) ??
-          restartCause(item, measures) ??
-          causeOf(item, isPause(item, measures)),
+        cause: isRealSystem
+          ? observations(item, measures)
+          : (unrecoverableCause(item, events) ??
+            restartCause(item, measures) ??
+            causeOf(item, isPause(item, measures))),
         ending: endingOf(item, measures),
       }
     })
@@ -94,6 +103,34 @@ function unrecoverableCause(
   })
   if (notes.length === 0 || 2 * notes.length < missed) return null
   return textFor('disruption.cause.unrecoverable', { k: notes[0]!.needed })
+}
+
+function withActiveFaults(item: Disruption, measures: Measures): Disruption {
+  const active = faultsDuring(measures, item)
+  const faults = measures.faults
+    .filter((report) => active.includes(report) || item.faults.includes(report.fault))
+    .map(({ fault }) => fault)
+  return { ...item, faults, blame: inferredBlame(faults) }
+}
+
+/** The facts that stand for a cause in a real system: the faults, who took over, and an overload. */
+function observations(item: Disruption, measures: Measures): CatalogueText {
+  const active = faultsDuring(measures, item)
+  const ended = measures.faults.filter(
+    ({ fault, untilUs }) => item.faults.includes(fault) && (untilUs ?? Infinity) <= item.fromUs,
+  )
+  const leader = measures.leaders.findLast(({ timeUs }) => timeUs > item.fromUs && timeUs <= item.untilUs)
+  const seen = (name: string, values: CatalogueText['values'] = {}) => textFor(`system.seen.${name}`, values)
+  const time = textFor('story.seconds', { value: ((leader?.timeUs ?? 0) / 1_000_000).toFixed(1) })
+  return [
+    active.length > 0 && seen('during', { faults: faultNames(active, measures.faults) }),
+    ended.length > 0 && seen('after', { faults: faultNames(ended, measures.faults) }),
+    active.length + ended.length === 0 && seen('none'),
+    leader && seen('leader', { node: leader.node, time }),
+    item.evidence.processorWait && seen('overloaded'),
+  ]
+    .flatMap((fact) => fact || [])
+    .reduce((first, second) => seen('both', { first, second }))
 }
 
 /** Between two of its nodes, a rolling restart has not ended. */

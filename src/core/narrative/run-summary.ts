@@ -1,5 +1,6 @@
 /** Assembles the summary of a run. */
 import { isLivenessCheck } from '../model/check-table.ts'
+import { systemProtocol } from '../protocol/external/system-manifest.ts'
 import type { Disruption } from '../model/disruption.ts'
 import { injectedBugOf } from '../model/intervention.ts'
 import { nodeIdsOf } from '../model/identity.ts'
@@ -59,7 +60,10 @@ export function summarizeRun(input: NarratedRun): RunNarrative {
   const config = completeConfig(info.configFields, experiment.config)
   const run = { ...input, info, nodes, config, narratedEvents, incidents }
   const [largest = null] = byCost(measures?.disruptions ?? [])
-  const disruptions = measures === null ? [] : disruptionRows(measures, narratedEvents)
+  const disruptions =
+    measures === null
+      ? []
+      : disruptionRows(measures, narratedEvents, run.experiment.protocol === systemProtocol)
   const violations = violatedChecks(info, verdicts ?? [])
   const analysis = {
     figures: measures === null ? [] : keyFiguresOf({ ...run, measures }),

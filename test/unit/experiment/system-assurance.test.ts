@@ -246,6 +246,12 @@ test('a partition that held no traffic is listed as not tested', () => {
   expect(untested(...acted)).not.toContain('partitions')
 })
 
+test('a read of an unwritten element dates the violation of a set, whichever key it is in', () => {
+  const before = [...add(1), ...call(1, { f: 'read-set', key: 's2' }, [8])]
+  const trace = traceOf({ before, after: [...add(2), ...read(1, [1, 2, 9])] })
+  expect(checkRun(experimentWith(), trace).verdicts).toMatchObject([{ answer: 'illegal', atUs: 300_000 }])
+})
+
 test('a transactional violation dates from the first read that shows it', () => {
   const system = { ...manifest, workloads: ['list-append'] as const }
   const experiment = experimentWith({ system, workload: { kind: 'list-append' } })
@@ -365,7 +371,7 @@ describe('the disruptions of a real system', () => {
     return checkRun(experimentWith({ system, durationSeconds: trace.length / 20, workload }), trace).measures
   }
   const causesOf = (...parts: object[][]) =>
-    disruptionRows(measuresOf(parts)).map(({ cause }) => formatText(cause, 'en'))
+    disruptionRows(measuresOf(parts), [], true).map(({ cause }) => formatText(cause, 'en'))
 
   test('do not include the time for which the clients of a deposed leader are idle', () => {
     const follows = note({ kind: 'role', role: 'system.role.follower', leads: false, epoch: 0 })
@@ -376,7 +382,7 @@ describe('the disruptions of a real system', () => {
     expect(measuresOf(parts).availability).toBeCloseTo(0.55, 1)
   })
 
-  test('blame the crashed leader, although its successor serves a moment before it is asked for its role', () => {
+  test('name the active faults and the node that took over, and no mechanism', () => {
     const crash = [...inject('crash'), { kind: 'crashed', node: 'n1' }]
     const failover = [
       ...writes(2, 30, 'fail'),
@@ -385,12 +391,25 @@ describe('the disruptions of a real system', () => {
       ...leads('n2'),
     ]
     expect(causesOf(leads('n1'), writes(2, 5, 'ok'), crash, failover, writes(2, 5, 'ok'))).toEqual([
-      'the leader n1 had stopped',
+      expect.stringMatching(/^during the crash of n1; n2 reported that it leads at 3.\d s$/),
     ])
   })
 
-  test('call a paused node paused', () => {
-    const pause = [...inject('pause'), { kind: 'paused', node: 'n1' }]
-    expect(causesOf(leads('n2'), writes(1, 5, 'ok'), pause, writes(1, 30, 'info'))).toEqual(['n1 was paused'])
+  test('name every fault that was active, as does the answer', () => {
+    const crash = [...inject('crash'), { kind: 'crashed', node: 'n1' }]
+    const pause = [
+      { ...inject('pause', 'f2')[0], targets: ['n2'] },
+      { kind: 'paused', node: 'n2' },
+    ]
+    const parts = [writes(1, 5, 'ok'), crash, writes(2, 5, 'ok'), pause, writes(2, 40, 'info')]
+    expect(causesOf(...parts).at(-1)).toBe('during the crash of n1 and the pause of n2')
+    const run = {
+      experiment: experimentWith(),
+      measures: measuresOf(parts),
+      verdicts: [],
+      narratedEvents: [],
+    }
+    const why = whyAnswer(run, { data: dataAnswer(run), service: serviceAnswer(run) })
+    expect(formatText(why.lead, 'en')).toBe('During the crash of n1 and the pause of n2.')
   })
 })

@@ -4,6 +4,7 @@ import type { CheckBudget } from '../check-budget.ts'
 import { checkSetHistory } from '../workload/set-history.ts'
 import { checkRunHistory } from '../workload/workload-check.ts'
 import type { Assurance } from './assurance.ts'
+import { withFirstViolationTime } from './first-violation.ts'
 
 /**
  * The set check for a real system, which is about acknowledged additions alone: one is lost if every final read lacks
@@ -14,13 +15,23 @@ export function checkSystemSet(
   budget: CheckBudget,
   assurance: Assurance,
 ): Verdict {
-  const verdict = checkRunHistory('set', history, budget, (input) =>
-    checkSetHistory(input, {
-      mayBeStale: true,
-      mayBeUnread: true,
-      isDeciding: ({ index }) => assurance.isFinalRead(history[index]!),
-    }),
-  )
+  const check = (part: readonly HistoryOperation[]): Verdict =>
+    checkRunHistory('set', part, budget, (input) =>
+      checkSetHistory(input, {
+        mayBeStale: true,
+        mayBeUnread: true,
+        isDeciding: ({ index }) => assurance.isFinalRead(part[index]!),
+      }),
+    )
+  const verdict = check(history)
+  if (verdict.answer === 'illegal') {
+    // The counterexample is chosen by key, and another key may have been violated earlier.
+    const early = withFirstViolationTime(
+      history.filter((item) => !assurance.isFinalRead(item)),
+      check,
+    )
+    if (early.answer === 'illegal' && early.atUs !== undefined) return { ...verdict, atUs: early.atUs }
+  }
   if (verdict.answer !== 'unknown') return verdict
   const isOpen = verdict.kind === 'ambiguous' || verdict.kind === 'no-evidence'
   return { ...verdict, ...(isOpen && assurance.finalReadsGap(history)), witness: noWitness }

@@ -102,10 +102,13 @@ export class DisruptionLog {
       const timely = this.#requests.timelyIn(episode)
       const statement = this.#statementOf(episode, missed, history)
       const holds =
-        isSupported(statement, fromUs, faults) && !hasWorkingLeader(episode, [...timely, ...missed], analysis)
+        model.isOpaque === true ||
+        (isSupported(statement, fromUs, faults) &&
+          !hasWorkingLeader(episode, [...timely, ...missed], analysis))
       const { cause, evidence, isWeakened } = holds ? statement : weakest
       const intervention = interferences.find(({ id }) => episode.faults.includes(id))?.rule
-      const suspects = cause === 'unexplained' ? [] : episode.faults.filter((id) => places.has(id))
+      const isBlameless = cause === 'unexplained' && model.isOpaque !== true
+      const suspects = isBlameless ? [] : episode.faults.filter((id) => places.has(id))
       const blamed = suspects.sort((a, b) => places.get(a)! - places.get(b)!)
       const isOpen = untilUs >= service.period.untilUs
       return {
@@ -186,6 +189,8 @@ export class DisruptionLog {
     const { scope, faults, waits } = episode
     const isBlocked = scope === 'needs' || scope === 'client'
     const processorWait = processorWaitEvidence(missed, this.#processorWaits, this.#deadlineUs)
+    if (history.model.isOpaque === true)
+      return { cause: 'unexplained', evidence: { nodes: [], ...(processorWait && { processorWait }) } }
     const isStarved = processorWait !== null && 2 * processorWait.requests >= missed.length
     if (
       processorWait !== null &&
@@ -247,13 +252,12 @@ function isSupported(
 function hasWorkingLeader(episode: Episode, requests: readonly ClientRequest[], analysis: Analysis): boolean {
   if (episode.scope !== 'needs' || (episode.cause !== 'failover' && episode.cause !== 'stuck-leader'))
     return false
-  const lagUs = episode.evidence.successor === undefined ? 0 : (analysis.history.model.roleLagUs ?? 0)
   return requests.some(
     (request) =>
       request.reason === null &&
       !isReadOnly(request.operation) &&
       request.fromUs > episode.fromUs &&
-      request.untilUs < episode.untilUs - lagUs &&
+      request.untilUs < episode.untilUs &&
       sharesCondition(request, episode, analysis),
   )
 }

@@ -81,10 +81,7 @@ function describe(period: Interregnum, needs: readonly Need[], history: ClusterH
   const loss = oldLeader === null ? null : lossOfLeader(oldLeader, causes.length > 0, start, history)
   const isDeposed = loss?.leaderWas === 'deposed'
   const isAwaited = oldLeader !== null && successor === oldLeader && !isDeposed
-  // A real system declares no time for its failover, so none that ends with a leader is overdue.
-  const isOverdue =
-    lengthUs(period) > model.recoveryUs && (model.roleLagUs === undefined || successor === null)
-  const isStuck = !isReplaced && (isOverdue || isAwaited)
+  const isStuck = !isReplaced && (lengthUs(period) > model.recoveryUs || isAwaited)
   // A leader that steps down may have been replaced by a node that has stopped since.
   const isNamed = oldLeader !== null && !(isStuck && isDeposed)
   const evidence: DisruptionEvidence = {

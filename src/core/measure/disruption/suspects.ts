@@ -1,7 +1,7 @@
 /** The faults that are inferred from a run alone, without re-runs. */
 import type { Disruption } from '../../model/disruption.ts'
-import { overlapUs } from '../availability/spans.ts'
-import type { Measures } from '../measures.ts'
+import { overlapUs, type Span } from '../availability/spans.ts'
+import type { FaultReport, Measures } from '../measures.ts'
 import { isBackground } from '../recovery.ts'
 
 /** The disruption that overlaps most with the period in which clients were served worst. */
@@ -9,6 +9,14 @@ export function mainDisruption({ disruptions, impact }: Measures): Disruption | 
   if (impact === null) return undefined
   const overlapping = disruptions.filter((item) => overlapUs(item, impact) > 0)
   return overlapping.sort((a, b) => overlapUs(b, impact) - overlapUs(a, impact))[0]
+}
+
+/** The faults that had an effect, and were active at some time of the span. */
+export function faultsDuring({ faults }: Measures, span: Span): FaultReport[] {
+  return faults.filter(
+    ({ inert, fromUs, untilUs }) =>
+      inert !== true && fromUs < span.untilUs && (untilUs ?? Infinity) > span.fromUs,
+  )
 }
 
 /** Damage to the data shows only long after its cause, so a fault is suspected only if no other had an effect. */

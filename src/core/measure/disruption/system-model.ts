@@ -8,8 +8,8 @@ export interface SystemModel extends Topology {
   readonly needs: NeedsOf | null
   /** Whether the protocol has a long-lived leader. */
   readonly hasLeader: boolean
-  /** Set for a real system: its nodes are asked for their roles, so a change is recorded about this late at most. */
-  readonly roleLagUs?: number
+  /** A real system, whose disruptions get no cause. */
+  readonly isOpaque?: boolean
   /** Each client asks only its home node. */
   readonly isPinned: boolean
   /** See `idlesClients`. */

@@ -1,13 +1,12 @@
 /** Answers "Why?" from the blame for the data or, if that was not damaged, for the service. */
 import type { FaultReport, Measures } from '../../measure/measures.ts'
-import { dataSuspects, mainDisruption } from '../../measure/disruption/suspects.ts'
+import { dataSuspects, faultsDuring, mainDisruption } from '../../measure/disruption/suspects.ts'
 import { inferredBlame, type Blame, type DataRemainder, type ServiceRemainder } from '../../model/blame.ts'
 import { killingFaults } from '../../model/fault.ts'
 import { systemProtocol } from '../../protocol/external/system-manifest.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
-import { injectionLabel } from '../../trace/injection.ts'
 import { interventionClause } from '../disruption-rows.ts'
-import { nameList } from '../name-list.ts'
+import { faultName, faultNames } from '../fault-name.ts'
 import type { NarratedRun } from '../narrated-run.ts'
 import type { Result, WhyAnswer } from './result.ts'
 import { seconds } from './service-answer.ts'
@@ -15,22 +14,8 @@ import { seconds } from './service-answer.ts'
 /** The catalogue's name for what a re-run leaves, and its values. */
 type Outcome = { readonly name: string; readonly values?: CatalogueText['values']; readonly isGone?: true }
 
-/** The kinds of fault that have a noun of their own in the catalogue. */
-const namedKinds = [
-  'crash',
-  'pause',
-  'wipe',
-  'partition',
-  'loss',
-  'delay',
-  'slow-disk',
-  'slow-node',
-  'byzantine',
-]
 /** A fault may lose the writes that were acknowledged this shortly before it, and not yet replicated. */
 const replicationLagUs = 200_000
-/** More nodes than this are only counted. */
-const namedNodesMax = 3
 /** A fault is needed if less of the effect remains without it, and a set suffices if it has this much alone. */
 const neededShareMax = 1 / 2
 const sufficientShareMin = 3 / 4
@@ -41,16 +26,10 @@ export function whyAnswer(
 ): WhyAnswer {
   if (measures === null) return answer('unknown', textFor('why.unknown'))
   if (data.state === 'lost' || data.state === 'wrong') {
-    // A real system cannot be re-run without its faults, but the time before them is such a run.
-    const violatedUs = verdicts?.find(({ check }) => check === data.checks[0])?.atUs ?? Infinity
-    if (experiment.protocol === systemProtocol && violatedUs < (measures.faults[0]?.fromUs ?? 0)) {
-      // A loss shows only in the final reads, so that violation may have been a stale read, and the loss a fault's doing.
-      const state = data.state === 'lost' ? 'unknown' : 'no-fault'
-      return answer(state, textFor(`why.${state}`), textFor('system.beforeFaults'))
+    if (experiment.protocol === systemProtocol) {
+      const violatedUs = verdicts?.find(({ check }) => check === data.checks[0])?.atUs ?? Infinity
+      return systemDataAnswer(measures, data.state, violatedUs)
     }
-    const earlier = experiment.protocol === systemProtocol ? earlierAnomaly(measures, data.state) : null
-    if (earlier !== null)
-      return answer('unknown', textFor('why.unknown'), textFor(`system.before.${earlier}`))
     const outcomeOf = ({ count }: DataRemainder): Outcome => {
       if (count === 0) return { name: `${data.state}.none`, isGone: true }
       return count < data.count
@@ -68,6 +47,8 @@ export function whyAnswer(
     const key = measures.faults.length === 0 ? 'noFaults' : isFlawless ? 'nothing' : 'nothing.service'
     return answer('nothing', textFor(`why.${key}`))
   }
+  if (experiment.protocol === systemProtocol && measures.impact !== null)
+    return coincidence('during', faultsDuring(measures, measures.impact), measures)
   const isOutage = service.state === 'outage' || service.state === 'paused'
   const outcomeOf = ({ outageUs, missed }: ServiceRemainder): Outcome => {
     if (!isOutage)
@@ -87,6 +68,33 @@ export function whyAnswer(
   const intervention = main?.evidence.intervention
   if (why.faults.length > 0 || intervention === undefined) return why
   return { ...why, detail: textFor('why.intervention', { clause: interventionClause(intervention) }) }
+}
+
+/** A real system cannot be re-run without its faults, but the time before them is such a run. */
+function systemDataAnswer(measures: Measures, state: 'lost' | 'wrong', violatedUs: number): WhyAnswer {
+  if (violatedUs < (measures.faults[0]?.fromUs ?? 0)) {
+    // A loss shows only in the final reads, so that violation may have been a stale read, and the loss a fault's doing.
+    const early = state === 'lost' ? 'unknown' : 'no-fault'
+    return answer(early, textFor(`why.${early}`), textFor('system.beforeFaults'))
+  }
+  const earlier = earlierAnomaly(measures, state)
+  if (earlier !== null) return answer('unknown', textFor('why.unknown'), textFor(`system.before.${earlier}`))
+  return coincidence('after', faultsDuring(measures, { fromUs: 0, untilUs: violatedUs }), measures)
+}
+
+/** Nothing is known of how a real system works, so its faults are named only by their time. */
+function coincidence(
+  when: 'during' | 'after',
+  reports: readonly FaultReport[],
+  { faults }: Measures,
+): WhyAnswer {
+  if (faults.length === 0) return answer('no-fault', textFor('why.noFaults'))
+  if (reports.length === 0) return answer('unknown', textFor('why.unknown'), textFor('system.why.none'))
+  const lead = textFor(`system.why.${when}`, { faults: faultNames(reports, faults) })
+  return {
+    ...answer('inferred', lead, textFor('system.why.detail')),
+    faults: reports.map(({ fault }) => fault),
+  }
 }
 
 /** The anomaly before a real system's first fault, if there is one, that makes the fault a doubtful cause. */
@@ -184,31 +192,4 @@ function answer(
   detail: CatalogueText | null = null,
 ): WhyAnswer {
   return { state, lead, detail, faults: [], effects: [] }
-}
-
-/** `the crash of n5`, with its time or its target if another fault has the same name. */
-function faultName(report: FaultReport, all: readonly FaultReport[]): CatalogueText {
-  const plain = ({ kind, targets, ...rest }: FaultReport): CatalogueText => {
-    const isOnNodes =
-      targets.length > 0 && 'action' in rest && 'target' in rest.action && kind !== 'partition'
-    const nodes =
-      targets.length > namedNodesMax ? textFor('why.nodes', { count: targets.length }) : nameList(targets)
-    if (isOnNodes && rest.action.kind === 'action')
-      return textFor('why.fault.action', { name: rest.action.name, nodes })
-    const isNamed = namedKinds.includes(kind) && (isOnNodes || ['partition', 'loss', 'delay'].includes(kind))
-    return textFor(`why.fault.${isNamed ? kind : isOnNodes ? 'onNodes' : 'other'}`, {
-      kind: `fault.kind.${kind}`,
-      ...(isOnNodes && { nodes }),
-    })
-  }
-  const name = plain(report)
-  const namesakes = all.filter(
-    (other) =>
-      other !== report && other.kind === report.kind && JSON.stringify(plain(other)) === JSON.stringify(name),
-  )
-  if (namesakes.length === 0) return name
-  const timeOf = ({ fromUs }: FaultReport): string => (fromUs / 1_000_000).toFixed(1)
-  return namesakes.some((other) => timeOf(other) === timeOf(report))
-    ? textFor('why.fault.with', { fault: name, target: injectionLabel(report.kind, report) })
-    : textFor('why.fault.at', { fault: name, time: textFor('story.seconds', { value: timeOf(report) }) })
 }
