@@ -249,7 +249,9 @@ test('a partition that held no traffic is listed as not tested', () => {
 test('a read of an unwritten element dates the violation of a set, whichever key it is in', () => {
   const before = [...add(1), ...call(1, { f: 'read-set', key: 's2' }, [8])]
   const trace = traceOf({ before, after: [...add(2), ...read(1, [1, 2, 9])] })
-  expect(checkRun(experimentWith(), trace).verdicts).toMatchObject([{ answer: 'illegal', atUs: 300_000 }])
+  expect(checkRun(experimentWith(), trace).verdicts).toMatchObject([
+    { answer: 'illegal', atUs: 300_000, witness: { operations: [1] } },
+  ])
 })
 
 test('a transactional violation dates from the first read that shows it', () => {

@@ -70,12 +70,15 @@ describe('A run summary', () => {
     ])
   })
 
-  test('says coordinator, not leader, for two-phase commit', async () => {
-    const faults = [{ kind: 'crash', target: 'coordinator', atMs: 1000, untilMs: 2000 }] as const
+  test.each([
+    ['crash', /^the coordinator n1 was not running/],
+    ['pause', /^the coordinator n1 was paused/],
+  ] as const)('says coordinator, not leader, for a %s in two-phase commit', async (kind, cause) => {
+    const faults = [{ kind, target: 'coordinator', atMs: 1000, untilMs: 2000 }] as const
     const { disruptions } = summarizeRun(
       await simulate(shortExperiment('two-phase-commit', { faults, durationSeconds: 4 })),
     )
-    expect(formatSummaryLine(disruptions[0]!.cause, 'en')).toMatch(/^the coordinator n1 was not running/)
+    expect(formatSummaryLine(disruptions[0]!.cause, 'en')).toMatch(cause)
   })
 
   test('of a lost write shows the first violation and what a client read', async () => {

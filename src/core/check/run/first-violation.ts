@@ -24,7 +24,7 @@ export function withFirstViolationTime(
 }
 
 /** The history as it was known at that time. */
-function prefixOf(history: readonly HistoryOperation[], atUs: number): HistoryOperation[] {
+export function prefixOf(history: readonly HistoryOperation[], atUs: number): HistoryOperation[] {
   return history
     .filter(({ callUs }) => callUs <= atUs)
     .map((item) =>

@@ -4,7 +4,7 @@ import type { CheckBudget } from '../check-budget.ts'
 import { checkSetHistory } from '../workload/set-history.ts'
 import { checkRunHistory } from '../workload/workload-check.ts'
 import type { Assurance } from './assurance.ts'
-import { withFirstViolationTime } from './first-violation.ts'
+import { prefixOf, withFirstViolationTime } from './first-violation.ts'
 
 /**
  * The set check for a real system, which is about acknowledged additions alone: one is lost if every final read lacks
@@ -30,7 +30,12 @@ export function checkSystemSet(
       history.filter((item) => !assurance.isFinalRead(item)),
       check,
     )
-    if (early.answer === 'illegal' && early.atUs !== undefined) return { ...verdict, atUs: early.atUs }
+    const { atUs } = early
+    if (early.answer !== 'illegal' || atUs === undefined) return verdict
+    // Only the whole history shows lost writes.
+    const { lost = 0 } = (verdict.witness.data ?? {}) as { readonly lost?: number }
+    const first = lost > 0 ? verdict : check(prefixOf(history, atUs))
+    return { ...(first.answer === 'illegal' ? first : verdict), atUs }
   }
   if (verdict.answer !== 'unknown') return verdict
   const isOpen = verdict.kind === 'ambiguous' || verdict.kind === 'no-evidence'
