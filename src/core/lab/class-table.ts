@@ -151,7 +151,9 @@ export function classQuestions(grades: readonly SubmissionGrade[]): ClassQuestio
     latestGrades(grades).flatMap(({ lab, steps }) =>
       steps.flatMap((step) => {
         const first = step.answer?.first ?? null
-        return first === null ? [] : [[`${lab} ${step.step}`, { lab, step, first }] as const]
+        // An observation cannot be checked without its run.
+        const isUnchecked = step.kind === 'observation' && step.wasRight === null
+        return first === null || isUnchecked ? [] : [[`${lab} ${step.step}`, { lab, step, first }] as const]
       }),
     ),
   )

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
+import { classQuestions } from '../../../src/core/lab/class-table.ts'
 import { archiveTeacherLab, earlierRevisions } from '../../../src/host/labs/lab-revisions.ts'
 import { installLab, stepOf } from '../../../src/host/labs/labs.ts'
 import { gradeSubmission } from '../../../src/host/labs/submission-grading.ts'
@@ -178,7 +179,7 @@ describe('an observation', () => {
       runs: hasRun ? { run: { id, appVersion, protocolVersion, fingerprint, experiment, file: null } } : {},
     }
     const labs = [installLab(fileWith(20, 5), data), ...earlierRevisions(data)]
-    return (await gradeSubmission('a.handin', JSON.stringify(submission), labs)).steps[1]!
+    return gradeSubmission('a.handin', JSON.stringify(submission), labs)
   }
 
   test.each([
@@ -188,12 +189,15 @@ describe('an observation', () => {
   ])(
     'whose figure and experiment have both changed gives the answer %s %i points',
     async (answer, points) => {
-      expect(await gradeAnswer(answer, true)).toMatchObject({ points })
+      expect((await gradeAnswer(answer, true)).steps[1]).toMatchObject({ points })
     },
   )
 
   test('is not called wrong if its run is missing', async () => {
-    expect(await gradeAnswer('10', false)).toMatchObject({
+    const grade = await gradeAnswer('10', false)
+    const classmate = { ...(await gradeAnswer('30', true)), student: 'Grace' }
+    expect(classQuestions([classmate, grade])).toMatchObject([{ count: 1, rightCount: 0 }])
+    expect(grade.steps[1]).toMatchObject({
       wasRight: null,
       items: [{ sentence: { key: 'grades.answerNotChecked' } }],
     })
