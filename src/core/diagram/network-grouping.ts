@@ -18,7 +18,7 @@ import { operationSource } from '../workload/workload.ts'
 import { groupNeeds, type GroupNeeds, type Standing } from './group-needs.ts'
 import { noHeading, ungrouped, type Grouping, type Heading } from './grouping.ts'
 import { networkGroups, type NetworkGroups } from './network-groups.ts'
-import { quorumText } from './quorum-text.ts'
+import { hasQuorumBug, quorumText } from './quorum-text.ts'
 import { topologyOf } from '../model/sites.ts'
 import { withSites } from './site-grouping.ts'
 
@@ -103,7 +103,8 @@ function workloadNeedsOf(
   experiment: Experiment,
   protocol: ProtocolInfo | null,
 ): (changes: readonly MemberChange[]) => (readonly Need[])[] {
-  const needs = protocol === null ? null : systemModelOf(experiment, protocol).needs
+  if (protocol === null || hasQuorumBug(protocol, experiment)) return () => []
+  const { needs } = systemModelOf(experiment, protocol)
   if (needs === null) return () => []
   const { workload, seed } = experiment
   const sample = clientIds(workload.clients).flatMap((client, i): Operation[] => {

@@ -47,6 +47,8 @@ export interface Playhead {
   readonly verdicts: readonly Verdict[]
   /** The Quorum track, as far as it is measured. */
   readonly quorum?: readonly QuorumSpan[] | null | undefined
+  /** The injected bug changes the quorum, so the caption counts none. */
+  readonly hasQuorumBug?: boolean
 }
 
 /** An event that is older than this is shown with its time. */
@@ -110,7 +112,7 @@ function describeStatus(
     event.kind === 'noted' && event.note.kind === 'repairing' ? [event.node] : [],
   )
   if (repairing.length > 0) return { status: textFor('caption.repairing', nodeListValues(repairing)) }
-  const lostQuorum = describeLostQuorum(playhead)
+  const lostQuorum = playhead.hasQuorumBug === true ? null : describeLostQuorum(playhead)
   const partition = current.findLast((event) => event.kind === 'injected' && event.faultKind === 'partition')
   if (partition?.kind === 'injected') {
     if (lostQuorum !== null) return { status: lostQuorum }
@@ -161,13 +163,13 @@ function describeLostQuorum({
 
 /** The consequence of the crashed and paused nodes under this protocol's fault model; null if there are none. */
 function describeUnavailability(
-  { info, config, nodes, narratedEvents }: Playhead,
+  { info, config, nodes, narratedEvents, hasQuorumBug = false }: Playhead,
   current: readonly TraceEvent[],
 ): { readonly sentence: CatalogueText; readonly isCritical: boolean } | null {
   const unavailable = nodes.filter(({ up, paused }) => !up || paused).map(({ node }) => node)
   if (unavailable.length === 0) return null
-  // The settings no longer determine the membership.
-  if (narratedEvents.some(isMembershipChange))
+  // The settings no longer determine the quorum or the membership.
+  if (hasQuorumBug || narratedEvents.some(isMembershipChange))
     return { sentence: textFor('caption.without', nodeListValues(unavailable)), isCritical: false }
   const cluster = {
     info,

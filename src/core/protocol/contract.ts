@@ -143,6 +143,8 @@ export interface FaultModel {
   needs?(cluster: Cluster): NeedsOf
   /** A description of the quorum, such as `majority of n` or `every participant`. */
   readonly quorum: string
+  /** The injected bugs under which an operation needs another number of nodes than `needs` says. */
+  readonly quorumBugs?: readonly string[]
   /**
    * The fault kinds under which the protocol's guarantees do not hold. A schedule with such a fault is *beyond the
    * fault model*.

@@ -220,3 +220,12 @@ test.each([
     expect(formatText(quorumSpanText({ connected, needed }), 'en')).toBe(expected)
   },
 )
+
+test('No quorum is counted under a bug that changes it, unless that would give a secret bug away', () => {
+  const halves = (change: object) =>
+    headings({ protocol: 'raft', nodes: 4, ...change }, [split('n1 n2|n3 n4')])
+  const counted = ['lost: has 2, needs 3', 'lost: has 2, needs 3']
+  expect(halves({ mutant: 'quorum-is-half' })).toEqual(['plain', 'plain'])
+  expect(halves({ mutant: 'quorum-is-half', secret: 'a-lab' })).toEqual(counted)
+  expect(halves({ mutant: 'answers-reads-locally' })).toEqual(counted)
+})

@@ -225,3 +225,26 @@ test.each([
     expect(statusAt(6e6, { ...at(5500), kind: 'started', node: 'n2', incarnation: 2 })).not.toMatch(expected)
   },
 )
+
+test('no quorum is counted under a bug that changes it', () => {
+  const { status } = captionOf({
+    info: raft,
+    config: {},
+    nowUs: crash.timeUs,
+    narratedEvents: [crash],
+    nodes: [
+      nodeState('n1', 'leader'),
+      nodeState('n2', 'follower'),
+      nodeState('n3', null),
+      nodeState('n4', null),
+    ],
+    verdicts: [],
+    hasQuorumBug: true,
+  })
+  expect(formatText(status, 'en')).toBe('n3, n4 are not running: watch which clients are still served.')
+})
+
+test('the bugs that change a quorum are bugs of their protocol', () => {
+  for (const { faultModel, names } of protocols)
+    expect(names.mutant).toEqual(expect.arrayContaining([...(faultModel.quorumBugs ?? [])]))
+})

@@ -88,6 +88,7 @@ export const dynamoInfo: ProtocolInfo = {
       }
     },
     quorum: 'R and W of the N copies of a key, or of their substitutes',
+    quorumBugs: ['asks-one-copy'],
     beyond: ['wipe'],
   },
   nodeCount: { min: 3, max: nodesMax, default: 5 },

@@ -53,6 +53,7 @@ export const erasureCodedInfo: ProtocolInfo = {
       ]
     },
     quorum: 'any k nodes for a read; all nodes but writeSlack for a write',
+    quorumBugs: ['acknowledges-k-fragments'],
     beyond: ['wipe'],
     toleratedWipes({ nodes, config }) {
       const { k, w } = settingsOf(config, nodes.length)

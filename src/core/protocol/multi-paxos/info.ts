@@ -55,6 +55,7 @@ export const multiPaxosInfo: ProtocolInfo = {
       ({ nodes }) =>
       () => [majorityNeed(nodes, true)],
     quorum: 'majority of n',
+    quorumBugs: ['half-is-a-quorum'],
     repairs: true,
     beyond: ['wipe'],
   },

@@ -63,6 +63,7 @@ export const paxosInfo: ProtocolInfo = {
         return [anyOf('proposer', proposers), majorityNeed(acceptors), anyOf('learner', notified)]
       },
     quorum: 'majority of the acceptors',
+    quorumBugs: ['half-is-a-quorum', 'waits-for-all-acceptors'],
     beyond: ['wipe'],
   },
   nodeCount: { min: 1, max: 9, default: 5 },

@@ -53,6 +53,7 @@ export const pbftInfo: ProtocolInfo = {
         return [{ ...majorityNeed(nodes, true), count }]
       },
     quorum: '⌈(n + f + 1) / 2⌉ of n',
+    quorumBugs: ['quorum-one-too-small'],
     repairs: true,
     beyond: ['wipe'],
   },

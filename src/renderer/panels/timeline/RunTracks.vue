@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { hasQuorumBug } from '../../../core/diagram/quorum-text.ts'
 import { initialPeriodUs } from '../../../core/narrative/incidents.ts'
 import { useSettings } from '../../stores/ui/settings.ts'
 import ConsistencyTrack from './ConsistencyTrack.vue'
@@ -72,7 +73,10 @@ const tints = computed(() =>
       :protocol="run.protocol?.id"
     />
     <LeaderTrack :run="run" />
-    <QuorumTrack v-if="run.protocol?.faultModel.needs !== undefined" :run="run" />
+    <QuorumTrack
+      v-if="run.protocol?.faultModel.needs !== undefined && !hasQuorumBug(run.protocol, run.experiment)"
+      :run="run"
+    />
     <RequestTrack v-if="hasRequests" :run="run" />
     <LineTrack
       v-for="track in tracks"

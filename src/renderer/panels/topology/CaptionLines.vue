@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, onBeforeUnmount, ref, watch } from 'vue'
+import { hasQuorumBug } from '../../../core/diagram/quorum-text.ts'
 import { captionOf } from '../../../core/narrative/caption.ts'
 import { useEditor } from '../../stores/run/editor.ts'
 import TermText from '../../kit/TermText.vue'
@@ -39,6 +40,7 @@ const current = computed(() => {
     nodes,
     verdicts: verdictsSoFar,
     quorum: workbench.measures?.quorum,
+    hasQuorumBug: hasQuorumBug(protocol, experiment),
   })
 })
 /** A lab keeps its run open for submission. */
