@@ -85,6 +85,18 @@ describe('Faults on the time axis', () => {
     })
   })
 
+  test('end with the supervisor’s restart of a crashed node, if that comes before the healing', () => {
+    const healed = { kind: 'healed', fault: 'f1', faultKind: 'crash', effect: noEffect, atMs: 9 } as const
+    const restart = (node: string, atMs: number) =>
+      ({ kind: 'supervised', node, decision: 'restart', waitedUs: 0, atMs }) as const
+    const endOf = (...later: Parameters<typeof trace>) =>
+      faultBands(trace({ ...crash, atMs: 5 }, ...later))[0]!.toUs
+    expect(endOf(restart('n2', 7))).toBe(7_000)
+    expect(endOf(restart('n2', 7), healed)).toBe(7_000)
+    expect(endOf(restart('n1', 7), healed)).toBe(9_000)
+    expect(endOf(healed, restart('n2', 12))).toBe(9_000)
+  })
+
   test('have zero length if they are admin commands', () => {
     const adminCommand = { ...crash, faultKind: 'add-member', atMs: 5 }
     expect(faultBands(trace(adminCommand))[0]).toMatchObject({ fromUs: 5_000, toUs: 5_000 })

@@ -11,6 +11,7 @@ import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { formatKey, formatText } from '../../text/format.ts'
 import type { Language } from '../../text/language.ts'
 import type { TraceEvent } from '../../trace/event.ts'
+import { faultEnds } from '../../trace/fault-end.ts'
 import { injectionLabel, sidesOf } from '../../trace/injection.ts'
 import { clusterAt } from '../../trace/playback.ts'
 
@@ -64,9 +65,10 @@ export function chartFaults(run: FaultedRun, language: Language): ChartFault[] {
       groups.at(-1)!.push(report)
     else groups.push([report])
   }
+  const endOf = faultEnds(run.narratedEvents ?? [])
   const bars = groups.map((group): ChartFault => {
     const report = group[0]!
-    const { fault, kind, fromUs, untilUs, inert, refusals } = report
+    const { fault, kind, fromUs, inert, refusals } = report
     const remark =
       inert === true && !blamed.has(fault)
         ? textFor(refusals ? 'terminal.refused' : 'terminal.inert')
@@ -76,7 +78,7 @@ export function chartFaults(run: FaultedRun, language: Language): ChartFault[] {
       ids: group.map((item) => item.fault),
       label: nameOf(group, roleOf, language),
       fromUs,
-      untilUs: findFaultKind(kind)?.command === undefined ? untilUs : fromUs,
+      untilUs: findFaultKind(kind)?.command === undefined ? endOf(report) : fromUs,
       state: why === undefined ? 'active' : blamed.has(fault) ? 'blamed' : 'unblamed',
       remark: remark === undefined ? null : formatText(remark, language),
     }

@@ -4,6 +4,7 @@ import type { FaultReport } from '../../../core/measure/measures.ts'
 import type { Fault } from '../../../core/model/fault.ts'
 import { targetText } from '../../../core/fault/target-text.ts'
 import { isInert } from '../../../core/trace/fault-effect.ts'
+import { faultEnds } from '../../../core/trace/fault-end.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 import { injectionLabel } from '../../../core/trace/injection.ts'
 
@@ -24,17 +25,18 @@ export interface FaultBand {
 /** The injected faults, by start time. Only `reports` show whether an admin command was refused. */
 export function faultBands(events: readonly TraceEvent[], reports: readonly FaultReport[] = []): FaultBand[] {
   const bands = new Map<string, FaultBand>()
+  const endOf = faultEnds(events)
   for (const event of events) {
     if (event.kind === 'injected') {
-      const { fault: id, faultKind: kind } = event
+      const { fault: id, faultKind: kind, targets, timeUs: fromUs } = event
       // An admin command is instantaneous and cannot be healed.
       const isAdminCommand = findFaultKind(kind)?.command !== undefined
       bands.set(id, {
         id,
         kind,
         text: injectionLabel(kind, event),
-        fromUs: event.timeUs,
-        toUs: isAdminCommand ? event.timeUs : null,
+        fromUs,
+        toUs: isAdminCommand ? fromUs : endOf({ kind, targets, fromUs, untilUs: null }),
         isPlanned: false,
         isInert: null,
       })
@@ -43,7 +45,7 @@ export function faultBands(events: readonly TraceEvent[], reports: readonly Faul
       if (band !== undefined)
         bands.set(event.fault, {
           ...band,
-          toUs: band.toUs ?? event.timeUs,
+          toUs: Math.min(band.toUs ?? Infinity, event.timeUs),
           isInert: isInert(event.effect),
         })
     }

@@ -56,7 +56,7 @@ export function createOpenedRun(): OpenedRun {
       const query: WindowQuery = {
         ...feedQuery,
         nearUs: null,
-        kinds: ['injected', 'healed', 'intervened'],
+        kinds: ['injected', 'healed', 'intervened', 'supervised'],
       }
       const faults = isFullyLoaded() ? feedWindow.value : await apiClient().request('runs.window', id, query)
       if (isShown(id)) faultEvents.value = faults.events
