@@ -162,7 +162,7 @@ export class PacedSimulation {
       phase: this.#isPaused ? 'paused' : this.isFinishing ? 'finishing' : 'running',
       nowUs: this.#simulation.nowUs,
       speed: this.#speed,
-      nodes: this.#simulation.view(),
+      nodes: this.#simulation.view(true),
       activeFaults: [...this.#simulation.activeFaults].map(([id, { fault, targets, sides }]) => ({
         id,
         fault,

@@ -48,7 +48,7 @@ export class DebugService {
       return {
         atUs: timeUs,
         ...divergenceOf(replayer),
-        nodes: [...replayer.nodes].map(([node, replayed]) => snapshotNode(node, replayed)),
+        nodes: [...replayer.nodes].map(([node, replayed]) => snapshotNode(node, replayed, timeUs)),
       }
     })
   }
@@ -116,11 +116,11 @@ async function replayTo(opened: OpenRun, timeUs: number): Promise<Replayer> {
   return (opened.replayer = await replayRunTo(written(), timeUs, { states, from, signal: controller.signal }))
 }
 
-function snapshotNode(node: string, replayed: ReplayedNode): SnapshotNode {
+function snapshotNode(node: string, replayed: ReplayedNode, atUs: number): SnapshotNode {
   const { isUp: up, isPaused: paused, disk } = replayed.replayState
   const tables = [...disk].map(([table, rows]): TablePage => {
     const sorted = [...rows].sort(([a], [b]) => (a < b ? -1 : 1)).slice(-rowsMax)
     return { table, rowCount: rows.size, rows: sorted.map(([key, value]) => ({ key, value })) }
   })
-  return { node, up, paused, view: replayed.view(), tables }
+  return { node, up, paused, view: replayed.view(atUs), tables }
 }

@@ -160,3 +160,24 @@ test('a run that is finished immediately still has a valid duration', () => {
   expect(again.durationSeconds).toBeGreaterThanOrEqual(0.1)
   expect(replayFingerprint(again)).toBe(seen.digest())
 })
+
+test('a frame shows no holder of an expired lease, although the lock server has taken no step since', () => {
+  const workload = {
+    kind: 'counter',
+    clients: 1,
+    ratePerSecond: 20,
+    keys: 1,
+    policy: { timeoutMs: 2000 },
+    mix: { read: 0, write: 100, cas: 0 },
+  }
+  const config = { ttlMs: 500, workMs: 2000, giveUpMs: 3000 }
+  const paced = new PacedSimulation(
+    experiment({ protocol: 'lease-lock', nodes: 4, config, workload }),
+    () => undefined,
+  )
+  const holders = () => paced.frame().nodes[0]!.view!.facts[0]!.value
+  paced.advance(300, neverStop)
+  expect(holders()).toMatch(/: n[34]$/)
+  paced.advance(1000, neverStop)
+  expect(holders()).toBe('–')
+})

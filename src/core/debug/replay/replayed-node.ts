@@ -162,10 +162,12 @@ export class ReplayedNode {
     return { ...saved, gate: { ...gate, messages } }
   }
 
-  view(): NodeView | null {
+  /** The node as of its last step or as of `atUs`, when a lease may have expired. */
+  view(atUs?: number): NodeView | null {
     if (this.#state === null) return null
     const { protocol } = this.#setup
-    return durableView(protocol.describe(this.#state), protocol.log, {
+    const nowUs = atUs === undefined ? undefined : monotonicTime(this.#replayState.clock, atUs)
+    return durableView(protocol.describe(this.#state, nowUs), protocol.log, {
       waiting: this.#gate.writes,
       has: (table, key) => this.#replayState.disk.get(table)?.has(key) ?? false,
     })
