@@ -1,8 +1,9 @@
 /** Display names for a lab's steps, questions and answers. */
 import type { Language } from '../text/language.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
-import { selectedIn, type QuestionStep, type LabAnswer } from './answers.ts'
+import { isKey, selectedIn, type QuestionStep, type LabAnswer } from './answers.ts'
 import type { Lab } from './lab.ts'
+import type { ClassQuestion } from './submission.ts'
 
 /** Names a step by its number on the screen and its id in the file. */
 export function stepName({ steps }: Lab, id: string): CatalogueText {
@@ -21,6 +22,20 @@ export function answerText(step: QuestionStep, answer: LabAnswer, language: Lang
   return selectedIn(answer)
     .map((selected) => plainText(step.options.find(({ id }) => id === selected)?.text[language] ?? selected))
     .join('; ')
+}
+
+/** A class's answers to a step. Those to an observation are left out, because each is about its student's own run. */
+export function listedAnswers(
+  step: QuestionStep,
+  answers: ClassQuestion['answers'],
+  language: Language,
+): { text: string; times: number; isRight: boolean }[] {
+  if (step.kind === 'observation') return []
+  return answers.map(({ answer, count }) => ({
+    text: answerText(step, answer, language),
+    times: count,
+    isRight: step.kind === 'number' ? isKey(step, answer) : 'correct' in step && step.correct === answer,
+  }))
 }
 
 /** Strips bold and code markers, for places that do not render Markdown. */

@@ -1,5 +1,5 @@
 /** The results of a class as text and as JSON. */
-import { answerText, findQuestionStep, questionName, titleOf } from '../../core/lab/lab-names.ts'
+import { findQuestionStep, listedAnswers, questionName, titleOf } from '../../core/lab/lab-names.ts'
 import type { Lab } from '../../core/lab/lab.ts'
 import { scoreText } from '../../core/lab/score.ts'
 import { failureReasons, studentLabel } from '../../core/lab/submission.ts'
@@ -42,20 +42,15 @@ export function classLines(
   const missedQuestionLines = questions.flatMap(({ lab, step: id, count, rightCount, answers }) => {
     const step = findQuestionStep(id, lab, labs)
     if (step === null || rightCount === null || rightCount === count) return []
-    const answerCounts = answers
-      .map((entry) => `${entry.count} × ${answerText(step, entry.answer, language)}`)
-      .join('; ')
     const [title, question] = [titleOf(lab, labs, language), questionName(step, language)]
+    const missed = format(
+      textFor('grades.wrongFirstAnswers', { count: count - rightCount, total: count, title, question }),
+    )
+    const answerCounts = listedAnswers(step, answers, language)
+      .map(({ text, times, isRight }) => `${times} × ${text}${isRight ? ' ✓' : ''}`)
+      .join(' | ')
     return [
-      format(
-        textFor('grades.wrongFirstAnswers', {
-          count: count - rightCount,
-          total: count,
-          title,
-          question,
-          answerCounts,
-        }),
-      ),
+      answerCounts === '' ? missed : format(textFor('grades.withFirstAnswers', { missed, answerCounts })),
     ]
   })
   return [...studentLines, ...missedQuestionLines]

@@ -201,7 +201,7 @@ describe('grading a class', () => {
 
   test('reports how many students first answered each question wrongly', () => {
     expect(classLines(grading, [lab], 'en').at(-1)).toBe(
-      '2 of 5 answered wrongly at first, A small lab, “What happens?” (prediction). All first answers: 3 × A pause; 2 × Loss',
+      '2 of 5 answered wrongly at first, A small lab, “What happens?” (prediction). All first answers: 3 × A pause ✓ | 2 × Loss',
     )
   })
 

@@ -1,9 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { isKey } from '../../../core/lab/answers.ts'
 import { classQuestions } from '../../../core/lab/class-table.ts'
 import type { SubmissionGrade } from '../../../core/lab/submission.ts'
-import { answerText } from '../../../core/lab/lab-names.ts'
+import { listedAnswers } from '../../../core/lab/lab-names.ts'
 import type { Lab } from '../../../core/lab/lab.ts'
 import { currentLanguage, t } from '../../kit/text.ts'
 import FormulaText from '../../kit/FormulaText.vue'
@@ -19,11 +18,7 @@ const questions = computed(() =>
     const step = lab?.steps.find((candidate) => candidate.id === stepId)
     if (lab === undefined || step === undefined || !('question' in step)) return []
     if (rightCount === null || rightCount === count) return []
-    const givenAnswers = answers.map(({ answer, count: times }) => ({
-      text: answerText(step, answer, currentLanguage.value),
-      times,
-      isRight: step.kind === 'number' ? isKey(step, answer) : 'correct' in step && step.correct === answer,
-    }))
+    const givenAnswers = listedAnswers(step, answers, currentLanguage.value)
     return [{ key: `${id} ${stepId}`, lab, step, count, right: rightCount, givenAnswers }]
   }),
 )
@@ -35,7 +30,7 @@ const questions = computed(() =>
     <article v-for="{ key, lab, step, count, right, givenAnswers } in questions" :key="key" class="question">
       <p class="soft small">{{ lab.title[currentLanguage] }} · {{ t('labs.rightOf', { right, count }) }}</p>
       <Prose :text="step.question[currentLanguage]" />
-      <ul>
+      <ul v-if="givenAnswers.length > 0">
         <li
           v-for="{ text, times, isRight } in givenAnswers"
           :key="text"
