@@ -2,7 +2,12 @@ import { expect, test } from 'vitest'
 import { paxosInfo } from '../../src/core/protocol/paxos/info.ts'
 import { primaryBackupInfo } from '../../src/core/protocol/primary-backup/info.ts'
 import type { TraceEvent } from '../../src/core/trace/event.ts'
-import { contentText, effectLines, outcomeText } from '../../src/renderer/panels/puzzle/puzzle-text.ts'
+import {
+  contentText,
+  effectLines,
+  outcomeText,
+  settingsLabel,
+} from '../../src/renderer/panels/puzzle/puzzle-text.ts'
 
 const ballot = { round: 2, node: 'n2' }
 const held = (message: { type: string; [field: string]: unknown }, to = 'n3') => ({
@@ -58,4 +63,19 @@ test('a read of nothing is not shown like an acknowledged write', () => {
   const response = held({ type: 'Response', seq: 1, reply: { kind: 'done', value: null } }, 'c1')
   const clients = [{ client: 'c1', operations: [{ operation: { f: 'read', key: 'x' } as const, ...done }] }]
   expect(contentText(paxosInfo, response, clients)).toBe('Request 1 finds no value.')
+})
+
+test('a node that crashes and restarts in one move is not said to be down', () => {
+  const crashed: TraceEvent = { kind: 'crashed', seq: 0, timeUs: 0, node: 'n4', incarnation: 1, lost: [] }
+  const started = { kind: 'started', seq: 1, timeUs: 0, node: 'n4', incarnation: 2 } as TraceEvent
+  expect(effectLines(paxosInfo, [crashed], [])).toEqual(['n4 is down'])
+  expect(effectLines(paxosInfo, [crashed, started], [])).toEqual([
+    'n4 restarts with only what is on its disk',
+  ])
+})
+
+test('a comparison names settings as the editor does', () => {
+  expect(settingsLabel(primaryBackupInfo, { mode: 'synchronous' })).toBe(
+    '“Replication mode” set to synchronous (all members of the view)',
+  )
 })

@@ -12,8 +12,8 @@ export function explain(rawNote: Note, node: NodeId): CatalogueText | null {
   switch (note.kind) {
     case 'viewed': {
       const { number, primary, backups } = note.view
-      const values = { node, number, primary, backups: backups.join(' ') || '–' }
-      return textFor('primary-backup.note.viewed', values)
+      const values = { node, number, primary, backups: backups.join(' ') }
+      return textFor(`primary-backup.note.${backups.length === 0 ? 'viewedAlone' : 'viewed'}`, values)
     }
     case 'tookOver':
       return textFor('primary-backup.note.tookOver', { node, view: note.number, index: note.position.index })

@@ -22,6 +22,10 @@ const areClientsAbove = computed(() =>
   ['Request', 'Response'].every((type) => view.step.automatic.includes(type)),
 )
 const idle = computed(() => view.position.nodes.filter(({ node }) => view.idleNodes.includes(node)))
+/** To crash a node that is not involved only wastes the budget. A running node's restart begins with a crash. */
+const movesWithoutCrashes = computed(() =>
+  view.legalMoves.filter(({ kind }) => kind !== 'crash' && kind !== 'restart'),
+)
 const columns = computed(() => {
   const { clients, messages } = view.position
   const nodes = view.position.nodes.filter((status) => !idle.value.includes(status))
@@ -133,7 +137,7 @@ const pointedAt = ref<number | null>(null)
         :key="status.node"
         :step="view.step"
         :status="status"
-        :legal-moves="view.legalMoves"
+        :legal-moves="status.up ? movesWithoutCrashes : view.legalMoves"
         is-idle
         @move="onMove"
       />

@@ -6,7 +6,7 @@ import { factsCard } from '../../../core/model/node-card.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import Icon from '../../kit/Icon.vue'
 import { t } from '../../kit/text.ts'
-import { effectLines, moveText } from './puzzle-text.ts'
+import { effectLines, moveText, settingsLabel } from './puzzle-text.ts'
 import PuzzleClient from './PuzzleClient.vue'
 import PuzzleNode from './PuzzleNode.vue'
 
@@ -21,12 +21,11 @@ const number = defineModel<number>({ required: true })
 const protocol = computed(() => protocolInfoOf(step.experiment))
 const frame = computed(() => replay.frames[number.value - 1]!)
 /** A protocol without an injected bug is not incorrect, so the other side is named by its settings. */
-const correctTitle = computed(() => {
-  const settings = Object.entries(step.correct?.config ?? {}).map(([name, value]) => `${name} = ${value}`)
-  return step.experiment.mutant === null
-    ? t('board.otherSettings', { settings: settings.join(', ') })
-    : t('board.correct')
-})
+const correctTitle = computed(() =>
+  step.experiment.mutant === null
+    ? t('board.otherSettings', { settings: settingsLabel(protocol.value, step.correct?.config ?? {}) })
+    : t('board.correct'),
+)
 /** The key of each node's tag. States may differ before the move that the question asks for. */
 const tags = computed(() => {
   const { card = factsCard } = protocol.value

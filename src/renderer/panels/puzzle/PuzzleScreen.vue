@@ -28,6 +28,7 @@ const root = useTemplateRef<HTMLElement>('root')
 const view = shallowRef<PuzzleView | null>(null)
 const isBusy = ref(false)
 const hintCount = ref(0)
+const usesKeyboard = ref(false)
 const predicted = ref<number | null>(null)
 /** The number of the move that the comparison shows; null while the board is shown. */
 const compared = ref<number | null>(null)
@@ -119,6 +120,7 @@ function focusMove(by: number): void {
 }
 
 useEventListener('keydown', (event) => {
+  if (event.key === 'Tab') usesKeyboard.value = true
   const isUndo = (event.ctrlKey || event.metaKey) && event.key === 'z'
   if (isUndo && replay.value === null && !(event.target instanceof HTMLInputElement)) takeBack(1)
 })
@@ -176,6 +178,7 @@ onMounted(() => update(source.load))
             <p :class="last && view.legalMoves.length > 0 && !view.isLost ? 'soft small' : 'advice'">
               {{ advice }}
             </p>
+            <p v-if="usesKeyboard" class="soft small">{{ t('board.keys') }}</p>
           </template>
         </div>
       </template>

@@ -9,7 +9,7 @@ import { isReadOnly, type Operation } from '../../../core/model/operation.ts'
 import { operationText } from '../../../core/model/operation-text.ts'
 import { narrate } from '../../../core/narrative/narration.ts'
 import { valueText } from '../../../core/narrative/sequence/fields.ts'
-import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
+import type { Config, ProtocolInfo } from '../../../core/protocol/contract.ts'
 import { hasMessage } from '../../../core/text/catalogue.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 import { localize, t } from '../../kit/text.ts'
@@ -58,6 +58,17 @@ export function timerText(timer: string): string {
   return hasMessage(`board.timer.${name}`) ? t(`board.timer.${name}`) : t('board.timer', { name })
 }
 
+/** Settings by the names that the editor gives them. */
+export function settingsLabel({ id }: ProtocolInfo, config: Config): string {
+  const label = (key: string, otherwise: string): string =>
+    hasMessage(`${id}.config.${key}`) ? t(`${id}.config.${key}`) : otherwise
+  return Object.entries(config)
+    .map(([name, value]) =>
+      t('board.setting', { setting: label(name, name), value: label(`${name}.${value}`, String(value)) }),
+    )
+    .reduce((first, second) => (first === '' ? second : t('text.clauses', { first, second })), '')
+}
+
 export function moveText(protocol: ProtocolInfo, move: Move): string {
   const key = `board.move.${move.kind}`
   switch (move.kind) {
@@ -102,8 +113,10 @@ export function effectLines(
     protocol.explain(event.note, event.node) === null &&
     notes.filter(({ node, note }) => node === event.node && isRoleNote(note)).length > 1 &&
     notes.some(({ node, note }) => node === event.node && protocol.explain(note, node) !== null)
+  const restarted = events.flatMap((event) => (event.kind === 'started' ? event.node : []))
   const lines = events.flatMap((event) => {
     if (event.kind === 'injected' || event.kind === 'healed') return []
+    if (event.kind === 'crashed' && event.lost.length === 0 && restarted.includes(event.node)) return []
     const own = sent.find(({ seq }) => seq === event.seq)
     if (own === undefined) return isRepetition(event) ? [] : sentencesOf(event).map((text) => localize(text))
     const { from, text } = own

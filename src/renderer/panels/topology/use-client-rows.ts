@@ -9,6 +9,7 @@ import { t } from '../../kit/text.ts'
 import { durationText } from '../../kit/time-text.ts'
 import { latestOperations, useOperations, type ClientOperation } from '../../stores/run/operations.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
+import { useNavigation } from '../../stores/ui/navigation.ts'
 
 export interface ClientRow {
   readonly client: ClientId
@@ -32,6 +33,7 @@ const textWidthPxMax = 120
 export function useClientRows(): ComputedRef<readonly ClientRow[]> {
   const workbench = useWorkbench()
   const operations = useOperations()
+  const navigation = useNavigation()
   return computed(() => {
     const { experiment, nowUs, mode, phase, measures } = workbench
     const { kind, ratePerSecond, clients: count } = experiment.workload
@@ -45,7 +47,9 @@ export function useClientRows(): ComputedRef<readonly ClientRow[]> {
       ratePerSecond === null
         ? ''
         : t('clients.rate', { rate: Number((ratePerSecond / count).toPrecision(2)) })
-    const plan = mode === 'empty' ? { text: t(`workload.${kind}`), timing: rate } : { text: '', timing: '' }
+    // A lab's text says what its clients do, which may be a script instead of the workload.
+    const showsPlan = mode === 'empty' && navigation.runAccess !== 'guided'
+    const plan = showsPlan ? { text: t(`workload.${kind}`), timing: rate } : { text: '', timing: '' }
     const leaders = idlesClients(experiment)
       ? workbench.nodes.flatMap(({ node, view }) => (view?.leads ? node : []))
       : []
