@@ -5,7 +5,7 @@ export const firstPage = 'getting-started'
 /** The pages of each chapter, in the order of docs/README.md. Titles are `manual.part.<name>` and `manual.chapter.<name>`. */
 const parts = {
   guides: {
-    start: [firstPage, 'install', 'readme', 'contents'],
+    start: [firstPage, 'install'],
     cluster: ['broken-runs', 'campaigns', 'outages', 'theory'],
     course: ['teaching', 'grading'],
     protocol: ['own-protocols', 'maelstrom'],
@@ -15,6 +15,7 @@ const parts = {
     experiments: ['experiments', 'sites', 'disks', 'verdicts', 'metrics', 'limits'],
     interfaces: ['cli', 'own-protocols-api', 'faultline-d', 'systems-api', 'labs'],
     project: [
+      'readme',
       'detection',
       'performance',
       'compatibility',
@@ -23,6 +24,7 @@ const parts = {
       'architecture',
       'internals',
       'contributing',
+      'contents',
     ],
   },
 }
