@@ -127,6 +127,8 @@ export class LabPlayer {
     else await request(page, 'session.start', experiment)
     const state = async () => (await request(page, 'session.get'))?.state
     await expect.poll(async () => (await state())?.runId).not.toBe(before)
+    // A run has its id before it takes commands.
+    await expect.poll(async () => (await state())!.phase).not.toBe('starting')
     await request(page, 'session.setSpeed', 100).catch(async (error: unknown) => {
       expect((await state())!.phase, String(error)).toMatch(/judging|done/)
     })
