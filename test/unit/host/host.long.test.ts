@@ -3,6 +3,7 @@ import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import type { SessionFrame } from '../../../src/contract/session.ts'
+import { labFormat } from '../../../src/core/lab/lab.ts'
 import { createHost, type Host } from '../../../src/host/host.ts'
 import { scratchFolder } from './scratch-folder.ts'
 
@@ -197,7 +198,7 @@ describe('the labs', () => {
 
   test("fill explanations from the learner's run, and export a gradable submission file", async () => {
     await host.request('settings.set', [{ layout: { [studentSetting]: 'Ada Lovelace' } }])
-    const { steps } = await host.api['labs.open']('leader-dies')
+    const { steps } = await host.api['labs.open']('leader-dies', labFormat)
     const { experiment } = steps.find((step) => step.kind === 'experiment')!
     await host.api['labs.answer']('leader-dies', 'prediction', 'stop')
     const done = waitForPhase('done')
@@ -215,7 +216,7 @@ describe('the labs', () => {
       question: 'You crash the leader of five nodes. What will the clients see?',
       prediction: 'Service stops until the old leader is restarted.',
     })
-    const lab = await host.api['labs.open']('leader-dies')
+    const lab = await host.api['labs.open']('leader-dies', labFormat)
     const explanation = lab.steps.find((step) => step.kind === 'explanation')!
     expect(explanation.text.en).not.toMatch(/\{\w+\}/)
     expect(explanation.text['zh-CN']).not.toMatch(/\{\w+\}/)
