@@ -126,9 +126,13 @@ export class LabPlayer {
       await this.#button('bench.run').first().click()
     else await request(page, 'session.start', experiment)
     const state = async () => (await request(page, 'session.get'))?.state
-    await expect.poll(async () => (await state())?.runId).not.toBe(before)
-    // A run has its id before it takes commands.
-    await expect.poll(async () => (await state())!.phase).not.toBe('starting')
+    // There is no session between two runs, and a run has its id before it takes commands.
+    await expect
+      .poll(async () => {
+        const now = await state()
+        return now !== undefined && now.runId !== before && now.phase !== 'starting'
+      })
+      .toBe(true)
     await request(page, 'session.setSpeed', 100).catch(async (error: unknown) => {
       expect((await state())!.phase, String(error)).toMatch(/judging|done/)
     })
