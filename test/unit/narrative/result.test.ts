@@ -118,6 +118,20 @@ describe('Data', () => {
   })
 
   test.each([
+    ['linearizable', 'stale-read', 7, 'No, 7 stale reads.'],
+    ['linearizable', 'contradiction', 7, 'No, 7 stale reads.'],
+    ['linearizable', 'non-monotonic-read', 7, 'No, 7 stale reads.'],
+    ['linearizable', 'overwritten-value', 7, 'No, 7 stale reads.'],
+    ['linearizable', 'non-monotonic-read', 0, 'No. Reads were not monotonic.'],
+    ['linearizable', 'unwritten-value', 7, 'No. A read returned a value that had not been written.'],
+    ['sequential', 'contradiction', 7, 'No. The results contradict each other.'],
+  ])('that violates %s by %s, with %i stale reads, is "%s"', (check, kind, staleReads, lead) => {
+    const verdicts = [{ ...record.verdicts[0], check, answer: 'illegal', kind }]
+    const { text } = resultWith({ verdicts, consistency: { staleReads } }).data
+    expect(text.slice(0, lead.length)).toBe(lead)
+  })
+
+  test.each([
     [
       'writes that last-writer-wins discarded',
       { consistency: { overwrittenWrites: 2 } },

@@ -2,6 +2,7 @@
 import { checkName } from '../../i18n/verdict-text.ts'
 import type { Consistency } from '../../measure/consistency/consistency.ts'
 import { checkInfoOf } from '../../model/check-table.ts'
+import type { ViolationKind } from '../../model/finding.ts'
 import type { WorkloadId } from '../../model/operation.ts'
 import { briefReason, isAbortNote } from '../../model/process-note.ts'
 import type { Verdict } from '../../model/verdict.ts'
@@ -30,6 +31,8 @@ const lossKeys: { readonly [kind in WorkloadId]?: string } = {
   counter: 'lost.increments',
 }
 const freshnessChecks = ['linearizable', 'strict-serializable']
+/** Stale reads violate a freshness check in these forms too, depending on the operations that overlap the first one. */
+const staleReadForms: readonly ViolationKind[] = ['contradiction', 'non-monotonic-read', 'overwritten-value']
 
 /** Whether the check is about data or a protocol's state, and not about service. */
 export function isSafetyCheck({ check }: Verdict): boolean {
@@ -109,10 +112,11 @@ function damageOf(
   if (unreadKeys.length > 0 && isHealed && reason !== null)
     return damage('lost', 'unreadable', unreadKeys.length, textFor(`data.unreadable.${reason}`))
   if (violation === null) return null
-  if (anomaly === 'stale-read' && staleReads) return damage('wrong', 'stale', staleReads)
-  if (anomaly === null)
+  if (seen === null || anomaly === null)
     return damage('wrong', withoutData.includes(kind) ? 'checks.noData' : 'checks', violations.length)
-  return described('wrong')
+  const isStale =
+    anomaly === 'stale-read' || (freshnessChecks.includes(seen.check) && staleReadForms.includes(anomaly))
+  return isStale && staleReads ? damage('wrong', 'stale', staleReads) : described('wrong')
 }
 
 function doubtOf(
