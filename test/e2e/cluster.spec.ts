@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { driverCapabilities, type Experiment } from '../../src/core/experiment/experiment.ts'
-import { breadth, isSoak } from '../soak.ts'
+import { isSoak } from '../soak.ts'
 import { expect, test } from './app.fixture.ts'
 import { presets } from './preset-link.ts'
 import { overlappingTexts } from './screen-checks.ts'
@@ -10,20 +10,20 @@ import { Workbench } from './workbench.ts'
 const simulable = presets.filter(({ experiment }) => !driverCapabilities[experiment.driver].needsLaunch)
 const experimentOf = (id: string): Experiment => simulable.find((preset) => preset.id === id)!.experiment
 /** The sample has sites, two leaders, a hash ring and long rows. */
-const ids = breadth(
-  ['github-failover', 'dynamo-siblings'],
-  simulable.map(({ id }) => id),
-)
+const sample = ['github-failover', 'dynamo-siblings']
 
 const problemsOn = (page: Page): Promise<string[]> =>
   page.evaluate(overlappingTexts, ['.cluster-view, [data-testid=status], [data-testid=chart]'] as const)
 
 test('No text of a preset’s cluster overlaps another or is clipped while its first fault lasts', async ({
   app,
+  shell,
 }) => {
-  test.slow(isSoak)
+  // Every shell has the same layout, so one of them shows all presets.
+  const showsAll = isSoak && shell === 'browser'
+  test.slow(showsAll)
   const bench = new Workbench(app)
-  for (const id of ids) {
+  for (const id of showsAll ? simulable.map((preset) => preset.id) : sample) {
     await bench.showDuringFault(experimentOf(id))
     expect.soft(await problemsOn(app), id).toEqual([])
     if (id === 'github-failover') await expect(bench.nodesWithStatus('n\\d also leads')).toHaveCount(2)

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { driverCapabilities, type Experiment } from '../../src/core/experiment/experiment.ts'
-import { breadth, isSoak } from '../soak.ts'
+import { isSoak } from '../soak.ts'
 import { request } from './app-request.ts'
 import { expect, test } from './app.fixture.ts'
 import { presets } from './preset-link.ts'
@@ -23,10 +23,11 @@ async function problemsOf(page: Page, experiment: Experiment): Promise<string[]>
   return page.evaluate(overlappingTexts, ['[data-testid=result]'] as const)
 }
 
-test('No text of a preset’s result overlaps another or is clipped', async ({ app }) => {
-  test.slow(isSoak)
-  const all = simulable.map(({ id }) => id)
-  for (const id of breadth(['github-failover', 'lost-write'], all))
+test('No text of a preset’s result overlaps another or is clipped', async ({ app, shell }) => {
+  // Every shell has the same layout, so one of them shows all presets.
+  const showsAll = isSoak && shell === 'browser'
+  test.slow(showsAll)
+  for (const id of showsAll ? simulable.map((preset) => preset.id) : ['github-failover', 'lost-write'])
     expect.soft(await problemsOf(app, experimentOf(id)), id).toEqual([])
 })
 
