@@ -76,9 +76,12 @@ export function checkTransactions(
     unknownReason?.kind === 'unknown-initial-value' ||
     (unknownReason?.kind === 'ambiguous' && impliedLevels(strongestFor(order)).has(level))
   const isUndecided = violation === undefined && (unknownReason === null || isOpenToSearch)
-  const needsSearch = isUndecided && search !== undefined && !isDecidedByCycles(level, order)
+  const areCyclesEnough = isDecidedByCycles(level, order) && unknownReason?.kind !== 'ambiguous'
+  const needsSearch = isUndecided && search !== undefined && !areCyclesEnough
   // The requested level is searched first, so that it gets the whole budget.
-  const searchResult = needsSearch ? (usableSearch?.decideRequested(level) ?? null) : null
+  const searchResult = needsSearch
+    ? (search.proveReadCommitted(level) ?? usableSearch?.decideRequested(level) ?? null)
+    : null
   const data = dataOf(analysis, order, level, usableSearch)
   const passes = (item: IsolationLevel): boolean =>
     kind === 'list'

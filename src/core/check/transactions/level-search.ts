@@ -92,6 +92,16 @@ export class LevelSearch {
     return this.#withSessions(level, this.#input.budget) ?? this.decide(level)
   }
 
+  /**
+   * Returns `ok` for read committed or a weaker level, or null. Biswas and Enea's read committed forbids more than
+   * Adya's, so it can prove that level but not refute it. It is of use where repeated values leave the cycles open.
+   */
+  proveReadCommitted(level: IsolationLevel): Verdict | null {
+    if (!impliedLevels('read-committed').has(level) || this.#input.history.order === 'session') return null
+    const verdict = isolationChecks['read-committed']!({ ...this.#input, constraint: 'nothing' })
+    return verdict.answer === 'ok' ? verdict : null
+  }
+
   /** Whether the searches so far have shown that the level holds. */
   holds(level: IsolationLevel): boolean {
     return this.#impliedVerdict(level)?.answer === 'ok' && !this.violatesSessions(level)

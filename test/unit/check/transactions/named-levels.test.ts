@@ -45,6 +45,25 @@ test.each([
   ])
 })
 
+test.each([
+  ['a repeated value that nobody reads', 'ok', ['p0 w x 1', 'p1 w x 1 w y 2', 'p2 r y 2']],
+  ['the same with a non-repeatable read', 'ok', ['p0 w x 1', 'p1 w x 1 w y 2', 'p2 r y null r y 2 @ 0 9']],
+  ['a write that is repeated after an abort', 'ok', ['fail p0 w x 1', 'p0 w x 1', 'p1 r x 1']],
+  ['a read of a value that has two writers', 'unknown', ['p0 w x 1 w x 2', 'p1 w x 1', 'p2 r x 1']],
+])('%s is %s at read committed and below', (_, answer, lines) => {
+  const history = transactionHistory('rw-register', lines)
+  expect(answers(history, 'read-committed')).toEqual([answer, answer])
+  expect(checkRecordedHistory(history, rwRegisterModel, { level: 'read-uncommitted' })[0]!.answer).toBe(
+    answer,
+  )
+})
+
+test('a repeated value does not let a cycle through a session pass at strong-session-read-committed', () => {
+  const history = transactionHistory('rw-register', ['p0 r y 2', 'p0 w y 2 w x 1', 'p1 w x 1'])
+  const level = 'strong-session-read-committed'
+  expect(checkRecordedHistory(history, rwRegisterModel, { level })[0]!.answer).toBe('illegal')
+})
+
 test.each(['read-committed', 'snapshot-isolation', 'serializable'])(
   'an ok of the check %s names the session level that is violated',
   (level) => {
