@@ -26,12 +26,12 @@ function writeAdapter(members: string) {
   writeFileSync(
     path,
     `import { existsSync, readFileSync, writeFileSync } from 'node:fs'
-    const data = new Map<string, number>(), ids = ${JSON.stringify(ids)}
+    const data = new Map<string, number>(), starts: unknown[] = [], ids = ${JSON.stringify(ids)}
     const read = async (_: unknown, key: string) => data.get(key) ?? null
     const write = async (_: unknown, key: string, value: number) => data.set(key, value)
     export default { ...{
       name: 'memory', nodes: 1, ports: ['client'], settleMs: 0, register: { read, write },
-      start: () => [{ command: ['sh', '-c', ${JSON.stringify(script)}] }],
+      start: (node: unknown) => (starts.push(node), [{ command: ['sh', '-c', ${JSON.stringify(script)}] }]),
       connect: () => null,
       role: async () => (existsSync(ids) ? { leads: true } : null),
     }, ${members} }`,
@@ -124,9 +124,10 @@ describe.runIf(process.platform === 'linux')('a real system', () => {
   ]
 
   test('an action that throws and a node that does not get ready again are both reported', async () => {
+    // The adapter counts the starts itself: `role` may be asked before the second process has recorded its id.
     const { path } = writeAdapter(`startTimeoutMs: ${scaledTimeout(2_000)},
       actions: { fix() { throw new Error('No way.') } },
-      role: async () => (readFileSync(ids, 'utf8').split('\\n').length === 2 ? { leads: true } : null)`)
+      role: async () => (starts.length === 1 && existsSync(ids) ? { leads: true } : null)`)
     const faults = scheduled(
       { kind: 'action', name: 'fix', target: 'n1', atMs: 100 },
       { kind: 'crash', target: 'n1', atMs: 499 },
