@@ -2,8 +2,7 @@ import type { Port } from '../../../src/platform/worker-call.ts'
 
 /** One end of the channel between two processes. */
 interface IpcChannel {
-  readonly connected?: boolean
-  send?(message: unknown): unknown
+  send?(message: unknown, callback: (error: Error | null) => void): unknown
   on(event: 'message', listener: (message: unknown) => void): unknown
 }
 
@@ -11,8 +10,8 @@ interface IpcChannel {
 export function portOf(channel: IpcChannel): Port {
   return {
     postMessage(message) {
-      // Drop messages to a disconnected process.
-      if (channel.connected === true) channel.send?.(message)
+      // Drop messages to a disconnected process: without a callback, a failed write would be an `error` event.
+      channel.send?.(message, () => undefined)
     },
     on: (event, listener) => channel.on(event, listener),
   }
