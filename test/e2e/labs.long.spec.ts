@@ -214,12 +214,8 @@ test(
     await bench.untilSaved()
     await submitAndExpect(bench, false)
 
-    await run(bench)
-    await request(app, 'session.setSpeed', 4)
-    // The power cut comes after four seconds and lasts for one; then clients need a moment to read.
-    await bench.runFor(7)
+    await runAndSubmit(bench, true)
     await expect(bench.verdict).toHaveAttribute('data-answer', 'illegal')
-    await finishAndSubmit(bench, true)
     await failObservation(bench)
     await app.locator('[data-option]:not([data-option=keeps-log-in-memory])').first().click()
     await bench.button('labs.checkAnswer').click()
