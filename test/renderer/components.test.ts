@@ -322,6 +322,35 @@ describe('A lab', () => {
     expect(page.find('[data-testid=lab-result]').text()).toContain('n3 starts')
   })
 
+  test('marks the result of a check once another run is shown', async () => {
+    installApp(
+      fakeApp({
+        'labs.open': () => Promise.resolve(oneLab),
+        'labs.list': () => Promise.resolve([{ ...labListing, progress: noProgress }]),
+        'labs.check': () => Promise.resolve({ passed: false, items: [] }),
+      }),
+    )
+    const page = mounted(LabSubmission, { lab: 'lab', step: experimentStep })
+    const show = (runId: string, phase: 'running' | 'done') => {
+      useSession().handleFrames(
+        frame({ state: state({ experiment: experimentStep.experiment, runId, phase }) }),
+      )
+      return flushPromises()
+    }
+    const check = () => page.find('[data-testid=hand-in]').trigger('click').then(flushPromises)
+    const isMarked = () => page.find('[data-testid=lab-result]').text().includes('another run')
+
+    await show('first', 'done')
+    await check()
+    expect(isMarked()).toBe(false)
+    await show('second', 'running')
+    expect(isMarked()).toBe(true)
+    await show('second', 'done')
+    expect(isMarked()).toBe(true)
+    await check()
+    expect(isMarked()).toBe(false)
+  })
+
   test('does not accept a run of another experiment', async () => {
     installApp()
     useSession().handleFrames(frame({ state: state({ phase: 'done' }) }))

@@ -7,6 +7,7 @@ import { useRunControl } from '../../stores/actions/use-run-control.ts'
 import { useLabs } from '../../stores/library/labs.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { useSession } from '../../stores/run/session.ts'
+import { useWorkbench } from '../../stores/run/workbench.ts'
 import Icon from '../../kit/Icon.vue'
 import LabSettings from './LabSettings.vue'
 import Prose from '../../kit/Prose.vue'
@@ -17,9 +18,13 @@ const labs = useLabs()
 const session = useSession()
 const notices = useNotices()
 const replay = useReplay()
+const workbench = useWorkbench()
 const { canFinish, finish, run } = useRunControl()
 
 const result = shallowRef<LabCheckResult | null>(null)
+const checkedRunId = shallowRef<string | null>(null)
+/** The result stays while the student tries again, because it says what to change. */
+const isOtherRunShown = computed(() => workbench.runId !== null && workbench.runId !== checkedRunId.value)
 const isChecking = shallowRef(false)
 const isPassed = computed(() => labs.progress.passed.includes(step.id))
 /** Whether the run on the workbench belongs to this step. */
@@ -38,6 +43,7 @@ async function submitRun(): Promise<void> {
   if (runId.value === null || isChecking.value) return
   isChecking.value = true
   result.value = null
+  checkedRunId.value = runId.value
   try {
     result.value = await labs.check(lab, step.id, runId.value)
   } catch (error) {
@@ -81,6 +87,7 @@ async function submitRun(): Promise<void> {
       <span class="small soft">{{ statusText }}</span>
     </div>
     <div v-if="result" class="result" data-testid="lab-result" :data-passed="result.passed" role="status">
+      <p v-if="isOtherRunShown" class="other-run">{{ t('labs.otherRunResult') }}</p>
       <ul>
         <li v-for="(item, i) in result.items" :key="i" class="item" :class="{ passed: item.passed }">
           <Icon :name="item.passed ? 'check' : 'cross'" /><span
@@ -131,6 +138,10 @@ async function submitRun(): Promise<void> {
   display: block;
   color: var(--text);
   font-weight: 400;
+}
+
+.other-run {
+  font-weight: 600;
 }
 
 .total {
