@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Locator, Page } from '@playwright/test'
+import { labFormat } from '../../src/core/lab/lab.ts'
 import type { CommitmentMessage } from '../../src/core/protocol/atomic-commitment/messages.ts'
 import { request } from './app-request.ts'
 import { expect, test } from './app.fixture.ts'
@@ -209,13 +210,21 @@ test(
     await expect(app.getByRole('main')).toContainText(t('labs.explanationLocked', { steps: '3, 4, 5' }))
     await expect(app.getByRole('main')).not.toContainText('fsync')
     await app.locator('[data-step=experiment]').click()
-    await bench.run()
-    await request(app, 'session.finish')
-    await bench.untilSaved()
+    // A click on Finish would race with the power cut at 4 s.
+    const { steps } = await request(app, 'labs.open', 'find-the-planted-bug', labFormat)
+    const { experiment } = steps.find((step) => step.kind === 'experiment')!
+    await request(app, 'session.start', { ...experiment, durationSeconds: 3 })
+    await bench.runToEnd()
     await submitAndExpect(bench, false)
+    const result = app.getByTestId('lab-result')
+    await expect(result).toContainText('Linearizability held')
 
-    await runAndSubmit(bench, true)
+    await bench.run()
+    await bench.runToEnd()
     await expect(bench.verdict).toHaveAttribute('data-answer', 'illegal')
+    await expect(result).toContainText(t('labs.otherRunResult'))
+    await submitAndExpect(bench, true)
+    await expect(result).not.toContainText(t('labs.otherRunResult'))
     await failObservation(bench)
     await app.locator('[data-option]:not([data-option=keeps-log-in-memory])').first().click()
     await bench.button('labs.checkAnswer').click()
