@@ -11,6 +11,7 @@ import { usePreviewOnDemand } from '../../src/renderer/screens/workbench/use-pre
 import { useFaults } from '../../src/renderer/stores/actions/use-faults.ts'
 import { useRunControl } from '../../src/renderer/stores/actions/use-run-control.ts'
 import { useSaveExperiment } from '../../src/renderer/stores/actions/use-save-experiment.ts'
+import { useWhatIf } from '../../src/renderer/stores/actions/use-what-if.ts'
 import { useDraft } from '../../src/renderer/stores/experiment/draft.ts'
 import { useRuns } from '../../src/renderer/stores/library/runs.ts'
 import { useReplay } from '../../src/renderer/stores/run/replay.ts'
@@ -24,7 +25,7 @@ import { inSetup, installApp, mounted } from './mounted.ts'
 import { experiment, frame, state, summary } from './samples.ts'
 
 /** A workbench whose host holds each simulation until `complete` is called. */
-function openWorkbench() {
+function openWorkbench(loaded = Promise.resolve()) {
   const experiments = new Map<string, Experiment>()
   const simulations: { resolve: () => void; reject: (error: Error) => void }[] = []
   const app = installApp(
@@ -44,13 +45,15 @@ function openWorkbench() {
         measures: measure([]),
         notes: '',
       }),
-      'runs.window': async () => ({ before: { nodes: [], faults: [] }, events: [], of: 0 }),
+      'runs.window': () => loaded.then(() => ({ before: { nodes: [], faults: [] }, events: [], of: 0 })),
       'runs.branch': async () => summary({ id: 'branch' }),
       'runs.keep': async () => undefined,
       'runs.delete': async () => undefined,
       'runs.cancel': async () => simulations.at(-1)!.reject(new Error('The run was stopped.')),
       'session.start': async (started) => state({ runId: 'live', experiment: started }),
       'session.finish': async () => undefined,
+      // Stopping the threads takes a while.
+      'session.discard': () => new Promise(() => undefined),
     }),
   )
   useNavigation().go({ view: 'workbench' })
@@ -158,6 +161,56 @@ test('A fault by key while the nodes are starting gets the reason, not an error'
   await inSetup(useFaults).toggle('crash', 'n1')
   expect(useNotices().notices).toMatchObject([{ tone: 'plain', text: 'The nodes are still starting.' }])
   expect(sent('session.inject')).toEqual([])
+})
+
+describe('A run in progress that makes way for another', () => {
+  const report = (change) => useSession().handleFrames(frame({ state: state({ runId: 'first', ...change }) }))
+
+  test('is saved first, with a notice, if it is live', async () => {
+    const { control, sent } = openWorkbench()
+    report({ phase: 'running', experiment: experiment({ driver: 'live' }) })
+    await useReplay().open('saved')
+    const started = control.runLive()
+    await flushPromises()
+    expect([sent('session.finish').length, sent('session.start')]).toEqual([1, []])
+    report({ phase: 'done' })
+    await started
+    await flushPromises()
+    expect(useWorkbench()).toMatchObject({ mode: 'session', runId: 'live' })
+    expect(useNotices().notices).toMatchObject([{ text: 'The run was finished and saved in Runs.' }])
+  })
+
+  test('takes no more commands while it is being discarded', async () => {
+    const { control, sent } = openWorkbench()
+    report({ phase: 'running', experiment: experiment({ driver: 'simulated' }) })
+    void control.simulate(experiment())
+    await inSetup(useFaults).inject({ kind: 'crash', target: 'n1' })
+    expect([sent('session.discard').length, sent('session.inject')]).toEqual([1, []])
+  })
+
+  test('is finished only once its nodes have started', async () => {
+    const { sent } = openWorkbench()
+    report({ phase: 'starting' })
+    void useSession().finishAndWait()
+    await flushPromises()
+    expect(sent('session.finish')).toEqual([])
+    report({ phase: 'running' })
+    await flushPromises()
+    expect(sent('session.finish')).toHaveLength(1)
+  })
+})
+
+test('A re-run that is asked for as the run ends branches the saved run', async () => {
+  const loading = Promise.withResolvers<void>()
+  const { sent } = openWorkbench(loading.promise)
+  const rerun = inSetup(useWhatIf)
+  useSession().handleFrames(frame({ state: state({ runId: 'first', phase: 'done' }) }))
+  await flushPromises()
+  void rerun(0, {})
+  await flushPromises()
+  loading.resolve()
+  await flushPromises()
+  expect([sent('runs.branch'), useNotices().notices]).toEqual([['first'], []])
 })
 
 test('A run that a program starts replaces the one that has just finished', async () => {

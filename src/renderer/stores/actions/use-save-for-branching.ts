@@ -29,7 +29,7 @@ export function useSaveForBranching(): SaveForBranching {
   const canBranch = computed(() => workbench.mode === 'replay' || (workbench.isPast && canFinish()))
 
   async function ensureSaved(): Promise<boolean> {
-    const { pastUs } = workbench
+    const { pastUs, runId } = workbench
     if (pastUs !== null && canFinish()) {
       replay.isSaving = true
       try {
@@ -42,7 +42,9 @@ export function useSaveForBranching(): SaveForBranching {
       if (replay.isOpen) session.dismiss()
       selection.pinnedUs = null
     }
-    return workbench.mode === 'replay'
+    // A run that has just ended is being reopened from the library.
+    if (workbench.mode === 'session' && replay.isLoading) await until(() => replay.isLoading).toBe(false)
+    return workbench.mode === 'replay' && workbench.runId === runId
   }
   return { canBranch, ensureSaved }
 }

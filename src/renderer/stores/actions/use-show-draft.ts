@@ -22,14 +22,6 @@ export function useShowDraft(): (replacement?: Draft, panel?: SidePanel) => Prom
   const navigation = useNavigation()
   const notices = useNotices()
 
-  /** False if another run was started meanwhile. */
-  async function finishRun(): Promise<boolean> {
-    const { runId } = session.state!
-    await session.finishAndWait()
-    if (session.state?.runId === runId && session.state.phase === 'done') notices.notify(t('editor.runSaved'))
-    return !session.isActive
-  }
-
   function replace(replacement: Draft): void {
     const before = draft.userDraft
     draft.replace(replacement)
@@ -43,7 +35,9 @@ export function useShowDraft(): (replacement?: Draft, panel?: SidePanel) => Prom
     navigation.go({ view: 'workbench' })
     stage.show('setup')
     try {
-      if (session.isActive && !(await finishRun())) return
+      if (session.isActive) await session.finishAndWait()
+      // Another run was started meanwhile.
+      if (session.isActive) return
       editor.closeRun()
       draft.view(null)
       if (replacement !== undefined && !draft.isLab) replace(replacement)

@@ -4,6 +4,7 @@ import type { BranchChange } from '../../../core/debug/branch/branch.ts'
 import { useNavigation } from '../ui/navigation.ts'
 import { useNotices } from '../ui/notices.ts'
 import { usePlayhead } from './use-playhead.ts'
+import { useSaveForBranching } from './use-save-for-branching.ts'
 import { useReplay } from '../run/replay.ts'
 import { useSelection } from '../run/selection.ts'
 import { useWorkbench } from '../run/workbench.ts'
@@ -30,7 +31,9 @@ export function useWhatIf(): (atUs: number, change: BranchChange) => Promise<voi
   const selection = useSelection()
   const stage = useStageView()
   const notices = useNotices()
+  const { ensureSaved } = useSaveForBranching()
   return async (atUs, change) => {
+    if (!(await ensureSaved())) return
     await seek(atUs)
     try {
       await replay.branch(change)

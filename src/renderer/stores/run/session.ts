@@ -4,7 +4,7 @@ import { defineStore } from 'pinia'
 import { computed, markRaw, shallowRef } from 'vue'
 import { messageBatch } from '../../../contract/frame-flow.ts'
 import type { Program } from '../../../contract/launch.ts'
-import type { Experiment } from '../../../core/experiment/experiment.ts'
+import { driverCapabilities, type Experiment } from '../../../core/experiment/experiment.ts'
 import type { InterventionAction } from '../../../core/model/intervention.ts'
 import type { Fault } from '../../../core/model/fault.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
@@ -20,6 +20,8 @@ import type {
 } from '../../../contract/session.ts'
 import { systemProtocol } from '../../../core/protocol/external/system-manifest.ts'
 import { apiClient } from '../../api/api-client.ts'
+import { t } from '../../kit/text.ts'
+import { useNotices } from '../ui/notices.ts'
 import { batched } from './frame-batch.ts'
 import { appendReceived, type ReceivedMark } from './received-messages.ts'
 import { recentMessages } from './retention.ts'
@@ -115,21 +117,26 @@ export const useSession = defineStore('session', () => {
     clear()
   }
 
-  /** Finishes the run in progress, and waits until it is saved, has failed or was replaced. */
+  /** Finishes the run in progress, and waits until it is saved, has failed or was replaced. A notice says that it is saved. */
   async function finishAndWait(): Promise<void> {
-    const { runId, phase } = state.value!
-    if (phase !== 'finishing' && phase !== 'judging') await finish()
-    await until(() => !isActive.value || state.value?.runId !== runId).toBe(true)
+    const { runId } = state.value!
+    const phase = (): SessionState['phase'] | null => (state.value?.runId === runId ? state.value.phase : null)
+    if (phase() === 'starting') await until(phase).not.toBe('starting')
+    if (phase() === 'running' || phase() === 'paused') await finish()
+    await until(() => !isActive.value || phase() === null).toBe(true)
+    if (phase() === 'done') useNotices().notify(t('editor.runSaved'))
   }
 
-  /** Ends the run in progress to make way for another. A sandbox is saved, because it cannot be run again. */
+  /** Ends the run in progress to make way for another. A run that cannot be repeated is saved, once it has begun. */
   async function end(): Promise<void> {
-    await (isOpenEnded(state.value!.experiment) ? finishAndWait() : discard())
+    const { experiment, phase } = state.value!
+    const isRepeatable = driverCapabilities[experiment.driver].isDeterministic && !isOpenEnded(experiment)
+    await (isRepeatable || phase === 'starting' ? discard() : finishAndWait())
   }
 
-  /** Replaces the current run. A sandbox is saved first, because it cannot be run again. */
+  /** Starts a run in place of the current one. */
   async function start(experiment: Experiment, program?: Program): Promise<void> {
-    if (isActive.value && isOpenEnded(state.value!.experiment)) await finishAndWait()
+    if (isActive.value) await end()
     const started = await (program === undefined
       ? apiClient().request(
           experiment.protocol === systemProtocol ? 'session.launchSystem' : 'session.start',
@@ -149,8 +156,9 @@ export const useSession = defineStore('session', () => {
   const setSpeed = (speed: number): Promise<void> => apiClient().request('session.setSpeed', speed)
   const finish = (): Promise<void> => apiClient().request('session.finish')
   async function discard(): Promise<void> {
-    await apiClient().request('session.discard')
+    // The host refuses commands from the moment of the request.
     dismiss()
+    await apiClient().request('session.discard')
   }
   const intervene = (intervention: InterventionAction): Promise<void> =>
     apiClient().request('session.act', intervention)
