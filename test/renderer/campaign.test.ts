@@ -10,6 +10,9 @@ import SeedComparison from '../../src/renderer/panels/compare/SeedComparison.vue
 import { useComparisonExport } from '../../src/renderer/stores/actions/use-comparison-export.ts'
 import { rowOf } from '../unit/comparison/compared-rows.ts'
 import { useDraft } from '../../src/renderer/stores/experiment/draft.ts'
+import { useCampaigns } from '../../src/renderer/stores/library/campaigns.ts'
+import { useComparison } from '../../src/renderer/stores/run/comparison.ts'
+import { useRemedies } from '../../src/renderer/stores/run/remedies.ts'
 import { useReplay } from '../../src/renderer/stores/run/replay.ts'
 import { fakeApp } from './fake-app.ts'
 import { mounted, installApp } from './mounted.ts'
@@ -83,7 +86,7 @@ test('A campaign with sites has a row for each site of each cell', () => {
 })
 
 /** Mounts the tab on the sample experiment. `stored` is the host's campaign, and a started one becomes `state`. */
-async function compareTab(stored: CampaignState | null, change = {}) {
+async function compareTab(stored: CampaignState | null, change = {}, storage = {}) {
   let current = stored
   const app = installApp(
     fakeApp({
@@ -100,6 +103,7 @@ async function compareTab(stored: CampaignState | null, change = {}) {
       'runs.window': async () => ({ before: { nodes: [], faults: [] }, events: [], of: 0 }),
     }),
   )
+  for (const [key, value] of Object.entries<string>(storage)) sessionStorage.setItem(key, value)
   useDraft().load(experiment(change))
   const page = mounted(SeedComparison)
   await flushPromises()
@@ -183,4 +187,50 @@ test('The offered values include the own one, and a change becomes a setting wit
     path: 'changes',
     values: ['', 'nodes=5; config.noop=false'],
   })
+})
+
+test('After a reload, a comparison with its own deadline is still the one that is shown', async () => {
+  await compareTab(null)
+  const plan = { ...state.plan, experiment: experiment({ deadlineMs: 40 }) }
+  await useComparison().start(plan)
+  await flushPromises()
+  const { callsOf } = await compareTab(
+    { ...state, plan },
+    {},
+    Object.fromEntries(Object.entries(sessionStorage)),
+  )
+  expect(callsOf('campaigns.start')).toEqual([])
+})
+
+test('A comparison that is repeated after the injected bug was changed has the new bug', async () => {
+  const grid = [{ path: 'mutant', values: ['earlier-bug', null] }]
+  const { callsOf } = await compareTab(
+    { ...state, plan: { ...state.plan, grid } },
+    { mutant: 'keeps-log-in-memory' },
+  )
+  expect(callsOf('campaigns.start')).toMatchObject([[{ grid: [{ values: ['keeps-log-in-memory', null] }] }]])
+})
+
+test('A reply that arrives after the last frame of its campaign does not replace it', async () => {
+  const app = installApp(fakeApp({ 'campaigns.get': async () => state }))
+  const loaded = useCampaigns().load()
+  app.emit('campaign', { ...state, isRunning: false })
+  await loaded
+  expect(useCampaigns().state!.isRunning).toBe(false)
+})
+
+test('A search for remedies goes on until the experiment changes', async () => {
+  const app = installApp(
+    fakeApp({
+      'campaigns.remedies': () => new Promise(() => undefined),
+      'campaigns.cancelRemedies': async () => undefined,
+    }),
+  )
+  const searched = useDraft().experiment
+  void useRemedies().find(searched, 'data')
+  await flushPromises()
+  expect(useRemedies().searchFor(searched, 'data')).toMatchObject({ result: null })
+  useDraft().set({ seed: 99 })
+  await flushPromises()
+  expect(app.calls.map(({ channel }) => channel)).toContain('campaigns.cancelRemedies')
 })

@@ -63,6 +63,7 @@ const seedResult = record({
       guarantee: v.nullable(choice(['none', 'beyond', 'no-data', 'guaranteed'])),
       schedule: v.nullable(text(100)),
       inertFaults: count,
+      doubt: v.exactOptional(catalogueTextGuard),
     }),
   ),
   sites: v.exactOptional(list(site, sitesMax)),

@@ -1,5 +1,6 @@
 /** A run as a comparison sees it: a few figures for data, service and cost. */
 import type { CampaignMeasure } from '../measure/metric-keys.ts'
+import type { CatalogueText } from '../text/catalogue-text.ts'
 
 /** Lost writes, lost keys, stale reads, or another violation of safety. The worst comes first. */
 export const damageKinds = ['writes', 'keys', 'reads', 'checks'] as const
@@ -24,6 +25,8 @@ export interface RunFacts {
   readonly schedule: string | null
   /** The number of faults that affected no message or node. */
   readonly inertFaults: number
+  /** Why the safety of the data was not decided. */
+  readonly doubt?: CatalogueText
 }
 
 /** `availability` stands in for the share on time, which releases up to 0.3.0 did not store. */

@@ -1,4 +1,5 @@
 /** Compares rows of runs with the same seeds. The result is plain data, from which screens, reports and the terminal word it. */
+import { withChangesExpanded } from '../experiment/setting-value.ts'
 import type { CatalogueText } from '../text/catalogue-text.ts'
 import {
   comparedMetrics,
@@ -40,6 +41,8 @@ export interface ComparisonRow extends Omit<RowInput, 'runs'> {
   readonly damaged: number
   /** The runs in which the safety of the data was not decided. */
   readonly undecided: number
+  /** The first of them that has a reason. */
+  readonly doubt: { readonly seed: number; readonly reason: CatalogueText } | null
   /** The row's worst kind of damage, and its range over the runs that have it. */
   readonly damage: {
     readonly kind: DamageKind
@@ -154,12 +157,13 @@ function shownMeasures(differences: readonly Difference[], isOld: boolean): Comp
 
 function dataOf(
   runs: readonly ComparedRun[],
-): Pick<ComparisonRow, 'runs' | 'guarantee' | 'damaged' | 'undecided' | 'damage'> {
+): Pick<ComparisonRow, 'runs' | 'guarantee' | 'damaged' | 'undecided' | 'doubt' | 'damage'> {
   const kind = worstDamage(runs)
   const amounts = runs
     .filter(({ data }) => data === kind)
     .map(({ amount }) => amount)
     .sort((a, b) => a - b)
+  const doubted = runs.find(({ doubt }) => doubt !== undefined)
   const declared = guarantees.find((weakest) => runs.some(({ guarantee }) => guarantee === weakest)) ?? null
   return {
     runs: runs.length,
@@ -167,6 +171,7 @@ function dataOf(
     guarantee: kind !== null && declared === 'guaranteed' ? 'none' : declared,
     damaged: runs.filter(isDamaged).length,
     undecided: runs.filter(({ data }) => data === 'unknown').length,
+    doubt: doubted === undefined ? null : { seed: doubted.seed, reason: doubted.doubt! },
     damage: kind && { kind, runs: amounts.length, min: amounts[0]!, max: amounts.at(-1)! },
   }
 }
@@ -210,7 +215,7 @@ function faultMismatches(rows: readonly RowInput[]): {
 } {
   const peers = new Map<string, { readonly row: number; readonly run: ComparedRun }[]>()
   for (const [row, { settings, runs }] of rows.entries()) {
-    const faults = JSON.stringify(settings.filter(({ path }) => isFaultSetting(path)))
+    const faults = JSON.stringify(withChangesExpanded(settings).filter(({ path }) => isFaultSetting(path)))
     for (const run of runs.filter(({ schedule }) => schedule !== null)) {
       const key = `${run.seed} ${faults}`
       if (!peers.has(key)) peers.set(key, [])

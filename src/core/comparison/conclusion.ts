@@ -1,6 +1,8 @@
 /** Words the conclusion of a comparison. It claims only the differences that `compareRows` found. */
 import type { Experiment } from '../experiment/experiment.ts'
+import { withChangesExpanded } from '../experiment/setting-value.ts'
 import { nameList } from '../narrative/name-list.ts'
+import { findProtocolInfo } from '../protocol/protocol-info-of.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { formatKey, formatText } from '../text/format.ts'
 import type { Language } from '../text/language.ts'
@@ -50,6 +52,7 @@ interface Subject {
 
 class Wording {
   readonly #comparison: Comparison
+  readonly #experiment: Experiment
   readonly #language: Language
   readonly #labels: readonly RowLabel[]
   /** The indexes of the rows that have runs. */
@@ -57,6 +60,7 @@ class Wording {
 
   constructor(comparison: Comparison, experiment: Experiment, language: Language) {
     this.#comparison = comparison
+    this.#experiment = experiment
     this.#language = language
     this.#labels = comparison.rows.map(({ settings }) => rowLabel(experiment, settings, language))
     this.#active = [...comparison.rows.keys()].filter((row) => comparison.rows[row]!.runs > 0)
@@ -97,7 +101,6 @@ class Wording {
       selected.length === 0 ? [] : [this.#say(key, { ...this.#subject(selected) })]
     const beyond = this.#where(({ guarantee }) => guarantee === 'beyond')
     const rejecting = this.#where(({ rejectsOperations }) => rejectsOperations)
-    const undecided = this.#where((row) => row.undecided > 0)
     const invalid = [...rows.keys()].filter((row) => rows[row]!.problem !== null)
     return [
       ...(unequalSchedules === 0 ? [] : [this.#say('unequalFaults', { count: unequalSchedules, of: seeds })]),
@@ -108,17 +111,40 @@ class Wording {
       ...(rejecting.length < this.#active.length ? about('rejects', rejecting) : []),
       ...(beyond.length < this.#active.length ? about('beyond', beyond) : []),
       ...(beyond.length > 0 && beyond.length === this.#active.length ? [this.#say('beyond.all')] : []),
-      ...(undecided.length === 0 || this.#active.length === 1
-        ? []
-        : [
-            this.#say('undecided', {
-              ...this.#subject(undecided),
-              count: this.#total(undecided, 'undecided'),
-              of: this.#total(undecided, 'runs'),
-            }),
-          ]),
+      ...this.#ownSettings(),
+      ...this.#undecided(),
       ...about('invalid', invalid),
     ]
+  }
+
+  /** A protocol's settings do not carry over to another. */
+  #ownSettings(): string[] {
+    const { protocol, config } = this.#experiment
+    const info = findProtocolInfo(this.#experiment)
+    const systems = this.#active.map(
+      (row) =>
+        withChangesExpanded(this.#comparison.rows[row]!.settings).find(({ path }) => path === 'protocol')
+          ?.value ?? protocol,
+    )
+    const isMixed = systems.includes(protocol) && systems.some((system) => system !== protocol)
+    const isChanged = info?.configFields.some(
+      (field) => (config[field.name] ?? field.default) !== field.default,
+    )
+    return isMixed && isChanged === true ? [this.#say('ownSettings', { system: textFor(info!.title) })] : []
+  }
+
+  #undecided(): string[] {
+    const { rows } = this.#comparison
+    const selected = this.#where((row) => row.undecided > 0)
+    if (selected.length === 0) return []
+    const [count, of] = [this.#total(selected, 'undecided'), this.#total(selected, 'runs')]
+    const [doubt] = selected.flatMap((row) => rows[row]!.doubt ?? [])
+    const reason = doubt === undefined ? [] : [this.#say('doubt', doubt)]
+    if (this.#active.length > 1)
+      return [this.#say('undecided', { ...this.#subject(selected), count, of }), ...reason]
+    // Without damage, the headline has the count.
+    if (rows[selected[0]!]!.damage === null) return reason
+    return [this.#say('single.undecided', { undecided: count, runs: of }), ...reason]
   }
 
   /** Whether the headline begins by saying that every row damages data. */
@@ -170,9 +196,12 @@ class Wording {
       return this.#emphasized('only', { ...subject, what: this.#damage(worse, subject.form, false) }, tone)
     const values = {
       ...subject,
-      what: this.#drawback(measure, worse, subject.form),
+      what:
+        measure === 'damaged'
+          ? this.#damagedShare(difference, subject.form)
+          : this.#drawback(measure, worse, subject.form),
       before: this.#figure(measure, better, false),
-      others: this.#subject(better).rows,
+      others: this.#subject(better, { isSettingNamed: !isRest }).rows,
     }
     // The previous sentence has named the rows that are better here.
     const isImplied = previous !== undefined && String(previous.worse) === String(better)
@@ -225,13 +254,23 @@ class Wording {
     return this.#format(`damage.${new Set(kinds).size === 1 ? kinds[0]! : 'mixed'}`, { form })
   }
 
+  /** "loses writes in 90 % of runs". The better rows' share follows it, so the words must fit their damage too. */
+  #damagedShare({ worse, better }: Difference, form: Subject['form']): string {
+    const compared = [...worse, ...better]
+    const damaged = compared.filter((row) => this.#comparison.rows[row]!.damaged > 0)
+    return this.#format('does.damaged', {
+      what: this.#damage(damaged, form),
+      value: this.#figure('damaged', worse, false),
+      runs: this.#total(compared, 'undecided') > 0 ? 'decided' : 'all',
+    })
+  }
+
   /** "takes about 43 ms per request" */
   #drawback(measure: ComparedMeasure, selected: readonly number[], form: Subject['form']): string {
-    const value = this.#figure(measure, selected, measure !== 'damaged' && !measureRules[measure].isShare)
-    if (measure === 'damaged')
-      return this.#format('does.damaged', { what: this.#damage(selected, form), value })
+    const value = this.#figure(measure, selected, !measureRules[measure].isShare)
+    const count = Math.max(...selected.map((row) => this.#comparison.rows[row]!.typical[measure]!))
     const key = measure === 'amount' ? `does.${this.#comparison.damage!}` : `does.${measure}`
-    return this.#format(key, { form, value })
+    return this.#format(key, { form, value, count })
   }
 
   /** One value for rows that have about the same, or else their range. */
@@ -245,11 +284,13 @@ class Wording {
     return isApproximate ? this.#format('about', { value }) : formatText(value, this.#language)
   }
 
-  #subject(selected: readonly number[]): Subject {
+  #subject(selected: readonly number[], { isSettingNamed = false } = {}): Subject {
     const { rows } = this.#comparison
     const isNamed = selected.length === 1 || hasListableRows(rows)
+    const phraseOf = ({ phrase, laterPhrase = phrase }: RowLabel, i: number): string =>
+      i > 0 || isSettingNamed ? laterPhrase : phrase
     const names = isNamed
-      ? nameList(selected.map((row) => this.#labels[row]!.phrase))
+      ? nameList(selected.map((row, i) => phraseOf(this.#labels[row]!, i)))
       : textFor('comparison.someRows', { count: selected.length, of: rows.length })
     const isSubject = this.#labels.every((label) => label.isSubject)
     return {

@@ -7,6 +7,7 @@ import type { Experiment } from '../experiment/experiment.ts'
 import { violatedConfigRule } from '../experiment/validation/config-problem.ts'
 import { isDamaging } from '../fault/kinds/index.ts'
 import { nodeIdsOf } from '../model/identity.ts'
+import { injectedBugOf } from '../model/intervention.ts'
 import { completeConfig, type ProtocolInfo } from '../protocol/contract.ts'
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import type { Guarantee } from './compared-run.ts'
@@ -17,8 +18,11 @@ export function guaranteeOf(experiment: Experiment): Guarantee {
   if (checks.length === 0) return 'no-data'
   const declared = declaredChecks(experiment)
   const isUnproven = info.code !== undefined || info.external !== undefined
-  const isBroken = experiment.mutant !== null || violatedConfigRule(experiment, info) !== null
-  if (isUnproven || isBroken || !checks.every((check) => declared.includes(check))) return 'none'
+  const isBroken = injectedBugOf(experiment) !== null || violatedConfigRule(experiment, info) !== null
+  // A protocol declares its guarantees for settings that stay the same.
+  const isReconfigured = experiment.deeds?.some((one) => one.kind === 'configure' && one.config !== undefined)
+  if (isUnproven || isBroken || isReconfigured || !checks.every((check) => declared.includes(check)))
+    return 'none'
   if (isBeyondModel(experiment)) return 'beyond'
   // No check is violated if all replicas of a key rot and say so, but the key is lost.
   const planned = { ...experiment, faults: allFaults(experiment, info) }

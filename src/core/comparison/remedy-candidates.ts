@@ -4,6 +4,7 @@ import { isDamaging } from '../fault/kinds/index.ts'
 import { allFaults } from '../experiment/all-faults.ts'
 import type { Experiment } from '../experiment/experiment.ts'
 import { nodeIdsOf } from '../model/identity.ts'
+import { injectedBugOf } from '../model/intervention.ts'
 import type { ConfigField, ConfigValue } from '../protocol/contract.ts'
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import { protocolInfos } from '../protocol/protocol-infos.ts'
@@ -98,7 +99,7 @@ function dataSupport(before: Experiment, after: Experiment, { violated }: Trial)
 }
 
 function bugSupport(before: Experiment, after: Experiment): Support {
-  return before.mutant !== null && after.mutant === null ? supports.cause : supports.none
+  return injectedBugOf(before) !== null && injectedBugOf(after) === null ? supports.cause : supports.none
 }
 
 /** No timer and no client policy makes data safe: a longer lease only outlasts these pauses. */
@@ -146,8 +147,11 @@ function serviceChanges(experiment: Experiment, { lostQuorum }: Trial): Change[]
   ]
 }
 
-function bugRemoval({ mutant }: Experiment): Change[] {
-  return mutant === null ? [] : [['mutant=null', supports.none]]
+function bugRemoval({ mutant, deeds: interventions = [] }: Experiment): Change[] {
+  const later = interventions.flatMap((one, i) =>
+    one.kind === 'configure' && typeof one.mutant === 'string' ? `deeds[${i}].mutant` : [],
+  )
+  return [...(mutant === null ? [] : ['mutant']), ...later].map((path) => [`${path}=null`, supports.none])
 }
 
 function moreNodes({ nodes }: Experiment): string[] {

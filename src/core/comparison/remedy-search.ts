@@ -56,7 +56,12 @@ export async function searchRemedies(setup: SearchSetup): Promise<RemedySearch> 
     deadlineMs: experiment.deadlineMs,
   }
   if (subject === null)
-    return { ...empty, state: own.data === 'safe' ? 'nothing' : 'undecided', seedsTried: 1, seedsAffected: 0 }
+    return {
+      ...empty,
+      state: own.data === 'safe' && own.isServed ? 'nothing' : 'undecided',
+      seedsTried: 1,
+      seedsAffected: 0,
+    }
   const { controls, ...tried } = await findControls(setup, subject, own)
   const searched = { ...empty, ...tried, seedsAffected: controls.length }
   if (controls.length === 0) return { ...searched, state: 'unreproduced' }

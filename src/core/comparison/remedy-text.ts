@@ -1,6 +1,6 @@
 /** Words the result of a search for remedies. */
 import type { Experiment } from '../experiment/experiment.ts'
-import { changesPath } from '../experiment/setting-value.ts'
+import { changesOf, changesPath } from '../experiment/setting-value.ts'
 import { checkName } from '../i18n/verdict-text.ts'
 import { nameList } from '../narrative/name-list.ts'
 import { findProtocolInfo } from '../protocol/protocol-info-of.ts'
@@ -10,7 +10,7 @@ import type { Language } from '../text/language.ts'
 import { joinSentences } from './conclusion.ts'
 import { roundedValue } from './measure-text.ts'
 import type { MetricChange, Remedy, RemedySearch } from './remedy.ts'
-import { rowLabel } from './setting-label.ts'
+import { isBugPath, rowLabel } from './setting-label.ts'
 
 export interface RemedyWording {
   /** The change, without a full stop. */
@@ -56,8 +56,8 @@ export function remedyWording(
   } = remedy
   const say = (key: string, values: CatalogueText['values'] = {}): string =>
     formatText(textFor(`remedy.${key}`, values), language)
-  const changeText = (kind: 'price' | 'gain', { metric, before, after }: MetricChange): string =>
-    say(`${kind}.${metric}`, { before: roundedValue(metric, before), after: roundedValue(metric, after) })
+  const changeText = (kind: 'price' | 'gain', change: MetricChange): string =>
+    say(`${kind}.${change.metric}`, distinctValues(change, language))
   const gains = [availability, ...(outage === null ? [] : [outage])].map((change) =>
     changeText('gain', change),
   )
@@ -73,7 +73,7 @@ export function remedyWording(
   return {
     change: joined(
       set.map((value) =>
-        value === 'mutant=null'
+        isBugPath(changesOf(value)[0]!.path)
           ? say('removeBug')
           : rowLabel(experiment, [{ path: changesPath, value }], language).change,
       ),
@@ -95,4 +95,20 @@ export function remedyWording(
 
 export function remedyText({ change, effect, price }: RemedyWording, language: Language): string {
   return joinSentences([change + formatKey('text.fullStop', language), effect, price], language)
+}
+
+/** Two availabilities that round alike get more digits. */
+function distinctValues(
+  { metric, before, after }: MetricChange,
+  language: Language,
+): CatalogueText['values'] {
+  const rounded = { before: roundedValue(metric, before), after: roundedValue(metric, after) }
+  if (
+    metric !== 'availability' ||
+    formatText(rounded.before, language) !== formatText(rounded.after, language)
+  )
+    return rounded
+  const precise = (share: number): CatalogueText =>
+    textFor('report.percent', { value: (100 * share).toFixed(3) })
+  return { before: precise(before), after: precise(after) }
 }

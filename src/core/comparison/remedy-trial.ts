@@ -32,12 +32,14 @@ export function remedyTrial(
   })
   if (events > (eventsMax ?? Infinity)) return null
   const data = dataAnswer({ experiment, measures, verdicts, narratedEvents: [] })
+  const service = serviceAnswer({ experiment, measures })
   const { impact, disruptions } = measures
   return {
     ...runFacts(experiment, measures, data),
     seed: experiment.seed,
     measures: campaignValues(measures),
-    subject: remedySubject({ data, service: serviceAnswer({ experiment, measures }) }),
+    subject: remedySubject({ data, service }),
+    isServed: service.state === 'served',
     violated: verdicts.filter(({ answer }) => answer === 'illegal').map(({ check }) => check),
     lostQuorum: disruptions.some(({ cause }) => cause === 'no-quorum'),
     endsInOutage: impact?.kind === 'outage' && impact.isOpen,

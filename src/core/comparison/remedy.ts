@@ -10,6 +10,8 @@ export interface Trial extends ComparedRun {
   readonly subject: RemedySubject | null
   /** The ids of the violated checks. */
   readonly violated: readonly string[]
+  /** Whether the run shows that clients were served, which is more than finding no disruption. */
+  readonly isServed: boolean
   readonly lostQuorum: boolean
   readonly endsInOutage: boolean
   readonly events: number
@@ -34,7 +36,7 @@ export interface Remedy {
   readonly availability: MetricChange
   /** Present if the longest outage gets clearly shorter. */
   readonly outage: MetricChange | null
-  /** The metrics that get clearly worse in every seed: the share of requests or of time, the longest outage, and one metric of cost. */
+  /** The metrics that get clearly and consistently worse: the share of requests or of time, the longest outage, and one metric of cost. */
   readonly price: readonly MetricChange[]
   readonly addedNodes: number
   readonly addsMirrors: boolean
@@ -67,6 +69,8 @@ export interface RemedySearch {
 
 /** A change must work on this many seeds that show the problem, unless the protocol's declarations vouch for it. */
 export const confirmationsNeeded = 5
+/** A price must show in this share of those seeds. */
+const consistentShareMin = 4 / 5
 
 /** Damaged data outweighs any disruption. Null if nothing is known to have gone wrong. */
 export function remedySubject({ data, service }: Pick<Result, 'data' | 'service'>): RemedySubject | null {
@@ -116,11 +120,12 @@ export function priceOf(before: readonly Trial[], after: readonly Trial[]): Metr
   const costs = (metrics: readonly ComparedMetric[]): MetricChange[] =>
     metrics.flatMap((metric) => {
       const change = metricChange(metric, before, after)
-      const isAlwaysWorse = after.every(({ measures }, i) => {
+      const worse = after.filter(({ measures }, i) => {
         const [now, earlier] = [measures[metric], before[i]!.measures[metric]]
         return now !== null && earlier !== null && badness(metric, now) > badness(metric, earlier)
       })
-      return isAlwaysWorse && excess(metric, change.after, change.before) > 0 ? change : []
+      const isConsistent = worse.length >= consistentShareMin * after.length
+      return isConsistent && excess(metric, change.after, change.before) > 0 ? change : []
     })
   // Blocked clients send few requests, so the share on time can hide most of a loss of availability.
   const fallOf = ({ before, after }: MetricChange): number => before - after
@@ -129,7 +134,7 @@ export function priceOf(before: readonly Trial[], after: readonly Trial[]): Metr
       .sort((a, b) => fallOf(b) - fallOf(a))
       .slice(0, 1),
     ...costs(['longestOutageMs']),
-    ...costs(['latencyP50Ms', 'messagesPerOperation']).slice(0, 1),
+    ...costs(['latencyP50Ms', 'messagesPerOperation', 'latencyP99Ms']).slice(0, 1),
   ]
 }
 

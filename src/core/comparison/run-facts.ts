@@ -18,6 +18,7 @@ export function runFacts(experiment: Experiment, measures: Measures, answer: Dat
     inertFaults: measures.faults.filter(
       ({ inert, kind }) => inert === true && findFaultKind(kind)?.command === undefined,
     ).length,
+    ...(answer.state === 'unknown' && { doubt: answer.detail ?? answer.lead }),
   }
 }
 

@@ -18,8 +18,12 @@ export interface RowLabel {
   readonly name: string
   /** A line below it; may be empty. */
   readonly gloss: string
+  /** The heading where there is no room for the gloss, if `name` alone would not tell the row from others. */
+  readonly fullName?: string
   /** The row in a sentence. */
   readonly phrase: string
+  /** The value alone, for a sentence that has already named the setting. Absent if it cannot stand alone. */
+  readonly laterPhrase?: string
   /** Whether `phrase` names something that can act, as a protocol does. Otherwise it follows "with". */
   readonly isSubject: boolean
   /** The setting and its value, such as `Replication mode: synchronous`. */
@@ -66,7 +70,9 @@ export function rowLabel(
   language: Language,
 ): RowLabel {
   const protocol = settings.find(({ path }) => path === 'protocol')?.value
-  const system = typeof protocol === 'string' ? withProtocol(experiment, protocol) : experiment
+  const switched = typeof protocol === 'string' ? withProtocol(experiment, protocol) : experiment
+  // A row that chooses its own bug names it.
+  const system = settings.some(({ path }) => path === 'mutant') ? { ...switched, mutant: null } : switched
   const labels = settings.map(({ path, value }) =>
     path === changesPath
       ? changesLabel(system, String(value), language)
@@ -80,7 +86,7 @@ export function rowLabel(
 
 function withProtocol(experiment: Experiment, protocol: string): Experiment {
   const { code: _, ...rest } = experiment
-  return protocol === experiment.protocol ? experiment : { ...rest, protocol }
+  return protocol === experiment.protocol ? experiment : { ...rest, protocol, mutant: null }
 }
 
 function joinedLabel(labels: readonly RowLabel[], language: Language): RowLabel {
@@ -110,6 +116,7 @@ function changesLabel(experiment: Experiment, text: string, language: Language):
     return {
       name: formatKey('comparison.changed', language),
       gloss: change,
+      fullName: change,
       phrase,
       isSubject: false,
       change,
@@ -164,24 +171,22 @@ function plainLabel(
   })
   const id = typeof value === 'string' ? value : JSON.stringify(value)
   if (path === 'protocol') {
-    const info = findProtocolInfo(withProtocol(experiment, id))
+    const system = withProtocol(experiment, id)
+    const info = findProtocolInfo(system)
     const name = info === null ? id : say(info.title)
-    return {
-      name,
-      gloss: '',
-      phrase: info?.code === undefined ? name : quoted(name),
-      isSubject: true,
-      change: change(name),
-    }
+    const phrase = info?.code === undefined ? name : quoted(name)
+    if (system.mutant === null) return { name, gloss: '', phrase, isSubject: true, change: change(name) }
+    const withBug = say('comparison.value.withBug', { system: phrase })
+    return { name: withBug, gloss: '', phrase: withBug, isSubject: true, change: change(withBug) }
   }
-  if (path === 'mutant' && value === null) return selfNaming(say('comparison.value.noBug'))
-  if (path === 'mutant') {
+  if (isBugPath(path) && value === null) return selfNaming(say('comparison.value.noBug'))
+  if (isBugPath(path)) {
     const key = `${experiment.protocol}.mutant.${id}.title`
     // A lab that asks for the bug hides its name.
     if (experiment.secret !== undefined) return selfNaming(say('comparison.value.bug'))
     const name = hasMessage(key) ? say(key) : id
     const phrase = say('comparison.value.namedBug', { name })
-    return { ...selfNaming(say('comparison.value.bug'), name), phrase }
+    return { ...selfNaming(say('comparison.value.bug'), name), phrase, fullName: upperInitial(phrase) }
   }
   if (selfNamed.includes(path) && typeof value !== 'object' && typeof value !== 'boolean')
     return selfNaming(say(`comparison.value.${path.replace('workload.', '')}`, { value }))
@@ -202,16 +207,20 @@ function plainLabel(
   const isTitled = titleKeyOf(experiment, path) !== null
   const named = !isTitled ? title : title.split(' ').length > 3 ? quoted(title) : lowerInitial(title)
   const isSwitch = typeof value === 'boolean' || typeof value === 'object'
-  return {
-    name: typeof value === 'string' && choiceKey === null ? shown : upperInitial(shown),
-    gloss: title,
-    phrase: say(isSwitch && !Array.isArray(value) ? 'comparison.switched' : 'comparison.set', {
-      title: named,
-      value: shown,
-    }),
-    isSubject: false,
-    change: change(shown),
-  }
+  const name = typeof value === 'string' && choiceKey === null ? shown : upperInitial(shown)
+  const label = { name, gloss: title, isSubject: false, change: change(shown) }
+  // Some titles of fields are no nouns, such as "Hedge reads after".
+  const phraseKey = `comparison.phrase.${path}`
+  if (hasMessage(phraseKey))
+    return { ...label, phrase: say(phraseKey, { value: shown, state: value === null ? 'off' : 'on' }) }
+  if (isSwitch && !Array.isArray(value))
+    return { ...label, phrase: say('comparison.switched', { title: named, value: shown }) }
+  return { ...label, phrase: say('comparison.set', { title: named, value: shown }), laterPhrase: shown }
+}
+
+/** Whether the setting is the injected bug of the experiment, or of one of its interventions. */
+export function isBugPath(path: string): boolean {
+  return /^(deeds\[\d+\]\.)?mutant$/.test(path)
 }
 
 function plainValue(path: string, value: SettingValue | object, language: Language): string {

@@ -41,7 +41,8 @@ export function offeredSettings(experiment: Experiment, info: ProtocolInfo): Off
   const strategies = strategiesOf(info)
   const groups: Record<OfferedSetting['group'], readonly VariedSetting[]> = {
     strategy: [
-      { path: 'mutant', values: mutant === null ? [] : [mutant, null] },
+      // The values would name the bug that a lab asks for.
+      { path: 'mutant', values: mutant === null || experiment.secret !== undefined ? [] : [mutant, null] },
       // Set up shows every option, so one that is invalid here gets a row that says why.
       ...strategies.map(({ name, options }) => ({
         path: `config.${name}`,

@@ -57,3 +57,12 @@ export function changesOf(text: string): { readonly path: string; readonly value
     }
   })
 }
+
+/** Replaces a setting at `changesPath` by those that it stands for. */
+export function withChangesExpanded(
+  settings: readonly { readonly path: string; readonly value: SettingValue }[],
+): ReturnType<typeof changesOf> {
+  return settings.flatMap((setting) =>
+    setting.path === changesPath ? changesOf(String(setting.value)) : setting,
+  )
+}

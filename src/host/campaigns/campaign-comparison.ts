@@ -2,6 +2,7 @@
 import type { CampaignPlan, Setting } from '../../contract/campaign.ts'
 import type { ComparedRun, RunFacts } from '../../core/comparison/compared-run.ts'
 import { compareRows, type Comparison } from '../../core/comparison/comparison.ts'
+import { withChangesExpanded } from '../../core/experiment/setting-value.ts'
 import { isSafetyCheck } from '../../core/narrative/result/data-answer.ts'
 import { findProtocolInfo } from '../../core/protocol/protocol-info-of.ts'
 import type { CampaignFile, StoredSeedResult } from './campaign-file.ts'
@@ -27,7 +28,8 @@ function comparedRunOf(run: StoredSeedResult): ComparedRun {
 }
 
 function rejectsOperations({ experiment }: CampaignPlan, settings: readonly Setting[]): boolean {
-  const valueOf = (path: string): unknown => settings.find((setting) => setting.path === path)?.value
+  const valueOf = (path: string): unknown =>
+    withChangesExpanded(settings).find((setting) => setting.path === path)?.value
   const protocol = valueOf('protocol')
   const kind = valueOf('workload.kind') ?? experiment.workload.kind
   const hasCas =

@@ -30,6 +30,7 @@ const factColumns = [
   'guarantee',
   'schedule',
   'inertFaults',
+  'doubt',
 ] as const satisfies (keyof RunFacts)[]
 
 /** The reasons why cells cannot be run, by the number of the cell. */
@@ -190,7 +191,7 @@ export class CampaignFile {
     const values: SqlValue[] = [
       Number(neverRecovered),
       ...campaignMeasures.map((name) => measures[name]),
-      ...factColumns.map((name) => facts?.[name] ?? null),
+      ...factColumns.map((name) => factValue(facts?.[name])),
     ]
     const placeholders = Array.from({ length: 5 + values.length }, () => '?').join(', ')
     const violationsJson = violations.length === 0 ? null : JSON.stringify(violations)
@@ -278,9 +279,15 @@ export class CampaignFile {
   }
 }
 
+function factValue(fact: RunFacts[keyof RunFacts]): SqlValue {
+  return typeof fact === 'object' && fact !== null ? JSON.stringify(fact) : (fact ?? null)
+}
+
 function factsOf(values: readonly (SqlValue | undefined)[]): Pick<SeedResult, 'facts'> {
   if (values[0] === null) return {}
-  return { facts: Object.fromEntries(factColumns.map((name, i) => [name, values[i]])) as unknown as RunFacts }
+  const { doubt, ...plain } = Object.fromEntries(factColumns.map((name, i) => [name, values[i]]))
+  const facts = { ...plain, ...(typeof doubt === 'string' && { doubt: JSON.parse(doubt) as unknown }) }
+  return { facts: facts as RunFacts }
 }
 
 function problemsOf(database: Database): CellProblems {

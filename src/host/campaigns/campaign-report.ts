@@ -57,7 +57,9 @@ export function renderCampaignReport(
     experiment.name,
     readPresets(() => undefined),
   )
-  const headings = names.map(({ name, gloss }) => (varied.length > 1 ? `${name}, ${gloss}` : name))
+  const headings = names.map(({ name, gloss, fullName = name }) =>
+    varied.length > 1 ? `${name}, ${gloss}` : fullName,
+  )
   return renderComparisonReport(
     {
       title: preset?.title[language] ?? experiment.name,

@@ -50,12 +50,15 @@ function streamSocket(token: string): { listen(name: StreamName, listener: Liste
     for (const listener of listeners.get(name) ?? []) listener(frame as never)
   }
 
-  /** A reconnected socket has missed frames, so the run's current state is fetched instead. */
+  /** A reconnected socket has missed frames, so the current states of the run and the campaign are fetched instead. */
   async function onOpen(): Promise<void> {
     waitMs = reconnectMs.from
     if (!wasOpen) return void (wasOpen = true)
     const frame = (await post(token, 'session.get', [])) as AppStreams['session'] | null
     if (frame !== null) notify('session', frame)
+    if (!listeners.has('campaign')) return
+    const campaign = (await post(token, 'campaigns.get', [])) as AppStreams['campaign'] | null
+    if (campaign !== null) notify('campaign', campaign)
   }
 
   function open(): void {

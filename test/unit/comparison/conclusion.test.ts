@@ -7,8 +7,8 @@ import { validExperiment } from '../../../src/host/experiments/experiment-text.t
 import { mode, replicationModes, rowOf } from './compared-rows.ts'
 
 const experiment = validExperiment({ name: 'Modes', protocol: 'primary-backup' })
-const textOf = (rows: readonly RowInput[], language = 'en') =>
-  conclusionText(conclusionOf(compareRows(rows), experiment, language), language)
+const textOf = (rows: readonly RowInput[], language = 'en', change = {}) =>
+  conclusionText(conclusionOf(compareRows(rows), { ...experiment, ...change }, language), language)
 const system = (value: string) => [{ path: 'protocol', value }]
 const nodes = (value: number) => [{ path: 'nodes', value }]
 const lossIn = (count: number) => (seed: number) =>
@@ -117,7 +117,7 @@ test('"only" needs every other row to be safe in every run', () => {
   )
   const undecided = rowOf(nodes(5), (seed) => (seed === 1 ? { data: 'unknown' } : {}))
   expect(textOf([rowOf(nodes(3), lossIn(20)), undecided])).toMatch(
-    /^With 3 nodes, writes are lost in 100 % of runs.* With 5 nodes, the safety of the data was not decided in 1 of 20 runs\.$/,
+    /^With 3 nodes, writes are lost in 100 % of decided runs.* With 5 nodes, the safety of the data was not decided in 1 of 20 runs\.$/,
   )
 })
 
@@ -159,4 +159,58 @@ test('above 40 seeds, runs of about one value share a dot, and none is left out'
   const { dots } = compareRows(replicationModes(50)).rows[0]!
   expect(dots.data.map(({ count }) => count)).toEqual(Array.from({ length: 10 }, () => 5))
   expect(dots.cost).toMatchObject([{ value: 1.3, count: 50 }])
+})
+
+test('a system is not blamed for its injected bug, nor credited with settings that the others lack', () => {
+  const rows = [rowOf(system('raft'), lossIn(20)), rowOf(system('multi-paxos'))]
+  const raft = { protocol: 'raft', config: {} }
+  expect(textOf(rows, 'en', { ...raft, mutant: 'keeps-log-in-memory' })).toMatch(
+    /^Only Raft with the injected bug loses writes\./,
+  )
+  const warning = 'Only Raft has this experiment’s settings; the other systems have their defaults.'
+  expect(textOf(rows, 'en', { ...raft, config: { preVote: false } })).toContain(warning)
+  expect(textOf(rows, 'en', { ...raft, config: { preVote: true } })).not.toContain(warning)
+})
+
+test('shares of runs with different kinds of damage are not given one kind', () => {
+  const stale = rowOf(nodes(5), (seed) => (seed <= 6 ? { data: 'reads', amount: 1 } : {}))
+  expect(textOf([rowOf(nodes(3), lossIn(20)), stale])).toMatch(
+    /^With 3 nodes, data is damaged in 100 % of runs, against 30 % with 5 nodes\./,
+  )
+})
+
+test('undecided runs are mentioned beside damage, with the reason of the first', () => {
+  const doubt = textFor('data.unread.detail')
+  const row = rowOf([], (seed) => (seed <= 4 ? lossIn(4)(seed) : seed > 17 ? { data: 'unknown', doubt } : {}))
+  expect(textOf([row])).toMatch(/not decided in 3 of 20 runs\. Seed 18: The final reads failed\.$/)
+})
+
+test('one lost write is singular', () => {
+  const losing = (count: number, amount: number) => rowOf(nodes(count), () => ({ data: 'writes', amount }))
+  const rarely = rowOf(nodes(5), (seed) => (seed <= 8 ? { data: 'writes', amount: 1 } : {}))
+  const comparison = compareRows([losing(3, 1), rarely])
+  const differences = [{ measure: 'amount', worse: [0], better: [1] }] as const
+  expect(conclusionOf({ ...comparison, differences }, experiment, 'en').headline[0]!.text).toBe(
+    'With 3 nodes, about 1 write is lost per run, against 0 with 5 nodes.',
+  )
+})
+
+test.each([
+  [
+    'workload.policy.hedgeAfterMs',
+    [null, 30],
+    /^With no hedged reads, .* against 2\.0 ms with reads hedged after 30 ms\./,
+  ],
+  ['workload.targeting', ['home', 'any'], /^With clients that contact their home node, /],
+  ['workload.keys', [1, 2, 3], /^With workload\.keys = 1, .* against 2\.0 ms with 2 and 3\./],
+])('the values of %s read as a sentence', (path, values, sentence) => {
+  const rows = values.map((value, i) => rowOf([{ path, value }], () => (i === 0 ? { latencyP50Ms: 9 } : {})))
+  expect(textOf(rows)).toMatch(sentence)
+})
+
+test('a fault setting counts wherever it stands among several changes', () => {
+  const rows = ['', 'nodes=5; loss=5'].map((value) =>
+    rowOf([{ path: 'changes', value }], () => ({ schedule: value })),
+  )
+  expect(compareRows(rows).unequalSchedules).toBe(0)
 })

@@ -7,7 +7,7 @@ import { conclusionOf } from '../../../core/comparison/conclusion.ts'
 import type { SampleRun } from '../../../core/comparison/sample-run.ts'
 import { rowLabel } from '../../../core/comparison/setting-label.ts'
 import { reportedVerdicts } from '../../../core/experiment/budget/liveness.ts'
-import { changesPath } from '../../../core/experiment/setting-value.ts'
+import { withChangesExpanded } from '../../../core/experiment/setting-value.ts'
 import { drawnRowsMax } from '../../../core/report/comparison/row-views.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { currentLanguage, t } from '../../kit/text.ts'
@@ -66,18 +66,19 @@ const summary = computed(() => {
       left: Math.ceil((of - done) / perSecond),
     })
   if (done < of) return t(isRunning ? 'campaign.progress' : 'campaign.stopped', { done, of })
-  const paths = ran.grid.flatMap(({ path, values }) =>
-    values.length < 2 ? [] : path === changesPath ? values.map(String) : path,
+  const varied = ran.grid.flatMap(({ path, values }) =>
+    values.length < 2 ? [] : withChangesExpanded(values.map((value) => ({ path, value }))),
   )
+  const addsRandomFaults = ran.swarm || ran.generator !== undefined
   const isAlike =
     compared.rows.length > 1 &&
     compared.unequalSchedules === 0 &&
     !compared.rows.some(({ missesFault, rejectsOperations }) => missesFault || rejectsOperations) &&
-    !paths.some((path) => isFaultSetting(path) || path.startsWith('workload')) &&
+    !varied.some(({ path }) => isFaultSetting(path) || path.startsWith('workload')) &&
     // Earlier releases did not store which random faults a run had.
-    (!state.value.result.otherBuild ||
-      (!ran.swarm && ran.generator === undefined && ran.experiment.storm === null))
-  return t(isAlike ? 'comparison.runs.alike' : 'comparison.report.runs', { count: done })
+    (!state.value.result.otherBuild || (!addsRandomFaults && ran.experiment.storm === null))
+  const runs = t(isAlike ? 'comparison.runs.alike' : 'comparison.report.runs', { count: done })
+  return addsRandomFaults ? t('comparison.runs.random', { runs }) : runs
 })
 const notes = computed(() => {
   const { otherBuild = false, earlierDefinition = [] } = state.value?.result ?? {}

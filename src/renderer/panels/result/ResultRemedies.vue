@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** "What would have prevented this?", below a result in which something went wrong, and its answers. */
-import { computed, onBeforeUnmount, watch } from 'vue'
+import { computed } from 'vue'
 import { remedySubject } from '../../../core/comparison/remedy.ts'
 import { remedyWording, searchText } from '../../../core/comparison/remedy-text.ts'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
@@ -34,9 +34,6 @@ const status = computed(() => {
   if (found.value !== null) return searchText(found.value, currentLanguage.value)
   return search.value === null ? '' : t('remedy.searching')
 })
-
-watch(search, (now) => now === null && remedies.cancel())
-onBeforeUnmount(remedies.cancel)
 
 function ask(): void {
   if (search.value === null) void remedies.find(experiment, subject.value!)

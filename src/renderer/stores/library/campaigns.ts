@@ -8,12 +8,16 @@ import { sendParts } from './send-file.ts'
 export const useCampaigns = defineStore('campaigns', () => {
   const state = shallowRef<CampaignState | null>(null)
   let stopListening: (() => void) | null = null
+  let lastFrame: CampaignState | null = null
   onScopeDispose(() => stopListening?.())
 
   /** From then on, the state follows the host's. */
   async function load(): Promise<void> {
-    stopListening ??= apiClient().listen('campaign', (update) => (state.value = update))
-    state.value = await apiClient().request('campaigns.get')
+    stopListening ??= apiClient().listen('campaign', (update) => (state.value = lastFrame = update))
+    const frameBefore = lastFrame
+    const reply = await apiClient().request('campaigns.get')
+    // A frame that has overtaken the reply may be the campaign's last.
+    if (lastFrame === frameBefore || lastFrame?.id !== reply?.id) state.value = reply
   }
 
   async function openFile(file: File): Promise<void> {

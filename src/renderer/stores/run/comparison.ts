@@ -3,10 +3,12 @@ import { defineStore } from 'pinia'
 import { computed, nextTick, ref, shallowRef } from 'vue'
 import type { CampaignPlan } from '../../../contract/campaign.ts'
 import { canonicalJson } from '../../../core/base/canonical-json.ts'
+import { hashOf } from '../../../core/base/hash.ts'
 import type { Json } from '../../../core/base/json.ts'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
 import type { ReportedComparison } from '../../../core/report/comparison/comparison-report.ts'
 import { apiClient } from '../../api/api-client.ts'
+import { useStoredForm } from '../../kit/use-stored-form.ts'
 import { useDraft } from '../experiment/draft.ts'
 import { useCampaigns } from '../library/campaigns.ts'
 import { useEditor } from './editor.ts'
@@ -39,7 +41,7 @@ export function planOf(
 
 /** Equal for experiments that are simulated alike. */
 export function experimentKey(experiment: Experiment): string {
-  return canonicalJson(JSON.parse(JSON.stringify({ ...named(experiment), driver: null })) as Json)
+  return hashOf(canonicalJson(JSON.parse(JSON.stringify({ ...named(experiment), driver: null })) as Json))
 }
 
 export const useComparison = defineStore('comparison', () => {
@@ -51,9 +53,9 @@ export const useComparison = defineStore('comparison', () => {
   const key = computed(() => experimentKey(editor.experiment))
   /**
    * Campaigns with the experiments that they stay shown for, besides their own. A run that was opened from a dot has
-   * another seed, for example.
+   * another seed, for example. They outlast a reload, which would otherwise start another campaign.
    */
-  const anchors = shallowRef<ReadonlySet<string>>(new Set())
+  const stored = useStoredForm('comparison', { anchors: [] as string[] })
   const chosenPair = shallowRef<RunPair | null>(null)
   /** The plan that was asked for, until the host has accepted it. `problem` says why it has not. */
   const request = shallowRef<{
@@ -71,7 +73,8 @@ export const useComparison = defineStore('comparison', () => {
   const shown = computed(() => {
     const { state } = campaigns
     if (state === null) return null
-    return anchors.value.has(`${state.id} ${key.value}`) || experimentKey(state.plan.experiment) === key.value
+    return stored.value.anchors.includes(`${state.id} ${key.value}`) ||
+      experimentKey(state.plan.experiment) === key.value
       ? state
       : null
   })
@@ -91,7 +94,7 @@ export const useComparison = defineStore('comparison', () => {
   /** Keeps the current campaign shown for the experiment with this key. */
   function anchor(forKey = key.value): void {
     if (campaigns.state !== null)
-      anchors.value = new Set([...anchors.value, `${campaigns.state.id} ${forKey}`])
+      stored.value = { anchors: [...new Set([...stored.value.anchors, `${campaigns.state.id} ${forKey}`])] }
   }
 
   function start(plan: CampaignPlan): Promise<void> {

@@ -1,11 +1,12 @@
-/** The store for the latest search for remedies, which outlasts a visit to Compare. */
+/** The store for the latest search for remedies, which outlasts a visit to another tab. */
 import { defineStore } from 'pinia'
-import { shallowRef } from 'vue'
+import { shallowRef, watch } from 'vue'
 import type { RemedySearch, RemedySubject } from '../../../core/comparison/remedy.ts'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { useNotices } from '../ui/notices.ts'
-import { experimentKey } from './comparison.ts'
+import { experimentKey, useComparison } from './comparison.ts'
+import { useSession } from './session.ts'
 import { named } from './simulation.ts'
 
 interface Search {
@@ -42,6 +43,11 @@ export const useRemedies = defineStore('remedies', () => {
     latest.value = null
     apiClient().request('campaigns.cancelRemedies').catch(notices.showError)
   }
+
+  // A search goes on behind the other tabs, but it would take the processor from a live cluster.
+  const comparison = useComparison()
+  const session = useSession()
+  watch([() => comparison.key, () => session.isActive], cancel)
 
   return { searchFor, find, cancel }
 })

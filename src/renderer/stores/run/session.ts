@@ -120,7 +120,8 @@ export const useSession = defineStore('session', () => {
   /** Finishes the run in progress, and waits until it is saved, has failed or was replaced. A notice says that it is saved. */
   async function finishAndWait(): Promise<void> {
     const { runId } = state.value!
-    const phase = (): SessionState['phase'] | null => (state.value?.runId === runId ? state.value.phase : null)
+    const phase = (): SessionState['phase'] | null =>
+      state.value?.runId === runId ? state.value.phase : null
     if (phase() === 'starting') await until(phase).not.toBe('starting')
     if (phase() === 'running' || phase() === 'paused') await finish()
     await until(() => !isActive.value || phase() === null).toBe(true)

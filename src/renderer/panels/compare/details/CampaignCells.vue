@@ -18,7 +18,10 @@ const { state } = defineProps<{ state: CampaignState }>()
 const plotsAreOpen = ref(false)
 
 const labelOf = (settings: readonly Setting[]): string =>
-  settings.map((setting) => rowLabel(state.plan.experiment, [setting], currentLanguage.value).name).join(', ')
+  settings
+    .map((setting) => rowLabel(state.plan.experiment, [setting], currentLanguage.value))
+    .map(({ name, fullName = name }) => fullName)
+    .join(', ')
 /** The current definition does not describe a measure that was stored under an earlier definition. */
 const definitionOf = (name: CampaignMeasure): string | undefined =>
   state.result.earlierDefinition.includes(name) ? undefined : t(`metric.about.${campaignMetrics[name]}`)

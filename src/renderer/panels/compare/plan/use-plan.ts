@@ -71,7 +71,12 @@ export function usePlan(): Planning {
     }
     const count = seedCountOf(earlier) > repeatedSeedsMax ? defaultSeedCount : seedCountOf(earlier)
     const { experiment, seeds } = planOf(editor.experiment, [], count)
-    return { ...earlier, experiment, seeds }
+    // The earlier bug may be another than the experiment now has.
+    const grid = earlier.grid.map(({ path, values }) => ({
+      path,
+      values: path === 'mutant' ? [experiment.mutant, null] : values,
+    }))
+    return { ...earlier, experiment, grid, seeds }
   })
   const plan = computed(() => comparison.requested?.plan ?? comparison.shown?.plan ?? proposal.value)
   /** Progress replaces the plan's object, but not its experiment's content. */
