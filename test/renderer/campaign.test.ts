@@ -234,3 +234,9 @@ test('A search for remedies goes on until the experiment changes', async () => {
   await flushPromises()
   expect(app.calls.map(({ channel }) => channel)).toContain('campaigns.cancelRemedies')
 })
+
+test('Vary shows the setting that varies, not an earlier one with a single value', async () => {
+  const grid = [{ path: 'durationSeconds', values: [3] }, ...state.plan.grid]
+  const { page } = await compareTab({ ...state, plan: { ...state.plan, grid } })
+  expect(page.get<HTMLSelectElement>('select').element.value).toBe('loss')
+})

@@ -193,7 +193,7 @@ class Wording {
     const named = this.#subject(worse)
     const subject = isRest ? { ...named, rows: this.#format('others', { count: worse.length }) } : named
     if (previous === undefined && this.#isExclusive)
-      return this.#emphasized('only', { ...subject, what: this.#damage(worse, subject.form, false) }, tone)
+      return this.#emphasized('only', { ...subject, what: this.#damage(worse, subject.form) }, tone)
     const values = {
       ...subject,
       what:

@@ -1,16 +1,27 @@
 /** Derives from a protocol's declarations what an experiment guarantees, without running it. */
 import { clientChecks } from '../check/run/check-names.ts'
 import { allFaults } from '../experiment/all-faults.ts'
-import { leavesIntactReplicas } from '../experiment/budget/fault-budget.ts'
+import { isTampered, leavesIntactReplicas } from '../experiment/budget/fault-budget.ts'
 import { reasonsOutsideModel } from '../experiment/budget/outside-model.ts'
 import type { Experiment } from '../experiment/experiment.ts'
 import { violatedConfigRule } from '../experiment/validation/config-problem.ts'
 import { isDamaging } from '../fault/kinds/index.ts'
+import { untoleratedFaults } from '../fault/untolerated-faults.ts'
 import { nodeIdsOf } from '../model/identity.ts'
-import { injectedBugOf } from '../model/intervention.ts'
-import { completeConfig, type ProtocolInfo } from '../protocol/contract.ts'
+import { injectedBugOf, type Handling } from '../model/intervention.ts'
+import { completeConfig, driftPercentAllowed, type ProtocolInfo } from '../protocol/contract.ts'
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import type { Guarantee } from './compared-run.ts'
+
+/** The fault that has the same effect on a message. */
+const equivalentFaults: { readonly [how in Handling['kind']]: string } = {
+  hold: 'delay',
+  delay: 'delay',
+  deliver: 'reorder',
+  drop: 'loss',
+  double: 'duplicate',
+  edit: 'corrupt',
+}
 
 export function guaranteeOf(experiment: Experiment): Guarantee {
   const info = protocolInfoOf(experiment)
@@ -19,11 +30,9 @@ export function guaranteeOf(experiment: Experiment): Guarantee {
   const declared = declaredChecks(experiment)
   const isUnproven = info.code !== undefined || info.external !== undefined
   const isBroken = injectedBugOf(experiment) !== null || violatedConfigRule(experiment, info) !== null
-  // A protocol declares its guarantees for settings that stay the same.
-  const isReconfigured = experiment.deeds?.some((one) => one.kind === 'configure' && one.config !== undefined)
-  if (isUnproven || isBroken || isReconfigured || !checks.every((check) => declared.includes(check)))
+  if (isUnproven || isBroken || isTampered(experiment) || !checks.every((check) => declared.includes(check)))
     return 'none'
-  if (isBeyondModel(experiment)) return 'beyond'
+  if (isBeyondModel(experiment) || intervenesBeyondModel(experiment, info)) return 'beyond'
   // No check is violated if all replicas of a key rot and say so, but the key is lost.
   const planned = { ...experiment, faults: allFaults(experiment, info) }
   return planned.faults.some(isDamaging) && !leavesIntactReplicas(planned, info) ? 'none' : 'guaranteed'
@@ -53,6 +62,20 @@ export function declaredChecks(experiment: Experiment): string[] {
     ...dataChecks(experiment, info).filter((check) => guaranteed?.includes(check) ?? true),
     ...info.names.invariant.filter((id) => typeof disabled[id] !== 'string'),
   ]
+}
+
+/** A timer that is fired early is a clock that leaps. */
+function intervenesBeyondModel(
+  { deeds: interventions = [], config }: Experiment,
+  info: ProtocolInfo,
+): boolean {
+  const trustsClocks =
+    driftPercentAllowed(info.faultModel, completeConfig(info.configFields, config)) < Infinity
+  return interventions.some((intervention) =>
+    'how' in intervention
+      ? untoleratedFaults(info).includes(equivalentFaults[intervention.how.kind])
+      : intervention.kind === 'fire' && trustsClocks,
+  )
 }
 
 function dataChecks({ workload }: Experiment, info: ProtocolInfo): string[] {

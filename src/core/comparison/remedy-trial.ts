@@ -1,7 +1,6 @@
 /** One simulated run of the search for remedies. */
 import { checkExperiment } from '../experiment/check-experiment.ts'
 import type { Experiment } from '../experiment/experiment.ts'
-import type { Baseline } from '../measure/meter.ts'
 import { campaignValues } from '../measure/metric-keys.ts'
 import { isClient } from '../model/identity.ts'
 import { dataAnswer } from '../narrative/result/data-answer.ts'
@@ -10,15 +9,10 @@ import { remedySubject, type Trial } from './remedy.ts'
 import { runFacts } from './run-facts.ts'
 
 /** Null if the run has more than `eventsMax` events, as when a change sets off a storm of messages. */
-export function remedyTrial(
-  experiment: Experiment,
-  baseline: Baseline,
-  eventsMax: number | null,
-): Trial | null {
+export function remedyTrial(experiment: Experiment, eventsMax: number | null): Trial | null {
   let events = 0
   const messageTypes = new Map<string, Set<string>>()
   const { verdicts, measures } = checkExperiment(experiment, {
-    baseline,
     fingerprinted: false,
     charted: false,
     onEvent(event) {

@@ -39,7 +39,7 @@ export async function findRemedies(
     subject,
     apply: (set) => withValidSettings(experiment, set),
     simulate: (experiments, eventsMax) =>
-      mapOnWorkers(experiments, (call, one) => call('trial', one, baseline, eventsMax), options),
+      mapOnWorkers(experiments, (call, one) => call('trial', one, eventsMax), options),
   })
 }
 

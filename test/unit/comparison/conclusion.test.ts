@@ -214,3 +214,8 @@ test('a fault setting counts wherever it stands among several changes', () => {
   )
   expect(compareRows(rows).unequalSchedules).toBe(0)
 })
+
+test('"only" names a kind of damage only if all the counted runs have it', () => {
+  const mixed = rowOf(nodes(3), (seed) => ({ data: seed <= 8 ? 'reads' : 'checks', amount: 1 }))
+  expect(textOf([mixed, rowOf(nodes(5))])).toMatch(/^Data is damaged only with 3 nodes\. True in 20 of 20/)
+})

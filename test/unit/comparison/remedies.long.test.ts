@@ -3,6 +3,7 @@ import { runSeed } from '../../../src/core/campaign/seed-runner.ts'
 import { remedyText, remedyWording, searchText } from '../../../src/core/comparison/remedy-text.ts'
 import { dataAnswer } from '../../../src/core/narrative/result/data-answer.ts'
 import { withValidSettings } from '../../../src/host/campaigns/remedies.ts'
+import { seedResult } from '../../../src/host/campaigns/seed-result.ts'
 import { withRandomFaults } from '../../../src/host/campaigns/setting.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { breadth, isSoak } from '../../soak.ts'
@@ -50,6 +51,26 @@ test('a lost site that held the majority is remedied by one node per site', asyn
   })
   const { remedies } = await searchInProcess(experiment)
   expect(remedies.map(({ set }) => set)).toContainEqual(['placement=1+1+1'])
+})
+
+test('a price is the median of the runs with that change, each measured with its own start-up', async () => {
+  const experiment = validExperiment({
+    name: 'Slow links',
+    protocol: 'primary-backup',
+    driver: 'simulated',
+    durationSeconds: 4,
+    config: { mode: 'asynchronous' },
+    workload: { kind: 'set', ratePerSecond: 60 },
+    faults: [
+      { kind: 'delay', links: 'all', meanMs: 30, atMs: 0 },
+      { kind: 'partition', shape: 'isolate', target: 'leader', atMs: 1500, untilMs: 3000 },
+    ],
+  })
+  const { remedies, deadlineMs } = await searchInProcess(experiment)
+  const { set, availability } = remedies.find((remedy) => remedy.set[0] === 'config.mode=synchronous')!
+  const changed = withValidSettings({ ...experiment, deadlineMs }, set)!
+  const values = [1, 2, 3, 4, 5].map((seed) => seedResult({ ...changed, seed }).measures.availability!)
+  expect(availability.after).toBe(values.sort((a, b) => a - b)[2])
 })
 
 test('a run in which nothing goes wrong is not searched, and a problem that no seed shows is not remedied', async () => {

@@ -19,6 +19,17 @@ test('nothing is guaranteed if an intervention injects a bug or changes the sett
   expect(guaranteeOf(configured({ config: { read: 'lease' } }))).toBe('none')
 })
 
+test('an intervention voids the guarantee if it forges a message, or acts like a fault beyond the fault model', () => {
+  const intercepted = (how: object, change = {}) =>
+    guaranteeOf(raft({ deeds: [{ kind: 'intercept', atMs: 500, next: {}, how }], ...change }))
+  expect(intercepted({ kind: 'edit', members: { commit: 9999 } })).toBe('none')
+  expect(intercepted({ kind: 'drop' })).toBe('guaranteed')
+  expect(intercepted({ kind: 'drop' }, { protocol: 'three-phase-commit' })).toBe('beyond')
+  const deeds = [{ kind: 'fire', atMs: 500, node: 'n1', timer: 'election' }]
+  expect(guaranteeOf(raft({ deeds }))).toBe('guaranteed')
+  expect(guaranteeOf(raft({ deeds, config: { read: 'lease' } }))).toBe('beyond')
+})
+
 test('removing a bug that an intervention injects is the first change that is tried', () => {
   const experiment = configured({ mutant: 'keeps-log-in-memory' })
   const [first] = remedyCandidates(experiment, 'data', { ...trials()[0]!, violated: [] }, (set) =>

@@ -16,12 +16,11 @@ export const presetNamed = (id: string): Experiment => simulatedPresets.get(id)!
 
 /** The search for remedies without threads, which would take longer to start than it runs. */
 export function searchInProcess(experiment: Experiment, subject?: RemedySubject) {
-  const baseline = baselineOf(experiment)
+  const timed = { ...experiment, deadlineMs: baselineOf(experiment).deadlineMs }
   return searchRemedies({
-    experiment: { ...experiment, deadlineMs: baseline.deadlineMs },
+    experiment: timed,
     subject,
-    apply: (set) => withValidSettings(experiment, set),
-    simulate: async (experiments, eventsMax) =>
-      experiments.map((one) => remedyTrial(one, baseline, eventsMax)),
+    apply: (set) => withValidSettings(timed, set),
+    simulate: async (experiments, eventsMax) => experiments.map((one) => remedyTrial(one, eventsMax)),
   })
 }

@@ -97,13 +97,17 @@ export function lingerMs(
   return (catchUpMs ?? 0) + (supervisor?.backOffMaxMs ?? 0)
 }
 
-function tamperingReason(planned: Experiment, info: ProtocolInfo): CatalogueText | null {
-  const isTampered = planned.deeds?.some((intervention) =>
+/** Whether an intervention changes the settings or edits a message. No protocol's guarantees cover that. */
+export function isTampered({ deeds: interventions = [] }: Experiment): boolean {
+  return interventions.some((intervention) =>
     intervention.kind === 'configure'
       ? Object.keys(intervention.config ?? {}).length > 0
       : 'how' in intervention && intervention.how.kind === 'edit',
   )
-  if (isTampered === true) return textFor('budget.meddled')
+}
+
+function tamperingReason(planned: Experiment, info: ProtocolInfo): CatalogueText | null {
+  if (isTampered(planned)) return textFor('budget.meddled')
   return planned.unsafe === true ? violatedConfigRule(planned, info) : null
 }
 

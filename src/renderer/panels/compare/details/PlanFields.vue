@@ -8,7 +8,7 @@ import { settingValues, type SettingValue } from '../../../../core/experiment/se
 import ChoiceField from '../../../kit/ChoiceField.vue'
 import NumberField from '../../../kit/NumberField.vue'
 import { currentLanguage, t } from '../../../kit/text.ts'
-import { settingChoices, withAxis, withSeedCount } from '../plan/plan-edits.ts'
+import { settingChoices, shownAxes, withAxis, withSeedCount } from '../plan/plan-edits.ts'
 import { seedCountOf } from '../plan/use-plan.ts'
 
 const { plan, offered } = defineProps<{ plan: CampaignPlan; offered: readonly OfferedSetting[] }>()
@@ -28,6 +28,7 @@ const randomFaultChoices = computed(() => [
   { value: 'triggered', label: t('campaign.triggeredFaults') },
   { value: 'swarm', label: t('campaign.swarm') },
 ])
+const secondAxis = computed(() => shownAxes(plan)[1])
 /** Named values are ticked, and others typed. */
 const axes = computed(() =>
   plan.grid.map(({ path, values }) => {
@@ -98,9 +99,9 @@ function setRandomFaults(choice: string): void {
     <ChoiceField
       v-if="plan.grid.length > 0"
       :label="t('campaign.varyToo')"
-      :value="plan.grid[1]?.path ?? ''"
-      :choices="settingChoices(plan, offered, 1)"
-      @change="emit('change', withAxis(plan, 1, $event, offered))"
+      :value="plan.grid[secondAxis]?.path ?? ''"
+      :choices="settingChoices(plan, offered, secondAxis)"
+      @change="emit('change', withAxis(plan, secondAxis, $event, offered))"
     />
     <ChoiceField
       :label="t('campaign.randomFaults')"

@@ -4,15 +4,16 @@ import { computed, useId } from 'vue'
 import type { CampaignPlan } from '../../../../contract/campaign.ts'
 import type { OfferedSetting } from '../../../../core/comparison/varied-settings.ts'
 import { t } from '../../../kit/text.ts'
-import { settingChoices, withAxis, withSeedCount } from './plan-edits.ts'
+import { settingChoices, shownAxes, withAxis, withSeedCount } from './plan-edits.ts'
 import { seedCountOf } from './use-plan.ts'
 
 const { plan, offered } = defineProps<{ plan: CampaignPlan; offered: readonly OfferedSetting[] }>()
 const emit = defineEmits<{ change: [plan: CampaignPlan] }>()
 const id = useId()
 
+const axis = computed(() => shownAxes(plan)[0])
 const groups = computed(() => {
-  const choices = settingChoices(plan, offered, 0)
+  const choices = settingChoices(plan, offered, axis.value)
   const names = [...new Set(choices.map(({ group }) => group))]
   return names.map((name) => ({ name, choices: choices.filter(({ group }) => group === name) }))
 })
@@ -27,8 +28,8 @@ const valueOf = (event: Event): string => (event.target as HTMLSelectElement).va
     <label class="word" :for="id">{{ t('comparison.vary') }}</label>
     <select
       :id="id"
-      :value="plan.grid[0]?.path ?? ''"
-      @change="emit('change', withAxis(plan, 0, valueOf($event), offered))"
+      :value="plan.grid[axis]?.path ?? ''"
+      @change="emit('change', withAxis(plan, axis, valueOf($event), offered))"
     >
       <template v-for="{ name, choices } in groups" :key="name">
         <optgroup v-if="name !== ''" :label="name">

@@ -11,6 +11,13 @@ export interface SettingChoice {
   readonly group: string
 }
 
+/** The indexes of the axes that Vary and Second setting show. An axis with a single value yields to one that varies. */
+export function shownAxes({ grid }: CampaignPlan): readonly [first: number, second: number] {
+  const isConstant = (index: number): number => Number(grid[index]!.values.length < 2)
+  const [first = 0, second = 1] = [...grid.keys()].sort((a, b) => isConstant(a) - isConstant(b))
+  return [first, second]
+}
+
 /** The settings that the axis with this index can vary. */
 export function settingChoices(
   plan: CampaignPlan,
