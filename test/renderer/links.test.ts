@@ -2,6 +2,8 @@ import { flushPromises } from '@vue/test-utils'
 import { expect, test, vi } from 'vitest'
 import { useNavigation } from '../../src/renderer/stores/ui/navigation.ts'
 import { useLinks } from '../../src/renderer/app/navigation/use-links.ts'
+import { useDraft } from '../../src/renderer/stores/experiment/draft.ts'
+import { useNotices } from '../../src/renderer/stores/ui/notices.ts'
 import { useReplay } from '../../src/renderer/stores/run/replay.ts'
 import { useStageView } from '../../src/renderer/stores/run/stage-views.ts'
 import { useSettings } from '../../src/renderer/stores/ui/settings.ts'
@@ -33,4 +35,12 @@ test.each([
   vi.spyOn(useReplay(), 'open').mockResolvedValue()
   await links.follow('#run=one&at=2')
   expect(useStageView().view).toBe(tab)
+})
+
+test('a link to an invalid draft is refused in the same words as a run of it', async () => {
+  installApp()
+  useNavigation().go({ view: 'workbench' })
+  useDraft().set({ faults: [{ kind: 'crash', target: 'n1', atMs: 2_000, untilMs: 1_000 }] })
+  await inSetup(useLinks).copy()
+  expect(useNotices().notices[0]!.text).toMatch(/^Correct the invalid values first: faults\[0\]/)
 })

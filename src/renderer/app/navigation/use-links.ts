@@ -10,6 +10,7 @@ import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useOpenComparison } from '../../stores/actions/use-open-comparison.ts'
 import { useComparison } from '../../stores/run/comparison.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
+import { useEditor } from '../../stores/run/editor.ts'
 import { useReplay } from '../../stores/run/replay.ts'
 import { useRunControl } from '../../stores/actions/use-run-control.ts'
 import { copyText } from '../../kit/copy-text.ts'
@@ -71,10 +72,13 @@ function useCopyLink(currentLink: ComputedRef<Partial<Link>>): () => Promise<voi
   const settings = useSettings()
   const exportRun = useRunExport()
   const draft = useDraft()
+  const editor = useEditor()
 
   async function buildLink(): Promise<{ readonly link: Partial<Link>; readonly notice: string }> {
     const { page, tab } = currentLink.value
     if (page?.view === 'lab') return { link: { page }, notice: t('link.copiedLab') }
+    const invalid = workbench.mode === 'empty' || tab === 'setup' ? editor.invalidFields : []
+    if (invalid.length > 0) throw new Error(t('editor.correctFirst', { fields: invalid.join(', ') }))
     const shown = tab === 'setup' ? draft.experiment : workbench.wholeExperiment
     const x = await apiClient().request('experiments.link', shown)
     if (workbench.mode === 'empty' || tab === 'setup')

@@ -141,9 +141,7 @@ function useStart(): (
     if (draft.isLab && labs.isStageLocked)
       return notices.showError(t('labs.runLocked', { number: labs.lastReadable + 1 }))
     const isCurrent = experiment === undefined
-    // Set up marks the problems at their fields; a lab leaves them to the host.
-    const problems = draft.isLab ? [] : editor.problems.map(({ path }) => path)
-    const invalid = isCurrent ? [...new Set([...Object.keys(editor.rejected), ...problems])] : []
+    const invalid = isCurrent ? editor.invalidFields : []
     if (invalid.length > 0) {
       if (!draft.isLab) stage.show('setup')
       return notices.showError(t('editor.correctFirst', { fields: invalid.join(', ') }))

@@ -62,6 +62,13 @@ export const useEditor = defineStore('editor', () => {
       ? []
       : draftProblems(simulated(experiment.value), protocol.value),
   )
+  /** The paths of the fields that Set up marks. A lab leaves its experiment's problems to the host. */
+  const invalidFields = computed(() => [
+    ...new Set([
+      ...Object.keys(rejected.value),
+      ...(draft.isLab ? [] : problems.value.map(({ path }) => path)),
+    ]),
+  ])
   /** Why editing is locked; null if the experiment is editable. */
   const lock = computed(() => (session.isActive ? 'running' : null))
   /** Whether a run is being started, computed or loaded. */
@@ -158,6 +165,6 @@ export const useEditor = defineStore('editor', () => {
     { flush: 'sync' },
   )
 
-  const state = { experiment, protocol, rejected, problems, lock, isStarting, isBusy }
+  const state = { experiment, protocol, rejected, problems, invalidFields, lock, isStarting, isBusy }
   return { ...state, start, record, closeRun }
 })
