@@ -14,6 +14,10 @@ export interface Row {
   readonly key: Key
 }
 
+export interface TableRow extends Row {
+  readonly value: Json
+}
+
 /** One change to the disk. `deleteFrom` and `deleteUpTo` are for index tables, bounds included. */
 export type DurableWrite =
   | { readonly kind: 'put'; readonly table: string; readonly key: Key; readonly value: Json }

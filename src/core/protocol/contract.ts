@@ -2,7 +2,7 @@ import type { Json } from '../base/json.ts'
 import type { DetectorSettings } from '../detect/settings.ts'
 import type { Authenticator } from '../model/authenticator.ts'
 import { lateMessageMs, type ClientContract } from '../model/client-contract.ts'
-import type { DiskImage, Key, TableSpec } from '../model/durable.ts'
+import type { DiskImage, Key, TableRow, TableSpec } from '../model/durable.ts'
 import type { Effect, Note } from '../model/effect.ts'
 import type { FaultKind } from '../model/fault.ts'
 import type { LayoutHints } from '../model/layout-hints.ts'
@@ -359,6 +359,8 @@ export interface ProtocolInfo {
   readonly keyFigures?: ProtocolFigures
   /** A message in its sender's words, for the board. Without it, or for null, the board lists the message's fields. */
   paraphrase?(message: Message): CatalogueText | null
+  /** A row of a node's disk in plain words, or null. Call it through `rowMeaning`, because a row may be corrupt. */
+  explainRow?(row: TableRow): CatalogueText | null
 }
 
 /**
@@ -454,5 +456,16 @@ export function clientContractOf(
     broadcastsRequests: protocol.broadcastsRequests?.(complete) ?? false,
     restUs: Math.round((restMs + travelMs) * 1000),
     lateMessageUs: protocol.code === undefined && protocol.external === undefined ? 1000 * lateMessageMs : 0,
+  }
+}
+
+/** A row in plain words. Null if the protocol has no words for it, or if it is corrupt and has lost its shape. */
+export function rowMeaning(protocol: ProtocolInfo, row: TableRow): CatalogueText | null {
+  try {
+    const text = protocol.explainRow?.(row) ?? null
+    const isScalar = (value: unknown): boolean => typeof value === 'string' || Number.isFinite(value)
+    return text !== null && Object.values(text.values).every(isScalar) ? text : null
+  } catch {
+    return null
   }
 }

@@ -1,9 +1,11 @@
 import { unreachable } from '../../base/unreachable.ts'
+import type { TableRow } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { Message } from '../../model/message.ts'
 import type { PaperNames } from '../../model/message-names.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { CommitmentMessage, CommitmentNote, VoteRequest } from './messages.ts'
+import type { CommitRecord, PreparedRecord } from './state.ts'
 
 /** Standard names for the fields that two- and three-phase commit share; `voteRequest` is the first phase's message. */
 export function commitmentPaperNames(voteRequest: string): PaperNames {
@@ -70,4 +72,23 @@ export function explainNote(protocol: string, note: CommitmentNote, node: NodeId
     default:
       return unreachable(note)
   }
+}
+
+/** The rows of both protocols. Only three-phase commit has `stages` and `precommits`. */
+export function explainRow({ table, key, value }: TableRow): CatalogueText | null {
+  if (table === 'accounts') return textFor('row.commit.account', { account: key, balance: value as number })
+  if (table === 'decisions') return textFor('row.commit.committed', { txid: key })
+  if (table === 'precommits') return textFor('row.commit.precommit', { txid: key })
+  if (table === 'stages' && value === 'pre-committed')
+    return textFor('row.commit.preCommitted', { txid: key })
+  if (table === 'node' && key === 'life') return textFor('row.starts', { count: value as number })
+  if (table === 'commits') {
+    const { participants, text } = value as CommitRecord
+    return textFor('row.commit.decided', { txid: key, operation: text, nodes: participants.join(', ') })
+  }
+  if (table !== 'prepared') return null
+  const writes = (value as unknown as PreparedRecord).writes.map(
+    ({ account, balance, delta }) => `${account} ${balance - delta} → ${balance}`,
+  )
+  return textFor('row.commit.prepared', { txid: key, count: writes.length, writes: writes.join(', ') })
 }

@@ -1,9 +1,10 @@
 import type { Message } from '../../model/message.ts'
 import { unreachable } from '../../base/unreachable.ts'
 import type { Note } from '../../model/effect.ts'
+import type { TableRow } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
-import type { LeaseLockMessage, LeaseLockNote } from './messages.ts'
+import type { Cell, Lease, LeaseLockMessage, LeaseLockNote } from './messages.ts'
 
 /** The event feed shows only lock anomalies, because grants are too frequent. */
 export function explain(fact: Note, node: NodeId): CatalogueText | null {
@@ -49,4 +50,16 @@ export function paraphrase(sent: Message): CatalogueText {
   const text = textFor(`says.lock.${message.type}`, 'value' in message ? { value: message.value } : {})
   const hasToken = 'token' in message && message.token > 0 && message.type !== 'Released'
   return hasToken ? textFor('says.lock.withToken', { text, token: message.token }) : text
+}
+
+export function explainRow({ table, key, value }: TableRow): CatalogueText | null {
+  if (table === 'cells') {
+    const { value: count, highest } = value as unknown as Cell
+    return textFor('row.lock.counter', { key, count, highest })
+  }
+  if (table === 'lives' && key === 'life') return textFor('row.starts', { count: value as number })
+  if (table !== 'leases') return null
+  const { owner, token } = value as unknown as Lease
+  if (owner === null) return textFor('row.lock.free', { key, token })
+  return textFor('row.lock.held', { key, token, holder: owner.split('.')[0]! })
 }

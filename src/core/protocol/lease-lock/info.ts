@@ -6,7 +6,7 @@ import type { MessagePurposes } from '../../model/purpose.ts'
 import { settingsText, type ProtocolInfo, type ConfigField } from '../contract.ts'
 import { layoutOf } from './membership.ts'
 import type { LeaseLockMessage } from './messages.ts'
-import { explain, paraphrase } from './explain.ts'
+import { explain, explainRow, paraphrase } from './explain.ts'
 
 const nodesMax = 9
 /**
@@ -156,4 +156,5 @@ export const leaseLockInfo: ProtocolInfo = {
   },
   paraphrase,
   explain,
+  explainRow,
 }

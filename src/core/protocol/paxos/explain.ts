@@ -3,9 +3,11 @@ import { canonicalJson } from '../../base/canonical-json.ts'
 import { unreachable } from '../../base/unreachable.ts'
 import { ballotText } from '../../model/ballot.ts'
 import type { Note } from '../../model/effect.ts'
+import type { TableRow } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
-import type { PaxosMessage, PaxosNote } from './messages.ts'
+import type { Decided, PaxosMessage, PaxosNote } from './messages.ts'
+import type { AcceptorRow } from './state.ts'
 
 /** The event feed's sentence for a note; null for the notes that every decree produces. */
 export function explain(fact: Note, node: NodeId): CatalogueText | null {
@@ -51,4 +53,23 @@ export function paraphrase(sent: Message): CatalogueText {
   if (message.vote === null) return textFor('says.paxos.Promise', { ballot })
   const vote = { value: canonicalJson(message.vote.value), earlier: ballotText(message.vote.ballot) }
   return textFor('says.paxos.PromiseWithVote', { ballot, ...vote })
+}
+
+export function explainRow({ table, key, value }: TableRow): CatalogueText | null {
+  if (table === 'proposer')
+    return textFor('row.paxos.round', { key, round: (value as { maxRound: number }).maxRound })
+  if (table === 'learned') {
+    const decided = value as unknown as Decided
+    return textFor('row.paxos.learned', { key: decided.key, value: canonicalJson(decided.value) })
+  }
+  if (table !== 'acceptor') return null
+  const { promised, vote } = value as AcceptorRow
+  if (promised === null) return null
+  if (vote === null) return textFor('row.paxos.promise', { key, promised: ballotText(promised) })
+  return textFor('row.paxos.vote', {
+    key,
+    promised: ballotText(promised),
+    ballot: ballotText(vote.ballot),
+    value: canonicalJson(vote.value),
+  })
 }

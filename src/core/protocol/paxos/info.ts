@@ -8,7 +8,7 @@ import type { ProtocolInfo, Config, ConfigField } from '../contract.ts'
 import { majorityOf, rolesOf } from './membership.ts'
 import type { PaxosMessage } from './messages.ts'
 import { doublingsMax, tables } from './state.ts'
-import { explain, paraphrase } from './explain.ts'
+import { explain, explainRow, paraphrase } from './explain.ts'
 
 const configFields: readonly ConfigField[] = [
   { kind: 'number', name: 'proposers', default: 0, min: 0, max: 9 },
@@ -101,6 +101,7 @@ export const paxosInfo: ProtocolInfo = {
   configProblem,
   paraphrase,
   explain,
+  explainRow,
 }
 
 function recoveryMs(config: Config): number | null {

@@ -2,9 +2,10 @@ import { operationText } from '../../model/operation-text.ts'
 import type { Message } from '../../model/message.ts'
 import { unreachable } from '../../base/unreachable.ts'
 import type { Note } from '../../model/effect.ts'
+import type { TableRow } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
-import type { PrimaryBackupMessage, PrimaryBackupNote } from './messages.ts'
+import type { LogRecord, PrimaryBackupMessage, PrimaryBackupNote, View } from './messages.ts'
 
 /** The event feed shows views, failovers and lost writes. */
 export function explain(rawNote: Note, node: NodeId): CatalogueText | null {
@@ -80,4 +81,14 @@ export function paraphrase(sent: Message): CatalogueText {
     default:
       return unreachable(message)
   }
+}
+
+export function explainRow({ table, key, value }: TableRow): CatalogueText | null {
+  if (table === 'records') {
+    const { epoch, operation } = value as unknown as LogRecord
+    return textFor('row.backup.record', { index: key, view: epoch, operation: operationText(operation) })
+  }
+  if (table !== 'node' || key !== 'view') return null
+  const { number, primary } = value as unknown as View
+  return textFor('row.backup.view', { view: number, primary })
 }

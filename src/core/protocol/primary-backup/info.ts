@@ -8,7 +8,7 @@ import { settingsText, type ProtocolInfo, type Config, type ConfigField } from '
 import { viewServiceOf } from './membership.ts'
 import { modes, tables } from './state.ts'
 import type { PrimaryBackupMessage } from './messages.ts'
-import { explain, paraphrase } from './explain.ts'
+import { explain, explainRow, paraphrase } from './explain.ts'
 import { keyFigures } from './key-figures.ts'
 
 const configFields: readonly ConfigField[] = [
@@ -132,6 +132,7 @@ export const primaryBackupInfo: ProtocolInfo = {
   configProblem,
   paraphrase,
   explain,
+  explainRow,
   keyFigures,
 }
 

@@ -1,7 +1,8 @@
-import { requestCells } from '../../model/operation-text.ts'
+import { operationText, requestCells } from '../../model/operation-text.ts'
 import type { Message } from '../../model/message.ts'
 import { unreachable } from '../../base/unreachable.ts'
 import type { Note } from '../../model/effect.ts'
+import type { TableRow } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { Configuration } from './membership.ts'
@@ -112,4 +113,19 @@ export function paraphrase(sent: Message): CatalogueText {
     default:
       return unreachable(message)
   }
+}
+
+export function explainRow({ table, key, value }: TableRow): CatalogueText | null {
+  if (table === 'hardState') {
+    const { term, votedFor } = value as { term: number; votedFor: NodeId | null }
+    return votedFor === null
+      ? textFor('row.raft.term', { term })
+      : textFor('row.raft.vote', { term, votedFor })
+  }
+  if (table !== 'log') return null
+  const entry = value as unknown as Entry
+  const { term } = entry
+  if (entry.kind === 'noop') return textFor('row.raft.noop', { index: key, term })
+  if (entry.kind !== 'command') return null
+  return textFor('row.raft.command', { index: key, term, operation: operationText(entry.operation) })
 }

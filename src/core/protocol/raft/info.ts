@@ -14,7 +14,7 @@ import {
   type DisabledInvariants,
 } from '../contract.ts'
 import type { RaftMessage } from './messages.ts'
-import { explain, paraphrase } from './explain.ts'
+import { explain, explainRow, paraphrase } from './explain.ts'
 import { keyFigures } from './key-figures.ts'
 
 const nodesMax = 9
@@ -168,6 +168,7 @@ export const raftInfo: ProtocolInfo = {
   configProblem,
   paraphrase,
   explain,
+  explainRow,
   keyFigures,
 }
 

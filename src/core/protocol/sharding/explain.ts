@@ -1,8 +1,9 @@
 import { unreachable } from '../../base/unreachable.ts'
 import type { Note } from '../../model/effect.ts'
+import type { TableRow } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
-import type { ShardingNote } from './messages.ts'
+import type { Configuration, KeyRecord, ShardingNote } from './messages.ts'
 
 /** The event feed shows configurations and migrations. */
 export function explain(rawNote: Note, node: NodeId): CatalogueText | null {
@@ -35,4 +36,12 @@ export function explain(rawNote: Note, node: NodeId): CatalogueText | null {
     default:
       return unreachable(note)
   }
+}
+
+export function explainRow({ table, key, value }: TableRow): CatalogueText | null {
+  if (table === 'keys')
+    return textFor('row.sharding.key', { key, value: JSON.stringify((value as unknown as KeyRecord).value) })
+  if (table !== 'configurations') return null
+  const { owners } = value as unknown as Configuration
+  return textFor('row.sharding.configuration', { number: key, owners: owners.join(', ') })
 }

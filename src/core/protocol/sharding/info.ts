@@ -6,7 +6,7 @@ import { settingsText, type ProtocolInfo, type Cluster, type Config, type Config
 import { methods, ownerIn, placementOf, rebalanced, type Method, type Placement } from './placement.ts'
 import type { ShardingMessage } from './messages.ts'
 import { tables } from './state.ts'
-import { explain } from './explain.ts'
+import { explain, explainRow } from './explain.ts'
 import { keyFigures } from './key-figures.ts'
 
 const configFields: readonly ConfigField[] = [
@@ -84,6 +84,7 @@ export const shardingInfo: ProtocolInfo = {
     ),
   configProblem,
   explain,
+  explainRow,
   keyFigures,
 }
 

@@ -4,7 +4,7 @@ import type { TableSpec } from '../../model/durable.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import { commitNeeds, coordinatorOf, ownerOf } from '../atomic-commitment/membership.ts'
 import type { MessagePurposes } from '../../model/purpose.ts'
-import { commitmentPaperNames } from '../atomic-commitment/explain.ts'
+import { commitmentPaperNames, explainRow } from '../atomic-commitment/explain.ts'
 import type { ProtocolInfo, ConfigField } from '../contract.ts'
 import type { ThreePhaseMessage } from './messages.ts'
 import { explain, paraphrase } from './explain.ts'
@@ -133,6 +133,7 @@ export const threePhaseCommitInfo: ProtocolInfo = {
   },
   paraphrase,
   explain: (note, node) => explain(note, node),
+  explainRow,
 }
 
 /** A participant's locks, and the latest transactions. */

@@ -4,7 +4,7 @@ import type { TableSpec } from '../../model/durable.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import { commitNeeds, coordinatorOf } from '../atomic-commitment/membership.ts'
 import type { MessagePurposes } from '../../model/purpose.ts'
-import { commitmentPaperNames } from '../atomic-commitment/explain.ts'
+import { commitmentPaperNames, explainRow } from '../atomic-commitment/explain.ts'
 import type { ProtocolInfo, ConfigField } from '../contract.ts'
 import type { TwoPhaseMessage } from './messages.ts'
 import { explain, paraphrase } from './explain.ts'
@@ -112,6 +112,7 @@ export const twoPhaseCommitInfo: ProtocolInfo = {
   },
   paraphrase,
   explain: (note, node) => explain(note, node),
+  explainRow,
 }
 
 /** A participant's locks, and the latest transactions. */

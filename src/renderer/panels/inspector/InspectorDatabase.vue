@@ -6,6 +6,7 @@ import { t } from '../../kit/text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useSession } from '../../stores/run/session.ts'
 import Icon from '../../kit/Icon.vue'
+import DiskRows from './DiskRows.vue'
 
 /**
  * Shows the tables on a node's disk: the live tables, or the `recorded` ones when the playhead is in the past.
@@ -105,20 +106,7 @@ onBeforeUnmount(() => {
       >
     </div>
     <template v-if="page">
-      <table class="grid-table mono">
-        <thead>
-          <tr>
-            <th>{{ t('inspector.key') }}</th>
-            <th>{{ t('inspector.value') }}</th>
-          </tr>
-        </thead>
-        <tbody>
-          <tr v-for="row in page.rows" :key="row.key">
-            <td>{{ row.key }}</td>
-            <td class="value">{{ JSON.stringify(row.value) }}</td>
-          </tr>
-        </tbody>
-      </table>
+      <DiskRows :page="page" :protocol="workbench.protocol" />
       <p v-if="page.rows.length === 0" class="empty">{{ t('inspector.emptyTable') }}</p>
       <div v-if="page.rowCount > pageLength" class="pager">
         <button
@@ -171,10 +159,6 @@ onBeforeUnmount(() => {
 
 .empties {
   align-self: center;
-}
-
-.value {
-  overflow-wrap: anywhere;
 }
 
 .pager {
