@@ -24,15 +24,22 @@ export class InterventionController {
   readonly #setup: InterventionControllerSetup
   readonly #pendingRequests = new Map<number, (response: SwitchResponse) => void>()
   #count = 0
+  /** Resolves when the scheduled interventions that were due so far are in effect. */
+  #applied = Promise.resolve()
 
   constructor(setup: InterventionControllerSetup) {
     this.#setup = setup
   }
 
-  /** Schedules interventions on the run's clock. */
+  /**
+   * Schedules interventions on the run's clock. Each waits for the earlier ones, because on a busy machine a request could
+   * otherwise overtake the rule that is to hold its messages.
+   */
   schedule(interventions: readonly Intervention[]): void {
     for (const { atMs, ...intervention } of interventions)
-      this.#setup.alarms.at(atMs * 1000, () => void this.#actScheduled(intervention))
+      this.#setup.alarms.at(atMs * 1000, () => {
+        this.#applied = this.#applied.then(() => this.#actScheduled(intervention))
+      })
   }
 
   /**
