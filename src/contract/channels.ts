@@ -118,6 +118,7 @@ import type {
   LabHistory,
   LabProgress,
   LabReference,
+  LiveStepView,
   ProgramResult,
   ProgressImport,
   StoredTeacherPoints,
@@ -516,6 +517,11 @@ const channelTable = {
   'labs.history': channel(labParameter, ['step', id]).returns<LabHistory>(),
   /** Checks a step against a run in the library, and records it if it passes. */
   'labs.check': channel(labParameter, ['step', id], ['runId', id]).returns<LabCheckResult>(),
+  /**
+   * The crashes and restarts in a run of a step with `restarted` checks. A run that was asked about while in progress is
+   * checked when it ends, and recorded if it passes.
+   */
+  'labs.liveStep': channel(labParameter, ['step', id], ['runId', id]).returns<LiveStepView>(),
   /** Saves the editor's text for a programming step, whether or not it loads. */
   'labs.saveCode': channel(labParameter, ['step', id], ['source', editedText]).returns<LabProgress>(),
   /** Runs the step's seeds as `code.test` does, and records the result. Null if `code.stop` ended it. */

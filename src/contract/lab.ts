@@ -1,12 +1,15 @@
 import type { AttemptsByStep, GivenAnswer } from '../core/lab/answers.ts'
 import type { RecordedHistory } from '../core/history/recorded-history.ts'
+import type { MemoryChange } from '../core/lab/memory-changes.ts'
 import type { StoredPlay } from '../core/lab/puzzle.ts'
 import type { TeacherPoints } from '../core/lab/teacher-points.ts'
 import type { Language } from '../core/text/language.ts'
 import type { CatalogueText } from '../core/text/catalogue-text.ts'
+import type { NodeId } from '../core/model/identity.ts'
 import type { Verdict } from '../core/model/verdict.ts'
 import type { CodeTestResult, SourceReadResult } from './code.ts'
 import type { SerializedOperation } from './history.ts'
+import type { TablePage } from './session.ts'
 
 export const freeTextLengthMax = 10_000
 
@@ -67,6 +70,27 @@ export interface LabHistory {
   readonly clock: RecordedHistory['clock']
   /** Empty until the step is passed, because the verdicts reveal the answer. */
   readonly verdicts: readonly Verdict[]
+}
+
+/** How far the student has come in a run of a step with `restarted` checks. */
+export interface LiveStepView {
+  /** One for each of these checks. `node` is null until a suitable node is crashed. */
+  readonly tasks: readonly { readonly node: NodeId | null; readonly isRestarted: boolean }[]
+  /** The nodes that suit the first unfinished task now. */
+  readonly candidates: readonly NodeId[]
+  /** Oldest first. */
+  readonly crashes: readonly CrashView[]
+}
+
+export interface CrashView {
+  readonly node: NodeId
+  /** `file`: the rows were read from the node's SQLite file while it was down. `recording`: that was not done in time. */
+  readonly source: 'file' | 'recording' | 'simulation'
+  /** The last rows of the tables that the step names. Empty tables are left out. */
+  readonly tables: readonly TablePage[]
+  readonly isDown: boolean
+  /** Null until the node has restarted and taken its first step. */
+  readonly memory: readonly MemoryChange[] | null
 }
 
 /** The result of restoring a progress backup. */

@@ -26,6 +26,7 @@ import { historyModelInfos } from './histories/history-result.ts'
 import type { HostOptions } from './host.ts'
 import { labsApi } from './labs/labs-api.ts'
 import { readAllLabs, readLabs } from './labs/labs.ts'
+import type { LabRuns } from './labs/live-steps.ts'
 import type { LibraryThread } from './run-store/library-thread.ts'
 import { runDownload } from './run-store/run-download.ts'
 import { playsApi } from './plays/plays-api.ts'
@@ -41,7 +42,7 @@ export function createAppApi(
   files: UserFiles,
   library: LibraryThread,
   uploads: Uploads,
-  workbench: Workbench,
+  labRuns: LabRuns,
   histories: HistoryService,
   campaigns: CampaignService,
   theory: TheoryService,
@@ -49,6 +50,7 @@ export function createAppApi(
 ): Omit<AppApi, keyof ApiSection<'code' | 'preview'>> {
   const warn = (sentence: string): void => console.warn(`faultline: skipped: ${sentence}`)
   const presets = readPresets(warn)
+  const { workbench } = labRuns
   const { settings, draft: drafts } = files
   const adapter = new ChosenAdapter(options.adapter, options.chooseFile)
   const about: About = {
@@ -90,7 +92,7 @@ export function createAppApi(
     'theory.stop': () => theory.stop(),
     'theory.keep': async (point, seed) =>
       library.call('simulateAndSave', await theory.experimentOf(point, seed)),
-    ...labsApi(folder.path, files, () => readAllLabs(folder.path, warn, presets), library, code),
+    ...labsApi(folder.path, files, () => readAllLabs(folder.path, warn, presets), library, code, labRuns),
   }
 }
 

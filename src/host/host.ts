@@ -72,9 +72,8 @@ export async function createHost(options: HostOptions): Promise<Host> {
   const library = startLibrary(folder, notify('library'))
   const shutdown = new Shutdown()
   try {
-    shutdown
-      .guard(cleanUpPreviousProcess(library, folder))
-      .catch((error: Error) => console.warn(`faultline: ${error.message}`))
+    const recovered = shutdown.guard(cleanUpPreviousProcess(library, folder))
+    recovered.catch((error: Error) => console.warn(`faultline: ${error.message}`))
     const workbench = new Workbench(folder, notify('session'))
     const warn = (sentence: string): void => console.warn(`faultline: skipped: ${sentence}`)
     const histories = new HistoryService(folder, (id) => library.call('history', id), notify('history'), warn)
@@ -92,7 +91,7 @@ export async function createHost(options: HostOptions): Promise<Host> {
         files,
         library,
         uploads,
-        workbench,
+        { workbench, recovered },
         histories,
         campaigns,
         theory,
@@ -157,12 +156,16 @@ export async function createHost(options: HostOptions): Promise<Host> {
 
 /**
  * Cleans up after the previous process. Unfinished runs are listed synchronously, before a new run can add a file.
- * Callers need not await the rest, because later library calls are queued behind it.
+ * Callers need not await the rest, because later library calls are queued behind it. Returns the recovered runs' ids.
  */
-async function cleanUpPreviousProcess({ call }: LibraryThread, { journals, bin }: DataFolder): Promise<void> {
+async function cleanUpPreviousProcess(
+  { call }: LibraryThread,
+  { journals, bin }: DataFolder,
+): Promise<string[]> {
   const unfinished = findUnfinishedRuns(journals)
-  if (unfinished.length > 0 || listFolder(bin).length > 0)
-    await Promise.all([call('emptyBin'), call('recover', unfinished)])
+  if (unfinished.length === 0 && listFolder(bin).length === 0) return []
+  const [, recovered] = await Promise.all([call('emptyBin'), call('recover', unfinished)])
+  return recovered
 }
 
 async function dispatch(api: AppApi, channel: string, parameters: unknown): Promise<unknown> {

@@ -292,8 +292,9 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
       'core/check',
       'core/measure',
       'core/theory',
+      'core/experiment',
     ],
-    types: ['core/driver', 'core/experiment', 'core/debug'],
+    types: ['core/driver', 'core/debug'],
   },
   'core/puzzle': {
     zones: [

@@ -93,6 +93,15 @@ const plainCheck = v.variant(
     record({ kind: v.literal('majority-served'), ...help }),
     record({ kind: v.literal('blocked'), minMs, ...help }),
     record({ kind: v.literal('down'), count: wholeNumber(1, 100), minMs, ...help }),
+    record({
+      kind: v.literal('restarted'),
+      target: v.optional(text(100, 1), 'any'),
+      tables: v.pipe(
+        list(name, 10),
+        v.minLength(1, () => problem('labFile.noTables')),
+      ),
+      ...help,
+    }),
     record({ kind: v.literal('no-inert-fault'), ...help }),
     record({
       kind: v.literal('verdict'),
@@ -117,6 +126,7 @@ const checkKinds = [
   'majority-served',
   'blocked',
   'down',
+  'restarted',
   'no-inert-fault',
   'verdict',
   'measure',

@@ -14,6 +14,8 @@ import type { ExperimentStep, LabCheck, LabCheckItem, LabCheckResult } from './l
 import { hitLeader, mainFault, findNextLeader } from './main-fault.ts'
 import { peakNodesDown } from './nodes-down.ts'
 import { numberCheck, ratioCheck } from './number-check.ts'
+import { crashesOf } from './crashes.ts'
+import { checkRestart } from './restart-check.ts'
 import { runMismatchProblem } from './run-match.ts'
 import { noteKindsFor } from './quantity.ts'
 
@@ -61,6 +63,10 @@ function evaluate(check: LabCheck, runData: LabRunData, baselineData: LabRunData
       return checkBlocked(check.minMs, runData)
     case 'down':
       return checkNodesDown(check.count, check.minMs, runData)
+    case 'restarted': {
+      const { experiment, events } = runData.run
+      return checkRestart(check, crashesOf(experiment, events), experiment)
+    }
     case 'no-inert-fault': {
       const all = runData.faults.length
       const inert = runData.faults.filter((fault) => fault.inert).length

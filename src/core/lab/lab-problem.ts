@@ -19,6 +19,7 @@ import type {
 import { operandsOf } from './observation.ts'
 import { seedsProblem } from './program.ts'
 import { boundsProblem, isNumber, quantityProblem } from './quantity-problem.ts'
+import { restartProblem } from './restart-check.ts'
 import { isReleasedLabMeasure, labMeasures } from '../measure/metric-keys.ts'
 
 /** The notes that the nodes of an experiment can write. */
@@ -183,18 +184,20 @@ function experimentProblem(step: ExperimentStep, lab: Lab, notesOf: NotesOf): Ca
     if (problem !== null) return prefixed(`facts.${name}.`, problem)
   }
   for (const [index, check] of checks.entries()) {
-    const problem = checkProblem(check, step, notesOf(experiment))
+    const problem =
+      check.kind === 'restarted' && lab.format < 4
+        ? problemAt('kind', textFor('labFile.restartNeedsFormat'))
+        : checkProblem(check, step, notesOf(experiment))
     if (problem !== null) return prefixed(`checks[${index}].`, problem)
   }
   return null
 }
 
-function checkProblem(
-  check: LabCheck,
-  { against, experiment, free }: ExperimentStep,
-  notes: NoteTable,
-): CatalogueText | null {
+function checkProblem(check: LabCheck, step: ExperimentStep, notes: NoteTable): CatalogueText | null {
+  const { against, experiment, free } = step
   switch (check.kind) {
+    case 'restarted':
+      return restartProblem(check, step)
     case 'verdict':
       return verdictProblem(check.check, experiment, free.includes('protocol'))
     case 'ratio':

@@ -1,4 +1,5 @@
 import type { Experiment } from '../experiment/experiment.ts'
+import type { TableRow } from '../model/durable.ts'
 import type { GeneratorVersion } from '../model/generator.ts'
 import type { Language } from '../text/language.ts'
 import type { CatalogueText } from '../text/catalogue-text.ts'
@@ -256,6 +257,7 @@ type LabCheckKind =
   | { readonly kind: 'blocked'; readonly minMs: number }
   /** `count` nodes, and never more, were down at the same time for at least `minMs`. */
   | { readonly kind: 'down'; readonly count: number; readonly minMs: number }
+  | RestartCheck
   /** All faults had an effect. */
   | { readonly kind: 'no-inert-fault' }
   /** The named check (or any, with `any`) gave that answer. */
@@ -265,6 +267,14 @@ type LabCheckKind =
   | ({ readonly kind: 'noted' } & NoteQuantity & Bounds)
   /** The same quantity, divided by its value in the `against` run, lies within bounds. */
   | ({ readonly kind: 'ratio' } & Quantity & Bounds)
+
+/** The student crashed a node while each of these tables had a row on its disk, and restarted it. */
+export interface RestartCheck {
+  readonly kind: 'restarted'
+  /** A node, `any`, or a role at the time of the crash, such as `leader`. */
+  readonly target: string
+  readonly tables: readonly string[]
+}
 
 export interface Bounds {
   readonly min?: number
@@ -282,4 +292,6 @@ export interface LabCheckItem {
   readonly sentence: CatalogueText
   /** The hint that is shown if the check fails. */
   readonly help?: LocalizedText
+  /** For a passed `restarted` check, the last rows of its tables at the crash, from the run's recording. */
+  readonly rows?: readonly (TableRow & { readonly meaning: CatalogueText | null })[]
 }

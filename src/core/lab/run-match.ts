@@ -2,7 +2,7 @@
 import type { Json } from '../base/json.ts'
 import { jsonDifference } from '../base/json-difference.ts'
 import { protectionOf } from '../disk/protection.ts'
-import type { Experiment } from '../experiment/experiment.ts'
+import { driverCapabilities, type Experiment } from '../experiment/experiment.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import { completeConfig } from '../protocol/contract.ts'
@@ -21,10 +21,19 @@ export function runMismatchProblem(
   { experiment, free }: Pick<ExperimentStep, 'experiment' | 'free'>,
   run: Experiment,
 ): CatalogueText | null {
-  const found = jsonDifference(fixedFields(experiment, free), fixedFields(run, free))
+  const allowed = isSimulatedInstead({ experiment }, run) ? [...free, 'driver'] : free
+  const found = jsonDifference(fixedFields(experiment, allowed), fixedFields(run, allowed))
   if (found === null) return null
   const [expected, actual] = [formatValue(found.left), formatValue(found.right)]
   return textFor('lab.check.own-run.no', { place: found.place, asked: expected, has: actual })
+}
+
+/** Whether the run is a simulation of a live step. It counts, because the web edition has no threads for nodes. */
+export function isSimulatedInstead(
+  { experiment }: Pick<ExperimentStep, 'experiment'>,
+  run: Experiment,
+): boolean {
+  return driverCapabilities[experiment.driver].hasNodeThreads && driverCapabilities[run.driver].hasVirtualTime
 }
 
 type Members = { readonly [name: string]: unknown }

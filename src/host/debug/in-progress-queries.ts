@@ -1,16 +1,19 @@
 /** Queries on the recorded part of a run in progress. */
 import type { EventWindow, MessageQuery, RunCauses, RunSnapshot, WindowQuery } from '../../contract/run.ts'
 import type { MessageSample } from '../../contract/session.ts'
+import type { Experiment } from '../../core/experiment/experiment.ts'
 import { messageMarks } from './message-marks.ts'
 import { DebugService } from './debug-service.ts'
 import { RecentStates } from './recent-states.ts'
 import type { WrittenRun } from './replayed-run.ts'
+import { runCrashes, type RunCrashes } from './run-crashes.ts'
 
 /** The queries. They return null once the run has ended, when the library answers them instead. */
 export type InProgressQueries = {
   readonly snapshot: (timeUs: number) => Promise<RunSnapshot | null>
   readonly divergentKeyCounts: (timesUs: readonly number[]) => Promise<readonly number[] | null>
   readonly causes: (seq: number) => Promise<RunCauses | null>
+  readonly crashes: (experiment: Experiment) => Promise<RunCrashes | null>
   readonly messages: (request: MessageQuery) => Promise<MessageSample | null>
   readonly window: (request: WindowQuery) => Promise<EventWindow | null>
 }
@@ -37,6 +40,7 @@ export function createInProgressQueries(writer: Writer): InProgressQueries {
     snapshot: (timeUs) => unlessSaved(() => service.snapshotAt(writer.path, timeUs)),
     divergentKeyCounts: (timesUs) => unlessSaved(() => service.divergentKeyCounts(writer.path, timesUs)),
     causes: (seq) => unlessSaved(() => service.causes(writer.path, seq)),
+    crashes: (experiment) => unlessSaved(() => runCrashes(writer.written(), experiment)),
     messages: (request) => unlessSaved(() => messageMarks(writer.written(), request)),
     window: (request) => unlessSaved(() => writer.written().window(request)),
   }

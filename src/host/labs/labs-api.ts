@@ -22,6 +22,7 @@ import { answerObservation, recheckObservations } from './lab-observations.ts'
 import type { LabProgressStore } from './lab-progress.ts'
 import { defaultLabFormat, LabRegistry } from './lab-registry.ts'
 import { findLab, isShipped, stepOf } from './labs.ts'
+import { LiveSteps, type LabRuns } from './live-steps.ts'
 import { programsApi, type ProgramsApi } from './programs-api.ts'
 import { exportProgress, importProgress } from './progress-backup.ts'
 import { puzzlesApi, type PuzzlesApi } from './puzzles-api.ts'
@@ -42,10 +43,14 @@ export function labsApi(
   read: () => readonly Lab[],
   library: LibraryThread,
   code: CodeService,
+  runs: LabRuns,
 ): LabsApi {
   const registry = new LabRegistry(dataFolder, read, () => settings.get(), progress)
+  const liveSteps = new LiveSteps(runs, library, progress, () =>
+    registry.labs.map((lab) => forStudent(lab, registry.student)),
+  )
   return {
-    ...studentApi(registry, progress, library),
+    ...studentApi(registry, progress, library, liveSteps),
     ...programsApi(registry, progress, code),
     ...puzzlesApi(registry, progress),
     ...labPlaysApi((id, step) => registry.step(id, step, ['play']).step),
@@ -61,6 +66,7 @@ function studentApi(
   registry: LabRegistry,
   progress: LabProgressStore,
   library: LibraryThread,
+  liveSteps: LiveSteps,
 ): Omit<LabsApi, TeacherChannel | keyof ProgramsApi | keyof PuzzlesApi | keyof LabPlaysApi> {
   const histories = new CheckedHistories()
   const runFacts = new RunFacts(library)
@@ -84,6 +90,7 @@ function studentApi(
     'labs.open': async (id, named = defaultLabFormat) => {
       const format = typeof id === 'string' ? named : id.format
       const lab = registry.open(id, format)
+      await liveSteps.settled(lab)
       const facts = await runFacts.of(lab, progress.of(lab.id).runs)
       const filled = withFactsFilledIn(progress.isBugRevealed(lab) ? withoutSecrets(lab) : lab, facts)
       return format < lab.format ? withEventTimes(filled) : filled
@@ -122,8 +129,13 @@ function studentApi(
       )
       return result
     },
+    'labs.liveStep': async (id, stepId, runId) => {
+      const { lab, step } = registry.step(id, stepId, ['experiment'])
+      return liveSteps.view(lab, step, runId)
+    },
     ...progressApi(registry, progress, publishRevealed),
     'labs.handIn': async (id, student, studentId = '') => {
+      await liveSteps.finish(registry.find(id))
       const lab = forStudent(registry.find(id), student)
       return submissionFile(lab, progress.of(lab.id), { student, studentId }, library)
     },

@@ -37,6 +37,7 @@ import {
   matchesFigures,
   observedQuantities,
 } from '../../core/lab/observation.ts'
+import { isLiveStep } from '../../core/lab/restart-check.ts'
 import { runMismatchProblem } from '../../core/lab/run-match.ts'
 import { seedsProblem, type SeedRange } from '../../core/lab/program.ts'
 import { findRevision, firstRelease } from '../../core/lab/revision.ts'
@@ -61,6 +62,7 @@ import type { PuzzleStep } from '../../core/lab/puzzle.ts'
 import { playProblems } from '../../core/puzzle/puzzle-problem.ts'
 import { puzzleResult } from '../../core/puzzle/puzzle-result.ts'
 import { studentPuzzle } from '../../core/puzzle/student-puzzle.ts'
+import { interruptedFingerprint } from '../../core/report/document.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { recordedExperiment } from '../recording/recording-guard.ts'
 import { parseJson, TruncatedJson } from '../user-json.ts'
@@ -257,7 +259,11 @@ function revisionFor(
 
 function remarksOn(steps: readonly GradedStep[], lab: Lab): CatalogueText[] {
   return steps.flatMap(({ step, passed, run }) => {
-    if (run === null || run.proof === 'repeated') return []
+    if (run === null) return []
+    if (run.proof === 'repeated')
+      return lab.steps.some((other) => other.id === step && isLiveStep(other))
+        ? [textFor('lab.hand-in.simulated', { step: stepName(lab, step) })]
+        : []
     // Under another build, the node that the learner crashed by hand may not be the leader.
     const remark = run.proof === 'other-version' && !passed ? 'other-version-failed' : run.proof
     return [textFor(`lab.hand-in.${remark}`, { step: stepName(lab, step) })]
@@ -461,8 +467,10 @@ async function checkRun(step: ExperimentStep, work: StudentWork): Promise<Pick<G
   const { run, proof } = await work.replays.of(step.id)
   const baseline = await replayOf(step.against, work)
   const { items } = evaluateStep(step, run, baseline?.run ?? null)
+  // Interrupted runs all have the same fingerprint, which must not mark them as copies.
+  const isHandmade = fingerprint !== interruptedFingerprint && hasManualActions(step.experiment, experiment)
   return {
-    run: { id, fingerprint, isHandmade: hasManualActions(step.experiment, experiment), proof },
+    run: { id, fingerprint, isHandmade, proof },
     items: proof === 'changed' ? [...items, failedItem(textFor('grades.runEdited', { name }))] : items,
   }
 }

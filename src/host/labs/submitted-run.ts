@@ -13,7 +13,8 @@ export function submittedRun(path: string): SubmittedRun {
   const run = openRunFile(path)
   try {
     const { id, appVersion, fingerprint, experiment } = run.record
-    if (fingerprint === interruptedFingerprint)
+    // A replay would not stop where the app did. A live run is graded as far as it was recorded.
+    if (fingerprint === interruptedFingerprint && isRepeatable(run.record))
       throw new UserError(problemAt(id, textFor('run.interruptedByExit')))
     return {
       id,

@@ -46,6 +46,7 @@ export function libraryCalls(library: RunLibrary, folders: LibraryFolders) {
     cancel: () => library.cancel(),
     setRevealedLabs: (labs: readonly string[]) => library.setRevealedLabs(labs),
     evaluate: (...args: ArgsOf<'evaluate'>) => library.evaluate(...args),
+    crashes: (id: string) => library.crashes(id),
     facts: (...args: ArgsOf<'facts'>) => library.facts(...args),
     grade: (...args: ArgsOf<'grade'>) => library.grade(...args),
     submittedRun: (id: string) => library.submittedRun(id),

@@ -55,6 +55,7 @@ import { summaryOf } from '../recording/recorded-run.ts'
 import { withDeadline } from '../recording/remeasure.ts'
 import { messageMarks } from '../debug/message-marks.ts'
 import { noteBranch } from '../debug/branch-notes.ts'
+import { runCrashes, type RunCrashes } from '../debug/run-crashes.ts'
 import { runFamily } from '../debug/run-family.ts'
 import { runDivergenceOf } from '../debug/run-comparison.ts'
 import { picturesOfRun } from '../debug/run-pictures.ts'
@@ -386,6 +387,16 @@ export class RunLibrary {
       return evaluateStep(step, labRun(this.#cachedFile(id)), other === null ? null : labRun(other))
     } finally {
       other?.close()
+    }
+  }
+
+  /** Opens the file separately, because other requests may close the cached ones. */
+  async crashes(id: string): Promise<RunCrashes> {
+    const file = openRunFile(this.#existingPath(id), 'trusting')
+    try {
+      return await runCrashes(file, file.record.experiment)
+    } finally {
+      file.close()
     }
   }
 

@@ -45,6 +45,9 @@ export class Session {
   #nodes: readonly NodeFrame[] = []
   #recent: TraceEvent[] = []
   #isOver = false
+  #setSaved: (isSaved: boolean) => void = () => undefined
+  /** Resolves when the run has ended: with true if it is in the library, and false if it failed or was stopped. */
+  readonly saved = new Promise<boolean>((resolve) => (this.#setSaved = resolve))
 
   constructor(
     experiment: Experiment,
@@ -174,6 +177,7 @@ export class Session {
 
   async #stop(): Promise<void> {
     this.#isOver = true
+    this.#setSaved(false)
     await this.#driver.stop()
   }
 
@@ -222,11 +226,13 @@ export class Session {
     }
     if (this.#isOver) return
     this.#updateState({ phase: 'done', nowUs: summary.durationUs })
+    this.#setSaved(true)
   }
 
   #onFailure(problem: string): void {
     if (this.#isOver || this.#state.phase === 'failed') return
     this.#updateState({ phase: 'failed', problem })
+    this.#setSaved(false)
     // Files that a failed stop leaves on disk are removed before the next run.
     this.#driver.stop().catch(() => undefined)
   }

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { SplitterGroup, SplitterPanel, SplitterResizeHandle } from 'reka-ui'
-import { computed } from 'vue'
+import { computed, inject } from 'vue'
 import { t } from '../../kit/text.ts'
 import { usePanes } from '../../stores/ui/use-panes.ts'
 import { useSelection } from '../../stores/run/selection.ts'
@@ -12,7 +12,10 @@ import NodeInspector from '../../panels/inspector/NodeInspector.vue'
 import EntryPanel from '../../panels/logs/EntryPanel.vue'
 import SummaryPanel from '../../panels/summary/SummaryPanel.vue'
 import PlaybackPanel from '../../panels/stage/PlaybackPanel.vue'
+import TransportRow from '../../panels/stage/TransportRow.vue'
 import WorkbenchStage from '../../panels/stage/WorkbenchStage.vue'
+import LabCrashes from './LabCrashes.vue'
+import { liveStepKey } from './use-live-step.ts'
 
 /** The reduced workbench of a lab: the cluster, the timeline, the events, and an inspector on demand. */
 const selection = useSelection()
@@ -20,6 +23,9 @@ const stage = useStageView()
 const workbench = useWorkbench()
 /** Labs ask about the checks, so these take the place that the timeline leaves below the summary. */
 const showsChecks = computed(() => stage.view === 'summary' && workbench.mode !== 'empty')
+const { step, view, problem } = inject(liveStepKey)!
+/** A step about a crashed node has an idle cluster, so that node's disk and memory replace the chart and the events. */
+const crashStep = computed(() => (stage.view === 'cluster' ? step.value : null))
 /** In a window of 720 px, the stage has room for two rows of cards. */
 const rows = usePanes('labRows', [56, 44])
 </script>
@@ -42,11 +48,15 @@ const rows = usePanes('labRows', [56, 44])
     </SplitterPanel>
     <SplitterResizeHandle class="handle flat" :aria-label="t('bench.resize')" />
     <SplitterPanel class="below" :default-size="rows.size(1)" :min-size="20">
-      <div class="left" :class="{ 'with-checks': showsChecks }">
+      <div v-if="crashStep" class="left">
+        <TransportRow class="controls"><span class="fill" /></TransportRow>
+        <LabCrashes class="fill" :step="crashStep" :crashes="view?.crashes ?? []" :problem="problem" />
+      </div>
+      <div v-else class="left" :class="{ 'with-checks': showsChecks }">
         <PlaybackPanel class="tracks" />
         <SummaryPanel v-if="showsChecks" class="checks" tabindex="0" />
       </div>
-      <EventFeed class="events" />
+      <EventFeed v-if="!crashStep" class="events" />
     </SplitterPanel>
   </SplitterGroup>
 </template>
@@ -92,6 +102,7 @@ const rows = usePanes('labRows', [56, 44])
   flex: 1;
 }
 
+.controls,
 .with-checks > .tracks {
   flex: none;
 }

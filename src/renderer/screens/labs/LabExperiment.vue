@@ -1,14 +1,17 @@
 <script setup lang="ts">
-import { computed, shallowRef } from 'vue'
+import { computed, shallowRef, watch } from 'vue'
 import type { LabCheckResult, LabStep } from '../../../core/lab/lab.ts'
+import { isLiveStep, restartChecksOf } from '../../../core/lab/restart-check.ts'
 import { currentLanguage, localize, t } from '../../kit/text.ts'
 import { useReplay } from '../../stores/run/replay.ts'
 import { useRunControl } from '../../stores/actions/use-run-control.ts'
 import { useLabs } from '../../stores/library/labs.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
+import { useSettings } from '../../stores/ui/settings.ts'
 import { useSession } from '../../stores/run/session.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import Icon from '../../kit/Icon.vue'
+import LabRestartTasks from './LabRestartTasks.vue'
 import LabSettings from './LabSettings.vue'
 import Prose from '../../kit/Prose.vue'
 import FormulaText from '../../kit/FormulaText.vue'
@@ -18,6 +21,7 @@ const labs = useLabs()
 const session = useSession()
 const notices = useNotices()
 const replay = useReplay()
+const settings = useSettings()
 const workbench = useWorkbench()
 const { canFinish, finish, run } = useRunControl()
 
@@ -49,13 +53,22 @@ async function submitRun(): Promise<void> {
   }
   isChecking.value = false
 }
+
+/** A checklist replaces the buttons, and its last item includes the check. */
+const hasTasks = computed(() => restartChecksOf(step).length > 0)
+watch(runId, () => hasTasks.value && submitRun())
+const isSimulated = computed(() => !settings.drivers.includes(step.experiment.driver))
 </script>
 
 <template>
   <div>
     <Prose :text="step.text[currentLanguage]" />
+    <p v-if="isLiveStep(step)" class="driver small soft" data-testid="live-note">
+      {{ t(isSimulated ? 'restart.simulated' : 'restart.live') }}
+    </p>
     <LabSettings :free="step.free" />
-    <div class="row">
+    <LabRestartTasks v-if="hasTasks" :step="step" />
+    <div v-else class="row">
       <button
         v-if="session.isActive && isStepRun"
         class="button"
@@ -111,6 +124,12 @@ async function submitRun(): Promise<void> {
   align-items: center;
   gap: 8px;
   margin: 8px 0 12px;
+}
+
+.driver {
+  margin-top: 8px;
+  padding-left: 10px;
+  border-left: 3px solid var(--line-strong);
 }
 
 .result {

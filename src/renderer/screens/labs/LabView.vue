@@ -26,6 +26,7 @@ import { useStageView } from '../../stores/run/stage-views.ts'
 import { firstFaultUs } from './first-fault-time.ts'
 import { openPlayOf } from './open-play.ts'
 import { experimentAskedAbout, subjectOf } from './step-subject.ts'
+import { provideLiveStep } from './use-live-step.ts'
 import { labReference, useLabs } from '../../stores/library/labs.ts'
 import Icon from '../../kit/Icon.vue'
 import LabBench from './LabBench.vue'
@@ -83,6 +84,7 @@ const experiment = computed<ExperimentStep | null>(() => {
   const next = steps.slice(index.value).find(isExperiment) ?? steps.findLast(isExperiment)
   return experimentAskedAbout(steps, index.value) ?? next ?? null
 })
+provideLiveStep(lab, experiment, index)
 /** Beside the texts of a lab that has only puzzles, the stage offers its experiment for free exploration. */
 const staged = computed(() =>
   subjectOf(lab.value?.steps ?? [], 0) === undefined ? lab.value?.yourWay : experiment.value?.experiment,

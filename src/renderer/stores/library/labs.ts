@@ -61,7 +61,9 @@ export const useLabs = defineStore('labs', () => {
 
   async function open(id: string): Promise<void> {
     opened.value = null
-    const [found] = await Promise.all([apiClient().request('labs.open', labReference(id)), load()])
+    const found = await apiClient().request('labs.open', labReference(id))
+    // Opening a lab waits for the check of a run that the app's exit interrupted, so the progress is read after it.
+    await load()
     opened.value = found
   }
 

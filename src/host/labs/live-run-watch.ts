@@ -1,0 +1,116 @@
+/** Follows the run of a step with `restarted` checks while it is in progress. */
+import type { CrashView, LiveStepView } from '../../contract/lab.ts'
+import type { TablePage } from '../../contract/session.ts'
+import { driverCapabilities, type Experiment } from '../../core/experiment/experiment.ts'
+import { tailRowsMax, type Crash } from '../../core/lab/crashes.ts'
+import type { ExperimentStep, RestartCheck } from '../../core/lab/lab.ts'
+import { closestCrash, emptyTableOf, isTarget, restartChecksOf } from '../../core/lab/restart-check.ts'
+import type { NodeId } from '../../core/model/identity.ts'
+import type { RunCrashes } from '../debug/run-crashes.ts'
+import type { Session } from '../run/session.ts'
+
+export class LiveRunWatch {
+  readonly session: Session
+  readonly #step: ExperimentStep
+  /** The tables that were read from a dead node's file, by the `seq` of its crash. */
+  readonly #files = new Map<number, readonly TablePage[]>()
+  #crashes: RunCrashes['crashes'] = []
+  /** The latest crash, restart or start that `#crashes` fully reflects. */
+  #knownSeq = 0
+
+  constructor(session: Session, step: ExperimentStep) {
+    this.session = session
+    this.#step = step
+  }
+
+  /** Null once the run is saved. */
+  async view(): Promise<LiveStepView | null> {
+    if (!(await this.#update())) return null
+    const crashes = this.#crashes
+    for (const crash of crashes) await this.#readFile(crash)
+    const open = restartChecksOf(this.#step).find(
+      (check) => closestCrash(check, crashes)?.state !== 'restarted',
+    )
+    const candidates = open === undefined || !this.#acceptsFaults ? [] : await this.#candidatesFor(open)
+    return { ...this.viewOf(crashes), candidates }
+  }
+
+  /** The view of this run, with the rows that were read from files. */
+  viewOf(crashes: RunCrashes['crashes']): LiveStepView {
+    return liveStepView(this.#step, this.session.state.experiment, crashes, this.#files)
+  }
+
+  get #acceptsFaults(): boolean {
+    const { phase } = this.session.state
+    return phase === 'running' || phase === 'paused'
+  }
+
+  /** Reads the recording only after a node has gone down or come up, because that takes a replay. */
+  async #update(): Promise<boolean> {
+    const { events, state } = this.session.frame
+    if (state.phase === 'done') return false
+    const { seq = 0 } = events.findLast(({ kind }) => ['crashed', 'healed', 'started'].includes(kind)) ?? {}
+    if (seq <= this.#knownSeq) return true
+    const recorded = await this.session.soFar('crashes', state.experiment)
+    if (recorded === null) return false
+    this.#crashes = recorded.crashes
+    const isStarting = recorded.crashes.some(({ startSeq, memory }) => startSeq !== null && memory === null)
+    if (recorded.seq >= seq && !isStarting) this.#knownSeq = seq
+    return true
+  }
+
+  /** The node's thread has exited, so the file is as the crash left it. Rows that a restart overtook are not kept. */
+  async #readFile({ node, seq, startSeq }: Crash): Promise<void> {
+    const isDead = (): boolean =>
+      this.session.state.activeFaults.some(
+        ({ fault, targets }) => fault.kind === 'crash' && targets.includes(node),
+      )
+    const { hasNodeThreads } = driverCapabilities[this.session.state.experiment.driver]
+    if (!hasNodeThreads || startSeq !== null || this.#files.has(seq) || !isDead()) return
+    const pages = await Promise.all(
+      (await this.session.tables(node))
+        .filter(({ rowCount }) => rowCount > 0)
+        .map(({ table, rowCount }) =>
+          this.session.table(node, table, Math.max(0, rowCount - tailRowsMax), tailRowsMax),
+        ),
+    )
+    if (isDead()) this.#files.set(seq, pages)
+  }
+
+  async #candidatesFor(check: RestartCheck): Promise<NodeId[]> {
+    const candidates: NodeId[] = []
+    for (const { node, view } of this.session.frame.nodes) {
+      if (view === null || !isTarget(check, node, view.leads)) continue
+      if (emptyTableOf(check, await this.session.tables(node)) === undefined) candidates.push(node)
+    }
+    return candidates
+  }
+}
+
+/** The view of a run in which no node can be crashed any more. */
+export function liveStepView(
+  step: ExperimentStep,
+  { driver }: Experiment,
+  crashes: RunCrashes['crashes'],
+  files: ReadonlyMap<number, readonly TablePage[]> = new Map(),
+): LiveStepView {
+  const checks = restartChecksOf(step)
+  const names = [...new Set(checks.flatMap(({ tables }) => tables))]
+  const crashView = ({ node, seq, tables, startSeq, memory }: RunCrashes['crashes'][number]): CrashView => ({
+    node,
+    source: files.has(seq) ? 'file' : driverCapabilities[driver].hasNodeThreads ? 'recording' : 'simulation',
+    tables: names.flatMap((name) => (files.get(seq) ?? tables).filter(({ table }) => table === name)),
+    isDown: startSeq === null,
+    memory,
+  })
+  return {
+    tasks: checks.map((check) => {
+      const closest = closestCrash(check, crashes)
+      if (closest?.state === 'restarted') return { node: closest.crash.node, isRestarted: true }
+      const isDown = closest?.state === 'crashed' && closest.crash.startSeq === null
+      return { node: isDown ? closest.crash.node : null, isRestarted: false }
+    }),
+    candidates: [],
+    crashes: crashes.map(crashView),
+  }
+}

@@ -1,0 +1,167 @@
+<script setup lang="ts">
+/** The disk of a crashed node, beside its memory before the crash and after the restart. */
+import { computed, ref, watch } from 'vue'
+import type { LiveStepView } from '../../../contract/lab.ts'
+import type { ExperimentStep } from '../../../core/lab/lab.ts'
+import { restartChecksOf } from '../../../core/lab/restart-check.ts'
+import { findProtocolInfo } from '../../../core/protocol/protocol-info-of.ts'
+import { localize, t } from '../../kit/text.ts'
+import DiskRows from '../../panels/inspector/DiskRows.vue'
+
+const { step, crashes, problem } = defineProps<{
+  step: ExperimentStep
+  crashes: LiveStepView['crashes']
+  problem: string
+}>()
+
+const protocol = computed(() => findProtocolInfo(step.experiment))
+const tableNames = computed(() =>
+  [...new Set(restartChecksOf(step).flatMap(({ tables }) => tables))].join(', '),
+)
+const chosen = ref<number | null>(null)
+watch(
+  () => crashes.length,
+  () => (chosen.value = null),
+)
+const crash = computed(() => crashes.at(chosen.value ?? -1))
+</script>
+
+<template>
+  <div class="crashes" data-testid="crashes">
+    <p v-if="problem" class="empty" role="status">{{ problem }}</p>
+    <p v-else-if="crash === undefined" class="empty">{{ t('restart.noCrash') }}</p>
+    <template v-else>
+      <section class="disk" tabindex="0" :aria-label="t('restart.disk', { node: crash.node })">
+        <header>
+          <h2>{{ t('restart.disk', { node: crash.node }) }}</h2>
+          <template v-if="crashes.length > 1">
+            <button
+              v-for="(other, i) in crashes"
+              :key="i"
+              class="button small"
+              type="button"
+              :aria-pressed="other === crash"
+              @click="chosen = i"
+            >
+              {{ t('restart.crashNumber', { number: i + 1, node: other.node }) }}
+            </button>
+          </template>
+        </header>
+        <p class="about small soft" :data-source="crash.source">
+          {{ t(`restart.source.${crash.source}`, { node: crash.node }) }}
+        </p>
+        <DiskRows v-for="page in crash.tables" :key="page.table" :page="page" :protocol="protocol">
+          <template #head>
+            <th colspan="2">
+              {{ t('restart.table', { table: page.table, count: page.rowCount }) }}
+              <template v-if="page.rows.length < page.rowCount">{{
+                t('restart.lastRows', { shown: page.rows.length })
+              }}</template>
+            </th>
+          </template>
+        </DiskRows>
+        <p v-if="crash.tables.length === 0" class="empty">
+          {{ t('restart.noRows', { tables: tableNames }) }}
+        </p>
+      </section>
+      <section class="memory" tabindex="0" :aria-label="t('restart.memory', { node: crash.node })">
+        <header>
+          <h2>{{ t('restart.memory', { node: crash.node }) }}</h2>
+        </header>
+        <p v-if="crash.memory === null" class="about soft">
+          {{ t(crash.isDown ? 'restart.memoryGone' : 'restart.memoryUnknown', { node: crash.node }) }}
+        </p>
+        <template v-else>
+          <p class="about small soft">{{ t('restart.memoryAbout') }}</p>
+          <table class="grid-table">
+            <thead>
+              <tr>
+                <td />
+                <th>{{ t('restart.before') }}</th>
+                <th colspan="2">{{ t('restart.after') }}</th>
+              </tr>
+            </thead>
+            <tbody>
+              <tr v-for="({ label, before, after, kind }, i) in crash.memory" :key="i" :class="kind">
+                <td>{{ localize(label) }}</td>
+                <td class="value">{{ before === null ? '–' : localize(before) }}</td>
+                <td class="value">{{ after === null ? '–' : localize(after) }}</td>
+                <td class="change">{{ t(`restart.change.${kind}`) }}</td>
+              </tr>
+            </tbody>
+          </table>
+        </template>
+      </section>
+    </template>
+  </div>
+</template>
+
+<style scoped>
+.crashes {
+  display: flex;
+  min-height: 0;
+  border-top: 1px solid var(--line);
+}
+
+.disk,
+.memory {
+  flex: 1;
+  min-width: 0;
+  overflow: auto;
+}
+
+.memory {
+  border-left: 1px solid var(--line);
+}
+
+header {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 4px;
+  min-height: 32px;
+  padding: 4px 8px 0;
+}
+
+h2 {
+  margin-right: auto;
+}
+
+.about {
+  padding: 0 8px 4px;
+}
+
+.disk :deep(.key) {
+  width: 72px;
+}
+
+.value {
+  overflow-wrap: anywhere;
+}
+
+.change {
+  color: var(--text-soft);
+  font-weight: 600;
+  white-space: nowrap;
+}
+
+.kept .change {
+  color: var(--ok);
+}
+
+.forgotten .change {
+  color: var(--fault);
+}
+
+@container (width < 620px) {
+  .crashes {
+    flex-direction: column;
+    overflow: auto;
+  }
+
+  .disk,
+  .memory {
+    flex: none;
+  }
+}
+</style>

@@ -1,0 +1,216 @@
+<script setup lang="ts">
+/** The checklist of a step with `restarted` checks. Only the next thing to do has a button. */
+import { computed, inject, useTemplateRef, watch } from 'vue'
+import type { ExperimentStep } from '../../../core/lab/lab.ts'
+import { restartChecksOf, restartTargetText } from '../../../core/lab/restart-check.ts'
+import { textFor } from '../../../core/text/catalogue-text.ts'
+import Icon from '../../kit/Icon.vue'
+import { localize, t } from '../../kit/text.ts'
+import { useFaults } from '../../stores/actions/use-faults.ts'
+import { useRunControl } from '../../stores/actions/use-run-control.ts'
+import { usePendingFaults } from '../../stores/run/pending-faults.ts'
+import { useReplay } from '../../stores/run/replay.ts'
+import { useSelection } from '../../stores/run/selection.ts'
+import { useSession } from '../../stores/run/session.ts'
+import { liveStepKey } from './use-live-step.ts'
+
+interface Action {
+  readonly label: string
+  readonly run: () => unknown
+}
+
+interface Task {
+  readonly text: string
+  readonly isDone: boolean
+  readonly actions: readonly Action[]
+  /** Shown in place of the actions while there are none. */
+  readonly waitsFor?: string
+}
+
+const { step } = defineProps<{ step: ExperimentStep }>()
+const { view } = inject(liveStepKey)!
+const session = useSession()
+const selection = useSelection()
+const replay = useReplay()
+const pending = usePendingFaults()
+const faults = useFaults()
+const control = useRunControl()
+
+const isRunning = computed(() => session.isActive && session.state!.experiment.name === step.experiment.name)
+const acceptsFaults = computed(() => isRunning.value && session.acceptsFaults)
+const crashed = computed(() =>
+  (session.state?.activeFaults ?? []).flatMap(({ fault, targets }) =>
+    fault.kind === 'crash' ? targets : [],
+  ),
+)
+
+/** A fault in the past would branch the run, so the playhead returns to the present first. */
+function inPresent(act: () => unknown): () => unknown {
+  return () => {
+    replay.close()
+    selection.pinnedUs = null
+    return act()
+  }
+}
+
+const crashAction = (node: string): Action => ({
+  label: t('restart.crashNode', { node }),
+  run: inPresent(() => faults.inject({ kind: 'crash', target: node })),
+})
+const restartAction = (node: string): Action => ({
+  label: t('restart.restartNode', { node }),
+  run: inPresent(() => faults.healNode(node, ['crash'])),
+})
+const runAction = computed<Action>(() => ({
+  label: t(view.value === null ? 'bench.run' : 'restart.runAgain'),
+  run: () => control.run(),
+}))
+
+/** Crashed nodes that no task is waiting for. */
+const strays = computed(() =>
+  (view.value?.crashes ?? [])
+    .filter(({ node, isDown }) => isDown && acceptsFaults.value && crashed.value.includes(node))
+    .map(({ node }) => node)
+    .filter((node) => !view.value!.tasks.some((task) => task.node === node && !task.isRestarted)),
+)
+
+const restartTasks = computed(() =>
+  restartChecksOf(step).flatMap((check, index): Task[] => {
+    const { node = null, isRestarted = false } = view.value?.tasks[index] ?? {}
+    const who = restartTargetText(check, step.experiment)
+    const candidates = view.value?.candidates ?? []
+    // The view lags behind a click, and must not offer a second crash meanwhile.
+    const isTaken =
+      pending.nodes.size > 0 || candidates.some((candidate) => crashed.value.includes(candidate))
+    return [
+      {
+        text: localize(textFor('restart.task.crash', { who })),
+        isDone: node !== null,
+        actions: isTaken ? [] : candidates.map(crashAction),
+        waitsFor: isTaken
+          ? ''
+          : localize(textFor('restart.waitsForRows', { who, tables: check.tables.join(', ') })),
+      },
+      {
+        text: t('restart.task.restart'),
+        isDone: isRestarted,
+        actions: node !== null && crashed.value.includes(node) ? [restartAction(node)] : [],
+      },
+    ]
+  }),
+)
+const tasks = computed((): Task[] => [
+  { text: t('restart.task.start'), isDone: acceptsFaults.value || view.value !== null, actions: [] },
+  ...restartTasks.value,
+  {
+    text: t('restart.task.finish'),
+    isDone: !isRunning.value && view.value !== null && restartTasks.value.every(({ isDone }) => isDone),
+    actions: [{ label: t('restart.finish'), run: inPresent(control.finish) }],
+  },
+])
+const current = computed(() => (acceptsFaults.value ? tasks.value.find(({ isDone }) => !isDone) : undefined))
+
+// A button disappears when it is used, and the keyboard continues with the next one.
+const root = useTemplateRef<HTMLElement>('root')
+watch(
+  () => current.value?.actions[0]?.label,
+  () => {
+    if (document.activeElement === document.body) root.value?.querySelector<HTMLElement>('.primary')?.focus()
+  },
+  { flush: 'post' },
+)
+</script>
+
+<template>
+  <div ref="root" class="restart-tasks" data-testid="restart-tasks">
+    <ol>
+      <li
+        v-for="(task, i) in tasks"
+        :key="i"
+        class="task"
+        :class="{ done: task.isDone, current: task === current }"
+      >
+        <Icon
+          v-if="task.isDone"
+          name="check"
+          role="img"
+          aria-hidden="false"
+          :aria-label="t('restart.done')"
+        />
+        <span v-else class="number">{{ i + 1 }}</span>
+        <div>
+          {{ task.text }}
+          <p v-if="task === current" class="actions" role="status">
+            <button
+              v-for="{ label, run } in task.actions"
+              :key="label"
+              class="button primary"
+              type="button"
+              @click="run()"
+            >
+              {{ label }}
+            </button>
+            <span v-if="task.actions.length === 0" class="small soft">{{ task.waitsFor }}</span>
+          </p>
+        </div>
+      </li>
+    </ol>
+    <p v-for="node in strays" :key="node" class="actions">
+      <span class="small soft">{{ t('restart.stray', { node }) }}</span>
+      <button class="button" type="button" @click="restartAction(node).run()">
+        {{ restartAction(node).label }}
+      </button>
+    </p>
+    <p v-if="!acceptsFaults" class="actions">
+      <span v-if="isRunning" class="small soft" role="status">{{
+        t(session.state!.phase === 'starting' ? 'bench.whyStarting' : 'bench.whyStopping')
+      }}</span>
+      <button
+        v-else
+        class="button"
+        :class="{ primary: !tasks.at(-1)!.isDone }"
+        type="button"
+        @click="runAction.run()"
+      >
+        <Icon name="run" />{{ runAction.label }}
+      </button>
+    </p>
+  </div>
+</template>
+
+<style scoped>
+.restart-tasks {
+  margin: 8px 0 12px;
+}
+
+.task {
+  display: grid;
+  grid-template-columns: 24px minmax(0, 1fr);
+  padding: 2px 0;
+  color: var(--text-soft);
+}
+
+.task .icon {
+  margin-top: 3px;
+  color: var(--ok);
+}
+
+.current {
+  color: var(--text);
+  font-weight: 600;
+}
+
+.number {
+  padding-left: 4px;
+}
+
+.actions {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 8px;
+  min-height: 32px;
+  margin: 4px 0;
+  font-weight: 400;
+}
+</style>
