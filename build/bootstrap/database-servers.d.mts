@@ -4,3 +4,5 @@ type Found =
 
 export function ensurePostgres(): Promise<Found>
 export function ensureMongodb(): Promise<Found>
+export function ensureZookeeper(): Promise<Found>
+export function ensureFilefrag(): Promise<Found>

@@ -1,4 +1,5 @@
-import { globSync } from 'node:fs'
+import { existsSync, globSync } from 'node:fs'
+import { installDebianPackages, isRootOnDebian } from './debian.mjs'
 import { ensureServerProgram } from './server-program.mjs'
 
 /** Debian keeps PostgreSQL's server programs off PATH. */
@@ -20,4 +21,25 @@ export function ensureMongodb() {
     condaPackage: 'mongodb',
     folder: 'mongodb',
   })
+}
+
+/** The template compiles its shim, and takes ZooKeeper from where Debian puts it. `zookeeperd` would start a service. */
+export function ensureZookeeper() {
+  return ensureDebianFiles(
+    ['/usr/bin/java', '/usr/share/java/zookeeper.jar', '/usr/bin/cc', '/usr/include/dlfcn.h'],
+    ['zookeeper', 'gcc', 'libc6-dev'],
+  )
+}
+
+/** For power loss. */
+export function ensureFilefrag() {
+  return ensureDebianFiles(['/usr/sbin/filefrag'], ['e2fsprogs'])
+}
+
+/** Returns `{ path }` of the first file, or `{ reason }` if one is missing. */
+async function ensureDebianFiles(paths, packages) {
+  const findMissing = () => paths.find((path) => !existsSync(path))
+  if (findMissing() !== undefined && isRootOnDebian()) await installDebianPackages(packages)
+  const missing = findMissing()
+  return missing === undefined ? { path: paths[0] } : { reason: `no ${missing}` }
 }

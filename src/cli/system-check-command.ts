@@ -84,7 +84,7 @@ export async function systemCheckCommand(
   if (trial === null) return exitCodes.badInput
   if (canCut) print(trial, cutFinding)
   if (canPause) print(trial, pauseFinding)
-  print(trial, restartFinding)
+  print(trial, () => restartFinding(trial, workloads[0]!))
   if (hasExcuse) warn(terminal, textFor('adapter.check.overloaded'), language)
   return code
 }

@@ -76,7 +76,7 @@ export function pauseFinding({ events }: Trial): Finding {
     : failed('adapter.check.notResumed', { reason: later.at(-1)?.reason ?? '–' }, later)
 }
 
-export function restartFinding({ events }: Trial): Finding {
+export function restartFinding({ events }: Trial, workload: WorkloadId): Finding {
   const settled = events.findIndex((event) => event.kind === 'noted' && event.note.kind === 'settled')
   if (settled === -1) {
     const count = noteOf<{ leaders: number }>(events, 'unsettled')?.leaders ?? 0
@@ -89,6 +89,8 @@ export function restartFinding({ events }: Trial): Finding {
   const reads = attempts.filter(({ outcome }) => outcome === 'ok')
   if (reads.length === 0)
     return failed('adapter.check.noRead', { reason: attempts.at(-1)?.reason ?? '–' }, attempts)
+  // Faultline itself keeps the data that a lock protects.
+  if (workload === 'lock') return passed('adapter.check.restartLock')
   // The only numbers that a read returns are written values.
   const hasData = reads.some(({ value }) => [value].flat(3).some((item) => typeof item === 'number'))
   return hasData ? passed('adapter.check.restart') : failed('adapter.check.noData')

@@ -7,7 +7,7 @@ import { systemNoteOf } from '../core/model/system-note.ts'
 import { textFor, type CatalogueText } from '../core/text/catalogue-text.ts'
 import { overrideOf } from '../host/campaigns/setting-text.ts'
 import { runnableExperiment } from '../host/experiments/experiment-text.ts'
-import { checkCanInject, withSystem } from '../host/experiments/system-experiment.ts'
+import { checkCanInject, checkCanLosePower, withSystem } from '../host/experiments/system-experiment.ts'
 import {
   readExperimentFields,
   withOverrides,
@@ -56,6 +56,7 @@ export async function systemRun(
   if (nemesis.length === 0) return { experiment, launch }
   const added = systemNemesisSchedule(nemesis, experiment.durationSeconds, file.system.hasRoles)
   checkCanInject(added, file.system)
+  await checkCanLosePower(added)
   const onLinks = added.find(({ kind }) => kind === 'partition' || kind === 'delay')
   if (onLinks !== undefined && experiment.nodes === 1)
     throw new UserError(textFor('adapter.nemesisNeedsLinks'))
@@ -70,6 +71,8 @@ export function systemWarning(event: TraceEvent): CatalogueText | null {
   if (event.kind !== 'noted') return null
   const note = systemNoteOf(event.note)
   if (note?.kind === 'nodeProblem') return note.text
+  if (note?.kind === 'powerFailed')
+    return textFor('power.note.failed', { node: event.node, reason: note.reason })
   if (note?.kind !== 'action' || note.error === null) return null
   return textFor('system.note.actionFailed', { node: event.node, name: note.name, error: note.error })
 }

@@ -122,6 +122,8 @@ export interface DriverEntry {
   isFound?(program: Program): Promise<boolean>
   /** Loads an adapter to describe its system. Only the external driver implements this. */
   describeSystem?(path: string, config: Config, signal?: AbortSignal): Promise<SystemManifest>
+  /** Why this computer cannot inject a power loss, as a clause; null if it can. Only the external driver implements this. */
+  powerLossProblem?(): Promise<CatalogueText | null>
   /** Starts a run on the workbench, paced by the wall clock. */
   readonly start: (
     experiment: Experiment,

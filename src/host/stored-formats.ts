@@ -12,9 +12,9 @@ export const storedFormats = {
   progress: 3,
   progressBackup: 1,
   settings: 2,
-  draft: 1,
+  draft: 2,
   code: 1,
   teacherPoints: 1,
-  submission: 1,
-  experiment: 1,
+  submission: 2,
+  experiment: 2,
 } as const

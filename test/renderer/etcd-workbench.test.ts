@@ -37,7 +37,7 @@ test("an etcd member's menu offers only crashes, pauses and partitions", () => {
 
 test.each([
   ['etcd', /^0 Faultline cannot reach the disks/],
-  ['system', /^1 Faultline can wipe a node’s disk, but cannot inject other disk faults/],
+  ['system', /^1 Faultline can wipe a node’s disk or cut its power, but cannot inject other disk faults/],
 ])('the disk faults in the node menu of %s agree with its stated limits', (protocol, expected) => {
   showExternal('running', protocol)
   const Menu = defineComponent(() => {

@@ -58,7 +58,9 @@ const policy = record({
 })
 
 const workload = record({
-  kind: v.exactOptional(choice([...workloadIds, 'broadcast', 'custom', 'echo', 'unique-ids', 'kafka'])),
+  kind: v.exactOptional(
+    choice([...workloadIds, 'broadcast', 'custom', 'lock', 'echo', 'unique-ids', 'kafka']),
+  ),
   clients: v.exactOptional(wholeNumber(1, 256)),
   ratePerSecond: v.exactOptional(
     v.nullable(
@@ -174,7 +176,9 @@ export const systemManifestGuard = record({
  */
 export const experimentGuard = record({
   format: v.exactOptional(
-    v.literal(1, (issue) => problem('validation.expectedFormat1', { input: describeValue(issue.input) })),
+    v.picklist([1, 2], (issue) =>
+      problem('validation.expectedFormat1Or2', { input: describeValue(issue.input) }),
+    ),
   ),
   name: text(200, 1),
   protocol: text(60, 1),

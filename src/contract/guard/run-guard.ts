@@ -274,6 +274,7 @@ export const measuresGuard = record({
       effect: v.nullable(effect),
       inert: v.nullable(flag()),
       refusals: v.exactOptional(v.array(record({ node: text(40), reason: text(100) }))),
+      udpNodes: v.exactOptional(v.array(text(40))),
     }),
   ),
   folded: v.exactOptional(mapOf(v.nullable(v.union([v.number(), record({ reason: text(100, 1) })])))),

@@ -50,6 +50,7 @@ export function withExperimentDefaults(file: ExperimentFile, protocol: ProtocolI
     nodes,
     ...(protocol.external !== undefined && { driver: 'external' }),
     ...file,
+    format: experimentFormatOf(file),
     config: configWithSiteDefaults({ ...file, nodes, config: file.config ?? {} }, protocol),
     workload: completeWorkload(withMaelstromWorkload(file, nodes), protocol, file),
     detector:
@@ -61,6 +62,14 @@ export function withExperimentDefaults(file: ExperimentFile, protocol: ProtocolI
         ? null
         : { ...supervisorDefaults, ...file.supervisor },
   }
+}
+
+/** Format 2 adds power loss and the workload `lock`. */
+function experimentFormatOf({ faults = [], storm, workload, system }: ExperimentFile): Experiment['format'] {
+  const kinds = [...faults.map(({ kind }) => kind), ...(storm?.kinds ?? [])]
+  return kinds.includes('power-loss') || [workload?.kind, ...(system?.workloads ?? [])].includes('lock')
+    ? 2
+    : 1
 }
 
 /** The number of nodes that the sites list; null without any. */

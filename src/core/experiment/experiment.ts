@@ -77,9 +77,10 @@ export interface Storm {
   readonly meanDurationMs: number
 }
 
-/** An experiment as data: one JSON file, in version 1 of the format. */
+/** An experiment as data: one JSON file. */
 export interface Experiment {
-  readonly format: 1
+  /** The earliest format that has everything it uses, so that earlier releases open what they can run. */
+  readonly format: 1 | 2
   readonly name: string
   readonly protocol: string
   /** A user's protocol, which runs only in the sandbox. If omitted, `protocol` names a built-in protocol. */

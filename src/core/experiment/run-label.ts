@@ -1,3 +1,5 @@
+import type { Measures } from '../measure/measures.ts'
+import { lockStallMs } from '../model/system-bounds.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
 import { systemProtocol } from '../protocol/external/system-manifest.ts'
@@ -18,13 +20,14 @@ export interface RunLabel {
   readonly details: readonly CatalogueText[]
 }
 
-/** `faultKinds`: the kinds that were injected or are scheduled. `processorWaitMs`: see `Measures`. */
+/** `faultKinds`: the kinds that were injected or are scheduled. `measures` is null before the run. */
 export function runLabels(
   experiment: Experiment,
   protocol: ProtocolInfo,
   faultKinds: readonly string[],
-  processorWaitMs = 0,
+  measures: Pick<Measures, 'processorWaitMs' | 'faults'> | null = null,
 ): readonly RunLabel[] {
+  const processorWaitMs = measures?.processorWaitMs ?? 0
   const violation = experiment.unsafe === true ? violatedConfigRule(experiment, protocol) : null
   const faults = allFaults(experiment).filter(({ kind }) => faultKinds.includes(kind))
   const outsideModel = reasonsOutsideModel({ ...experiment, faults }, protocol)
@@ -44,23 +47,41 @@ export function runLabels(
           } as const,
         ]),
     ...(protocol.id === systemProtocol
-      ? [{ kind: 'untested', details: [untestedText(faultKinds)] } as const]
+      ? [
+          {
+            kind: 'untested',
+            details: [untestedText(experiment, faultKinds, measures?.faults ?? [])],
+          } as const,
+        ]
       : []),
   ]
 }
 
 /** The kinds of fault that test each ability. */
 const testedBy = {
-  crashes: ['crash', 'rolling-restart'],
+  crashes: ['crash', 'rolling-restart', 'power-loss'],
   pauses: ['pause'],
   partitions: ['partition', 'clog'],
 }
 
-function untestedText(faultKinds: readonly string[]): CatalogueText {
-  return Object.entries(testedBy)
-    .filter(([, kinds]) => !kinds.some((kind) => faultKinds.includes(kind)))
-    .reduceRight(
-      (rest, [name]) => textFor('system.untested.and', { first: textFor(`system.untested.${name}`), rest }),
-      textFor('system.untested'),
-    )
+function untestedText(
+  { workload }: Experiment,
+  faultKinds: readonly string[],
+  faults: Measures['faults'],
+): CatalogueText {
+  const udpNodes = faults.find((fault) => fault.udpNodes !== undefined)?.udpNodes
+  const dropped = faults.flatMap(({ effect }) => effect?.bytesDropped ?? [])
+  return [
+    ...(udpNodes === undefined ? [] : [textFor('system.untested.udp', { nodes: udpNodes.join(', ') })]),
+    ...(workload.kind === 'lock'
+      ? [textFor('lock.untested', { seconds: lockStallMs(workload.policy) / 1000 })]
+      : []),
+    ...Object.entries(testedBy)
+      .filter(([, kinds]) => !kinds.some((kind) => faultKinds.includes(kind)))
+      .map(([name]) => textFor(`system.untested.${name}`)),
+    // A power loss drops only part of what was not synced, so it never proves fsync.
+    dropped.length === 0
+      ? textFor('power.untested')
+      : textFor('power.untestedRest', { bytes: dropped.reduce((sum, bytes) => sum + bytes, 0) }),
+  ].reduceRight((rest, first) => textFor('system.untested.and', { first, rest }), textFor('system.untested'))
 }

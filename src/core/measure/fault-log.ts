@@ -1,4 +1,7 @@
+import { findFaultKind } from '../fault/kinds/index.ts'
+import type { NodeId } from '../model/identity.ts'
 import { isLinkConditionKind } from '../model/link-condition.ts'
+import type { SystemNote } from '../model/system-note.ts'
 import type { EventOf } from '../trace/event.ts'
 import { isInert } from '../trace/fault-effect.ts'
 import { legacyNotation, injectionOf } from '../trace/injection.ts'
@@ -15,6 +18,8 @@ export class FaultLog {
   readonly #timeoutUs: number
   /** For a real system, the faults on links that its proxy has seen acting. */
   readonly #acted: Set<string> | null
+  readonly #bytesDropped = new Map<string, number>()
+  readonly #udpNodes = new Set<NodeId>()
 
   /** Link conditions begin at time 0, so they are the first `linkConditionCount` injections of their kinds. */
   constructor(linkConditionCount: number, timeoutUs: number, hasProxy = false) {
@@ -55,13 +60,17 @@ export class FaultLog {
     this.#faults[index!] = { ...report, untilUs: timeUs, effect, inert: isInert(effect) }
   }
 
-  acted(fault: string): void {
-    this.#acted?.add(fault)
+  noted(note: SystemNote): void {
+    if (note.kind === 'acted') this.#acted?.add(note.fault)
+    else if (note.kind === 'udp') this.#udpNodes.add(note.owner)
+    else if (note.kind === 'powerLost')
+      this.#bytesDropped.set(note.fault, (this.#bytesDropped.get(note.fault) ?? 0) + note.bytes)
   }
 
   reports(): FaultReport[] {
     const refused = this.commands.refusals()
-    return this.#faults.map((report) => {
+    return this.#faults.map((logged) => {
+      const report = this.#withSystemNotes(logged)
       // A proxy counts no messages, so the effect has only the fault's duration, and the messages of clients.
       if (report.effect !== null && this.#acted?.has(report.fault) === false)
         return { ...report, inert: isInert({ ...report.effect, partitionedUs: 0, linkFaultUs: 0 }) }
@@ -69,6 +78,14 @@ export class FaultLog {
       if (refusals === undefined) return report
       return { ...report, refusals, inert: refusals.length === report.targets.length || report.inert }
     })
+  }
+
+  #withSystemNotes(report: FaultReport): FaultReport {
+    const bytesDropped = this.#bytesDropped.get(report.fault)
+    if (bytesDropped !== undefined && report.effect !== null)
+      return { ...report, effect: { ...report.effect, bytesDropped } }
+    const missesUdp = this.#udpNodes.size > 0 && findFaultKind(report.kind)?.group === 'network'
+    return missesUdp ? { ...report, udpNodes: [...this.#udpNodes].sort() } : report
   }
 
   bands(nowUs: number): FaultBand[] {

@@ -152,6 +152,8 @@ export type FaultReport = Injection & {
   readonly inert: boolean | null
   /** The rejected operator commands, if any. The fault is inert if all of its commands were rejected. */
   readonly refusals?: readonly CommandRejection[]
+  /** For a network fault of a real system, the nodes with UDP sockets, to which it did not apply. */
+  readonly udpNodes?: readonly NodeId[]
 }
 
 /** Time series for charts: one value per window from time 0, null where there is no data. */

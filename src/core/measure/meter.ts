@@ -362,7 +362,7 @@ class RunMeter implements Meter {
     if (isCommandRejectedNote(note)) this.#faults.commands.refused(note)
     this.#damage.noted(event)
     const evidence = systemNoteOf(note)
-    if (evidence?.kind === 'acted') this.#faults.acted(evidence.fault)
+    if (evidence !== null) this.#faults.noted(evidence)
     if (!isRoleNote(note)) return
     this.#onClaim(node, note.leads, timeUs)
     if (note.role === this.#shardLeaders?.role) this.#shardTenures.add(`${node} ${note.epoch}`)

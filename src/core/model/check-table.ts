@@ -48,7 +48,7 @@ function forWorkloads(...workloads: readonly WorkloadId[]): (run: RunTraits) => 
 const checkTable = {
   set: {
     kind: 'history',
-    appliesTo: forWorkloads('set'),
+    appliesTo: forWorkloads('set', 'lock'),
     requiredCounts: { reads: 'reads', readBack: 'readBack' },
     loss: 'count',
     isReserved: true,

@@ -91,7 +91,7 @@ export type FaultAction = {
 export type Fault = FaultAction & { readonly atMs: number; readonly untilMs: number | null }
 
 /** The kinds of fault that kill a node's process. */
-export const killingFaults: readonly string[] = ['crash', 'rolling-restart', 'wipe']
+export const killingFaults: readonly string[] = ['crash', 'rolling-restart', 'wipe', 'power-loss']
 
 export const membershipFaults: readonly FaultKind[] = ['add-member', 'add-learner', 'remove-member']
 

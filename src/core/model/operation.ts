@@ -89,6 +89,8 @@ export type WorkloadId =
   | 'broadcast'
   /** The operations that a user's protocol defines, with a sequential specification. */
   | 'custom'
+  /** Additions to a set, each a read and a write under a lock. Only real systems serve it. */
+  | 'lock'
   /** The last three are Maelstrom's; no built-in protocol serves them. */
   | 'echo'
   | 'unique-ids'

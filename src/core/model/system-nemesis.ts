@@ -11,6 +11,8 @@ const actions = {
   kill: (target) => ({ kind: 'crash', target }),
   pause: (target) => ({ kind: 'pause', target }),
   wipe: (target) => ({ kind: 'wipe', target }),
+  // A single node would get its lost writes back from a replica.
+  power: () => ({ kind: 'power-loss', target: 'all' }),
 } satisfies Record<string, (target: Target) => FaultAction>
 
 export type SystemNemesis = keyof typeof actions

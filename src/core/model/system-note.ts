@@ -1,7 +1,7 @@
 /** The notes by which the run of a real system records what its faults did. Light recordings keep them. */
 import type { CatalogueText } from '../text/catalogue-text.ts'
 import type { Note } from './effect.ts'
-import type { NodeId } from './identity.ts'
+import type { ClientId, NodeId } from './identity.ts'
 
 export type SystemNote =
   /** The signal was sent to that many processes of the node, or its folder was emptied. */
@@ -20,6 +20,18 @@ export type SystemNote =
     }
   /** A partition held a caller that is no node's process, so it may have been wider than intended. */
   | { readonly kind: 'unidentified'; readonly to: NodeId; readonly portName: string }
+  /** The node has a UDP socket, to which no network fault applies. */
+  | { readonly kind: 'udp'; readonly owner: NodeId }
+  /** The platform cannot show whether a fault reached all processes, or all connections. */
+  | { readonly kind: 'unobserved'; readonly what: 'processes' | 'connections' }
+  /** The power loss with this id dropped that many bytes from the node's files. */
+  | { readonly kind: 'powerLost'; readonly fault: string; readonly bytes: number }
+  /** A power loss killed the node, but could not drop all of its unsynced data. */
+  | { readonly kind: 'powerFailed'; readonly reason: CatalogueText }
+  /** A client asked for a lock while its holder stalled. Only the first time is noted. */
+  | { readonly kind: 'lockContended' }
+  /** A lock's holder overwrote what another holder had written since its read. Only the first time is noted. */
+  | { readonly kind: 'lockShared'; readonly key: string; readonly holder: ClientId; readonly other: ClientId }
   /** Every operation that is invoked after this note is a final read. */
   | { readonly kind: 'settled' }
   /** No final reads follow. `unready` lists the nodes that did not answer. */
@@ -35,6 +47,12 @@ const requiredFields: ReadonlyMap<string, { readonly [field: string]: 'string' |
       acted: { fault: 'string' },
       bypass: { from: 'string', to: 'string', port: 'number' },
       unidentified: { to: 'string', portName: 'string' },
+      udp: { owner: 'string' },
+      unobserved: { what: 'string' },
+      powerLost: { fault: 'string', bytes: 'number' },
+      powerFailed: { reason: 'object' },
+      lockContended: {},
+      lockShared: { key: 'string', holder: 'string', other: 'string' },
       settled: {},
       nodeProblem: { text: 'object' },
       unsettled: { leaders: 'number', unready: 'string' },

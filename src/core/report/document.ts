@@ -114,7 +114,7 @@ export function documentLabels(run: LabelledRun): readonly RunLabel[] {
   )
   return [
     ...(stop === null ? [] : [{ kind: 'stopped', details: [stop] } as const]),
-    ...runLabels(experiment, protocol, kinds, measures.processorWaitMs),
+    ...runLabels(experiment, protocol, kinds, measures),
   ]
 }
 

@@ -330,7 +330,9 @@ export class SimulatedNode {
   /** Delivers a message now, or after the node's pause and its backlog. */
   receive(inFlight: InFlightMessage): void {
     if (!this.isUp) return this.#dropMessage(inFlight)
-    if (this.#held !== null) this.#held.push({ kind: 'message', inFlight })
+    // A real process that is paused finds its requests in its sockets when it resumes.
+    const isHeld = this.#protocol.external?.carriesMessages !== false
+    if (this.#held !== null && isHeld) this.#held.push({ kind: 'message', inFlight })
     else if (!this.#inbox.enqueue(inFlight)) this.#deliver(inFlight)
   }
 

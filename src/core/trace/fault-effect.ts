@@ -34,6 +34,8 @@ export interface FaultEffect {
   readonly messagesCorrupted?: number
   /** The number of corrupted messages that failed their checksum and were discarded, if any. */
   readonly messagesCaught?: number
+  /** The bytes that a power loss dropped from a real system's files. Only measures have it, since it is known after the event. */
+  readonly bytesDropped?: number
 }
 
 export const noEffect: FaultEffect = {

@@ -84,6 +84,7 @@ export function operationSource(
         finalReads: () => keyNames('k', settings.keys).map((name) => ({ f: 'read', key: name })),
       }
     case 'set':
+    case 'lock':
       return {
         next: () => setOperation(key('s'), settings.mix, unique, prng),
         finalReads: () => keyNames('s', settings.keys).map((name) => ({ f: 'read-set', key: name })),

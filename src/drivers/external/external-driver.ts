@@ -25,6 +25,9 @@ export const externalDriver: DriverEntry = {
   async describeSystem(path, config, signal) {
     return (await import('./adapter/adapter-process.ts')).describeSystem(path, config, signal)
   },
+  async powerLossProblem() {
+    return (await import('./power/power-probe.ts')).powerLossProblem()
+  },
   async run(experiment, sink, options) {
     const launch = checkedLaunch(experiment, options.launch)
     const [{ runExternal }, { createSystem }] = await Promise.all([

@@ -4,7 +4,7 @@ import type { Readable } from 'node:stream'
 import { redactPaths } from '#platform/private-paths.ts'
 import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { LineSplitter } from './line-splitter.ts'
-import { continueGroup, killGroup, stopGroup } from './process-signals.ts'
+import { continueGroup, interruptGroup, killGroup, stopGroup, waitForExits } from './process-signals.ts'
 
 const mebibyte = 2 ** 20
 const stdoutLineMibMax = 16
@@ -16,6 +16,7 @@ const lastLineMax = 200
 const unwantedTailMax = 1_000
 /** The time to wait for the output of an exited process: a daemon that it started may keep the pipes open. */
 const drainMs = 1_000
+const pauseMsMax = 2_000
 
 export interface ProcessListener {
   /** Receives each line of standard output. If omitted, standard output is logged like standard error. */
@@ -52,6 +53,7 @@ export class NodeProcess {
   /** Resolves when the process has exited and the rest of its group has been killed. */
   readonly exited: Promise<void>
   readonly #child: ChildProcessWithoutNullStreams
+  readonly #tag: string
   /** Null once the process has been killed or has failed. */
   #listener: ProcessListener | null
   readonly #lastLines = new LastLines()
@@ -59,9 +61,10 @@ export class NodeProcess {
   #batch = ''
   #hasExited = false
 
-  /** `child` must lead a process group. */
-  constructor(child: ChildProcessWithoutNullStreams, pid: number, listener: ProcessListener) {
+  /** `child` must lead a process group, and have the tag in its environment. */
+  constructor(child: ChildProcessWithoutNullStreams, pid: number, tag: string, listener: ProcessListener) {
     this.pid = pid
+    this.#tag = tag
     this.#child = child
     this.#listener = listener
     // Writing to a process that has exited fails; its exit is what gets reported.
@@ -121,23 +124,37 @@ export class NodeProcess {
   }
 
   async pause(): Promise<void> {
+    await this.stop(pauseMsMax)
+  }
+
+  /** Pauses it. Returns the ids of the processes that have stopped, or null if one still runs after that time. */
+  async stop(waitMsMax: number): Promise<number[] | null> {
     this.#flush()
-    if (!this.#hasExited) await stopGroup(this.pid)
+    return this.#hasExited ? [] : stopGroup(this.pid, this.#tag, waitMsMax)
   }
 
   resume(): void {
-    if (!this.#hasExited) continueGroup(this.pid)
+    if (!this.#hasExited) continueGroup(this.pid, this.#tag)
   }
 
-  /** Sends SIGKILL. The listener is not called again. */
-  kill(): Promise<void> {
+  /** Sends SIGKILL, and resolves when its descendants have exited too. The listener is not called again. */
+  async kill(): Promise<void> {
     this.#flush()
     // After the process has exited, its pid may have been reused.
-    if (this.#listener !== null && !this.#hasExited) killGroup(this.pid)
+    const killed = this.#listener !== null && !this.#hasExited ? killGroup(this.pid) : []
     this.#listener = null
     const { stdin, stdout, stderr } = this.#child
     for (const stream of [stdin, stdout, stderr]) stream.destroy()
-    return this.exited
+    await this.exited
+    await waitForExits(killed)
+  }
+
+  /** Like `kill`, but lets the process exit by itself first. */
+  async interrupt(): Promise<void> {
+    const isRunning = this.#listener !== null && !this.#hasExited
+    this.#listener = null
+    if (isRunning) await interruptGroup(this.pid, this.exited)
+    await this.kill()
   }
 
   #flush(): void {

@@ -31,11 +31,14 @@ export interface ProcessOptions extends ProcessListener {
   readonly cwd?: string
   /** Replaces the general message for a program that does not exist. */
   readonly whenMissing?: CatalogueText
+  /** At the end of the run, the process gets SIGINT before it is killed. */
+  readonly isInterrupted?: boolean
 }
 
 export class ProcessGroups {
   readonly #folder = temporaryFolder()
   readonly #processes = new Set<NodeProcess>()
+  readonly #interrupted = new Set<NodeProcess>()
   readonly #running = new Map<number, ChildProcessWithoutNullStreams>()
   readonly #nodes = new Map<number, NodeId>()
   /** The prefix of every process tag of this run. */
@@ -58,6 +61,7 @@ export class ProcessGroups {
     env,
     cwd = this.folder,
     whenMissing,
+    isInterrupted = false,
     ...listener
   }: ProcessOptions): Promise<NodeProcess> {
     const machine = await (this.#machine ??= detectMachine())
@@ -77,7 +81,9 @@ export class ProcessGroups {
       const child = spawn(program.file, program.args, options)
       if (child.pid === undefined) throw (await once(child, 'error'))[0]
       if (node !== undefined) this.#nodes.set(child.pid, node)
-      return this.#watch(new NodeProcess(child, child.pid, listener), child, tag)
+      const started = new NodeProcess(child, child.pid, tag, listener)
+      if (isInterrupted) this.#interrupted.add(started)
+      return this.#watch(started, child, tag)
     } catch (error) {
       const interpreter =
         (error as NodeJS.ErrnoException).code === 'ENOENT' && shebangInterpreter(program.file)
@@ -97,6 +103,13 @@ export class ProcessGroups {
     return [...this.#nodes].flatMap(([pid, owner]) => (owner === node ? [pid] : []))
   }
 
+  /** Stops all processes of a node. Returns their ids, or null if one still runs after that time. */
+  async stop(node: NodeId, waitMsMax: number): Promise<number[] | null> {
+    const own = [...this.#processes].filter(({ pid }) => this.#nodes.get(pid) === node)
+    const stopped = await Promise.all(own.map((nodeProcess) => nodeProcess.stop(waitMsMax)))
+    return stopped.every((ids) => ids !== null) ? stopped.flat() : null
+  }
+
   /** While their output is not read, the processes block as soon as their pipes are full. */
   setReading(isReading: boolean): void {
     this.#isReading = isReading
@@ -107,7 +120,9 @@ export class ProcessGroups {
   /** Kills every process, waits for them, and removes the folder. */
   async close(): Promise<void> {
     this.#closing.abort()
-    await Promise.all([...this.#processes].map((nodeProcess) => nodeProcess.kill()))
+    await Promise.all(
+      [...this.#processes].map((one) => (this.#interrupted.has(one) ? one.interrupt() : one.kill())),
+    )
     const watchdog = this.#watchdog
     this.#watchdog = null
     await watchdog?.stop()

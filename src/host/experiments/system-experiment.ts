@@ -8,13 +8,24 @@ import { kindOfFault } from '../../core/fault/kinds/index.ts'
 import type { Fault } from '../../core/model/fault.ts'
 import type { Config } from '../../core/protocol/contract.ts'
 import { typedConfig, type SystemManifest } from '../../core/protocol/external/system-manifest.ts'
-import { textFor } from '../../core/text/catalogue-text.ts'
+import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { driverOf } from '../run/driver-of.ts'
 
 /** Runs the adapter's code in a process of its own, so only the user may have named `path`. */
 export function describeSystem(path: string, config: Config, signal?: AbortSignal): Promise<SystemManifest> {
   const external = driverOf('external')
   return required(external.describeSystem?.(path, config, signal), 'The external driver describes systems.')
+}
+
+/** Why this computer cannot inject a power loss, as a clause; null if it can. It probes the temporary folder. */
+export function powerLossProblem(): Promise<CatalogueText | null> {
+  return required(driverOf('external').powerLossProblem?.(), 'The external driver probes for power loss.')
+}
+
+/** Refuses a scheduled power loss that this computer cannot inject. */
+export async function checkCanLosePower(faults: readonly Fault[]): Promise<void> {
+  const reason = faults.some(({ kind }) => kind === 'power-loss') ? await powerLossProblem() : null
+  if (reason !== null) throw new UserError(textFor('power.unavailable', { reason }))
 }
 
 /**
@@ -30,6 +41,7 @@ export async function withSystem(
   if (protocol !== 'system') throw new UserError(textFor('adapter.otherProtocol', { protocol }))
   const system = await describeSystem(path, config, signal)
   checkCanInject(fields.faults ?? [], system)
+  await checkCanLosePower(fields.faults ?? [])
   const timeoutMs = workload.policy?.timeoutMs ?? 1_500
   const file: ExperimentFile & { system: SystemManifest } = {
     name: system.name,

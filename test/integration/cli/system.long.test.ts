@@ -4,6 +4,7 @@ import { once } from 'node:events'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
+import { powerLossProblem } from '../../../src/drivers/external/power/power-probe.ts'
 import { openRunFile, readRunFile } from '../../../src/host/recording/run-file.ts'
 import { resourcesFolder } from '../../../src/platform/node/shipped.ts'
 import { cliProgram, faultline } from '../../bundle.ts'
@@ -11,6 +12,7 @@ import { scaledTimeout } from '../../patience.ts'
 import { isSoak } from '../../soak.ts'
 import { scratchFolder } from '../../unit/host/scratch-folder.ts'
 
+const canLosePower = (await powerLossProblem()) === null
 const http = join(resourcesFolder, 'systems/http')
 
 /** `members` replace those of a correct one-node system, whose process records its id, a child's id and its folder. */
@@ -55,6 +57,13 @@ function stateOf(id: string): string {
   } catch {
     return 'X'
   }
+}
+
+/** A run that lasts until it is signalled, with a fault of that kind on n1. */
+function startRun(path: string, kind: string, env = process.env) {
+  const faults = `faults=${JSON.stringify([{ kind, target: 'n1', atMs: 100 }])}`
+  const args = ['run', '--system', path, '--duration', '600', '--set', faults]
+  return spawn(process.execPath, [...cliProgram, ...args], { stdio: 'ignore', env })
 }
 
 const poll = <T>(read: () => T) => expect.poll(read, { timeout: scaledTimeout(20_000) })
@@ -189,12 +198,7 @@ describe.runIf(process.platform === 'linux')('a real system', () => {
     'a pause stops the whole process tree, and nothing is left after %s',
     async (signal) => {
       const { path, started, left } = writeAdapter('')
-      const faults = 'faults=[{"kind":"pause","target":"n1","atMs":100}]'
-      const run = spawn(
-        process.execPath,
-        [...cliProgram, 'run', '--system', path, '--duration', '600', '--set', faults],
-        { stdio: 'ignore' },
-      )
+      const run = startRun(path, 'pause')
       try {
         await poll(() => started()[0]?.slice(0, 2).map(stateOf)).toEqual(['T', 'T'])
       } finally {
@@ -204,6 +208,46 @@ describe.runIf(process.platform === 'linux')('a real system', () => {
       await poll(left).toEqual([])
     },
   )
+
+  test('a paused node gets its requests, and at the end it may exit by itself', async () => {
+    const { path, out } = writeAdapter(`
+      start: () => [{ command: ['sh', '-c', 'trap "echo > $0.exited; exit" INT; sleep 600 & echo $$ > $0; wait', ids] }],
+      register: { read, write(client, key, value) {
+        if (readFileSync('/proc/' + parseInt(readFileSync(ids, 'utf8')) + '/stat', 'utf8').includes(') T')) writeFileSync(ids + '.asked', '')
+        return write(client, key, value)
+      } }`)
+    const run = startRun(path, 'pause')
+    try {
+      await poll(() => existsSync(join(out, '../ids.asked'))).toBe(true)
+    } finally {
+      run.kill('SIGINT')
+    }
+    await once(run, 'exit')
+    expect(existsSync(join(out, '../ids.exited'))).toBe(true)
+  })
+
+  test.runIf(canLosePower)('Ctrl+C during a power loss leaves no process and no folder', async () => {
+    const { path, out, started, left } = writeAdapter(
+      `prepare: ({ folder }) => writeFileSync(folder + '/data', 'x')`,
+    )
+    // This filefrag answers the probe, and then hangs.
+    const [program, hanging] = [join(out, '../filefrag'), join(out, '../hanging')]
+    const script = `case $3 in *probe) PATH=\${PATH#*:}:/usr/sbin:/sbin exec filefrag "$@";; esac; echo $$ > ${hanging}; exec sleep 600`
+    writeFileSync(program, `#!/bin/sh\n${script}\n`, { mode: 0o755 })
+    const run = startRun(path, 'power-loss', {
+      ...process.env,
+      PATH: `${join(out, '..')}:${process.env.PATH}`,
+    })
+    try {
+      await poll(() => (existsSync(hanging) ? readFileSync(hanging, 'utf8') : '')).toMatch(/\n/)
+      expect(started()[0]!.slice(0, 2).map(stateOf)).toEqual(['T', 'T'])
+    } finally {
+      run.kill('SIGINT')
+    }
+    expect(await once(run, 'exit')).toEqual([130, null])
+    await poll(left).toEqual([])
+    expect(stateOf(readFileSync(hanging, 'utf8').trim())).toMatch(/[ZX]/)
+  })
 
   test('an experiment alone starts nothing', async () => {
     const { code, err } = await faultline('run', join(http, 'experiment.json'))

@@ -68,6 +68,15 @@ const killed = (processes: number, node = 'n1') =>
 const settled = note({ kind: 'settled' })
 const bypass = note({ kind: 'bypass', from: 'n2', to: 'n1', port: 21_000, portName: 'data' })
 
+const powerLoss = (...notes: object[]) => ({
+  fault: [
+    ...inject('power-loss'),
+    ...notes.flatMap((fields) => note(fields)),
+    ...killed(1),
+    ...heal('power-loss'),
+  ],
+})
+
 const passing = {
   before: add(1),
   fault: [...inject('partition'), ...acted, ...heal('partition')],
@@ -117,6 +126,18 @@ describe('the verdict on a real system', () => {
     ['a signal to another node', crash(...killed(1, 'n2')), /unknown: Nothing shows/],
     ['two crashes and one signal', crash(...killed(1), ...inject('crash', 'f2')), /unknown: Nothing shows/],
     ['an action that threw', action('read-only'), /unknown: The action promote .* read-only/],
+    ['a power loss that dropped nothing', powerLoss({ kind: 'powerLost', fault: 'f1', bytes: 0 }), /^set ok/],
+    [
+      'a power loss that only killed',
+      powerLoss({ kind: 'powerFailed', reason: { key: 'power.notStopped', values: {} } }),
+      /unknown: A power loss killed n1, but could not drop .* did not stop/,
+    ],
+    ['a UDP socket', { end: [...note({ kind: 'udp', owner: 'n2' }), ...settled] }, /^set ok/],
+    ...(['processes', 'connections'] as const).map((what): [string, Partial<typeof passing>, RegExp] => [
+      `a platform that cannot list ${what}`,
+      { end: [...note({ kind: 'unobserved', what }), ...settled] },
+      new RegExp(`unknown: This computer cannot list the nodes’ ${what}`),
+    ]),
     ['a bypass', { end: [...bypass, ...settled] }, /unknown: n2 connected to port 21000 of n1/],
     [
       'no success before the fault',
@@ -231,6 +252,47 @@ test('the run of a real system lists the faults that it did not test', () => {
   const experiment = experimentWith()
   const [label] = runLabels(experiment, protocolInfoOf(experiment), ['partition'])
   expect(formatText(label!.details[0]!, 'en')).toMatch(/^crashes, pauses, power loss \(fsync\), .*clock/)
+})
+
+test('the bytes that a power loss dropped and the UDP sockets that a partition missed are reported', () => {
+  const experiment = experimentWith()
+  const assess = (change: Partial<typeof passing>) => {
+    const { measures } = checkRun(experiment, traceOf(change))
+    const [label] = runLabels(experiment, protocolInfoOf(experiment), [], measures)
+    return { fault: measures.faults[0]!, untested: formatText(label!.details[0]!, 'en') }
+  }
+  const power = assess(powerLoss(...[100, 23].map((bytes) => ({ kind: 'powerLost', fault: 'f1', bytes }))))
+  expect(power.fault.effect!.bytesDropped).toBe(123)
+  expect(power.untested).toMatch(/fsync of overwrites and renames \(.* 123 bytes here\)/)
+  expect(formatFaultLabel(faultTitle([power.fault]), 'en')).toBe('Power loss of n1')
+  const udp = assess({ end: [...note({ kind: 'udp', owner: 'n2' }), ...settled] })
+  expect(udp.untested).toMatch(/UDP \(the sockets of n2 were not cut\)/)
+})
+
+test('only an experiment that uses power loss or a lock has format 2, and only a real system can', () => {
+  const faults = [{ kind: 'power-loss', target: 'all', atMs: 0, untilMs: null }] as const
+  const formats = [
+    { format: 2 } as const,
+    { faults },
+    { system: { ...manifest, workloads: ['lock'] } } as const,
+  ]
+  expect(formats.map((fields) => experimentWith(fields).format)).toEqual([1, 2, 2])
+  expect(experimentOf({ name: 'test', protocol: 'raft', faults })).toMatchObject({ kind: 'refused' })
+})
+
+test('a lock passes only if it was contended, and a loss names the two holders', () => {
+  const lock = { system: { ...manifest, workloads: ['lock'] } } as const
+  const contended = [...note({ kind: 'lockContended' }), ...settled]
+  const shared = [...note({ kind: 'lockShared', key: 's1', holder: 'c2', other: 'c1' }), ...contended]
+  expect([
+    ...verdictsOf({}, lock),
+    ...verdictsOf({ end: contended }, lock),
+    ...verdictsOf({ end: shared, finalReads: read(1, [2]) }, lock),
+  ]).toEqual([
+    expect.stringMatching(/^set unknown: No client asked for a lock/),
+    expect.stringMatching(/^set ok/),
+    expect.stringMatching(/^set illegal: Lost update: c2 and c1 both held the lock s1/),
+  ])
 })
 
 test('a partition that held no traffic is listed as not tested', () => {

@@ -52,7 +52,10 @@ describe('the labels of a run', () => {
   })
 
   it('report CPU starvation in both languages', () => {
-    const [label] = runLabels(raftExperiment({ config: {}, nodes: 3 }), raft, [], 812)
+    const [label] = runLabels(raftExperiment({ config: {}, nodes: 3 }), raft, [], {
+      processorWaitMs: 812,
+      faults: [],
+    })
     expect(label?.kind).toBe('busy')
     expect(formatText(label!.details[0]!, 'en')).toBe(
       'Nodes waited up to 0.82 s for a CPU, so machine load may have caused timeouts and elections.',

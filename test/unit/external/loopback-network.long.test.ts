@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process'
+import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { connect, createServer, type Socket } from 'node:net'
 import { describe, expect, onTestFinished, test } from 'vitest'
@@ -10,7 +10,13 @@ import {
   proxyMethod,
 } from '../../../src/drivers/external/network/loopback-network.ts'
 import { loopback, loopbackUrl, reservePorts } from '../../../src/drivers/external/network/ports.ts'
+import {
+  directConnections,
+  listWithLsof,
+  udpOwners,
+} from '../../../src/drivers/external/network/socket-table.ts'
 import type { NetworkEvidence, ProxyMethod } from '../../../src/drivers/external/network/tcp-proxy.ts'
+import { listProcesses, listWithPs } from '../../../src/drivers/external/process-table.ts'
 import { scaledTimeout } from '../../patience.ts'
 
 const isLinux = process.platform === 'linux'
@@ -123,6 +129,13 @@ test('the end of a stream does not cross a cut, and leaves the other direction o
   await send(callee, caller, 'reply')
 })
 
+test('a reset arrives as a reset, not as the end of the stream', async () => {
+  const { dial } = await startNetwork('per-peer')
+  const { caller, callee } = await dial('n2')
+  callee.input.resetAndDestroy()
+  await expect(once(caller.output, 'end')).rejects.toMatchObject({ code: 'ECONNRESET' })
+})
+
 test('a connection made during a cut reaches its callee after the heal', async () => {
   const { dial, dialOnly, accepted, setRules, reported } = await startNetwork('per-peer')
   await setRules({ f1: cut('n2', 'n1') })
@@ -196,6 +209,36 @@ describe.runIf(isLinux)('by socket', () => {
         { kind: 'bypass', from: 'n3', to: 'n2', port: declared, portName: 'peer' },
         { kind: 'bypass', from: 'n1', to: 'n2', port: ports[0], portName: null },
       ]),
+    )
+  })
+
+  test('a UDP socket is named once there is a fault, and ps and lsof show what /proc does', async () => {
+    const { network, evidence, run, setRules } = await startNetwork('socket')
+    const port = network.listenPort('n2', 'peer')
+    const script = `require('dgram').createSocket('udp4').bind(0, '${loopback}', () =>
+      require('net').createServer((socket) => socket.on('error', () => {}).write('hello'))
+        .listen(${port}, '${loopback}', () => console.log('ready')))`
+    const server = run('n2', process.execPath, ['-e', script])
+    await once(server.stdout, 'data')
+    await network.findBypasses()
+    expect(evidence).toEqual([])
+    await setRules({ f1: cut('n2', 'n3') })
+    expect(evidence).toEqual([{ kind: 'udp', owner: 'n2' }])
+
+    const isInstalled = (program: string) => spawnSync(program, ['-h']).error === undefined
+    const row = { id: server.pid, parent: process.pid, group: server.pid }
+    for (const list of isInstalled('ps') ? [listProcesses, listWithPs] : [listProcesses])
+      expect(list()).toContainEqual(expect.objectContaining(row))
+    const caller = run('n3', 'bash', ['-c', `exec cat </dev/tcp/${loopback}/${port}`])
+    await once(caller.stdout, 'data')
+    const sockets = await listWithLsof(
+      new Map([
+        [server.pid!, 'n2'],
+        [caller.pid!, 'n3'],
+      ]),
+    )
+    expect(sockets && [directConnections(sockets), udpOwners(sockets)]).toEqual(
+      isInstalled('lsof') ? [[{ from: 'n3', to: 'n2', port }], ['n2']] : null,
     )
   })
 

@@ -37,8 +37,8 @@ describe.each(faultKinds)('%s', (kind) => {
     expect(keys.filter((key) => !hasMessage(key))).toEqual([])
   })
 
-  // Only an adapter has actions; system-assurance.long.test.ts names one.
-  if (kind === 'action') return
+  // Only an adapter has these; system-assurance.long.test.ts names them.
+  if (kind === 'action' || kind === 'power-loss') return
 
   test('has the same name in every view, and none prints a message key', async () => {
     const experiment = validExperiment({

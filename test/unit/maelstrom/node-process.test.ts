@@ -13,7 +13,7 @@ test('lines written in one event-loop turn reach the process in order and in one
   })
   const pipes = { stdin, stdout: new PassThrough(), stderr: new PassThrough() }
   const child = Object.assign(new EventEmitter(), pipes)
-  const node = new NodeProcess(child as never, NaN, { onStderr() {}, onExit() {} })
+  const node = new NodeProcess(child as never, NaN, 'tag', { onStderr() {}, onExit() {} })
   for (const turn of [['a\n', 'b\n', 'c\n'], ['d\n']]) {
     for (const line of turn) node.write(line)
     await Promise.resolve()

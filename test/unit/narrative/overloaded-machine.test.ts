@@ -110,7 +110,7 @@ describe('a stall of this computer', () => {
 
   it('has one longest wait in the warning and the answer, rounded up, and none in the disruption', () => {
     const measures = measured(stall(stall(waiting(200), 1_000, 1_112), 1_100, 1_190), 3_000)
-    const [label] = runLabels(experiment, protocolInfoOf(experiment), [], measures.processorWaitMs)
+    const [label] = runLabels(experiment, protocolInfoOf(experiment), [], measures)
     const texts = [label!.details[0]!, disruptionRows(measures)[0]!.cause].map((item) =>
       formatText(item, 'en'),
     )

@@ -29,7 +29,7 @@ interface FaultRecord {
 
 /** The kinds of fault that send each signal. */
 const signalledKinds: { readonly [signal: string]: readonly string[] } = {
-  kill: ['crash', 'rolling-restart'],
+  kill: ['crash', 'rolling-restart', 'power-loss'],
   pause: ['pause'],
   wipe: ['wipe'],
 }
@@ -42,7 +42,7 @@ const gapsMax = 3
 /** Collects the evidence from a trace. */
 export class Assurance {
   readonly #faults = new Map<string, FaultRecord>()
-  #bypass: NoteOf<'bypass'> | null = null
+  readonly #firstNotes = new Map<string, SystemNote & { readonly node: NodeId; readonly timeUs: number }>()
   #unsettled: NoteOf<'unsettled'> | null = null
   #settledSeq = Infinity
 
@@ -54,6 +54,13 @@ export class Assurance {
       const record = this.#faults.get(event.fault)
       if (record !== undefined) record.healedSeq = event.seq
     } else if (event.kind === 'noted') this.#onNote(event)
+  }
+
+  /** The first note of that kind, with its node and time. */
+  firstNote<K extends SystemNote['kind']>(
+    kind: K,
+  ): (NoteOf<K> & { node: NodeId; timeUs: number }) | undefined {
+    return this.#firstNotes.get(kind) as (NoteOf<K> & { node: NodeId; timeUs: number }) | undefined
   }
 
   /** Whether the operation was invoked after the cluster had settled. */
@@ -85,10 +92,11 @@ export class Assurance {
     return failed === undefined ? null : gap('finalReadFailed', { reason: failed.reason ?? '–' })
   }
 
-  #onNote({ node, note, seq }: EventOf<'noted'>): void {
+  #onNote({ node, note, seq, timeUs }: EventOf<'noted'>): void {
     const evidence = systemNoteOf(note)
-    if (evidence?.kind === 'bypass') this.#bypass ??= evidence
-    else if (evidence?.kind === 'settled') this.#settledSeq = seq
+    if (evidence !== null && !this.#firstNotes.has(evidence.kind))
+      this.#firstNotes.set(evidence.kind, { ...evidence, node, timeUs })
+    if (evidence?.kind === 'settled') this.#settledSeq = seq
     else if (evidence?.kind === 'unsettled') this.#unsettled = evidence
     else if (evidence?.kind === 'acted') {
       const record = this.#faults.get(evidence.fault)
@@ -134,9 +142,13 @@ export class Assurance {
     const kill = acted.find(({ injected }) => killingFaults.includes(injected.faultKind))
     const isSurvivalUntested =
       kill !== undefined && early === undefined && unread === null && !this.#hasSurvivor(history, kill)
-    const bypass = this.#bypass
+    const bypass = this.firstNote('bypass')
+    const unobserved = this.firstNote('unobserved')
+    const powerFailed = this.firstNote('powerFailed')
     return [
       bypass && gap('bypass', { from: bypass.from, to: bypass.to, port: String(bypass.port) }),
+      unobserved && gap('unobserved', { what: unobserved.what }),
+      powerFailed && gap('powerFailed', { node: powerFailed.node, reason: powerFailed.reason }),
       ...missed.map(
         ({ injected, error }) =>
           error !== null &&

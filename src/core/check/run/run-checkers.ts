@@ -34,6 +34,7 @@ import { checkIsolationLevel } from './run-isolation.ts'
 import { checkSiblings } from './siblings.ts'
 import { checkSpecified } from './specified.ts'
 import { withFirstViolationTime } from './first-violation.ts'
+import { asLockVerdict } from './system-lock.ts'
 import { checkSystemSet } from './system-set.ts'
 import { checkBank, checkCounter, checkLog, checkSet } from './workload-checks.ts'
 
@@ -57,10 +58,12 @@ interface RunChecker {
 
 const runCheckers: { readonly [check in ClientCheckName | 'durable-before-send']: RunChecker } = {
   set: {
-    standard: ({ history, budget, setup, assurance }) =>
-      assurance === null
-        ? checkSet(history, budget, { mayBeStale: setup.consistency === 'eventual' })
-        : checkSystemSet(history, budget, assurance),
+    standard({ history, budget, setup, assurance }) {
+      if (assurance === null)
+        return checkSet(history, budget, { mayBeStale: setup.consistency === 'eventual' })
+      const verdict = checkSystemSet(history, budget, assurance)
+      return setup.workload === 'lock' ? asLockVerdict(verdict, assurance) : verdict
+    },
     maelstrom: checkFinalSet,
   },
   linearizable: {

@@ -1,6 +1,6 @@
 /** Validates an experiment against its protocol. */
 import { checkNames, systemChecks } from '../../check/run/check-names.ts'
-import { faultKinds, isFaultSupported } from '../../fault/kinds/index.ts'
+import { faultKinds, isFaultSupported, kindOfFault } from '../../fault/kinds/index.ts'
 import { isWithinBudget } from '../../model/budget.ts'
 import type { FaultKind } from '../../model/fault.ts'
 import { prefixed, problemAt, textFor, type CatalogueText } from '../../text/catalogue-text.ts'
@@ -169,6 +169,7 @@ export function kindProblem(kind: FaultKind, info: ProtocolInfo): CatalogueText 
   const { id, administers, external } = info
   if (external !== undefined) return externalFaultProblem(kind, info)
   if (isFaultSupported(kind, administers)) return null
+  if (kindOfFault(kind).needsAdapter === true) return textFor('power.needsSystem', { kind })
   return textFor('experiment.unsupportedCommand', {
     kind,
     protocol: id,

@@ -59,7 +59,7 @@ function unusedSettings({ workload, detector, supervisor }: Experiment): UnusedS
   const { kind, policy } = workload
   const hasKeys = !['register', 'bank', 'decree', 'members', 'broadcast', 'custom'].includes(kind)
   const ignoresMix =
-    ['decree', 'broadcast', 'custom'].includes(kind) || (kind === 'members' && workload.mix.write > 0)
+    ['decree', 'broadcast', 'custom', 'lock'].includes(kind) || (kind === 'members' && workload.mix.write > 0)
   const group = (prefix: string, cause: string, fields: readonly (string | false)[]): UnusedSettings => ({
     paths: fields.flatMap((field) => (field === false ? [] : `${prefix}.${field}`)),
     cause: `${prefix}.${cause}`,

@@ -16,6 +16,7 @@ const workloadOperations: { readonly [workload in WorkloadId]: readonly Operatio
   register: ['read', 'write', 'cas'],
   kv: ['read', 'write', 'cas'],
   set: ['add', 'read-set'],
+  lock: ['add', 'read-set'],
   bank: ['transfer', 'read-balances'],
   'list-append': ['txn'],
   'rw-register': ['txn'],

@@ -165,6 +165,8 @@ export interface FaultDefinition<K extends FaultKind = FaultKind> {
   readonly isInstant?: true
   /** The fault is outside every fault model that excludes this other kind. */
   readonly relatedTo?: FaultKind
+  /** Only a real system that an adapter starts has this fault. */
+  readonly needsAdapter?: true
   /** The operator command that the protocol must support. */
   readonly command?: AdminCommand['kind']
   /**

@@ -52,11 +52,11 @@ export function isInstant(name: string): boolean {
   return kind?.isInstant === true || kind?.command !== undefined
 }
 
-/** Whether the fault applies to a protocol that supports these operator commands. */
+/** Whether the fault applies to a protocol that supports these operator commands. An external system lists its faults itself. */
 export function isFaultSupported(
   kind: FaultKind,
   administers: readonly AdminCommand['kind'][] = [],
 ): boolean {
-  const { command } = kinds[kind]
-  return command === undefined || administers.includes(command)
+  const { command, needsAdapter } = kinds[kind]
+  return needsAdapter !== true && (command === undefined || administers.includes(command))
 }

@@ -16,6 +16,7 @@ export const dataTypes: { readonly [W in WorkloadId]: (() => KeyHistory) | null 
   counter: () => new CounterHistory(),
   // As in Jepsen's set-full.
   set: () => new CollectionHistory('last'),
+  lock: () => new CollectionHistory('every'),
   'list-append': () => new CollectionHistory('every'),
   'or-set': () => new CollectionHistory('every'),
   siblings: () => new CollectionHistory('every'),

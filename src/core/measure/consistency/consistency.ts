@@ -77,7 +77,7 @@ export interface ConsistencySeries {
 }
 
 /** The workloads whose final reads list every write. In the others, a later write can hide a lost one. */
-export const collections: readonly WorkloadId[] = ['set', 'or-set', 'list-append', 'log']
+export const collections: readonly WorkloadId[] = ['set', 'or-set', 'list-append', 'log', 'lock']
 
 /**
  * The workloads whose losses have words of their own: a subscriber may lack what the publisher has, and a sum does not

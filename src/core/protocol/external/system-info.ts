@@ -37,7 +37,7 @@ function undescribed(settings: Config): SystemManifest {
 }
 
 function createInfo(system: SystemManifest, title: string, hasActions: boolean): ProtocolInfo {
-  const faults: FaultKind[] = ['crash', 'pause', 'wipe', 'rolling-restart']
+  const faults: FaultKind[] = ['crash', 'pause', 'wipe', 'rolling-restart', 'power-loss']
   if (system.network !== 'none') faults.push('partition', 'clog', 'delay')
   if (hasActions) faults.push('action')
   return createExternalInfo({
@@ -83,6 +83,15 @@ function explain(note: Note, node: NodeId): CatalogueText | null {
       from: evidence.from,
       to: evidence.to,
       port: String(evidence.port),
+    })
+  if (evidence?.kind === 'udp') return textFor('system.note.udp', { node: evidence.owner })
+  if (evidence?.kind === 'powerLost') return textFor('power.note.lost', { node, bytes: evidence.bytes })
+  if (evidence?.kind === 'powerFailed') return textFor('power.note.failed', { node, reason: evidence.reason })
+  if (evidence?.kind === 'lockShared')
+    return textFor('lock.note.overwritten', {
+      key: evidence.key,
+      holder: evidence.holder,
+      other: evidence.other,
     })
   if (evidence?.kind !== 'action') return null
   const { name, error } = evidence

@@ -1,6 +1,7 @@
 /** The messages between Faultline and the process that runs an adapter: one JSON value per line. */
 import type { NodeId } from '../../../core/model/identity.ts'
 import type { Operation, Reply, WorkloadId } from '../../../core/model/operation.ts'
+import type { SystemNote } from '../../../core/model/system-note.ts'
 import type { Config } from '../../../core/protocol/contract.ts'
 import type { SystemManifest } from '../../../core/protocol/external/system-manifest.ts'
 import type { CatalogueText } from '../../../core/text/catalogue-text.ts'
@@ -23,6 +24,7 @@ export interface ClusterLayout {
   readonly host: string
   readonly config: Config
   readonly workload: WorkloadId
+  readonly lockStallMs: number
   readonly nodes: readonly {
     readonly name: NodeId
     readonly folder: string
@@ -71,3 +73,4 @@ export type AdapterMessage =
   /** The adapter is wrong, so repeating the call is pointless. */
   | { readonly kind: 'invalid'; readonly id: number; readonly problem: CatalogueText }
   | { readonly kind: 'exec'; readonly id: number; readonly node: NodeId; readonly command: readonly string[] }
+  | { readonly kind: 'note'; readonly note: SystemNote }

@@ -59,6 +59,10 @@ const members: { readonly [member in keyof System]-?: Shape<unknown> } = {
   ],
   set: [v.optional(v.strictObject({ add: v.function(), read: v.function() })), '{ add(), read() }'],
   txn: optionalFunction,
+  lock: [
+    v.optional(v.strictObject({ acquire: v.function(), release: v.function() })),
+    '{ acquire(), release() }',
+  ],
   actions: [v.optional(v.record(name, v.function())), '{ [name]: function }'],
 }
 
@@ -89,9 +93,8 @@ export function describeAdapter(system: System, config: Config): AdapterDescript
     "'any' | 'leaders'",
   ])
   if (serves === 'leaders' && system.role === undefined) throw new UserError(textFor('adapter.needsRole'))
-  const operations = { register: system.register, set: system.set }
   const offered = (system.workloads ?? workloads).filter((workload) =>
-    workload === 'register' || workload === 'set' ? operations[workload] : system.txn !== undefined,
+    workload === 'list-append' || workload === 'rw-register' ? system.txn !== undefined : system[workload],
   )
   if (offered.length === 0) throw new UserError(textFor('adapter.noOperations'))
   return {

@@ -128,6 +128,7 @@ export class AdapterNode {
         args,
         env,
         cwd: this.folder,
+        isInterrupted: true,
         whenMissing:
           install === null ? missing : textFor('adapter.installHint', { problem: missing, install }),
         onStderr: (line) => {

@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { workerEntry } from '#platform/worker-entry.ts'
 import { UserError } from '../../../contract/user-error.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
+import type { SystemNote } from '../../../core/model/system-note.ts'
 import type { Config } from '../../../core/protocol/contract.ts'
 import type { SystemManifest } from '../../../core/protocol/external/system-manifest.ts'
 import { problemAt, textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
@@ -28,6 +29,7 @@ export interface AdapterListener {
   onLog(line: string): void
   /** Resolves with the reason why the command failed, or null. */
   onExec(node: NodeId, command: readonly string[]): Promise<string | null>
+  onNote?(note: SystemNote): void
 }
 
 interface PendingCall {
@@ -104,6 +106,7 @@ export class AdapterProcess {
     if (line === '') return
     if (!line.startsWith(`${lineMark}{"kind":`)) return this.#listener.onLog(line.slice(0, 2_000))
     const message = JSON.parse(line.slice(lineMark.length)) as AdapterMessage
+    if (message.kind === 'note') return this.#listener.onNote?.(message.note)
     const { id } = message
     if (message.kind === 'exec')
       return void this.#listener

@@ -8,6 +8,7 @@ import { textFor } from '../../../core/text/catalogue-text.ts'
 import type { AdapterCalls, AdapterMessage, CallMessage, ClusterLayout, Ports } from './adapter-calls.ts'
 import { describeAdapter, errorText, loadAdapter, locatedErrorText, returned } from './adapter-module.ts'
 import { performOperation } from './adapter-operations.ts'
+import { LockWorkload, ReleaseError } from './lock-workload.ts'
 
 type Handlers = {
   readonly [K in keyof AdapterCalls]: (
@@ -49,6 +50,8 @@ export class AdapterServer {
   readonly #nodes = new Map<NodeId, ServedNode>()
   readonly #execs: ((error: string | null) => void)[] = []
   #system!: System
+  /** Null in every other workload. */
+  #lock: LockWorkload | null = null
 
   readonly #handlers: Handlers = {
     ping: () => null,
@@ -101,7 +104,11 @@ export class AdapterServer {
     }
   }
 
-  #setLayout({ host, config, workload, nodes }: ClusterLayout): void {
+  #setLayout({ host, config, workload, lockStallMs, nodes }: ClusterLayout): void {
+    if (workload === 'lock')
+      this.#lock = new LockWorkload(this.#system.lock!, lockStallMs, (note) =>
+        this.#send({ kind: 'note', note }),
+      )
     const addresses = (ports: Ports): Record<string, Address> =>
       Object.fromEntries(
         Object.entries(ports).map(([name, port]) => [
@@ -140,11 +147,11 @@ export class AdapterServer {
   async #perform(name: NodeId, user: string, operation: Operation): Promise<Reply> {
     let wasSent = false
     try {
-      const value = await this.#use(name, user, (client, node) => {
+      return await this.#use(name, user, async (client, node, isCancelled): Promise<Reply> => {
         wasSent = true
-        return performOperation(this.#system, client, operation, node)
+        if (this.#lock !== null) return this.#lock.perform(operation, { user, client, node, isCancelled })
+        return { kind: 'done', value: await performOperation(this.#system, client, operation, node) }
       })
-      return { kind: 'done', value }
     } catch (error) {
       if (error instanceof UserError || isBug(error)) throw error
       const reason = errorText(error)
@@ -157,7 +164,7 @@ export class AdapterServer {
   async #use<T>(
     name: NodeId,
     user: string,
-    work: (client: unknown, node: SystemNode) => T | Promise<T>,
+    work: (client: unknown, node: SystemNode, isCancelled: () => boolean) => T | Promise<T>,
   ): Promise<T> {
     const { node, connections, onConnected } = this.#nodes.get(name)!
     const connection = connections.get(user) ?? {
@@ -173,7 +180,7 @@ export class AdapterServer {
       onConnected()
       if (connection.call !== call) throw new Error('cancelled')
       call.isSent = true
-      return await work(client, node)
+      return await work(client, node, () => connection.call !== call)
     } catch (error) {
       const isUsable = call.isSent && this.#hadNoEffect(error)
       if (connection.call === call && !isUsable) this.#close(name, user)
@@ -185,6 +192,7 @@ export class AdapterServer {
 
   /** An error without the members that the adapter expects proves nothing. */
   #hadNoEffect(error: unknown): boolean {
+    if (error instanceof ReleaseError) return false
     try {
       return this.#system.hadNoEffect?.(error) === true
     } catch (failure) {

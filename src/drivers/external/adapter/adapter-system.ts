@@ -11,6 +11,7 @@ import type { Input } from '../../../core/model/input.ts'
 import type { NodeView } from '../../../core/model/node-view.ts'
 import type { Operation, Reply } from '../../../core/model/operation.ts'
 import type { StderrNote } from '../../../core/model/process-note.ts'
+import { lockStallMs } from '../../../core/model/system-bounds.ts'
 import type { SystemNote } from '../../../core/model/system-note.ts'
 import { textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
 import type { EventOf, TraceEvent } from '../../../core/trace/event.ts'
@@ -24,6 +25,8 @@ import {
 import { LoopbackNetwork, proxyMethod } from '../network/loopback-network.ts'
 import { loopback } from '../network/ports.ts'
 import type { NetworkRules } from '../network/tcp-proxy.ts'
+import { PowerSupply } from '../power/power-supply.ts'
+import { reachesDescendants } from '../process-signals.ts'
 import type { Ports } from './adapter-calls.ts'
 import { AdapterNode, failureText, pollMs, type Cluster } from './adapter-node.ts'
 import { AdapterError, AdapterProcess, within } from './adapter-process.ts'
@@ -55,6 +58,7 @@ export class AdapterSystem implements ExternalSystem {
   readonly #context: SystemContext
   readonly #adapter: AdapterProcess
   readonly #clients: PinnedClients
+  readonly #power: PowerSupply
   readonly #clientIds: readonly ClientId[]
   readonly #nodes = new Map<NodeId, AdapterNode>()
   readonly #requests = new Map<ClientId, Request>()
@@ -82,7 +86,9 @@ export class AdapterSystem implements ExternalSystem {
     this.#adapter = new AdapterProcess(path, {
       onLog: (line) => context.note(nodes[0]!, { kind: 'stderr', line: `[adapter] ${line}` } as StderrNote),
       onExec: (node, command) => this.#nodes.get(node)!.exec(command),
+      onNote: (note) => context.note(nodes[0]!, note),
     })
+    this.#power = new PowerSupply(context)
     this.#clientIds = clientIds(workload.clients)
     // While no node leads, all clients try, so that the outage is measured.
     const isWorthAsking = (node: NodeId): boolean =>
@@ -100,12 +106,13 @@ export class AdapterSystem implements ExternalSystem {
     await (this.#opening ??= this.#open())
     const started = this.#nodes.get(id)!.start(push)
     await Promise.all([started, (this.#forming ??= started.then(() => this.#form()))])
+    await this.#power.onStarted(this.#nodes.get(id)!)
   }
 
   input(id: NodeId, input: Input): void {
     const node = this.#nodes.get(id)!
     if (input.kind === 'administered' && input.command.kind === 'action') this.#act(node, input.command.name)
-    // A request may have waited for a paused node until its client gave up.
+    // A request may have waited for the node's start until its client gave up.
     if (input.kind !== 'requested' || input.seq <= (this.#lastCompleted.get(input.client) ?? 0)) return
     const { client, seq, operation } = input
     const { push } = node
@@ -114,7 +121,8 @@ export class AdapterSystem implements ExternalSystem {
     // A request that is not sent fails definitely, which keeps the history easy to check.
     if (!node.hasConnected) return answer({ kind: 'redirected', reason: 'the node is starting', to: null })
     if (!this.#serves(node)) return answer({ kind: 'redirected', reason: 'not the leader', to: null })
-    const request = { node, member: members[operation.f] ?? operation.f }
+    const isLock = this.#context.experiment.workload.kind === 'lock'
+    const request = { node, member: isLock ? 'lock' : (members[operation.f] ?? operation.f) }
     this.#requests.set(client, request)
     this.#adapter.call('perform', id, client, operation).then(
       (reply) => {
@@ -129,6 +137,7 @@ export class AdapterSystem implements ExternalSystem {
   }
 
   observe(event: TraceEvent): void {
+    this.#power.observe(event)
     if (event.kind === 'completed') this.#onCompleted(event)
     else if (event.kind === 'invoked') this.#invokedUs.set(event.client, event.timeUs)
     else if (event.kind === 'crashed') this.#clients.onKill()
@@ -142,12 +151,16 @@ export class AdapterSystem implements ExternalSystem {
   }
 
   async signal(id: NodeId, signal: 'kill' | 'pause' | 'resume'): Promise<void> {
-    const processes = await this.#nodes.get(id)!.signal(signal)
-    if (signal !== 'resume') this.#note(id, { kind: 'signalled', signal, processes })
+    const node = this.#nodes.get(id)!
+    const processes = await (signal === 'kill' ? this.#power.kill(node) : node.signal(signal))
+    if (signal === 'resume') return
+    this.#note(id, { kind: 'signalled', signal, processes })
+    if (!reachesDescendants()) this.#note(id, { kind: 'unobserved', what: 'processes' })
   }
 
   wipe(id: NodeId): void {
     this.#nodes.get(id)!.wipe()
+    this.#power.onWiped(id)
     this.#note(id, { kind: 'signalled', signal: 'wipe', processes: 0 })
   }
 
@@ -271,6 +284,7 @@ export class AdapterSystem implements ExternalSystem {
       host: loopback,
       config,
       workload: experiment.workload.kind,
+      lockStallMs: lockStallMs(experiment.workload.policy),
       nodes: [...this.#nodes.values()].map(({ id, folder }) => ({
         name: id,
         folder,

@@ -41,7 +41,7 @@ export class PinnedClients {
     this.#nodes = nodes
     this.#serves = serves
     const hasSetReaders = workload.kind === 'set' && workload.clients > nodes.length
-    const mix = hasSetReaders ? { read: 0, write: 1, cas: 0 } : workload.mix
+    const mix = hasSetReaders || workload.kind === 'lock' ? { read: 0, write: 1, cas: 0 } : workload.mix
     this.#updates = operationSource({ ...workload, clients: 1, mix }, 0, prng(seed, 'updates'))
     const readMix = { read: 1, write: 0, cas: 0 }
     this.#reads = operationSource({ ...workload, clients: 1, mix: readMix }, 0, prng(seed, 'reads'))
@@ -52,7 +52,8 @@ export class PinnedClients {
     const { kind, clients, targeting } = this.#experiment.workload
     const { length } = this.#nodes
     const home = this.#nodes[index % length]!
-    const onlyReads = index < length && index + length < clients
+    // Only updates contend for a lock.
+    const onlyReads = kind !== 'lock' && index < length && index + length < clients
     let unread = new Set<Operation>()
     return {
       isReady: () =>
@@ -110,7 +111,7 @@ export class PinnedClients {
   #finalReads(): Operation[] {
     const { kind } = this.#experiment.workload
     const keys = [...this.#writtenKeys]
-    if (kind === 'set' || keys.length === 0) return this.#updates.finalReads()
+    if (kind === 'set' || kind === 'lock' || keys.length === 0) return this.#updates.finalReads()
     if (!isTransactional(kind)) return keys.map((key) => ({ f: 'read', key }))
     return Array.from({ length: Math.ceil(keys.length / keysPerFinalRead) }, (_, i) => ({
       f: 'txn',

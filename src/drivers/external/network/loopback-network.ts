@@ -101,7 +101,7 @@ export class LoopbackNetwork {
   }
 
   /**
-   * Resolves when the connections that now go around the proxy have been reported. Only the method `socket` sees them.
+   * Resolves when the connections that now go around the proxy have been reported, or that they cannot be seen.
    * It also looks whenever the rules change, and every second while there is one.
    */
   findBypasses(): Promise<void> {

@@ -4,7 +4,8 @@
  * Fault model: a cut from a to b holds the bytes and the end of stream in that direction, whichever node dialled, and
  * delivers them when it heals. A new connection reaches its callee only once the caller's direction is open. A delay
  * applies to each chunk of bytes and keeps their order. A caller that is no known node is held by every cut of the
- * callee's links, so nothing leaks through a cut.
+ * callee's links, so nothing leaks through a cut. The kernel still completes a handshake with the proxy during a cut, and UDP
+ * never passes through it.
  */
 import { once } from 'node:events'
 import { connect, createServer, type Server, type Socket } from 'node:net'
@@ -16,7 +17,7 @@ import type { NodeId } from '../../../core/model/identity.ts'
 import type { SystemNote } from '../../../core/model/system-note.ts'
 import { textFor } from '../../../core/text/catalogue-text.ts'
 import { loopback } from './ports.ts'
-import { SocketTable, type Roots } from './socket-table.ts'
+import { directConnections, SocketTable, udpOwners, type Roots } from './socket-table.ts'
 
 /**
  * How the proxy knows a caller: by the process that owns its `socket`, by a listener `per-peer`, or by an HTTP `header`
@@ -27,7 +28,10 @@ export type ProxyMethod = 'socket' | 'per-peer' | 'header' | 'none'
 /** The rules in force, by the id of their fault. */
 export type NetworkRules = ReadonlyMap<string, NetworkRule>
 
-export type NetworkEvidence = Extract<SystemNote, { kind: 'acted' | 'bypass' | 'unidentified' }>
+export type NetworkEvidence = Extract<
+  SystemNote,
+  { kind: 'acted' | 'bypass' | 'unidentified' | 'udp' | 'unobserved' }
+>
 
 /** One listener of the proxy. */
 export interface Route {
@@ -60,6 +64,8 @@ interface Connection {
 
 type Direction = 'to-callee' | 'to-caller'
 
+type StreamItem = Buffer | 'end' | 'close' | 'reset'
+
 /** A sender is no longer read once this much is held or delayed, as by a full TCP window. */
 const queueBytesMax = 4 * 1024 * 1024
 const bypassScanMs = 1_000
@@ -75,6 +81,7 @@ export class TcpProxy {
   /** The held connections and deliveries, which are tried again when the rules change. */
   readonly #held = new Set<() => void>()
   #rules: NetworkRules = new Map()
+  #hasHadRules = false
   #nextTable: Promise<SocketTable> | null = null
   #scanTimer: NodeJS.Timeout | undefined
 
@@ -101,6 +108,7 @@ export class TcpProxy {
   setRules(rules: NetworkRules): void {
     const hadRules = this.#rules.size > 0
     this.#rules = rules
+    this.#hasHadRules ||= rules.size > 0
     const held = [...this.#held]
     this.#held.clear()
     for (const retry of held) retry()
@@ -109,10 +117,14 @@ export class TcpProxy {
     if (hadRules || rules.size > 0) void this.findBypasses()
   }
 
-  /** A node that has learnt a peer's real address goes around the proxy, and no fault applies to that connection. */
+  /** A node that has learnt a peer's real address goes around the proxy, and no fault applies to that connection. Nor does one apply to UDP. */
   async findBypasses(): Promise<void> {
-    if (this.#plan.method !== 'socket') return
-    for (const { from, to, port } of (await this.#socketTable()).directConnections()) {
+    const { method } = this.#plan
+    if (method !== 'socket' && !(method === 'per-peer' && this.#hasHadRules)) return
+    const sockets = await (await this.#socketTable()).all()
+    if (this.#hasHadRules && sockets === null) this.#report({ kind: 'unobserved', what: 'connections' })
+    if (this.#hasHadRules) for (const owner of udpOwners(sockets ?? [])) this.#report({ kind: 'udp', owner })
+    for (const { from, to, port } of directConnections(sockets ?? [])) {
       const portName = this.#plan.routes.find(({ listenPort }) => listenPort === port)?.portName ?? null
       this.#report({ kind: 'bypass', from, to, port, portName })
     }
@@ -132,7 +144,7 @@ export class TcpProxy {
   }
 
   async #onConnection(incoming: Socket, route: Route): Promise<void> {
-    // An error is followed by `close`, which the other side sees as the end of the stream.
+    // An error is followed by `close`, which is forwarded.
     incoming.on('error', () => {})
     const connection: Connection = { route, caller: route.from }
     const { remotePort = 0 } = incoming
@@ -171,7 +183,7 @@ export class TcpProxy {
   }
 
   #forward(source: Socket, target: Socket, connection: Connection, direction: Direction): void {
-    const queue: { readonly dueMs: number; readonly item: Buffer | 'end' | 'close' }[] = []
+    const queue: { readonly dueMs: number; readonly item: StreamItem }[] = []
     let queuedBytes = 0
     let timer: NodeJS.Timeout | undefined
     const deliver = (): void => {
@@ -187,7 +199,9 @@ export class TcpProxy {
           break
         }
         queue.shift()
-        if (item === 'close') target.destroySoon()
+        // Node cannot reset a socket that it has begun to shut down.
+        if (item === 'reset' && target.writable) target.resetAndDestroy()
+        else if (item === 'close' || item === 'reset') target.destroySoon()
         else if (item === 'end') target.end()
         else {
           queuedBytes -= item.length
@@ -197,7 +211,7 @@ export class TcpProxy {
       if (queuedBytes > queueBytesMax || target.writableNeedDrain) source.pause()
       else source.resume()
     }
-    const enqueue = (item: Buffer | 'end' | 'close'): void => {
+    const enqueue = (item: StreamItem): void => {
       const delayMs = this.#delayMs(connection, direction)
       queue.push({ dueMs: delayMs === 0 ? 0 : performance.now() + delayMs, item })
       if (typeof item !== 'string') queuedBytes += item.length
@@ -205,7 +219,7 @@ export class TcpProxy {
     }
     source.on('data', enqueue)
     source.on('end', () => enqueue('end'))
-    source.on('close', () => enqueue('close'))
+    source.on('close', () => enqueue(wasReset(source) ? 'reset' : 'close'))
     target.on('drain', deliver).on('close', deliver)
     source.resume()
   }
@@ -249,4 +263,8 @@ export class TcpProxy {
     this.#reported.add(id)
     this.#owner.onEvidence(evidence)
   }
+}
+
+function wasReset({ errored }: Socket): boolean {
+  return errored !== null && 'code' in errored && errored.code === 'ECONNRESET'
 }

@@ -34,8 +34,9 @@ const { allows, reason: limit } = useFaultLimit()
 
 /** Includes the current kind, so that a fault that is no longer valid still shows it. */
 const kinds = computed(() => {
+  const { external, administers } = workbench.protocol ?? {}
   const isOffered = (kind: FaultKind): boolean =>
-    kind === action.kind || (allows(kind) && isFaultSupported(kind, workbench.protocol?.administers))
+    kind === action.kind || (external === undefined ? isFaultSupported(kind, administers) : allows(kind))
   return faultGroups.flatMap((group) =>
     faultKinds
       .filter((kind) => kindOfFault(kind).group === group && isOffered(kind))

@@ -18,7 +18,7 @@ export function useRunLabels(): (
   return (experiment, kinds, measures) => {
     const protocol = findProtocolInfo(experiment)
     if (protocol === null) return []
-    return runLabels(experiment, protocol, kinds, measures?.processorWaitMs).map(({ kind, details }) => ({
+    return runLabels(experiment, protocol, kinds, measures).map(({ kind, details }) => ({
       kind,
       text: localizeAll(details),
     }))
