@@ -27,8 +27,10 @@ export interface InitCommand {
 /** For each folder of resources/systems/: its client package, and the setting that changes its experiment's outcome. */
 const systemTemplates = {
   redis: { client: 'ioredis', fix: 'wait=1' },
+  'redis-lock': { client: 'ioredis', fix: 'fencing=true' },
   postgres: { client: 'pg', fix: 'synchronous=true' },
   mongodb: { client: 'mongodb', fix: 'majority=true' },
+  zookeeper: { client: 'node-zookeeper-client', fix: 'barrier=true' },
   http: { client: null, fix: 'reads=primary' },
 }
 

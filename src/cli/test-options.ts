@@ -41,7 +41,7 @@ export function addTestCommands({ program, terminal, signal, end }: CommandConte
     )
     .addOption(
       new Option('--system <name>', 'help.init.system')
-        .choices(['redis', 'postgres', 'mongodb', 'http'])
+        .choices(['redis', 'redis-lock', 'postgres', 'mongodb', 'zookeeper', 'http'])
         .conflicts('example'),
     )
     .addOption(languageOption())

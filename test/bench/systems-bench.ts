@@ -9,7 +9,7 @@ import { runExperiment, saveAs } from '../../src/host/run/run-experiment.ts'
 import { temporaryFolder } from '../../src/platform/node/folders.ts'
 import { resourcesFolder } from '../../src/platform/node/shipped.ts'
 import { installTarball } from '../package/installed-tarball.ts'
-import { ensureEngines, systemCases, systemRunner, type Outcome } from '../package/system-cases.ts'
+import { ensureEngines, runnableCases, systemRunner, type Outcome } from '../package/system-cases.ts'
 import { numberText, type Figure } from './figure.ts'
 import { heapBytes } from './maelstrom-bench.ts'
 import { ratioInTurns } from './ratio-in-turns.ts'
@@ -54,11 +54,11 @@ export async function systemsBench(report: (figure: Figure) => void): Promise<vo
 
 /** Counts the runs in which each published anomaly appears, and those with its fix. */
 export async function anomaliesBench(report: (figure: Figure) => void): Promise<void> {
-  const paths = await ensureEngines(['redis', 'postgres', 'mongodb'])
+  const paths = await ensureEngines(['redis', 'redis-lock', 'postgres', 'mongodb', 'zookeeper'])
   const installation = await installTarball()
   try {
     const { run } = await systemRunner(installation, paths)
-    for (const systemCase of systemCases.filter(({ engine }) => paths.has(engine))) {
+    for (const systemCase of await runnableCases(paths)) {
       const variants = [systemCase.broken, ...systemCase.fixes.map((fix) => [fix])]
       const rounds: string[][] = []
       while (rounds.length < runsPerCase) {

@@ -2,8 +2,15 @@
 import { execFile } from 'node:child_process'
 import { delimiter, dirname, isAbsolute } from 'node:path'
 import { promisify } from 'node:util'
-import { ensureMongodb, ensurePostgres } from '../../build/bootstrap/database-servers.mjs'
+import {
+  ensureFilefrag,
+  ensureMongodb,
+  ensurePostgres,
+  ensureZookeeper,
+} from '../../build/bootstrap/database-servers.mjs'
 import { ensureRedisServer } from '../../build/bootstrap/redis-server.mjs'
+import { formatText } from '../../src/core/text/format.ts'
+import { powerLossProblem } from '../../src/drivers/external/power/power-probe.ts'
 import type { Installation } from './installed-tarball.ts'
 
 export type Engine = keyof typeof engines
@@ -29,8 +36,10 @@ export interface Outcome {
 
 const engines = {
   redis: { ensure: ensureRedisServer, client: 'ioredis@6.2.0' },
+  'redis-lock': { ensure: ensureRedisServer, client: 'ioredis@6.2.0' },
   postgres: { ensure: ensurePostgres, client: 'pg@8.23.1' },
   mongodb: { ensure: ensureMongodb, client: 'mongodb@7.10.1' },
+  zookeeper: { ensure: ensureZookeeper, client: 'node-zookeeper-client@1.1.3' },
 }
 
 const row = (
@@ -45,6 +54,8 @@ export const systemCases: readonly SystemCase[] = [
   // With wait=1, Sentinel may still promote the one replica that lacks a write.
   row('redis', 'lost writes', 'experiment', ['wait=1', 'wait=2']),
   row('redis', 'lost writes despite min-replicas-to-write', 'experiment', [], ['minReplicas=1']),
+  row('redis', 'lost writes after a power loss', 'power-loss', ['appendfsync=always']),
+  row('redis-lock', 'lost updates', 'experiment', ['fencing=true']),
   row('postgres', 'lost commits', 'experiment', ['synchronous=true']),
   row('postgres', 'lost update', 'lost-update', ['isolation=repeatable-read']),
   row('postgres', 'write skew', 'write-skew', ['isolation=serializable']),
@@ -52,6 +63,8 @@ export const systemCases: readonly SystemCase[] = [
   // With readConcern=majority no read is dirty, but one may be stale, which the same check reports.
   row('mongodb', 'dirty read', 'dirty-read', ['readConcern=linearizable']),
   row('mongodb', 'stale read', 'stale-read', ['readConcern=linearizable']),
+  row('zookeeper', 'stale read', 'experiment', ['barrier=true']),
+  row('zookeeper', 'lost writes after a power loss', 'power-loss', ['forceSync=true']),
 ]
 
 const execute = promisify(execFile)
@@ -65,6 +78,16 @@ export async function ensureEngines(wanted: readonly Engine[]): Promise<Map<Engi
     else paths.set(engine, path)
   }
   return paths
+}
+
+/** The cases whose engine is available, without those of power loss where the file system cannot show it. */
+export async function runnableCases(paths: ReadonlyMap<Engine, string>): Promise<SystemCase[]> {
+  if (paths.size > 0) await ensureFilefrag()
+  const problem = await powerLossProblem()
+  if (problem !== null) process.stderr.write(`skipped: power loss, because ${formatText(problem, 'en')}\n`)
+  return systemCases.filter(
+    ({ engine, experiment }) => paths.has(engine) && (problem === null || experiment !== 'power-loss'),
+  )
 }
 
 /** Installs the engines' clients, and returns the functions that use a template, each time as a new user. */
@@ -96,6 +119,7 @@ export async function systemRunner(installation: Installation, paths: ReadonlyMa
       const { code, stdout, home } = await faultline(engine, args)
       return { ...(JSON.parse(stdout) as Outcome), code, home }
     },
-    check: (engine: Engine) => faultline(engine, ['system', 'check', `./${engine}.ts`]),
+    check: (engine: Engine, args: readonly string[]) =>
+      faultline(engine, ['system', 'check', `./${engine}.ts`, ...args]),
   }
 }

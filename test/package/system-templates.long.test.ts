@@ -3,13 +3,19 @@ import { readdirSync } from 'node:fs'
 import { afterAll, beforeAll, test } from 'vitest'
 import { breadth, isSoak } from '../soak.ts'
 import { installTarball, type Installation } from './installed-tarball.ts'
-import { ensureEngines, systemCases, systemRunner, type Engine } from './system-cases.ts'
+import { ensureEngines, runnableCases, systemCases, systemRunner, type Engine } from './system-cases.ts'
 
-const wanted = breadth<Engine[]>(['redis', 'postgres'], ['redis', 'postgres', 'mongodb'])
+const wanted = breadth<Engine[]>(
+  ['redis', 'redis-lock', 'postgres'],
+  ['redis', 'redis-lock', 'postgres', 'mongodb', 'zookeeper'],
+)
 const paths = await ensureEngines(process.platform === 'linux' ? wanted : [])
+const runnable = await runnableCases(paths)
 const cases = systemCases.filter(
   ({ engine, experiment, fixes }) =>
-    wanted.includes(engine) && fixes.length > 0 && (isSoak || experiment === 'experiment'),
+    wanted.includes(engine) &&
+    fixes.length > 0 &&
+    (isSoak || ['experiment', 'power-loss'].includes(experiment)),
 )
 
 let installation: Installation | undefined
@@ -23,12 +29,13 @@ afterAll(() => installation?.remove())
 
 for (const systemCase of cases) {
   const { engine, name, experiment, fixes } = systemCase
-  const options = { concurrent: !isSoak, skip: !paths.has(engine) }
+  const options = { concurrent: !isSoak, skip: !runnable.includes(systemCase) }
   test(`${engine} shows ${name}, but not with ${fixes.at(-1)}`, options, async ({ expect }) => {
     const { run } = runner
     const [broken, fixed] = await Promise.all([run(systemCase, []), run(systemCase, fixes.slice(-1))])
     expect(broken.code, broken.result.data.text).toBe(2)
-    if (experiment === 'experiment') expect(broken.result.data.lostWrites).toBeGreaterThan(0)
+    if (experiment === 'power-loss' || (experiment === 'experiment' && engine !== 'zookeeper'))
+      expect(broken.result.data.lostWrites).toBeGreaterThan(0)
     // A busy machine may make a pass unknown, but never a violation.
     const isOverloaded = fixed.labels.some((label) => label.startsWith('host overloaded'))
     expect(isOverloaded ? [0, 3] : [0], fixed.result.data.text).toContain(fixed.code)
@@ -39,6 +46,10 @@ for (const systemCase of cases) {
 
 for (const engine of isSoak ? wanted : [])
   test(`system check passes the template for ${engine}`, { skip: !paths.has(engine) }, async ({ expect }) => {
-    const { code, stdout } = await runner.check(engine)
+    // Without fencing, the lock loses updates even in the run without faults.
+    const { code, stdout } = await runner.check(
+      engine,
+      engine === 'redis-lock' ? ['--set', 'config.fencing=true'] : [],
+    )
     expect(code, stdout).toBe(0)
   })

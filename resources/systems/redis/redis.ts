@@ -17,6 +17,7 @@ export default defineSystem({
   settings: {
     wait: 0, // WAIT for this many replicas after each write
     minReplicas: 0, // min-replicas-to-write
+    appendfsync: 'everysec', // when the log is synced: always, everysec or no
   },
   serves: 'leaders',
   prepare(node) {
@@ -31,6 +32,7 @@ export default defineSystem({
       `replica-announce-ip ${own.data.host}`,
       `replica-announce-port ${own.data.port}`,
       'appendonly yes',
+      `appendfsync ${settings.appendfsync}`,
       'repl-diskless-sync-delay 0',
       `min-replicas-to-write ${settings.minReplicas}`,
       'min-replicas-max-lag 2',
