@@ -95,11 +95,14 @@ export function addReportCommand({ program, terminal, signal, end }: CommandCont
   program
     .command('report')
     .description('help.report.description')
-    .argument('<run>', 'help.common.run')
+    .argument('<run>', 'help.report.run')
     .addOption(new Option('--format <format>', 'help.report.format').choices(reportFormats))
     .option('--out <file>', 'help.report.out')
     .option('--force', 'help.report.force')
     .addOption(deadlineOption())
+    .option('--labs <folder>', 'help.report.labs')
+    .option('--regrade', 'help.labsCheck.regrade')
+    .option('--reveal', 'help.report.reveal')
     .addOption(languageOption())
     .action(async (run: string, options: ReportFlags) => {
       const { reportCommand } = await import('./report-command.ts')
@@ -261,6 +264,9 @@ interface RunFlags extends ListFlags {
   readonly out?: string
 }
 interface ReportFlags {
+  readonly labs?: string
+  readonly regrade?: boolean
+  readonly reveal?: boolean
   readonly deadline?: number
   readonly format?: ReportFormat
   readonly out?: string

@@ -29,8 +29,9 @@ const reportMarkers: { readonly [format in ReportFormat]: readonly string[] } = 
   edn: ['{:index 0, :type :invoke, :process '],
 }
 
-/** Identify the Markdown reports of 0.1.0, and of 0.2.0 to 0.4.0, which wrote the command line differently. */
-const legacyMarkdownMarkers = [
+/** Identify a lab report in Markdown, and the reports of 0.1.0 and of 0.2.0 to 0.4.0, which wrote the command differently. */
+const otherMarkdownMarkers = [
+  ['\n|  |  |\n| --- | --- |\n', 'faultline labs check'],
   ['    npm run -s faultline -- run '],
   ['\n\n    faultline run ', ' --driver ', ' --seed ', '\n\n```json\n{'],
 ]
@@ -45,8 +46,7 @@ export function checkReportOutputPath(path: string, run: string, format: ReportF
   if (existing === undefined) return
   checkNotInputRun(path, run)
   if (!existing.isFile()) throw new UserError(problemAt(path, textFor('cli.notRegularFile')))
-  if (force || (format === 'md' && legacyMarkdownMarkers.some((markers) => containsAll(path, markers))))
-    return
+  if (force || (format === 'md' && otherMarkdownMarkers.some((markers) => containsAll(path, markers)))) return
   if (!containsAll(path, reportMarkers[format]))
     throw new UserError(problemAt(path, textFor('cli.wouldOverwriteWithReport', { format })))
 }

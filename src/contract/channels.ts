@@ -557,6 +557,21 @@ const channelTable = {
     ['student', text(200, 1)],
     ['studentId', v.optional(text(200))],
   ).returns<FileContent>(),
+  /** The lab report of the work so far. It grades that work as `labs.grade` does. */
+  'labs.report': channel(
+    labParameter,
+    ['format', choice(['html', 'md'])],
+    ['language', language],
+    ['student', text(200, 1)],
+    ['studentId', v.optional(text(200))],
+  ).returns<FileContent>(),
+  /** Null in a shell that cannot write PDF. */
+  'labs.reportPdf': channel(
+    labParameter,
+    ['language', language],
+    ['student', text(200, 1)],
+    ['studentId', v.optional(text(200))],
+  ).returns<FileContent | null>(),
   /**
    * Grades a submission by rerunning its runs, which takes seconds; `runs.cancel` stops it.
    * `core/lab/class-table.ts` aggregates the grades of a class.

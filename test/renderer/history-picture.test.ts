@@ -14,11 +14,7 @@ import {
   furtherReasons,
 } from '../../src/renderer/screens/analysis/counterexample-details.ts'
 import { historyScale, gutterPx } from '../../src/renderer/panels/history/history-scale.ts'
-import {
-  formatHistoryTime,
-  operationText,
-  valueText,
-} from '../../src/renderer/panels/history/history-text.ts'
+import { formatHistoryTime, operationText, valueText } from '../../src/core/history/recorded-text.ts'
 import { keyCounts, keysOf } from '../../src/renderer/panels/history/operation-keys.ts'
 import {
   windowAround,

@@ -324,7 +324,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
   },
   'core/report': {
     zones: core.filter((zone) => zone !== 'core/simulator'),
-    packages: ['d3-array', 'd3-scale', 'd3-shape'],
+    packages: ['d3-array', 'd3-scale', 'd3-shape', 'marked'],
   },
 
   // The contract's guards validate external data against the types, field by field.

@@ -12,30 +12,55 @@ const stepHeight = 22
 /** The maximum number of bars that stays readable. The last ones are shown, since they contain the violation. */
 export const barsMax = 8
 
-/** Draws a counterexample's operations from call to return, with overlapping ones on separate rows. */
+export interface Bar {
+  readonly label: string
+  readonly outcome: string
+  readonly from: number
+  readonly until: number
+}
+
+/** Draws a counterexample's operations from call to return. */
 export function renderCounterexampleBars(title: string, operations: readonly HistoryOperation[]): string {
   const chart = counterexampleChart(operations.slice(-barsMax))
   if (chart === null) return ''
-  const { fromUs, untilUs, rows } = chart
-  const width = pictureWidth - left
-  const x = (atUs: number): number => left + ((atUs - fromUs) / (untilUs - fromUs)) * width
+  const rows = chart.rows.map(({ client, bars }) => ({
+    name: client,
+    bars: bars.map((bar) => ({
+      label: labelOf(bar, operations),
+      outcome: bar.outcome,
+      from: bar.callUs / 1_000_000,
+      until: (bar.returnUs ?? chart.untilUs) / 1_000_000,
+    })),
+  }))
+  return renderBars(title, rows, ' s')
+}
+
+/** Draws each bar on a line of its own, above a time axis whose ticks end with `unit`. */
+export function renderBars(
+  title: string,
+  rows: readonly { readonly name: string; readonly bars: readonly Bar[] }[],
+  unit: string,
+): string {
+  const all = rows.flatMap(({ bars }) => bars)
+  const from = Math.min(...all.map((bar) => bar.from))
+  const until = Math.max(from + 1e-6, ...all.map((bar) => bar.until))
+  const x = (time: number): number => left + ((time - from) / (until - from)) * (pictureWidth - left)
   let y = 2
-  const drawn = rows.flatMap(({ client, bars }) => {
-    const name = textElement('strong', 0, y + 13, client)
-    const barElements = bars.map((bar) => {
-      const label = labelOf(bar, operations)
+  const drawn = rows.flatMap(({ name, bars }) => [
+    textElement('strong', 0, y + 13, name),
+    ...bars.map((bar) => {
       const top = y
       y += stepHeight
-      return drawBar(bar, label, x(bar.callUs), x(bar.returnUs ?? untilUs), top)
-    })
-    return [name, ...barElements]
-  })
+      return drawBar(bar, x(bar.from), x(bar.until), top)
+    }),
+  ])
   const bottom = y + 2
-  const labels = ticks(fromUs / 1_000_000, untilUs / 1_000_000, 7).map((seconds) => {
-    const at = x(seconds * 1_000_000)
+  const labels = ticks(from, until, 7).map((time) => {
+    const at = x(time)
     const anchor = at > pictureWidth - 12 ? 'end' : 'middle'
     return (
-      line('axis', at, bottom, at, bottom + 4) + textElement('tick', at, bottom + 16, `${seconds} s`, anchor)
+      line('axis', at, bottom, at, bottom + 4) +
+      textElement('tick', at, bottom + 16, `${time}${unit}`, anchor)
     )
   })
   const axis = line('axis', left, bottom, pictureWidth, bottom)
@@ -62,13 +87,7 @@ function labelOf({ operation, outcome, value }: HistoryOperation, all: readonly 
 }
 
 /** A label that does not fit into its bar is drawn beside it, on the side that has room. */
-function drawBar(
-  { outcome }: HistoryOperation,
-  label: string,
-  from: number,
-  until: number,
-  y: number,
-): string {
+function drawBar({ outcome, label }: Bar, from: number, until: number, y: number): string {
   const length = textWidth(label, { size: 11, isMono: true })
   const bar = rectangle(`bar ${outcome}`, from, y, Math.max(2, until - from), barHeight)
   if (length < until - from - 8) return bar + textElement('value', from + 5, y + 13, label)

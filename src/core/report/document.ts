@@ -35,6 +35,8 @@ export interface ReportDocument extends StoppableRun {
   readonly about?: RunAbout
   /** The bundled preset of this name, if there is one. */
   readonly situation?: ReportedPreset
+  /** The title of the built-in lab that the run is named after. */
+  readonly labTitle?: ReportedPreset['title']
   /** Present if the run was shrunk from another. */
   readonly shrunk?: ShrunkFrom
   /**

@@ -11,7 +11,7 @@ export function writeHtml({ title, subtitle, byline, footer, sections }: Report,
   const product = element('p', { class: 'product' }, formatKey('report.title', language))
   return [
     `<!doctype html><html lang="${language}"><head><meta charset="utf-8">`,
-    `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">`,
+    `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; img-src data:">`,
     `<meta name="viewport" content="width=device-width"><title>${escapeHtml(title)}</title>`,
     `<style>${reportStyle}\n${pageFooterStyle(footer)}</style></head><body><main>`,
     markupText(element('header', {}, product, element('p', {}, byline))),

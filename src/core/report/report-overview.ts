@@ -66,7 +66,7 @@ export function reportOverviewOf(document: ReportDocument, language: Language): 
     ...document.verdicts.map(({ sentence }) => sentence),
   ]
   return {
-    title: document.situation?.title[language] ?? document.name,
+    title: (document.situation?.title ?? document.labTitle)?.[language] ?? document.name,
     summary,
     result: resultText(result, language),
     page,

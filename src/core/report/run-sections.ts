@@ -12,9 +12,10 @@ import { faultColumns, faultRowsOf, interventionLines } from './fault-table.ts'
 import { metricsBlocks } from './metrics-section.ts'
 import { joinSentences, reportOverviewOf, type ReportOverview } from './report-overview.ts'
 import { answersMarkup, answerViews } from './result/answers.ts'
-import { layoutChart } from './result/chart.ts'
+import { layoutChart, type ChartOptions } from './result/chart.ts'
 import { element, markupText } from './result/markup.ts'
 import { captionText, pictureMarkup, pictureTime } from './result/picture-markup.ts'
+import type { ResultPage } from './result/result-page.ts'
 import { aboutFields } from './run-about.ts'
 import { list, paragraphs, table, type Block, type Report, type Section } from './sections.ts'
 import { sequenceBlocks } from './sequence-diagram.ts'
@@ -64,39 +65,15 @@ export function runReport(document: ReportDocument, language: Language): Report 
 
 /** The result page: the warnings, the three answers, the chart and the pictures. */
 function resultBlocks(document: ReportDocument, { page }: ReportOverview, language: Language): Block[] {
-  const answers = answerViews(page.result, language)
   const pictures = document.shrunk === undefined ? (document.pictures ?? []) : []
   const markers = pictures.map(({ eventUs }) => eventUs)
-  const drawn = { ...document, periods: page.periods }
   return [
     ...labelLines(document, language).map((text): Block => ({
       kind: 'warning',
       text: text.charAt(0).toUpperCase() + text.slice(1),
     })),
-    {
-      kind: 'figure',
-      html: () => markupText(answersMarkup(answers, pageWidth)),
-      text: () =>
-        list(
-          answers.map(({ question, title }) => ({
-            lead: title,
-            text: answerText(page.result[question], language),
-          })),
-        ),
-    },
-    {
-      kind: 'figure',
-      html: () => {
-        const chart = layoutChart(page, { width: pageWidth, language, markers }).draw()
-        return markupText(element('figure', { class: 'wide', tabindex: 0 }, chart))
-      },
-      text: () => [
-        {
-          kind: 'code',
-          text: timelineLines(drawn, page.result, { language, width: 100, footer: '' }).join('\n'),
-        },
-      ],
-    },
+    answersBlock(page, language),
+    chartBlock(document, page, { language, markers }),
     {
       kind: 'figure',
       html: () =>
@@ -116,6 +93,40 @@ function resultBlocks(document: ReportDocument, { page }: ReportOverview, langua
         ),
     },
   ]
+}
+
+export function answersBlock({ result }: ResultPage, language: Language): Block {
+  const answers = answerViews(result, language)
+  return {
+    kind: 'figure',
+    html: () => markupText(answersMarkup(answers, pageWidth)),
+    text: () =>
+      list(
+        answers.map(({ question, title }) => ({ lead: title, text: answerText(result[question], language) })),
+      ),
+  }
+}
+
+export function chartBlock(
+  document: ReportDocument,
+  page: ResultPage,
+  options: Omit<ChartOptions, 'width'>,
+): Block {
+  const { language } = options
+  const drawn = { ...document, periods: page.periods }
+  return {
+    kind: 'figure',
+    html: () => {
+      const chart = layoutChart(page, { ...options, width: pageWidth }).draw()
+      return markupText(element('figure', { class: 'wide', tabindex: 0 }, chart))
+    },
+    text: () => [
+      {
+        kind: 'code',
+        text: timelineLines(drawn, page.result, { language, width: 100, footer: '' }).join('\n'),
+      },
+    ],
+  }
 }
 
 function faultBlocks(document: ReportDocument, { page }: ReportOverview, language: Language): Block[] {

@@ -12,6 +12,7 @@ import { problemAt } from '../../core/text/catalogue-text.ts'
 import { describeLabRun } from '../../core/report/lab-about.ts'
 import type { RunAbout } from '../../core/report/run-about.ts'
 import type { CodeService } from '../code/code-service.ts'
+import type { HostOptions } from '../host.ts'
 import { labPlaysApi, type LabPlaysApi } from '../plays/plays-api.ts'
 import type { UserFiles } from '../user-files.ts'
 import type { LibraryThread } from '../run-store/library-thread.ts'
@@ -21,6 +22,7 @@ import { submissionFile } from './submission.ts'
 import { answerObservation, recheckObservations } from './lab-observations.ts'
 import type { LabProgressStore } from './lab-progress.ts'
 import { defaultLabFormat, LabRegistry } from './lab-registry.ts'
+import { labReportApi, type LabReportApi } from './lab-report-api.ts'
 import { findLab, isShipped, stepOf } from './labs.ts'
 import { LiveSteps, type LabRuns } from './live-steps.ts'
 import { programsApi, type ProgramsApi } from './programs-api.ts'
@@ -44,6 +46,7 @@ export function labsApi(
   library: LibraryThread,
   code: CodeService,
   runs: LabRuns,
+  pdf: HostOptions['pdf'],
 ): LabsApi {
   const registry = new LabRegistry(dataFolder, read, () => settings.get(), progress)
   const liveSteps = new LiveSteps(runs, library, progress, () =>
@@ -53,6 +56,7 @@ export function labsApi(
     ...studentApi(registry, progress, library, liveSteps),
     ...programsApi(registry, progress, code),
     ...puzzlesApi(registry, progress),
+    ...labReportApi(registry, progress, library, pdf),
     ...labPlaysApi((id, step) => registry.step(id, step, ['play']).step),
     ...teacherApi(teacherPoints, registry, progress, library),
   }
@@ -67,7 +71,10 @@ function studentApi(
   progress: LabProgressStore,
   library: LibraryThread,
   liveSteps: LiveSteps,
-): Omit<LabsApi, TeacherChannel | keyof ProgramsApi | keyof PuzzlesApi | keyof LabPlaysApi> {
+): Omit<
+  LabsApi,
+  TeacherChannel | keyof ProgramsApi | keyof PuzzlesApi | keyof LabPlaysApi | keyof LabReportApi
+> {
   const histories = new CheckedHistories()
   const runFacts = new RunFacts(library)
   const revealedLabs = (): string[] =>

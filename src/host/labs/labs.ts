@@ -7,6 +7,7 @@ import {
   baseNameOf,
   listFolder,
   modifiedAtMs,
+  readText,
   writeAtomically,
 } from '#platform/files.ts'
 import { resourcesFolder } from '#platform/shipped.ts'
@@ -14,7 +15,7 @@ import type { Preset } from '../../contract/preset.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { fileBytesMax } from '../../contract/text-file.ts'
 import { course } from '../../core/lab/course.ts'
-import type { Lab, LabStep } from '../../core/lab/lab.ts'
+import type { Lab, LabStep, LocalizedText } from '../../core/lab/lab.ts'
 import { currentLabId } from '../../core/lab/revision.ts'
 import { playProblems } from '../../core/puzzle/puzzle-problem.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
@@ -97,6 +98,16 @@ export function teacherLabsStamp(dataFolder: string): string {
 
 export function isShipped(id: string): boolean {
   return pathExists(joinPath(shippedFolder, id, labFileName))
+}
+
+/** The title of the built-in lab after which a run is named, as `title: step`; null if there is none. */
+export function labTitleOfRun(name: string): LocalizedText | null {
+  if (!name.includes(': ')) return null
+  // Validating all labs would take longer than the report.
+  const titles = labNamesIn(shippedFolder).map(
+    (id) => (JSON.parse(readText(joinPath(shippedFolder, id, labFileName))) as Pick<Lab, 'title'>).title,
+  )
+  return titles.find(({ en }) => name.startsWith(`${en}: `)) ?? null
 }
 
 /** Installs a lab.json into the user's own labs folder. Nothing is written if the text is not a valid lab. */

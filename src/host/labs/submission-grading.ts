@@ -63,6 +63,7 @@ import { playProblems } from '../../core/puzzle/puzzle-problem.ts'
 import { puzzleResult } from '../../core/puzzle/puzzle-result.ts'
 import { studentPuzzle } from '../../core/puzzle/student-puzzle.ts'
 import { interruptedFingerprint } from '../../core/report/document.ts'
+import type { LabWork } from '../../core/report/lab/lab-work.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { recordedExperiment } from '../recording/recording-guard.ts'
 import { parseJson, TruncatedJson } from '../user-json.ts'
@@ -104,12 +105,30 @@ export interface SubmissionOptions {
 }
 
 /** Replays the runs, tests the code and scores every step. `file`: its name in the result. `labs`: current revisions first. */
-export async function gradeSubmission(
+export function gradeSubmission(
   file: string,
   text: string,
   labs: readonly Lab[],
-  { signal, seeds, isRegrade }: SubmissionOptions = {},
+  options: SubmissionOptions = {},
 ): Promise<SubmissionGrade> {
+  return withGradedWork(file, text, labs, options, async ({ grade }) => grade)
+}
+
+export interface GradedWork extends Pick<
+  LabWork,
+  'lab' | 'submission' | 'grade' | 'remarks' | 'isRevisionKnown'
+> {
+  readonly replays: SubmissionReplays
+}
+
+/** Like `gradeSubmission`, but passes the grade to `read` while the replayed runs are still open. */
+export async function withGradedWork<T>(
+  file: string,
+  text: string,
+  labs: readonly Lab[],
+  { signal, seeds, isRegrade }: SubmissionOptions,
+  read: (work: GradedWork) => Promise<T>,
+): Promise<T> {
   const problem = seeds === undefined ? null : seedsProblem(seeds)
   if (problem !== null) throw new UserError(problem)
   const submission = parseSubmission(text)
@@ -129,13 +148,8 @@ export async function gradeSubmission(
     const { student, madeAt } = submission
     const studentId = submission.studentId?.trim() || null
     const passed = steps.every((step) => step.passed)
-    const remarks = [
-      ...revisionRemarks,
-      ...editRemarks,
-      ...remarksOn(steps, lab),
-      ...(isShipped(lab.id) ? [] : playProblems(revision, 0)),
-    ]
-    return {
+    const remarks = [...revisionRemarks, ...editRemarks, ...remarksOn(steps, lab)]
+    const grade = {
       file,
       student,
       studentId,
@@ -145,8 +159,13 @@ export async function gradeSubmission(
       passed,
       ...totalScore(steps),
       steps,
-      remarks,
+      remarks: [...remarks, ...(isShipped(lab.id) ? [] : playProblems(revision, 0))],
     }
+    const former = isEdited ? findRevision(labs, id, submission.lab.hash) : undefined
+    const asSeen =
+      former === undefined ? lab : withCurrentKeys(forStudent(former, student), lab, isRegrade ?? false)
+    const isRevisionKnown = !isEdited || former !== undefined
+    return await read({ lab: asSeen, submission, grade, remarks, isRevisionKnown, replays })
   } finally {
     replays.close()
   }

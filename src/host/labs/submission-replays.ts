@@ -13,6 +13,7 @@ import { openRunFile, type RunFile } from '../recording/run-file.ts'
 import { runExperiment, saveAs } from '../run/run-experiment.ts'
 
 export interface SubmissionReplay {
+  readonly file: RunFile
   readonly run: LabRun
   readonly proof: RunProof
 }
@@ -77,7 +78,7 @@ export class SubmissionReplays {
     const file = this.#closeLater(openRunFile(path, 'trusting'))
     const isSame = file.record.fingerprint === fingerprint
     const proof = isSame ? 'repeated' : version === buildId() ? 'changed' : 'other-version'
-    return { run: labRun(file), proof } as const
+    return { file, run: labRun(file), proof } as const
   }
 
   /** A run that was submitted as a whole file is still replayed if it can be. */
@@ -91,6 +92,6 @@ export class SubmissionReplays {
     const file = this.#closeLater(openRunFile(path))
     const { experiment, fingerprint } = file.record
     if (isRepeatable(file.record)) return this.#rerun(step, { ...submitted, experiment, fingerprint })
-    return { run: labRun(file), proof: 'live' }
+    return { file, run: labRun(file), proof: 'live' }
   }
 }

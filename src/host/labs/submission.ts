@@ -12,13 +12,43 @@ import type { LibraryThread } from '../run-store/library-thread.ts'
 import { safeFileName } from '../run-store/safe-file-name.ts'
 import { isShipped } from './labs.ts'
 
-/** A student's answers, runs and code for a lab, as one file. An empty `studentId` is left out. */
+interface Student {
+  readonly student: string
+  /** It is left out if it is empty. */
+  readonly studentId: string
+}
+
+/** A student's answers, runs and code for a lab, as one file. */
 export async function submissionFile(
   lab: Lab,
   progress: LabProgress,
-  { student, studentId }: { readonly student: string; readonly studentId: string },
-  { call }: LibraryThread,
+  student: Student,
+  library: LibraryThread,
 ): Promise<FileContent> {
+  const submission = await submissionOf(lab, progress, student, library)
+  const { answers, runs, programs, plays } = submission
+  if (Object.keys({ ...answers, ...runs, ...programs, ...plays }).length === 0)
+    throw new UserError(problemAt(lab.id, textFor('lab.nothingToSubmit')))
+  return {
+    name: submissionName(submission) + submissionExtension,
+    mediaType: 'application/json',
+    encoding: 'utf8',
+    content: `${JSON.stringify(submission)}\n`,
+  }
+}
+
+/** The name of its file, without an extension. */
+export function submissionName({ lab, student, studentId = '' }: Submission): string {
+  return `${lab.id}-${safeFileName(`${student} ${studentId}`.trim(), 'student')}`
+}
+
+/** The work so far, which may be none. Refuses runs and wins that would not count under this name. */
+export async function submissionOf(
+  lab: Lab,
+  progress: LabProgress,
+  { student, studentId }: Student,
+  { call }: LibraryThread,
+): Promise<Submission> {
   const { answers, attempts, runs, plays } = progress
   const programs = submittedPrograms(lab, progress)
   const submitted: { [step: string]: SubmittedRun } = {}
@@ -44,9 +74,7 @@ export async function submissionFile(
     if (step.kind === 'puzzle' && best !== undefined && winProblem(studentPuzzle(step), best) !== null)
       throw new UserError(textFor('puzzle.wonUnderOtherName', { number: index + 1, student }))
   }
-  if (Object.keys({ ...answers, ...submitted, ...programs, ...plays }).length === 0)
-    throw new UserError(problemAt(lab.id, textFor('lab.nothingToSubmit')))
-  const content: Submission = {
+  return {
     kind: submissionKind,
     format: 1,
     student,
@@ -59,12 +87,6 @@ export async function submissionFile(
     runs: submitted,
     ...(Object.keys(programs).length === 0 ? {} : { programs }),
     ...(plays === undefined ? {} : { plays }),
-  }
-  return {
-    name: `${lab.id}-${safeFileName(`${student} ${studentId}`.trim(), 'student')}${submissionExtension}`,
-    mediaType: 'application/json',
-    encoding: 'utf8',
-    content: `${JSON.stringify(content)}\n`,
   }
 }
 

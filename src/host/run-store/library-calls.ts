@@ -49,6 +49,7 @@ export function libraryCalls(library: RunLibrary, folders: LibraryFolders) {
     crashes: (id: string) => library.crashes(id),
     facts: (...args: ArgsOf<'facts'>) => library.facts(...args),
     grade: (...args: ArgsOf<'grade'>) => library.grade(...args),
+    labReport: (...args: ArgsOf<'labReport'>) => library.labReport(...args),
     submittedRun: (id: string) => library.submittedRun(id),
     simulateAndSave: async (experiment: Experiment, id?: string) =>
       simulateAndSave(await recordedSchedule(experiment), folders.runs, { knownId: id }),

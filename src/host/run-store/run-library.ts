@@ -44,6 +44,7 @@ import type { RunQuantity } from '../../core/lab/quantity.ts'
 import type { Measures } from '../../core/measure/measures.ts'
 import { noWitness } from '../../core/model/verdict.ts'
 import type { ReportDocument } from '../../core/report/document.ts'
+import type { LabReportOptions } from '../../core/report/lab/lab-report.ts'
 import { isClusterEvent } from '../../core/report/result/node-states.ts'
 import type { Picture } from '../../core/report/result/pictures.ts'
 import { renderReport, reportChunks } from '../../core/report/report.ts'
@@ -403,6 +404,13 @@ export class RunLibrary {
   /** The run's values for the placeholders of an explanation. */
   facts(id: string, definitions: { readonly [name: string]: RunQuantity }): Facts {
     return factsOf(labRun(this.#cachedFile(id)), definitions)
+  }
+
+  /** The lab report of a submission; `cancel` stops it. */
+  async labReport(submission: string, labs: readonly Lab[], options: LabReportOptions): Promise<string> {
+    const { signal } = (this.#controller = new AbortController())
+    const { submissionReport } = await import('../labs/submission-report.ts')
+    return (await submissionReport(submission, labs, { ...options, signal })).text
   }
 
   /** The run as it appears in a submission. */

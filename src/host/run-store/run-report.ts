@@ -21,6 +21,7 @@ import {
   reportedTurningPoints,
   type TurningPointOptions,
 } from '../debug/turning-point.ts'
+import { labTitleOfRun } from '../labs/labs.ts'
 import { withDeadline } from '../recording/remeasure.ts'
 import { openRunFile, type RunFile } from '../recording/run-file.ts'
 import { readPresets } from '../presets/presets.ts'
@@ -78,7 +79,13 @@ export function documentFor(
   const document = documentOf(file, turningPoint)
   if (format !== 'html' && format !== 'md') return document
   const sequence = sequenceOfRun(file)
-  return { ...document, pictures: picturesOfRun(file), ...(sequence !== null && { sequence }) }
+  const labTitle = labTitleOfRun(document.name)
+  return {
+    ...document,
+    pictures: picturesOfRun(file),
+    ...(sequence !== null && { sequence }),
+    ...(labTitle !== null && { labTitle }),
+  }
 }
 
 /** The report document of a run. `turningPoint` is its point of no return. */

@@ -10,10 +10,11 @@ import type { Tile } from '../../../core/model/guide.ts'
 import { isClient } from '../../../core/model/identity.ts'
 import { messageName } from '../../../core/model/message-names.ts'
 import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
+import { timerId } from '../../../core/narrative/board-moves.ts'
 import type { CatalogueText } from '../../../core/text/catalogue-text.ts'
 import { hasMessage } from '../../../core/text/catalogue.ts'
 import { localize, t } from '../../kit/text.ts'
-import { timerId, timerText } from './board-text.ts'
+import { timerText } from './board-text.ts'
 
 export interface Term {
   /** As the board writes it. */

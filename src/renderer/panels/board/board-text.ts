@@ -1,5 +1,4 @@
 /** The board's messages, moves and their effects in plain words. */
-import { unreachable } from '../../../core/base/unreachable.ts'
 import { checkFailure, checkName } from '../../../core/i18n/verdict-text.ts'
 import type {
   BoardRules,
@@ -15,7 +14,12 @@ import { messageName } from '../../../core/model/message-names.ts'
 import { factsCard } from '../../../core/model/node-card.ts'
 import { isRoleNote } from '../../../core/model/note.ts'
 import { isReadOnly, type Operation } from '../../../core/model/operation.ts'
-import { operationText } from '../../../core/model/operation-text.ts'
+import {
+  describeMove,
+  describeOutcome,
+  describeRequest,
+  describeTimer,
+} from '../../../core/narrative/board-moves.ts'
 import { narrate } from '../../../core/narrative/narration.ts'
 import { valueText } from '../../../core/narrative/sequence/fields.ts'
 import type { Config, ProtocolInfo } from '../../../core/protocol/contract.ts'
@@ -24,19 +28,11 @@ import type { TraceEvent } from '../../../core/trace/event.ts'
 import { localize, t } from '../../kit/text.ts'
 
 export function requestText(operation: Operation): string {
-  const key = `board.operation.${operation.f}`
-  if (!hasMessage(key)) return operationText(operation)
-  const fields = Object.entries(operation).map(([name, value]): [string, string] => [
-    name,
-    name === 'value' ? JSON.stringify(value) : String(value as string | number),
-  ])
-  return t(key, Object.fromEntries(fields))
+  return localize(describeRequest(operation))
 }
 
-export function outcomeText({ operation, outcome, value }: ClientOperation): string {
-  if (outcome !== 'ok' || (value === null && !isReadOnly(operation)))
-    return t(`board.outcome.${outcome ?? 'pending'}`)
-  return value === null ? t('board.noValue') : JSON.stringify(value)
+export function outcomeText(operation: ClientOperation): string {
+  return localize(describeOutcome(operation))
 }
 
 /** The content of a message: in its sender's words, or else as its fields. `clients` tell which responses are to reads. */
@@ -62,15 +58,8 @@ export function contentText(
   return paraphrase === null ? valueText(fields) : localize(paraphrase)
 }
 
-/** A timer's first word, after the protocol's id if the word has a meaning of its own there. */
-export function timerId({ id }: ProtocolInfo, timer: string): string {
-  const [name = ''] = timer.split(' ')
-  return hasMessage(`board.timer.${id}.${name}`) ? `${id}.${name}` : name
-}
-
 export function timerText(protocol: ProtocolInfo, timer: string): string {
-  const name = timerId(protocol, timer)
-  return hasMessage(`board.timer.${name}`) ? t(`board.timer.${name}`) : t('board.timer', { name })
+  return localize(describeTimer(protocol, timer))
 }
 
 /** What went wrong, as a clause. A check whose usual wording needs terms that the board does not teach has another. */
@@ -91,33 +80,7 @@ export function settingsLabel({ id }: ProtocolInfo, config: Config): string {
 }
 
 export function moveText(protocol: ProtocolInfo, move: Move): string {
-  const key = `board.move.${move.kind}`
-  switch (move.kind) {
-    case 'deliver':
-    case 'drop':
-    case 'duplicate': {
-      const { from, to, message } = move.message
-      return t(key, { from, to, type: messageName(protocol, message.type) })
-    }
-    case 'fire':
-      return t(key, { node: move.node, timer: timerText(protocol, move.timer) })
-    case 'crash':
-    case 'restart':
-    case 'isolate':
-    case 'reconnect':
-      return t(key, { node: move.node })
-    case 'deliver-all':
-      return t(key)
-    case 'request': {
-      const values = { client: move.client, operation: requestText(move.operation) }
-      if (move.node === undefined) return t(key, values)
-      return t(move.isRetry ? 'board.move.retry' : 'board.move.requestAt', { ...values, node: move.node })
-    }
-    case 'wait':
-      return t(key, { seconds: move.ms / 1000 })
-    default:
-      return unreachable(move)
-  }
+  return localize(describeMove(protocol, move))
 }
 
 /** The label of a button that makes the move. */

@@ -2,7 +2,7 @@ import { computed, type ComputedRef, type Ref } from 'vue'
 import { t } from '../../kit/text.ts'
 import { useShownHistory } from './shown-history.ts'
 import type { HistoryRenderModel } from './draw-history.ts'
-import { operationText } from './history-text.ts'
+import { operationText } from '../../../core/history/recorded-text.ts'
 import { useFaultText } from '../../stores/run/use-fault-text.ts'
 
 /** Returns the render model of the open history. */

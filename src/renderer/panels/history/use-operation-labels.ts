@@ -1,7 +1,7 @@
 import type { RecordedOperation } from '../../../core/history/recorded-history.ts'
 import { t } from '../../kit/text.ts'
 import { useShownHistory } from './shown-history.ts'
-import { formatHistoryTime, operationText } from './history-text.ts'
+import { formatHistoryTime, operationText } from '../../../core/history/recorded-text.ts'
 
 export interface OperationLabels {
   /** Formats a time with its unit, `1.204 s` or `entry 12`, to a precision of `step` microseconds. */

@@ -5,6 +5,7 @@ import Icon from '../../kit/Icon.vue'
 import { currentLanguage, t } from '../../kit/text.ts'
 import { useLabs } from '../../stores/library/labs.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
+import LabReportButton from './LabReportButton.vue'
 import StepMark from './StepMark.vue'
 import { stepState } from './step-state.ts'
 
@@ -26,6 +27,7 @@ onBeforeUnmount(() => (navigation.isRunHidden = false))
     <strong class="truncate">{{ lab.title[currentLanguage] }}</strong>
     <span class="kind soft truncate">{{ caption }}</span>
     <slot />
+    <LabReportButton :lab="lab" />
     <button
       v-for="({ id, kind }, i) in lab.steps"
       :key="id"

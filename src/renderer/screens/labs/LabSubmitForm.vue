@@ -1,54 +1,77 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { ref, useId, useTemplateRef } from 'vue'
 import { studentIdSetting, studentSetting } from '../../../contract/api.ts'
 import { isPersonalized } from '../../../core/lab/for-student.ts'
 import type { Lab } from '../../../core/lab/lab.ts'
 import { apiClient as host } from '../../api/api-client.ts'
-import { t } from '../../kit/text.ts'
+import { currentLanguage, t } from '../../kit/text.ts'
 import { saveFile } from '../../kit/file-dialog.ts'
 import { labReference } from '../../stores/library/labs.ts'
+import { printReport } from '../../stores/library/use-run-export.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { useSettings } from '../../stores/ui/settings.ts'
 import Icon from '../../kit/Icon.vue'
 
-/** Saves the learner's answers and runs as a submission file. */
+/** Saves the learner's work as a submission file, or as a lab report. */
 const { lab } = defineProps<{ lab: Lab }>()
 const notices = useNotices()
 const settings = useSettings()
 const student = ref(settings.getPreference(studentSetting, ''))
 const studentId = ref(settings.getPreference(studentIdSetting, ''))
 
+const fieldId = useId()
+const form = useTemplateRef<HTMLFormElement>('form')
+/** A personalized lab's runs are derived from the name, so only its own form changes that. */
+const isNameFixed = isPersonalized(lab) && student.value !== ''
+const formats = { pdf: 'PDF', html: 'HTML', md: 'Markdown' } as const
+const isExporting = ref(false)
+
+async function rememberStudent(): Promise<[student: string, studentId: string]> {
+  const [name, id] = [student.value.trim(), studentId.value.trim()]
+  if (!isPersonalized(lab)) await settings.setPreference(studentSetting, name)
+  await settings.setPreference(studentIdSetting, id)
+  return [name, id]
+}
+
 async function submit(): Promise<void> {
-  try {
-    if (!isPersonalized(lab)) await settings.setPreference(studentSetting, student.value.trim())
-    await settings.setPreference(studentIdSetting, studentId.value.trim())
-    saveFile(
-      await host().request('labs.handIn', labReference(lab.id), student.value.trim(), studentId.value.trim()),
-    )
-  } catch (error) {
-    notices.showError(error)
-  }
+  await notices.attempt(async () => {
+    saveFile(await host().request('labs.handIn', labReference(lab.id), ...(await rememberStudent())))
+  })
+}
+
+async function exportReport(format: keyof typeof formats): Promise<void> {
+  if (isExporting.value || form.value?.reportValidity() === false) return
+  isExporting.value = true
+  await notices.attempt(async () => {
+    const reference = labReference(lab.id)
+    const rest = [currentLanguage.value, ...(await rememberStudent())] as const
+    if (format !== 'pdf') return saveFile(await host().request('labs.report', reference, format, ...rest))
+    const pdf = await host().request('labs.reportPdf', reference, ...rest)
+    if (pdf !== null) saveFile(pdf)
+    else printReport(await host().request('labs.report', reference, 'html', ...rest))
+  })
+  isExporting.value = false
 }
 </script>
 
 <template>
   <section class="submit">
     <h2>{{ t('labs.forTeacher') }}</h2>
-    <form class="form" @submit.prevent="submit">
-      <label :for="`student-${lab.id}`">{{ t('labs.yourName') }}</label>
+    <form ref="form" class="form" @submit.prevent="submit">
+      <label :for="`${fieldId}-name`">{{ t('labs.yourName') }}</label>
       <input
-        :id="`student-${lab.id}`"
+        :id="`${fieldId}-name`"
         v-model="student"
         class="name"
         type="text"
         maxlength="100"
         required
         pattern=".*\S.*"
-        :readonly="isPersonalized(lab)"
+        :readonly="isNameFixed"
       />
-      <label :for="`student-id-${lab.id}`">{{ t('grading.studentId') }}</label>
+      <label :for="`${fieldId}-id`">{{ t('grading.studentId') }}</label>
       <input
-        :id="`student-id-${lab.id}`"
+        :id="`${fieldId}-id`"
         v-model="studentId"
         class="name"
         type="text"
@@ -56,7 +79,24 @@ async function submit(): Promise<void> {
         :placeholder="t('grading.studentIdAbout')"
       />
       <button class="button save" type="submit"><Icon name="save" />{{ t('labs.saveSubmission') }}</button>
+      <span :id="`${fieldId}-report`">{{ t('labReport.name') }}</span>
+      <div class="formats" role="group" :aria-labelledby="`${fieldId}-report`">
+        <button
+          v-for="(name, format) in formats"
+          :key="format"
+          class="button"
+          type="button"
+          :data-format="format"
+          :aria-disabled="isExporting"
+          @click="exportReport(format)"
+        >
+          {{ name }}
+        </button>
+      </div>
     </form>
+    <p class="soft small status" aria-live="polite">
+      {{ t(isExporting ? 'labReport.exporting' : 'labReport.about') }}
+    </p>
   </section>
 </template>
 
@@ -76,6 +116,18 @@ async function submit(): Promise<void> {
 .save {
   grid-column: 1 / -1;
   justify-self: start;
+}
+
+.formats {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 6px;
+}
+
+.status {
+  max-width: 68ch;
+  min-height: 2lh;
+  margin-top: 8px;
 }
 
 .name {

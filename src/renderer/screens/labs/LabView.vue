@@ -36,6 +36,7 @@ import LabPlay from './LabPlay.vue'
 import LabPoints from './LabPoints.vue'
 import LabPuzzle from './LabPuzzle.vue'
 import LabProgramStage from './LabProgramStage.vue'
+import LabReportButton from './LabReportButton.vue'
 import LabStepList from './LabStepList.vue'
 import StartOverButton from './StartOverButton.vue'
 import FormulaText from '../../kit/FormulaText.vue'
@@ -220,6 +221,7 @@ async function reset(): Promise<void> {
         <button class="button quiet small back" type="button" @click="navigation.go({ view: 'labs' })">
           <Icon name="back" />{{ t('labs.back') }}
         </button>
+        <LabReportButton :lab="lab" />
         <StartOverButton @confirmed="reset" />
       </header>
       <p class="soft small">{{ subtitle }}</p>
@@ -287,8 +289,12 @@ async function reset(): Promise<void> {
 
 .head {
   display: flex;
-  justify-content: space-between;
+  flex-wrap: wrap;
   margin: 0 -8px 12px;
+}
+
+.back {
+  margin-right: auto;
 }
 
 .title {

@@ -7,7 +7,7 @@ const parts = {
   guides: {
     start: [firstPage, 'install'],
     cluster: ['broken-runs', 'comparing', 'campaigns', 'outages', 'theory'],
-    course: ['board', 'teaching', 'grading'],
+    course: ['board', 'teaching', 'lab-reports', 'grading'],
     protocol: ['own-protocols', 'maelstrom'],
     system: ['systems', 'histories', 'etcd'],
   },

@@ -1,5 +1,5 @@
-import type { Json } from '../../../core/base/json.ts'
-import type { RecordedHistory, RecordedOperation } from '../../../core/history/recorded-history.ts'
+import type { Json } from '../base/json.ts'
+import type { RecordedHistory, RecordedOperation } from './recorded-history.ts'
 
 /** Longer values are truncated to fit a bar. */
 const valueLengthMax = 60

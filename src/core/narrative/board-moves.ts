@@ -1,0 +1,69 @@
+/** The moves on the board and its clients' operations in plain words, for the screen and for lab reports. */
+import { unreachable } from '../base/unreachable.ts'
+import type { ClientOperation, Move } from '../lab/board.ts'
+import { messageName } from '../model/message-names.ts'
+import { isReadOnly, type Operation } from '../model/operation.ts'
+import { operationText } from '../model/operation-text.ts'
+import type { ProtocolInfo } from '../protocol/contract.ts'
+import { hasMessage } from '../text/catalogue.ts'
+import { textFor, verbatim, type CatalogueText } from '../text/catalogue-text.ts'
+
+export function describeRequest(operation: Operation): CatalogueText {
+  const key = `board.operation.${operation.f}`
+  if (!hasMessage(key)) return verbatim(operationText(operation))
+  const fields = Object.entries(operation).map(([name, value]): [string, string] => [
+    name,
+    name === 'value' ? JSON.stringify(value) : String(value as string | number),
+  ])
+  return textFor(key, Object.fromEntries(fields))
+}
+
+export function describeOutcome({ operation, outcome, value }: ClientOperation): CatalogueText {
+  if (outcome !== 'ok' || (value === null && !isReadOnly(operation)))
+    return textFor(`board.outcome.${outcome ?? 'pending'}`)
+  return value === null ? textFor('board.noValue') : verbatim(JSON.stringify(value))
+}
+
+/** A timer's first word, after the protocol's id if the word has a meaning of its own there. */
+export function timerId({ id }: ProtocolInfo, timer: string): string {
+  const [name = ''] = timer.split(' ')
+  return hasMessage(`board.timer.${id}.${name}`) ? `${id}.${name}` : name
+}
+
+export function describeTimer(protocol: ProtocolInfo, timer: string): CatalogueText {
+  const name = timerId(protocol, timer)
+  return hasMessage(`board.timer.${name}`) ? textFor(`board.timer.${name}`) : textFor('board.timer', { name })
+}
+
+export function describeMove(protocol: ProtocolInfo, move: Move): CatalogueText {
+  const key = `board.move.${move.kind}`
+  switch (move.kind) {
+    case 'deliver':
+    case 'drop':
+    case 'duplicate': {
+      const { from, to, message } = move.message
+      return textFor(key, { from, to, type: messageName(protocol, message.type) })
+    }
+    case 'fire':
+      return textFor(key, { node: move.node, timer: describeTimer(protocol, move.timer) })
+    case 'crash':
+    case 'restart':
+    case 'isolate':
+    case 'reconnect':
+      return textFor(key, { node: move.node })
+    case 'deliver-all':
+      return textFor(key)
+    case 'request': {
+      const values = { client: move.client, operation: describeRequest(move.operation) }
+      if (move.node === undefined) return textFor(key, values)
+      return textFor(move.isRetry ? 'board.move.retry' : 'board.move.requestAt', {
+        ...values,
+        node: move.node,
+      })
+    }
+    case 'wait':
+      return textFor(key, { seconds: move.ms / 1000 })
+    default:
+      return unreachable(move)
+  }
+}

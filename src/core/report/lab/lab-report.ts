@@ -1,0 +1,229 @@
+/**
+ * The report of a student's work on a lab. It says no more than the student's screen: hints, explanations and
+ * solutions are never printed, nor is the key of a question, nor any text of a step that has no work.
+ */
+import type { ProgrammingStep } from '../../lab/lab.ts'
+import { lastReadableStep } from '../../lab/spoilers.ts'
+import { awaitsFormerLab, studentLabel } from '../../lab/submission.ts'
+import { studentPuzzle } from '../../puzzle/student-puzzle.ts'
+import type { Language } from '../../text/language.ts'
+import { writeHtml } from '../html.ts'
+import { writeMarkdown } from '../markdown.ts'
+import { element, markupText } from '../result/markup.ts'
+import { table, type Block, type Report } from '../sections.ts'
+import { answerBlocks } from './answer-blocks.ts'
+import type { Typesetter } from './lab-text.ts'
+import { reportedScore, reportedSteps, type LabWork, type ReportedStep } from './lab-work.ts'
+import { playBlocks } from './play-blocks.ts'
+import { ReportParts } from './report-parts.ts'
+import { runBlocks } from './run-blocks.ts'
+import { coverBlock, stepHeading, stripBlock } from './score-blocks.ts'
+import { labReportStyle } from './style.ts'
+
+export interface LabReportOptions {
+  readonly format: 'html' | 'md'
+  readonly language: Language
+  /** Shows the results and points of predictions that the student's screen still withholds. */
+  readonly isRevealed?: boolean | undefined
+}
+
+export interface RenderedLabReport {
+  readonly text: string
+  /** The most points that the report's total can lack. */
+  readonly pointsWithheld: number
+}
+
+export function renderLabReport(
+  work: LabWork,
+  { format, language, isRevealed = false }: LabReportOptions,
+  typeset: Typesetter,
+): RenderedLabReport {
+  const steps = reportedSteps(work, isRevealed)
+  const report = labReport(steps, new ReportParts(work, language, typeset))
+  return {
+    text: format === 'html' ? writeHtml(report, language) : writeMarkdown(report),
+    pointsWithheld: reportedScore(work, steps).pointsWithheld,
+  }
+}
+
+function labReport(steps: readonly ReportedStep[], parts: ReportParts): Report {
+  const { work, language } = parts
+  const { lab, grade } = work
+  const title = parts.say('labReport.title', { lab: lab.title[language] })
+  // The written answers that end a lab are its conclusions.
+  const procedureLength = steps.findLastIndex(({ step }) => step.kind !== 'free-text') + 1
+  const style: Block = { kind: 'figure', html: () => `<style>${labReportStyle}</style>`, text: () => [] }
+  return {
+    title,
+    subtitle: lab.subtitle?.[language] ?? '',
+    byline: '',
+    footer: `${title} · ${studentLabel(grade)}`,
+    sections: [
+      {
+        title: null,
+        blocks: [
+          style,
+          coverBlock(reportedScore(work, steps), parts),
+          stripBlock(steps, parts),
+          ...warnings(steps, parts),
+        ],
+      },
+      { title: parts.say('labReport.aim'), blocks: aimBlocks(steps, parts) },
+      {
+        title: parts.say('labReport.procedure'),
+        blocks: steps.slice(0, procedureLength).flatMap((step) => stepBlocks(step, parts)),
+      },
+      {
+        title: parts.say('labReport.conclusions'),
+        blocks: [
+          ...steps.slice(procedureLength).flatMap((step) => stepBlocks(step, parts)),
+          ...takeawayBlocks(parts),
+        ],
+      },
+      { title: parts.say('labReport.otherWork'), blocks: otherWorkBlocks(steps, parts) },
+      { title: parts.say('labReport.code'), blocks: codeBlocks(steps, parts) },
+      { title: null, blocks: gradingBlocks(parts) },
+    ],
+  }
+}
+
+function warnings(steps: readonly ReportedStep[], parts: ReportParts): Block[] {
+  const about = (key: string, found: readonly ReportedStep[]): string[] => {
+    const numbers = found.map(({ number }) => number).join(parts.say('text.listSeparator'))
+    return found.length === 0 ? [] : [parts.say(key, { count: found.length, numbers })]
+  }
+  const unfinished = [
+    ...about(
+      'labReport.untouched',
+      steps.filter(({ state }) => state === 'untouched'),
+    ),
+    ...about(
+      'labReport.notPassed',
+      steps.filter(({ state, graded }) => state === 'shown' && !graded.passed && graded.pointsPending === 0),
+    ),
+    ...about(
+      'labReport.withheld',
+      steps.filter(({ state }) => state === 'withheld'),
+    ),
+  ]
+  return [
+    ...(parts.work.isRevisionKnown
+      ? []
+      : [parts.say('labReport.unknownRevision', { revision: parts.work.grade.revision })]),
+    ...(unfinished.length === 0 ? [] : [unfinished.join(parts.say('text.sentenceSeparator'))]),
+  ].map((text) => ({ kind: 'warning', text }))
+}
+
+function aimBlocks(steps: readonly ReportedStep[], parts: ReportParts): Block[] {
+  const { lab, playTitles } = parts.work
+  const passed = steps.filter(({ graded }) => graded.passed).map(({ step }) => step.id)
+  const plays = lab.steps
+    .slice(0, lastReadableStep(lab, { passed }) + 1)
+    .flatMap(({ id, kind }) => (kind === 'play' ? (playTitles[id]?.[parts.language] ?? []) : []))
+  const titled = (title: string, text: string): string =>
+    `**${parts.say('labReport.lead', { title })}** ${text}`
+  const model = lab.systemModel?.[parts.language]
+  return [
+    parts.paragraph(lab.summary[parts.language]),
+    ...(model === undefined
+      ? []
+      : [
+          parts.labText(
+            { ...lab.systemModel!, [parts.language]: titled(parts.say('labs.systemModel'), model) },
+            'task',
+          ),
+        ]),
+    ...(plays.length === 0
+      ? []
+      : [parts.note(parts.say('labReport.walkthroughs', { titles: plays.join(' · ') }))]),
+  ]
+}
+
+function stepBlocks(reported: ReportedStep, parts: ReportParts): Block[] {
+  const { step, graded, state } = reported
+  if (state === 'untouched') return []
+  if (step.kind === 'puzzle') {
+    const puzzle = studentPuzzle(step)
+    return [
+      stepHeading(reported, puzzle.title[parts.language], parts),
+      ...playBlocks({ ...reported, step: puzzle }, parts),
+    ]
+  }
+  const heading = stepHeading(reported, null, parts)
+  if (step.kind === 'experiment') return [heading, ...runBlocks({ ...reported, step }, parts)]
+  const findings = graded.items.map(({ passed, sentence }) => ({
+    text: parts.sentence(sentence),
+    isRight: graded.pointsPending > 0 ? null : passed,
+  }))
+  if (step.kind === 'programming')
+    return [heading, parts.labText(step.text, 'task'), ...parts.entries(findings)]
+  if (!awaitsFormerLab(graded)) return [heading, ...answerBlocks({ ...reported, step }, parts)]
+  // The question at hand may not be the one that was answered.
+  return [heading, { kind: 'prose', text: String(graded.answer!.last) }, ...parts.entries(findings)]
+}
+
+/** The lab's own conclusion answers its questions, so it waits until all are passed. */
+function takeawayBlocks(parts: ReportParts): Block[] {
+  const { lab, grade } = parts.work
+  if (!grade.passed) return [parts.note(parts.say('labReport.takeawayWithheld'))]
+  const heading = parts.say('labReport.takeaway')
+  return [
+    {
+      kind: 'figure',
+      html: () => markupText(element('h3', { class: 'lab-step' }, heading)),
+      text: () => [{ kind: 'heading', text: heading }],
+    },
+    parts.labText(lab.keep, 'statement'),
+  ]
+}
+
+/** Work for steps that the graded revision does not have, as it was submitted. */
+function otherWorkBlocks(steps: readonly ReportedStep[], parts: ReportParts): Block[] {
+  const { answers, runs, programs = {}, plays = {} } = parts.work.submission
+  const others = <T>(
+    work: { readonly [step: string]: T },
+    belongs: (reported: ReportedStep) => boolean,
+  ): [string, T][] =>
+    Object.entries(work).filter(
+      ([id]) => !steps.some((reported) => reported.step.id === id && belongs(reported)),
+    )
+  return [
+    ...table(null, [
+      ...others(answers, ({ step }) => 'question' in step).map(([id, { first, last }]) => [
+        id,
+        [...new Set([first ?? last, last])].join(' → '),
+      ]),
+      ...others(runs, ({ step }) => step.kind === 'experiment').map(([id, { fingerprint }]) => [
+        id,
+        parts.say('labReport.otherRun', { fingerprint }),
+      ]),
+      ...others(plays, ({ step }) => step.kind === 'puzzle').map(([id, { moves, best = moves }]) => [
+        id,
+        best.join('; '),
+      ]),
+    ]),
+    ...others(programs, ({ step }) => step.kind === 'programming').flatMap(([id, text]): Block[] => [
+      { kind: 'heading', text: id },
+      { kind: 'code', text },
+    ]),
+  ]
+}
+
+/** The latest version of each file: that of the last step for which it was submitted. */
+function codeBlocks(steps: readonly ReportedStep[], parts: ReportParts): Block[] {
+  const programs = steps.filter(
+    (reported): reported is ReportedStep<ProgrammingStep> =>
+      reported.step.kind === 'programming' && reported.graded.source !== undefined,
+  )
+  const latest = new Map(programs.map((reported) => [reported.step.skeleton.file, reported]))
+  return [...latest].flatMap(([file, { number, graded }]): Block[] => [
+    { kind: 'heading', text: parts.say('labReport.file', { file, number }) },
+    { kind: 'code', text: graded.source! },
+  ])
+}
+
+function gradingBlocks(parts: ReportParts): Block[] {
+  const { grade, remarks } = parts.work
+  const method = parts.say('labReport.method', { lab: grade.lab, revision: grade.revision })
+  return [method, ...remarks.map((remark) => parts.sentence(remark))].map((text) => parts.note(text))
+}

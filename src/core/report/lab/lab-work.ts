@@ -1,0 +1,94 @@
+/** The input of a lab report, and the rules for the parts of it that the report may show. */
+import type { RecordedHistory, RecordedOperation } from '../../history/recorded-history.ts'
+import { isPrediction } from '../../lab/answers.ts'
+import type { Lab, LocalizedText } from '../../lab/lab.ts'
+import { progressScore } from '../../lab/progress-score.ts'
+import { isScored, totalScore, type Score, type ScoredStep } from '../../lab/score.ts'
+import type { GradedStep, Submission, SubmissionGrade } from '../../lab/submission.ts'
+import type { CatalogueText } from '../../text/catalogue-text.ts'
+import type { ReportDocument } from '../document.ts'
+
+type ByStep<T> = { readonly [step: string]: T }
+
+/** A graded submission, with the data that the grader's replays gave. */
+export interface LabWork {
+  /** As the student saw it. */
+  readonly lab: Lab
+  readonly submission: Submission
+  readonly grade: SubmissionGrade
+  /** The grader's remarks on the work. Those on the lab itself can quote a solution. */
+  readonly remarks: readonly CatalogueText[]
+  /** False if the submission names a revision that is not at hand, so that `lab` is another one. */
+  readonly isRevisionKnown: boolean
+  readonly runs: ByStep<ReportDocument>
+  /** For each estimate, the value in the student's run. */
+  readonly measured: ByStep<number>
+  /** For each answered observation, one item per figure. */
+  readonly figures: ByStep<readonly GivenFigure[]>
+  readonly histories: ByStep<ShownHistory>
+  readonly playTitles: ByStep<LocalizedText>
+}
+
+export interface GivenFigure {
+  readonly value: number
+  /** The lines of the event list at that time, if the figure is an event. */
+  readonly events: readonly CatalogueText[]
+}
+
+export interface ShownHistory {
+  readonly operations: readonly RecordedOperation[]
+  readonly clock: RecordedHistory['clock']
+}
+
+export interface ReportedStep<Step extends ScoredStep = ScoredStep> {
+  readonly step: Step
+  /** As on the screen, from 1. */
+  readonly number: number
+  readonly graded: GradedStep
+  /**
+   * `untouched`: the student may not have seen the step, so none of its texts is printed. `withheld`: a prediction whose
+   * result the screen does not show yet. Its points would reveal that result.
+   */
+  readonly state: 'untouched' | 'withheld' | 'shown'
+}
+
+/** The graded steps in the lab's order. With `isRevealed`, no prediction is withheld. */
+export function reportedSteps({ lab, submission, grade }: LabWork, isRevealed: boolean): ReportedStep[] {
+  const touched = grade.steps.filter((graded) => isTouched(graded, submission))
+  const idsOf = (kind: ScoredStep['kind']): object =>
+    Object.fromEntries(touched.filter((graded) => graded.kind === kind).map(({ step }) => [step, true]))
+  const progress = {
+    ...submission,
+    passed: grade.steps.filter(({ passed }) => passed).map(({ step }) => step),
+    programs: idsOf('programming'),
+  }
+  return lab.steps.flatMap((step, index): ReportedStep[] => {
+    const graded = grade.steps.find((candidate) => candidate.step === step.id && candidate.kind === step.kind)
+    if (graded === undefined || !isScored(step)) return []
+    const isWithheld = !isRevealed && isPrediction(step) && progressScore(lab, step, progress) === null
+    const state = !touched.includes(graded) ? 'untouched' : isWithheld ? 'withheld' : 'shown'
+    return [{ step, number: index + 1, graded, state }]
+  })
+}
+
+/** The editor's text is submitted for every step that shares its file, so code counts only once it has been tested. */
+function isTouched(
+  { step, kind, passed, answer, attempts, source }: GradedStep,
+  submission: Submission,
+): boolean {
+  if (kind === 'experiment') return Object.hasOwn(submission.runs, step)
+  if (kind === 'programming') return source !== undefined && (passed || (attempts ?? 0) > 0)
+  if (kind !== 'puzzle') return answer !== null
+  const { moves = [], best = moves } = submission.plays?.[step] ?? {}
+  return best.length > 0
+}
+
+/** The grader's total without the points of withheld predictions, and the maximum of those. */
+export function reportedScore(
+  { grade }: LabWork,
+  steps: readonly ReportedStep[],
+): Score & { readonly pointsWithheld: number } {
+  const withheld = steps.filter(({ state }) => state === 'withheld').map(({ graded }) => graded)
+  const shown = grade.steps.map((graded) => (withheld.includes(graded) ? { ...graded, points: 0 } : graded))
+  return { ...totalScore(shown), pointsWithheld: totalScore(withheld).pointsMax }
+}

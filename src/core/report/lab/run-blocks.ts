@@ -1,0 +1,70 @@
+/** An experiment step: its task, the student's run, and the step's checks of that run. */
+import { rowLabel, type RowSetting } from '../../comparison/setting-label.ts'
+import type { Experiment } from '../../experiment/experiment.ts'
+import type { ExperimentStep } from '../../lab/lab.ts'
+import { defaultFreeFields } from '../../lab/run-match.ts'
+import type { ReportDocument } from '../document.ts'
+import { reportOverviewOf } from '../report-overview.ts'
+import { answersBlock, chartBlock } from '../run-sections.ts'
+import type { Block } from '../sections.ts'
+import { labelLines, setupLine } from '../table.ts'
+import type { ReportedStep } from './lab-work.ts'
+import type { ReportParts } from './report-parts.ts'
+
+/** The chart of a larger cluster has no lanes of roles. */
+const lanesMax = 5
+
+export function runBlocks({ step, graded }: ReportedStep<ExperimentStep>, parts: ReportParts): Block[] {
+  const run = parts.work.runs[step.id]
+  const checks = graded.items.map(({ passed, sentence }) => ({
+    text: parts.sentence(sentence),
+    isRight: passed,
+  }))
+  return [
+    parts.labText(step.text, 'task'),
+    ...(run === undefined ? [] : [parts.note(setupText(step, run, parts)), ...resultBlocks(run, parts)]),
+    ...parts.entries(checks),
+  ]
+}
+
+function resultBlocks(run: ReportDocument, parts: ReportParts): Block[] {
+  const { language } = parts
+  const { page } = reportOverviewOf(run, language)
+  const hasLanes =
+    run.experiment.nodes > 1 && run.experiment.nodes <= lanesMax && run.measures.faults.length > 0
+  const rows = ['faults', ...(hasLanes ? (['nodes'] as const) : []), 'requests', 'consistency'] as const
+  return [
+    ...labelLines(run, language).map((text) => parts.note(text.charAt(0).toUpperCase() + text.slice(1))),
+    answersBlock(page, language),
+    chartBlock(run, page, { language, rows, isCompact: false, height: 0 }),
+  ]
+}
+
+/** The set-up, and the settings that the student chose, unless the set-up names them. */
+function setupText({ experiment, free }: ExperimentStep, run: ReportDocument, parts: ReportParts): string {
+  const named: readonly string[] = [...defaultFreeFields, 'protocol', 'nodes']
+  const isSameProtocol = experiment.protocol === run.experiment.protocol
+  const before = isSameProtocol ? experiment : { ...experiment, config: {} }
+  const chosen = free
+    .filter((path) => !named.includes(path))
+    .flatMap((path) => settingsAt(run.experiment, path))
+    .filter(({ path, value }) => valueAt(before, path) !== value)
+    .map((setting) => rowLabel(run.experiment, [setting], parts.language).change)
+  return [setupLine(run, parts.language), ...chosen].join(' · ')
+}
+
+function settingsAt(experiment: Experiment, path: string): RowSetting[] {
+  const value = valueAt(experiment, path)
+  if (value === undefined || value === null) return []
+  if (typeof value !== 'object') return [{ path, value: value as RowSetting['value'] }]
+  return Object.keys(value).flatMap((name) => settingsAt(experiment, `${path}.${name}`))
+}
+
+function valueAt(experiment: Experiment, path: string): unknown {
+  return path
+    .split('.')
+    .reduce<unknown>(
+      (value, name) => (value as { [name: string]: unknown } | null | undefined)?.[name],
+      experiment,
+    )
+}

@@ -1,0 +1,36 @@
+/** The channels with which a student exports a lab report. */
+import type { AppApi } from '../../contract/channels.ts'
+import { reportMediaTypes } from '../../contract/run.ts'
+import { forStudent } from '../../core/lab/for-student.ts'
+import type { HostOptions } from '../host.ts'
+import type { LibraryThread } from '../run-store/library-thread.ts'
+import type { LabProgressStore } from './lab-progress.ts'
+import type { LabRegistry } from './lab-registry.ts'
+import { submissionName, submissionOf } from './submission.ts'
+
+export type LabReportApi = Pick<AppApi, 'labs.report' | 'labs.reportPdf'>
+
+export function labReportApi(
+  registry: LabRegistry,
+  progress: LabProgressStore,
+  library: LibraryThread,
+  pdf: HostOptions['pdf'],
+): LabReportApi {
+  // The report is made from a submission, so that it is the one that the teacher gets.
+  const report: LabReportApi['labs.report'] = async (id, format, language, student, studentId = '') => {
+    const lab = forStudent(registry.find(id), student)
+    const submission = await submissionOf(lab, progress.of(lab.id), { student, studentId }, library)
+    const revisions = registry.revisions.filter((revision) => revision.id === lab.id)
+    return {
+      name: `${submissionName(submission)}.${format}`,
+      mediaType: reportMediaTypes[format],
+      encoding: 'utf8',
+      content: await library.call('labReport', JSON.stringify(submission), revisions, { format, language }),
+    }
+  }
+  return {
+    'labs.report': report,
+    'labs.reportPdf': async (id, ...rest) =>
+      pdf === undefined ? null : pdf(await report(id, 'html', ...rest)),
+  }
+}

@@ -1,0 +1,116 @@
+/** The lab report of a submission. The student's export and `faultline report` both come from here. */
+import { parseFactReference, factsOf } from '../../core/lab/facts.ts'
+import { katexOptions } from '../../core/lab/formulas.ts'
+import type { Lab, LabStep, ObservationStep } from '../../core/lab/lab.ts'
+import { numbersOf } from '../../core/lab/observation.ts'
+import { shownSeconds } from '../../core/lab/quantity.ts'
+import { narrate } from '../../core/narrative/narration.ts'
+import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
+import type { ReportDocument } from '../../core/report/document.ts'
+import {
+  renderLabReport,
+  type LabReportOptions,
+  type RenderedLabReport,
+} from '../../core/report/lab/lab-report.ts'
+import type { GivenFigure, LabWork, ShownHistory } from '../../core/report/lab/lab-work.ts'
+import type { CatalogueText } from '../../core/text/catalogue-text.ts'
+import { findPlay } from '../plays/saved-plays.ts'
+import type { RunFile } from '../recording/run-file.ts'
+import { documentOf } from '../run-store/run-report.ts'
+import { checkedHistory } from './lab-history.ts'
+import { stepOf } from './labs.ts'
+import { withGradedWork, type GradedWork, type SubmissionOptions } from './submission-grading.ts'
+
+/** Grades the submission `text` and renders its report. `labs`: current revisions first. */
+export async function submissionReport(
+  text: string,
+  labs: readonly Lab[],
+  options: LabReportOptions & SubmissionOptions,
+): Promise<RenderedLabReport> {
+  const work = await withGradedWork('', text, labs, options, labWorkOf)
+  const { default: katex } = await import('katex')
+  // MathML needs neither KaTeX's style sheet nor its fonts.
+  return renderLabReport(work, options, ({ tex, display }) =>
+    katex.renderToString(tex, {
+      ...katexOptions,
+      displayMode: display,
+      output: 'mathml',
+      throwOnError: false,
+    }),
+  )
+}
+
+async function labWorkOf({ replays, ...graded }: GradedWork): Promise<LabWork> {
+  const { lab, grade, submission } = graded
+  const isReplayed = (id: string | null): id is string =>
+    grade.steps.some(({ step, run }) => step === id && run !== null)
+  const isBugRevealed = grade.steps.every(({ kind, passed }) => kind !== 'question' || passed)
+  const byStep = async <T>(read: (step: LabStep) => Promise<T | null>): Promise<{ [step: string]: T }> => {
+    const entries: [string, T][] = []
+    for (const step of lab.steps) {
+      const value = await read(step)
+      if (value !== null) entries.push([step.id, value])
+    }
+    return Object.fromEntries(entries)
+  }
+  return {
+    ...graded,
+    runs: await byStep(async (step) => {
+      if (step.kind !== 'experiment' || !isReplayed(step.id)) return null
+      return runDocument((await replays.of(step.id)).file, isBugRevealed ? undefined : step.experiment.secret)
+    }),
+    measured: await byStep(async (step) => {
+      if (step.kind !== 'estimate') return null
+      const [id, fact] = parseFactReference(step.fact)
+      if (!isReplayed(id)) return null
+      const { run, proof } = await replays.of(id)
+      const value = factsOf(run, stepOf(lab, id, ['experiment']).facts)[fact]
+      return typeof value === 'number' && proof !== 'changed' ? value : null
+    }),
+    figures: await byStep(async (step) => {
+      const answer = submission.answers[step.id]
+      if (step.kind !== 'observation' || answer === undefined) return null
+      const file = isReplayed(step.about) ? (await replays.of(step.about)).file : null
+      return givenFigures(step, numbersOf(step, answer.last), file)
+    }),
+    histories: await byStep(async (step): Promise<ShownHistory | null> => {
+      if (step.kind !== 'history' || !Object.hasOwn(submission.answers, step.id)) return null
+      const { operations, clock } = await checkedHistory(step)
+      return { clock, operations: operations.map((item) => ({ ...item, return: item.return ?? Infinity })) }
+    }),
+    playTitles: await byStep(async (step) => {
+      if (step.kind !== 'play') return null
+      return (typeof step.play === 'string' ? findPlay(step.play) : step.play).title
+    }),
+  }
+}
+
+/** `secret` hides the run's injected bug. It comes from the lab, because the run may have been recorded at another stage. */
+function runDocument(file: RunFile, secret: string | undefined): ReportDocument {
+  const { secret: _, ...plain } = file.record.experiment
+  const experiment = secret === undefined ? plain : { ...plain, secret }
+  return documentOf({ ...file, record: { ...file.record, experiment } })
+}
+
+function givenFigures(
+  step: ObservationStep,
+  numbers: readonly number[] | null,
+  file: RunFile | null,
+): GivenFigure[] | null {
+  return (
+    numbers?.map((value, index) => ({
+      value,
+      events: file !== null && 'event' in step.figures[index]! ? eventsAt(file, value) : [],
+    })) ?? null
+  )
+}
+
+/** The lines of the event list at that time, which releases before 0.4.0 stored as the list shows it. */
+function eventsAt({ record, majorEvents }: RunFile, seconds: number): CatalogueText[] {
+  const info = protocolInfoOf(record.experiment)
+  const near = [...majorEvents].filter(({ timeUs }) => Math.abs(timeUs / 1e6 - seconds) <= 0.0005)
+  const exact = near.filter(({ timeUs }) => timeUs === Math.round(seconds * 1e6))
+  return (exact.length > 0 ? exact : near.filter(({ timeUs }) => shownSeconds(timeUs) === seconds)).flatMap(
+    (event) => narrate(event, (note, node) => info.explain(note, node), info.id).slice(0, 1),
+  )
+}
