@@ -12,7 +12,7 @@ import { submissionReport } from '../../../src/host/labs/submission-report.ts'
 import { isSoak } from '../../soak.ts'
 import { submissionsByStep } from './model-student.ts'
 
-// Checking a history starts a thread, which would take most of the time. Here every operation is a right answer.
+// Checking a history starts a thread, which would take most of the time. This one is always illegal.
 vi.mock('../../../src/host/labs/lab-history.ts', async (original) => {
   const operation = {
     process: 'p0',
@@ -24,10 +24,11 @@ vi.mock('../../../src/host/labs/lab-history.ts', async (original) => {
     call: 0,
     return: 1,
   }
+  const indexes = [...Array(12).keys()]
   const history = {
     clock: 'index',
-    operations: [0, 1].map((index) => ({ ...operation, index })),
-    verdicts: [{ answer: 'illegal', witness: { operations: [0, 1] } }],
+    operations: indexes.map((index) => ({ ...operation, index })),
+    verdicts: [{ answer: 'illegal', witness: { operations: indexes } }],
   }
   return { ...(await original<object>()), checkedHistory: async () => history }
 })
@@ -69,7 +70,7 @@ function withOtherKey(step: LabStep, { answers }: Submission): LabStep {
         ),
       }
     case 'history':
-      return { ...step, correct: [1] }
+      return { ...step, correct: [11] }
     case 'puzzle':
       return step.correct === undefined ? step : { ...step, correct: { ...step.correct, differsIn: [] } }
     default:

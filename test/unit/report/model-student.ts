@@ -89,7 +89,7 @@ export async function submissionsByStep(base: Lab, plan: Plan = {}): Promise<Sub
       work = { ...work, plays: { ...work.plays, [step.id]: play } }
     } else if (step.kind === 'experiment') {
       if (folder !== undefined) runs.set(step.id, await solvedRun(step, lab, folder))
-      const other = { experiment: { ...step.experiment, recording: 'light' as const }, fingerprint: '0' }
+      const other = { experiment: { ...step.experiment, deadlineMs: 12_345 }, fingerprint: '0' }
       const { experiment, fingerprint } = runs.get(step.id) ?? other
       const run = { id: step.id, appVersion: '0', protocolVersion: '0', fingerprint, experiment, file: null }
       work = { ...work, runs: { ...work.runs, [step.id]: run } }
