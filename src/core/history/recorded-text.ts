@@ -14,7 +14,7 @@ export function operationText(operation: RecordedOperation, lengthMax = valueLen
 function inputText({ f, input }: RecordedOperation, lengthMax: number): string {
   if (input === null) return f === 'write' ? ' null' : ''
   if (f === 'cas' && Array.isArray(input) && input.length === 2)
-    return ` ${valueText(input[0], lengthMax)}→${valueText(input[1], lengthMax)}`
+    return ` ${valueText(input[0] as Json, lengthMax)}→${valueText(input[1] as Json, lengthMax)}`
   return ` ${valueText(input, lengthMax)}`
 }
 
@@ -31,7 +31,7 @@ function outputText(operation: RecordedOperation, lengthMax: number): string {
 function transactionText({ input, output, outcome }: RecordedOperation, lengthMax: number): string {
   const steps = outcome === 'ok' && Array.isArray(output) ? output : input
   if (!Array.isArray(steps)) return valueText(steps, lengthMax)
-  return steps.map((step) => stepText(step, lengthMax)).join(' · ')
+  return steps.map((step: Json) => stepText(step, lengthMax)).join(' · ')
 }
 
 function stepText(step: Json, lengthMax: number): string {
