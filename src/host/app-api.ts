@@ -92,7 +92,15 @@ export function createAppApi(
     'theory.stop': () => theory.stop(),
     'theory.keep': async (point, seed) =>
       library.call('simulateAndSave', await theory.experimentOf(point, seed)),
-    ...labsApi(folder.path, files, () => readAllLabs(folder.path, warn, presets), library, code, labRuns, options.pdf),
+    ...labsApi(
+      folder.path,
+      files,
+      () => readAllLabs(folder.path, warn, presets),
+      library,
+      code,
+      labRuns,
+      options.pdf,
+    ),
   }
 }
 

@@ -111,7 +111,7 @@ export function chartBlock(
   document: ReportDocument,
   page: ResultPage,
   options: Omit<ChartOptions, 'width'>,
-): Block {
+): Block & { readonly kind: 'figure' } {
   const { language } = options
   const drawn = { ...document, periods: page.periods }
   return {

@@ -4,6 +4,7 @@ import { katexOptions } from '../../core/lab/formulas.ts'
 import type { Lab, LabStep, ObservationStep } from '../../core/lab/lab.ts'
 import { numbersOf } from '../../core/lab/observation.ts'
 import { shownSeconds } from '../../core/lab/quantity.ts'
+import { restartChecksOf } from '../../core/lab/restart-check.ts'
 import { narrate } from '../../core/narrative/narration.ts'
 import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
 import type { ReportDocument } from '../../core/report/document.ts'
@@ -14,6 +15,7 @@ import {
 } from '../../core/report/lab/lab-report.ts'
 import type { GivenFigure, LabWork, ShownHistory } from '../../core/report/lab/lab-work.ts'
 import type { CatalogueText } from '../../core/text/catalogue-text.ts'
+import { runCrashes } from '../debug/run-crashes.ts'
 import { findPlay } from '../plays/saved-plays.ts'
 import type { RunFile } from '../recording/run-file.ts'
 import { documentOf } from '../run-store/run-report.ts'
@@ -58,6 +60,11 @@ async function labWorkOf({ replays, ...graded }: GradedWork): Promise<LabWork> {
     runs: await byStep(async (step) => {
       if (step.kind !== 'experiment' || !isReplayed(step.id)) return null
       return runDocument((await replays.of(step.id)).file, isBugRevealed ? undefined : step.experiment.secret)
+    }),
+    crashes: await byStep(async (step) => {
+      if (restartChecksOf(step).length === 0 || !isReplayed(step.id)) return null
+      const { file } = await replays.of(step.id)
+      return (await runCrashes(file, file.record.experiment)).crashes
     }),
     measured: await byStep(async (step) => {
       if (step.kind !== 'estimate') return null

@@ -1,7 +1,9 @@
 /** The input of a lab report, and the rules for the parts of it that the report may show. */
 import type { RecordedHistory, RecordedOperation } from '../../history/recorded-history.ts'
 import { isPrediction } from '../../lab/answers.ts'
+import type { Crash } from '../../lab/crashes.ts'
 import type { Lab, LocalizedText } from '../../lab/lab.ts'
+import type { MemoryChange } from '../../lab/memory-changes.ts'
 import { progressScore } from '../../lab/progress-score.ts'
 import { isScored, totalScore, type Score, type ScoredStep } from '../../lab/score.ts'
 import type { GradedStep, Submission, SubmissionGrade } from '../../lab/submission.ts'
@@ -21,6 +23,8 @@ export interface LabWork {
   /** False if the submission names a revision that is not at hand, so that `lab` is another one. */
   readonly isRevisionKnown: boolean
   readonly runs: ByStep<ReportDocument>
+  /** For each step that asks for a crash and a restart. */
+  readonly crashes: ByStep<readonly ShownCrash[]>
   /** For each estimate, the value in the student's run. */
   readonly measured: ByStep<number>
   /** For each answered observation, one item per figure. */
@@ -28,6 +32,8 @@ export interface LabWork {
   readonly histories: ByStep<ShownHistory>
   readonly playTitles: ByStep<LocalizedText>
 }
+
+export type ShownCrash = Crash & { readonly memory: readonly MemoryChange[] | null }
 
 export interface GivenFigure {
   readonly value: number

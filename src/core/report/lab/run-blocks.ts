@@ -2,12 +2,14 @@
 import { rowLabel, type RowSetting } from '../../comparison/setting-label.ts'
 import type { Experiment } from '../../experiment/experiment.ts'
 import type { ExperimentStep } from '../../lab/lab.ts'
+import { restartChecksOf } from '../../lab/restart-check.ts'
 import { defaultFreeFields } from '../../lab/run-match.ts'
 import type { ReportDocument } from '../document.ts'
 import { reportOverviewOf } from '../report-overview.ts'
 import { answersBlock, chartBlock } from '../run-sections.ts'
 import type { Block } from '../sections.ts'
 import { labelLines, setupLine } from '../table.ts'
+import { crashBlocks } from './crash-blocks.ts'
 import type { ReportedStep } from './lab-work.ts'
 import type { ReportParts } from './report-parts.ts'
 
@@ -22,19 +24,31 @@ export function runBlocks({ step, graded }: ReportedStep<ExperimentStep>, parts:
   }))
   return [
     parts.labText(step.text, 'task'),
-    ...(run === undefined ? [] : [parts.note(setupText(step, run, parts)), ...resultBlocks(run, parts)]),
+    ...(run === undefined
+      ? []
+      : [parts.note(setupText(step, run, parts)), ...resultBlocks(step, run, parts)]),
     ...parts.entries(checks),
   ]
 }
 
-function resultBlocks(run: ReportDocument, parts: ReportParts): Block[] {
+function resultBlocks(step: ExperimentStep, run: ReportDocument, parts: ReportParts): Block[] {
   const { language } = parts
   const { page } = reportOverviewOf(run, language)
+  const labels = labelLines(run, language).map((text) =>
+    parts.note(text.charAt(0).toUpperCase() + text.slice(1)),
+  )
+  // The cluster of such a step is idle, so its requests and the three answers say nothing.
+  if (restartChecksOf(step).length > 0)
+    return [
+      ...labels,
+      { ...chartBlock(run, page, { language, rows: ['nodes'], height: 0 }), text: () => [] },
+      ...crashBlocks(step, run.experiment, parts),
+    ]
   const hasLanes =
     run.experiment.nodes > 1 && run.experiment.nodes <= lanesMax && run.measures.faults.length > 0
   const rows = ['faults', ...(hasLanes ? (['nodes'] as const) : []), 'requests', 'consistency'] as const
   return [
-    ...labelLines(run, language).map((text) => parts.note(text.charAt(0).toUpperCase() + text.slice(1))),
+    ...labels,
     answersBlock(page, language),
     chartBlock(run, page, { language, rows, isCompact: false, height: 0 }),
   ]

@@ -13,6 +13,7 @@ section > h3.lab-step { display: flex; gap: 16px; justify-content: space-between
 .entries { padding: 0; list-style: none; } .entries li { display: flex; gap: 0 12px; } .entries li > * { min-width: 0; overflow-wrap: anywhere; } .entry-label { flex: 0 1 auto; color: var(--text-soft); }
 .lines .entry-label { min-width: 84px; max-width: 45%; } .entry-text { display: flex; flex: 1; gap: 6px; } .entry-text > [role] { flex: none; padding-top: 0.3em; }
 .pair { display: grid; grid-template-columns: 1fr 1fr; border: 1px solid var(--line); border-radius: 6px; background: var(--panel); break-inside: avoid; } .pair li { display: block; padding: 4px 10px 6px; } .pair li + li { border-left: 1px solid var(--line); } .pair .entry-label { font-size: 11px; }
+.crash table { font-size: 11px; line-height: 16px; } .crash td { padding: 1px 8px 1px 0; border: 0; } .crash td:first-child { color: var(--text-soft); white-space: normal; } .crash td:not(:nth-child(2)) { overflow-wrap: normal; }
 section > .notes { padding: 6px 10px; border: 1px solid var(--line); border-radius: 6px; background: var(--panel); }
 section > .three-answers { --lead-size: 13px !important; min-height: 0; margin: 6px 0 0; break-inside: avoid; } section > .three-answers h2, section > .three-answers .answer-detail { font-size: 11px; line-height: 16px; } .three-answers .answer-lead { margin: 0; line-height: 18px; letter-spacing: 0; } .three-answers .answer-lead > .state-icon { margin-top: 3px; }
 section > figure:has(> .chart) { margin: 8px 0 4px; } .note:has(+ .three-answers) { break-after: avoid; }

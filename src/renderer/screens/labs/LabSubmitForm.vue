@@ -78,7 +78,6 @@ async function exportReport(format: keyof typeof formats): Promise<void> {
         maxlength="100"
         :placeholder="t('grading.studentIdAbout')"
       />
-      <button class="button save" type="submit"><Icon name="save" />{{ t('labs.saveSubmission') }}</button>
       <span :id="`${fieldId}-report`">{{ t('labReport.name') }}</span>
       <div class="formats" role="group" :aria-labelledby="`${fieldId}-report`">
         <button
@@ -93,6 +92,7 @@ async function exportReport(format: keyof typeof formats): Promise<void> {
           {{ name }}
         </button>
       </div>
+      <button class="button save" type="submit"><Icon name="save" />{{ t('labs.saveSubmission') }}</button>
     </form>
     <p class="soft small status" aria-live="polite">
       {{ t(isExporting ? 'labReport.exporting' : 'labReport.about') }}
@@ -107,7 +107,8 @@ async function exportReport(format: keyof typeof formats): Promise<void> {
 
 .form {
   display: grid;
-  grid-template-columns: max-content minmax(0, 240px);
+  grid-template-columns: max-content minmax(0, 1fr);
+  max-width: 340px;
   align-items: center;
   gap: 8px;
   margin-top: 8px;

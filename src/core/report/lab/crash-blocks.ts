@@ -1,0 +1,92 @@
+/** The crashes of a live step: the dead node's disk, beside its memory before the crash and after the restart. */
+import { driverCapabilities, type Experiment } from '../../experiment/experiment.ts'
+import type { ExperimentStep, RestartCheck } from '../../lab/lab.ts'
+import { closestCrash, restartChecksOf } from '../../lab/restart-check.ts'
+import { valueText } from '../../narrative/sequence/fields.ts'
+import { rowMeaning } from '../../protocol/contract.ts'
+import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
+import type { CatalogueText } from '../../text/catalogue-text.ts'
+import { element, markupText, type Markup } from '../result/markup.ts'
+import { paragraphs, table, type Block, type Table } from '../sections.ts'
+import type { ShownCrash } from './lab-work.ts'
+import type { ReportParts } from './report-parts.ts'
+
+/** For each of the step's checks, the crash that it was decided on. */
+export function crashBlocks(step: ExperimentStep, experiment: Experiment, parts: ReportParts): Block[] {
+  const crashes = parts.work.crashes[step.id] ?? []
+  return restartChecksOf(step).flatMap((check) => {
+    const crash = crashes.find((candidate) => candidate === closestCrash(check, crashes)?.crash)
+    return crash === undefined ? [] : crashBlock(check, crash, experiment, parts)
+  })
+}
+
+function crashBlock(
+  { tables: names }: RestartCheck,
+  { node, tables, memory }: ShownCrash,
+  experiment: Experiment,
+  parts: ReportParts,
+): Block {
+  const protocol = protocolInfoOf(experiment)
+  const rows = names
+    .flatMap((name) => tables.filter(({ table: other }) => other === name))
+    .flatMap(({ table: name, rowCount, rows: tail }) => [
+      ...(tail.length < rowCount
+        ? [[name, parts.say('labReport.earlierRows', { count: rowCount - tail.length })]]
+        : []),
+      ...tail.map((row) => {
+        const meaning = rowMeaning(protocol, { table: name, ...row })
+        return [name, meaning === null ? `${row.key}: ${valueText(row.value)}` : parts.format(meaning)]
+      }),
+    ])
+  const value = (text: CatalogueText | null): string => (text === null ? '–' : parts.format(text))
+  const changes = (memory ?? []).map(({ label, before, after, kind }) => [
+    parts.format(label),
+    kind === 'kept' ? value(before) : `${value(before)} → ${value(after)}`,
+    parts.say(`restart.change.${kind}`),
+  ])
+  const source = driverCapabilities[experiment.driver].hasNodeThreads ? 'recording' : 'simulation'
+  const sides: readonly (readonly [title: string, about: string, rows: Table])[] = [
+    [
+      parts.say('restart.disk', { node }),
+      rows.length === 0
+        ? parts.say('restart.noRows', { tables: names.join(', ') })
+        : parts.say(`restart.source.${source}`, { node }),
+      rows,
+    ],
+    [
+      parts.say('restart.memory', { node }),
+      memory === null ? parts.say('restart.memoryUnknown', { node }) : parts.say('labReport.memoryAbout'),
+      changes,
+    ],
+  ]
+  const side = ([title, about, cells]: (typeof sides)[number]): Markup =>
+    element(
+      'li',
+      {},
+      element('b', {}, title),
+      element('p', { class: 'note' }, about),
+      element(
+        'table',
+        {},
+        cells.map((row) =>
+          element(
+            'tr',
+            {},
+            row.map((cell) => element('td', {}, cell)),
+          ),
+        ),
+      ),
+    )
+  return {
+    kind: 'figure',
+    html: () => markupText(element('ul', { class: 'entries pair crash' }, sides.map(side))),
+    text: () =>
+      sides.flatMap(([title, about, cells]) => [
+        ...paragraphs(about),
+        ...table(
+          (cells[0] ?? []).map((_, i) => (i === 0 ? title : '')),
+          cells,
+        ),
+      ]),
+  }
+}
