@@ -6,6 +6,7 @@ import { commonJsPlugin } from './build/commonjs-plugin.ts'
 import { katexFontsPlugin } from './build/katex-fonts-plugin.ts'
 import { licensesPlugin } from './build/licenses-plugin.ts'
 import { loadCheckPlugin } from './build/load-check-plugin.ts'
+import { localesPlugin } from './build/locales-plugin.ts'
 import { quickJsPlugin } from './build/quickjs-plugin.ts'
 import { releasePlugin } from './build/release-plugin.ts'
 import { typeScriptPlugin } from './build/typescript-plugin.ts'
@@ -93,6 +94,7 @@ export default defineConfig(({ command }) => ({
       plugins: [
         vue(),
         katexFontsPlugin,
+        localesPlugin,
         typeScriptPlugin(resolve()),
         licensesPlugin(resolve()),
         loadCheckPlugin('page'),

@@ -7,6 +7,7 @@ import { sourceHash } from '../src/platform/node/source-hash.ts'
 import { sourceVersion } from '../src/platform/node/source-version.ts'
 import { katexFontsPlugin } from './katex-fonts-plugin.ts'
 import { licensesPlugin } from './licenses-plugin.ts'
+import { localesPlugin } from './locales-plugin.ts'
 import { typeScriptPlugin } from './typescript-plugin.ts'
 
 const root = resolve(import.meta.dirname, '..')
@@ -51,6 +52,7 @@ export default defineConfig({
   plugins: [
     vue(),
     katexFontsPlugin,
+    localesPlugin,
     typeScriptPlugin(root, { isMinified: true }),
     policyPlugin,
     licensesPlugin(root),
