@@ -1,0 +1,85 @@
+/** Takes a step with `restarted` checks through the host's API, doing only what the screen's checklist offers. */
+import { vi } from 'vitest'
+import type { LabInfo, LiveStepView } from '../../../src/contract/lab.ts'
+import type { SessionFrame, SessionState } from '../../../src/contract/session.ts'
+import type { DriverKind } from '../../../src/core/experiment/experiment.ts'
+import { labFormat, type ExperimentStep, type Lab, type LabCheckResult } from '../../../src/core/lab/lab.ts'
+import type { SubmissionGrade } from '../../../src/core/lab/submission.ts'
+import { scaledTimeout } from '../../patience.ts'
+import type { ServerProcess } from '../server-process.ts'
+
+const student = 'Ada'
+const polling = { interval: 100, timeout: scaledTimeout(120_000) }
+
+export class LiveStepPlayer {
+  readonly server: ServerProcess
+  readonly #lab: { readonly id: string; readonly format: number }
+  readonly #step: ExperimentStep
+  runId = ''
+
+  private constructor(server: ServerProcess, labId: string, step: ExperimentStep) {
+    this.server = server
+    this.#lab = { id: labId, format: labFormat }
+    this.#step = step
+  }
+
+  static async open(server: ServerProcess, labId: string, stepId: string): Promise<LiveStepPlayer> {
+    await server.ask('settings.set', { layout: { student } })
+    const { steps } = await server.ask<Lab>('labs.open', { id: labId, format: labFormat })
+    return new LiveStepPlayer(server, labId, steps.find(({ id }) => id === stepId) as ExperimentStep)
+  }
+
+  async run(driver: DriverKind = this.#step.experiment.driver): Promise<void> {
+    const experiment = { ...this.#step.experiment, driver }
+    this.runId = (await this.server.ask<SessionState>('session.start', experiment)).runId
+  }
+
+  view(): Promise<LiveStepView> {
+    return this.server.ask('labs.liveStep', this.#lab, this.#step.id, this.runId)
+  }
+
+  viewWith(matches: (view: LiveStepView) => boolean): Promise<LiveStepView> {
+    return vi.waitUntil(async () => {
+      const view = await this.view()
+      return matches(view) && view
+    }, polling)
+  }
+
+  /** `whileDown` is called when a node's disk is shown. Returns the last view, which has the last node's memory. */
+  async crashAndRestart(whileDown: (view: LiveStepView) => unknown = () => undefined): Promise<LiveStepView> {
+    let view = await this.view()
+    for (const task of view.tasks.keys()) {
+      const target = (await this.viewWith(({ candidates }) => candidates.length > 0)).candidates.at(-1)
+      const fault = await this.server.ask('session.inject', { kind: 'crash', target, atMs: 0, untilMs: null })
+      await whileDown(await this.viewWith(({ tasks }) => tasks[task]!.node !== null))
+      await this.server.ask('session.heal', fault)
+      view = await this.viewWith(
+        ({ tasks, crashes }) => tasks[task]!.isRestarted && crashes.at(-1)!.memory !== null,
+      )
+    }
+    return view
+  }
+
+  async finishAndCheck(): Promise<LabCheckResult> {
+    await this.server.ask('session.finish')
+    await this.frameWith(({ state }) => state.phase === 'done')
+    return this.server.ask('labs.check', this.#lab, this.#step.id, this.runId)
+  }
+
+  frameWith(matches: (frame: SessionFrame) => boolean): Promise<SessionFrame> {
+    return vi.waitUntil(async () => {
+      const frame = await this.server.ask<SessionFrame>('session.get')
+      if (frame.state.phase === 'failed') throw new Error(frame.state.problem!)
+      return matches(frame) && frame
+    }, polling)
+  }
+
+  async progress(): Promise<LabInfo['progress']> {
+    const labs = await this.server.ask<LabInfo[]>('labs.list')
+    return labs.find(({ id }) => id === this.#lab.id)!.progress
+  }
+
+  async submitAndGrade(): Promise<SubmissionGrade> {
+    return this.server.ask('labs.grade', await this.server.ask('labs.handIn', this.#lab, student))
+  }
+}

@@ -1,0 +1,145 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdirSync, readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import Database from 'better-sqlite3'
+import { expect, onTestFinished, test } from 'vitest'
+import { restartChecksOf } from '../../../src/core/lab/restart-check.ts'
+import { formatText } from '../../../src/core/text/format.ts'
+import { readLabs } from '../../../src/host/labs/labs.ts'
+import { scaledTimeout } from '../../patience.ts'
+import { isSoak } from '../../soak.ts'
+import { scratchFolder } from '../../unit/host/scratch-folder.ts'
+import { documentedLiveLab } from '../../unit/lab/documented-live-lab.ts'
+import { startServer } from '../server-process.ts'
+import { LiveStepPlayer } from './live-step-player.ts'
+
+/** Starts the app with the manual's live step. The nodes' files are in `nodes` below the folder. */
+async function openStep(folder: string): Promise<LiveStepPlayer> {
+  const temporary = join(folder, 'nodes')
+  mkdirSync(temporary, { recursive: true })
+  const server = await startServer(join(folder, 'data'), {
+    ...process.env,
+    TMPDIR: temporary,
+    TEMP: temporary,
+  })
+  const content = documentedLiveLab()
+  await server.ask('labs.openFile', { name: 'lab.json', mediaType: '', encoding: 'utf8', content })
+  return LiveStepPlayer.open(server, 'live', 'prepared')
+}
+
+async function gradeOf(player: LiveStepPlayer) {
+  const { points, steps, remarks } = await player.submitAndGrade()
+  return { points, proof: steps[0]!.run?.proof, remarks: remarks.map((remark) => formatText(remark, 'en')) }
+}
+
+test('a killed participant’s rows are those of its SQLite file, it restarts in doubt, and submitting finishes its run', async () => {
+  const folder = scratchFolder()
+  const player = await openStep(folder)
+  await player.run()
+  const prepared = {
+    coordinator: 'n1',
+    participants: ['n2', 'n3'],
+    writes: [{ account: 'a2', delta: 30, balance: 130 }],
+  }
+  const tables = [
+    { table: 'prepared', rowCount: 1, rows: [{ key: '1.1', value: prepared }] },
+    { table: 'accounts', rowCount: 1, rows: [{ key: 'a2', value: 100 }] },
+  ]
+  const { crashes } = await player.crashAndRestart((view) => {
+    expect(view.crashes).toEqual([{ node: 'n3', source: 'file', tables, isDown: true, memory: null }])
+    const files = readdirSync(join(folder, 'nodes'), { recursive: true, encoding: 'utf8' })
+    const file = new Database(
+      join(
+        folder,
+        'nodes',
+        files.find((name) => name.endsWith('n3.db'))!,
+      ),
+      { readonly: true },
+    )
+    expect(file.prepare('SELECT value FROM prepared').pluck().all()).toEqual([JSON.stringify(prepared)])
+    file.close()
+  })
+  const memory = crashes[0]!.memory!.map(({ label, after, kind }) =>
+    [formatText(label, 'en'), after && formatText(after, 'en'), kind].join(' | '),
+  )
+  expect(memory).toEqual(expect.arrayContaining(['Prepared | T1-1 | kept', 'Locks held | a2: T1-1 | kept']))
+  expect(await gradeOf(player)).toEqual({
+    points: 3,
+    proof: 'live',
+    remarks: [expect.stringContaining('cannot be repeated')],
+  })
+})
+
+test.for([
+  { driver: 'live', proof: 'live', source: 'recording', remark: 'cannot be repeated' },
+  { driver: 'simulated', proof: 'repeated', source: 'simulation', remark: 'was simulated' },
+] as const)(
+  'a $driver run counts if the app is killed after the restart of the node',
+  { skip: !isSoak },
+  async ({ driver, proof, source, remark }) => {
+    const folder = scratchFolder()
+    const first = await openStep(folder)
+    await first.run(driver)
+    const { crashes } = await first.crashAndRestart()
+    first.server.child.kill('SIGKILL')
+    await once(first.server.child, 'exit')
+
+    const second = await openStep(folder)
+    const { passed, runs } = await second.progress()
+    expect(passed).toEqual(['prepared'])
+    second.runId = runs['prepared']!
+    expect((await second.view()).crashes).toEqual([{ ...crashes[0], source }])
+    expect(await gradeOf(second)).toEqual({ points: 3, proof, remarks: [expect.stringContaining(remark)] })
+  },
+)
+
+test.runIf(isSoak)('a run that the app’s exit interrupts before the crash is no attempt', async () => {
+  const folder = scratchFolder()
+  const first = await openStep(folder)
+  await first.run()
+  await first.viewWith(({ candidates }) => candidates.length > 0)
+  first.server.child.kill('SIGTERM')
+  await once(first.server.child, 'exit')
+  expect(await (await openStep(folder)).progress()).toEqual({ passed: [], answers: {}, runs: {} })
+})
+
+const builtInSteps = (isSoak ? readLabs((problem) => expect(problem).toBeUndefined()) : []).flatMap(
+  ({ id, steps }) =>
+    steps.filter((step) => restartChecksOf(step).length > 0).map((step) => [id, step.id] as const),
+)
+
+test.runIf(isSoak)(
+  'beside four busy processes, each built-in live step passes ten times of ten, and fails if the student does nothing',
+  { timeout: scaledTimeout(1_200_000) },
+  async () => {
+    expect(builtInSteps.length).toBeGreaterThanOrEqual(6)
+    const players = await Promise.all(
+      builtInSteps.map(async (ids) => LiveStepPlayer.open(await startServer(scratchFolder()), ...ids)),
+    )
+    const busy = Array.from({ length: 4 }, () =>
+      spawn(process.execPath, ['-e', 'for (;;);'], { stdio: 'ignore' }),
+    )
+    onTestFinished(() => busy.forEach((child) => child.kill('SIGKILL')))
+    const results = await Promise.all(
+      players.map(async (player) => {
+        await player.run()
+        await player.viewWith(({ candidates }) => candidates.length > 0)
+        const idle = (await player.finishAndCheck()).passed
+        const failures: string[] = []
+        for (let round = 0; round < 10; round++) {
+          await player.run()
+          await player.crashAndRestart(({ crashes }) => expect(crashes.at(-1)!.source).toBe('file'))
+          const { items } = await player.finishAndCheck()
+          failures.push(
+            ...items.flatMap(({ passed, sentence }) => (passed ? [] : formatText(sentence, 'en'))),
+          )
+        }
+        return { idle, failures }
+      }),
+    )
+    expect(results.map((result, index) => [...builtInSteps[index]!, result])).toEqual(
+      builtInSteps.map((ids) => [...ids, { idle: false, failures: [] }]),
+    )
+  },
+)

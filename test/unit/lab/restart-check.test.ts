@@ -1,0 +1,73 @@
+import { expect, test } from 'vitest'
+import { crashesOf } from '../../../src/core/lab/crashes.ts'
+import { checkRestart, restartChecksOf } from '../../../src/core/lab/restart-check.ts'
+import { runMismatchProblem } from '../../../src/core/lab/run-match.ts'
+import { rowMeaning } from '../../../src/core/protocol/contract.ts'
+import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
+import { formatText } from '../../../src/core/text/format.ts'
+import { simulateAttempt } from '../../../src/host/labs/lab-attempt.ts'
+import { parseLab } from '../../../src/host/labs/lab-file.ts'
+import { stepOf } from '../../../src/host/labs/labs.ts'
+import { documentedLiveLab } from './documented-live-lab.ts'
+
+const parse = (...change: Parameters<typeof documentedLiveLab>) =>
+  stepOf(parseLab(documentedLiveLab(...change), { presets: [], folder: null }), 'prepared', ['experiment'])
+const step = parse()
+
+/** The transfer is requested at 500 ms, and the student finishes three seconds after the last crash. */
+function checkAfter(
+  ...faults: readonly [kind: 'crash' | 'wipe', target: string, atMs: number, untilMs: number | null][]
+) {
+  const { experiment, events } = simulateAttempt({
+    experiment: step.experiment,
+    faults: faults.map(([kind, target, atMs, untilMs]) => ({ kind, target, atMs, untilMs })),
+    finishAtMs: (faults.at(-1)?.[2] ?? 0) + 3000,
+  })
+  return checkRestart(restartChecksOf(step)[0]!, crashesOf(experiment, events), experiment)
+}
+
+test('a participant whose Commit is held is still prepared after ten minutes, with its balance unchanged', () => {
+  const { passed, rows } = checkAfter(['crash', 'n2', 600_000, 601_000])
+  expect(passed).toBe(true)
+  expect(rows!.map(({ table, meaning }) => [table, formatText(meaning!, 'en')])).toEqual([
+    ['prepared', expect.stringMatching(/prepared transaction T1-1.*a1 100 → 70/)],
+    ['accounts', 'The committed balance of account a1 is 100.'],
+  ])
+})
+
+test.each([
+  ['does nothing', [], 'lacks a crash of a participant'],
+  ['crashes the coordinator', [['crash', 'n1', 1000, 2000]], 'lacks a crash of a participant'],
+  ['crashes a participant before it has prepared', [['crash', 'n2', 100, 200]], 'table prepared was empty'],
+  ['leaves the restart to the end of the run', [['crash', 'n2', 1000, null]], 'was still down'],
+  ['wipes the disk', [['wipe', 'n2', 1000, 2000]], 'was still down'],
+] as const)('a student who %s fails, and is told why', (_, faults, reason) => {
+  const { passed, sentence } = checkAfter(...faults.map((fault) => [...fault] as never))
+  expect(passed).toBe(false)
+  expect(formatText(sentence, 'en')).toContain(reason)
+})
+
+test('a crash that came too early does not spoil a later one', () => {
+  expect(checkAfter(['crash', 'n2', 100, 200], ['crash', 'n2', 1000, 2000]).passed).toBe(true)
+})
+
+test('a live step accepts its simulation, but a simulated step accepts no live run', () => {
+  const simulated = { ...step.experiment, driver: 'simulated' } as const
+  expect(runMismatchProblem(step, simulated)).toBeNull()
+  expect(runMismatchProblem({ ...step, experiment: simulated }, step.experiment)).not.toBeNull()
+})
+
+test.each([
+  [{ checks: [{ kind: 'restarted', tables: ['votes'] }] }, 4, /checks\[0\]\.tables\[0\].*prepared/],
+  [{ checks: [{ kind: 'restarted', tables: [] }] }, 4, /checks\[0\]\.tables.*at least one/],
+  [{ checks: [{ kind: 'restarted', target: 'n4', tables: ['prepared'] }] }, 4, /checks\[0\]\.target.*n3/],
+  [{ free: [] }, 4, /checks\[0\]\.kind.*faults/],
+  [{}, 3, /checks\[0\]\.kind.*format/],
+])('a step with %j in format %i is refused with the place of the problem', (change, format, problem) => {
+  expect(() => parse(change, format)).toThrow(problem)
+})
+
+test.each([null, 'garbled', {}])('a vote that has been corrupted to %j is given no meaning', (value) => {
+  const raft = protocolInfoOf({ protocol: 'raft' })
+  expect(rowMeaning(raft, { table: 'hardState', key: 'current', value })).toBeNull()
+})
