@@ -26,7 +26,7 @@ const rows = computed(() =>
     </thead>
     <tbody>
       <tr v-for="row in rows" :key="row.key">
-        <td class="key">{{ row.key }}</td>
+        <td class="row-key">{{ row.key }}</td>
         <td class="value">
           {{ JSON.stringify(row.value) }}
           <p v-if="row.meaning" class="meaning">{{ localize(row.meaning) }}</p>
@@ -37,7 +37,7 @@ const rows = computed(() =>
 </template>
 
 <style scoped>
-.grid-table .key,
+.grid-table .row-key,
 .grid-table .value {
   padding-block: 3px;
   vertical-align: baseline;

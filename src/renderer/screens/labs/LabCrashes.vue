@@ -84,8 +84,8 @@ const crash = computed(() => crashes.at(chosen.value ?? -1))
             <tbody>
               <tr v-for="({ label, before, after, kind }, i) in crash.memory" :key="i" :class="kind">
                 <td>{{ localize(label) }}</td>
-                <td class="value">{{ before === null ? '–' : localize(before) }}</td>
-                <td class="value">{{ after === null ? '–' : localize(after) }}</td>
+                <td>{{ before === null ? '–' : localize(before) }}</td>
+                <td>{{ after === null ? '–' : localize(after) }}</td>
                 <td class="change">{{ t(`restart.change.${kind}`) }}</td>
               </tr>
             </tbody>
@@ -125,18 +125,25 @@ header {
 
 h2 {
   margin-right: auto;
+  color: var(--text);
+  font-size: var(--size-text);
 }
 
 .about {
   padding: 0 8px 4px;
 }
 
-.disk :deep(.key) {
+.disk :deep(.row-key) {
   width: 72px;
 }
 
-.value {
-  overflow-wrap: anywhere;
+.memory table {
+  font-size: 12px;
+  line-height: 16px;
+}
+
+.memory th {
+  white-space: nowrap;
 }
 
 .change {

@@ -8,6 +8,7 @@ import Icon from '../../kit/Icon.vue'
 import { localize, t } from '../../kit/text.ts'
 import { useFaults } from '../../stores/actions/use-faults.ts'
 import { useRunControl } from '../../stores/actions/use-run-control.ts'
+import { useLabs } from '../../stores/library/labs.ts'
 import { usePendingFaults } from '../../stores/run/pending-faults.ts'
 import { useReplay } from '../../stores/run/replay.ts'
 import { useSelection } from '../../stores/run/selection.ts'
@@ -29,6 +30,7 @@ interface Task {
 
 const { step } = defineProps<{ step: ExperimentStep }>()
 const { view } = inject(liveStepKey)!
+const labs = useLabs()
 const session = useSession()
 const selection = useSelection()
 const replay = useReplay()
@@ -84,7 +86,7 @@ const restartTasks = computed(() =>
       pending.nodes.size > 0 || candidates.some((candidate) => crashed.value.includes(candidate))
     return [
       {
-        text: localize(textFor('restart.task.crash', { who })),
+        text: localize(textFor(index === 0 ? 'restart.task.crash' : 'restart.task.crashNext', { who })),
         isDone: node !== null,
         actions: isTaken ? [] : candidates.map(crashAction),
         waitsFor: isTaken
@@ -168,7 +170,7 @@ watch(
       <button
         v-else
         class="button"
-        :class="{ primary: !tasks.at(-1)!.isDone }"
+        :class="{ primary: !labs.progress.passed.includes(step.id) }"
         type="button"
         @click="runAction.run()"
       >
