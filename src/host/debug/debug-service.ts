@@ -83,9 +83,10 @@ export class DebugService {
   #enqueue<T>(path: string, work: (opened: OpenRun) => Promise<T>): Promise<T> {
     const pending = this.#queue.then(async () => {
       const opened = this.#open(path)
-      const result = await work(opened)
-      if (opened.controller.signal.aborted) throw new UserError(textFor('run.closed'))
-      return result
+      // Work whose file was closed meanwhile may also fail, as when it has waited for the sandbox to load.
+      return work(opened).finally(() => {
+        if (opened.controller.signal.aborted) throw new UserError(textFor('run.closed'))
+      })
     })
     this.#queue = pending.catch(() => undefined)
     return pending
