@@ -39,8 +39,11 @@ function withinBounds(
   values: CatalogueText['values'],
 ): LabCheckItem {
   const outcome = value === null ? 'none' : value < min ? 'low' : value > max ? 'high' : 'yes'
+  // A tick beside a bare number would suggest that it is the right one.
+  const key =
+    family === 'measure' && outcome === 'yes' && min === -Infinity && max > 0 ? 'notTooHigh' : outcome
   const messageValues = { ...values, value: formatValue(value), min: formatValue(min), max: formatValue(max) }
-  return { passed: outcome === 'yes', sentence: textFor(`lab.check.${family}.${outcome}`, messageValues) }
+  return { passed: outcome === 'yes', sentence: textFor(`lab.check.${family}.${key}`, messageValues) }
 }
 
 function formatValue(value: number | null): string {

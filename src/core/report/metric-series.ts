@@ -10,7 +10,8 @@ import { throughputBins } from './throughput-bins.ts'
 export type MetricUnit = 'percent' | 'count' | 'ms' | 'perSecond'
 
 export interface MetricSeries {
-  readonly axis: PlotAxis
+  /** The axis on which these values fit. */
+  readonly axisOf: (values: Values) => PlotAxis
   readonly unit: MetricUnit
   /** The time that each value covers: consecutive, from time 0. */
   readonly intervals: readonly Span[]
@@ -77,7 +78,7 @@ function throughput(measures: Measures): MetricSeries {
   const bins = throughputBins(measures)
   const values = bins.map(({ perSecond }) => perSecond)
   return {
-    axis: linearAxis(values),
+    axisOf: linearAxis,
     unit: 'perSecond',
     intervals: bins.map(({ first, end }) => ({ fromUs: first * windowUs, untilUs: end * windowUs })),
     lines: [{ id: 'throughput', values }],
@@ -96,7 +97,7 @@ function byWindow(
   )
   const length = Math.max(0, ...lines.map(({ values }) => values.length))
   const intervals = Array.from({ length }, (_, i) => ({ fromUs: i * windowUs, untilUs: (i + 1) * windowUs }))
-  return { axis: axisOf(lines.flatMap(({ values }) => values)), unit, intervals, lines }
+  return { axisOf, unit, intervals, lines }
 }
 
 function runningTotal(counts: Values | null): Values | null {

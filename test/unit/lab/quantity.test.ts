@@ -34,12 +34,13 @@ describe('a numeric lab check', () => {
     expect(checkResult({ ...operations, min: 3 })).toBe('+ Operations: 3.')
     expect(checkResult({ ...operations, min: 4 })).toBe('- Operations: 3. At least 4 is required.')
     expect(checkResult({ ...operations, max: 2 })).toBe('- Operations: 3. At most 2 is allowed.')
+    expect(checkResult({ ...operations, max: 4 })).toBe('+ Operations: 3, which does not exceed the limit.')
   })
 
   test('can be limited to the fault period, without counting the initial leader as a change', () => {
     const during = { kind: 'measure', during: 'fault' } as const
     expect(checkResult({ ...during, measure: 'operations', max: 1 })).toBe(
-      '+ Operations during the fault: 1.',
+      '+ Operations during the fault: 1, which does not exceed the limit.',
     )
     expect(checkResult({ ...during, measure: 'leaderChanges', min: 1, max: 1 })).toMatch(/^\+/)
   })

@@ -9,6 +9,7 @@ import type { ClientId } from '../../model/identity.ts'
 import type { Verdict } from '../../model/verdict.ts'
 import type { Result } from '../../narrative/result/result.ts'
 import type { ProtocolInfo } from '../../protocol/contract.ts'
+import type { CatalogueText } from '../../text/catalogue-text.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import type { ChartFault } from './chart-faults.ts'
 import type { Content } from './markup.ts'
@@ -48,6 +49,15 @@ export interface ChartRun {
   readonly requests?: readonly ClientRequest[] | null
   /** The result of a search for the point of no return. */
   readonly curve?: readonly FailureProbability[]
+  /** The bounds that a lab's step checks. */
+  readonly limits?: readonly ChartLimit[]
+}
+
+/** A bound on a figure of the whole run, or of its fault. It is drawn in the row that shows that figure over time. */
+export interface ChartLimit {
+  readonly row: SeriesRowId
+  readonly value: number
+  readonly label: CatalogueText
 }
 
 /** A client's operation, from invocation to completion. */

@@ -11,15 +11,19 @@ import { lineStyles, metricSeries, type MetricLine } from '../metric-series.ts'
 import { quantity } from '../metric-figures.ts'
 import { drawLines, drawSwatch, drawValueAxis, type PlotLine, type PlotScales } from '../plot.ts'
 import { overlaps, type ChartFrame } from './chart-frame.ts'
-import type { ChartRow, ChartRun, RowPlace, SeriesRowId } from './chart-rows.ts'
+import type { ChartLimit, ChartRow, ChartRun, RowPlace, SeriesRowId } from './chart-rows.ts'
 import { label, outline, path, steps, type Content } from './markup.ts'
 
 /** The room that the values of the axis take from the legend. */
 const tickWidth = 40
 const swatchWidth = 13
+const limitHeight = 14
 
-export function seriesRow(id: SeriesRowId, { measures, endUs }: ChartRun, frame: ChartFrame): ChartRow {
-  const { axis, unit, intervals, lines } = metricSeries[id](measures!)
+export function seriesRow(id: SeriesRowId, run: ChartRun, frame: ChartFrame): ChartRow {
+  const { measures, endUs } = run
+  const { axisOf, unit, intervals, lines } = metricSeries[id](measures!)
+  const limits = run.limits?.filter(({ row }) => row === id) ?? []
+  const axis = axisOf([...lines.flatMap(({ values }) => values), ...limits.map(({ value }) => value)])
   const indexesIn = (span: Span): number[] =>
     intervals.flatMap((interval, i) => (overlaps(interval, span) ? i : []))
   const shown = indexesIn(frame.span)
@@ -31,18 +35,20 @@ export function seriesRow(id: SeriesRowId, { measures, endUs }: ChartRun, frame:
     })
     return { style, points }
   })
+  const inset = limitHeight * limits.length
   const hasKey = id === 'percentiles' || id === 'anomalies'
   return {
-    heights: [id === 'anomalies' ? 54 : 44, 60, 96],
-    guideInset: 0,
+    heights: [inset + (id === 'anomalies' || inset > 0 ? 54 : 44), inset + 60, inset + 96],
+    guideInset: inset,
     draw(place) {
-      const scales = scalesOf(axis, frame, place)
+      const scales = scalesOf(axis, frame, { top: place.top + inset, height: place.height - inset })
       return [
         frame.title(id, place.top + 14),
         hasKey ? key(lines, frame, place.top + 31) : frame.subtitle(`chart.unit.${id}`, place.top + 31),
         (id === 'availability' || id === 'throughput' || id === 'percentiles') && rest(endUs, frame, scales),
         drawValueAxis(axis, scales, frame.left > 0),
         drawLines(plotted, scales),
+        drawLimits(limits, frame, scales, place.top),
       ]
     },
     figuresIn(column) {
@@ -144,6 +150,22 @@ export function violationRateRow(curve: readonly FailureProbability[], frame: Ch
 function scalesOf(axis: PlotAxis, frame: ChartFrame, { top, height }: RowPlace): PlotScales {
   const area = { x: frame.left, y: top + 8, width: frame.right - frame.left, height: height - 12 }
   return { x: (timeUs) => frame.x(timeUs), y: scaleOf(axis, area.y + area.height, area.y), area }
+}
+
+/** A dashed line for each limit, which a line of text above the plot explains. */
+function drawLimits(
+  limits: readonly ChartLimit[],
+  frame: ChartFrame,
+  scales: PlotScales,
+  top: number,
+): Content {
+  return limits.map(({ value, label: text }, i) => {
+    const [y, textY] = [Math.round(scales.y(value)) + 0.5, top + limitHeight * (i + 1)]
+    return [
+      path('limit', steps`M${frame.left} ${y}H${frame.right}M${frame.left} ${textY - 4.5}h15`),
+      label('haloed', frame.left + 20, textY, formatText(text, frame.language)),
+    ]
+  })
 }
 
 /** The pause before the final reads, which would otherwise look like an outage. */

@@ -22,6 +22,7 @@ export const resultStyle = `
 .plotted .band { fill: color-mix(in srgb, var(--tone) 12%, var(--ground)); } .plotted .edged { stroke: var(--tone); }
 .plotted .planned { fill: none; stroke: var(--tone); stroke-dasharray: 3 3; }
 .plotted .dashed { stroke: var(--tone); stroke-dasharray: 3 3; } .plotted .lane { fill: var(--raised); }
+.plotted .limit { fill: none; stroke: var(--text); stroke-dasharray: 6 3; }
 .plotted .haloed { paint-order: stroke; stroke: var(--ground); stroke-width: 3px; stroke-linejoin: round; }
 .plotted .series { fill: none; stroke: var(--tone); stroke-linejoin: round; } .plotted .under { fill: var(--tone); stroke: none; opacity: 0.14; } .plotted .interval { stroke-width: 1; opacity: 0.6; }
 .plotted .on-time { fill: var(--on-time); stroke: var(--on-time-edge); } .plotted .on-time.area { fill: var(--on-time-area); }

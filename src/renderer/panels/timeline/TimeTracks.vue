@@ -15,7 +15,7 @@ import TrackMenu from './TrackMenu.vue'
 import { optionalRows, useOptionalTracks } from './use-optional-tracks.ts'
 import { useWorkbenchChart } from './use-workbench-chart.ts'
 
-/** The strip below the cluster: the run's chart with the rows that the user has added. */
+/** The strip below the cluster: the run's chart with the rows that the user has added, or in which a lab sets a limit. */
 const workbench = useWorkbench()
 const isShown = useOptionalTracks()
 const stage = useStageView()
@@ -26,7 +26,9 @@ const area = ref<HTMLElement | null>(null)
 const { height: windowHeight } = useWindowSize()
 
 const offered = computed(() => optionalRows.filter((id) => hasRow(id, run.value)))
-const added = computed(() => offered.value.filter(isShown))
+const added = computed(() =>
+  offered.value.filter((id) => isShown(id) || run.value.limits?.some(({ row }) => row === id)),
+)
 /** The summary has a chart of its own, which lacks only the violation rate. */
 const rows = computed((): ChartRowId[] => {
   const rate = run.value.curve === undefined ? [] : (['violationRate'] as const)

@@ -1,15 +1,20 @@
 /** The run on the workbench, in progress or saved, as its chart reads it. */
-import { computed, type ComputedRef } from 'vue'
+import { computed, inject, type ComputedRef, type InjectionKey } from 'vue'
+import type { ChartLimit } from '../../../core/report/result/chart-rows.ts'
 import type { ChartRun } from '../../../core/report/result/chart.ts'
 import { useDataAnswer } from '../../stores/run/data-answer.ts'
 import { useTurningPointStore } from '../../stores/run/turning-point.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
+
+/** A lab provides the limits of its current step. */
+export const chartLimits: InjectionKey<() => readonly ChartLimit[]> = Symbol('chart limits')
 
 /** Without what only some rows need: the faults, the events and the requests. */
 export function useWorkbenchChart(): ComputedRef<ChartRun> {
   const workbench = useWorkbench()
   const data = useDataAnswer()
   const turningPoints = useTurningPointStore()
+  const limits = inject(chartLimits, () => [])
   return computed(() => {
     const { mode, phase, measures, verdicts, protocol, experiment, runId } = workbench
     const endUs = Math.min(
@@ -24,6 +29,7 @@ export function useWorkbenchChart(): ComputedRef<ChartRun> {
       protocol,
       endUs,
       faults: [],
+      limits: limits(),
       result: mode === 'empty' ? null : { data: data.answer },
       ...(latest?.runId === runId && { curve: latest.curve }),
     }

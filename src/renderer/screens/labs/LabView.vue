@@ -8,8 +8,10 @@ import { isPersonalized } from '../../../core/lab/for-student.ts'
 import type { ExperimentStep, LabStep } from '../../../core/lab/lab.ts'
 import { currentLabId } from '../../../core/lab/revision.ts'
 import { isScored } from '../../../core/lab/score.ts'
+import { stepLimits } from '../../../core/report/result/step-limits.ts'
 import { apiClient as host } from '../../api/api-client.ts'
 import { proseImages } from '../../kit/prose-images.ts'
+import { chartLimits } from '../../panels/timeline/use-workbench-chart.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
 import { currentLanguage, t } from '../../kit/text.ts'
 import { useRunTitle } from '../../stores/library/use-run-title.ts'
@@ -66,6 +68,7 @@ const index = computed(() => Math.min(selected.value, labs.lastReadable))
 const lab = computed(() => ([id, currentLabId(id)].includes(labs.opened?.id ?? '') ? labs.opened : null))
 provide(proseImages, () => lab.value?.images)
 const step = computed(() => lab.value?.steps[index.value] ?? null)
+provide(chartLimits, () => (step.value?.kind === 'experiment' ? stepLimits(step.value) : []))
 const student = computed(() => settings.getPreference(studentSetting, ''))
 const isChangingName = ref(false)
 /** The name is asked for at the first step that depends on it, so that anyone can look into a lab. */
