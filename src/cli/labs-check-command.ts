@@ -20,10 +20,11 @@ import { gradescopeResults } from '../host/labs/gradescope.ts'
 import { gradeFolder, isGradedFile } from '../host/labs/lab-grading.ts'
 import { findLab } from '../host/labs/labs.ts'
 import { isFolder, pathExists } from '../platform/node/files.ts'
-import { languageOption, type CommandContext } from './command-context.ts'
+import { languageOption, validateWorkers, type CommandContext } from './command-context.ts'
 import { exitCodes } from './exit-code.ts'
 import { loadLabRevisions } from './load-labs.ts'
 import { warn } from './notice.ts'
+import { numeric } from './option-values.ts'
 import { findSubmissions } from './submission-files.ts'
 import { printJson, type Terminal } from './terminal.ts'
 import { escapeLine } from './visible-text.ts'
@@ -33,6 +34,7 @@ interface CheckFlags {
   readonly labs?: string
   readonly seeds?: SeedRange
   readonly regrade?: boolean
+  readonly workers?: number
   readonly csv?: boolean
   readonly json?: boolean
   readonly gradebook?: string
@@ -51,6 +53,7 @@ export function addLabsCheckCommand(labs: Command, context: CommandContext): voi
     .option('--labs <folder>', 'help.labsCheck.labs')
     .option('--seeds <range>', 'help.labsCheck.seeds', parseProgramSeeds)
     .option('--regrade', 'help.labsCheck.regrade')
+    .option('--workers <number>', 'help.common.workers', numeric)
     .option('--csv', 'help.labsCheck.csv')
     .option('--json', 'help.common.json')
     .addOption(new Option('--gradebook <file>', 'help.labsCheck.gradebook').conflicts(['csv', 'gradescope']))
@@ -181,23 +184,32 @@ async function checkForGradescope(
 async function gradeWithProgress(
   { files }: FoundSubmissions,
   labs: ReturnType<typeof loadLabRevisions>,
-  { language, seeds, regrade, gradebook }: CheckFlags,
+  { language, seeds, regrade, gradebook, workers }: CheckFlags,
   { terminal, signal }: CommandContext,
 ): Promise<ClassGrading> {
   const texts = files.map((found) => ({
     ...found,
     read: () => decodeText(found.read(), fileBytesMax.submission),
   }))
+  let lastLine = ''
   const grading = await gradeClass(texts, labs, {
     signal,
     seeds,
     isRegrade: regrade,
     fillsGradebook: gradebook !== undefined,
-    onProgress: (file, done) => {
+    workers: validateWorkers(workers),
+    onProgress: ({ file, number, part }) => {
+      const begun = textFor('cli.gradingProgress', { done: number, total: files.length, file })
+      const percent = Math.floor(100 * part)
       const line = escapeLine(
-        formatText(textFor('cli.gradingProgress', { done: done + 1, total: files.length, file }), language),
+        formatText(
+          terminal.isInteractive ? textFor('cli.gradingPercent', { percent, begun }) : begun,
+          language,
+        ),
       )
-      terminal.err(terminal.isInteractive ? `\r${line}` : `${line}\n`)
+      if (line !== lastLine)
+        terminal.err(terminal.isInteractive ? `\r${line.padEnd(lastLine.length)}` : `${line}\n`)
+      lastLine = line
     },
   })
   if (terminal.isInteractive) terminal.err('\n')
@@ -221,10 +233,14 @@ function checkFolder(
   })
   if (json === true) printJson(terminal, grade)
   else {
-    terminal.out(`${resultText(grade.passed, language)} ${escapeLine(`${grade.title} (${grade.lab})`)}\n`)
+    terminal.out(
+      `${resultText(grade.passed ? 'passed' : 'notPassed', language)} ${escapeLine(`${grade.title} (${grade.lab})`)}\n`,
+    )
     for (const remark of grade.remarks) terminal.out(`  ! ${remark}\n`)
     for (const step of grade.steps) {
-      terminal.out(`  ${resultText(step.passed, language)} ${escapeLine(step.name)}\n`)
+      terminal.out(
+        `  ${resultText(step.passed ? 'passed' : 'notPassed', language)} ${escapeLine(step.name)}\n`,
+      )
       for (const item of step.items)
         terminal.out(`    ${item.passed ? '+' : '-'} ${escapeLine(item.sentence)}\n`)
     }

@@ -573,7 +573,8 @@ const channelTable = {
     ['studentId', v.optional(text(200))],
   ).returns<FileContent | null>(),
   /**
-   * Grades a submission by rerunning its runs, which takes seconds; `runs.cancel` stops it.
+   * Grades a submission by rerunning its runs, which takes seconds. Requests that overlap share the cores, and
+   * `runs.cancel` stops them all.
    * `core/lab/class-table.ts` aggregates the grades of a class.
    */
   'labs.grade': channel(

@@ -59,10 +59,18 @@ export interface LabProgress {
   readonly plays?: { readonly [step: string]: StoredPlay }
 }
 
-/** The result of testing a student's code; `refused` if the code does not load. */
+/** The result of testing a student's code; `refused` if the code does not load, and `unfinished` if it neither passed nor failed. */
 export type ProgramResult =
   | Extract<SourceReadResult, { readonly kind: 'refused' }>
   | ({ readonly kind: 'tested' } & CodeTestResult)
+  | { readonly kind: 'unfinished'; readonly sentence: CatalogueText }
+
+/** How far `labs.grade` is with the file of that name, from 0 to 1. */
+export interface GradingProgress {
+  readonly kind: 'grading'
+  readonly name: string
+  readonly part: number
+}
 
 /** The history that a step shows. */
 export interface LabHistory {

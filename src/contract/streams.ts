@@ -1,6 +1,7 @@
 import type { CampaignState } from './campaign.ts'
 import type { CodeProgress, WatchedCode } from './code.ts'
 import type { HistoryProgress } from './history.ts'
+import type { GradingProgress } from './lab.ts'
 import type { LibraryProgress } from './run.ts'
 import type { SessionFrame } from './session.ts'
 import type { TheoryProgress } from './theory.ts'
@@ -18,6 +19,7 @@ const streamTable = {
   session: streamOf<SessionFrame>(),
   history: streamOf<HistoryProgress>(),
   library: streamOf<LibraryProgress>(),
+  grading: streamOf<GradingProgress>(),
   campaign: streamOf<CampaignState>(),
   theory: streamOf<TheoryProgress>(),
   code: streamOf<CodeProgress>(),

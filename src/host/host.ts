@@ -69,7 +69,9 @@ export async function createHost(options: HostOptions): Promise<Host> {
     (frame: AppStreams[S]): void => {
       for (const listener of listeners[stream]) listener(frame)
     }
-  const library = startLibrary(folder, notify('library'))
+  const library = startLibrary(folder, (progress) =>
+    progress.kind === 'grading' ? notify('grading')(progress) : notify('library')(progress),
+  )
   const shutdown = new Shutdown()
   try {
     const recovered = shutdown.guard(cleanUpPreviousProcess(library, folder))

@@ -18,6 +18,7 @@ import { decisionsBench } from './decisions-bench.ts'
 import { detectorsBench } from './detectors-bench.ts'
 import { failoverBench } from './failover-bench.ts'
 import { figureTable, isMet, type Figure } from './figure.ts'
+import { gradingBench } from './grading-bench.ts'
 import { isolationBench } from './isolation-bench.ts'
 import { liveBench } from './live-bench.ts'
 import { maelstromBench } from './maelstrom-bench.ts'
@@ -72,9 +73,10 @@ const benches: { readonly [name: string]: Bench } = {
   compare: compareBench,
   remedies: remediesBench,
   conclusions: conclusionsBench,
-  // These two take ten minutes or more, so they run only when named.
+  // These three take ten minutes or more, so they run only when named.
   anomalies: anomaliesBench,
   sandbox: sandboxBench,
+  grading: gradingBench,
   detectors: detectorsBench,
   theory: theoryBench,
   transactions: transactionsBench,
@@ -95,7 +97,7 @@ const unknown = [
 const names =
   positionals.length > 0
     ? positionals
-    : Object.keys(benches).filter((name) => name !== 'sandbox' && name !== 'anomalies')
+    : Object.keys(benches).filter((name) => !['anomalies', 'sandbox', 'grading'].includes(name))
 if (help === true || unknown.length > 0) {
   if (unknown.length > 0) console.error(`There is no bench ${unknown.join(', ')}.`)
   console.error(`npm run bench -- [${Object.keys(benches).join('] [')}] [--json]`)

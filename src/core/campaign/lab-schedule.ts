@@ -1,5 +1,5 @@
 /** The schedules that a lab's requirements add to the usual ones. */
-import type { CodeFault, Manifest } from '../code/manifest.ts'
+import { defaultRecoveryMs, type CodeFault, type Manifest } from '../code/manifest.ts'
 import type { Experiment } from '../experiment/experiment.ts'
 import type { Fault } from '../model/fault.ts'
 import { nodeIds } from '../model/identity.ts'
@@ -68,6 +68,52 @@ export function withPartialWrites(base: Experiment): Schedule {
     durationSeconds: durationMs / 1000,
     faults,
     deeds: interventions,
+  }
+}
+
+/** One compare-and-set that fails and one that succeeds, each with a read that shows which. The workload's values are smaller. */
+function compareAndSets(key: string): Operation[] {
+  const read = { f: 'read', key } as const
+  return [
+    { f: 'write', key, value: 101 },
+    { f: 'cas', key, from: 100, to: 102 },
+    read,
+    { f: 'cas', key, from: 101, to: 103 },
+    read,
+  ]
+}
+
+/**
+ * Drops the first response to every operation, so that the client learns each result from a retry. There is one client
+ * and no fault, so the history is sequential, and each wrong result shows.
+ */
+export function withLostResponses(base: Experiment, manifest: Manifest): Schedule {
+  const { kind, mix, policy } = base.workload
+  const readyMs = manifest.recoveryMs ?? defaultRecoveryMs
+  const durationMs = readyMs + 8 * policy.timeoutMs
+  const hasCas = (kind === 'kv' || kind === 'register') && mix.cas > 0
+  const asks = (hasCas ? compareAndSets(kind === 'kv' ? 'k1' : 'x') : []).map((operation): Intervention => ({
+    kind: 'ask',
+    client: 'c1',
+    operation,
+    atMs: readyMs,
+  }))
+  // An operation whose response is dropped takes a timeout, which bounds their number.
+  const drops = Array.from(
+    { length: Math.ceil(durationMs / policy.timeoutMs) + 1 },
+    (_, i): Intervention => ({
+      kind: 'intercept',
+      next: { type: 'Response', to: 'c1', members: { seq: i + 1 } },
+      how: { kind: 'drop' },
+      atMs: 0,
+    }),
+  )
+  return {
+    ...base,
+    workload: { ...base.workload, keys: 1, clients: 1, ratePerSecond: 5 },
+    durationSeconds: durationMs / 1000,
+    faults: [],
+    deeds: [...drops, ...asks],
   }
 }
 

@@ -12,7 +12,7 @@ import { withSenderLost } from './broadcast-schedule.ts'
 import { clockPatternKinds } from './clock-patterns.ts'
 import { withContention, withDuelingProposers } from './decree-schedule.ts'
 import { withoutRoles } from './fault-patterns.ts'
-import { withMinorityLost, withPartialWrites, withRejoiningNodes } from './lab-schedule.ts'
+import { withLostResponses, withMinorityLost, withPartialWrites, withRejoiningNodes } from './lab-schedule.ts'
 import { withRandomFaults } from './random-schedule.ts'
 import type { ProfileName } from './triggers/profiles.ts'
 import { withTriggers, type Schedule } from './triggers/schedule.ts'
@@ -86,6 +86,10 @@ export const strategies: { readonly [name in StrategyName]: Strategy } = {
       faults.includes('delay'),
     schedule: ({ base }) => withPartialWrites(base),
   },
+  'lost-responses': {
+    applies: ({ deduplicates }) => deduplicates,
+    schedule: ({ base, manifest }) => withLostResponses(base, manifest),
+  },
 }
 
 /**
@@ -109,7 +113,8 @@ export function applicableStrategies(manifest: Manifest): StrategyName[] {
 
 /** Generator 4's choice. Each strategy's turns are spread evenly, so that a short range of seeds has the same mix. */
 export function strategyInTurn(seed: number, manifest: Manifest): StrategyName {
-  const names = applicableStrategies(manifest)
+  // The order of the turns depends on the number of names, so a strategy that is newer than the generator is left out.
+  const names = applicableStrategies(manifest).filter((name) => name !== 'lost-responses')
   const turns = names.flatMap((name, index) => {
     const share = shares[name]?.[manifest.hasLeader ? 0 : 1] ?? 0
     return Array.from({ length: share }, (_, turn) => ({ name, at: (turn + index / names.length) / share }))

@@ -11,8 +11,8 @@ import { noteKindsFor, quantityOf, formatQuantity, type RunQuantity } from './qu
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import { mutantKey } from '../protocol/contract.ts'
 
-/** A value from a run. Lists are node names; a sentence is rendered in the reader's language. */
-export type Fact = number | string | readonly string[] | CatalogueText | null
+/** A value from a run. Lists are node names or times; a sentence is rendered in the reader's language. */
+export type Fact = number | string | readonly string[] | readonly number[] | CatalogueText | null
 export type Facts = { readonly [name: string]: Fact }
 
 /** The facts of a run other than its measures. */

@@ -119,6 +119,8 @@ export interface ProgrammingStep {
   readonly seeds: SeedRange
   /** Absent in the labs of release 0.2.0; see `generatorOf`. */
   readonly generator?: GeneratorVersion
+  /** Set from format 4 on if the requirements have `deduplicates`: the code must also pass `lostResponsesTest`. */
+  readonly losesResponses?: true
 }
 
 /** A question whose answer is a number, the same for every student. */

@@ -33,12 +33,15 @@ export function operandsOf(figure: NumberFigure): [key: string, operand: Operand
   )
 }
 
-/** The quantities to pass to `factsOf`, whose result `expectedFigures` reads. */
+/** The quantities to pass to `factsOf`, whose result `expectedFigures` and `acceptedFigures` read. */
 export function observedQuantities({ figures }: ObservationStep): { readonly [name: string]: RunQuantity } {
   return Object.fromEntries(
     figures.flatMap((figure, index): [string, RunQuantity][] =>
       'event' in figure
-        ? [[`event${index}`, { event: figure.event }]]
+        ? [
+            [`event${index}`, { event: figure.event }],
+            [`like${index}`, { like: figure.event }],
+          ]
         : operandsOf(figure).flatMap(([key, operand]): [string, RunQuantity][] =>
             typeof operand === 'number' ? [] : [[`${key}${index}`, operand]],
           ),
@@ -67,27 +70,42 @@ export function expectedFigures({ figures }: ObservationStep, facts: Facts): num
   return values.every(Number.isFinite) ? values : null
 }
 
+/** For each figure, the values that count as right. */
+export type AcceptedFigures = readonly (readonly number[])[]
+
+/**
+ * An event may also be given by its time in the event list, or as a like event with that time. Null if the run lacks one
+ * of the figures.
+ */
+export function acceptedFigures(step: ObservationStep, facts: Facts): AcceptedFigures | null {
+  const expected = expectedFigures(step, facts)
+  if (expected === null) return null
+  return expected.map((value, index) =>
+    'event' in step.figures[index]!
+      ? [shownSeconds(Math.round(value * 1e6)), ...(facts[`like${index}`] as readonly number[])]
+      : [value],
+  )
+}
+
 /** For each figure, whether the answer has it right. */
 export function figureMarks(
   step: ObservationStep,
   answer: LabAnswer,
-  expected: readonly number[] | null,
+  accepted: AcceptedFigures | null,
 ): boolean[] {
   const numbers = numbersOf(step, answer)
   return step.figures.map((figure, index) => {
-    if (numbers === null || expected === null) return false
-    const exact = expected[index]!
-    const accepted = 'event' in figure ? [exact, shownSeconds(Math.round(exact * 1e6))] : [exact]
-    return accepted.some((value) => Math.abs(numbers[index]! - value) <= toleranceOf(figure) + 1e-9)
+    if (numbers === null || accepted === null) return false
+    return accepted[index]!.some((value) => Math.abs(numbers[index]! - value) <= toleranceOf(figure) + 1e-9)
   })
 }
 
 export function matchesFigures(
   step: ObservationStep,
   answer: LabAnswer,
-  expected: readonly number[] | null,
+  accepted: AcceptedFigures | null,
 ): boolean {
-  return figureMarks(step, answer, expected).every(Boolean)
+  return figureMarks(step, answer, accepted).every(Boolean)
 }
 
 /** The key under which the attempts at one figure are counted. No step has such an id. */

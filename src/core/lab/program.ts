@@ -37,6 +37,11 @@ export function generatorOf(step: { readonly generator?: GeneratorVersion }): Ge
   return step.generator ?? 2
 }
 
+/** The test that follows the step's own seeds. It has its own generator, since the step's may predate strategies. */
+export function lostResponsesTest({ seeds: [first] }: { readonly seeds: SeedRange }) {
+  return { seeds: [first, first], generator: 4, strategy: 'lost-responses' } as const
+}
+
 export function seedCountOf([first, last]: SeedRange): number {
   return last - first + 1
 }

@@ -101,6 +101,11 @@ interface EventQuantity {
   readonly event: NoteFilter & { readonly take?: 'first' | 'last' }
 }
 
+/** The exact times, in seconds, of that event and of the notes like it that the event list shows at the same time. */
+interface LikeEventsQuantity {
+  readonly like: EventQuantity['event']
+}
+
 /** A quantity over the nodes' notes: a filter, and the value to take from the matches. */
 export interface NoteQuantity extends NoteFilter {
   /**
@@ -127,16 +132,17 @@ export interface NoteQuantity extends NoteFilter {
 export type Quantity = MeasureQuantity | NoteQuantity
 
 /** Observations also refer to faults and to single events. */
-export type RunQuantity = Quantity | FaultQuantity | EventQuantity
+export type RunQuantity = Quantity | FaultQuantity | EventQuantity | LikeEventsQuantity
 
 /** A quantity's value; null if the run does not have it. */
-type QuantityValue = number | string | readonly NodeId[] | null
+type QuantityValue = number | string | readonly NodeId[] | readonly number[] | null
 
 export function quantityOf(quantity: RunQuantity, runData: LabRunData): QuantityValue {
   if ('event' in quantity) {
-    const event = matchingNotes(quantity.event, runData).at(quantity.event.take === 'last' ? -1 : 0)
+    const event = eventOf(quantity.event, runData)
     return event === undefined ? null : event.timeUs / 1e6
   }
+  if ('like' in quantity) return likeEventSeconds(quantity.like, runData)
   if (!('note' in quantity) && !('measure' in quantity)) {
     const fault = mainFault(runData, quantity.fault)
     return fault === null
@@ -144,6 +150,20 @@ export function quantityOf(quantity: RunQuantity, runData: LabRunData): Quantity
       : shownSeconds(quantity.take === 'startSeconds' ? fault.fromUs : fault.untilUs)
   }
   return 'measure' in quantity ? measureValue(quantity, runData) : noteValue(quantity, runData)
+}
+
+function eventOf(filter: EventQuantity['event'], runData: LabRunData): EventOf<'noted'> | undefined {
+  return matchingNotes(filter, runData).at(filter.take === 'last' ? -1 : 0)
+}
+
+/** The order within a millisecond is not what a lab asks about, so the filter's conditions on time are left out. */
+function likeEventSeconds(filter: EventQuantity['event'], runData: LabRunData): number[] | null {
+  const event = eventOf(filter, runData)
+  if (event === undefined) return null
+  const { during: _during, since: _since, after: _after, ...content } = filter
+  return matchingNotes(content, runData)
+    .filter(({ timeUs }) => shownSeconds(timeUs) === shownSeconds(event.timeUs))
+    .map(({ timeUs }) => timeUs / 1e6)
 }
 
 function measureValue({ measure, during = 'run' }: MeasureQuantity, runData: LabRunData): number | null {

@@ -52,8 +52,18 @@ export function criteriaOf(step: LabStep): unknown[] {
       return [step.kind, step.id, step.correct, step.tolerance ?? 0]
     case 'free-text':
       return [step.kind, step.id]
-    case 'programming':
-      return [step.kind, step.id, step.skeleton.file, step.requirements, step.seeds, generatorOf(step)]
+    case 'programming': {
+      const criteria = [
+        step.kind,
+        step.id,
+        step.skeleton.file,
+        step.requirements,
+        step.seeds,
+        generatorOf(step),
+      ]
+      // Submissions record a hash of the criteria, so those of earlier formats must stay as they are.
+      return step.losesResponses === true ? [...criteria, 'lost-responses'] : criteria
+    }
     case 'estimate':
       return [step.kind, step.id, step.fact]
     case 'observation':

@@ -9,7 +9,7 @@ export type ScoredStep = Exclude<LabStep, { readonly kind: 'story' | 'play' | 'e
 export interface Score {
   readonly points: number
   readonly pointsMax: number
-  /** The part of `pointsMax` that is not graded yet: free text, or work for a task that has changed. */
+  /** The part of `pointsMax` that is not graded yet: free text, or work that the grader could not decide. */
   readonly pointsPending: number
 }
 

@@ -60,6 +60,8 @@ export interface GradedStep extends Score {
   readonly answer: GivenAnswer | null
   /** Whether the first answer was correct; null if there is none, and for an estimate or a free text. */
   readonly wasRight: boolean | null
+  /** In an observation that is marked by figure, whether each figure of the last answer is right. */
+  readonly marks?: readonly boolean[]
   /** The number of answers given, runs checked or sources tested; null if it was not recorded. */
   readonly attempts: number | null
   readonly run: GradedRun | null
@@ -111,9 +113,15 @@ export function failureReasons(steps: readonly GradedStep[]): CatalogueText[] {
   return steps.flatMap(({ items }) => items.flatMap(({ passed, sentence }) => (passed ? [] : [sentence])))
 }
 
-/** Whether a step could not be graded, because its task has changed and the former one is unknown. */
-export function awaitsFormerLab(step: GradedStep): boolean {
+/** Whether the grader could not decide a step. Its items give the reason. */
+export function isUndecided(step: GradedStep): boolean {
   return step.pointsPending > 0 && freeTextOf(step) === null
+}
+
+/** A submission is `pending` if it may still pass, because every step that it has not passed is undecided. */
+export function outcomeOf({ passed, steps }: SubmissionGrade): 'passed' | 'notPassed' | 'pending' {
+  if (passed) return 'passed'
+  return steps.every((step) => step.passed || isUndecided(step)) ? 'pending' : 'notPassed'
 }
 
 /** The text that the teacher has to grade; null if the step is not an answered free-text step. */

@@ -25,5 +25,6 @@ export const strategyNames = [
   'rejoining-nodes',
   'late-rejoining-nodes',
   'partial-writes',
+  'lost-responses',
 ] as const
 export type StrategyName = (typeof strategyNames)[number]

@@ -8,15 +8,19 @@ import type {
   SourceReadResult,
 } from '../../contract/code.ts'
 import { codeSeedsMax } from '../../contract/code.ts'
+import type { ProgramResult } from '../../contract/lab.ts'
 import { UserError } from '../../contract/user-error.ts'
 import type { SeedOutcome } from '../../core/campaign/code-seed.ts'
 import type { ProtocolCode } from '../../core/code/manifest.ts'
+import type { ProgrammingStep } from '../../core/lab/lab.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
-import { CodeTester, testedTexts } from './code-tester.ts'
+import { CodeTester, testedTexts, type CodeTest } from './code-tester.ts'
+import { stepTester, testStep } from './step-test.ts'
 
 /** A request resolves to null if it is stopped or replaced by a newer request. */
 export class CodeService {
   readonly #tester = new CodeTester({ workers: 'auto' })
+  readonly #stepTester = stepTester()
   readonly #runsFolder: string
   readonly #report: (progress: CodeProgress) => void
   #latest: { readonly controller: AbortController; readonly ended: Promise<unknown> } | null = null
@@ -41,24 +45,19 @@ export class CodeService {
         onProgress: ({ seeds: done, replaced = [] }) =>
           this.#report({ kind: 'testing', done, of: total + replaced.length }),
       })
-      const { verdict, seeds, unknown, first } = test
-      const result = {
-        verdict,
-        seeds,
-        unknown,
-        ...(test.tested && { tested: testedTexts(test.tested, seeds, test.shortRuns) }),
-        first: first && findingOf(first),
-        run: null,
-      }
-      if (verdict !== 'illegal') return result
-      this.#report({ kind: 'shrinking', first: result.first! })
-      const counterexample = await this.#tester.counterexample(first!, { folder: this.#runsFolder }, signal)
-      if (counterexample === null) return result
-      return {
-        ...result,
-        first: { ...result.first!, sentence: counterexample.sentence ?? result.first!.sentence },
-        run: { id: counterexample.id, isShrunk: counterexample.sizes !== null },
-      }
+      return this.#resultOf(test, this.#tester, signal)
+    })
+  }
+
+  /** Tests a student's source as the grader does. */
+  testStep(step: ProgrammingStep, source: string): Promise<ProgramResult | null> {
+    return this.#runExclusive(async (signal): Promise<ProgramResult> => {
+      const result = await testStep(this.#stepTester, step, source, {
+        signal,
+        onProgress: (done, total) => this.#report({ kind: 'testing', done, of: total }),
+      })
+      if (result.kind !== 'tested') return result
+      return { kind: 'tested', ...(await this.#resultOf(result.test, this.#stepTester, signal)) }
     })
   }
 
@@ -69,7 +68,29 @@ export class CodeService {
 
   async close(): Promise<void> {
     await this.stop()
-    await this.#tester.close()
+    await Promise.all([this.#tester.close(), this.#stepTester.close()])
+  }
+
+  /** Shrinks and saves the failure, if there is one. */
+  async #resultOf(test: CodeTest, tester: CodeTester, signal: AbortSignal): Promise<CodeTestResult> {
+    const { verdict, seeds, unknown, first } = test
+    const result = {
+      verdict,
+      seeds,
+      unknown,
+      ...(test.tested && { tested: testedTexts(test.tested, seeds, test.shortRuns) }),
+      first: first && findingOf(first),
+      run: null,
+    }
+    if (verdict !== 'illegal') return result
+    this.#report({ kind: 'shrinking', first: result.first! })
+    const counterexample = await tester.counterexample(first!, { folder: this.#runsFolder }, signal)
+    if (counterexample === null) return result
+    return {
+      ...result,
+      first: { ...result.first!, sentence: counterexample.sentence ?? result.first!.sentence },
+      run: { id: counterexample.id, isShrunk: counterexample.sizes !== null },
+    }
   }
 
   #runExclusive<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T | null> {

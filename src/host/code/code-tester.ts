@@ -1,7 +1,7 @@
 /** The host's interface to users' protocols: reading a source, testing seeds, and saving a counterexample. */
 import { coreCount, startThread } from '#platform/threads.ts'
 import type { SourceReadResult } from '../../contract/code.ts'
-import { UserError } from '../../contract/user-error.ts'
+import { reasonOf, UserError } from '../../contract/user-error.ts'
 import type { SeedOutcome } from '../../core/campaign/code-seed.ts'
 import {
   seedsOf,
@@ -13,7 +13,7 @@ import {
 import type { SeedCheck } from '../../core/campaign/seed-lanes.ts'
 import type { ProtocolCode } from '../../core/code/manifest.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
-import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
+import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { throwIfAborted } from '../../platform/event-loop.ts'
 import { OutOfMemory } from '../../platform/thread.ts'
 import { StalledError } from '../../platform/watchdog.ts'
@@ -32,7 +32,24 @@ export interface TesterOptions {
   readonly isTrusted?: boolean
   /** The number of threads for seeds. `auto` is one per core, as far as the seeds repay their start. Default: 1. */
   readonly workers?: number | 'auto'
+  /**
+   * For work that earns points, which only counted instructions, steps and the sandbox's memory may fail. Reading or a
+   * seed that ends in any other way is tried again on a new thread, and finally rejects with `UnfinishedTest`.
+   */
+  readonly retries?: RetryPolicy
 }
+
+export interface RetryPolicy {
+  readonly attempts: number
+  /** The time for the first attempt. The second has twice as much, and so on. */
+  readonly seconds: number
+}
+
+/** The test has no result, for a reason that need not lie in the code. */
+export class UnfinishedTest extends UserError {}
+
+/** The thread was ended because its result is no longer needed. */
+class LaneStopped extends UserError {}
 
 interface CodeThread {
   readonly call: Caller<CodeCalls>
@@ -53,9 +70,11 @@ const seedsPerThread = { native: 40, sandbox: 10 }
 export class CodeTester {
   readonly #isTrusted: boolean
   readonly #workers: number | 'auto'
+  readonly #retries: RetryPolicy | undefined
   readonly #lanes: Lane[] = []
 
-  constructor({ isTrusted = false, workers = 1 }: TesterOptions = {}) {
+  constructor({ isTrusted = false, workers = 1, retries }: TesterOptions = {}) {
+    this.#retries = retries
     this.#isTrusted = isTrusted
     this.#workers = workers
   }
@@ -72,7 +91,10 @@ export class CodeTester {
   /** `file` is the name used in messages. The source is evaluated in the sandbox, even if it is trusted. */
   async read(file: string, source: string, signal?: AbortSignal): Promise<SourceReadResult> {
     try {
-      return await this.#call(signal, (call) => call('read', file, source))
+      const lane = this.#lanesFor(1)[0]!
+      return await this.#withRetries(signal, lane, () =>
+        this.#call(signal, (call) => call('read', file, source), lane),
+      )
     } catch (error) {
       return refusedSource({ file, source }, null, limitProblem(error))
     }
@@ -83,18 +105,23 @@ export class CodeTester {
     options: CodeTestOptions & {
       readonly signal?: AbortSignal | undefined
       readonly onProgress?: (partial: CodeTest) => void
+      /** Leaves the other cores to other work. */
+      readonly threadsMax?: number | undefined
     } = {},
   ): Promise<CodeTest> {
     const problem = testOptionsProblem(code, options)
     if (problem !== null) throw new UserError(problem)
     const [first, last] = seedsOf(options)
-    const checks = this.#lanesFor(options.more === undefined ? last - first + 1 : Infinity).map(
+    const lanes = this.#lanesFor(options.more === undefined ? last - first + 1 : Infinity)
+    const checks = lanes.slice(0, options.threadsMax).map(
       (lane): SeedCheck =>
         (experiment, audit) =>
-          this.#withFallback(
-            options.signal,
-            (call, isTrusted) => call('seed', experiment, audit, isTrusted),
-            lane,
+          this.#withRetries(options.signal, lane, () =>
+            this.#withFallback(
+              options.signal,
+              (call, isTrusted) => call('seed', experiment, audit, isTrusted),
+              lane,
+            ),
           ).catch((error: unknown) => terminatedOutcome(experiment, error)),
     )
     try {
@@ -146,6 +173,29 @@ export class CodeTester {
     return this.#lanes.slice(0, Math.max(count, 1))
   }
 
+  async #withRetries<T>(signal: AbortSignal | undefined, lane: Lane, work: () => Promise<T>): Promise<T> {
+    if (this.#retries === undefined) return work()
+    for (let attempt = 1; ; attempt++) {
+      const limitSeconds = attempt * this.#retries.seconds
+      // Counting ticks instead of reading a clock survives a suspended process.
+      let ticks = 0
+      const timer = setInterval(() => {
+        if (++ticks >= limitSeconds)
+          void lane.thread?.end(new UserError(textFor('labProgram.seedTooSlow', { limitSeconds })))
+      }, 1_000)
+      try {
+        return await work()
+      } catch (error) {
+        throwIfAborted(signal)
+        if (error instanceof LaneStopped) throw error
+        void stopLane(lane)
+        if (attempt === this.#retries.attempts) throw new UnfinishedTest(stopReason(error))
+      } finally {
+        clearInterval(timer)
+      }
+    }
+  }
+
   /**
    * In native mode, an endless loop or a growing heap just kills the thread. The work is then repeated in the sandbox,
    * which finds the line.
@@ -194,7 +244,7 @@ export class CodeTester {
 }
 
 async function stopLane({ thread }: Lane): Promise<void> {
-  await thread?.end(new UserError(textFor('run.wasStopped')))
+  await thread?.end(new LaneStopped(textFor('run.wasStopped')))
 }
 
 /** Whether `counterexample` shrinks the seed's run. A run with an exception simply ends there. */
@@ -204,6 +254,11 @@ export function willBeShrunk(outcome: SeedOutcome): boolean {
 
 function hasFailingRun({ verdict, fingerprint, isFromAudit }: SeedOutcome): boolean {
   return verdict === 'illegal' && isFromAudit !== true && fingerprint !== ''
+}
+
+function stopReason(error: unknown): CatalogueText {
+  if (error instanceof StalledError) return textFor('labProgram.callTooSlow')
+  return error instanceof OutOfMemory ? textFor('source.outOfMemory') : reasonOf(error)
 }
 
 /** Rethrows every error that is not an exceeded limit. */

@@ -2,7 +2,7 @@
 import { findQuestionStep, listedAnswers, questionName, titleOf } from '../../core/lab/lab-names.ts'
 import type { Lab } from '../../core/lab/lab.ts'
 import { scoreText } from '../../core/lab/score.ts'
-import { failureReasons, studentLabel } from '../../core/lab/submission.ts'
+import { failureReasons, outcomeOf, studentLabel } from '../../core/lab/submission.ts'
 import type { Language } from '../../core/text/language.ts'
 import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { formatText } from '../../core/text/format.ts'
@@ -35,7 +35,7 @@ export function classLines(
 ): string[] {
   const format = (text: CatalogueText): string => formatText(text, language)
   const studentLines = grades.flatMap((grade) => [
-    `${resultText(grade.passed, language)} ${studentLabel(grade)} (${titleOf(grade.lab, labs, language)}): ${format(scoreText(grade))}`,
+    `${resultText(outcomeOf(grade), language)} ${studentLabel(grade)} (${titleOf(grade.lab, labs, language)}): ${format(scoreText(grade))}`,
     ...failureReasons(grade.steps).map((reason) => `  - ${format(reason)}`),
     ...grade.remarks.map((remark) => `  ! ${format(remark)}`),
   ])
@@ -57,8 +57,6 @@ export function classLines(
 }
 
 /** Padded, so that the names line up. */
-export function resultText(passed: boolean, language: Language): string {
-  return formatText(passed ? textFor('grades.passed') : textFor('grades.notPassed'), language).padEnd(
-    language === 'en' ? 10 : 0,
-  )
+export function resultText(outcome: ReturnType<typeof outcomeOf>, language: Language): string {
+  return formatText(textFor(`grades.${outcome}`), language).padEnd(language === 'en' ? 10 : 0)
 }

@@ -3,7 +3,13 @@ import { formatText } from '../../core/text/format.ts'
 import { titleOf } from '../../core/lab/lab-names.ts'
 import type { Lab } from '../../core/lab/lab.ts'
 import { scoreText } from '../../core/lab/score.ts'
-import { failureReasons, freeTextOf, studentLabel, type GradedStep } from '../../core/lab/submission.ts'
+import {
+  failureReasons,
+  freeTextOf,
+  isUndecided,
+  studentLabel,
+  type GradedStep,
+} from '../../core/lab/submission.ts'
 import { namesUploader, uploaderLabel } from '../../core/lab/uploader.ts'
 import type { Language } from '../../core/text/language.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
@@ -70,7 +76,7 @@ export function gradescopeResults(
 
 /**
  * Converts a step to a Gradescope test. A free text gets no score, because the teacher grades it in a separate
- * question.
+ * question. Nor does a step that is undecided and has earned nothing yet.
  */
 function testOf(step: GradedStep, format: (sentence: CatalogueText) => string): GradescopeTest {
   const reasons = failureReasons([step])
@@ -78,6 +84,11 @@ function testOf(step: GradedStep, format: (sentence: CatalogueText) => string): 
     return {
       name: format(textFor('grades.gradedByTeacher', { step: step.step, pointsMax: step.pointsMax })),
       output: freeTextOf(step) ?? reasons.map(format).join('\n'),
+    }
+  if (isUndecided(step) && step.points === 0)
+    return {
+      name: format(textFor('grades.pendingStep', { step: step.step, points: step.pointsPending })),
+      output: reasons.map(format).join('\n'),
     }
   if (step.passed && step.points + step.pointsPending < step.pointsMax)
     reasons.push(textFor('grades.firstAnswerCounts'))

@@ -135,8 +135,11 @@ function completeStep(step: FileStep, path: string, file: CompleteFile, sources:
     }
     case 'play':
       return { ...step, play: resolvePlay(step, path, file, sources) }
-    case 'programming':
-      return programmingStep(step, path, sources.folder)
+    case 'programming': {
+      const program = programmingStep(step, path, sources.folder)
+      const losesResponses = file.format >= 4 && program.requirements.deduplicates
+      return losesResponses ? { ...program, losesResponses } : program
+    }
     default:
       return step
   }

@@ -20,11 +20,21 @@ export async function checkedHistory(step: HistoryStep): Promise<LabHistory> {
     const operations = (await opened.operations(0, operationsMax)).map(serializeOperation)
     const checks = check === undefined ? null : [check]
     const initial = step.initial === undefined ? null : JSON.stringify(step.initial)
-    const { verdicts } = await opened.runChecks({ model, checks, level, initial })
+    const request = { model, checks, level, initial }
+    let { verdicts } = await opened.runChecks(request)
+    // The checks have a time limit, which a busy or suspended machine can use up.
+    if (!isDecided({ verdicts }) && !opened.isTerminated) ({ verdicts } = await opened.runChecks(request))
     return { operations, clock: opened.summary.clock, verdicts }
   } finally {
     await opened.close()
   }
+}
+
+/** Without a verdict, no answer is right or wrong. */
+export function isDecided({ verdicts }: Pick<LabHistory, 'verdicts'>): boolean {
+  return (
+    verdicts.some(({ answer }) => answer === 'illegal') || verdicts.every(({ answer }) => answer === 'ok')
+  )
 }
 
 export function isCorrectAnswer({ correct }: HistoryStep, history: LabHistory, answer: LabAnswer): boolean {

@@ -4,10 +4,11 @@ import { UserError } from '../../contract/user-error.ts'
 import type { LabAnswer } from '../../core/lab/answers.ts'
 import type { Lab, ObservationStep } from '../../core/lab/lab.ts'
 import {
-  expectedFigures,
+  acceptedFigures,
   figureMarks,
   observationsAbout,
   observedQuantities,
+  type AcceptedFigures,
 } from '../../core/lab/observation.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
 import type { LibraryThread } from '../run-store/library-thread.ts'
@@ -25,15 +26,15 @@ export async function answerObservation(
   const number = lab.steps.findIndex(({ id }) => id === step.about) + 1
   const runId = passed.includes(step.about) ? runs[step.about] : undefined
   if (runId === undefined) throw new UserError(textFor('lab.observationNeedsRun', { number }))
-  const expected = await figuresOfRun(step, runId, library)
-  if (expected === null) throw new UserError(textFor('lab.runLacksFigure', { number }))
-  const marks = figureMarks(step, answer, expected)
+  const accepted = await figuresOfRun(step, runId, library)
+  if (accepted === null) throw new UserError(textFor('lab.runLacksFigure', { number }))
+  const marks = figureMarks(step, answer, accepted)
   const isRight = marks.every(Boolean)
   const updated = progress.answer(lab, step, answer, isRight, marks)
   return isRight ? updated : progress.revoke(lab, step, marks)
 }
 
-/** Revokes the observations that do not match the experiment's latest run, since that is the one to be submitted. */
+/** Revokes the observations that do not match the experiment's stored run, since that is the one to be submitted. */
 export async function recheckObservations(
   lab: Lab,
   experiment: string,
@@ -42,16 +43,16 @@ export async function recheckObservations(
 ): Promise<void> {
   const { answers, runs } = progress.of(lab.id)
   for (const step of observationsAbout(lab, experiment).filter(({ id }) => id in answers)) {
-    const expected = await figuresOfRun(step, runs[experiment]!, library)
-    const marks = figureMarks(step, answers[step.id]!.last, expected)
+    const accepted = await figuresOfRun(step, runs[experiment]!, library)
+    const marks = figureMarks(step, answers[step.id]!.last, accepted)
     if (!marks.every(Boolean)) progress.revoke(lab, step, marks)
   }
 }
 
-async function figuresOfRun(
+export async function figuresOfRun(
   step: ObservationStep,
   runId: string,
   { call }: LibraryThread,
-): Promise<number[] | null> {
-  return expectedFigures(step, await call('facts', runId, observedQuantities(step)))
+): Promise<AcceptedFigures | null> {
+  return acceptedFigures(step, await call('facts', runId, observedQuantities(step)))
 }

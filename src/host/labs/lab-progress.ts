@@ -140,11 +140,17 @@ export class LabProgressStore {
     })
   }
 
-  /** A failed attempt never revokes an earlier pass. */
-  onChecked(lab: Lab, stepId: string, runId: string, passed: boolean): LabProgress {
+  /** A failed attempt never revokes an earlier pass. With `keepsRun`, a passed one leaves the earlier run in place too. */
+  onChecked(
+    lab: Lab,
+    stepId: string,
+    runId: string,
+    passed: boolean,
+    { keepsRun = false } = {},
+  ): LabProgress {
     const before = this.of(lab.id)
     const after = runId === before.runs[stepId] ? before : withAttemptCounted(before, stepId, passed)
-    if (!passed && before.passed.includes(stepId)) return this.#set(lab, after)
+    if ((keepsRun || !passed) && before.passed.includes(stepId)) return this.#set(lab, after)
     return this.#set(lab, {
       ...after,
       runs: { ...before.runs, [stepId]: runId },

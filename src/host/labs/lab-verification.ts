@@ -9,6 +9,7 @@ import type { LabRun } from '../../core/lab/run-data.ts'
 import { factsOf, factsUsedBy, type Facts } from '../../core/lab/facts.ts'
 import type { ExperimentStep, Lab, LabCheckItem, ObservationStep } from '../../core/lab/lab.ts'
 import {
+  acceptedFigures,
   answerOf,
   expectedFigures,
   matchesFigures,
@@ -196,7 +197,8 @@ function recordFigures(run: LabRun, { lab, seed, result }: Trial): void {
     const path = `steps[${lab.steps.indexOf(step)}]`
     if (bySeed.size === 0 && (!result.step.perStudent || result.step.free.includes('seed')))
       result.warnings.push(problemAt(path, textFor('labFile.sharedFigures', { about: step.about })))
-    const figures = expectedFigures(step, factsOf(run, observedQuantities(step)))
+    const facts = factsOf(run, observedQuantities(step))
+    const [figures, accepted] = [expectedFigures(step, facts), acceptedFigures(step, facts)]
     if (figures === null) {
       result.problems.push(problemAt(path, textFor('labFile.figureHasNoValue', { seed })))
       continue
@@ -206,7 +208,7 @@ function recordFigures(run: LabRun, { lab, seed, result }: Trial): void {
         result.problems.push(
           problemAt(`${path}.figures[${index}]`, textFor('labFile.eventNotListed', { seed })),
         )
-    const [other] = [...bySeed].find(([, answer]) => matchesFigures(step, answer, figures)) ?? []
+    const [other] = [...bySeed].find(([, answer]) => matchesFigures(step, answer, accepted)) ?? []
     if (other !== undefined)
       result.warnings.push(problemAt(path, textFor('labFile.figuresCoincide', { seed, other })))
     bySeed.set(seed, answerOf(figures))

@@ -8,7 +8,7 @@ import type { Facts } from '../../core/lab/facts.ts'
 import { forStudent } from '../../core/lab/for-student.ts'
 import type { ExperimentStep, HistoryStep, Lab } from '../../core/lab/lab.ts'
 import { numbersOf, withEventTimes } from '../../core/lab/observation.ts'
-import { problemAt } from '../../core/text/catalogue-text.ts'
+import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import { describeLabRun } from '../../core/report/lab-about.ts'
 import type { RunAbout } from '../../core/report/run-about.ts'
 import type { CodeService } from '../code/code-service.ts'
@@ -17,9 +17,10 @@ import { labPlaysApi, type LabPlaysApi } from '../plays/plays-api.ts'
 import type { UserFiles } from '../user-files.ts'
 import type { LibraryThread } from '../run-store/library-thread.ts'
 import { withFactsFilledIn, withoutSecrets } from './lab-explanation.ts'
-import { isCorrectAnswer, checkedHistory } from './lab-history.ts'
+import { isCorrectAnswer, isDecided, checkedHistory } from './lab-history.ts'
 import { submissionFile } from './submission.ts'
-import { answerObservation, recheckObservations } from './lab-observations.ts'
+import { recordCheckedRun } from './checked-run.ts'
+import { answerObservation } from './lab-observations.ts'
 import type { LabProgressStore } from './lab-progress.ts'
 import { defaultLabFormat, LabRegistry } from './lab-registry.ts'
 import { labReportApi, type LabReportApi } from './lab-report-api.ts'
@@ -127,8 +128,13 @@ function studentApi(
       const { lab, step } = registry.step(id, stepId, ['experiment'])
       const baselineRunId = step.against === null ? null : (progress.of(lab.id).runs[step.against] ?? null)
       const result = await library.call('evaluate', runId, step, baselineRunId)
-      const { answers } = progress.onChecked(lab, stepId, runId, result.passed)
-      await recheckObservations(lab, stepId, progress, library)
+      const { answers } = await recordCheckedRun(
+        lab,
+        step,
+        { runId, passed: result.passed },
+        progress,
+        library,
+      )
       await setDefaultAbout(
         runId,
         describeLabRun(lab, stepId, answers, registry.student, registry.language),
@@ -276,7 +282,11 @@ function answerProblem(step: QuestionStep, answer: LabAnswer): string | null {
 
 async function passes(step: QuestionStep, answer: LabAnswer, histories: CheckedHistories): Promise<boolean> {
   if (step.kind === 'question' || step.kind === 'number') return isKey(step, answer)
-  return step.kind !== 'history' || isCorrectAnswer(step, await histories.of(step), answer)
+  if (step.kind !== 'history') return true
+  const history = await histories.of(step)
+  if (isDecided(history)) return isCorrectAnswer(step, history, answer)
+  histories.forget(step)
+  throw new UserError(textFor('labHistory.undecided'))
 }
 
 /** Caches the result of checking each history step. */
@@ -287,5 +297,9 @@ class CheckedHistories {
     const cached = this.#cache.get(step) ?? checkedHistory(step)
     this.#cache.set(step, cached)
     return cached
+  }
+
+  forget(step: HistoryStep): void {
+    this.#cache.delete(step)
   }
 }

@@ -2,9 +2,10 @@
 import { validateWith } from '../../contract/guard/validate.ts'
 import { labGuard, type ProgrammingStepSpec } from '../../contract/guard/lab-guard.ts'
 import { UserError } from '../../contract/user-error.ts'
-import type { Lab, ProgrammingStep } from '../../core/lab/lab.ts'
+import type { Lab, LabCheckItem, ProgrammingStep } from '../../core/lab/lab.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
-import { CodeTester } from '../code/code-tester.ts'
+import type { CodeTester } from '../code/code-tester.ts'
+import { stepTester } from '../code/step-test.ts'
 import { parseJson } from '../user-json.ts'
 import { migrateLab } from './lab-migration.ts'
 import { feedbackText } from './lab-verification.ts'
@@ -23,7 +24,7 @@ export interface ProgramVerification {
 /** One entry for each programming step. `lab` must have been read from `text`, in `folder`. */
 export async function verifyPrograms(lab: Lab, text: string, folder: string): Promise<ProgramVerification[]> {
   const verifications: ProgramVerification[] = []
-  const tester = new CodeTester()
+  const tester = stepTester()
   try {
     for (const [index, spec] of validateWith(labGuard, migrateLab(parseJson(text))).steps.entries()) {
       const step = lab.steps[index]!
@@ -46,7 +47,7 @@ async function trySkeleton(
 ): Promise<void> {
   const readResult = await tester.read(step.skeleton.file, step.skeleton.source)
   if (readResult.kind === 'refused') return void problems.push(problemAt(path, readResult.sentence))
-  const { passed, sentence: result } = await testProgram(step, step.skeleton.source, { tester })
+  const { passed, sentence: result } = await decidedTest(tester, step, step.skeleton.source)
   if (passed) problems.push(problemAt(path, textFor('labProgram.unexpectedPass')))
   else results.push(textFor('labProgram.skeletonFails', { reason: result }))
 }
@@ -60,7 +61,7 @@ async function tryAttempts(
   if (file === undefined)
     return void warnings.push(problemAt(path, textFor('labFile.skippedWithoutSolution')))
   const solution = readSourceFile(`${path}.solution`, file, folder)
-  const model = await testProgram({ ...step, skeleton: { file, source: solution } }, solution, { tester })
+  const model = await decidedTest(tester, { ...step, skeleton: { file, source: solution } }, solution)
   if (model.passed) results.push(textFor('labProgram.modelSolution', { problem: model.sentence }))
   else problems.push(problemAt(`${path}.solution`, model.sentence))
   for (const [index, attempt] of wrongAttempts.entries()) {
@@ -74,9 +75,11 @@ async function tryAttempts(
         ),
       )
     const source = wrongSource(attempt, attemptPath, { file, source: solution })
-    const result = await testProgram(seed === undefined ? step : { ...step, seeds: [seed, seed] }, source, {
+    const result = await decidedTest(
       tester,
-    })
+      seed === undefined ? step : { ...step, seeds: [seed, seed] },
+      source,
+    )
     const texts = lab.languages.map((language) => feedbackText([result], language))
     if (result.passed) problems.push(problemAt(attemptPath, textFor('labProgram.unexpectedPass')))
     else if (texts.some((message) => message.includes(feedback)))
@@ -89,6 +92,13 @@ async function tryAttempts(
         ),
       )
   }
+}
+
+/** An unfinished test shows neither that a solution passes nor that a wrong attempt fails. */
+async function decidedTest(tester: CodeTester, step: ProgrammingStep, source: string): Promise<LabCheckItem> {
+  const result = await testProgram(tester, step, source)
+  if (result.isUnfinished === true) throw new UserError(problemAt(step.id, result.sentence))
+  return result
 }
 
 /** The model solution with the edits of a wrong attempt. */

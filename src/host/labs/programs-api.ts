@@ -1,6 +1,5 @@
 /** The channels with which a student saves and tests the code of a programming step. */
 import type { AppApi } from '../../contract/channels.ts'
-import { generatorOf, withRequirements } from '../../core/lab/program.ts'
 import type { CodeService } from '../code/code-service.ts'
 import type { LabProgressStore } from './lab-progress.ts'
 import type { LabRegistry } from './lab-registry.ts'
@@ -20,15 +19,9 @@ export function programsApi(
     'labs.testCode': async (id, stepId, source) => {
       const { lab, step } = registry.step(id, stepId, ['programming'])
       progress.saveDraft(lab, step, source)
-      const result = await service.read({ file: step.skeleton.file, source })
-      if (result?.kind !== 'code') return result
-      const test = await service.test(withRequirements(result.code, step.requirements), {
-        seeds: step.seeds,
-        generator: generatorOf(step),
-      })
-      if (test === null) return null
-      progress.onTested(lab, stepId, source, test.verdict === 'ok')
-      return { kind: 'tested', ...test }
+      const result = await service.testStep(step, source)
+      if (result?.kind === 'tested') progress.onTested(lab, stepId, source, result.verdict === 'ok')
+      return result
     },
   }
 }

@@ -4,6 +4,7 @@ import { validateWith } from '../../contract/guard/validate.ts'
 import { refuseNewerFormat } from '../../contract/guard/newer-format.ts'
 import { submissionGuard } from '../../contract/guard/submission-guard.ts'
 import { storedFormats } from '../stored-formats.ts'
+import type { LabHistory } from '../../contract/lab.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { submissionKind } from '../../contract/submission-file.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
@@ -31,15 +32,16 @@ import type {
   ProgrammingStep,
 } from '../../core/lab/lab.ts'
 import {
-  expectedFigures,
+  acceptedFigures,
   figureKey,
   figureMarks,
   matchesFigures,
   observedQuantities,
+  type AcceptedFigures,
 } from '../../core/lab/observation.ts'
 import { isLiveStep } from '../../core/lab/restart-check.ts'
 import { runMismatchProblem } from '../../core/lab/run-match.ts'
-import { seedsProblem, type SeedRange } from '../../core/lab/program.ts'
+import { seedCountOf, seedsProblem, type SeedRange } from '../../core/lab/program.ts'
 import { findRevision, firstRelease } from '../../core/lab/revision.ts'
 import {
   figuresScore,
@@ -50,7 +52,13 @@ import {
   type Score,
   type ScoredStep,
 } from '../../core/lab/score.ts'
-import type { GradedStep, Submission, SubmissionGrade, SubmittedRun } from '../../core/lab/submission.ts'
+import {
+  isUndecided,
+  type GradedStep,
+  type Submission,
+  type SubmissionGrade,
+  type SubmittedRun,
+} from '../../core/lab/submission.ts'
 import {
   changeOf,
   recordsWording,
@@ -67,7 +75,9 @@ import type { LabWork } from '../../core/report/lab/lab-work.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { recordedExperiment } from '../recording/recording-guard.ts'
 import { parseJson, TruncatedJson } from '../user-json.ts'
-import { isCorrectAnswer, checkedHistory } from './lab-history.ts'
+import type { CodeTester } from '../code/code-tester.ts'
+import { stepTester } from '../code/step-test.ts'
+import { isCorrectAnswer, isDecided, checkedHistory } from './lab-history.ts'
 import { isFormerFile, isGradedAsCurrent } from './lab-revisions.ts'
 import { findLab, isShipped, stepOf } from './labs.ts'
 import { testProgram } from './program-test.ts'
@@ -102,6 +112,12 @@ export interface SubmissionOptions {
   readonly seeds?: SeedRange | undefined
   /** Applies the current keys of a teacher's lab also to questions that have been reworded since. */
   readonly isRegrade?: boolean | undefined
+  /** A `stepTester` whose threads are reused. By default the submission gets its own. */
+  readonly tester?: CodeTester | undefined
+  /** The most threads for the seeds of a programming step. By default, one per core. */
+  readonly threadsMax?: number | undefined
+  /** Called with the estimated part that is done, from 0 to 1. */
+  readonly onProgress?: ((part: number) => void) | undefined
 }
 
 /** Replays the runs, tests the code and scores every step. `file`: its name in the result. `labs`: current revisions first. */
@@ -126,9 +142,10 @@ export async function withGradedWork<T>(
   file: string,
   text: string,
   labs: readonly Lab[],
-  { signal, seeds, isRegrade }: SubmissionOptions,
+  options: SubmissionOptions,
   read: (work: GradedWork) => Promise<T>,
 ): Promise<T> {
+  const { signal, seeds, isRegrade, tester = stepTester() } = options
   const problem = seeds === undefined ? null : seedsProblem(seeds)
   if (problem !== null) throw new UserError(problem)
   const submission = parseSubmission(text)
@@ -140,11 +157,11 @@ export async function withGradedWork<T>(
   const replays = new SubmissionReplays(submission, signal)
   try {
     const isEdited = findRevision(revisions, id, submission.lab.hash) === undefined
-    const work = { lab, submission, replays, isEdited, signal, seeds, isRegrade }
+    const work = { ...options, lab, submission, replays, isEdited, tester }
     const { steps, remarks: editRemarks } =
       isEdited && !isShipped(id)
         ? await gradeAfterEdit(work, findRevision(labs, id, submission.lab.hash))
-        : { steps: await gradeSteps(work), remarks: [] }
+        : { steps: await (isEdited ? gradeUnknownRevision(work) : gradeSteps(work)), remarks: [] }
     const { student, madeAt } = submission
     const studentId = submission.studentId?.trim() || null
     const passed = steps.every((step) => step.passed)
@@ -168,13 +185,42 @@ export async function withGradedWork<T>(
     return await read({ lab: asSeen, submission, grade, remarks, isRevisionKnown, replays })
   } finally {
     replays.close()
+    if (options.tester === undefined) await tester.close()
   }
 }
 
 async function gradeSteps(work: StudentWork): Promise<GradedStep[]> {
+  const scored = work.lab.steps.filter(isScored)
+  const total = scored.reduce((sum, step) => sum + effortOf(step, work), 0)
   const steps: GradedStep[] = []
-  for (const step of work.lab.steps.filter(isScored)) steps.push(await gradeStep(step, work))
+  let done = 0
+  for (const step of scored) {
+    const onProgress = (part: number): void => work.onProgress?.((done + part * effortOf(step, work)) / total)
+    steps.push(await gradeStep(step, { ...work, onProgress }))
+    onProgress(1)
+    done += effortOf(step, work)
+  }
   return steps
+}
+
+/** Roughly the number of runs that grading a step takes. */
+function effortOf(step: ScoredStep, { seeds }: StudentWork): number {
+  return step.kind === 'programming' ? seedCountOf(seeds ?? step.seeds) : 1
+}
+
+/** A built-in lab's unknown revision, such as that of a newer release, may ask for other work, so nothing counts as wrong. */
+async function gradeUnknownRevision(work: StudentWork): Promise<GradedStep[]> {
+  return (await gradeSteps(work)).map((graded) => {
+    if (graded.passed && graded.points + graded.pointsPending === graded.pointsMax) return graded
+    const name = stepName(work.lab, graded.step)
+    const pointsPending = roundedPoints(graded.pointsMax - graded.points)
+    return {
+      ...graded,
+      pointsPending,
+      wasRight: null,
+      items: [failedItem(textFor('grades.needsRevision', { name }))],
+    }
+  })
 }
 
 async function gradeStep(step: ScoredStep, work: StudentWork): Promise<GradedStep> {
@@ -209,7 +255,7 @@ async function gradeAfterEdit(
       const sentence = textFor('grades.questionNeedsFormerLab', { name, revision: submission.lab.hash })
       steps.push(asSeen ?? undecided(graded, sentence))
       if (asSeen !== undefined) remarks.push(textFor('grades.gradedByFormerQuestion', { name }))
-    } else if (!mayHaveChanged || (graded.passed && withheld === 0)) steps.push(graded)
+    } else if (!mayHaveChanged || isUndecided(graded) || (graded.passed && withheld === 0)) steps.push(graded)
     else if (rekeyed === null) {
       const sentence = textFor('grades.needsFormerLab', { name, revision: submission.lab.hash })
       steps.push({ ...graded, pointsPending: withheld, items: [failedItem(sentence)] })
@@ -233,6 +279,11 @@ async function gradeAfterEdit(
 function undecided(graded: GradedStep, reason: CatalogueText): GradedStep {
   const items = [failedItem(reason)]
   return { ...graded, passed: false, points: 0, pointsPending: graded.pointsMax, wasRight: null, items }
+}
+
+/** A step whose test was stopped by something other than the work. */
+function unfinished(graded: GradedStep, name: CatalogueText, reason: CatalogueText): GradedStep {
+  return undecided(graded, problemAt(name, textFor('grades.testUnfinished', { reason })))
 }
 
 /** For submissions that record no tasks: whether the work is a passed step, or an answer that the key can decide. */
@@ -260,7 +311,10 @@ function revisionFor(
           runMismatchProblem(step, runs[step.id]!.experiment) === null,
       ),
     )
-    return { revision: fitting ?? current, remarks: [textFor('lab.hand-in.older-lab')] }
+    const remark = isShipped(current.id)
+      ? textFor('grades.unknownRevision', { revision: hash })
+      : textFor('lab.hand-in.older-lab')
+    return { revision: fitting ?? current, remarks: [remark] }
   }
   // The second release imported progress from the first, and submitted those old runs under its own revision. Grade
   // them by the first release's steps.
@@ -293,6 +347,7 @@ interface StudentWork extends SubmissionOptions {
   readonly lab: Lab
   readonly submission: Submission
   readonly replays: SubmissionReplays
+  readonly tester: CodeTester
   /** Whether the lab has changed since the student worked on it. */
   readonly isEdited: boolean
 }
@@ -301,16 +356,20 @@ async function gradeAnswer(step: QuestionStep, work: StudentWork): Promise<Grade
   const recorded = work.submission.answers[step.id]
   const answer = recorded === undefined || String(recorded.last).trim() === '' ? null : recorded
   const figures = step.kind === 'observation' ? await figuresOfSubmittedRun(step, work) : null
-  const isCorrect = await answerPredicateOf(step, figures)
+  const history = step.kind === 'history' && answer !== null ? await checkedHistory(step) : null
+  const isCorrect = answerPredicateOf(step, figures, history)
   const first = answer?.first ?? null
   const mustBeRight = ['question', 'number', 'history', 'observation'].includes(step.kind)
   const lacksRun = step.kind === 'observation' && figures === null
-  const wasRight = isCorrect === null || first === null || lacksRun ? null : isCorrect(first)
   const isLastRight = answer !== null && isCorrect?.(answer.last) === true
+  const counted = work.submission.attempts?.[step.id]
+  // An observation's first answer may have been right for a run that the student has since replaced.
+  const wasRightForOtherRun = step.kind === 'observation' && isLastRight && counted?.passedAt === 1
+  const wasRight =
+    isCorrect === null || first === null || lacksRun ? null : isCorrect(first) || wasRightForOtherRun
   // Under a wrong key, a student had to abandon a right first answer.
   const isRekeyed = work.isEdited && mustBeRight
   const passed = answer !== null && (!mustBeRight || isLastRight || (isRekeyed && wasRight === true))
-  const counted = work.submission.attempts?.[step.id]
   const attempts =
     isRekeyed && counted !== undefined
       ? rekeyedAttempts(step, counted, wasRight === true, isLastRight)
@@ -319,7 +378,7 @@ async function gradeAnswer(step: QuestionStep, work: StudentWork): Promise<Grade
   const name = stepName(work.lab, step.id)
   const failure = lacksRun ? 'grades.answerNotChecked' : 'grades.lastAnswerWrong'
   const reason = textFor(answer === null ? 'grades.noAnswer' : failure, { name })
-  return {
+  const graded: GradedStep = {
     step: step.id,
     kind: step.kind,
     passed,
@@ -328,10 +387,14 @@ async function gradeAnswer(step: QuestionStep, work: StudentWork): Promise<Grade
       : stepScore(step, { isRight, passed, attempts: answer === null ? undefined : attempts })),
     answer,
     wasRight,
+    ...(step.kind === 'observation' &&
+      step.isMarkedByFigure && { marks: figureMarks(step, answer?.last ?? '', figures) }),
     attempts: attempts?.count ?? null,
     run: null,
     items: passed ? [] : [failedItem(reason)],
   }
+  if (history === null || isDecided(history)) return graded
+  return unfinished(graded, name, textFor('labHistory.undecided'))
 }
 
 /** The attempts under a key that may have been corrected since they were counted. Only the first and last are known. */
@@ -350,38 +413,46 @@ function rekeyedAttempts(
 function scoreByFigure(
   step: ObservationStep,
   answer: GivenAnswer | null,
-  figures: readonly number[] | null,
+  figures: AcceptedFigures | null,
   { submission, isEdited }: StudentWork,
 ): Score {
   const last = figureMarks(step, answer?.last ?? '', figures)
-  if (!isEdited) return figuresScore(step, last, submission.attempts)
   const first = figureMarks(step, answer?.first ?? '', figures)
-  const attempts = last.map((isRight, index): [string, Attempts] => {
+  const results = last.map((isLastRight, index) => {
     const key = figureKey(step, index)
-    return [key, rekeyedAttempts(step, submission.attempts?.[key] ?? noAttempts, first[index]!, isRight)]
+    const counted = submission.attempts?.[key] ?? noAttempts
+    // Up to release 0.4.0, the app rejected an event that looks like the expected one.
+    const wasRejected = first[index]! ? counted.passedAt !== 1 : isLastRight && counted.passedAt === null
+    if (!isEdited && !(wasRejected && counted.count > 0))
+      return { key, isRight: isLastRight, attempts: counted }
+    const attempts = rekeyedAttempts(step, counted, first[index]!, isLastRight)
+    return { key, isRight: isLastRight || first[index]!, attempts }
   })
-  const marks = last.map((isRight, index) => isRight || first[index]!)
-  return figuresScore(step, marks, Object.fromEntries(attempts))
+  const marks = results.map(({ isRight }) => isRight)
+  return figuresScore(step, marks, Object.fromEntries(results.map(({ key, attempts }) => [key, attempts])))
 }
 
 /** Returns a predicate for the correct answers to a step, or null if the step has no right or wrong answer. */
-async function answerPredicateOf(
+function answerPredicateOf(
   step: QuestionStep,
-  figures: readonly number[] | null,
-): Promise<((answer: LabAnswer) => boolean) | null> {
+  figures: AcceptedFigures | null,
+  history: LabHistory | null,
+): ((answer: LabAnswer) => boolean) | null {
   if (step.kind === 'estimate' || step.kind === 'free-text') return null
   if (step.kind === 'observation') return (answer) => matchesFigures(step, answer, figures)
   if (step.kind !== 'history') return (answer) => isKey(step, answer)
-  const history = await checkedHistory(step)
-  return (answer) => isCorrectAnswer(step, history, answer)
+  return history === null ? null : (answer) => isCorrectAnswer(step, history, answer)
 }
 
 /** Null unless the run passes its step, which a run with a classmate's seed does not. */
-async function figuresOfSubmittedRun(step: ObservationStep, work: StudentWork): Promise<number[] | null> {
+async function figuresOfSubmittedRun(
+  step: ObservationStep,
+  work: StudentWork,
+): Promise<AcceptedFigures | null> {
   const { items } = await checkRun(stepOf(work.lab, step.about, ['experiment']), work)
   if (!items.every(({ passed }) => passed)) return null
   const { run } = await work.replays.of(step.about)
-  return expectedFigures(step, factsOf(run, observedQuantities(step)))
+  return acceptedFigures(step, factsOf(run, observedQuantities(step)))
 }
 
 async function isCloseEstimate(
@@ -436,13 +507,17 @@ async function gradeProgram(step: ProgrammingStep, work: StudentWork): Promise<G
   const source = work.submission.programs?.[step.id]
   if (typeof source !== 'string')
     return checkedStep(step, { run: null, items: [failedItem(textFor('labProgram.noCode', { name }))] }, work)
-  const result = await testProgram(step, source, { signal: work.signal })
-  const items = [{ ...result, sentence: problemAt(name, result.sentence) }]
-  return {
-    ...checkedStep(step, { run: null, items }, work),
+  const { passed, sentence, isUnfinished } = await testProgram(work.tester, step, source, {
+    signal: work.signal,
+    threadsMax: work.threadsMax,
+    onProgress: (done, total) => work.onProgress?.(done / total),
+  })
+  const graded = {
+    ...checkedStep(step, { run: null, items: [{ passed, sentence: problemAt(name, sentence) }] }, work),
     source,
     writtenLength: writtenLength(source, step.skeleton.source),
   }
+  return isUnfinished === true ? unfinished(graded, name, sentence) : graded
 }
 
 function checkedStep(

@@ -1,5 +1,6 @@
 import { startThread } from '#platform/threads.ts'
 import { UserError } from '../../contract/user-error.ts'
+import type { GradingProgress } from '../../contract/lab.ts'
 import type { LibraryProgress } from '../../contract/run.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
 import type { LibraryFolders } from './run-library.ts'
@@ -19,7 +20,7 @@ export interface LibraryThread {
  */
 export function startLibrary(
   folders: LibraryFolders,
-  onProgress: (progress: LibraryProgress) => void,
+  onProgress: (progress: LibraryProgress | GradingProgress) => void,
   start = startThread,
 ): LibraryThread {
   let isClosed = false
@@ -40,7 +41,7 @@ export function startLibrary(
 
 function startLibraryWorker(
   { runs, bin }: LibraryFolders,
-  onProgress: (progress: LibraryProgress) => void,
+  onProgress: (progress: LibraryProgress | GradingProgress) => void,
   start: typeof startThread,
 ) {
   const thread = start('library', import.meta.url, { data: { runs, bin }, isLazy: true })

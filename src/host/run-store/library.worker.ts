@@ -1,11 +1,15 @@
 /** The library on a thread of its own: reading, verifying and reporting on large runs must not hold up the window. */
 import { thisThread } from '#platform/threads.ts'
+import type { GradingProgress } from '../../contract/lab.ts'
 import type { LibraryProgress } from '../../contract/run.ts'
 import { libraryCalls } from './library-calls.ts'
 import { RunLibrary, type LibraryFolders } from './run-library.ts'
 import { serveCalls } from '../../platform/worker-call.ts'
 
-export type LibraryNotification = { readonly kind: 'progress'; readonly progress: LibraryProgress }
+export type LibraryNotification = {
+  readonly kind: 'progress'
+  readonly progress: LibraryProgress | GradingProgress
+}
 
 const { port, data } = thisThread()
 const folders = data as LibraryFolders

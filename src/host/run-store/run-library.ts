@@ -10,6 +10,7 @@ import {
 } from '#platform/files.ts'
 import type { FileContent } from '../../contract/api.ts'
 import { UserError } from '../../contract/user-error.ts'
+import type { GradingProgress } from '../../contract/lab.ts'
 import type {
   EventWindow,
   ExploreResult,
@@ -64,7 +65,7 @@ import { sequenceOfRun } from '../debug/run-sequence.ts'
 import { branchRun } from '../debug/branch.ts'
 import { fileDebugService, type DebugService } from '../debug/debug-service.ts'
 import { runFileExtension } from '../recording/unfinished-runs.ts'
-import { gradeSubmission, type SubmissionOptions } from '../labs/submission-grading.ts'
+import { GraderPool, type PoolGradingOptions } from '../labs/grader-pool.ts'
 import { submittedRun } from '../labs/submitted-run.ts'
 import { narrativeOfRecord } from '../recording/run-narrative.ts'
 import { withResolvedOrigins } from './file-summary.ts'
@@ -92,7 +93,7 @@ const counterexampleItemsMax = 200
 /** The recorded runs of a data folder: one file each, named after the run's id. */
 export class RunLibrary {
   readonly #folders: LibraryFolders
-  readonly #notify: (progress: LibraryProgress) => void
+  readonly #notify: (progress: LibraryProgress | GradingProgress) => void
   readonly #index: RunIndex
   /** The most recently opened files: events are requested page by page, and two runs can be compared. */
   readonly #open = new Map<string, RunFile>()
@@ -104,8 +105,13 @@ export class RunLibrary {
   #revealedLabs: readonly string[] = []
   /** Cancels the current long operation. */
   #controller = new AbortController()
+  readonly #graders = new GraderPool()
+  #gradingController = new AbortController()
 
-  constructor(folders: LibraryFolders, notify: (progress: LibraryProgress) => void = () => undefined) {
+  constructor(
+    folders: LibraryFolders,
+    notify: (progress: LibraryProgress | GradingProgress) => void = () => undefined,
+  ) {
     this.#folders = folders
     this.#notify = notify
     this.#debugService = fileDebugService(parentFolder(folders.runs))
@@ -377,6 +383,8 @@ export class RunLibrary {
   /** Cancels the current import, preview, branch, grading or analysis. */
   cancel(): void {
     this.#controller.abort()
+    this.#gradingController.abort()
+    this.#gradingController = new AbortController()
     this.#analyses.cancel()
     this.#previews.cancel()
   }
@@ -418,16 +426,17 @@ export class RunLibrary {
     return submittedRun(this.#existingPath(id))
   }
 
-  /** Grades one submission; `cancel` stops it. */
+  /** Grades one submission. Calls that overlap share the cores, and `cancel` stops them all. */
   async grade(
     { name, content, encoding }: FileContent,
     labs: readonly Lab[],
-    options: Omit<SubmissionOptions, 'signal'> = {},
+    options: Pick<PoolGradingOptions, 'seeds' | 'isRegrade'> = {},
   ): Promise<SubmissionGrade> {
-    const { signal } = (this.#controller = new AbortController())
+    const { signal } = this.#gradingController
+    const onProgress = (part: number): void => this.#notify({ kind: 'grading', name, part })
     try {
       const text = decodeText(bytesOf(content, encoding), fileBytesMax.submission)
-      return await gradeSubmission(name, text, labs, { ...options, signal })
+      return await this.#graders.grade(name, text, labs, { ...options, signal, onProgress })
     } catch (error) {
       throw error instanceof UserError ? new UserError(problemAt(name, error.sentence)) : error
     }

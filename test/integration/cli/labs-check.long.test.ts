@@ -148,7 +148,17 @@ test.each([
     writeFileSync(book, 'First name,Last name,ID number\nStudent,001,S001\n')
     const [printed, controller] = [{ out: '', err: '' }, new AbortController()]
     const code = await runCommandLine(
-      ['labs', 'check', '--labs', labFolder, ...files, flag, ...(flag === '--gradebook' ? [book] : [])],
+      [
+        'labs',
+        'check',
+        '--labs',
+        labFolder,
+        '--workers',
+        '1',
+        ...files,
+        flag,
+        ...(flag === '--gradebook' ? [book] : []),
+      ],
       {
         out: (text) => void (printed.out += text),
         tell(text) {

@@ -1,18 +1,33 @@
 import { writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import type { Lab } from '../../../src/core/lab/lab.ts'
+import { fillGradebook } from '../../../src/core/report/gradebook/fill-gradebook.ts'
+import { readGradebook, type Gradebook } from '../../../src/core/report/gradebook/gradebook.ts'
 import { formatText } from '../../../src/core/text/format.ts'
+import { CodeTester } from '../../../src/host/code/code-tester.ts'
+import { stepTester } from '../../../src/host/code/step-test.ts'
+import { gradeClass } from '../../../src/host/labs/class-grading.ts'
+import { classLines } from '../../../src/host/labs/class-text.ts'
+import { gradescopeResults } from '../../../src/host/labs/gradescope.ts'
 import { checkLabFile } from '../../../src/host/labs/lab-check.ts'
 import { readLab, stepOf } from '../../../src/host/labs/labs.ts'
 import { testProgram } from '../../../src/host/labs/program-test.ts'
+import { gradeSubmission } from '../../../src/host/labs/submission-grading.ts'
 import { faultline } from '../../bundle.ts'
 import { registerSource } from '../../unit/code/sources.ts'
 import { scratchFolder } from '../../unit/host/scratch-folder.ts'
 import { persisting, skeleton, solution, writeLab } from '../../unit/lab/programming-lab.ts'
 
+function submissionOf({ id, hash }: Lab, source: string | undefined, number: number): string {
+  const header = { student: `Student 00${number}`, lab: { id, hash }, madeAt: '2026-01-01T00:00:00Z' }
+  const work = { answers: {}, runs: {}, programs: { persist: source } }
+  return JSON.stringify({ kind: 'faultline-hand-in', format: 1, ...header, ...work })
+}
+
 test('every submission of a class gets a row, with the reason if its code fails', async () => {
   const path = writeLab()
-  const { id, hash } = readLab(path)
+  const lab = readLab(path)
   const cases: [source: string | undefined, result: RegExp][] = [
     [registerSource({ handler: 'for (;;) {}' }), /Seed 11 .*exception.*mine\.ts:8/],
     [registerSource({ handler: "throw new Error('oops')" }), /mine\.ts:8.*oops/],
@@ -24,14 +39,8 @@ test('every submission of a class gets a row, with the reason if its code fails'
     [solution, /Seeds 11 to 14 passed/],
   ]
   const folder = scratchFolder()
-  for (const [index, [source]] of cases.entries()) {
-    const work = { answers: {}, runs: {}, programs: { persist: source } }
-    const header = { student: `Student 00${index}`, lab: { id, hash }, madeAt: '2026-01-01T00:00:00Z' }
-    writeFileSync(
-      join(folder, `${index}.handin`),
-      JSON.stringify({ kind: 'faultline-hand-in', format: 1, ...header, ...work }),
-    )
-  }
+  for (const [index, [source]] of cases.entries())
+    writeFileSync(join(folder, `${index}.handin`), submissionOf(lab, source, index))
   const options = ['--labs', dirname(path), '--data', scratchFolder(), '--seeds', '11..14', '--json']
   const { code, out } = await faultline('labs', 'check', folder, ...options)
   const { grades } = JSON.parse(out)
@@ -43,15 +52,59 @@ test('every submission of a class gets a row, with the reason if its code fails'
   }
 })
 
-test('slow code fails at the time limit, whereas an aborted test throws instead of failing the code', async () => {
-  const step = stepOf(readLab(writeLab({ seeds: 1000 })), 'persist', ['programming'])
-  const slow = solution.replace(persisting, `${persisting}; for (let i = 0; i < 1e6; i++) {}`)
-  const { passed, sentence } = await testProgram(step, slow, { limitSeconds: 1 })
-  expect([passed, formatText(sentence, 'en')]).toEqual([
-    false,
-    'The test was stopped at its time limit of 1 s.',
+test('a class gets the same grades with any number of workers, and progress that only grows', async () => {
+  const lab = readLab(writeLab({ seeds: 12 }))
+  const files = [skeleton, solution, registerSource({ handler: 'for (;;) {}' })].map((source, index) => ({
+    file: `${index}.handin`,
+    read: () => submissionOf(lab, source, index),
+  }))
+  const parts: number[] = []
+  const [serial, parallel] = await Promise.all([
+    gradeClass(files, [lab], { workers: 1 }),
+    gradeClass(files, [lab], { workers: 2, onProgress: ({ part }) => parts.push(part) }),
   ])
-  await expect(testProgram(step, slow, { signal: AbortSignal.abort() })).rejects.toThrow('stopped')
+  expect(serial.grades.map(({ points }) => points)).toEqual([0, 5, 0])
+  expect(parallel).toEqual(serial)
+  expect(parts).toEqual(parts.toSorted((a, b) => a - b))
+  expect(parts.at(-1)).toBe(1)
+  // More values than the ends of the three files give.
+  expect(new Set(parts).size).toBeGreaterThan(4)
+})
+
+test('a test that a clock stops leaves the points pending, in the gradebook and for Gradescope', async () => {
+  const lab = readLab(writeLab())
+  const slow = solution.replace(persisting, `${persisting}; for (let i = 0; i < 1e4; i++) 'x'.repeat(1e6)`)
+  const tester = new CodeTester({ retries: { attempts: 1, seconds: 1 } })
+  onTestFinished(() => tester.close())
+  const grade = await gradeSubmission('a.handin', submissionOf(lab, slow, 1), [lab], { tester })
+  expect(grade).toMatchObject({ points: 0, pointsPending: 5 })
+  const grading = { grades: [grade], refused: [], ungraded: [], questions: [] }
+  expect(classLines(grading, [lab], 'en').join('\n')).toMatch(
+    /^pending .*\n.*could not be finished.*more than 1 s/,
+  )
+  expect(gradescopeResults(grading, lab, [lab], 'en').tests).toEqual([
+    { name: 'persist (5 points pending)', output: expect.stringContaining('pending') },
+  ])
+  const book = readGradebook('First name,Last name,ID number\nStudent,001,S001\n') as Gradebook
+  const { problems } = fillGradebook(book, [grade], [lab], 'en', {})
+  expect(problems.map((problem) => formatText(problem, 'en'))).toEqual([
+    expect.stringContaining('still pending'),
+  ])
+})
+
+test('a stopped attempt is repeated, whereas an aborted test throws', async () => {
+  const step = stepOf(readLab(writeLab()), 'persist', ['programming'])
+  const tester = stepTester()
+  onTestFinished(() => tester.close())
+  // Only the first attempt gets the fake timer, and its whole minute passes at once.
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
+  const result = testProgram(tester, step, solution)
+  vi.advanceTimersByTime(60_000)
+  vi.useRealTimers()
+  expect(await result).toMatchObject({ passed: true })
+  await expect(testProgram(tester, step, solution, { signal: AbortSignal.abort() })).rejects.toThrow(
+    'stopped',
+  )
 })
 
 test('check-file finds a skeleton that passes, a solution that fails and a wrong attempt that passes', async () => {

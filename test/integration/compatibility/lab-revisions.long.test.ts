@@ -19,6 +19,15 @@ const fixture = (...names: string[]): string => readFileSync(join(releasedFixtur
 const asFile = (content: string): FileContent => ({ name: 'file', mediaType: '', encoding: 'utf8', content })
 const earlierRemark = expect.arrayContaining([{ key: 'lab.hand-in.earlier-revision', values: {} }]) as unknown
 
+const hashesOf = (release: string) =>
+  (JSON.parse(fixture(release, 'revisions.json')) as { labs: Record<string, string> }).labs
+
+/** The last revisions of format 2, for the labs that have a later format now. Only one still had it in release 0.4.0. */
+const format2Hashes = (): Record<string, string> => ({
+  ...hashesOf('001e295a'),
+  'write-raft': hashesOf('79d9bcb0')['write-raft']!,
+})
+
 test('work of the first release passes for learner and teacher, until the learner starts over', async () => {
   const data = releasedCopy(firstRelease, 'data')
   const original = readFileSync(join(data, 'labs.json'), 'utf8')
@@ -62,8 +71,7 @@ test('a teacher’s stricter check spares earlier submissions, and a learner fin
 
 test('a program that names no lab format gets the steps of release 0.3.0, and the app the current ones', async () => {
   const { ask } = await startServer(scratchFolder())
-  const released = (JSON.parse(fixture('001e295a', 'revisions.json')) as { labs: Record<string, string> })
-    .labs
+  const released = format2Hashes()
   const current = readLabs((problem) => expect.fail(problem))
   for (const { id, format, hash } of current.filter((lab) => lab.id in released))
     expect(await ask('labs.open', id), id).toMatchObject({ hash: format === 2 ? hash : released[id] })
@@ -90,15 +98,14 @@ test('a program that names no lab format gets the steps of release 0.3.0, and th
 
 test('the revision that a caller gets does not depend on what another has asked for', async () => {
   const { ask } = await startServer(scratchFolder())
-  const hashesOf = (release: string) =>
-    (JSON.parse(fixture(release, 'revisions.json')) as { labs: Record<string, string> }).labs
   const [of030, of040] = [hashesOf('001e295a'), hashesOf('79d9bcb0')]
+  const ofFormat2 = format2Hashes()
   const current = readLabs((problem) => expect.fail(problem))
   const inApp = (id: string) => ({ id, format: labFormat })
   for (const { id, hash } of current.filter((lab) => lab.format > 2 && lab.id in of030)) {
     expect(await ask('labs.open', inApp(id)), id).toMatchObject({ hash })
     await ask('labs.open', id, 3)
-    expect(await ask('labs.open', id), id).toMatchObject({ hash: of030[id] })
+    expect(await ask('labs.open', id), id).toMatchObject({ hash: ofFormat2[id] })
   }
 
   /** The revision for which the first answer to a lab counts. */

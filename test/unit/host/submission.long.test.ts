@@ -122,12 +122,12 @@ beforeAll(async () => {
     hal: editSubmission(ada, () => ({ lab: { id: 'how-to-cook', hash: '0' } })),
   }
   const texts = Object.entries(files).map(([file, text]) => ({ file, read: () => text }))
-  grading = await gradeClass(texts, labs, { onProgress: (file) => gradedFiles.push(file) })
+  grading = await gradeClass(texts, labs, { onProgress: ({ file }) => gradedFiles.push(file) })
 })
 
 describe('grading a class', () => {
   test('grades every file and passes a student who completed the lab', () => {
-    expect(gradedFiles).toHaveLength(8)
+    expect(new Set(gradedFiles).size).toBe(8)
     expect(gradeOf('Ben')).toMatchObject({ passed: true, lab: 'small', remarks: [] })
     expect(gradeOf('Ben').steps).toMatchObject([
       { step: 'prediction', passed: true, answer: { first: 'lost' }, wasRight: false },

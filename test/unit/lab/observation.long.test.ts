@@ -1,8 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { evaluateStep } from '../../../src/core/lab/evaluate.ts'
 import { factsOf } from '../../../src/core/lab/facts.ts'
 import { forStudent } from '../../../src/core/lab/for-student.ts'
+import type { ExperimentStep } from '../../../src/core/lab/lab.ts'
 import { progressScore } from '../../../src/core/lab/progress-score.ts'
 import type { Quantity } from '../../../src/core/lab/quantity.ts'
 import { pendingSteps } from '../../../src/core/lab/spoilers.ts'
@@ -10,8 +12,9 @@ import { isRoleNote } from '../../../src/core/model/note.ts'
 import { narrate } from '../../../src/core/narrative/narration.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
 import { formatText } from '../../../src/core/text/format.ts'
+import { recordCheckedRun } from '../../../src/host/labs/checked-run.ts'
 import { parseLab } from '../../../src/host/labs/lab-file.ts'
-import { answerObservation, recheckObservations } from '../../../src/host/labs/lab-observations.ts'
+import { answerObservation } from '../../../src/host/labs/lab-observations.ts'
 import { LabProgressStore } from '../../../src/host/labs/lab-progress.ts'
 import { solutionsOf } from '../../../src/host/labs/lab-solutions.ts'
 import { verifyExperiments } from '../../../src/host/labs/lab-verification.ts'
@@ -35,9 +38,10 @@ afterAll(() => folder.remove())
 
 /** A student's run has the student's name as its id. */
 const library = {
-  call: async (method: string, id: string, quantities: { [name: string]: Quantity }) => {
+  call: async (method: string, id: string, about: { [name: string]: Quantity } & ExperimentStep) => {
     const path = join(folder.path, id)
-    return method === 'facts' ? factsOf(readRunFile(path), quantities) : submittedRun(path)
+    if (method === 'evaluate') return evaluateStep(about, readRunFile(path), null)
+    return method === 'facts' ? factsOf(readRunFile(path), about) : submittedRun(path)
   },
 } as unknown as LibraryThread
 
@@ -69,10 +73,8 @@ function begin(student: string, revision = shared) {
   const lab = forStudent(revision, student)
   const step = stepOf(lab, 'own-run', ['observation'])
   const store = new LabProgressStore(join(scratchFolder(), 'labs.json'))
-  const check = async (run: string) => {
-    store.onChecked(lab, step.about, run, true)
-    await recheckObservations(lab, step.about, store, library)
-  }
+  const check = (runId: string) =>
+    recordCheckedRun(lab, stepOf(lab, step.about, ['experiment']), { runId, passed: true }, store, library)
   const answer = (numbers: string) => answerObservation(lab, step, numbers, store, library)
   const submit = async () =>
     (await submissionFile(lab, store.of(lab.id), { student, studentId: '' }, library)).content
@@ -123,7 +125,7 @@ test('Start over gives no new attempts, and the explanation opens only once they
   expect(ada.shownPoints()).toBe(0)
 })
 
-test('a new run revokes figures that no longer fit, and its own figures restore the points', async () => {
+test("a run replaces one of another name and revokes its figures, and the new run's figures restore the points", async () => {
   const ada = begin('Ada')
   await expect(ada.answer(figures.Ada)).rejects.toThrow('Pass step 3 first')
   await ada.check('Ben')
@@ -195,12 +197,27 @@ describe('in format 3', () => {
     expect([ada.shownPoints(), await gradedPoints(await ada.submit(), marked)]).toEqual([4, 6])
   })
 
-  test('a new run takes the marks from figures that no longer fit, though the step was not passed', async () => {
+  test('a repeated run takes no marks away, though the step was not passed', async () => {
     const ada = begin('Ada', marked)
     await ada.check('Ada')
     await ada.answer(rightNumbers().with(2, 0).join('; '))
-    await ada.check('Ben')
-    expect(ada.shownPoints()).toBe(0)
+    expect((await ada.check('Ben')).runs).toEqual({ [step.about]: 'Ada' })
+    expect([ada.shownPoints(), await gradedPoints(await ada.submit(), marked)]).toEqual([4, 4])
+  })
+
+  test('a repeated run replaces one on which no points depend', async () => {
+    const ada = begin('Ada', marked)
+    await ada.check('Ada')
+    await ada.answer('0; 0; 0')
+    expect((await ada.check('Ben')).runs).toEqual({ [step.about]: 'Ben' })
+  })
+
+  test('a first answer that an earlier release rejected earns the points', async () => {
+    const ada = begin('Ada', marked)
+    await ada.check('Ada')
+    await ada.answer(rightNumbers().join('; '))
+    const rejected = (await ada.submit()).replaceAll('"passedAt":1', '"passedAt":null')
+    expect(await gradedPoints(rejected, marked)).toBe(6)
   })
 })
 

@@ -3,10 +3,16 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import type { ProgrammingStepSpec } from '../../../src/contract/guard/lab-guard.ts'
 import { checkSeed } from '../../../src/core/campaign/code-seed.ts'
-import { testResult, testSeeds } from '../../../src/core/campaign/code-test.ts'
+import { testResult, testSeeds, type CodeTestOptions } from '../../../src/core/campaign/code-test.ts'
 import type { ProgrammingStep } from '../../../src/core/lab/lab.ts'
-import { generatorOf, seedCountOf, withRequirements, type SeedRange } from '../../../src/core/lab/program.ts'
-import { readLabs } from '../../../src/host/labs/labs.ts'
+import {
+  generatorOf,
+  lostResponsesTest,
+  seedCountOf,
+  withRequirements,
+  type SeedRange,
+} from '../../../src/core/lab/program.ts'
+import { readLab, readLabs, stepOf } from '../../../src/host/labs/labs.ts'
 import { wrongSource } from '../../../src/host/labs/program-verification.ts'
 import { breadth, isSoak } from '../../soak.ts'
 import { enginesOf, loadProtocolCode } from '../code/sources.ts'
@@ -35,10 +41,15 @@ const stage = (name: string) => stages.find((candidate) => candidate.name === na
 async function grade(step: ProgrammingStep, source: string, seeds = step.seeds, mutant?: string) {
   const code = withRequirements(await loadProtocolCode(source), step.requirements)
   const engines = enginesOf(code, 'native')
-  // As many short runs as grading makes.
-  const options = { seeds, mutant, generator: generatorOf(step), engine: 'sandbox' } as const
-  return testResult(await testSeeds(code, options, (schedule) => checkSeed(schedule, engines, 'never')), 'en')
-    .first
+  const failureOf = async (options: CodeTestOptions) => {
+    // As many short runs as grading makes.
+    const test = await testSeeds(code, { ...options, mutant, engine: 'sandbox' }, (schedule) =>
+      checkSeed(schedule, engines, 'never'),
+    )
+    return testResult(test, 'en').first
+  }
+  const failure = await failureOf({ seeds, generator: generatorOf(step) })
+  return failure ?? (step.losesResponses === true ? failureOf(lostResponsesTest({ seeds })) : null)
 }
 
 /** The step's own seeds, and those that a teacher might give to another student. */
@@ -104,6 +115,26 @@ test.each(['read', 'write'].flatMap((f) => ['Have', 'Stored'].map((type) => [f, 
     ).not.toBeNull()
   },
 )
+
+describe('a Raft that answers retries wrongly', () => {
+  const { step, solution, wrongAttempts } = stage('write-raft/crashes')
+  const alwaysTrue = wrongSource(wrongAttempts.at(-1)!, '', { file: '', source: solution })
+
+  test.each([
+    ['false', alwaysTrue.replace("'cas' ? true : stored", "'cas' ? false : stored")],
+    [
+      'a second execution',
+      alwaysTrue.replace("'cas' ? true : stored", "'cas' ? execute(state, request) : stored"),
+    ],
+  ])('with %s fails when responses are lost', async (_name, source) => {
+    expect(await grade(step, source, [1, 1])).toMatchObject({ strategy: 'lost-responses' })
+  })
+
+  test('is not tested for that in the released revision of the lab', async () => {
+    const released = readLab('resources/lab-revisions/79d9bcb0/labs/write-raft/lab.json')
+    expect(await grade(stepOf(released, 'crashes', ['programming']), alwaysTrue, [1, 1])).toBeNull()
+  })
+})
 
 test.each(['write-raft/partitions', 'write-abd/quorums'])('%s needs no persistence', async (name) => {
   const { step, solution } = stage(name)

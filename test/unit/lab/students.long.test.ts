@@ -8,6 +8,7 @@ import { forStudent, isPersonalized } from '../../../src/core/lab/for-student.ts
 import type { Lab } from '../../../src/core/lab/lab.ts'
 import {
   answerOf,
+  acceptedFigures,
   expectedFigures,
   matchesFigures,
   observedQuantities,
@@ -71,17 +72,19 @@ test.each(labs.filter(isPersonalized).map((lab) => [lab.id, lab] as const))(
         expect(failed, `${student}, ${step.id}`).toEqual([])
       }
       return observations.map((step) => {
-        const figuresOf = (run: LabRun) => expectedFigures(step, factsOf(run, observedQuantities(step)))
-        const figures = figuresOf(solve(step.about))
-        expect(figuresOf(asShown(solve(step.about))), `${student}, on the screen`).toEqual(figures)
-        return figures
+        const observed = (run: LabRun) => factsOf(run, observedQuantities(step))
+        const facts = observed(solve(step.about))
+        const figures = expectedFigures(step, facts)
+        const shown = expectedFigures(step, observed(asShown(solve(step.about))))
+        expect(shown, `${student}, on the screen`).toEqual(figures)
+        return { figures, accepted: acceptedFigures(step, facts) }
       })
     })
     for (const [index, step] of observations.entries())
       for (const [position, student] of students.entries()) {
-        const answer = answerOf(figuresByStudent[position]![index] ?? [])
+        const answer = answerOf(figuresByStudent[position]![index]!.figures ?? [])
         const acceptedFor = students.filter((_, other) =>
-          matchesFigures(step, answer, figuresByStudent[other]![index]!),
+          matchesFigures(step, answer, figuresByStudent[other]![index]!.accepted),
         )
         expect(acceptedFor).toEqual([student])
       }

@@ -4,7 +4,7 @@ import { titleOf } from '../../lab/lab-names.ts'
 import type { Lab } from '../../lab/lab.ts'
 import { roundedPoints } from '../../lab/score.ts'
 import { normalizeId } from '../../lab/student-name.ts'
-import { awaitsFormerLab, studentLabel, type SubmissionGrade } from '../../lab/submission.ts'
+import { failureReasons, isUndecided, studentLabel, type SubmissionGrade } from '../../lab/submission.ts'
 import type { Language } from '../../text/language.ts'
 import { problemAt, textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { cellNumber, cellValue, csvDocumentText, setCell } from './csv-document.ts'
@@ -147,7 +147,8 @@ function enterGrade(
   // Moodle writes a dash for no grade.
   const hasOtherGrade = written !== '' && written !== '-' && before !== points
   const refuse = (reason: CatalogueText): void => void problems.push(notEntered(grade, reason))
-  if (grade.steps.some(awaitsFormerLab)) return refuse(textFor('grades.awaitsFormerLab'))
+  const [reason] = failureReasons(grade.steps.filter(isUndecided))
+  if (reason !== undefined) return refuse(textFor('grades.hasUndecidedStep', { reason }))
   // The teacher may have excused the student, or added the points of the free text.
   if (
     hasOtherGrade &&

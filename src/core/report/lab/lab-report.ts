@@ -4,7 +4,7 @@
  */
 import type { ProgrammingStep } from '../../lab/lab.ts'
 import { lastReadableStep } from '../../lab/spoilers.ts'
-import { awaitsFormerLab, studentLabel } from '../../lab/submission.ts'
+import { isUndecided, studentLabel } from '../../lab/submission.ts'
 import { studentPuzzle } from '../../puzzle/student-puzzle.ts'
 import type { Language } from '../../text/language.ts'
 import { writeHtml } from '../html.ts'
@@ -157,7 +157,7 @@ function stepBlocks(reported: ReportedStep, parts: ReportParts): Block[] {
   }))
   if (step.kind === 'programming')
     return [heading, parts.labText(step.text, 'task'), ...parts.entries(findings)]
-  if (!awaitsFormerLab(graded)) return [heading, ...answerBlocks({ ...reported, step }, parts)]
+  if (!isUndecided(graded)) return [heading, ...answerBlocks({ ...reported, step }, parts)]
   // The question at hand may not be the one that was answered.
   return [heading, { kind: 'prose', text: String(graded.answer!.last) }, ...parts.entries(findings)]
 }

@@ -26,6 +26,7 @@ const progress = computed(() => {
 const heading = computed((): { answer: keyof typeof icons; text: string } | null => {
   if (outcome.kind === 'refused') return { answer: 'illegal', text: t('code.refused') }
   if (outcome.kind === 'stopped') return { answer: 'unknown', text: t('code.stopped') }
+  if (outcome.kind === 'unfinished') return { answer: 'unknown', text: t('program.unfinished') }
   if (outcome.kind === 'reading' || outcome.kind === 'testing') return null
   if (outcome.kind === 'tested' && outcome.verdict !== 'illegal') {
     const { verdict, seeds, unknown, first } = outcome

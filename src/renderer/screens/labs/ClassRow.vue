@@ -5,6 +5,7 @@ import { scoreText } from '../../../core/lab/score.ts'
 import {
   failureReasons,
   freeTextOf,
+  outcomeOf,
   type GradedStep,
   type SubmissionGrade,
 } from '../../../core/lab/submission.ts'
@@ -21,6 +22,9 @@ const { grade, hasUploaders } = defineProps<{ grade: SubmissionGrade; hasUploade
 const results = useClassResults()
 const notices = useNotices()
 
+const icons = { passed: 'check', notPassed: 'cross', pending: 'question' } as const
+
+const outcome = computed(() => outcomeOf(grade))
 const columnCount = computed(() => (hasUploaders ? 7 : 6))
 const passedCount = computed(() => grade.steps.filter(({ passed }) => passed).length)
 const freeTexts = computed(() => grade.steps.filter((step) => freeTextOf(step) !== null))
@@ -55,8 +59,8 @@ function awardPoints(step: GradedStep, { target }: Event): void {
     <td>{{ grade.studentId ?? '–' }}</td>
     <td>{{ titleOf(grade.lab, results.labs, currentLanguage) }}</td>
     <td class="points">{{ localize(scoreText(grade)) }}</td>
-    <td class="result" :class="{ passed: grade.passed }">
-      <Icon :name="grade.passed ? 'check' : 'cross'" />
+    <td class="result" :class="outcome">
+      <Icon :name="icons[outcome]" />
       {{ t('labs.progress', { done: passedCount, of: grade.steps.length }) }}
     </td>
     <td>
@@ -118,6 +122,10 @@ td {
 
 .result.passed {
   color: var(--ok);
+}
+
+.result.pending {
+  color: var(--text-soft);
 }
 
 .free-text {

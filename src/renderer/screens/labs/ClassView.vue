@@ -86,7 +86,7 @@ onBeforeUnmount(stop)
           <span v-if="seedsError" class="refused" role="alert">{{ localize(seedsError) }}</span>
         </template>
         <template v-else>
-          <progress :value="results.progress.done" :max="results.progress.all" />
+          <progress :value="results.progress.part" />
           <span role="status">{{ t('labs.grading', results.progress) }}</span>
           <button class="button" type="button" @click="stop">{{ t('labs.stopGrading') }}</button>
         </template>

@@ -31,6 +31,9 @@ const checkedRunId = shallowRef<string | null>(null)
 const isOtherRunShown = computed(() => workbench.runId !== null && workbench.runId !== checkedRunId.value)
 const isChecking = shallowRef(false)
 const isPassed = computed(() => labs.progress.passed.includes(step.id))
+const isEarlierRunKept = computed(
+  () => result.value?.passed === true && labs.progress.runs[step.id] !== checkedRunId.value,
+)
 /** Whether the run on the workbench belongs to this step. */
 const isStepRun = computed(() => workbench.experiment.name === step.experiment.name)
 /** The id of the finished run that can be submitted; null if there is none. */
@@ -108,6 +111,7 @@ const isSimulated = computed(() => !settings.drivers.includes(step.experiment.dr
         </li>
       </ul>
       <p class="total">{{ t(result.passed ? 'labs.stepPassed' : 'labs.stepFailed') }}</p>
+      <p v-if="isEarlierRunKept" class="soft">{{ t('labs.earlierRunKept') }}</p>
     </div>
     <p v-else-if="isPassed" class="item passed"><Icon name="check" />{{ t('labs.passedBefore') }}</p>
     <details class="hint-box">

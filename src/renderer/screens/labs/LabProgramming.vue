@@ -24,6 +24,7 @@ const conditions = computed(() => {
     ...(majorityServes === true ? [t('program.majorityServes')] : []),
     ...(algorithm === 'raft' ? [t('program.raft')] : []),
     ...(deduplicates ? [t('program.retries')] : []),
+    ...(step.losesResponses === true ? [t('program.lostResponses')] : []),
     t(workload === 'broadcast' ? 'program.broadcast' : `program.${consistency}`, { ms: recoveryMs }),
   ]
 })

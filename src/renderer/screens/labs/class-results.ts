@@ -20,6 +20,8 @@ interface GradingChoices {
   readonly isRegrade?: boolean
 }
 
+type FileResult = SubmissionGrade | RejectedSubmission
+
 export const useClassResults = defineStore('class-results', () => {
   const graded = shallowRef<readonly SubmissionGrade[]>([])
   const rejected = shallowRef<readonly RejectedSubmission[]>([])
@@ -27,7 +29,9 @@ export const useClassResults = defineStore('class-results', () => {
   /** The labs that the submissions name, each followed by its earlier revisions. */
   const revisions = shallowRef<readonly Lab[]>([])
   const labs = computed(() => revisions.value.filter(({ earlier }) => earlier === undefined))
-  const progress = shallowRef<{ readonly done: number; readonly all: number } | null>(null)
+  const progress = shallowRef<{ readonly done: number; readonly all: number; readonly part: number } | null>(
+    null,
+  )
   const stored = shallowRef<StoredTeacherPoints>({ entries: [], problem: null })
   let isStopped = false
 
@@ -41,16 +45,14 @@ export const useClassResults = defineStore('class-results', () => {
     graded.value = []
     rejected.value = []
     isStopped = false
-    progress.value = { done: 0, all: chosen.length }
+    progress.value = { done: 0, all: chosen.length, part: 0 }
     try {
       stored.value = await host().request('labs.teacherPoints')
       const found = await findSubmissions(chosen)
       skipped.value = found.skipped
-      for (const [done, file] of found.files.entries()) {
-        progress.value = { done, all: found.files.length }
-        if (isStopped) reject(file, textFor('grades.stoppedBeforeGrading'))
-        else await gradeFile(file, choices)
-      }
+      const results = await gradeFiles(found.files, choices)
+      graded.value = results.filter((result) => 'steps' in result)
+      rejected.value = results.filter((result) => 'problem' in result)
       const ids = new Set(graded.value.map(({ lab }) => lab))
       revisions.value = (await Promise.all([...ids].map((id) => host().request('labs.revisions', id)))).flat()
     } finally {
@@ -58,11 +60,48 @@ export const useClassResults = defineStore('class-results', () => {
     }
   }
 
-  async function gradeFile(found: FoundFile, { seeds, isRegrade = false }: GradingChoices): Promise<void> {
-    // The host does not accept a path as a file name.
-    const name = `submission${submissionExtension}`
+  /** Keeps a request pending for each core of the host, which is this machine. */
+  async function gradeFiles(files: readonly FoundFile[], choices: GradingChoices): Promise<FileResult[]> {
+    const results: FileResult[] = []
+    /** The part that is done of each file in progress, by its name in the request. */
+    const parts = new Map<string, number>()
+    let [begun, done] = [0, 0]
+    const show = (): void => {
+      const part = [...parts.values()].reduce((sum, each) => sum + each, done) / Math.max(1, files.length)
+      progress.value = { done, all: files.length, part }
+    }
+    const stopListening = host().listen('grading', ({ name, part }) => {
+      if (parts.has(name)) parts.set(name, part)
+      show()
+    })
+    const gradeInTurn = async (): Promise<void> => {
+      while (begun < files.length) {
+        const index = begun++
+        // The host does not accept a path as a file name.
+        const name = `submission-${index}${submissionExtension}`
+        parts.set(name, 0)
+        show()
+        results[index] = await gradeFile(files[index]!, name, choices)
+        parts.delete(name)
+        done++
+        show()
+      }
+    }
+    await Promise.all(Array.from({ length: navigator.hardwareConcurrency }, gradeInTurn)).finally(
+      stopListening,
+    )
+    return results
+  }
+
+  async function gradeFile(
+    { file, uploader, read }: FoundFile,
+    name: string,
+    { seeds, isRegrade = false }: GradingChoices,
+  ): Promise<FileResult> {
+    const stopped = { file, problem: textFor('grades.stoppedBeforeGrading') }
+    if (isStopped) return stopped
     try {
-      const bytes = found.read()
+      const bytes = read()
       checkSize(bytes.length, fileBytesMax.inApp)
       const content = {
         name,
@@ -71,22 +110,16 @@ export const useClassResults = defineStore('class-results', () => {
         content: base64Of(bytes),
       } as const
       const result = await host().request('labs.grade', content, seeds ?? null, isRegrade)
-      const { file, uploader } = found
-      graded.value = [...graded.value, { ...result, file, ...(uploader !== undefined && { uploader }) }]
+      return { ...result, file, ...(uploader !== undefined && { uploader }) }
     } catch (error) {
+      if (isStopped) return stopped
       // The host's message begins with the name.
       const message = error instanceof Error ? error.message : ''
-      reject(
-        found,
-        message.startsWith(name)
-          ? verbatim(message.slice(name.length).replace(/^[:：] ?/, ''))
-          : reasonOf(error),
-      )
+      const problem = message.startsWith(name)
+        ? verbatim(message.slice(name.length).replace(/^[:：] ?/, ''))
+        : reasonOf(error)
+      return { file, problem }
     }
-  }
-
-  function reject({ file }: FoundFile, problem: RejectedSubmission['problem']): void {
-    rejected.value = [...rejected.value, { file, problem }]
   }
 
   async function stop(): Promise<void> {

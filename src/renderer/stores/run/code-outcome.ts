@@ -1,18 +1,19 @@
 /** The state of a test of a user's protocol, from the click to the result. */
-import type { CodeProgress, CodeTestResult, SourceReadResult } from '../../../contract/code.ts'
+import type { CodeProgress } from '../../../contract/code.ts'
+import type { ProgramResult } from '../../../contract/lab.ts'
 import type { CatalogueText } from '../../../core/text/catalogue-text.ts'
 
 export type CodeOutcome =
   | { readonly kind: 'reading' }
-  | Extract<SourceReadResult, { kind: 'refused' }>
   | CodeProgress
   | { readonly kind: 'stopped' }
-  | ({ readonly kind: 'tested' } & CodeTestResult)
+  | ProgramResult
 
 /** The error or violation, with its source line if known. */
 export function problemOf(
   outcome: CodeOutcome | null,
 ): { readonly sentence: CatalogueText; readonly line: number | null } | null {
   if (outcome?.kind === 'refused') return outcome
+  if (outcome?.kind === 'unfinished') return { sentence: outcome.sentence, line: null }
   return outcome !== null && 'first' in outcome ? outcome.first : null
 }

@@ -1,0 +1,50 @@
+/** Tests a source against a lab's programming step. The student's screen and the grader share this. */
+import type { ProgramResult } from '../../contract/lab.ts'
+import type { ProgrammingStep } from '../../core/lab/lab.ts'
+import { generatorOf, lostResponsesTest, seedCountOf, withRequirements } from '../../core/lab/program.ts'
+import { textFor } from '../../core/text/catalogue-text.ts'
+import { CodeTester, UnfinishedTest, type CodeTest } from './code-tester.ts'
+
+export type StepTest =
+  | Exclude<ProgramResult, { readonly kind: 'tested' }>
+  | { readonly kind: 'tested'; readonly test: CodeTest }
+
+export interface StepTestOptions {
+  readonly signal?: AbortSignal | undefined
+  readonly threadsMax?: number | undefined
+  /** Called with the number of seeds that are done, and of all. */
+  readonly onProgress?: ((done: number, total: number) => void) | undefined
+}
+
+/** A tester for `testStep`. A seed of the model Raft takes under a second on an idle core. */
+export function stepTester(): CodeTester {
+  return new CodeTester({ workers: 'auto', retries: { attempts: 3, seconds: 60 } })
+}
+
+export async function testStep(
+  tester: CodeTester,
+  step: ProgrammingStep,
+  source: string,
+  { signal, threadsMax, onProgress }: StepTestOptions = {},
+): Promise<StepTest> {
+  const { skeleton, requirements, seeds } = step
+  try {
+    const read = await tester.read(skeleton.file, source, signal)
+    if (read.kind === 'refused') return read
+    const code = withRequirements(read.code, requirements)
+    const test = await tester.test(code, {
+      seeds,
+      generator: generatorOf(step),
+      signal,
+      threadsMax,
+      onProgress: ({ seeds: done, replaced = [] }) =>
+        onProgress?.(done, seedCountOf(seeds) + replaced.length),
+    })
+    if (test.verdict !== 'ok' || step.losesResponses !== true) return { kind: 'tested', test }
+    const retried = await tester.test(code, { ...lostResponsesTest(step), signal })
+    return { kind: 'tested', test: retried.verdict === 'ok' ? test : retried }
+  } catch (error) {
+    if (!(error instanceof UnfinishedTest)) throw error
+    return { kind: 'unfinished', sentence: textFor('labProgram.testIncomplete', { reason: error.sentence }) }
+  }
+}

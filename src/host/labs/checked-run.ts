@@ -1,0 +1,76 @@
+/** Decides which of a student's runs of an experiment counts, so that repeating it never costs points. */
+import type { LabProgress } from '../../contract/lab.ts'
+import { UserError } from '../../contract/user-error.ts'
+import { isClose } from '../../core/lab/answers.ts'
+import { parseFactReference } from '../../core/lab/facts.ts'
+import type { ExperimentStep, Lab, LabStep } from '../../core/lab/lab.ts'
+import { figureMarks } from '../../core/lab/observation.ts'
+import type { LibraryThread } from '../run-store/library-thread.ts'
+import { figuresOfRun, recheckObservations } from './lab-observations.ts'
+import type { LabProgressStore } from './lab-progress.ts'
+
+interface Work {
+  readonly lab: Lab
+  readonly progress: LabProgress
+  readonly library: LibraryThread
+}
+
+/** Records a checked run. It replaces the step's earlier run, unless an answer or another step holds only for that one. */
+export async function recordCheckedRun(
+  lab: Lab,
+  step: ExperimentStep,
+  { runId, passed }: { readonly runId: string; readonly passed: boolean },
+  store: LabProgressStore,
+  library: LibraryThread,
+): Promise<LabProgress> {
+  const keepsRun =
+    passed && (await wouldLosePoints(step, runId, { lab, progress: store.of(lab.id), library }))
+  store.onChecked(lab, step.id, runId, passed, { keepsRun })
+  await recheckObservations(lab, step.id, store, library)
+  return store.of(lab.id)
+}
+
+async function wouldLosePoints(step: ExperimentStep, runId: string, work: Work): Promise<boolean> {
+  const earlierId = work.progress.runs[step.id]
+  if (earlierId === undefined || earlierId === runId) return false
+  // A run that has been deleted, or was made under another name, cannot be submitted.
+  if (!(await passes(step, work.progress.runs, work))) return false
+  for (const dependent of work.lab.steps) {
+    const before = await marksUnder(dependent, step, earlierId, work)
+    if (!before.includes(true)) continue
+    const after = await marksUnder(dependent, step, runId, work)
+    if (before.some((isRight, index) => isRight && !after[index])) return true
+  }
+  return false
+}
+
+/** The parts of a step's work that depend on the experiment's run, and whether each is right with this run. */
+async function marksUnder(
+  step: LabStep,
+  experiment: ExperimentStep,
+  runId: string,
+  work: Work,
+): Promise<boolean[]> {
+  const { progress, library } = work
+  if (step.kind === 'experiment' && step.against === experiment.id && step.id in progress.runs)
+    return [await passes(step, { ...progress.runs, [experiment.id]: runId }, work)]
+  const answer = progress.answers[step.id]
+  if (answer === undefined) return []
+  if (step.kind === 'observation' && step.about === experiment.id)
+    return figureMarks(step, answer.last, await figuresOfRun(step, runId, library))
+  if (step.kind !== 'estimate' || step.theoretical !== undefined) return []
+  const [about, fact] = parseFactReference(step.fact)
+  if (about !== experiment.id || typeof answer.first !== 'number') return []
+  const measured = (await library.call('facts', runId, experiment.facts))[fact]
+  return [typeof measured === 'number' && isClose(step, answer.first, measured)]
+}
+
+async function passes(step: ExperimentStep, runs: LabProgress['runs'], { library }: Work): Promise<boolean> {
+  const baselineId = step.against === null ? null : (runs[step.against] ?? null)
+  try {
+    return (await library.call('evaluate', runs[step.id]!, step, baselineId)).passed
+  } catch (error) {
+    if (error instanceof UserError) return false
+    throw error
+  }
+}

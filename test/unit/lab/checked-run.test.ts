@@ -1,0 +1,42 @@
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { UserError } from '../../../src/contract/user-error.ts'
+import type { EstimateStep, ExperimentStep, Lab } from '../../../src/core/lab/lab.ts'
+import { recordCheckedRun } from '../../../src/host/labs/checked-run.ts'
+import { LabProgressStore } from '../../../src/host/labs/lab-progress.ts'
+import type { LibraryThread } from '../../../src/host/run-store/library-thread.ts'
+import { scratchFolder } from '../host/scratch-folder.ts'
+
+const estimate = { kind: 'estimate', id: 'guess', fact: 'slow.outageMs', closeFactor: 2 } as EstimateStep
+const slow = { kind: 'experiment', id: 'slow', against: null, facts: {} } as ExperimentStep
+const fast = { ...slow, id: 'fast', against: 'slow' }
+const lab = { id: 'lab', hash: '0', steps: [estimate, slow, fast] } as unknown as Lab
+
+/** A run's id is its outage. The step `fast` needs at most half the outage of its baseline. */
+const library = {
+  async call(method: string, id: string, _step: unknown, baselineId: string | null) {
+    if (id === 'deleted') throw new UserError('There is no such run.')
+    if (method === 'facts') return { outageMs: Number(id) }
+    return { passed: baselineId === null || Number(id) <= Number(baselineId) / 2 }
+  },
+} as unknown as LibraryThread
+
+test.each([
+  ['nothing depends on the first', { first: '1000', second: '100' }, '100'],
+  ['an estimate is close only to the first', { guess: 900, first: '1000', second: '100' }, '1000'],
+  ['an estimate is close to both', { guess: 900, first: '1000', second: '800' }, '800'],
+  ['a later step passes only against the first', { later: '400', first: '1000', second: '500' }, '1000'],
+  ['a later step passes against both', { later: '400', first: '1000', second: '900' }, '900'],
+  ['the first has been deleted', { guess: 900, first: 'deleted', second: '100' }, '100'],
+])(
+  'of two passing runs, the right one is kept if %s',
+  async (_name, work: Record<string, string | number>, kept) => {
+    const store = new LabProgressStore(join(scratchFolder(), 'labs.json'))
+    const check = (step: ExperimentStep, run: unknown) =>
+      recordCheckedRun(lab, step, { runId: String(run), passed: true }, store, library)
+    if ('guess' in work) store.answer(lab, estimate, work['guess'], true)
+    await check(slow, work['first'])
+    if ('later' in work) await check(fast, work['later'])
+    expect((await check(slow, work['second'])).runs['slow']).toBe(kept)
+  },
+)

@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest'
+import { factsOf } from '../../../src/core/lab/facts.ts'
+import type { ObservationStep } from '../../../src/core/lab/lab.ts'
+import { acceptedFigures, matchesFigures, observedQuantities } from '../../../src/core/lab/observation.ts'
+import { inAllLanguages } from '../../../src/core/text/language.ts'
+import { RunBuilder } from './run-builder.ts'
+
+const text = inAllLanguages(() => '')
+const step: ObservationStep = {
+  kind: 'observation',
+  id: 'own-run',
+  about: 'run',
+  question: text,
+  hint: text,
+  figures: [{ label: text, event: { note: 'inDoubt' } }],
+}
+const run = new RunBuilder()
+  .addNote(8728.75, 'n2', { kind: 'inDoubt' })
+  .addNote(8729, 'n1', { kind: 'decided' })
+  .addNote(8729.125, 'n1', { kind: 'decided' })
+  .addNote(8729.25, 'n3', { kind: 'inDoubt' })
+  .addNote(8729.5, 'n4', { kind: 'inDoubt' })
+  .run()
+
+test.each([
+  ['the first such event', '8.72875', true],
+  ['its time in the event list', '8.729', true],
+  ['a like event that is listed with the same time', '8.72925', true],
+  ['another kind of event with that time', '8.729125', false],
+  ['a like event that is listed a millisecond later', '8.7295', false],
+])('an observation is answered with %s', (_name, answer, isRight) => {
+  const accepted = acceptedFigures(step, factsOf(run, observedQuantities(step)))
+  expect(matchesFigures(step, answer, accepted)).toBe(isRight)
+})
