@@ -538,7 +538,7 @@ const channelTable = {
   'labs.predict': channel(labParameter, ['step', id], ['move', moveNumberGuard]).returns<PuzzleView>(),
   /** The stored moves as an experiment. */
   'labs.playExperiment': channel(labParameter, ['step', id]).returns<Experiment>(),
-  /** Like `plays.view` and `plays.experiment`, for a step of a lab. */
+  /** Like `plays.view` and `plays.experiment`, for a lab's play, or the position beside one of its steps. */
   'labs.viewPlay': channel(labParameter, ['step', id], playState).returns<PlayView>(),
   'labs.experimentOfPlay': channel(labParameter, ['step', id], playState).returns<Experiment>(),
   /** Plays a built-in lab's puzzle, and stores nothing. Only the default, Home's, asks for its prediction. */

@@ -4,6 +4,7 @@ import { axeViolations } from './axe.ts'
 import { textsLeftInEnglish } from './english-words.ts'
 import { expectFewControls } from './few-controls.ts'
 import { recordedFile } from './recorded-file.ts'
+import { installFailoverLab } from './released-lab.ts'
 import { clippedTexts, focusedElement, untranslatedKeys } from './screen-checks.ts'
 import { uiTexts, t } from './screen-text.ts'
 import { Workbench } from './workbench.ts'
@@ -129,8 +130,14 @@ for (const theme of ['dark', 'light'] as const) {
       await workbench.openGrading()
       await expect(page.getByRole('heading', { name: t('labs.grade') })).toBeVisible()
       await checkView('the table of a class')
+      const lab = await installFailoverLab(page)
       await workbench.open('app.labs')
-      await page.locator('[data-lab=leader-dies]').click()
+      await page.locator('[data-lab=whose-value]').click()
+      await page.locator('[data-step=question]').first().click()
+      await expect(page.getByTestId('position')).toBeVisible()
+      await checkView('a lab, decision')
+      await workbench.button('labs.back').click()
+      await page.locator(`[data-lab=${lab}]`).click()
       for (const step of ['story', 'prediction', 'estimate', 'experiment', 'observation', 'explanation']) {
         await page.locator(`[data-step=${step}]`).click()
         if (step === 'prediction') await page.locator('[data-option]').first().click()

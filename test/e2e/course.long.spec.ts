@@ -1,16 +1,18 @@
 import '../catalogue.ts'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
+import { corePath } from '../../src/core/lab/course.ts'
 import { isScored, pointsOf, roundedPoints, scoreText } from '../../src/core/lab/score.ts'
 import { formatText } from '../../src/core/text/format.ts'
+import { languages } from '../../src/core/text/language.ts'
 import { parseLab } from '../../src/host/labs/lab-file.ts'
-import { readLabs } from '../../src/host/labs/labs.ts'
+import { readLab, readLabs } from '../../src/host/labs/labs.ts'
 import { isSoak } from '../soak.ts'
 import { request } from './app-request.ts'
 import { expect, test } from './app.fixture.ts'
 import { LabPlayer } from './lab-player.ts'
 
-/** A folder that gets a picture of every step that shows a result. */
+/** A folder that gets a picture of every step. */
 const pictures = process.env.FAULTLINE_LAB_PICTURES
 const tag = ['@soak', '@node']
 
@@ -21,9 +23,9 @@ async function expectFullPoints(app: Page, player: LabPlayer): Promise<void> {
     await test.step(step.id, () => player.answer(step))
     // A note says that the explanation is locked, or lacks its figures.
     if (step.kind === 'explanation') await expect(app.locator('.now .note')).toHaveCount(0)
-    if (pictures !== undefined && !['story', 'prediction', 'estimate'].includes(step.kind)) {
+    if (pictures !== undefined) {
       await expect(app.locator('section[aria-busy=true]')).toHaveCount(0)
-      const name = `${lab.id}-${String(position + 1).padStart(2, '0')}-${step.kind}.png`
+      const name = `${lab.id}-${String(position + 1).padStart(2, '0')}-${step.kind}-${language}.png`
       await app.screenshot({ path: join(pictures, name) })
     }
     if (position < lab.steps.length - 1) await player.next(step)
@@ -38,13 +40,23 @@ async function expectFullPoints(app: Page, player: LabPlayer): Promise<void> {
   )
 }
 
-for (const [index, lab] of (isSoak ? readLabs((problem) => expect(problem).toBeUndefined()) : []).entries()) {
+/** The only lab that is played outside the soak run. It has walkthroughs, a decision and a puzzle, but no run. */
+const cheapLab = 'one-phase-more'
+const labs = isSoak
+  ? readLabs((problem) => expect(problem).toBeUndefined())
+  : [readLab(`resources/labs/${cheapLab}/lab.json`)]
+
+for (const lab of labs) {
   // A test of a solution costs many seeds. programming.long.spec.ts plays one lab that is all programming.
   if (lab.steps.every(({ kind }) => ['story', 'prediction', 'programming', 'explanation'].includes(kind)))
     continue
-  test(`The right answers to ${lab.id} earn full points on the screen`, { tag }, ({ app, dataFolder }) =>
-    expectFullPoints(app, new LabPlayer(app, dataFolder, lab, index === 0 ? 'zh-CN' : 'en')),
-  )
+  const isCore = corePath.some((id) => id === lab.id)
+  for (const language of isCore && isSoak ? languages : (['en'] as const))
+    test(
+      `The right answers to ${lab.id} (${isCore ? 'core path, ' : ''}${language}) earn full points on the screen`,
+      { tag: lab.id === cheapLab ? '@node' : tag },
+      ({ app, dataFolder }) => expectFullPoints(app, new LabPlayer(app, dataFolder, lab, language)),
+    )
 }
 
 test(

@@ -7,6 +7,7 @@ import { unreachable } from '../../src/core/base/unreachable.ts'
 import { selectedIn } from '../../src/core/lab/answers.ts'
 import { factsOf } from '../../src/core/lab/facts.ts'
 import { forStudent } from '../../src/core/lab/for-student.ts'
+import { illustrationOf, type LabComparison } from '../../src/core/lab/illustration.ts'
 import {
   legalHistory,
   type EstimateStep,
@@ -17,6 +18,8 @@ import {
   type ObservationStep,
 } from '../../src/core/lab/lab.ts'
 import { expectedFigures, observedQuantities } from '../../src/core/lab/observation.ts'
+import { restartChecksOf } from '../../src/core/lab/restart-check.ts'
+import type { SavedPlay } from '../../src/core/lab/saved-play.ts'
 import { narrate } from '../../src/core/narrative/narration.ts'
 import { protocolInfoOf } from '../../src/core/protocol/protocol-info-of.ts'
 import { correctReplay } from '../../src/core/puzzle/correct-replay.ts'
@@ -28,10 +31,12 @@ import { simulateAttempt, type Attempt } from '../../src/host/labs/lab-attempt.t
 import { checkedHistory, isCorrectAnswer } from '../../src/host/labs/lab-history.ts'
 import { solutionsOf } from '../../src/host/labs/lab-solutions.ts'
 import { stepOf } from '../../src/host/labs/labs.ts'
+import { findPlay } from '../../src/host/plays/saved-plays.ts'
 import { readRunFile } from '../../src/host/recording/run-file.ts'
 import { runExperiment } from '../unit/host/traced-run.ts'
 import { request } from './app-request.ts'
 import { chooseEvent, figureFields } from './observation-form.ts'
+import { answerRightly } from './play-player.ts'
 import { playMoves, predict } from './puzzle-player.ts'
 import { uiTexts } from './screen-text.ts'
 
@@ -69,9 +74,14 @@ export class LabPlayer {
     const page = this.#page
     const position = this.lab.steps.indexOf(step)
     await expect(page.locator('[data-step]').nth(position)).toHaveAttribute('aria-current', 'step')
+    const illustration = illustrationOf(step)
+    if (illustration.position !== undefined) await expect(page.getByTestId('position')).toBeVisible()
+    if (illustration.comparison !== undefined) await this.#untilCompared(step, illustration.comparison)
     switch (step.kind) {
       case 'story':
         return
+      case 'play':
+        return this.#follow(typeof step.play === 'string' ? findPlay(step.play) : step.play)
       case 'explanation':
         if (this.#runs.has(step.about)) await this.#untilReplayed()
         return
@@ -79,6 +89,8 @@ export class LabPlayer {
       case 'question':
         for (const option of selectedIn(step.correct)) await page.locator(`[data-option="${option}"]`).click()
         if (step.kind === 'question' || step.isMultiple) await this.#button('labs.checkAnswer').click()
+        if (step.position?.decision !== undefined)
+          await expect(page.getByTestId('position')).toHaveAttribute('data-decided', 'true')
         return this.#untilSaid(step.kind === 'question' ? 'labs.right' : 'labs.predicted')
       case 'number':
         await page.getByLabel(this.#t('labs.yourAnswer')).fill(String(step.correct))
@@ -91,7 +103,7 @@ export class LabPlayer {
         await this.#button('grading.saveAnswer').click()
         return this.#untilSaid('grading.answerSaved')
       case 'experiment':
-        return this.#run(step)
+        return restartChecksOf(step).length > 0 ? this.#crashAndRestart(step) : this.#run(step)
       case 'observation':
         return this.#observe(step)
       case 'history':
@@ -115,6 +127,42 @@ export class LabPlayer {
 
   async next({ kind }: LabStep): Promise<void> {
     await (kind === 'estimate' ? this.#page.getByTestId('keep-guess') : this.#button('labs.next')).click()
+  }
+
+  async #follow(play: SavedPlay): Promise<void> {
+    for (const [index, { ask }] of play.script.entries()) {
+      if (ask !== undefined) await answerRightly(this.#page, play, index)
+      else if (index > 0) await this.#page.getByTestId('forward').click()
+      await expect(this.#page.getByTestId('play')).toHaveAttribute('data-moves', String(index))
+    }
+  }
+
+  /** Waits for the step's comparison, and makes the one that its text asks for. */
+  async #untilCompared(step: LabStep, { experiment, vary }: LabComparison): Promise<void> {
+    const comparison = this.#page.getByTestId('comparison')
+    const field = comparison.getByLabel(this.#t('comparison.vary'), { exact: true })
+    const untilDone = async (path: string): Promise<void> => {
+      await expect
+        .poll(async () => (await request(this.#page, 'campaigns.get'))?.plan)
+        .toMatchObject({ experiment: { name: experiment.name }, grid: [{ path }] })
+      await expect(field).toHaveValue(path)
+      await expect(comparison).toHaveAttribute('aria-busy', 'false')
+    }
+    await untilDone(vary)
+    const label = this.#t('comparison.setting.nodes')
+    if (!('question' in step) || !step.question[this.language].includes(`**${label}**`)) return
+    await field.selectOption({ label })
+    await untilDone('nodes')
+  }
+
+  /** The checklist offers one thing at a time. */
+  async #crashAndRestart(step: ExperimentStep): Promise<void> {
+    const tasks = this.#page.getByTestId('restart-tasks')
+    await tasks.getByRole('button').click()
+    for (let task = 1; task <= 2 * restartChecksOf(step).length + 1; task++)
+      await tasks.getByRole('listitem').nth(task).getByRole('button').first().click()
+    await expect(this.#page.getByTestId('lab-result')).toContainText(this.#t('labs.stepPassed'))
+    this.#runs.set(step.id, (await request(this.#page, 'session.get'))!.state.runId)
   }
 
   /** An unchanged experiment is started by its button. Otherwise the API supplies the settings and the timed faults. */

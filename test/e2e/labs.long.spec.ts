@@ -2,11 +2,11 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Locator, Page } from '@playwright/test'
 import { labFormat } from '../../src/core/lab/lab.ts'
-import type { CommitmentMessage } from '../../src/core/protocol/atomic-commitment/messages.ts'
 import { request } from './app-request.ts'
 import { expect, test } from './app.fixture.ts'
 import { chooseEvent, figureFields } from './observation-form.ts'
 import { cliOutput } from './recorded-file.ts'
+import { installFailoverLab } from './released-lab.ts'
 import { t } from './screen-text.ts'
 import { Workbench } from './workbench.ts'
 
@@ -44,7 +44,7 @@ async function failObservation(bench: Workbench): Promise<void> {
   await bench.button('labs.next').click()
 }
 
-/** Answers the observation of the leader-dies lab: at first with a wrong duration, and then correctly. */
+/** Answers the observation of the lab on failover: at first with a wrong duration, and then correctly. */
 async function findFailover(bench: Workbench, successor: string): Promise<void> {
   const { page } = bench
   const fields = figureFields(page)
@@ -102,25 +102,10 @@ async function submitAndExpect(bench: Workbench, passes: boolean): Promise<void>
   await expect(bench.page.getByTestId('lab-result')).toHaveAttribute('data-passed', String(passes))
 }
 
-/** Pauses the run where all participants of a transfer have voted yes, and no vote has reached the coordinator. */
-async function pauseWithVotesInFlight(app: Page): Promise<void> {
-  await request(app, 'session.pause')
-  for (;;) {
-    const { messages } = await request(app, 'session.underWay')
-    const txids = messages.flatMap(({ message }) => {
-      const sent = message as CommitmentMessage
-      return sent.type === 'Vote' && sent.vote === 'yes' ? [sent.txid] : []
-    })
-    // A transfer has at most two participants.
-    if (new Set(txids).size < txids.length) return
-    await request(app, 'session.step')
-  }
-}
-
-test('The leader-dies lab fails a run without a crash, passes one with a failover, and keeps its progress after a reload', async ({
+test('A lab on failover fails a run without a crash, passes one with a failover, and keeps its progress after a reload', async ({
   app,
 }) => {
-  const bench = await open(app, 'leader-dies', 'pause', '0.8')
+  const bench = await open(app, await installFailoverLab(app), 'pause', '0.8')
   await run(bench)
   await bench.leaderId()
   await finishAndSubmit(bench, false)
@@ -146,11 +131,11 @@ test('The leader-dies lab fails a run without a crash, passes one with a failove
 
   await app.reload()
   await bench.open('app.labs')
-  await expect(app.locator('[data-lab=leader-dies]')).toHaveAccessibleDescription(
+  await expect(app.locator('[data-lab=failover]')).toHaveAccessibleDescription(
     new RegExp(t('labs.progress', { done: 4, of: 4 })),
   )
 
-  await app.locator('[data-lab=leader-dies]').click()
+  await app.locator('[data-lab=failover]').click()
   await bench.button('labs.reset').click()
   await bench.button('labs.resetCancel').click()
   await expect(app.getByRole('main')).toContainText(explained)
@@ -173,30 +158,6 @@ test(
     await bench.command('command.isolateLeader')
     await bench.anotherLeaderThan(leader)
     await bench.runFor(2)
-    await finishAndSubmit(bench, true)
-  },
-)
-
-test(
-  'The bank lab passes only a run that leaves a participant in doubt',
-  { tag: '@soak' },
-  async ({ app }) => {
-    const bench = await open(app, 'bank-without-coordinator', 'wait')
-    await run(bench)
-    await expect(bench.node('n1')).toHaveAccessibleName(/coordinator/)
-    await finishAndSubmit(bench, false)
-
-    await run(bench)
-    await expect(bench.node('n1')).toHaveAccessibleName(/coordinator/)
-    const inDoubt = app.locator('.node[data-look=blocked]')
-    await pauseWithVotesInFlight(app)
-    await bench.chooseFromNodeMenu('n1', 'faults.crash')
-    await request(app, 'session.setSpeed', 2)
-    await bench.button('bench.resume').click()
-    await expect(inDoubt.nth(1)).toBeVisible()
-    await bench.runFor(1)
-    await bench.chooseFromNodeMenu('n1', 'faults.restart')
-    await expect(inDoubt).toHaveCount(0)
     await finishAndSubmit(bench, true)
   },
 )
@@ -259,19 +220,14 @@ test(
   },
 )
 
-test('A completed lab shows its key points and the next lab, and saves a submission that can be graded', async ({
+test('A lab that was begun in release 0.4.0 can be finished, shows its key points, and saves a submission that can be graded', async ({
   app,
   dataFolder,
 }) => {
   const bench = new Workbench(app)
+  await request(app, 'labs.answer', { id: 'one-machine-more', format: 3 }, 'remainder-guess', 50)
   await bench.open('app.labs')
   await app.locator('[data-lab=one-machine-more]').click()
-  const guess = async (): Promise<void> => {
-    await app.locator('[data-step=estimate][aria-current=step]').waitFor()
-    await app.getByTestId('keep-guess').click()
-  }
-  await bench.button('labs.next').click()
-  await guess()
   await bench.enterStudentName()
   await runAndSubmit(bench, true)
   await bench.button('labs.next').click()
@@ -280,12 +236,12 @@ test('A completed lab shows its key points and the next lab, and saves a submiss
   await bench.button('labs.checkFigures').click()
   await expect(app.getByText(t('labs.right'), { exact: true })).toBeVisible()
   await bench.button('labs.next').click()
-  await guess()
+  await app.getByTestId('keep-guess').click()
   await app.getByRole('combobox', { name: 'Placement' }).selectOption({ label: 'consistent hashing (ring)' })
   await runAndSubmit(bench, true)
   await bench.button('labs.next').click()
   await expect(app.getByText('and consistent hashing about 1/n.')).toBeVisible()
-  await expect(app.getByRole('button', { name: /^Next: One machine less/ })).toBeVisible()
+  await expect(app.getByRole('button', { name: /^Next: You hold the lock/ })).toBeVisible()
 
   await expect(app.getByRole('term')).toContainText(['shard', 'consistent hashing'])
   await expect(app.getByLabel(t('labs.yourName'))).toHaveValue('Ada')
@@ -323,12 +279,13 @@ test('A whole lab can be completed by keyboard, and each step receives the focus
     await expect(focused).toHaveAccessibleName(t(`step.${kind}`))
   }
 
+  await installFailoverLab(app)
   await goTo(bench.button('app.learn'))
   await keyboard.press('Enter')
   await expect(app.getByTestId('forward')).toBeFocused()
   await bench.button('app.labs').press('Enter')
   await goTo(app.locator('[data-lab=leader-dies]'))
-  await keyboard.press('Enter')
+  await app.locator('[data-lab=failover]').press('Enter')
   await expect(focused).toHaveAccessibleName(t('step.story'))
 
   await next('prediction')
@@ -390,7 +347,7 @@ test('A whole lab can be completed by keyboard, and each step receives the focus
   await goTo(app.getByLabel(t('labs.yourName')))
   const saved = app.waitForEvent('download')
   await keyboard.press('Enter')
-  expect((await saved).suggestedFilename()).toBe('leader-dies-ada.handin')
+  expect((await saved).suggestedFilename()).toBe('failover-ada.handin')
 })
 
 test('The linearizability lab typesets formulas, and a history question can be answered by keyboard', async ({

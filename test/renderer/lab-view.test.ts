@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import type { LabProgress } from '../../src/contract/lab.ts'
 import type { Lab, LabStep } from '../../src/core/lab/lab.ts'
 import LabView from '../../src/renderer/screens/labs/LabView.vue'
+import { noteOpenStep, startingStep } from '../../src/renderer/screens/labs/open-step.ts'
 import { useNavigation } from '../../src/renderer/stores/ui/navigation.ts'
 import { useSettings } from '../../src/renderer/stores/ui/settings.ts'
 import { useRunControl } from '../../src/renderer/stores/actions/use-run-control.ts'
@@ -129,4 +130,14 @@ test('the experiment on the stage runs only once the prediction is answered, and
   await click(page, '[data-option=no]')
   await clickRun()
   expect(requests(host, 'session.start')).toMatchObject([[{ name: 'the lab', seed: 27 }]])
+})
+
+test('a lab resumes at the first play before its next task, and after a reload at the step that was open', () => {
+  const plays = ['first', 'second'].map((id) => ({ kind: 'play', id, play: 'raft-election' }))
+  const lab = { id: 'resumed', steps: [prediction, ...plays, crash] } as Lab
+  const after = (passed: string[]): number => startingStep(lab, { passed, answers: {}, runs: {} })
+  expect([[], ['guess'], ['guess', 'crash']].map(after)).toEqual([0, 1, 3])
+  noteOpenStep(lab.id, 'second')
+  expect(after(['guess'])).toBe(2)
+  noteOpenStep(lab.id, null)
 })

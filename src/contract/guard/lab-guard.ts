@@ -23,7 +23,7 @@ import {
 } from './field.ts'
 import { generatorGuard } from './generator-guard.ts'
 import { scriptFields } from './play-guard.ts'
-import { boardFields, playsGuard, puzzleFields } from './puzzle-guard.ts'
+import { boardFields, movesGuard, playsGuard, puzzleFields } from './puzzle-guard.ts'
 
 const textLengthMax = 20_000
 const name = text(100, 1)
@@ -159,9 +159,23 @@ const wrongAttempt = record({ name: text(200, 1), ...attempt, feedback: v.exactO
 
 /** A copy, because the JSON Schema generator turns every use of a variant's default member into a reference. */
 const optionId = { ...id }
+const illustration = {
+  position: v.exactOptional(
+    record({ play: id, moves: v.optional(movesGuard, []), decision: v.exactOptional(text(200, 1)) }),
+  ),
+  comparison: v.exactOptional(
+    record({
+      experiment: labExperimentGuard,
+      vary: name,
+      values: list(v.union([v.string(), v.number(), v.boolean()], problem('validation.expectedScalar')), 8),
+      seeds: v.optional(wholeNumber(1, 100), 10),
+    }),
+  ),
+}
 const questionFields = {
   id,
   points,
+  ...illustration,
   question: localised,
   options: list(record({ id, text: localised, why: v.exactOptional(localised) }), 20),
   correct: id,
@@ -265,7 +279,7 @@ const ownPlay = record({
 const stepGuard = v.variant(
   'kind',
   [
-    record({ kind: v.literal('story'), id, text: localised }),
+    record({ kind: v.literal('story'), id, text: localised, ...illustration }),
     record({ kind: v.literal('prediction'), ...questionFields }),
     record({
       kind: v.literal('question'),
@@ -341,6 +355,7 @@ const stepGuard = v.variant(
       text: localised,
       about: id,
       atMs: v.exactOptional(numberWithin(0, 3_600_000)),
+      ...illustration,
     }),
   ],
   (issue) => problem('labFile.unknownStepKind', { input: describeValue(issue.input) }),

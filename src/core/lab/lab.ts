@@ -3,6 +3,7 @@ import type { TableRow } from '../model/durable.ts'
 import type { GeneratorVersion } from '../model/generator.ts'
 import type { Language } from '../text/language.ts'
 import type { CatalogueText } from '../text/catalogue-text.ts'
+import type { Illustrated } from './illustration.ts'
 import type { Requirements, SeedRange } from './program.ts'
 import type { PuzzleStep } from './puzzle.ts'
 import type { FaultQuantity, MeasureQuantity, NoteFilter, NoteQuantity, Quantity } from './quantity.ts'
@@ -61,8 +62,8 @@ export interface LabOption {
 }
 
 export type LabStep =
-  | { readonly kind: 'story'; readonly id: string; readonly text: LocalizedText }
-  | {
+  | (Illustrated & { readonly kind: 'story'; readonly id: string; readonly text: LocalizedText })
+  | (Illustrated & {
       /**
        * `prediction`: any answer passes, and a later explanation discusses it. `question`: only the correct answer
        * passes.
@@ -76,7 +77,7 @@ export type LabStep =
       /** The student selects any number of options, and must select exactly the correct ones. */
       readonly isMultiple?: true
       readonly points?: number
-    }
+    })
   | NumberStep
   | EstimateStep
   | ExperimentStep
@@ -90,14 +91,14 @@ export type LabStep =
    * A `{fact}` placeholder refers to the run of the experiment `about`, and `{step.fact}` to the run of another.
    * `about` may also name a history, programming or puzzle step.
    */
-  | {
+  | (Illustrated & {
       readonly kind: 'explanation'
       readonly id: string
       readonly text: LocalizedText
       readonly about: string
       /** The time at which the replay beside the text opens; by default the first fault. */
       readonly atMs?: number
-    }
+    })
 
 /** A question that the student answers in their own words and the teacher grades. Any answer passes. */
 export interface FreeTextStep {

@@ -112,7 +112,11 @@ function wordingOf(step: ScoredStep): unknown[] {
   switch (step.kind) {
     case 'prediction':
     case 'question':
-      return [step.question, Object.fromEntries(step.options.map(({ id, text }) => [id, text]))]
+      return [
+        step.question,
+        Object.fromEntries(step.options.map(({ id, text }) => [id, text])),
+        ...[step.position ?? [], step.comparison ?? []].flat(),
+      ]
     case 'number':
     case 'estimate':
       return [step.question, step.unit ?? null]

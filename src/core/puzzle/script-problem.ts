@@ -51,7 +51,7 @@ export function notPossible(move: string, play: Play): CatalogueText {
 }
 
 /** Makes the moves up to the first impossible one. */
-function impossibleAmong(play: Play, moves: readonly string[], path: string): CatalogueText[] {
+export function impossibleAmong(play: Play, moves: readonly string[], path: string): CatalogueText[] {
   const index = moves.findIndex((move) => play.take(move) === null)
   return index === -1 ? [] : [problemAt(`${path}[${index}]`, notPossible(moves[index]!, play))]
 }

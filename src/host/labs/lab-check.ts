@@ -3,9 +3,11 @@ import { joinPath } from '#platform/files.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { fileBytesMax } from '../../contract/text-file.ts'
 import type { Lab } from '../../core/lab/lab.ts'
+import { positionProblems } from '../../core/puzzle/position-problem.ts'
 import { playProblems } from '../../core/puzzle/puzzle-problem.ts'
 import { problemAt, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { loadCode } from '../../drivers/code/load-code.ts'
+import { findPlay } from '../plays/saved-plays.ts'
 import { readTextFile } from '../user-json.ts'
 import { historyProblem } from './lab-history.ts'
 import { solutionsOf } from './lab-solutions.ts'
@@ -41,7 +43,10 @@ export async function checkLabFile(
       const problem = step.kind === 'history' ? await historyProblem(step, `steps[${index}]`) : null
       if (problem !== null) problems.push(problem)
     }
-    problems.push(...playProblems(lab, counts?.solution ?? puzzleStudents))
+    problems.push(
+      ...playProblems(lab, counts?.solution ?? puzzleStudents),
+      ...positionProblems(lab, findPlay),
+    )
     for (const step of lab.steps) if (step.kind === 'experiment') await loadCode(step.experiment)
     const experiments = verifyExperiments(lab, solutions, counts)
     const programs = testsCode ? await verifyPrograms(lab, text, joinPath(path, '..')) : []

@@ -7,14 +7,17 @@ import { UserError } from '../../contract/user-error.ts'
 import { canonicalJson } from '../../core/base/canonical-json.ts'
 import { hashOf } from '../../core/base/hash.ts'
 import type { Json } from '../../core/base/json.ts'
+import { offeredSettings } from '../../core/comparison/varied-settings.ts'
 import { migrateClockFaults } from '../../core/experiment/clock-migration.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { runSetup } from '../../core/experiment/run-setup.ts'
 import { selectionOf } from '../../core/lab/answers.ts'
+import type { Illustrated } from '../../core/lab/illustration.ts'
 import type { HistoryStep, Lab, LabCheck, LabStep } from '../../core/lab/lab.ts'
 import { labProblems } from '../../core/lab/lab-problem.ts'
 import { defaultFreeFields } from '../../core/lab/run-match.ts'
 import type { PlayStep } from '../../core/lab/saved-play.ts'
+import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
 import { languages as supportedLanguages } from '../../core/text/language.ts'
 import { prefixed, problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import { readSamples, samplePath } from '../histories/history-samples.ts'
@@ -97,13 +100,17 @@ export function parseLab(text: string, sources: LabSources): Lab {
 
 function completeStep(step: FileStep, path: string, file: CompleteFile, sources: LabSources): LabStep {
   switch (step.kind) {
+    case 'story':
+      return withIllustration(step, path, file, sources)
+    case 'explanation':
+      return withIllustration(step, path, file, sources)
     case 'prediction':
     case 'question': {
       const options = step.options.map((option) => ({ ...option, why: option.why ?? null }))
-      const { correct } = step
+      const { correct, ...fields } = withIllustration(step, path, file, sources)
       return typeof correct === 'string'
-        ? { ...step, options, correct }
-        : { ...step, options, correct: selectionOf(correct), isMultiple: true }
+        ? { ...fields, options, correct }
+        : { ...fields, options, correct: selectionOf(correct), isMultiple: true }
     }
     case 'observation':
       return file.format === 2 ? step : { ...step, isMarkedByFigure: true }
@@ -153,12 +160,7 @@ function resolvePlay(
   sources: LabSources,
 ): PlayStep['play'] {
   if (format < 4) throw new UserError(problemAt(`${path}.kind`, textFor('play.needsFormat')))
-  if (typeof play === 'string') {
-    const ids = playFiles().flatMap(({ plays }) => plays.map(({ entry }) => entry.id))
-    if (ids.includes(play)) return play
-    const values = { input: JSON.stringify(play), options: ids.join(', ') }
-    throw new UserError(problemAt(`${path}.play`, textFor('validation.unknownChoice', values)))
-  }
+  if (typeof play === 'string') return chosenFrom(playIds(), play, `${path}.play`)
   const experiment = resolveExperiment(
     `${path}.play.experiment`,
     play.experiment,
@@ -168,6 +170,43 @@ function resolvePlay(
   const problems = boardProblems({ ...play, experiment })
   if (problems.length > 0) throw new LabError(problems.map((problem) => prefixed(`${path}.play.`, problem)))
   return { ...play, experiment }
+}
+
+/** Validates a step's position, and resolves the experiment of its comparison. */
+function withIllustration<S extends FileStep & { kind: 'story' | 'prediction' | 'question' | 'explanation' }>(
+  { comparison, ...step }: S,
+  path: string,
+  { format, title }: CompleteFile,
+  sources: LabSources,
+): Omit<S, 'comparison'> & Pick<Illustrated, 'comparison'> {
+  const { id, kind, position } = step
+  if (position === undefined && comparison === undefined) return step
+  if (format < 4 || (position !== undefined && comparison !== undefined))
+    throw new UserError(problemAt(path, textFor('labFile.invalidIllustration')))
+  if (position?.decision !== undefined && kind !== 'question')
+    throw new UserError(problemAt(`${path}.position.decision`, textFor('labFile.decisionNeedsQuestion')))
+  if (position !== undefined) chosenFrom(playIds(), position.play, `${path}.position.play`)
+  if (comparison === undefined) return step
+  const place = `${path}.comparison`
+  const experiment = resolveExperiment(
+    `${place}.experiment`,
+    comparison.experiment,
+    `${title.en}: ${id}`,
+    sources,
+  )
+  const settings = offeredSettings(experiment, protocolInfoOf(experiment)).map((setting) => setting.path)
+  chosenFrom(settings, comparison.vary, `${place}.vary`)
+  return { ...step, comparison: { ...comparison, experiment } }
+}
+
+function playIds(): string[] {
+  return playFiles().flatMap(({ plays }) => plays.map(({ entry }) => entry.id))
+}
+
+function chosenFrom(options: readonly string[], input: string, path: string): string {
+  if (options.includes(input)) return input
+  const values = { input: JSON.stringify(input), options: options.join(', ') }
+  throw new UserError(problemAt(path, textFor('validation.unknownChoice', values)))
 }
 
 /** Lab files may write `violated`, as the screen does, for the verdict `illegal`. */

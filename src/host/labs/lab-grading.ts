@@ -58,8 +58,9 @@ export function gradeFolder(
     .filter(({ id }) => id === current.id)
     .map((lab) => (isFormerFile(lab, current) ? withCurrentKeys(lab, current, isRegrade) : lab))
     .filter((lab, index, all) => all.findIndex((other) => hasSameGrading(other, lab)) === index)
-    .filter((lab) => submitted.every((step) => isRunOf(lab, step, folder)))
-  const grades = (revisions.length > 0 ? revisions : [current]).map((lab) => ({
+    .filter((lab) => submitted.every((step) => experimentIds(lab).includes(step)))
+  const matching = revisions.filter((lab) => submitted.every((step) => isRunOf(lab, step, folder)))
+  const grades = (matching.length > 0 ? matching : [revisions[0] ?? current]).map((lab) => ({
     ...gradeRevision(lab, folder, submitted, language),
     remarks: lab === current ? [] : [formatText(textFor('lab.hand-in.earlier-revision'), language)],
   }))

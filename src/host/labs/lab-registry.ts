@@ -96,14 +96,17 @@ export class LabRegistry {
 
   /**
    * The lab for the current student. A built-in lab without work is in its newest revision of a format that the caller
-   * reads, so a program that predates a format gets the steps that it was written for.
+   * reads, so a program that predates a format gets the steps that it was written for. If the lab was never in
+   * such a format, its oldest format counts.
    */
   #inFormat(id: string, format: number): Lab {
     const lab = findLab(this.labs, id)
-    const readable =
-      lab.format > format && isShipped(lab.id) && this.#progress.revisionOf(lab.id) === null
-        ? this.revisions.find((revision) => revision.id === lab.id && revision.format <= format)
-        : lab
+    if (lab.format <= format || !isShipped(lab.id) || this.#progress.revisionOf(lab.id) !== null)
+      return forStudent(lab, this.student)
+    const revisions = this.revisions.filter((revision) => revision.id === lab.id)
+    const readable = revisions.find(
+      (revision) => revision.format <= Math.max(format, revisions.at(-1)!.format),
+    )
     return forStudent(readable ?? lab, this.student)
   }
 

@@ -58,7 +58,9 @@ export function labsApi(
     ...programsApi(registry, progress, code),
     ...puzzlesApi(registry, progress),
     ...labReportApi(registry, progress, library, pdf),
-    ...labPlaysApi((id, step) => registry.step(id, step, ['play']).step),
+    ...labPlaysApi(
+      (id, step) => registry.step(id, step, ['play', 'story', 'prediction', 'question', 'explanation']).step,
+    ),
     ...teacherApi(teacherPoints, registry, progress, library),
   }
 }

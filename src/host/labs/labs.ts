@@ -17,9 +17,11 @@ import { fileBytesMax } from '../../contract/text-file.ts'
 import { course } from '../../core/lab/course.ts'
 import type { Lab, LabStep, LocalizedText } from '../../core/lab/lab.ts'
 import { currentLabId } from '../../core/lab/revision.ts'
+import { positionProblems } from '../../core/puzzle/position-problem.ts'
 import { playProblems } from '../../core/puzzle/puzzle-problem.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import { withDiskErrors } from '../../platform/disk-problem.ts'
+import { findPlay } from '../plays/saved-plays.ts'
 import { readPresets } from '../presets/presets.ts'
 import { readTextFile } from '../user-json.ts'
 import { parseLab } from './lab-file.ts'
@@ -115,7 +117,7 @@ export function installLab(text: string, dataFolder: string): Lab {
   const lab = parseLab(text, { presets: readPresets(() => undefined), folder: null })
   if (isShipped(lab.id))
     throw new UserError(problemAt('id', textFor('labFile.idTakenByBuiltIn', { id: lab.id })))
-  const problems = playProblems(lab, 0)
+  const problems = [...playProblems(lab, 0), ...positionProblems(lab, findPlay)]
   if (problems.length > 0) throw new LabError(problems)
   const folder = joinPath(teacherLabsFolder(dataFolder), lab.id)
   withDiskErrors(folder, () => makeFolder(folder))

@@ -3,8 +3,9 @@ import type { ApiSection, AppApi } from '../../contract/channels.ts'
 import type { LabReference } from '../../contract/lab.ts'
 import { UserError } from '../../contract/user-error.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
-import type { Lab } from '../../core/lab/lab.ts'
-import type { PlayEntry, PlayState, PlayStep, SavedPlay } from '../../core/lab/saved-play.ts'
+import { illustrationOf, positionPlay } from '../../core/lab/illustration.ts'
+import type { Lab, LabStep } from '../../core/lab/lab.ts'
+import type { PlayEntry, PlayState, SavedPlay } from '../../core/lab/saved-play.ts'
 import { protocolOf } from '../../core/protocol/protocol-of.ts'
 import { playExperiment, playView } from '../../core/puzzle/play-view.ts'
 import { studentPuzzle } from '../../core/puzzle/student-puzzle.ts'
@@ -28,10 +29,14 @@ export function playsApi(builtInLabs: () => readonly Lab[]): ApiSection<'plays'>
 
 export type LabPlaysApi = Pick<AppApi, 'labs.viewPlay' | 'labs.experimentOfPlay'>
 
-export function labPlaysApi(stepOf: (lab: LabReference, step: string) => PlayStep): LabPlaysApi {
-  const playOf = (lab: LabReference, step: string): SavedPlay => {
-    const { play } = stepOf(lab, step)
-    return typeof play === 'string' ? findPlay(play) : play
+/** A step with a position is played as the play that starts there. */
+export function labPlaysApi(stepOf: (lab: LabReference, step: string) => LabStep): LabPlaysApi {
+  const playOf = (lab: LabReference, id: string): SavedPlay => {
+    const step = stepOf(lab, id)
+    if (step.kind === 'play') return typeof step.play === 'string' ? findPlay(step.play) : step.play
+    const { position } = illustrationOf(step)
+    if (position === undefined) throw new UserError(textFor('play.unknownPlay', { id }))
+    return positionPlay(findPlay(position.play), position)
   }
   return {
     'labs.viewPlay': async (lab, step, state) => playView(playOf(lab, step), state),

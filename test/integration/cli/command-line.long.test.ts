@@ -13,7 +13,7 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { findLab, readLabs, stepOf } from '../../../src/host/labs/labs.ts'
+import { readLab, stepOf } from '../../../src/host/labs/labs.ts'
 import { protocols as registered } from '../../../src/core/protocol/registry.ts'
 import { readRunFile } from '../../../src/host/recording/run-file.ts'
 import * as bundle from '../../bundle.ts'
@@ -379,10 +379,10 @@ describe('faultline lists', () => {
     const labs = json<{ id: string }[]>()
     expect(labs.length).toBeGreaterThanOrEqual(4)
     expect(labs.find(({ id }) => id === 'leader-dies')).toMatchObject({
-      minutes: 10,
+      minutes: 25,
       languages: ['en', 'zh-CN'],
-      needs: [],
-      steps: expect.arrayContaining([{ id: 'crash', kind: 'experiment' }]),
+      needs: ['whose-value'],
+      steps: expect.arrayContaining([{ id: 'live', kind: 'experiment' }]),
     })
   })
 
@@ -397,7 +397,7 @@ describe('faultline lists', () => {
 
 describe('faultline labs check-file', () => {
   test('accepts a built-in lab and reports its solution and wrong attempts', async () => {
-    expect(await faultline('labs', 'check-file', 'resources/labs/leader-dies')).toBe(0)
+    expect(await faultline('labs', 'check-file', 'resources/lab-revisions/79d9bcb0/labs/leader-dies')).toBe(0)
     expect(printed.out).toMatch(/^leader-dies: valid, \d steps in en, zh-CN\.\n/)
     expect(printed.out).toContain('crash: the model solution passes with 10 seeds.')
     expect(printed.out).toMatch(/The wrong attempt "crashes a follower" fails: .*but n\d was the leader/)
@@ -406,7 +406,7 @@ describe('faultline labs check-file', () => {
 
   test('names the file and the path of an unknown key', async () => {
     const path = join(folder, 'lab.json')
-    const lab = readFileSync('resources/labs/leader-dies/lab.json', 'utf8')
+    const lab = readFileSync('resources/lab-revisions/79d9bcb0/labs/leader-dies/lab.json', 'utf8')
     writeFileSync(path, lab.replace('"minutes": 10', '"minuts": 10'))
     expect(await faultline('labs', 'check-file', path)).toBe(1)
     expect(printed.err).toContain(`faultline: ${path}: minuts: unknown key, did you mean minutes?\n`)
@@ -414,7 +414,9 @@ describe('faultline labs check-file', () => {
 
   test('names every missing translation at once', async () => {
     const path = join(folder, 'lab.json')
-    const lab = JSON.parse(readFileSync('resources/labs/leader-dies/lab.json', 'utf8')) as {
+    const lab = JSON.parse(
+      readFileSync('resources/lab-revisions/79d9bcb0/labs/leader-dies/lab.json', 'utf8'),
+    ) as {
       [field in 'summary' | 'keep']: { 'zh-CN'?: string }
     }
     delete lab.summary['zh-CN']
@@ -432,7 +434,7 @@ test('error messages are printed in the language given by --language', async () 
   expect(await faultline('run', path, '--language', 'zh-CN')).toBe(1)
   expect(printed.err).toBe(`faultline: ${path}: nodes: 99 超出范围，应为 1 到 9\n`)
   const lab = join(folder, 'lab.json')
-  const text = readFileSync('resources/labs/leader-dies/lab.json', 'utf8')
+  const text = readFileSync('resources/lab-revisions/79d9bcb0/labs/leader-dies/lab.json', 'utf8')
   writeFileSync(lab, text.replace('"kind": "fail-over"', '"kind": "fail-under"'))
   expect(await faultline('labs', 'check-file', lab, '--language', 'zh-CN')).toBe(1)
   expect(printed.err).toMatch(/checks\[1\]\.kind: "fail-under" 不是检查类型，应为 fault, fail-over/)
@@ -451,10 +453,8 @@ describe('faultline labs check', () => {
     expect([0, 2]).toContain(code)
     return submissionFolder
   }
-  const leaderDies = findLab(
-    readLabs((message) => expect.fail(message)),
-    'leader-dies',
-  )
+  // A folder names no revision, and this one's step has left the lab.
+  const leaderDies = readLab('resources/lab-revisions/79d9bcb0/labs/leader-dies/lab.json')
   const solvedExperiment = {
     ...stepOf(leaderDies, 'crash', ['experiment']).experiment,
     durationSeconds: 5,
@@ -497,7 +497,7 @@ describe('faultline labs check', () => {
     const empty = join(folder, 'empty')
     mkdirSync(empty)
     expect(await faultline('labs', 'check', empty, '--lab', 'leader-dies')).toBe(2)
-    expect(printed.out).toContain('there is no run file crash.faultline')
+    expect(printed.out).toContain('there is no run file live.faultline')
   })
 
   test('fails a run with a different node count, since only faults and seed may change', async () => {
@@ -516,7 +516,7 @@ describe('faultline labs check', () => {
   test('rejects an unknown step, and a folder whose lab cannot be determined', async () => {
     const submissionFolder = await writeSubmission('leader-dies', 'nonsense', solvedExperiment)
     expect(await faultline('labs', 'check', submissionFolder)).toBe(1)
-    expect(printed.err).toContain('the lab leader-dies has no experiment nonsense, expected crash')
+    expect(printed.err).toContain('the lab leader-dies has no experiment nonsense, expected live')
     const unnamed = join(folder, 'unnamed')
     mkdirSync(unnamed)
     expect(await faultline('labs', 'check', unnamed)).toBe(1)

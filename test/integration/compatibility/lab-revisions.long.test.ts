@@ -85,8 +85,8 @@ test('a program that names no lab format gets the steps of release 0.3.0, and th
   const grade = await ask<SubmissionGrade>('labs.grade', await ask('labs.handIn', 'no-answer', 'student'))
   expect(grade.steps.find(({ step }) => step === 'careful')).toMatchObject({ passed: true })
 
-  const { hash } = await ask<Lab>('labs.open', 'leader-dies', labFormat)
-  expect(hash).toBe(findLab(current, 'leader-dies').hash)
+  const { hash, format } = await ask<Lab>('labs.open', 'leader-dies', 3)
+  expect(format).toBe(3)
   await ask('labs.answer', 'leader-dies', 'prediction', 'pause')
   const opened = await ask<Lab>('labs.open', 'leader-dies')
   expect(opened.hash).toBe(hash)
@@ -121,6 +121,8 @@ test('the revision that a caller gets does not depend on what another has asked 
   await ask('labs.open', inApp('fourth-node'))
   expect(await begun('fourth-node', 'fourth-node')).toBe(of030['fourth-node'])
   expect(await begun(inApp('leader-dies'), 'leader-dies')).toBe(findLab(current, 'leader-dies').hash)
+  // This lab never had format 2, so a program that names no format gets the steps of its release.
+  expect(await ask('labs.open', 'several-machines')).toMatchObject({ hash: of040['several-machines'] })
   // A program of release 0.4.0 names its format only when it opens the lab.
   await ask('labs.open', 'holding-the-lock', 3)
   expect(await begun('holding-the-lock', 'holding-the-lock')).toBe(of040['holding-the-lock'])

@@ -3,7 +3,6 @@ import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import type { SessionFrame } from '../../../src/contract/session.ts'
-import { labFormat } from '../../../src/core/lab/lab.ts'
 import { createHost, type Host } from '../../../src/host/host.ts'
 import { scratchFolder } from './scratch-folder.ts'
 
@@ -198,7 +197,7 @@ describe('the labs', () => {
 
   test("fill explanations from the learner's run, and export a gradable submission file", async () => {
     await host.request('settings.set', [{ layout: { [studentSetting]: 'Ada Lovelace' } }])
-    const { steps } = await host.api['labs.open']('leader-dies', labFormat)
+    const { steps } = await host.api['labs.open']('leader-dies', 3)
     const { experiment } = steps.find((step) => step.kind === 'experiment')!
     await host.api['labs.answer']('leader-dies', 'prediction', 'stop')
     const done = waitForPhase('done')
@@ -216,7 +215,7 @@ describe('the labs', () => {
       question: 'You crash the leader of five nodes. What will the clients see?',
       prediction: 'Service stops until the old leader is restarted.',
     })
-    const lab = await host.api['labs.open']('leader-dies', labFormat)
+    const lab = await host.api['labs.open']('leader-dies', 3)
     const explanation = lab.steps.find((step) => step.kind === 'explanation')!
     expect(explanation.text.en).not.toMatch(/\{\w+\}/)
     expect(explanation.text['zh-CN']).not.toMatch(/\{\w+\}/)
@@ -224,7 +223,11 @@ describe('the labs', () => {
     const file = await host.api['labs.handIn']('leader-dies', 'Ada Lovelace')
     expect(file.name).toBe('leader-dies-ada-lovelace.handin')
     const grade = await host.api['labs.grade'](file)
-    expect(grade).toMatchObject({ student: 'Ada Lovelace', passed: false, remarks: [] })
+    expect(grade).toMatchObject({
+      student: 'Ada Lovelace',
+      passed: false,
+      remarks: [{ key: 'lab.hand-in.earlier-revision' }],
+    })
     const crash = grade.steps.find(({ step }) => step === 'crash')
     expect(crash).toMatchObject({ passed: true, run: { proof: 'repeated' } })
   })

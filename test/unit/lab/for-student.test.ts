@@ -3,7 +3,7 @@ import { forStudent, isPersonalized } from '../../../src/core/lab/for-student.ts
 import { readLab, stepOf } from '../../../src/host/labs/labs.ts'
 
 const shared = readLab('resources/labs/design-a-store/lab.json')
-const personal = readLab('resources/labs/leader-dies/lab.json')
+const personal = readLab('resources/lab-revisions/79d9bcb0/labs/leader-dies/lab.json')
 const seedFor = (student: string): number =>
   stepOf(forStudent(personal, student), 'crash', ['experiment']).experiment.seed
 

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Lab, LocalizedText } from '../../../src/core/lab/lab.ts'
+import { isLiveStep } from '../../../src/core/lab/restart-check.ts'
 import type { Language } from '../../../src/core/text/language.ts'
 import { readLabs } from '../../../src/host/labs/labs.ts'
 import { messagesOf } from '../../catalogue.ts'
@@ -35,7 +36,7 @@ describe.each(['en', 'zh-CN'] as const)('the shipped labs in %s', (language) => 
         [...text[language].matchAll(/\*\*(.+?)\*\*/g)].map((match) => match[1]!),
       )
       expect(quoted.length > 0).toBe(
-        lab.steps.some(({ kind }) => kind === 'experiment' || kind === 'programming'),
+        lab.steps.some((step) => ['experiment', 'programming'].includes(step.kind) && !isLiveStep(step)),
       )
       expect(quoted.filter((label) => !labels.has(label))).toEqual([])
     })

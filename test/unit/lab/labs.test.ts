@@ -1,7 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
+import { corePath } from '../../../src/core/lab/course.ts'
 import { operandsOf } from '../../../src/core/lab/observation.ts'
 import { evaluateChecks } from '../../../src/core/lab/evaluate.ts'
+import { isLiveStep } from '../../../src/core/lab/restart-check.ts'
 import { runMismatchProblem } from '../../../src/core/lab/run-match.ts'
 import { solutionsOf } from '../../../src/host/labs/lab-solutions.ts'
 import { hasFixedSeed, verifyExperiments } from '../../../src/host/labs/lab-verification.ts'
@@ -44,6 +46,26 @@ describe.each(labs.map((lab) => [lab.id, lab] as const))('the lab %s', (id, lab)
   })
 })
 
+describe('the core path', () => {
+  const core = labs.slice(0, corePath.length)
+
+  test('comes first, and has live steps in Raft, Paxos, 2PC and at least three more labs', () => {
+    expect(core.map(({ id }) => id)).toEqual(corePath)
+    const live = core.filter(({ steps }) => steps.some(isLiveStep)).map(({ id }) => id)
+    expect(live).toEqual(expect.arrayContaining(['leader-dies', 'whose-value', 'bank-without-coordinator']))
+    expect(live.length).toBeGreaterThanOrEqual(6)
+  })
+
+  test.each(core)(
+    '$id has no story beside empty cards, no search for an event, and a conclusion',
+    ({ steps }) => {
+      const bare = steps.filter((step) => step.kind === 'story' && !step.position && !step.comparison)
+      expect([...bare, ...steps.filter(({ kind }) => kind === 'observation')]).toEqual([])
+      expect(steps.slice(-2).map(({ kind }) => kind)).toEqual(['free-text', 'explanation'])
+    },
+  )
+})
+
 test('no figure can be copied from the screen: each is an event to find, or a formula', () => {
   const copied = labs.flatMap(({ id, steps }) =>
     steps
@@ -54,12 +76,14 @@ test('no figure can be copied from the screen: each is an event to find, or a fo
   expect(copied).toEqual([])
 })
 
-test('every lab whose seeds can vary asks about a run of the student’s own', () => {
-  const without = labs.filter(
-    ({ steps }) =>
-      steps.some((step) => step.kind === 'experiment' && !hasFixedSeed(step)) &&
-      !steps.some(({ kind }) => kind === 'observation'),
-  )
+test('every lab beyond the core path whose seeds can vary asks about a run of the student’s own', () => {
+  const without = labs
+    .slice(corePath.length)
+    .filter(
+      ({ steps }) =>
+        steps.some((step) => step.kind === 'experiment' && !hasFixedSeed(step)) &&
+        !steps.some(({ kind }) => kind === 'observation'),
+    )
   expect(without.map(({ id }) => id)).toEqual([])
 })
 
@@ -72,15 +96,17 @@ test('in the dead-or-slow lab a paused node is suspected as quickly as a crashed
 
 test('only steps that need one particular run have a fixed seed, and they reject any other seed', () => {
   const fixed = labs.flatMap(({ id, steps }) =>
-    steps.flatMap((step) => (step.kind === 'experiment' && hasFixedSeed(step) ? [{ id, step }] : [])),
+    steps.flatMap((step) =>
+      step.kind === 'experiment' && hasFixedSeed(step) && !isLiveStep(step) ? [{ id, step }] : [],
+    ),
   )
   expect(fixed.map(({ id, step }) => `${id}/${step.id}`).sort()).toEqual([
     // The seed chooses the peers that a Byzantine node deceives, and only some choices break five or six replicas.
     'byzantine-replicas/enough',
     'byzantine-replicas/two',
-    // Every design faces the same random failures. The targets are means, which the student's campaign tests.
+    // Every design faces the same run.
     'design-a-store/orders',
-    'design-a-store/status',
+    'design-a-store/viewed',
     // The text names the nodes that commit and vote.
     'new-disk/unlucky',
     // One minute of random failures is too small a sample to separate five nodes from seven with every seed.

@@ -78,7 +78,7 @@ test('the lenient first revision does not accept a new run with wrong settings',
     join(folder, 'crash.faultline'),
     await runExperiment({ ...runs['crash']!.experiment, nodes: 3 }),
   )
-  expect(gradeFolder(folder, labs, null, 'en')).toMatchObject({ passed: false, remarks: [] })
+  expect(gradeFolder(folder, labs, null, 'en')).toMatchObject({ passed: false })
 })
 
 test('a lab of format 1 keeps the meaning of its availability check and its clock fault', () => {

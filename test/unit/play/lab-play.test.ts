@@ -7,10 +7,13 @@ import { scratchFolder } from '../host/scratch-folder.ts'
 const [, example] = /```json\n(\{\n {2}"kind": "play"[\s\S]*?\n\})\n```/.exec(
   readFileSync('docs/labs.md', 'utf8'),
 )!
+const [, decision] = /```json\n(\{\n {2}"kind": "question"[\s\S]*?\n\})\n```/.exec(
+  readFileSync('docs/labs.md', 'utf8'),
+)!
 const text = { en: 'Own' }
 const install = (step: string, format = 4) => {
   const lab = { format, id: 'own', minutes: 5, title: text, belief: text, summary: text, keep: text }
-  return installLab(JSON.stringify({ ...lab, steps: [JSON.parse(step)] }), scratchFolder())
+  return installLab(JSON.stringify({ ...lab, steps: [JSON.parse(step)].flat() }), scratchFolder())
 }
 const builtIn = (play: string): string => JSON.stringify({ kind: 'play', id: 'play', play })
 
@@ -33,4 +36,29 @@ test.each([
   [example!.replace('"opening"', '"hidden": ["Vote"], "opening"'), 4, 'steps[0].play.hidden[0]: "Vote"'],
 ])('a faulty play is refused with its place: %#', (step, format, expected) => {
   expect(() => install(step, format)).toThrow(expected)
+})
+
+const withPlay = (step: string) => install(`[${step}, ${builtIn('raft-election')}]`)
+
+test('a question may ask for a decision whose key the node gives as its reason', () => {
+  expect(withPlay(decision!).steps.map(isScored)).toEqual([true, false])
+})
+
+test.each([
+  ['"alreadyVoted"', '"logShorter"', /steps\[0\]\.correct: .*: alreadyVoted$/],
+  ['"fire n3 election"', '"fire n4 election"', 'steps[0].position.moves[1]: '],
+  ['deliver n3>n2', 'deliver n2>n3', 'steps[0].position.decision: '],
+  ['raft.three', 'raft.tree', 'steps[0].position.play: "raft.tree"'],
+  ['"kind": "question"', '"kind": "prediction"', 'steps[0].position.decision: only'],
+])('a decision in which %s becomes %s is refused with its place', (from, to, expected) => {
+  expect(() => withPlay(decision!.replaceAll(from, to))).toThrow(expected)
+})
+
+test('a comparison may vary only a setting that Compare offers', () => {
+  const story = (vary: string): string => {
+    const comparison = { experiment: { protocol: 'raft', nodes: 3 }, vary, values: [3, 5] }
+    return JSON.stringify({ kind: 'story', id: 'sizes', text, comparison })
+  }
+  expect(withPlay(story('nodes')).steps[0]).toMatchObject({ comparison: { seeds: 10 } })
+  expect(() => withPlay(story('node'))).toThrow(/steps\[0\]\.comparison\.vary: "node".* nodes,/)
 })

@@ -31,7 +31,8 @@ const rows = usePanes('labRows', [56, 44])
 </script>
 
 <template>
-  <div v-if="stage.view === 'timeline'" class="stack">
+  <WorkbenchStage v-if="stage.view === 'compare'" />
+  <div v-else-if="stage.view === 'timeline'" class="stack">
     <div class="stage fill">
       <WorkbenchStage class="cluster" />
       <MessagePanel v-if="selection.message !== null" class="inspector" />

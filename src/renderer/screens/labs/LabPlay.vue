@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { useSessionStorage } from '@vueuse/core'
-import { onBeforeUnmount } from 'vue'
 import type { Lab } from '../../../core/lab/lab.ts'
 import type { PlayStep } from '../../../core/lab/saved-play.ts'
 import { apiClient as host } from '../../api/api-client.ts'
@@ -10,14 +9,11 @@ import { labReference } from '../../stores/library/labs.ts'
 import { formatPlayState, parsePlayState } from '../../stores/library/play-address.ts'
 import LabStepBar from './LabStepBar.vue'
 import LabSubmitForm from './LabSubmitForm.vue'
-import { noteOpenPlay } from './open-play.ts'
 
 /** A play step. It has no points and is no part of the student's progress, so only the tab remembers the place in it. */
 const { lab, step } = defineProps<{ lab: Lab; step: PlayStep }>()
 const index = defineModel<number>({ required: true })
 const stored = useSessionStorage(`play ${lab.id}/${step.id}`, '')
-
-onBeforeUnmount(noteOpenPlay(lab.id, step.id))
 
 const source: PlaySource = {
   start: parsePlayState(stored.value || undefined).state,

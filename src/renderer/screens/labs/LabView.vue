@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { SplitterGroup, SplitterPanel, SplitterResizeHandle } from 'reka-ui'
-import { computed, onMounted, provide, ref, watch, watchEffect } from 'vue'
+import { computed, onBeforeUnmount, onMounted, provide, ref, watch, watchEffect } from 'vue'
 import { studentSetting } from '../../../contract/api.ts'
 import { isPrediction } from '../../../core/lab/answers.ts'
 import { course } from '../../../core/lab/course.ts'
 import { isPersonalized } from '../../../core/lab/for-student.ts'
-import type { ExperimentStep, LabStep } from '../../../core/lab/lab.ts'
+import { illustrationOf } from '../../../core/lab/illustration.ts'
+import type { ExperimentStep } from '../../../core/lab/lab.ts'
 import { currentLabId } from '../../../core/lab/revision.ts'
-import { isScored } from '../../../core/lab/score.ts'
 import { stepLimits } from '../../../core/report/result/step-limits.ts'
 import { apiClient as host } from '../../api/api-client.ts'
 import { proseImages } from '../../kit/prose-images.ts'
@@ -26,9 +26,10 @@ import { useSession } from '../../stores/run/session.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useStageView } from '../../stores/run/stage-views.ts'
 import { firstFaultUs } from './first-fault-time.ts'
-import { openPlayOf } from './open-play.ts'
+import { noteOpenStep, startingStep } from './open-step.ts'
 import { experimentAskedAbout, subjectOf } from './step-subject.ts'
 import { provideLiveStep } from './use-live-step.ts'
+import { useLabComparison } from './use-lab-comparison.ts'
 import { labReference, useLabs } from '../../stores/library/labs.ts'
 import Icon from '../../kit/Icon.vue'
 import LabBench from './LabBench.vue'
@@ -36,6 +37,7 @@ import LabHistoryStage from './LabHistoryStage.vue'
 import StudentNameForm from './StudentNameForm.vue'
 import LabPlay from './LabPlay.vue'
 import LabPoints from './LabPoints.vue'
+import LabPosition from './LabPosition.vue'
 import LabPuzzle from './LabPuzzle.vue'
 import LabProgramStage from './LabProgramStage.vue'
 import LabReportButton from './LabReportButton.vue'
@@ -60,6 +62,8 @@ const titleOf = useRunTitle()
 const columns = usePanes('lab', [34, 66])
 
 const selected = ref(0)
+/** Whether the lab is loaded, and `selected` is no longer only its initial value. */
+const isOpen = ref(false)
 /**
  * The index of the step on the stage. While a locked step is selected, the stage shows the prediction step that locks
  * it.
@@ -89,12 +93,20 @@ const experiment = computed<ExperimentStep | null>(() => {
   return experimentAskedAbout(steps, index.value) ?? next ?? null
 })
 provideLiveStep(lab, experiment, index)
+const position = computed(() => illustrationOf(step.value).position)
+const comparison = computed(() => illustrationOf(step.value).comparison)
+useLabComparison(() => comparison.value)
 /** Beside the texts of a lab that has only puzzles, the stage offers its experiment for free exploration. */
-const staged = computed(() =>
-  subjectOf(lab.value?.steps ?? [], 0) === undefined ? lab.value?.yourWay : experiment.value?.experiment,
-)
+const staged = computed(() => {
+  if (comparison.value !== undefined) return comparison.value.experiment
+  return subjectOf(lab.value?.steps ?? [], 0) === undefined
+    ? lab.value?.yourWay
+    : experiment.value?.experiment
+})
 /** A history or a programming step has a stage of its own. */
-const subject = computed(() => (lab.value === null ? undefined : subjectOf(lab.value.steps, index.value)))
+const subject = computed(() =>
+  lab.value === null || comparison.value !== undefined ? undefined : subjectOf(lab.value.steps, index.value),
+)
 watchEffect(() => {
   const steps = lab.value?.steps ?? []
   labs.isStageLocked = steps.findIndex((candidate) => candidate === subject.value) > labs.lastReadable
@@ -102,7 +114,7 @@ watchEffect(() => {
 watchEffect(() => {
   const kind = subject.value?.kind
   const hasRun = kind === 'experiment' || (kind === 'programming' && workbench.mode !== 'empty')
-  labs.stageShowsRun = hasRun && step.value?.kind !== 'puzzle' && step.value?.kind !== 'play'
+  labs.stageShowsRun = hasRun || comparison.value !== undefined
 })
 const subtitle = computed(() => {
   if (lab.value === null) return ''
@@ -130,29 +142,28 @@ onMounted(() =>
     // The instructions refer to the nodes, whichever view the previous lab left open.
     selection.closeDrawers()
     stage.show('cluster')
-    const openPlay = openPlayOf(id)
     if (!(await notices.attempt(() => labs.open(id)))) return navigation.go({ view: 'labs' })
-    const isPending = (candidate: LabStep): boolean =>
-      isScored(candidate) && !labs.progress.passed.includes(candidate.id)
-    const hasMoves = (candidate: LabStep): boolean =>
-      isPending(candidate) && (labs.progress.plays?.[candidate.id]?.moves.length ?? 0) > 0
-    const inPlay = lab.value?.steps.findIndex(openPlay === null ? hasMoves : (other) => other.id === openPlay)
-    if (inPlay !== undefined && inPlay !== -1) return void (selected.value = inPlay)
-    // Resume at the first step that is not passed, unless the lab has not been started.
-    if (labs.progress.passed.length === 0) return
-    const firstPending = lab.value?.steps.findIndex(isPending) ?? 0
-    selected.value = firstPending === -1 ? lab.value!.steps.length - 1 : firstPending
+    if (lab.value !== null) selected.value = startingStep(lab.value, labs.progress)
+    isOpen.value = true
   }),
 )
+watchEffect(() => {
+  const shown = lab.value?.steps[selected.value]
+  if (isOpen.value && shown !== undefined) noteOpenStep(currentLabId(id), shown.id)
+})
+onBeforeUnmount(() => noteOpenStep(currentLabId(id), null))
 
+// While a board hides the run, the draft is the user's own, so this waits until the step is on the screen.
 watch(
-  () => step.value?.id,
+  [() => step.value?.id, () => navigation.isRunHidden],
   async () => {
+    if (navigation.isRunHidden) return
     if (step.value?.kind === 'explanation') await showRunOf(step.value.about, step.value.atMs)
     // The figures are those of the checked run, which need not be the last one on the stage.
     else if (step.value?.kind === 'observation') await showRunOf(step.value.about)
     else prepareStage()
   },
+  { flush: 'post' },
 )
 
 watch(
@@ -243,8 +254,9 @@ async function reset(): Promise<void> {
     </SplitterPanel>
     <SplitterResizeHandle class="handle" :aria-label="t('bench.resize')" />
     <SplitterPanel class="shown" :default-size="columns.size(1)" :min-size="40">
+      <LabPosition v-if="position" :key="step.id" :lab="lab.id" :step="step" :position="position" />
       <LabHistoryStage
-        v-if="subject?.kind === 'history'"
+        v-else-if="subject?.kind === 'history'"
         :key="`${lab.hash} ${subject.id}`"
         :lab="lab.id"
         :step="subject"

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, onMounted } from 'vue'
 import type { LabInfo } from '../../../contract/lab.ts'
-import { course } from '../../../core/lab/course.ts'
+import { corePath, course } from '../../../core/lab/course.ts'
 import { currentLanguage, t } from '../../kit/text.ts'
 import { base64Of, chooseFile } from '../../kit/file-dialog.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
@@ -12,7 +12,7 @@ import Icon from '../../kit/Icon.vue'
 import LabTile from './LabTile.vue'
 import ProgressBackup from './ProgressBackup.vue'
 
-/** The course overview: one row per subject, with its progress. All labs can be opened at any time. */
+/** The course overview: the core path, and then one row per subject. All labs can be opened at any time. */
 const labs = useLabs()
 const navigation = useNavigation()
 const notices = useNotices()
@@ -27,11 +27,12 @@ async function reportingErrors(work: () => Promise<unknown>): Promise<void> {
 
 onMounted(() => reportingErrors(labs.load))
 
+const labsAmong = (ids: readonly string[]): LabInfo[] => labs.summaries.filter(({ id }) => ids.includes(id))
+const core = computed(() => labsAmong(corePath))
 const rows = computed(() => {
-  const subjects = course.map(({ subject, labs: ids }) => ({
-    title: t(`subject.${subject}`),
-    members: labs.summaries.filter((lab) => (ids as readonly string[]).includes(lab.id)),
-  }))
+  const subjects = course
+    .filter(({ subject }) => subject !== 'core')
+    .map(({ subject, labs: ids }) => ({ title: t(`subject.${subject}`), members: labsAmong(ids) }))
   const customLabs = { title: t('labs.own'), members: labs.summaries.filter((lab) => !lab.isShipped) }
   return [...subjects, customLabs].filter(({ members }) => members.length > 0)
 })
@@ -64,7 +65,7 @@ async function openFile(): Promise<void> {
     <div class="page-body">
       <header class="page-head head">
         <h1>{{ t('app.labs') }}</h1>
-        <p class="soft lead">{{ t('labs.lead', { count: labs.summaries.length }) }}</p>
+        <p class="soft lead">{{ t('labs.lead') }}</p>
         <button class="button quiet" type="button" @click="openFile">{{ t('labs.openFile') }}</button>
         <ActionMenu :label="t('labs.forTeachers')" :actions="teacherActions" />
         <button
@@ -78,8 +79,23 @@ async function openFile(): Promise<void> {
       </header>
       <ProgressBackup />
       <p v-if="labs.summaries.length === 0" class="soft">{{ t('start.noLabs') }}</p>
+      <section v-if="core.length > 0" class="core" data-testid="core-path">
+        <div class="part">
+          <h2>{{ t('subject.core') }}</h2>
+          <p class="soft">{{ t('labs.corePathAbout', { count: core.length }) }}</p>
+        </div>
+        <ol class="labs">
+          <li v-for="lab in core" :key="lab.id">
+            <LabTile :card="lab" :number="numberOf(lab)" :is-next="lab === next" />
+          </li>
+        </ol>
+      </section>
+      <div v-if="rows.length > 0" class="part">
+        <h2>{{ t('labs.byTopic') }}</h2>
+        <p class="soft">{{ t('labs.byTopicAbout', { count: labs.summaries.length - core.length }) }}</p>
+      </div>
       <section v-for="{ title, members } in rows" :key="title" class="row">
-        <h2 class="subject">{{ title }}</h2>
+        <h3 class="subject">{{ title }}</h3>
         <ul class="labs">
           <li v-for="lab in members" :key="lab.id">
             <LabTile :card="lab" :number="numberOf(lab)" :is-next="lab === next" />
@@ -107,6 +123,33 @@ async function openFile(): Promise<void> {
 .lead {
   flex: 1;
   min-width: 240px;
+}
+
+.core {
+  margin: 8px 0 16px;
+  padding: 4px 12px 12px;
+  border: 1px solid var(--line);
+  border-radius: 8px;
+  background: var(--panel);
+}
+
+.core .labs {
+  grid-template-columns: repeat(auto-fill, minmax(max(240px, 30%), 1fr));
+  padding: 0;
+  list-style: none;
+}
+
+.part {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: baseline;
+  gap: 0 12px;
+  padding: 8px 0;
+}
+
+.part h2 {
+  color: var(--text);
+  font-size: 16px;
 }
 
 .row {

@@ -13,13 +13,14 @@ export function subjectOf(steps: readonly LabStep[], index: number): LabStep | u
 }
 
 /**
- * An observation names its experiment, and questions that directly follow one refer to its run. That run must stay on
- * the stage.
+ * An observation or an explanation names its experiment, and questions that directly follow one refer to its run. That
+ * run must stay on the stage.
  */
 export function experimentAskedAbout(steps: readonly LabStep[], index: number): ExperimentStep | undefined {
   const before = steps
     .slice(0, index + 1)
     .findLast(({ kind }) => kind !== 'question' && kind !== 'number' && kind !== 'free-text')
-  const subject = before?.kind === 'observation' ? steps.find(({ id }) => id === before.about) : before
+  const subject =
+    before !== undefined && 'about' in before ? steps.find(({ id }) => id === before.about) : before
   return subject?.kind === 'experiment' ? subject : undefined
 }

@@ -13,7 +13,7 @@ export function useOpenRun(): (id: string, atUs?: number) => Promise<void> {
   const notices = useNotices()
   return async (id, atUs) => {
     selection.clear()
-    navigation.go({ view: 'workbench' })
+    if (!stage.comparesInLab) navigation.go({ view: 'workbench' })
     stage.show(atUs === undefined ? 'summary' : 'cluster')
     try {
       if (replay.detail?.summary.id !== id) await replay.open(id)

@@ -26,7 +26,12 @@ export const useStageView = defineStore('stage-views', () => {
   const selection = useSelection()
   const workbench = useWorkbench()
   const chosen = ref<StageView>('setup')
-  const views = computed(() => (navigation.runAccess === 'guided' ? runViews : stageViews))
+  /** Set while a lab shows a step that has a comparison. */
+  const comparesInLab = ref(false)
+  const views = computed((): readonly StageView[] => {
+    if (navigation.runAccess !== 'guided') return stageViews
+    return comparesInLab.value ? [...runViews, 'compare'] : runViews
+  })
   const view = computed<StageView>(() => (views.value.includes(chosen.value) ? chosen.value : 'cluster'))
   const showsRun = computed(() => runViews.includes(view.value))
   /** Whether the summary is open on the run's sequence diagram alone, as after a failed test. */
@@ -48,5 +53,5 @@ export const useStageView = defineStore('stage-views', () => {
     show(views.value.at((views.value.indexOf(view.value) + direction) % views.value.length)!)
   }
 
-  return { views, view, showsRun, showsCounterexample, momentView, element, show, cycle }
+  return { views, view, showsRun, showsCounterexample, momentView, element, comparesInLab, show, cycle }
 })

@@ -1,0 +1,46 @@
+/** A text or a choice question may have a board or a comparison beside it, in place of a run. */
+import type { Experiment } from '../experiment/experiment.ts'
+import type { SettingValue } from '../experiment/setting-value.ts'
+import type { LabStep } from './lab.ts'
+import type { SavedPlay } from './saved-play.ts'
+
+export interface Illustrated {
+  readonly position?: LabPosition
+  readonly comparison?: LabComparison
+}
+
+/** A position on the board of a built-in play. The student cannot move in it. */
+export interface LabPosition {
+  readonly play: string
+  /** They follow the play's opening. */
+  readonly moves: readonly string[]
+  /** The move in which a node takes the decision that the question asks for. It is made once the answer is right. */
+  readonly decision?: string
+}
+
+/** The comparison with which the Compare tab opens. */
+export interface LabComparison {
+  readonly experiment: Experiment
+  /** The path of a setting. */
+  readonly vary: string
+  readonly values: readonly SettingValue[]
+  readonly seeds: number
+}
+
+export function illustrationOf(step: LabStep | null): Illustrated {
+  return step !== null && ('position' in step || 'comparison' in step) ? step : {}
+}
+
+/** A play that starts at the position. Its only click makes the decision. */
+export function positionPlay(
+  { ruleOff: _, ...base }: SavedPlay,
+  { moves, decision }: LabPosition,
+): SavedPlay {
+  const clicks = decision === undefined ? [[]] : [[], [decision]]
+  return {
+    ...base,
+    kind: 'question',
+    opening: [...base.opening, ...moves],
+    script: clicks.map((made) => ({ moves: made, claims: {}, rules: [] })),
+  }
+}

@@ -1,0 +1,40 @@
+/** Opens the Compare tab on the comparison of the step that is shown. */
+import { onBeforeUnmount, watch } from 'vue'
+import type { LabComparison } from '../../../core/lab/illustration.ts'
+import { useDraft } from '../../stores/experiment/draft.ts'
+import { useCampaigns } from '../../stores/library/campaigns.ts'
+import { planOf, useComparison } from '../../stores/run/comparison.ts'
+import { useEditor } from '../../stores/run/editor.ts'
+import { useStageView } from '../../stores/run/stage-views.ts'
+import { useNotices } from '../../stores/ui/notices.ts'
+
+export function useLabComparison(current: () => LabComparison | undefined): void {
+  const campaigns = useCampaigns()
+  const comparison = useComparison()
+  const draft = useDraft()
+  const editor = useEditor()
+  const notices = useNotices()
+  const stage = useStageView()
+
+  /** A comparison of this experiment stays as the student has changed it. */
+  async function open({ experiment, vary, values, seeds }: LabComparison): Promise<void> {
+    editor.closeRun()
+    draft.load(experiment)
+    stage.show('compare')
+    await campaigns.load()
+    if (comparison.shown === null && current()?.experiment.name === experiment.name)
+      await comparison.start(planOf(experiment, [{ path: vary, values }], seeds))
+  }
+
+  // Every answer loads the lab anew, so the step's comparison is recognized by its name.
+  watch(
+    () => current()?.experiment.name,
+    () => {
+      const next = current()
+      stage.comparesInLab = next !== undefined
+      if (next !== undefined) void notices.attempt(() => comparison.whileBusy(() => open(next)))
+    },
+    { flush: 'post' },
+  )
+  onBeforeUnmount(() => (stage.comparesInLab = false))
+}
