@@ -18,6 +18,7 @@ export default defineSystem({
     wait: 0, // WAIT for this many replicas after each write
     minReplicas: 0, // min-replicas-to-write
     appendfsync: 'everysec', // when the log is synced: always, everysec or no
+    padding: 0, // the length of a set's elements; a power loss drops only whole blocks, which long ones fill sooner
   },
   serves: 'leaders',
   prepare(node) {
@@ -74,7 +75,7 @@ export default defineSystem({
   hadNoEffect: (error) => /^(READONLY|NOREPLICAS|LOADING)/.test(error.message),
   set: {
     async add({ data }, key, value, { settings }) {
-      await data.sadd(key, value)
+      await data.sadd(key, `${value}`.padEnd(settings.padding))
       await replicate(data, settings.wait)
     },
     read: async ({ data }, key) => (await data.smembers(key)).map(Number),

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { openDataFolder } from '../../../src/host/data-folder.ts'
+import { storedFormats } from '../../../src/host/stored-formats.ts'
 import { filesApi, openUserFiles } from '../../../src/host/user-files.ts'
 import { releasedCopy } from '../released-fixtures.ts'
 
@@ -53,11 +54,11 @@ test.each([
   ['code', 'code.json'],
 ] as const)('a valid .broken file of the %s is restored whole', async (name, file) => {
   const data = dataWithBroken(file)
-  const content = jsonIn(data, `${file}.broken`)
+  const content: object = jsonIn(data, `${file}.broken`)
   const { api } = opened(data)
   expect(await api['files.restorable']()).toMatchObject([{ name }])
   await api['files.restore'](name)
-  expect(jsonIn(data, file)).toMatchObject(content)
+  expect(jsonIn(data, file)).toMatchObject({ ...content, format: storedFormats[name] })
 })
 
 test('a damaged file is reported, is not offered, and does not overwrite an earlier .broken file', async () => {
