@@ -6,6 +6,7 @@ import type { Experiment } from '../../experiment/experiment.ts'
 import { findFaultKind } from '../../fault/kinds/index.ts'
 import { impairmentOf } from '../../measure/disruption/impairment.ts'
 import type { FaultReport, Measures } from '../../measure/measures.ts'
+import { killingFaults } from '../../model/fault.ts'
 import { clientIds, nodeIdsOf, type ClientId, type NodeId } from '../../model/identity.ts'
 import { cardItem, type CardItem, type NodeCard } from '../../model/node-card.ts'
 import type { NodeView } from '../../model/node-view.ts'
@@ -157,7 +158,7 @@ function isActive({ kind, fromUs, untilUs, inert }: FaultReport, atUs: number): 
 /** A node's own events show a crash or a pause, and the sides show a partition. */
 function impairs({ kind, targets }: FaultReport, node: NodeId): boolean {
   const definition = findFaultKind(kind)
-  const stops = ['crash', 'pause', 'wipe'].includes(kind) || definition?.turns !== undefined
+  const stops = kind === 'pause' || killingFaults.includes(kind)
   return definition?.targetType === 'nodes' && !stops && targets.includes(node)
 }
 

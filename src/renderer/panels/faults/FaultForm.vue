@@ -52,7 +52,9 @@ const kindField = computed(() => ({
 }))
 const description = computed(() =>
   [
-    t(`fault.about.${action.kind}`),
+    action.kind === 'crash' && workbench.protocol?.external !== undefined
+      ? t('fault.about.crash.process')
+      : t(`fault.about.${action.kind}`),
     ...settingsOf(action).flatMap(({ field, value }) =>
       field.kind === 'choice' ? t(`${field.keyPrefix}.about.${value}`) : [],
     ),

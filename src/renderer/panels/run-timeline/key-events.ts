@@ -115,7 +115,7 @@ function sinceFault(
   const all = periods.flatMap((period) => period.faults)
   const fault = faults.length > 1 ? textFor('fault.the', { name: title }) : faultName(faults[0], all)
   const key =
-    kind === 'crash' || kind === 'wipe' || isInstant(kind)
+    ['crash', 'wipe', 'power-loss'].includes(kind) || isInstant(kind)
       ? 'timeline.afterFault'
       : 'timeline.afterFaultBegan'
   return [textFor(key, { time: quantity(sinceUs / 1000, 'ms'), fault })]

@@ -78,7 +78,7 @@ export function useFaults(): Faults {
     pending.injections.some(({ action }) => action.kind === kind && targetOf(action) === node)
 
   async function toggle(kind: 'crash' | 'pause' | 'wipe', node: string): Promise<void> {
-    const relatedKinds = kind === 'pause' ? ['pause'] : ['crash', 'wipe']
+    const relatedKinds = kind === 'pause' ? ['pause'] : ['crash', 'wipe', 'power-loss']
     if (isRequested(kind, node)) return
     if (!(await healNode(node, relatedKinds))) await inject({ kind, target: node })
   }
