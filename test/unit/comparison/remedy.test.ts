@@ -25,9 +25,9 @@ test('an intervention voids the guarantee if it forges a message, or acts like a
   expect(intercepted({ kind: 'edit', members: { commit: 9999 } })).toBe('none')
   expect(intercepted({ kind: 'drop' })).toBe('guaranteed')
   expect(intercepted({ kind: 'drop' }, { protocol: 'three-phase-commit' })).toBe('beyond')
-  const deeds = [{ kind: 'fire', atMs: 500, node: 'n1', timer: 'election' }]
-  expect(guaranteeOf(raft({ deeds }))).toBe('guaranteed')
-  expect(guaranteeOf(raft({ deeds, config: { read: 'lease' } }))).toBe('beyond')
+  const fired = { deeds: [{ kind: 'fire', atMs: 500, node: 'n1', timer: 'election' }] }
+  expect(guaranteeOf(raft(fired))).toBe('guaranteed')
+  expect(guaranteeOf(raft({ ...fired, config: { read: 'lease' } }))).toBe('beyond')
 })
 
 test('removing a bug that an intervention injects is the first change that is tried', () => {
