@@ -12,7 +12,7 @@ import {
   type Manifest,
   type ProtocolCode,
 } from '../code/manifest.ts'
-import { literal } from '../text/catalogue-text.ts'
+import { literal, textFor } from '../text/catalogue-text.ts'
 import { explainCodeNote } from './code-explain.ts'
 import type { ProtocolInfo } from './contract.ts'
 
@@ -72,6 +72,9 @@ function createInfo(code: ProtocolCode): ProtocolInfo {
     card: factsCard,
     configProblem: () => null,
     explain: (note, node) => explainCodeNote(note, node, code),
+    // Only the author knows the meaning of a structured value.
+    explainRow: ({ key, value }) =>
+      typeof value === 'object' ? null : textFor('row.saved', { key, value: JSON.stringify(value) }),
   }
 }
 
