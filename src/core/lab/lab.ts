@@ -1,5 +1,4 @@
 import type { Experiment } from '../experiment/experiment.ts'
-import type { TableRow } from '../model/durable.ts'
 import type { GeneratorVersion } from '../model/generator.ts'
 import type { Language } from '../text/language.ts'
 import type { CatalogueText } from '../text/catalogue-text.ts'
@@ -295,6 +294,4 @@ export interface LabCheckItem {
   readonly sentence: CatalogueText
   /** The hint that is shown if the check fails. */
   readonly help?: LocalizedText
-  /** For a passed `restarted` check, the last rows of its tables at the crash, from the run's recording. */
-  readonly rows?: readonly (TableRow & { readonly meaning: CatalogueText | null })[]
 }

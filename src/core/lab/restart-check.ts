@@ -1,7 +1,6 @@
 /** The check `restarted`: the student crashed a node that had rows in certain tables, and restarted it. */
 import { driverCapabilities, type Experiment } from '../experiment/experiment.ts'
 import { nodeIdsOf, type NodeId } from '../model/identity.ts'
-import { rowMeaning } from '../protocol/contract.ts'
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import { problemAt, textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { Crash } from './crashes.ts'
@@ -70,13 +69,8 @@ export function checkRestart(
   if (closest.state === 'early')
     return failed(textFor('lab.check.restarted.early', { node, table: emptyTableOf(check, tables)! }))
   if (closest.state === 'crashed') return failed(textFor('lab.check.restarted.down', { node }))
-  const protocol = protocolInfoOf(experiment)
-  const rows = check.tables
-    .flatMap((name) => tables.filter(({ table }) => table === name))
-    .flatMap(({ table, rows: tail }) => tail.map((row) => ({ table, ...row })))
-    .map((row) => ({ ...row, meaning: rowMeaning(protocol, row) }))
   const values = { node, at: (atUs / 1e6).toFixed(3), tables: check.tables.join(', ') }
-  return { passed: true, sentence: textFor('lab.check.restarted.yes', values), rows }
+  return { passed: true, sentence: textFor('lab.check.restarted.yes', values) }
 }
 
 /** Why no run of the step could meet the check, or null. */

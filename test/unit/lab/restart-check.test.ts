@@ -23,16 +23,19 @@ function checkAfter(
     faults: faults.map(([kind, target, atMs, untilMs]) => ({ kind, target, atMs, untilMs })),
     finishAtMs: (faults.at(-1)?.[2] ?? 0) + 3000,
   })
-  return checkRestart(restartChecksOf(step)[0]!, crashesOf(experiment, events), experiment)
+  const crashes = crashesOf(experiment, events)
+  return { ...checkRestart(restartChecksOf(step)[0]!, crashes, experiment), crashes }
 }
 
 test('a participant whose Commit is held is still prepared after ten minutes, with its balance unchanged', () => {
-  const { passed, rows } = checkAfter(['crash', 'n2', 600_000, 601_000])
+  const { passed, crashes } = checkAfter(['crash', 'n2', 600_000, 601_000])
   expect(passed).toBe(true)
-  expect(rows!.map(({ table, meaning }) => [table, formatText(meaning!, 'en')])).toEqual([
-    ['prepared', expect.stringMatching(/prepared transaction T1-1.*a1 100 → 70/)],
-    ['accounts', 'The committed balance of account a1 is 100.'],
-  ])
+  const meaningOf = (name: string): string => {
+    const { table, rows } = crashes[0]!.tables.find((tail) => tail.table === name)!
+    return formatText(rowMeaning(protocolInfoOf(step.experiment), { table, ...rows[0]! })!, 'en')
+  }
+  expect(meaningOf('prepared')).toMatch(/prepared transaction T1-1.*a1 100 → 70/)
+  expect(meaningOf('accounts')).toBe('The committed balance of account a1 is 100.')
 })
 
 test.each([
