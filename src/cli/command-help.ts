@@ -82,7 +82,11 @@ export const helpGroups: { readonly [group: string]: { readonly [command: string
     test: {
       summary: 'help.test.summary',
       exits: 'help.common.exits',
-      examples: ['test register.ts --seeds 10', 'test register.ts --watch  # runs until stopped'],
+      examples: [
+        'test register.ts --seeds 10',
+        'test register.ts --watch  # runs until stopped',
+        'test --system ./redis.ts --for 60s  # needs Redis',
+      ],
     },
   },
   seeds: {

@@ -19,7 +19,7 @@ import { exitCodes } from './exit-code.ts'
 import { resolveExperiment, type Experiment, type ExperimentOverrides } from './experiment-source.ts'
 import { warnOfAmbiguousFile, warnOfIneffectiveSettings } from './experiment-warning.ts'
 import { warnOfDifferentRun } from './link-warning.ts'
-import { warn, warnOfSkipped } from './notice.ts'
+import { reportSaved, warn, warnOfSkipped } from './notice.ts'
 import { checkRunOutputPath } from './out-file.ts'
 import { runAndSave } from './saved-run.ts'
 import type { SystemOptions } from './system-source.ts'
@@ -60,7 +60,24 @@ export async function runCommand(
       const warning = systemWarning(event)
       if (warning !== null) terminal.err(`faultline: ${formatText(warning, command.language)}\n`)
     }
-    return runAndPrint(experiment, { ...command, launch, onEvent }, terminal, signal)
+    if (command.out !== undefined)
+      return runAndPrint(experiment, { ...command, launch, onEvent }, terminal, signal)
+    const temporary = new (await import('./kept-run.ts')).TemporaryRun()
+    const checked: CheckedRun[] = []
+    try {
+      const options = {
+        launch,
+        onEvent,
+        output: temporary.output,
+        onChecked: (run: CheckedRun) => checked.push(run),
+      }
+      const code = await runAndPrint(experiment, { ...command, ...options }, terminal, signal)
+      if (code === exitCodes.illegal || code === exitCodes.unknown)
+        reportSaved(terminal, temporary.keep(checked[0]!.record), command.language)
+      return code
+    } finally {
+      temporary.remove()
+    }
   }
   if (command.nemesis !== undefined || command.workload !== undefined)
     throw new UserError(textFor('adapter.optionNeedsSystem'))
@@ -81,7 +98,7 @@ export async function runAndPrint(
   experiment: Experiment,
   command: RunOutputFlags &
     Partial<RunCommand> &
-    Pick<RunOptions, 'launch' | 'onEvent'> & { readonly onChecked?: (run: CheckedRun) => void },
+    Pick<RunOptions, 'launch' | 'onEvent' | 'output'> & { readonly onChecked?: (run: CheckedRun) => void },
   terminal: Terminal,
   signal?: AbortSignal,
 ): Promise<number> {
@@ -92,9 +109,11 @@ export async function runAndPrint(
   let aborted: CatalogueText | null = null
   let stopped: NodesStopped | null = null
   const trace: TraceEvent[] = []
+  const isHeapFull = heapGuard()
+  let hasFilledHeap = false
   const run = await runAndSave(command, terminal, signal, (output) =>
     runExperiment(experiment, {
-      output,
+      output: output ?? command.output,
       signal,
       launch,
       onEvent(event) {
@@ -104,7 +123,7 @@ export async function runAndPrint(
       onAborted: (reason) => (aborted = reason),
       onProgress: progressLine(terminal, experiment.durationSeconds, command.language),
       onNodesStopped: (nodes) => (stopped = nodes),
-      shouldFinish: heapGuard(),
+      shouldFinish: () => (hasFilledHeap ||= isHeapFull()),
       beforeSave(record) {
         if (stopped !== null) reportStopped(stopped, runAnswer(record), terminal)
         return record
@@ -121,7 +140,7 @@ export async function runAndPrint(
   }
   const { durationSeconds } = run.record.experiment
   const isShortened = durationSeconds < experiment.durationSeconds
-  if (isShortened)
+  if (isShortened && hasFilledHeap)
     warn(
       terminal,
       textFor('cli.historyFilledMemory', {

@@ -71,6 +71,10 @@ export function systemWarning(event: TraceEvent): CatalogueText | null {
   if (event.kind !== 'noted') return null
   const note = systemNoteOf(event.note)
   if (note?.kind === 'nodeProblem') return note.text
+  if (note?.kind === 'died')
+    return note.log === ''
+      ? note.reason
+      : textFor('process.withLastLines', { problem: note.reason, lines: note.log })
   if (note?.kind === 'powerFailed')
     return textFor('power.note.failed', { node: event.node, reason: note.reason })
   if (note?.kind !== 'action' || note.error === null) return null

@@ -4,13 +4,14 @@ import { parseSeeds } from '../contract/seed-range.ts'
 import { generatorOption, languageOption, validateWorkers, type CommandContext } from './command-context.ts'
 import type { InitCommand, SystemTemplate } from './init-command.ts'
 import { collect, numeric, seconds } from './option-values.ts'
+import { addSystemTestOptions, systemTestOf } from './system-test-options.ts'
 import type { TestCommand } from './test-command.ts'
 
 export function addTestCommands({ program, terminal, signal, end }: CommandContext): void {
-  program
+  const test = program
     .command('test')
     .description('help.test.description')
-    .argument('<protocol>', 'help.test.protocol')
+    .argument('[protocol]', 'help.test.protocol')
     .addOption(
       new Option('--seeds <seeds>', 'help.common.seeds').argParser(parseSeeds).default({ count: 100 }, '100'),
     )
@@ -27,11 +28,17 @@ export function addTestCommands({ program, terminal, signal, end }: CommandConte
     .option('--json', 'help.test.json')
     .addOption(languageOption())
     .action(async (file: string, options: Omit<TestCommand, 'file'>, command: Command) => {
+      const ofSystem = systemTestOf(file, command)
+      if (ofSystem !== null) {
+        const { systemTestCommand } = await import('./system-test-command.ts')
+        return end(await systemTestCommand(ofSystem, terminal, signal))
+      }
       validateWorkers(options.workers)
       const isTimed = options.for !== undefined && command.getOptionValueSource('seeds') === 'default'
       const { testCommand } = await import('./test-command.ts')
       end(await testCommand({ file, ...options, ...(isTimed && { seeds: { count: 1 } }) }, terminal, signal))
     })
+  addSystemTestOptions(test)
   program
     .command('init')
     .description('help.init.description')

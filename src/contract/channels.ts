@@ -144,6 +144,7 @@ import {
   reportFormats,
 } from './run.ts'
 import type { MessageSample, SessionFrame, SessionState, TablePage, InFlight } from './session.ts'
+import type { SystemTestOutcome } from './system-test.ts'
 import type { TheoryBatch, TheoryPoint } from './theory.ts'
 import { UserError } from './user-error.ts'
 
@@ -192,6 +193,11 @@ const channelTable = {
   'system.choose': channel().returns<string | null>(),
   /** Loads the chosen adapter, and returns an experiment with its defaults. */
   'system.experiment': channel().returns<Experiment>(),
+  /**
+   * Tests the chosen adapter's system as `faultline test --system` does, with the experiment's nodes, settings and
+   * clients. Each round is the current session. Resolves at the end; null if a round was discarded or failed.
+   */
+  'system.test': channel(experiment).returns<SystemTestOutcome | null>(),
 
   /**
    * Starts an experiment as the current session. The previous session is stopped; its run stays saved if it had

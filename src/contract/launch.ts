@@ -1,4 +1,5 @@
 import type { Experiment } from '../core/experiment/experiment.ts'
+import type { SystemRound } from '../core/model/system-round.ts'
 import { textFor } from '../core/text/catalogue-text.ts'
 import { UserError } from './user-error.ts'
 
@@ -12,6 +13,8 @@ export type Launch = MaelstromLaunch | EtcdLaunch | ModuleLaunch
 export interface ModuleLaunch {
   readonly system: 'module'
   readonly path: string
+  /** With it, episodes of faults are played, and end the run. */
+  readonly round?: SystemRound
 }
 
 export interface Program {

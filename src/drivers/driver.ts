@@ -9,7 +9,7 @@ import type { InterventionAction } from '../core/model/intervention.ts'
 import type { CatalogueText } from '../core/text/catalogue-text.ts'
 import type { RunSnapshot } from '../core/driver/run-snapshot.ts'
 import type { Config } from '../core/protocol/contract.ts'
-import type { SystemManifest } from '../core/protocol/external/system-manifest.ts'
+import type { DescribedSystem } from '../core/protocol/external/system-manifest.ts'
 import type { TraceEvent } from '../core/trace/event.ts'
 import type { Port } from '../platform/worker-call.ts'
 import type { NodeProblem } from './live/cluster/live-frame.ts'
@@ -112,7 +112,7 @@ export interface DriverOptions {
 /** Receives the events of a headless run, in order. An exception ends the run. */
 export interface RunSink {
   take(events: readonly TraceEvent[]): void
-  /** Called with the shortened experiment when `shouldFinish` ends the run, before any event at or after that time. */
+  /** Called with the shortened experiment when the run ends early, before any event at or after that time. */
   shorten(experiment: Experiment): void
 }
 
@@ -121,7 +121,7 @@ export interface DriverEntry {
   /** Whether a program and its interpreter exist. Only the external driver implements this. */
   isFound?(program: Program): Promise<boolean>
   /** Loads an adapter to describe its system. Only the external driver implements this. */
-  describeSystem?(path: string, config: Config, signal?: AbortSignal): Promise<SystemManifest>
+  describeSystem?(path: string, config: Config, signal?: AbortSignal): Promise<DescribedSystem>
   /** Why this computer cannot inject a power loss, as a clause; null if it can. Only the external driver implements this. */
   powerLossProblem?(): Promise<CatalogueText | null>
   /** Starts a run on the workbench, paced by the wall clock. */

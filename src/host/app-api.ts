@@ -74,6 +74,21 @@ export function createAppApi(
     'system.adapter': async () => adapter.path,
     'system.choose': () => adapter.choose(),
     'system.experiment': async () => (await adapter.prepare({})).experiment,
+    async 'system.test'(input) {
+      const { experiment, launch } = await adapter.prepare({
+        ...experimentFileOf(input),
+        faults: [],
+        storm: null,
+      })
+      const { planSystemTest, runSystemTest } = await import('./experiments/system-test.ts')
+      const test = await planSystemTest(launch.path, experiment, {})
+      return runSystemTest(test, async (round, roundLaunch) => {
+        const session = await workbench.start(round, roundLaunch)
+        if (!(await session.saved)) return null
+        const { state, verdicts, measures } = session.frame
+        return { experiment: state.experiment, verdicts: verdicts!, measures: measures! }
+      })
+    },
     async 'experiments.parse'(text) {
       const linked = linkedText(text)
       if (linked !== null) return parseExperiment(linked)

@@ -32,6 +32,7 @@ import { sandboxBench } from './sandbox-bench.ts'
 import { simulatorBench } from './simulator-bench.ts'
 import { startBench } from './start-bench.ts'
 import { statementsBench } from './statements-bench.ts'
+import { episodesBench } from './episodes-bench.ts'
 import { anomaliesBench, systemsBench } from './systems-bench.ts'
 import { theoryBench } from './theory-bench.ts'
 import { timeBench } from './time-bench.ts'
@@ -73,8 +74,8 @@ const benches: { readonly [name: string]: Bench } = {
   compare: compareBench,
   remedies: remediesBench,
   conclusions: conclusionsBench,
-  // These three take ten minutes or more, so they run only when named.
   anomalies: anomaliesBench,
+  episodes: episodesBench,
   sandbox: sandboxBench,
   grading: gradingBench,
   detectors: detectorsBench,
@@ -84,6 +85,9 @@ const benches: { readonly [name: string]: Bench } = {
   checkers: checkersBench,
   isolation: isolationBench,
 }
+
+/** These take ten minutes or more, so they run only when named. */
+const slowBenches = ['anomalies', 'episodes', 'sandbox', 'grading']
 
 const { values, positionals } = parseArgs({
   options: { json: { type: 'boolean', default: false }, help: { type: 'boolean', default: false } },
@@ -95,9 +99,7 @@ const unknown = [
   ...Object.keys(others).map((name) => `--${name}`),
 ]
 const names =
-  positionals.length > 0
-    ? positionals
-    : Object.keys(benches).filter((name) => !['anomalies', 'sandbox', 'grading'].includes(name))
+  positionals.length > 0 ? positionals : Object.keys(benches).filter((name) => !slowBenches.includes(name))
 if (help === true || unknown.length > 0) {
   if (unknown.length > 0) console.error(`There is no bench ${unknown.join(', ')}.`)
   console.error(`npm run bench -- [${Object.keys(benches).join('] [')}] [--json]`)

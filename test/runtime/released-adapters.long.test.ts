@@ -24,7 +24,7 @@ for (const release of releases) {
         execFile(
           process.execPath,
           [...cliProgram, 'run', ...words, '--json'],
-          { cwd: at() },
+          { cwd: at(), env: { ...process.env, FAULTLINE_DATA: join(at(), 'kept') } },
           (error, out, err) => resolve({ code: error?.code ?? 0, out, err }),
         ),
       )

@@ -19,6 +19,7 @@ export default defineSystem({
   ports: ['client', 'peer'],
   settings: { reads: 'primary' },
   addressing: 'per-peer',
+  failoverMs: 0, // n1 stays the primary. Delete this line if another node of your service takes over by itself.
   start: (node) => [
     {
       // The sample server runs on Faultline's own Node.js. Put your service's command here.

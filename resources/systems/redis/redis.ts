@@ -19,7 +19,10 @@ export default defineSystem({
     minReplicas: 0, // min-replicas-to-write
     appendfsync: 'everysec', // when the log is synced: always, everysec or no
     padding: 0, // the length of a set's elements; a power loss drops only whole blocks, which long ones fill sooner
+    downAfterMs: 3000, // down-after-milliseconds; Sentinel's own default is 30000
   },
+  // No setting makes Redis linearizable, so `faultline test` checks only that no acknowledged write is lost.
+  promises: () => ['set'],
   serves: 'leaders',
   prepare(node) {
     const { listen, settings, index, folder } = node
@@ -45,7 +48,7 @@ export default defineSystem({
       `sentinel announce-ip ${own.sentinel.host}`,
       `sentinel announce-port ${own.sentinel.port}`,
       `sentinel monitor main ${primary} ${Math.floor(node.all.length / 2) + 1}`,
-      'sentinel down-after-milliseconds main 3000',
+      `sentinel down-after-milliseconds main ${settings.downAfterMs}`,
       'sentinel failover-timeout main 3000',
       // A sentinel may otherwise need 10 s to find the replicas, and an early fault causes no failover.
       ...replicas.map((address) => `sentinel known-replica main ${address}`),

@@ -255,6 +255,9 @@ export const measuresGuard = record({
       unmatched: v.exactOptional(record({ count, node: text(40), client: v.string(), body: text(1_000) })),
     }),
   ),
+  episodes: v.exactOptional(
+    v.array(record({ name: text(100), fromUs: amount, failovers: count, isComplete: flag() })),
+  ),
   interventions: v.exactOptional(
     v.array(record({ atUs: amount, action: interventionActionGuard, matches: v.nullable(count) })),
   ),

@@ -1,3 +1,4 @@
+import { hasFailover } from '../measure/failovers.ts'
 import type { Measures } from '../measure/measures.ts'
 import { lockStallMs } from '../model/system-bounds.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
@@ -25,7 +26,7 @@ export function runLabels(
   experiment: Experiment,
   protocol: ProtocolInfo,
   faultKinds: readonly string[],
-  measures: Pick<Measures, 'processorWaitMs' | 'faults'> | null = null,
+  measures: Pick<Measures, 'processorWaitMs' | 'faults' | 'leaders' | 'episodes'> | null = null,
 ): readonly RunLabel[] {
   const processorWaitMs = measures?.processorWaitMs ?? 0
   const violation = experiment.unsafe === true ? violatedConfigRule(experiment, protocol) : null
@@ -50,11 +51,28 @@ export function runLabels(
       ? [
           {
             kind: 'untested',
-            details: [untestedText(experiment, faultKinds, measures?.faults ?? [])],
+            details: [
+              withFailover(
+                untestedText(experiment, faultKinds, measures?.faults ?? []),
+                experiment,
+                measures,
+              ),
+            ],
           } as const,
         ]
       : []),
   ]
+}
+
+/** A fault that ends before another node takes over has not tested what loses most writes. */
+function withFailover(
+  untested: CatalogueText,
+  { nodes, system }: Experiment,
+  measures: Parameters<typeof hasFailover>[0] | null,
+): CatalogueText {
+  if (nodes === 1 || measures === null || hasFailover(measures)) return untested
+  const second = textFor(system?.hasRoles === false ? 'system.failover.unseen' : 'system.failover.untested')
+  return textFor('system.gap.both', { first: untested, second })
 }
 
 /** The kinds of fault that test each ability. */

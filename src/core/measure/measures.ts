@@ -81,6 +81,8 @@ export interface Measures {
   readonly leaders: readonly Leadership[]
   readonly leaderChanges: number
   readonly faults: readonly FaultReport[]
+  /** Only for a round of `test --system`. */
+  readonly episodes?: readonly EpisodeReport[]
   /** One for each site. Omitted if the experiment has none. */
   readonly sites?: readonly SiteMeasures[]
   /** The interventions. Omitted if there were none, or if an earlier release measured the run. */
@@ -133,6 +135,14 @@ export interface Recovery {
   readonly interrupted: boolean
   /** The longest unbroken period of its disruptions; null: there was none, or one never ended. */
   readonly recoveryMs: number | null
+}
+
+export interface EpisodeReport {
+  readonly name: string
+  readonly fromUs: number
+  readonly failovers: number
+  /** Whether its faults have healed, and the cluster serves again. */
+  readonly isComplete: boolean
 }
 
 export interface Leadership {

@@ -19,6 +19,7 @@ import { DamageCounter } from './damage-count.ts'
 import { DisruptionLog } from './disruption/disruption-log.ts'
 import { excuseOf } from './disruption/excused-requests.ts'
 import { unknownSystem, type SystemModel } from './disruption/system-model.ts'
+import { EpisodeLog } from './episode-log.ts'
 import { FaultLog } from './fault-log.ts'
 import { Histogram, latencyMsOf } from './histogram.ts'
 import { InterventionLog } from './intervention-log.ts'
@@ -111,6 +112,7 @@ class RunMeter implements Meter {
   readonly #disruptions: DisruptionLog
   readonly #consistency: ConsistencyMeter
   readonly #sites: SiteMeter
+  readonly #episodes = new EpisodeLog()
   readonly #latency = new Histogram()
   readonly #leaders: Leadership[] = []
   /** The latest leader, until it steps down or crashes. */
@@ -292,6 +294,7 @@ class RunMeter implements Meter {
       leaders: [...this.#leaders],
       leaderChanges: Math.max(0, this.#leaders.length - 1 - this.#renewals) + shardLeaderChanges,
       faults,
+      ...(this.#episodes.reports.length > 0 && { episodes: this.#episodes.reports }),
       ...(sites.length > 0 && { sites }),
       ...(interventions.length > 0 && { interventions }),
       ...(this.#processorWaitMs > 0 && { processorWaitMs: this.#processorWaitMs }),
@@ -363,6 +366,7 @@ class RunMeter implements Meter {
     this.#damage.noted(event)
     const evidence = systemNoteOf(note)
     if (evidence !== null) this.#faults.noted(evidence)
+    if (evidence !== null) this.#episodes.noted(evidence, timeUs)
     if (!isRoleNote(note)) return
     this.#onClaim(node, note.leads, timeUs)
     if (note.role === this.#shardLeaders?.role) this.#shardTenures.add(`${node} ${note.epoch}`)

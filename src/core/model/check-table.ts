@@ -117,6 +117,8 @@ const checkTable = {
   },
   'committed-offsets': { kind: 'history', appliesTo: (run) => run.isMaelstrom && run.workload === 'kafka' },
   'ok-fraction': { kind: 'availability', appliesTo: (run) => run.isMaelstrom },
+  // A run of a real system has this verdict only if it is violated.
+  'node-survival': { kind: 'availability' },
 
   'durable-before-send': { kind: 'durability', isReserved: true },
   liveness: { kind: 'liveness', isReserved: true },
@@ -177,4 +179,9 @@ export function checksWhere(predicate: (info: CheckInfo) => boolean): string[] {
 
 export function isLivenessCheck(check: string): boolean {
   return checkInfoOf(check).kind === 'liveness'
+}
+
+/** Whether the check requires every read to show the writes that were acknowledged before it began. */
+export function isFreshnessCheck(check: string): boolean {
+  return check === 'linearizable' || check === 'strict-serializable'
 }

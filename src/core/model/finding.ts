@@ -49,6 +49,8 @@ export const violationKinds = [
   'exception',
   /** A node of a built-in protocol failed an assertion. */
   'assertion',
+  /** A process of a real system exited by itself. */
+  'node-died',
 ] as const
 
 export type ViolationKind = (typeof violationKinds)[number]

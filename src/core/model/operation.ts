@@ -129,6 +129,20 @@ export function isReadOnly(operation: Operation): boolean {
   return operation.f === 'read' || operation.f.startsWith('read-')
 }
 
+/** Whether an operation that succeeded with this result has written. A compare-and-set that found another value has not. */
+export function isAcknowledgedWrite(operation: Operation, result: Json): boolean {
+  return !isReadOnly(operation) && (operation.f !== 'cas' || result === true)
+}
+
+/** The values that an operation on registers, sets or lists writes if it succeeds, each with its key. */
+export function writesOf(operation: Operation): [key: string, value: Json][] {
+  if (operation.f === 'txn')
+    return operation.steps.flatMap(([f, key, value]) => (f === 'r' ? [] : [[key, value]]))
+  if (operation.f === 'write') return [[operation.key, operation.value]]
+  if (operation.f === 'cas') return [[operation.key, operation.to]]
+  return operation.f === 'add' ? [[operation.key, operation.element]] : []
+}
+
 /**
  * A node's reply to a client. `done`: the operation took effect. `rejected`: it was decided and will never take effect.
  * `redirected`: it will never take effect here, so try another node. `unknown`: it may take effect, now or later.

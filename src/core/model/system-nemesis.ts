@@ -11,12 +11,15 @@ const actions = {
   kill: (target) => ({ kind: 'crash', target }),
   pause: (target) => ({ kind: 'pause', target }),
   wipe: (target) => ({ kind: 'wipe', target }),
-  // A single node would get its lost writes back from a replica.
-  power: () => ({ kind: 'power-loss', target: 'all' }),
+  power: (target) => ({ kind: 'power-loss', target }),
 } satisfies Record<string, (target: Target) => FaultAction>
 
 export type SystemNemesis = keyof typeof actions
 export const systemNemeses = Object.keys(actions) as SystemNemesis[]
+
+export function nemesisAction(nemesis: SystemNemesis, target: Target): FaultAction {
+  return actions[nemesis](target)
+}
 
 const leadSeconds = 2
 /** A fault takes the first half of its turn. */
@@ -37,8 +40,10 @@ export function systemNemesisSchedule(
   const length = Math.max(nemeses.length, Math.floor((durationSeconds - leadSeconds) / turnSeconds))
   return Array.from({ length }, (_, turn) => {
     const atSeconds = leadSeconds + turn * turnSeconds
+    const nemesis = nemeses[turn % nemeses.length]!
     return {
-      ...actions[nemeses[turn % nemeses.length]!](hasLeader ? 'leader' : 'random'),
+      // After a power loss, a single node would get its lost writes back from a replica.
+      ...nemesisAction(nemesis, nemesis === 'power' ? 'all' : hasLeader ? 'leader' : 'random'),
       atMs: Math.round(atSeconds * msPerSecond),
       untilMs: Math.round((atSeconds + turnSeconds / 2) * msPerSecond),
     }

@@ -1,5 +1,5 @@
 /** The notes by which the run of a real system records what its faults did. Light recordings keep them. */
-import type { CatalogueText } from '../text/catalogue-text.ts'
+import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { Note } from './effect.ts'
 import type { ClientId, NodeId } from './identity.ts'
 
@@ -34,8 +34,25 @@ export type SystemNote =
   | { readonly kind: 'lockShared'; readonly key: string; readonly holder: ClientId; readonly other: ClientId }
   /** Every operation that is invoked after this note is a final read. */
   | { readonly kind: 'settled' }
-  /** No final reads follow. `unready` lists the nodes that did not answer. */
-  | { readonly kind: 'unsettled'; readonly leaders: number; readonly unready: string }
+  /** No final reads follow. `unready` lists the nodes that did not answer. Release 0.4.0 gave no `reason`. */
+  | {
+      readonly kind: 'unsettled'
+      readonly leaders: number
+      readonly unready: string
+      readonly reason?: CatalogueText
+    }
+  /** The node and `other` still had different acknowledged writes of the key, that long after the last fault. */
+  | { readonly kind: 'diverged'; readonly other: NodeId; readonly key: string; readonly seconds: number }
+  /** A process of the node exited by itself, after the cluster had been healthy. `log` has the node's last lines. */
+  | { readonly kind: 'died'; readonly reason: CatalogueText; readonly log: string }
+  /** An episode of `test --system` begins. They are numbered from 1. */
+  | { readonly kind: 'episode'; readonly number: number; readonly name: string }
+  /** The node claims to lead, that long after an episode's fault hit the leader. */
+  | { readonly kind: 'failover'; readonly from: NodeId; readonly afterMs: number }
+  /** The episode's faults have healed, and the cluster serves again. */
+  | { readonly kind: 'episodeEnded' }
+  /** The episodes were given up, so the run is no pass. */
+  | { readonly kind: 'gap'; readonly reason: CatalogueText }
   /** A problem that does not end the run, with the end of the node's log. */
   | { readonly kind: 'nodeProblem'; readonly text: CatalogueText }
 
@@ -56,6 +73,12 @@ const requiredFields: ReadonlyMap<string, { readonly [field: string]: 'string' |
       settled: {},
       nodeProblem: { text: 'object' },
       unsettled: { leaders: 'number', unready: 'string' },
+      diverged: { other: 'string', key: 'string', seconds: 'number' },
+      died: { reason: 'object', log: 'string' },
+      episode: { number: 'number', name: 'string' },
+      failover: { from: 'string', afterMs: 'number' },
+      episodeEnded: {},
+      gap: { reason: 'object' },
     } as const satisfies Record<SystemNote['kind'], object>),
   )
 
@@ -69,5 +92,14 @@ export function systemNoteOf(note: Note): SystemNote | null {
   if (note.kind === 'action' && members['error'] !== null && typeof members['error'] !== 'string') return null
   return Object.entries(fields).every(([name, type]) => typeof members[name] === type)
     ? (note as SystemNote)
+    : null
+}
+
+/** The steps of `test --system`, for its progress and for the feed. Null for other notes. */
+export function episodeProgress(note: SystemNote, node: NodeId): CatalogueText | null {
+  if (note.kind === 'episode')
+    return textFor('episode.began', { number: note.number, name: textFor(`episode.name.${note.name}`) })
+  return note.kind === 'failover'
+    ? textFor('episode.failover', { node, from: note.from, seconds: (note.afterMs / 1000).toFixed(1) })
     : null
 }

@@ -208,6 +208,11 @@ export class Simulation {
     return this.#eventQueue.nowUs
   }
 
+  /** Whether the workload has ended. */
+  get isFinishing(): boolean {
+    return this.#finishing
+  }
+
   get isFinished(): boolean {
     return this.#finished
   }

@@ -9,6 +9,7 @@ import { UserError } from '../../contract/user-error.ts'
 import { settleSeconds, type Experiment } from '../../core/experiment/experiment.ts'
 import { runSetup } from '../../core/experiment/run-setup.ts'
 import type { Note } from '../../core/model/effect.ts'
+import type { Fault } from '../../core/model/fault.ts'
 import { nodeIdsOf, type NodeId } from '../../core/model/identity.ts'
 import type { AbortNote } from '../../core/model/process-note.ts'
 import type { CatalogueText } from '../../core/text/catalogue-text.ts'
@@ -22,6 +23,13 @@ import { overloadTickMs, OverloadWatch, currentThreadWaits, relayName } from './
 import { ProcessGroups } from './process-groups.ts'
 
 export type SystemFactory = (context: SystemContext) => ExternalSystem
+
+/** Applies a change to the simulation now, and records it in the run's experiment. */
+export interface ScheduleRecorder {
+  inject(fault: Fault): string
+  heal(id: string): void
+  finish(): void
+}
 
 const noDelay = { from: 0, to: 0 }
 /** Limits the notes that wait for the clock to start. */
@@ -39,6 +47,7 @@ export class ExternalRun {
   readonly #pausedByFault = new Set<NodeId>()
   /** Null until every node is ready. */
   #simulation: Simulation | null = null
+  #recorder: ScheduleRecorder | null = null
   /** The value of `performance.now()` at the run's time 0. */
   #originMs = 0
   #frozenAtMs: number | null = null
@@ -64,6 +73,20 @@ export class ExternalRun {
       config: completeConfig(protocolInfoOf(experiment).configFields, experiment.config),
       processes: this.#processes,
       note: (node, note) => this.#onNote(node, note),
+      nowMs: () => this.#nowUs / 1000,
+      schedule: {
+        isOpen: () => this.#isWorking,
+        inject: (action) =>
+          this.#changeSchedule((recorder, { nowUs }) =>
+            recorder.inject({ ...action, atMs: nowUs / 1000, untilMs: null }),
+          ),
+        // The user may have healed it.
+        heal: (id) =>
+          void this.#changeSchedule(
+            (recorder, { activeFaults }) => activeFaults.has(id) && recorder.heal(id),
+          ),
+        finish: () => void this.#changeSchedule((recorder) => recorder.finish()),
+      },
       heal: (fault) => this.#onEnded(fault),
       abort: (node, reason) => this.#onAbort(node, reason),
     })
@@ -108,17 +131,19 @@ export class ExternalRun {
   }
 
   /** Resolves when the run has ended and all processes are gone, with the abort reason or null. */
-  async run(simulation: Simulation): Promise<CatalogueText | null> {
+  async run(simulation: Simulation, recorder: ScheduleRecorder): Promise<CatalogueText | null> {
     try {
       const nodes = [...this.#nodes.values()]
       for (const node of nodes) node.start()
       await Promise.race([Promise.all(nodes.map((node) => node.settled)), this.#finished])
       if (!this.#isOver) {
         this.#simulation = simulation
+        this.#recorder = recorder
         this.#originMs = performance.now()
         const overload = this.#watchOverload(simulation)
         const tickTimer = setInterval(() => this.#tick(overload), overloadTickMs)
         this.advance()
+        this.#system.begin?.()
         await this.#finished.finally(() => clearInterval(tickTimer))
         overload.end()
       }
@@ -187,6 +212,18 @@ export class ExternalRun {
   fail(error: unknown): void {
     this.#isOver = true
     this.#reject(error)
+  }
+
+  get #isWorking(): boolean {
+    return !this.#isOver && this.#simulation?.isFinishing === false
+  }
+
+  #changeSchedule<T>(change: (recorder: ScheduleRecorder, simulation: Simulation) => T): T | null {
+    this.advance()
+    if (!this.#isWorking) return null
+    const result = change(this.#recorder!, this.#simulation!)
+    this.advance()
+    return result
   }
 
   async #settle(): Promise<void> {

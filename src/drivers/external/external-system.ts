@@ -3,6 +3,7 @@ import { redactPaths } from '#platform/private-paths.ts'
 import type { SimulationSetup } from '../../core/simulator/simulation.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { Effect, Note } from '../../core/model/effect.ts'
+import type { FaultAction } from '../../core/model/fault.ts'
 import type { NodeId } from '../../core/model/identity.ts'
 import type { Input } from '../../core/model/input.ts'
 import type { NodeView } from '../../core/model/node-view.ts'
@@ -24,6 +25,8 @@ export interface ExternalSystem {
    * each kill.
    */
   start(node: NodeId, push: PushEffects): Promise<void>
+  /** Called when the clock has started. */
+  begin?(): void
   input(node: NodeId, input: Input): void
   signal(node: NodeId, what: 'kill' | 'pause' | 'resume'): Promise<void>
   /** Removes the data of a node that has been killed. */
@@ -51,10 +54,24 @@ export interface SystemContext {
   readonly processes: ProcessGroups
   /** Records a note now, even if the node is down or paused. */
   note(node: NodeId, note: Note): void
+  /** The run's clock, which stops while the run is paused. Before it has started, only differences mean something. */
+  nowMs(): number
+  readonly schedule: ScheduleControls
   /** Ends a fault that has run its course. */
   heal(fault: string): void
   /** Aborts the run because of this node; the run is still saved. `reason` is one or more complete sentences. */
   abort(node: NodeId, reason: CatalogueText): void
+}
+
+/** Changes to the schedule of a run under way. They are recorded in its experiment. */
+export interface ScheduleControls {
+  /** False before the clock starts, and once the workload has ended. The others then do nothing. */
+  isOpen(): boolean
+  /** Returns the fault's id. */
+  inject(action: FaultAction): string | null
+  heal(fault: string): void
+  /** Ends the workload. */
+  finish(): void
 }
 
 /** The effect that records a line of a node's standard error. */

@@ -61,7 +61,7 @@ export function startInteractiveRun(
   }
 
   const frameTimer = setInterval(sendFrame, frameMs)
-  const ended = run.run(paced.simulation).then(() => {
+  const ended = run.run(paced.simulation, paced).then(() => {
     clearInterval(frameTimer)
     if (isStopped) return
     sendFrame()

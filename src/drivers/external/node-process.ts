@@ -35,15 +35,25 @@ export interface ProcessListener {
 export class LastLines {
   /** Oldest first. */
   readonly lines: string[] = []
+  readonly #linesMax: number
+
+  constructor(linesMax = lastLinesMax) {
+    this.#linesMax = linesMax
+  }
+
+  /** Each line follows a line break, and is indented. */
+  get text(): string {
+    return this.lines.map((line) => `\n  ${line}`).join('')
+  }
 
   add(line: string): void {
     const truncated = line.length > lastLineMax ? `${line.slice(0, lastLineMax)}…` : line
-    if (this.lines.push(truncated) > lastLinesMax) this.lines.shift()
+    if (this.lines.push(truncated) > this.#linesMax) this.lines.shift()
   }
 
   /** Appends the lines, if there are any, to a complete sentence. */
   appendTo(problem: CatalogueText): CatalogueText {
-    const lines = this.lines.map((line) => `\n  ${line}`).join('')
+    const lines = this.text
     return lines === '' ? problem : textFor('process.withLastLines', { problem, lines })
   }
 }
@@ -104,6 +114,11 @@ export class NodeProcess {
   /** Null while it runs, and if a signal ended it. */
   get exitCode(): number | null {
     return this.#child.exitCode
+  }
+
+  /** Whether another program ended it, such as the kernel when memory ran out. A crash raises other signals. */
+  get wasKilled(): boolean {
+    return ['SIGKILL', 'SIGTERM', 'SIGINT', 'SIGHUP'].includes(this.#child.signalCode ?? '')
   }
 
   /** Appends the last log lines, if there are any, to a complete sentence. */

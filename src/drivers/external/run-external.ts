@@ -3,8 +3,9 @@ import { Simulation } from '../../core/simulator/simulation.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { throwIfAborted } from '../../platform/event-loop.ts'
 import type { DriverEnd, DriverOptions, RunSink } from '../driver.ts'
+import { ManualSchedule } from '../manual-schedule.ts'
 import { durationUsMin } from '../simulated/paced-simulation.ts'
-import { ExternalRun, type SystemFactory } from './external-run.ts'
+import { ExternalRun, type ScheduleRecorder, type SystemFactory } from './external-run.ts'
 
 const tickMs = 50
 /** Events are recorded on this thread, so a system that floods the run is slowed down by its pipes. */
@@ -28,17 +29,31 @@ export async function runExternal(
     run.observe(event)
     if (batch.push(event) >= batchLength) flush()
   })
-  let finalExperiment = experiment
+  const schedule = new ManualSchedule(experiment)
+  let shortened: Experiment | null = null
+  let isFinishDue = false
+  const recorder: ScheduleRecorder = {
+    inject(fault) {
+      const id = simulation.inject(fault)
+      schedule.onInjected(id, fault)
+      return id
+    },
+    heal(id) {
+      const { fault } = simulation.activeFaults.get(id)!
+      simulation.heal(id)
+      schedule.onHealed(id, fault, simulation.nowUs)
+    },
+    finish: () => (isFinishDue = true),
+  }
   const tick = (): void => {
     run.advance()
     flush()
     const { nowUs } = simulation
     if (run.isStarted) onTime?.(nowUs)
-    const canShorten =
-      finalExperiment === experiment && nowUs >= durationUsMin && nowUs + 1 < run.setup.durationUs
-    if (!canShorten || shouldFinish?.() !== true) return
-    finalExperiment = { ...experiment, durationSeconds: (nowUs + 1) / 1_000_000 }
-    sink.shorten(finalExperiment)
+    const canShorten = shortened === null && nowUs >= durationUsMin && nowUs + 1 < run.setup.durationUs
+    if (!canShorten || !(isFinishDue || shouldFinish?.() === true)) return
+    shortened = { ...schedule.experiment, durationSeconds: (nowUs + 1) / 1_000_000 }
+    sink.shorten(shortened)
     simulation.advance(nowUs + 1)
     simulation.finish()
   }
@@ -53,11 +68,11 @@ export async function runExternal(
   signal?.addEventListener('abort', stop)
   if (signal?.aborted === true) stop()
   try {
-    const reason = await run.run(simulation)
+    const reason = await run.run(simulation, recorder)
     flush()
     throwIfAborted(signal)
     if (reason !== null) onAborted?.(reason)
-    return { experiment: finalExperiment, durationUs: simulation.nowUs }
+    return { experiment: shortened ?? schedule.experiment, durationUs: simulation.nowUs }
   } finally {
     clearInterval(tickTimer)
     signal?.removeEventListener('abort', stop)

@@ -7,12 +7,16 @@ import type { ExperimentFile } from '../../core/experiment/experiment-file.ts'
 import { kindOfFault } from '../../core/fault/kinds/index.ts'
 import type { Fault } from '../../core/model/fault.ts'
 import type { Config } from '../../core/protocol/contract.ts'
-import { typedConfig, type SystemManifest } from '../../core/protocol/external/system-manifest.ts'
+import {
+  typedConfig,
+  type DescribedSystem,
+  type SystemManifest,
+} from '../../core/protocol/external/system-manifest.ts'
 import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { driverOf } from '../run/driver-of.ts'
 
 /** Runs the adapter's code in a process of its own, so only the user may have named `path`. */
-export function describeSystem(path: string, config: Config, signal?: AbortSignal): Promise<SystemManifest> {
+export function describeSystem(path: string, config: Config, signal?: AbortSignal): Promise<DescribedSystem> {
   const external = driverOf('external')
   return required(external.describeSystem?.(path, config, signal), 'The external driver describes systems.')
 }
@@ -39,7 +43,7 @@ export async function withSystem(
 ): Promise<{ readonly file: ExperimentFile & { system: SystemManifest }; readonly launch: ModuleLaunch }> {
   const { protocol = 'system', config = {}, workload = {} } = fields
   if (protocol !== 'system') throw new UserError(textFor('adapter.otherProtocol', { protocol }))
-  const system = await describeSystem(path, config, signal)
+  const { failoverMs: _, canPause: __, ...system } = await describeSystem(path, config, signal)
   checkCanInject(fields.faults ?? [], system)
   await checkCanLosePower(fields.faults ?? [])
   const timeoutMs = workload.policy?.timeoutMs ?? 1_500

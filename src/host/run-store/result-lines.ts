@@ -21,9 +21,8 @@ export type ShownRun = RunRecord & { readonly periods: readonly FaultPeriod[] }
 const width = 100
 /** Further counterexamples are left out to fit this height. The names of violated checks never are. */
 const height = 15
-/** The main counterexample and the warnings may take this many lines more before they are cut. */
+/** The warnings may take this many lines more before they are cut. A counterexample is never cut. */
 const extraLines = 3
-const counterexampleLinesMax = 3
 const detailLinesMax = 2
 
 const marks = { good: '✓', warning: '~', bad: '✗', unknown: '?', neutral: '!' }
@@ -31,14 +30,19 @@ const serviceMarks: { readonly [state: string]: string } = { paused: '‖', part
 
 /** `hasDetails`: the details follow, so that nothing points to `--verbose`. */
 export function resultLines(run: ShownRun, result: Result, language: Language, hasDetails = false): string[] {
+  // The run of a real system cannot be repeated for its details, and its pass means little without its limits.
+  const isSystem = run.experiment.system !== undefined
   const footer = hasDetails ? '' : formatKey('terminal.details', language)
-  const head = [titleLine(run, language), ...answerLines(result, language)]
+  const head = [titleLine(run, language), ...answerLines(result, language, isSystem)]
   const timeline = timelineLines(run, result, { language, width, footer })
   const warnings = labelLines(run, language)
   const spare = (...blocks: readonly (readonly string[])[]): number =>
     height - [head, timeline, ...blocks].flat().length
   const checks = checkLines(run, result, spare(warnings), language)
-  const linesEach = Math.max(1, Math.floor((spare(checks) + extraLines) / warnings.length))
+  const linesEach =
+    isSystem && checks.length === 0
+      ? undefined
+      : Math.max(1, Math.floor((spare(checks) + extraLines) / warnings.length))
   const notes = [...checks, ...warnings.flatMap((text) => hanging('! ', text, linesEach))]
   return [...head, ...notes, ...(spare(notes) > 0 ? [''] : []), ...timeline]
 }
@@ -53,7 +57,7 @@ function titleLine({ experiment }: RunRecord, language: Language): string {
   return wrapToWidth(name, Math.max(20, width - widthOf(setup)), 1)[0]! + setup
 }
 
-function answerLines(result: Result, language: Language): string[] {
+function answerLines(result: Result, language: Language, isWhole: boolean): string[] {
   const labels = questions.map((question) => formatKey(`result.question.${question}`, language))
   const labelWidth = Math.max(...labels.map(widthOf)) + 2
   return questions.flatMap((question, i) => {
@@ -63,7 +67,7 @@ function answerLines(result: Result, language: Language): string[] {
     const whole = hanging(prefix, answerText(answer, language))
     if (whole.length === 1 || answer.detail === null) return whole
     // The detail of the data may quote a checker at any length.
-    const linesMax = question === 'data' ? detailLinesMax : undefined
+    const linesMax = question === 'data' && !isWhole ? detailLinesMax : undefined
     const sentence = (lead: CatalogueText): string => answerText({ lead, detail: null }, language)
     return [
       ...hanging(prefix, sentence(answer.lead)),
@@ -91,19 +95,16 @@ function checkLines(run: RunRecord, { data }: Result, room: number, language: La
     .sort((a, b) => isMain(b) - isMain(a))
   if (main === undefined) return []
   const nameOf = (verdict: Verdict): string => formatText(verdictLabel(verdict, info), language)
-  const explained = (verdict: Verdict, linesMax = counterexampleLinesMax): string[] => {
+  const explained = (verdict: Verdict): string[] => {
     const text = textFor('result.explained', { label: nameOf(verdict), clause: verdict.sentence })
     const mark = verdict.answer === 'illegal' ? '✗ ' : '? '
-    return hanging(mark, formatText(text, language, { shortTimes: true }), linesMax)
+    return hanging(mark, formatText(text, language, { shortTimes: true }))
   }
   const all = [main, ...others].flatMap((verdict) => explained(verdict))
   if (all.length <= room) return all
   const names = others.map(nameOf).join(formatKey('result.separator', language))
   const rest = names === '' ? [] : hanging('✗ ', names)
-  return [
-    ...explained(main, Math.max(1, Math.min(counterexampleLinesMax, room + extraLines - rest.length))),
-    ...rest,
-  ]
+  return [...explained(main), ...rest]
 }
 
 function hanging(prefix: string, text: string, linesMax?: number): string[] {

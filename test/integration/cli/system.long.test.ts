@@ -1,10 +1,11 @@
-/** Tests `run --system` and `system check` with the HTTP template, and with small adapters that keep their data in memory. */
+/** Tests `run --system`, `test --system` and `system check` with the HTTP template, and with small adapters that keep their data in memory. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { powerLossProblem } from '../../../src/drivers/external/power/power-probe.ts'
+import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { openRunFile, readRunFile } from '../../../src/host/recording/run-file.ts'
 import { resourcesFolder } from '../../../src/platform/node/shipped.ts'
 import { cliProgram, faultline } from '../../bundle.ts'
@@ -69,6 +70,11 @@ function startRun(path: string, kind: string, env = process.env) {
 const poll = <T>(read: () => T) => expect.poll(read, { timeout: scaledTimeout(20_000) })
 
 describe.runIf(process.platform === 'linux')('a real system', () => {
+  beforeEach(() => {
+    vi.stubEnv('FAULTLINE_DATA', scratchFolder())
+    return () => void vi.unstubAllEnvs()
+  })
+
   test.each<readonly [string, RegExp]>([
     ['register: { read }', /register is \{ read: .*expected \{ read\(\), write\(\), cas\?\(\) \}/],
     ["name: await import('no-such-client')", /npm install no-such-client/],
@@ -96,6 +102,10 @@ describe.runIf(process.platform === 'linux')('a real system', () => {
       "install: 'apt install it', start: () => [{ command: ['no-such-engine'] }]",
       /n1: .*no-such-engine.*apt install it/,
     ],
+    [
+      "startTimeoutMs: 300, register: { write, read() { throw new Error('still joining') } }",
+      /n1: not ready after 0\.3 s\. A read failed: still joining\./,
+    ],
     ['startTimeoutMs: 300, role: async () => null', /n1: not ready after 0\.3 s/],
     [
       "prepare: (node) => node.exec(['sh', '-c', 'echo disk full; exit 1'])",
@@ -106,7 +116,7 @@ describe.runIf(process.platform === 'linux')('a real system', () => {
       /n1: .*ReferenceError: missing is not defined \(adapter\.ts:10\)/,
     ],
     ['register: { write, read: async () => process.exit(4) }', /adapter's process exited with code 4/],
-    ['startTimeoutMs: 300, register: { write, read() { for (;;); } }', /adapter did not respond for 10 s/],
+    ['startTimeoutMs: 300, register: { read, write() { for (;;); } }', /adapter did not respond for 10 s/],
   ]
   test.each(isSoak ? failures : failures.slice(0, 3))(
     '%s ends the run, which is saved',
@@ -119,13 +129,14 @@ describe.runIf(process.platform === 'linux')('a real system', () => {
     },
   )
 
-  test('the final reads wait for settleMs, and so see a loss that follows the workload', async () => {
+  test('the final reads wait for settleMs, and so see a loss that follows the workload, and the run is kept', async () => {
     const { path, left } = writeAdapter(`settleMs: 600, workloads: ['set'], set: {
       add: async (_, key, value) => data.set(key + ' ' + value, value).set('last', Date.now()),
       read: async (_, key) => Date.now() - data.get('last') >= 600 ? [] : [...data].filter(([name]) => name.startsWith(key)).map(([, value]) => value),
     }`)
-    const { code, out } = await faultline('run', '--system', path, '--duration', '0.5')
+    const { code, out, err } = await faultline('run', '--system', path, '--duration', '0.5')
     expect([code, out]).toEqual([2, expect.stringMatching(/lost/)])
+    expect(readRunFile(/^saved (.+)$/m.exec(err)![1]!).verdicts).toMatchObject([{ kind: 'lost-write' }])
     await poll(left).toEqual([])
   })
 
@@ -149,6 +160,42 @@ describe.runIf(process.platform === 'linux')('a real system', () => {
     expect(code).toBe(3)
     expect(err).toMatch(/The action fix failed on n1: (No way \(adapter\.ts:\d+\)|cancelled)/)
     expect(err).toMatch(/n1: not ready after \S+ s\. role returned null\. Its last lines:\n {2}started/)
+  })
+
+  test('a node that dies while restarting is a violation, with its log', async () => {
+    const { path, left } = writeAdapter(`
+      start: (node) => [{ command: ['sh', '-c', starts.push(node) === 1 ? 'sleep 600' : 'echo bad checksum; exit 7'] }],
+      role: async () => (starts.length === 1 ? { leads: true } : null)`)
+    const { code, out, err } = await faultline('test', '--system', path, '--nemesis', 'kill')
+    expect(code).toBe(2)
+    expect(err).toMatch(/n1 died while restarting: sh exited with code 7\. Its last lines:\n {2}bad checksum/)
+    expect(out).toMatch(/Seen in episode 1: all nodes are killed[^]*Failed: Node survival violated/)
+    await poll(left).toEqual([])
+  })
+
+  test('a test whose time is too short for its faults is unknown, and a passing one keeps no file', async () => {
+    const { path, left } = writeAdapter('')
+    const short = await faultline('test', '--system', path, '--for', '10ms')
+    expect([short.code, short.out]).toEqual([3, expect.stringMatching(/too short to test: pause/)])
+    const { code, out } = await faultline('test', '--system', path, '--for', '10ms', '--nemesis', 'kill')
+    expect([code, out]).toEqual([
+      0,
+      expect.stringMatching(/Passed: Linearizability held\.\n {2}Saw 1 restart of all/),
+    ])
+    expect(readdirSync(process.env.FAULTLINE_DATA!)).toEqual([])
+    await poll(left).toEqual([])
+  })
+
+  test.each([
+    [['--seeds', '3'], /does not take --seeds/],
+    [['protocol.ts'], /does not take protocol\.ts/],
+    [['--set', 'faults=[]'], /does not take --set faults/],
+    [['--for', '0'], /--for: the time must be more than 0/],
+    [['--nemesis', 'partition'], /a single node has no links/],
+  ])('test --system with %j is refused before anything starts', async (words, message) => {
+    const { path, started } = writeAdapter('')
+    const { code, err } = await faultline('test', '--system', path, ...words)
+    expect([code, err, started()]).toEqual([1, expect.stringMatching(message), []])
   })
 
   test('the final reads leave out a node that a permanent partition isolates', async () => {
@@ -267,6 +314,41 @@ describe.runIf(process.platform === 'linux')('a real system', () => {
     )
     expect([code, out]).toEqual([2, expect.stringMatching(/Stale read/)])
   })
+
+  test("a test finds the Raft store's early acknowledgement, and saves its faults as an experiment", async () => {
+    const words = ['--system', 'test/inputs/raft-store/adapter.mjs', '--set', 'config.bug=early-ack']
+    const { code, out } = await faultline('test', ...words, '--json')
+    const { rounds, saved, experimentFile } = JSON.parse(out) as {
+      rounds: { result: { why: { text: string } } }[]
+      saved: string
+      experimentFile: string
+    }
+    expect([code, rounds[0].result.why.text]).toEqual([2, expect.stringMatching(/^Seen in episode \d/)])
+    const { experiment, measures } = readRunFile(saved)
+    expect(experiment.faults.map(({ atMs }) => Math.round(atMs * 1000))).toEqual(
+      measures.faults.map(({ fromUs }) => fromUs),
+    )
+    const [first] = validExperiment(JSON.parse(readFileSync(experimentFile, 'utf8'))).faults
+    expect(first).toEqual({
+      kind: 'partition',
+      shape: 'isolate',
+      target: 'leader',
+      atMs: expect.any(Number),
+      untilMs: expect.any(Number),
+    })
+  })
+
+  test.runIf(isSoak).each([
+    ['the Raft store', 'test/inputs/raft-store/adapter.mjs'],
+    ['the HTTP template', join(http, 'http.ts')],
+  ])(
+    'a test passes %s',
+    async (_, path) => {
+      const { code, out } = await faultline('test', '--system', path)
+      expect(code, out).toBe(0)
+    },
+    scaledTimeout(300_000),
+  )
 
   test.runIf(isSoak)(
     'system check passes the HTTP template',

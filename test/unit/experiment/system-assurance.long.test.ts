@@ -66,6 +66,7 @@ const acted = note({ kind: 'acted', fault: 'f1' })
 const killed = (processes: number, node = 'n1') =>
   note({ kind: 'signalled', signal: 'kill', processes }, node)
 const settled = note({ kind: 'settled' })
+const episode = note({ kind: 'episode', number: 1, name: 'leader-isolated' })
 const bypass = note({ kind: 'bypass', from: 'n2', to: 'n1', port: 21_000, portName: 'data' })
 
 const powerLoss = (...notes: object[]) => ({
@@ -138,6 +139,31 @@ describe('the verdict on a real system', () => {
       { end: [...note({ kind: 'unobserved', what }), ...settled] },
       new RegExp(`unknown: This computer cannot list the nodes’ ${what}`),
     ]),
+    [
+      'a crash of a node that another has just killed',
+      crash(
+        { kind: 'crashed', node: 'n1' },
+        { ...inject('crash', 'f2')[0], targets: ['n1', 'n2'] },
+        ...killed(1),
+        ...killed(1, 'n2'),
+      ),
+      /^set ok/,
+    ],
+    [
+      'an idle link in an episode, beside a cut that acted',
+      { fault: [...episode, ...passing.fault, ...inject('partition', 'f2')], before: add(1) },
+      /^set ok/,
+    ],
+    [
+      'only idle links in an episode',
+      { fault: [...episode, ...inject('partition')] },
+      /unknown: Nothing shows/,
+    ],
+    [
+      'episodes that were given up',
+      { end: [...note({ kind: 'gap', reason: { key: 'episode.gap.stopped', values: {} } }), ...settled] },
+      /unknown: The test was stopped/,
+    ],
     ['a bypass', { end: [...bypass, ...settled] }, /unknown: n2 connected to port 21000 of n1/],
     [
       'no success before the fault',
@@ -199,6 +225,14 @@ describe('the verdict on a real system', () => {
     ],
   ])('with %s', (_, change, expected) => {
     expect(verdictsOf(change)).toEqual([expect.stringMatching(expected)])
+  })
+
+  test('is a violation if the replicas never agreed again', () => {
+    const end = [...note({ kind: 'diverged', other: 'n2', key: 's1', seconds: 60 }), ...settled]
+    expect(verdictsOf({ end, finalReads: [...read(1, [1, 2]), ...read(2, [1])] })).toEqual([
+      expect.stringMatching(/^set unknown/),
+      expect.stringMatching(/^converged illegal: n1 and n2 still differed .* s1 after 60 s/),
+    ])
   })
 
   describe('with registers', () => {
@@ -304,6 +338,23 @@ test('a partition that held no traffic is listed as not tested', () => {
   }
   expect(untested()).toContain('partitions')
   expect(untested(...acted)).not.toContain('partitions')
+})
+
+test('failover counts as tested only if another node began to lead while the leader was cut off', () => {
+  const experiment = experimentWith()
+  const leads = (node: string) =>
+    note({ kind: 'role', role: 'system.role.leader', leads: true, epoch: 0 }, node)
+  const isUntested = (...fault: object[][]) => {
+    const { measures } = checkRun(experiment, traceOf({ fault: [leads('n1'), ...fault].flat() }))
+    return formatText(documentLabels({ experiment, measures })[0]!.details[0]!, 'en').includes(
+      'Failover was not tested',
+    )
+  }
+  const healed = [{ ...heal('partition')[0], effect: { ...noEffect, partitionedUs: 100_000 } }]
+  expect(isUntested(inject('partition'), acted, leads('n2'), healed)).toBe(false)
+  expect(isUntested(inject('partition'), acted, healed)).toBe(true)
+  expect(isUntested(inject('partition'), acted, healed, leads('n2'))).toBe(true)
+  expect(isUntested([{ ...inject('crash')[0], targets: ['n1', 'n2'] }], leads('n2'))).toBe(true)
 })
 
 test('a read of an unwritten element dates the violation of a set, whichever key it is in', () => {

@@ -17,7 +17,7 @@ test.each([
       isReadOnly(operation) ? [] : keysOf(operation),
     )
   const before = writtenKeys(3_000)
-  clients.onKill()
+  clients.retireRegisters()
   const after = writtenKeys(20)
   clients.readFinallyAt(['n1'])
   expect(after.some((key) => before.includes(key))).toBe(sharesKeys)

@@ -6,17 +6,19 @@ import { canonicalJson } from '../../base/canonical-json.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { Json } from '../../base/json.ts'
 import { killingFaults } from '../../model/fault.ts'
-import { undecided, type Undecided } from '../../model/finding.ts'
+import { findingOf, undecided, type Finding, type Undecided } from '../../model/finding.ts'
 import type { NodeId } from '../../model/identity.ts'
-import { isReadOnly, type Operation } from '../../model/operation.ts'
+import { isAcknowledgedWrite, isReadOnly, writesOf } from '../../model/operation.ts'
 import { systemNoteOf, type SystemNote } from '../../model/system-note.ts'
-import type { Verdict } from '../../model/verdict.ts'
+import { noWitness, type Verdict } from '../../model/verdict.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import type { HistoryOperation } from '../../trace/history.ts'
 import type { SystemChecks } from './check-setup.ts'
 
 type NoteOf<K extends SystemNote['kind']> = SystemNote & { readonly kind: K }
+
+type Place = Pick<EventOf<'noted'>, 'node' | 'seq' | 'timeUs'>
 
 interface FaultRecord {
   readonly injected: EventOf<'injected'>
@@ -42,25 +44,28 @@ const gapsMax = 3
 /** Collects the evidence from a trace. */
 export class Assurance {
   readonly #faults = new Map<string, FaultRecord>()
-  readonly #firstNotes = new Map<string, SystemNote & { readonly node: NodeId; readonly timeUs: number }>()
+  readonly #firstNotes = new Map<string, SystemNote & Place>()
+  readonly #down = new Set<NodeId>()
   #unsettled: NoteOf<'unsettled'> | null = null
   #settledSeq = Infinity
 
   observe(event: TraceEvent): void {
     if (event.kind === 'injected') {
       const record = { injected: event, healedSeq: Infinity, hasActed: false, error: null }
-      this.#faults.set(event.fault, { ...record, reached: new Set() })
+      // A node that is down is not killed again, so its signal belongs to an earlier fault.
+      const isKill = event.faultKind === 'crash' || event.faultKind === 'power-loss'
+      this.#faults.set(event.fault, { ...record, reached: new Set(isKill ? this.#down : []) })
     } else if (event.kind === 'healed') {
       const record = this.#faults.get(event.fault)
       if (record !== undefined) record.healedSeq = event.seq
     } else if (event.kind === 'noted') this.#onNote(event)
+    else if (event.kind === 'crashed') this.#down.add(event.node)
+    else if (event.kind === 'started') this.#down.delete(event.node)
   }
 
   /** The first note of that kind, with its node and time. */
-  firstNote<K extends SystemNote['kind']>(
-    kind: K,
-  ): (NoteOf<K> & { node: NodeId; timeUs: number }) | undefined {
-    return this.#firstNotes.get(kind) as (NoteOf<K> & { node: NodeId; timeUs: number }) | undefined
+  firstNote<K extends SystemNote['kind']>(kind: K): (NoteOf<K> & Place) | undefined {
+    return this.#firstNotes.get(kind) as (NoteOf<K> & Place) | undefined
   }
 
   /** Whether the operation was invoked after the cluster had settled. */
@@ -79,10 +84,30 @@ export class Assurance {
     return { ...verdict, ...gaps[0]!, sentence }
   }
 
+  /** Adds the violations that no history shows: a node that died, and replicas that never agreed again. */
+  withHealth(verdicts: readonly Verdict[]): Verdict[] {
+    const violation = (check: string, { seq, timeUs }: Place, finding: Finding, log = ''): Verdict => {
+      const reasons = log === '' ? [] : [textFor('system.lastLines', { lines: log })]
+      const witness = { ...noWitness, events: [seq], reasons }
+      return { check, answer: 'illegal', ...finding, witness, atUs: timeUs }
+    }
+    const [died, diverged] = [this.firstNote('died'), this.firstNote('diverged')]
+    const found: Verdict[] = []
+    if (died !== undefined)
+      found.push(violation('node-survival', died, { kind: 'node-died', sentence: died.reason }, died.log))
+    if (diverged !== undefined) {
+      const { node, other, key, seconds } = diverged
+      const finding = findingOf('divergence', 'system.diverged', { node, other, key, seconds })
+      found.push(violation('converged', diverged, finding))
+    }
+    return [...verdicts.filter(({ check }) => !found.some((added) => added.check === check)), ...found]
+  }
+
   /** The reason why the final reads are missing or incomplete, or null. */
   finalReadsGap(history: readonly HistoryOperation[]): Undecided | null {
     if (this.#unsettled !== null) {
-      const { unready, leaders } = this.#unsettled
+      const { unready, leaders, reason } = this.#unsettled
+      if (reason !== undefined) return gap('unhealthy', { reason })
       return unready === '' ? gap('leaders', { leaders }) : gap('unready', { nodes: unready })
     }
     const reads = history.filter((item) => this.isFinalRead(item))
@@ -95,7 +120,7 @@ export class Assurance {
   #onNote({ node, note, seq, timeUs }: EventOf<'noted'>): void {
     const evidence = systemNoteOf(note)
     if (evidence !== null && !this.#firstNotes.has(evidence.kind))
-      this.#firstNotes.set(evidence.kind, { ...evidence, node, timeUs })
+      this.#firstNotes.set(evidence.kind, { ...evidence, node, seq, timeUs })
     if (evidence?.kind === 'settled') this.#settledSeq = seq
     else if (evidence?.kind === 'unsettled') this.#unsettled = evidence
     else if (evidence?.kind === 'acted') {
@@ -125,13 +150,17 @@ export class Assurance {
   /** Every reason why the run is no evidence of a pass, the most specific first. */
   #findGaps(history: readonly HistoryOperation[], { unreachedFaults }: SystemChecks): Undecided[] {
     const workload = history.filter((item) => !this.isFinalRead(item))
-    const writes = workload.filter(isAcknowledgedWrite)
+    const writes = workload.filter((item) => isOk(item) && isAcknowledgedWrite(item.operation, item.value))
     const firstWriteSeq = writes.reduce((first, { events }) => Math.min(first, events[1]!), Infinity)
     const lastWriteSeq = writes.at(-1)?.events[0] ?? 0
     const lastCallSeq = workload.at(-1)?.events[0] ?? 0
     const faults = [...this.#faults.values()]
-    const missed = faults.filter(({ hasActed }) => !hasActed)
     const acted = faults.filter(({ hasActed }) => hasActed)
+    // Episodes also cut links that may be idle. Such a fault is not counted, and others must have acted.
+    const isSpare = (fault: FaultRecord): boolean =>
+      this.firstNote('episode') !== undefined && isOnLinks(fault) && acted.some(isOnLinks)
+    const missed = faults.filter((fault) => !fault.hasActed && !isSpare(fault))
+    const givenUp = this.firstNote('gap')
     const early = acted.find(({ injected }) => firstWriteSeq > injected.seq)
     // A fault that outlasts the workload needs a write after its start.
     const late = acted.find(
@@ -147,6 +176,7 @@ export class Assurance {
     const powerFailed = this.firstNote('powerFailed')
     return [
       bypass && gap('bypass', { from: bypass.from, to: bypass.to, port: String(bypass.port) }),
+      givenUp && ({ answer: 'unknown', kind: 'no-evidence', sentence: givenUp.reason } as const),
       unobserved && gap('unobserved', { what: unobserved.what }),
       powerFailed && gap('powerFailed', { node: powerFailed.node, reason: powerFailed.reason }),
       ...missed.map(
@@ -157,8 +187,9 @@ export class Assurance {
       ...missed.map((fault) => fault.error === null && faultGap('notActed', fault)),
       unread,
       early && faultGap('noneBefore', early),
-      late && faultGap('noneAfter', late),
-      late === undefined && this.#stoppedGap(workload, lastCallSeq),
+      // Episodes that were given up have already said that writes stopped.
+      late && !givenUp && faultGap('noneAfter', late),
+      late === undefined && !givenUp && this.#stoppedGap(workload, lastCallSeq),
       isSurvivalUntested && faultGap('noSurvivor', kill),
       unreachedFaults > 0 && gap('unreached', { count: unreachedFaults }),
     ].flatMap((found) => found || [])
@@ -180,7 +211,9 @@ export class Assurance {
   /** Whether a final read returned a value that was written before the fault. No value is written twice. */
   #hasSurvivor(history: readonly HistoryOperation[], { injected }: FaultRecord): boolean {
     const earlier = new Set<unknown>(
-      history.flatMap(({ operation, events }) => (events[0] < injected.seq ? writtenValues(operation) : [])),
+      history.flatMap(({ operation, events }) =>
+        events[0] < injected.seq ? writesOf(operation).map(([, value]) => value) : [],
+      ),
     )
     return history.some(
       (item) => this.isFinalRead(item) && [item.value as unknown].flat(3).some((value) => earlier.has(value)),
@@ -188,15 +221,8 @@ export class Assurance {
   }
 }
 
-/** A compare-and-set that found another value has only read. */
-function isAcknowledgedWrite({ operation, outcome, value }: HistoryOperation): boolean {
-  return outcome === 'ok' && !isReadOnly(operation) && (operation.f !== 'cas' || value === true)
-}
-
-function writtenValues(operation: Operation): unknown[] {
-  if (operation.f === 'txn') return operation.steps.flatMap(([f, , value]) => (f === 'r' ? [] : [value]))
-  if (operation.f === 'write') return [operation.value]
-  return operation.f === 'cas' ? [operation.to] : operation.f === 'add' ? [operation.element] : []
+function isOnLinks({ injected }: FaultRecord): boolean {
+  return ['partition', 'clog', 'delay'].includes(injected.faultKind)
 }
 
 function faultGap(name: string, { injected }: FaultRecord): Undecided {

@@ -66,10 +66,11 @@ export function checkTrace(
     if (assurance !== null) return assurance.assured(reported, history, setup.system!)
     return isGuaranteed(check, setup) ? reported : { ...reported, promised: false }
   }
-  return dispatchChecks(
+  const verdicts = dispatchChecks(
     { checks, expectedSteps: stepsPerEvent * trace.length, runCheck },
     { ...options, pollLimits: () => (isCancelled() ? 'cancelled' : null) },
   )
+  return assurance?.withHealth(verdicts) ?? verdicts
 }
 
 /**

@@ -6,7 +6,7 @@ import {
   lossUnits,
   type Consistency,
 } from '../../measure/consistency/consistency.ts'
-import { checkInfoOf } from '../../model/check-table.ts'
+import { checkInfoOf, isFreshnessCheck } from '../../model/check-table.ts'
 import type { ViolationKind } from '../../model/finding.ts'
 import type { WorkloadId } from '../../model/operation.ts'
 import { briefReason, isAbortNote } from '../../model/process-note.ts'
@@ -31,7 +31,6 @@ type CheckedRun = Pick<NarratedRun, 'experiment' | 'measures' | 'verdicts' | 'na
 type Statement = Pick<DataAnswer, 'state' | 'count' | 'lead' | 'detail'>
 
 const withoutData: readonly WorkloadId[] = ['members', 'broadcast', 'echo', 'unique-ids']
-const freshnessChecks = ['linearizable', 'strict-serializable']
 /** Stale reads violate a freshness check in these forms too, depending on the operations that overlap the first one. */
 const staleReadForms: readonly ViolationKind[] = ['contradiction', 'non-monotonic-read', 'overwritten-value']
 
@@ -119,7 +118,7 @@ function damageOf(
   if (seen === null || anomaly === null)
     return damage('wrong', withoutData.includes(kind) ? 'checks.noData' : 'checks', violations.length)
   const isStale =
-    anomaly === 'stale-read' || (freshnessChecks.includes(seen.check) && staleReadForms.includes(anomaly))
+    anomaly === 'stale-read' || (isFreshnessCheck(seen.check) && staleReadForms.includes(anomaly))
   return isStale && staleReads ? damage('wrong', 'stale', staleReads) : described('wrong')
 }
 
@@ -178,7 +177,7 @@ function safetyOf({ experiment, measures }: CheckedRun, held: readonly Verdict[]
       detail: textFor('data.none.detail', { count }),
     }
   const { lostWrites = null, staleReads = null } = measures?.consistency ?? {}
-  const isFresh = held.some(({ check, promised }) => freshnessChecks.includes(check) && promised !== false)
+  const isFresh = held.some(({ check, promised }) => isFreshnessCheck(check) && promised !== false)
   // A real system has no invariants that would see a lost write which a later one hides.
   const isExact = collections.includes(kind) || (isFresh && experiment.protocol !== systemProtocol)
   const lead = lostWrites === null ? 'held' : isExact ? 'safe' : 'noLossFound'

@@ -3,6 +3,7 @@ import type { Span } from '../../measure/availability/spans.ts'
 import { faultsDuring } from '../../measure/disruption/suspects.ts'
 import type { FaultReport, Measures } from '../../measure/measures.ts'
 import { killingFaults } from '../../model/fault.ts'
+import type { Verdict } from '../../model/verdict.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import { faultNames } from '../fault-name.ts'
 import type { BlameStatement } from './blame-statement.ts'
@@ -28,6 +29,34 @@ export function systemDataStatement(
   const earlier = earlierAnomaly(measures, state)
   if (earlier !== null) return blameless('unknown', 'why.unknown', `system.before.${earlier}`)
   return coincidence('after', faultsDuring(measures, { fromUs: 0, untilUs: violatedUs }), measures)
+}
+
+/**
+ * Names the episode of `test --system` in which the first violation was seen, and that of the first lost write. Null
+ * without a violation, or before the first episode.
+ */
+export function episodeStatement(measures: Measures, verdicts: readonly Verdict[]): BlameStatement | null {
+  const { episodes = [], faults, series } = measures
+  const violations = verdicts.filter(({ answer }) => answer === 'illegal')
+  const indexAt = (timeUs: number): number => episodes.findLastIndex(({ fromUs }) => fromUs <= timeUs)
+  const seenUs = Math.min(...violations.map(({ atUs }) => atUs ?? Infinity))
+  const seen = indexAt(seenUs)
+  // Before the first fault, no episode is to blame.
+  if (violations.length === 0 || seen === -1 || seenUs < (faults[0]?.fromUs ?? Infinity)) return null
+  const valuesOf = (index: number) => ({
+    number: index + 1,
+    name: textFor(`episode.name.${episodes[index]!.name}`),
+  })
+  const sentences = [textFor('episode.why.seen', valuesOf(seen))]
+  const window = series.lostWrites?.findIndex((count) => count > 0) ?? -1
+  if (window !== -1) {
+    const acknowledged = indexAt((window + 0.5) * series.windowUs)
+    const time = textFor('story.seconds', { value: ((window * series.windowUs) / 1_000_000).toFixed(1) })
+    if (acknowledged === -1 || acknowledged === seen) sentences.push(textFor('episode.why.lost', { time }))
+    else sentences.push(textFor('episode.why.lostIn', { time, ...valuesOf(acknowledged) }))
+  }
+  const own = faults.filter(({ fromUs }) => indexAt(fromUs) === seen)
+  return { state: 'inferred', faults: own.map(({ fault }) => fault), effects: [], sentences }
 }
 
 function coincidence(

@@ -12,7 +12,7 @@ import { dataMechanism } from './data-mechanism.ts'
 import type { DataAnswer, Mechanism, Result, ServiceAnswer, WhyAnswer } from './result.ts'
 import { seconds } from './service-answer.ts'
 import { serviceMechanism } from './service-mechanism.ts'
-import { systemDataStatement, systemServiceStatement } from './system-blame.ts'
+import { episodeStatement, systemDataStatement, systemServiceStatement } from './system-blame.ts'
 
 /** `run` is null if it has not been measured. */
 export function whyAnswer(
@@ -22,6 +22,8 @@ export function whyAnswer(
   if (run === null) return plainAnswer('unknown', 'why.unknown')
   const { experiment, measures, verdicts } = run
   const isRealSystem = experiment.protocol === systemProtocol
+  const episode = episodeStatement(measures, verdicts ?? [])
+  if (episode !== null) return answerOf(null, episode)
   if (data.state === 'lost' || data.state === 'wrong') {
     if (!isRealSystem) return dataExplanation(run, data)
     const violatedUs = verdicts?.find(({ check }) => check === data.checks[0])?.atUs ?? Infinity

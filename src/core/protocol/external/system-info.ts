@@ -4,7 +4,7 @@ import type { FaultKind } from '../../model/fault.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { isRoleNote } from '../../model/note.ts'
 import { systemNodesMax, systemWorkloads } from '../../model/system-bounds.ts'
-import { systemNoteOf } from '../../model/system-note.ts'
+import { episodeProgress, systemNoteOf } from '../../model/system-note.ts'
 import { literal, textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { Config, ConfigField, ConfigValue, ProtocolChoice, ProtocolInfo } from '../contract.ts'
 import { createExternalInfo } from './external-info.ts'
@@ -93,7 +93,8 @@ function explain(note: Note, node: NodeId): CatalogueText | null {
       holder: evidence.holder,
       other: evidence.other,
     })
-  if (evidence?.kind !== 'action') return null
+  if (evidence?.kind === 'died') return textFor('system.note.died', { node })
+  if (evidence?.kind !== 'action') return evidence && episodeProgress(evidence, node)
   const { name, error } = evidence
   return error === null
     ? textFor('system.note.action', { node, name })

@@ -27,6 +27,14 @@ export interface SystemManifest {
   readonly network: 'socket' | 'per-peer' | 'none'
 }
 
+/** The manifest, with what only the plan of a test needs. */
+export interface DescribedSystem extends SystemManifest {
+  /** 0 if no node takes over by itself; null if the adapter does not say. */
+  readonly failoverMs: number | null
+  /** Whether this platform can pause processes. */
+  readonly canPause: boolean
+}
+
 /** A setting whose default is text stays text, although `--set config.w=1` gives a number. */
 export function typedConfig(config: Config, defaults: Config): Config {
   return Object.fromEntries(

@@ -1,16 +1,17 @@
 /** The messages between Faultline and the process that runs an adapter: one JSON value per line. */
+import type { ProbeResult } from '../../../core/experiment/real-system/health.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import type { Operation, Reply, WorkloadId } from '../../../core/model/operation.ts'
 import type { SystemNote } from '../../../core/model/system-note.ts'
 import type { Config } from '../../../core/protocol/contract.ts'
-import type { SystemManifest } from '../../../core/protocol/external/system-manifest.ts'
+import type { DescribedSystem } from '../../../core/protocol/external/system-manifest.ts'
 import type { CatalogueText } from '../../../core/text/catalogue-text.ts'
 
 /** Starts each line for Faultline. Other lines are what the adapter printed. */
 export const lineMark = '\u001e'
 
 /** An adapter as data, for one choice of settings. */
-export interface AdapterDescription extends Omit<SystemManifest, 'network'> {
+export interface AdapterDescription extends Omit<DescribedSystem, 'network' | 'canPause'> {
   readonly ports: readonly string[]
   readonly install: string | null
   readonly addressing: 'shared' | 'per-peer'
@@ -56,6 +57,8 @@ export interface AdapterCalls {
   role(node: NodeId, user: string): Role | null
   act(node: NodeId, user: string, action: string): null
   perform(node: NodeId, user: string, operation: Operation): Reply
+  /** A read outside the history. */
+  probe(node: NodeId, user: string, read: Operation): ProbeResult
   /** Abandons the user's call. If it was sent, the connection is replaced, so that a late reply is never misread. */
   cancel(node: NodeId, user: string): null
   /** Closes every connection to the node. */

@@ -46,6 +46,7 @@ const members: { readonly [member in keyof System]-?: Shape<unknown> } = {
   workloads: [v.optional(v.array(v.picklist(workloads))), `('${workloads.join("' | '")}')[]`],
   settleMs: [milliseconds, '0..3600000'],
   startTimeoutMs: [milliseconds, '0..3600000'],
+  failoverMs: [milliseconds, '0..3600000'],
   prepare: optionalFunction,
   start: [v.function(), 'function'],
   connect: [v.function(), 'function'],
@@ -116,6 +117,7 @@ export function describeAdapter(system: System, config: Config): AdapterDescript
     actions: Object.keys(system.actions ?? {}),
     settleMs: system.settleMs ?? 1_000,
     startTimeoutMs: system.startTimeoutMs ?? 60_000,
+    failoverMs: system.failoverMs ?? null,
   }
 }
 

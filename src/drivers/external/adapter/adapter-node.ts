@@ -21,12 +21,18 @@ export interface Cluster {
   readonly adapter: AdapterProcess
   readonly description: AdapterDescription
   readonly network: LoopbackNetwork
+  /** A process of the node has exited by itself. `problem` is a sentence about it. */
+  onExit(node: AdapterNode, problem: CatalogueText): void
 }
 
 /** The resolution of role changes in the trace. */
 export const pollMs = 100
 const roleMsMax = 2_000
 const watcher = 'watcher'
+/** Enough for an error's message and its stack trace. */
+const logLinesMax = 20
+/** The time for which the port of a killed process may still be open. */
+const portReleaseMsMax = 5_000
 
 export class AdapterNode {
   readonly id: NodeId
@@ -35,14 +41,21 @@ export class AdapterNode {
   push: PushEffects | null = null
   /** Its last claim. A node that does not answer keeps it. */
   role: Role | null = null
+  /** The time at which that claim was first seen. */
+  roleSinceMs = 0
+  /** The writes that it has acknowledged in this run. */
+  writeCount = 0
+  /** Whether it has been started again, and has not been ready since. */
+  isRestarting = false
   /** Why the node is not ready; null if it is. */
   problem: CatalogueText | null = textFor('adapter.notStarted')
   /** Whether `connect` has succeeded since its last start. */
   hasConnected = false
   readonly #cluster: Cluster
   readonly #processes = new Set<NodeProcess>()
-  readonly #lastLines = new LastLines()
+  readonly #lastLines = new LastLines(logLinesMax)
   #isPrepared = false
+  #hasRun = false
 
   constructor(id: NodeId, cluster: Cluster) {
     this.id = id
@@ -54,6 +67,9 @@ export class AdapterNode {
   async start(push: PushEffects): Promise<void> {
     const { adapter, description, network, context } = this.#cluster
     this.push = push
+    this.isRestarting = this.#hasRun
+    if (this.#hasRun) await this.#awaitFreePorts()
+    this.#hasRun = true
     await network.accept(this.id)
     if (!this.#isPrepared) {
       this.#changeFolder(() => mkdirSync(this.folder, { recursive: true }))
@@ -64,15 +80,18 @@ export class AdapterNode {
       'start',
       within(description.startTimeoutMs, adapter.call('commands', this.id)),
     )
-    for (const command of commands) await this.#spawn(command, (exit) => this.abort(exitText(command, exit)))
+    for (const command of commands)
+      await this.#spawn(command, (exit, { wasKilled }) =>
+        wasKilled ? this.abort(exitText(command, exit)) : this.#cluster.onExit(this, exitText(command, exit)),
+      )
     this.#watch(push).catch((error: unknown) => context.abort(this.id, this.error(reasonOf(error)).sentence))
   }
 
   /** Runs a command to its end. Resolves with the reason why it failed, or null. */
   exec(command: readonly string[]): Promise<string | null> {
     return new Promise((resolve) => {
-      const onExit = (exit: CatalogueText, isSuccess: boolean): void =>
-        resolve(isSuccess ? null : `${command[0]} ${formatText(exit, 'en')}`)
+      const onExit = (exit: CatalogueText, { exitCode }: NodeProcess): void =>
+        resolve(exitCode === 0 ? null : `${command[0]} ${formatText(exit, 'en')}`)
       this.#spawn({ command }, onExit).catch((error: unknown) =>
         this.#cluster.context.abort(this.id, reasonOf(error)),
       )
@@ -105,6 +124,11 @@ export class AdapterNode {
     this.problem = textFor('adapter.notStarted')
   }
 
+  /** The end of its log. */
+  get lastLines(): string {
+    return this.#lastLines.text
+  }
+
   /** A problem with the node's name and the end of its log. */
   error(problem: CatalogueText): UserError {
     return new UserError(this.#lastLines.appendTo(textFor('adapter.nodeProblem', { node: this.id, problem })))
@@ -116,7 +140,7 @@ export class AdapterNode {
 
   async #spawn(
     { command: [program, ...args], env = {} }: NodeCommand,
-    onExit: (exit: CatalogueText, isSuccess: boolean) => void,
+    onExit: (exit: CatalogueText, process: NodeProcess) => void,
   ): Promise<void> {
     const { context, description } = this.#cluster
     const { install } = description
@@ -137,7 +161,7 @@ export class AdapterNode {
         },
         onExit: (exit) => {
           this.#processes.delete(started)
-          onExit(exit, started.exitCode === 0)
+          onExit(exit, started)
         },
       })
       .catch((error: unknown) => {
@@ -182,6 +206,7 @@ export class AdapterNode {
           : undefined
         if (this.push !== push) return
         this.problem = role === null ? textFor('adapter.noRole') : null
+        if (role !== null) this.isRestarting = false
         if (role === undefined) return
         this.#setRole(role ?? (this.role && { ...this.role, leads: false }), push)
       } catch (error) {
@@ -196,12 +221,22 @@ export class AdapterNode {
   #setRole(role: Role | null, push: PushEffects): void {
     if (role === null || (role.leads === this.role?.leads && role.epoch === this.role.epoch)) return
     this.role = role
+    this.roleSinceMs = this.#cluster.context.nowMs()
     const note: RoleNote = {
       kind: 'role',
       role: `system.role.${role.leads ? 'leader' : 'follower'}`,
       ...role,
     }
     push([{ kind: 'note', note }])
+  }
+
+  /** A node that cannot bind its port exits, which would be blamed on its recovery. */
+  async #awaitFreePorts(): Promise<void> {
+    const deadlineMs = performance.now() + portReleaseMsMax
+    while (await this.#isListening()) {
+      if (performance.now() > deadlineMs) throw this.error(textFor('adapter.portTaken'))
+      await delay(pollMs)
+    }
   }
 
   async #isListening(): Promise<boolean> {

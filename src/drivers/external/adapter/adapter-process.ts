@@ -7,11 +7,12 @@ import { UserError } from '../../../contract/user-error.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import type { SystemNote } from '../../../core/model/system-note.ts'
 import type { Config } from '../../../core/protocol/contract.ts'
-import type { SystemManifest } from '../../../core/protocol/external/system-manifest.ts'
+import type { DescribedSystem } from '../../../core/protocol/external/system-manifest.ts'
 import { problemAt, textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
 import { proxyMethod } from '../network/loopback-network.ts'
 import type { NodeProcess } from '../node-process.ts'
 import { ProcessGroups } from '../process-groups.ts'
+import { isWindows } from '../process-signals.ts'
 import {
   lineMark,
   type AdapterCalls,
@@ -127,7 +128,7 @@ export async function describeSystem(
   path: string,
   config: Config,
   signal?: AbortSignal,
-): Promise<SystemManifest> {
+): Promise<DescribedSystem> {
   const processes = new ProcessGroups()
   const adapter = new AdapterProcess(path, { onLog: () => undefined, onExec: () => Promise.resolve(null) })
   const stop = (): void => adapter.close()
@@ -141,7 +142,7 @@ export async function describeSystem(
       addressing,
       ...manifest
     } = await adapter.load(processes, config)
-    return { ...manifest, network: proxyMethod(addressing) }
+    return { ...manifest, network: proxyMethod(addressing), canPause: !isWindows }
   } finally {
     signal?.removeEventListener('abort', stop)
     await processes.close()

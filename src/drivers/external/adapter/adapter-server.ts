@@ -2,6 +2,7 @@
 import * as v from 'valibot'
 import type { Address, System, SystemNode, SystemWorkload } from 'faultline'
 import { UserError } from '../../../contract/user-error.ts'
+import type { ProbeResult } from '../../../core/experiment/real-system/health.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import { isReadOnly, type Operation, type Reply } from '../../../core/model/operation.ts'
 import { textFor } from '../../../core/text/catalogue-text.ts'
@@ -74,6 +75,7 @@ export class AdapterServer {
     act: (name, user, action) =>
       withoutResult(this.#use(name, user, (client, node) => this.#system.actions![action]!(client, node))),
     perform: (name, user, operation) => this.#perform(name, user, operation),
+    probe: (name, user, read) => this.#probe(name, user, read),
     cancel: (name, user) => {
       const connection = this.#nodes.get(name)!.connections.get(user)
       if (connection === undefined || connection.call === null) return
@@ -147,17 +149,31 @@ export class AdapterServer {
   async #perform(name: NodeId, user: string, operation: Operation): Promise<Reply> {
     let wasSent = false
     try {
-      return await this.#use(name, user, async (client, node, isCancelled): Promise<Reply> => {
-        wasSent = true
-        if (this.#lock !== null) return this.#lock.perform(operation, { user, client, node, isCancelled })
-        return { kind: 'done', value: await performOperation(this.#system, client, operation, node) }
-      })
+      return await this.#operate(name, user, operation, () => (wasSent = true))
     } catch (error) {
       if (error instanceof UserError || isBug(error)) throw error
       const reason = errorText(error)
       if (!wasSent) return { kind: 'redirected', reason, to: null }
       return { kind: isReadOnly(operation) || this.#hadNoEffect(error) ? 'rejected' : 'unknown', reason }
     }
+  }
+
+  async #probe(name: NodeId, user: string, read: Operation): Promise<ProbeResult> {
+    try {
+      const reply = await this.#operate(name, user, read)
+      return reply.kind === 'done' ? reply : { kind: 'refused', reason: reply.reason }
+    } catch (error) {
+      if (error instanceof UserError || isBug(error)) throw error
+      return { kind: this.#hadNoEffect(error) ? 'refused' : 'failed', reason: errorText(error) }
+    }
+  }
+
+  #operate(name: NodeId, user: string, operation: Operation, onSent?: () => void): Promise<Reply> {
+    return this.#use(name, user, async (client, node, isCancelled): Promise<Reply> => {
+      onSent?.()
+      if (this.#lock !== null) return this.#lock.perform(operation, { user, client, node, isCancelled })
+      return { kind: 'done', value: await performOperation(this.#system, client, operation, node) }
+    })
   }
 
   /** Calls `work` with the user's connection. Any error of unknown effect replaces the connection. */

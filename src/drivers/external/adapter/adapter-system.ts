@@ -3,16 +3,19 @@ import { statfsSync } from 'node:fs'
 import { setTimeout as delay } from 'node:timers/promises'
 import type { ModuleLaunch } from '../../../contract/launch.ts'
 import { reasonOf, UserError } from '../../../contract/user-error.ts'
+import type { Health } from '../../../core/experiment/real-system/health.ts'
 import type { Sides } from '../../../core/fault/partition.ts'
 import type { Span } from '../../../core/measure/availability/spans.ts'
 import { isPermanent } from '../../../core/model/fault.ts'
 import { clientIds, type ClientId, type NodeId } from '../../../core/model/identity.ts'
 import type { Input } from '../../../core/model/input.ts'
 import type { NodeView } from '../../../core/model/node-view.ts'
-import type { Operation, Reply } from '../../../core/model/operation.ts'
+import { isAcknowledgedWrite, type Operation, type Reply } from '../../../core/model/operation.ts'
+import { isDecision } from '../../../core/model/rejection.ts'
 import type { StderrNote } from '../../../core/model/process-note.ts'
 import { lockStallMs } from '../../../core/model/system-bounds.ts'
 import type { SystemNote } from '../../../core/model/system-note.ts'
+import type { SystemRound } from '../../../core/model/system-round.ts'
 import { textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
 import type { EventOf, TraceEvent } from '../../../core/trace/event.ts'
 import type { Injection } from '../../../core/trace/injection.ts'
@@ -30,7 +33,9 @@ import { reachesDescendants } from '../process-signals.ts'
 import type { Ports } from './adapter-calls.ts'
 import { AdapterNode, failureText, pollMs, type Cluster } from './adapter-node.ts'
 import { AdapterError, AdapterProcess, within } from './adapter-process.ts'
-import { FailureLog } from './failure-log.ts'
+import { EpisodeDriver } from './episode-driver.ts'
+import { ErrorCounts, FailureLog } from './failure-log.ts'
+import { HealthProbe } from './health-probe.ts'
 import { PinnedClients } from './pinned-clients.ts'
 
 /** A request that the adapter is working on. */
@@ -59,12 +64,16 @@ export class AdapterSystem implements ExternalSystem {
   readonly #adapter: AdapterProcess
   readonly #clients: PinnedClients
   readonly #power: PowerSupply
+  readonly #health: HealthProbe
+  readonly #round: SystemRound | undefined
+  readonly #episodes = new EpisodeDriver()
   readonly #clientIds: readonly ClientId[]
   readonly #nodes = new Map<NodeId, AdapterNode>()
   readonly #requests = new Map<ClientId, Request>()
   readonly #lastCompleted = new Map<ClientId, number>()
   readonly #invokedUs = new Map<ClientId, number>()
   readonly #failures = new FailureLog<AdapterNode>()
+  readonly #errors = new ErrorCounts<AdapterNode>()
   readonly #actions = new Set<Promise<void>>()
   readonly #closing = new AbortController()
   /** The sides of each permanent partition. Of equally large sides, the last is preferred. */
@@ -78,8 +87,13 @@ export class AdapterSystem implements ExternalSystem {
   #cluster: Cluster | null = null
   #actionCount = 0
   #lastFailed: AdapterNode | null = null
+  #wasHealthy = false
+  /** The first node that has died. */
+  #dead: AdapterNode | null = null
+  /** Whether the episodes have already waited in vain for the cluster to get healthy. */
+  #isGivenUp = false
 
-  constructor({ path }: ModuleLaunch, context: SystemContext) {
+  constructor({ path, round }: ModuleLaunch, context: SystemContext) {
     const { experiment, nodes } = context
     const { workload } = experiment
     this.#context = context
@@ -94,6 +108,12 @@ export class AdapterSystem implements ExternalSystem {
     const isWorthAsking = (node: NodeId): boolean =>
       this.#serves(this.#nodes.get(node)!) || this.#leaders.length === 0
     this.#clients = new PinnedClients(experiment, nodes, isWorthAsking)
+    this.#round = round
+    this.#health = new HealthProbe(experiment, {
+      nodes: () => this.#running,
+      serves: (node) => this.#serves(node),
+      reads: () => this.#clients.readsOfEveryKey(),
+    })
     this.setup = {
       operations: (index) => this.#clients.sourceOf(index),
       sharesSchedule: true,
@@ -107,6 +127,11 @@ export class AdapterSystem implements ExternalSystem {
     const started = this.#nodes.get(id)!.start(push)
     await Promise.all([started, (this.#forming ??= started.then(() => this.#form()))])
     await this.#power.onStarted(this.#nodes.get(id)!)
+  }
+
+  begin(): void {
+    if (this.#dead !== null) this.#context.schedule.finish()
+    else if (this.#round !== undefined) void this.#playEpisodes(this.#round)
   }
 
   input(id: NodeId, input: Input): void {
@@ -130,6 +155,8 @@ export class AdapterSystem implements ExternalSystem {
         this.#requests.delete(client)
         if (reply.kind === 'done') this.#failures.succeeded(request.member)
         else if (reply.kind !== 'redirected') this.#countFailure(request, reply.reason, null)
+        if (reply.kind === 'done' && isAcknowledgedWrite(operation, reply.value)) node.writeCount++
+        this.#errors.add(node, reply.kind === 'done' || isDecision(reply.reason) ? null : reply.reason)
         answer(reply)
       },
       (error: unknown) => node.abort(reasonOf(error)),
@@ -138,9 +165,10 @@ export class AdapterSystem implements ExternalSystem {
 
   observe(event: TraceEvent): void {
     this.#power.observe(event)
+    if (this.#health.writes.observe(event)) this.#episodes.onWrite()
     if (event.kind === 'completed') this.#onCompleted(event)
     else if (event.kind === 'invoked') this.#invokedUs.set(event.client, event.timeUs)
-    else if (event.kind === 'crashed') this.#clients.onKill()
+    else if (event.kind === 'crashed') this.#clients.retireRegisters()
     else if (event.kind === 'starved') this.#failures.stalled(event)
     else if (event.kind === 'started') this.#finishStep('restart', event.node)
     else if (event.kind === 'injected' && 'action' in event) this.#onInjected(event.fault, event)
@@ -177,13 +205,20 @@ export class AdapterSystem implements ExternalSystem {
 
   /** A deposed leader discards its writes only when it learns of its successor. An earlier read would hide the loss. */
   async settle(): Promise<void> {
-    const { description, network } = this.#cluster!
     this.#checkDisk()
-    for (const { member, count, node, reason, isExcused } of this.#failures.neverSucceeded()) {
+    // Requests to a node that has died say nothing about the adapter.
+    for (const { member, count, node, reason, isExcused } of this.#dead
+      ? []
+      : this.#failures.neverSucceeded()) {
       const problem = textFor('adapter.neverSucceeded', { member, count, reason })
       if (!isExcused) return node.abort(problem)
       this.#warn(node, problem)
     }
+    for (const { node, ...values } of this.#errors.frequent())
+      this.#note(node.id, {
+        kind: 'nodeProblem',
+        text: withRedactedPaths(textFor('adapter.frequentError', { node: node.id, ...values })),
+      })
     await Promise.all(this.#actions)
     for (const sides of this.#lastingSides.values()) {
       const size = (side: readonly NodeId[]): number =>
@@ -196,26 +231,7 @@ export class AdapterSystem implements ExternalSystem {
           .flat(),
       ]
     }
-    const deadlineMs = performance.now() + description.startTimeoutMs + description.settleMs
-    const [first] = this.#context.nodes as [NodeId]
-    let stable = { leader: undefined as AdapterNode | undefined, sinceMs: performance.now() }
-    for (;;) {
-      await this.#pause(pollMs)
-      const nowMs = performance.now()
-      const [leader] = this.#leaders
-      if (!this.#isHealthy || leader !== stable.leader) stable = { leader, sinceMs: nowMs }
-      if (this.#isHealthy && nowMs - stable.sinceMs >= description.settleMs) break
-      if (nowMs < deadlineMs) continue
-      const unready = this.#unready.map(({ id }) => id).join(', ')
-      const [node] = this.#unready
-      const seconds = description.startTimeoutMs / 1000
-      if (node !== undefined)
-        this.#warn(node, textFor('adapter.notReady', { seconds, problem: node.problem! }))
-      return this.#note(first, { kind: 'unsettled', leaders: this.#leaders.length, unready })
-    }
-    await network.findBypasses()
-    this.#clients.readFinallyAt(this.#running.filter((node) => this.#serves(node)).map(({ id }) => id))
-    this.#note(first, { kind: 'settled' })
+    await this.#awaitFinalHealth()
   }
 
   async close(): Promise<void> {
@@ -231,16 +247,8 @@ export class AdapterSystem implements ExternalSystem {
     return [...this.#nodes.values()].filter(({ id, push }) => push !== null && !this.#cutOff.includes(id))
   }
 
-  get #unready(): AdapterNode[] {
-    return this.#running.filter(({ problem }) => problem !== null)
-  }
-
   get #leaders(): AdapterNode[] {
     return this.#running.filter(({ role }) => role?.leads === true)
-  }
-
-  get #isHealthy(): boolean {
-    return this.#unready.length === 0 && (!this.#cluster!.description.hasRoles || this.#leaders.length === 1)
   }
 
   #serves({ role }: AdapterNode): boolean {
@@ -262,6 +270,93 @@ export class AdapterSystem implements ExternalSystem {
     })
   }
 
+  async #playEpisodes(round: SystemRound): Promise<void> {
+    const cluster = this.#cluster!
+    const { schedule, nodes } = this.#context
+    const sleep = async (ms: number): Promise<void> => {
+      await this.#pause(ms)
+      if (!schedule.isOpen()) throw UserError.stopped()
+    }
+    try {
+      const end = await this.#episodes.run(cluster, [...this.#nodes.values()], round, {
+        awaitHealth: (limitMs) => {
+          this.#clients.retireRegisters()
+          return this.#health.await(cluster, sleep, limitMs)
+        },
+        hasStaleRead: () => this.#health.hasStaleRead,
+      })
+      this.#isGivenUp = end === 'unhealthy'
+      schedule.finish()
+    } catch (error) {
+      if (!(error instanceof UserError)) throw error
+      if (schedule.isOpen()) this.#context.abort(nodes[0]!, error.sentence)
+    }
+  }
+
+  /** Lets the final reads begin, or notes why there are none. */
+  async #awaitFinalHealth(): Promise<void> {
+    const cluster = this.#cluster!
+    const { startTimeoutMs, settleMs } = cluster.description
+    const [first] = this.#context.nodes as [NodeId]
+    const sleep = async (ms: number): Promise<void> => {
+      await this.#pause(ms)
+      if (this.#dead !== null) throw UserError.stopped()
+    }
+    const outcome = await this.#health
+      .await(cluster, sleep, this.#isGivenUp ? 0 : startTimeoutMs, settleMs)
+      .catch((error: unknown) => {
+        if (this.#dead === null) throw error
+      })
+    const unsettled = (reason: CatalogueText, unready: readonly NodeId[]): void =>
+      this.#note(first, {
+        kind: 'unsettled',
+        leaders: this.#leaders.length,
+        unready: unready.join(', '),
+        reason: withRedactedPaths(reason),
+      })
+    if (outcome === undefined || this.#dead !== null)
+      return unsettled(textFor('system.dead', { node: this.#dead!.id }), [this.#dead!.id])
+    const seconds = startTimeoutMs / 1000
+    if (outcome.kind === 'unsettled') {
+      const { health } = outcome
+      const [node, problem] = this.#problemOf(health)
+      const unready = health.kind === 'unready' ? health.problems.map(([id]) => id) : []
+      if (unready.length === 0) return unsettled(problem, [])
+      this.#warn(node, textFor('adapter.notReady', { seconds, problem }))
+      return unsettled(textFor('system.notServing', { nodes: unready.join(', '), seconds, problem }), unready)
+    }
+    if (outcome.kind === 'diverged') {
+      const { key, nodes } = outcome.health
+      this.#note(nodes[0], { kind: 'diverged', other: nodes[1], key, seconds })
+    }
+    await cluster.network.findBypasses()
+    this.#clients.readFinallyAt(this.#running.filter((node) => this.#serves(node)).map(({ id }) => id))
+    this.#note(first, { kind: 'settled' })
+  }
+
+  /** Why the cluster is not healthy, and the node whose log may explain it. */
+  #problemOf(health: Health): readonly [AdapterNode, CatalogueText] {
+    if (health.kind === 'unready') return [this.#nodes.get(health.problems[0]![0])!, health.problems[0]![1]]
+    const [first] = this.#nodes.values()
+    if (health.kind === 'leaders') return [first!, textFor('adapter.leaderCount', { count: health.count })]
+    return [first!, textFor('adapter.stillChanging')]
+  }
+
+  /** Until the cluster has been healthy, the likely cause of an exit is the adapter's command. */
+  #onExit(node: AdapterNode, problem: CatalogueText): void {
+    if (!this.#wasHealthy) return node.abort(problem)
+    this.#lastFailed = node
+    this.#checkDisk()
+    if (this.#dead !== null || this.#closing.signal.aborted) return
+    this.#dead = node
+    const reason = textFor(node.isRestarting ? 'system.died.restarting' : 'system.died.running', {
+      node: node.id,
+      problem,
+    })
+    this.#note(node.id, { kind: 'died', reason: withRedactedPaths(reason), log: node.lastLines })
+    this.#context.schedule.finish()
+  }
+
   async #open(): Promise<void> {
     const context = this.#context
     const { nodes, config, processes, experiment } = context
@@ -276,7 +371,8 @@ export class AdapterSystem implements ExternalSystem {
       onEvidence: (evidence) => context.note(first, evidence),
       onFailure: (error) => context.abort(first, textFor('proxy.failed', { reason: reasonOf(error) })),
     })
-    this.#cluster = { context, adapter: this.#adapter, description, network }
+    const onExit = (node: AdapterNode, problem: CatalogueText): void => this.#onExit(node, problem)
+    this.#cluster = { context, adapter: this.#adapter, description, network, onExit }
     for (const id of nodes) this.#nodes.set(id, new AdapterNode(id, this.#cluster))
     const byName = (portOf: (name: string) => number): Ports =>
       Object.fromEntries(description.ports.map((name) => [name, portOf(name)]))
@@ -330,14 +426,12 @@ export class AdapterSystem implements ExternalSystem {
         waitFor(attempt('connect', nodes[index % nodes.length]!, client)),
       ),
     )
-    await waitFor(async () =>
-      this.#isHealthy
-        ? null
-        : (blockerAmong(this.#unready) ?? [
-            first,
-            textFor('adapter.leaderCount', { count: this.#leaders.length }),
-          ]),
-    )
+    const { kind, health } = await this.#health.awaitStart(this.#cluster!, (ms) => this.#pause(ms))
+    if (kind !== 'readable') {
+      const [node, problem] = this.#problemOf(health)
+      throw node.error(textFor('adapter.notReady', { seconds, problem }))
+    }
+    this.#wasHealthy = true
     this.#watchAdapter().catch((error: unknown) => first.abort(reasonOf(error)))
   }
 

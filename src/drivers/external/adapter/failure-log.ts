@@ -1,4 +1,4 @@
-/** Finds the members of an adapter that never succeed. */
+/** Finds the members of an adapter that never succeed, and the nodes at which most requests fail. */
 import type { Span } from '../../../core/measure/availability/spans.ts'
 import type { EventOf } from '../../../core/trace/event.ts'
 import { addProcessorWait, excuses } from '../../../core/trace/processor-waits.ts'
@@ -46,6 +46,31 @@ export class FailureLog<Node> {
       const { timeouts, ...last } = failures
       const excused = timeouts.filter((wait) => excuses(this.#stalls, wait, wait.untilUs - wait.fromUs))
       return { member, ...last, isExcused: last.count - excused.length < failuresMin }
+    })
+  }
+}
+
+/** Fewer errors than this may be those of one fault. */
+const frequentErrorsMin = 10
+
+/** Counts the errors that the adapter reports for each node. */
+export class ErrorCounts<Node> {
+  /** By node and reason; null counts the successes. */
+  readonly #counts = new Map<Node, Map<string | null, number>>()
+
+  add(node: Node, reason: string | null): void {
+    const counts = this.#counts.get(node) ?? new Map<string | null, number>()
+    this.#counts.set(node, counts.set(reason, (counts.get(reason) ?? 0) + 1))
+  }
+
+  /** The most frequent error of each node at which most requests failed. */
+  frequent(): { node: Node; reason: string; errors: number; total: number }[] {
+    return [...this.#counts].flatMap(([node, counts]) => {
+      const total = [...counts.values()].reduce((sum, count) => sum + count, 0)
+      const errors = total - (counts.get(null) ?? 0)
+      if (errors < frequentErrorsMin || 2 * errors <= total) return []
+      const [reason] = [...counts].filter(([text]) => text !== null).reduce((a, b) => (b[1] > a[1] ? b : a))
+      return { node, reason: reason!, errors, total }
     })
   }
 }

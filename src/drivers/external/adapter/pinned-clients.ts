@@ -2,8 +2,8 @@
  * The operations of a real system's clients. Each client stays at its node, so that a node that is cut off is still
  * asked. Writers there spend the fault waiting for timeouts, so the first of a node's several clients only reads.
  *
- * A write to a register would hide that the value before it was lost. So whenever a node is killed, the clients move on to
- * new registers, and the final reads cover the old ones too.
+ * A write to a register would hide that the value before it was lost. So at every kill, and after every episode, the clients
+ * move on to new registers, and the final reads cover the old ones too.
  */
 import { prng } from '../../../core/base/prng.ts'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
@@ -72,7 +72,7 @@ export class PinnedClients {
       },
       finalReads: () => {
         const isChosen = index < length && this.#finalReadNodes.includes(home)
-        unread = new Set(isChosen ? this.#finalReads() : [])
+        unread = new Set(isChosen ? this.readsOfEveryKey() : [])
         return [...unread]
       },
       nextFinalRead: (elapsedUs) => {
@@ -88,7 +88,7 @@ export class PinnedClients {
     this.#pause(index, failurePauseMs)
   }
 
-  onKill(): void {
+  retireRegisters(): void {
     const { kind } = this.#experiment.workload
     if (this.#isGenerationWritten && (kind === 'register' || kind === 'rw-register')) this.#generation++
     this.#isGenerationWritten = false
@@ -99,16 +99,8 @@ export class PinnedClients {
     this.#finalReadNodes = nodes
   }
 
-  #inGeneration(operation: Operation): Operation {
-    if (this.#generation === 1) return operation
-    const renamed = (key: string): string => `${key}_${this.#generation}`
-    if (operation.f === 'txn')
-      return { f: 'txn', steps: operation.steps.map(([f, key, value]) => [f, renamed(key), value]) }
-    return 'key' in operation ? { ...operation, key: renamed(operation.key) } : operation
-  }
-
-  /** Unlike the workloads' own, these cover every key that may have been written. */
-  #finalReads(): Operation[] {
+  /** Unlike the workloads' own final reads, these cover every key that may have been written. */
+  readsOfEveryKey(): Operation[] {
     const { kind } = this.#experiment.workload
     const keys = [...this.#writtenKeys]
     if (kind === 'set' || kind === 'lock' || keys.length === 0) return this.#updates.finalReads()
@@ -117,6 +109,14 @@ export class PinnedClients {
       f: 'txn',
       steps: keys.slice(i * keysPerFinalRead, (i + 1) * keysPerFinalRead).map((key) => ['r', key, null]),
     }))
+  }
+
+  #inGeneration(operation: Operation): Operation {
+    if (this.#generation === 1) return operation
+    const renamed = (key: string): string => `${key}_${this.#generation}`
+    if (operation.f === 'txn')
+      return { f: 'txn', steps: operation.steps.map(([f, key, value]) => [f, renamed(key), value]) }
+    return 'key' in operation ? { ...operation, key: renamed(operation.key) } : operation
   }
 
   #pause(index: number, ms: number): void {

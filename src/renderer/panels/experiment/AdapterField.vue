@@ -2,6 +2,7 @@
 /** The adapter of a real system. It cannot be typed: the user chooses it in a dialog or on the command line. */
 import { computed, onMounted } from 'vue'
 import { t } from '../../kit/text.ts'
+import { useSystemTest } from '../../stores/actions/use-system-test.ts'
 import { useAdapter } from '../../stores/experiment/adapter.ts'
 import { useEditor } from '../../stores/run/editor.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
@@ -11,6 +12,7 @@ const adapter = useAdapter()
 const editor = useEditor()
 const notices = useNotices()
 const settings = useSettings()
+const startTest = useSystemTest()
 const hasDialog = computed(() => settings.about?.shell === 'window')
 const hint = computed(() => {
   if (adapter.path !== null) return 'system.adapterWarning'
@@ -35,6 +37,16 @@ onMounted(() => adapter.refresh().catch(notices.showError))
       @click="adapter.load().catch(notices.showError)"
     >
       {{ t('system.reload') }}
+    </button>
+    <button
+      v-if="adapter.path !== null"
+      class="button"
+      type="button"
+      :title="t('episode.buttonHint')"
+      :disabled="editor.isBusy"
+      @click="startTest"
+    >
+      {{ t('episode.button') }}
     </button>
   </div>
 </template>

@@ -2,6 +2,7 @@
 /** The result of a run: three answers, one chart, at most three pictures, Details, and the steps to a violation. */
 import { useElementSize } from '@vueuse/core'
 import { computed, useTemplateRef, watch } from 'vue'
+import { testedCounts, testedText } from '../../../core/narrative/tested-text.ts'
 import { answersMarkup, answerViews } from '../../../core/report/result/answers.ts'
 import { resultPage, showsSequence } from '../../../core/report/result/result-page.ts'
 import { MarkupView } from '../../kit/markup-view.ts'
@@ -42,7 +43,11 @@ const labelsOf = useRunLabels()
 const untested = computed(() => {
   const { experiment, measures } = workbench
   const kinds = measures?.faults.flatMap(({ kind, inert }) => (inert ? [] : kind)) ?? []
-  return labelsOf(experiment, kinds, null).find(({ kind }) => kind === 'untested')
+  return labelsOf(experiment, kinds, measures).find(({ kind }) => kind === 'untested')
+})
+const tested = computed(() => {
+  const { experiment, measures } = workbench
+  return measures?.episodes && localize(testedText(testedCounts([{ experiment, measures }])))
 })
 const page = computed(() => {
   const { experiment, measures, verdicts } = workbench
@@ -107,6 +112,7 @@ async function goTo(atUs: number): Promise<void> {
         :experiment="{ ...workbench.wholeExperiment, deadlineMs: page.measures.deadlineMs }"
         :result="page.result"
       />
+      <p v-if="tested" class="small" data-testid="tested">{{ tested }}</p>
       <p v-if="isDone && untested" class="small soft" data-testid="untested">
         {{ t('system.notTested', { faults: untested.text }) }}
       </p>

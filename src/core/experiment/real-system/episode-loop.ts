@@ -1,0 +1,244 @@
+/**
+ * The loop of `test --system`: play an episode, heal, wait until the cluster is healthy, and repeat. It reaches time and
+ * the system only through `TestedCluster`.
+ */
+import { prng, type Prng } from '../../base/prng.ts'
+import type { FaultAction } from '../../model/fault.ts'
+import type { NodeId } from '../../model/identity.ts'
+import { nemesisAction, type SystemNemesis } from '../../model/system-nemesis.ts'
+import type { SystemNote } from '../../model/system-note.ts'
+import type { SystemRound } from '../../model/system-round.ts'
+import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
+import { episodes, type EpisodeControls, type Heal } from './episodes.ts'
+import type { HealthOutcome } from './health.ts'
+
+export interface NodeState {
+  readonly node: NodeId
+  readonly isReady: boolean
+  /** When it began to claim that it leads; null if it does not. A node that does not answer keeps its claim. */
+  readonly leadsSinceMs: number | null
+  /** The writes that it has acknowledged in this run. */
+  readonly writes: number
+}
+
+/** Its methods throw once the workload has ended, which ends the loop. */
+export interface TestedCluster {
+  nowMs(): number
+  /** Resolves at the next acknowledged write, so that a fault follows one closely, or else after a short time. */
+  nextChange(): Promise<void>
+  nodes(): readonly NodeState[]
+  inject(action: FaultAction): string
+  heal(fault: string): void
+  note(node: NodeId, note: SystemNote): void
+  awaitHealth(limitMs: number): Promise<HealthOutcome>
+  /** Whether the system promises fresh reads, and one has been stale. */
+  hasStaleRead(): boolean
+}
+
+export interface LoopSettings {
+  readonly seed: number
+  readonly hasRoles: boolean
+  /** The adapter's: 0 without automatic failover, and null if it does not say. */
+  readonly failoverMs: number | null
+  /** The time limit for a failover, and for the cluster to get healthy. */
+  readonly limitMs: number
+  /** The clients' timeout. */
+  readonly timeoutMs: number
+}
+
+/** `unhealthy`: the cluster has had all its time to recover. */
+export type LoopEnd = 'complete' | 'unhealthy'
+
+/** The failover time that is assumed until one has been measured or declared. */
+const assumedFailoverMs = 1_000
+/** Shorter faults would meet too few requests. */
+const failoverMsMin = 700
+/** The writes that show a cluster at work. */
+const defaultWrites = 10
+/** The time for a wait that a correct system need not satisfy, in failover times. */
+const optionalFailovers = 4
+
+/** Resolves when the workload should end: after the last episode, or as soon as something is amiss. */
+export async function runEpisodes(
+  cluster: TestedCluster,
+  round: SystemRound,
+  settings: LoopSettings,
+): Promise<LoopEnd> {
+  const loop = new EpisodeLoop(cluster, settings)
+  const first = cluster.nodes()[0]!.node
+  const giveUp = (reason: CatalogueText, end: LoopEnd): LoopEnd => {
+    cluster.note(first, { kind: 'gap', reason })
+    return end
+  }
+  const seconds = settings.limitMs / 1000
+  if (!(await loop.serves())) return giveUp(textFor('episode.gap.neverServed', { seconds }), 'unhealthy')
+  for (const [index, name] of round.episodes.entries()) {
+    if (index >= round.episodesMin && cluster.nowMs() >= round.seconds * 1000) break
+    const number = index + 1
+    const unrecovered = textFor('episode.gap.unrecovered', { number, seconds })
+    cluster.note(first, { kind: 'episode', number, name })
+    const { writesBefore = defaultWrites, play } = episodes[name]
+    await loop.writes(writesBefore)
+    if (!(await loop.serves(1))) return giveUp(unrecovered, 'unhealthy')
+    const unreplaced = await loop.play(play)
+    if (unreplaced !== null)
+      return giveUp(textFor('episode.gap.noFailover', { number, node: unreplaced, seconds }), 'complete')
+    const healedMs = cluster.nowMs()
+    if (!(await loop.serves())) return giveUp(unrecovered, 'unhealthy')
+    const { kind, health } = await cluster.awaitHealth(settings.limitMs - (cluster.nowMs() - healedMs))
+    if (kind !== 'readable') return giveUp(unrecovered, 'unhealthy')
+    cluster.note(first, { kind: 'episodeEnded' })
+    // The checks decide now, before a later episode can hide a loss or take the blame.
+    if (health.kind !== 'healthy' || cluster.hasStaleRead()) break
+  }
+  return 'complete'
+}
+
+/** Ends an episode whose leader was not replaced. */
+class NoFailover extends Error {}
+
+class EpisodeLoop {
+  readonly #cluster: TestedCluster
+  readonly #settings: LoopSettings
+  readonly #random: Prng
+  readonly #failoversMs: number[] = []
+  readonly #activeFaults = new Set<string>()
+
+  constructor(cluster: TestedCluster, settings: LoopSettings) {
+    this.#cluster = cluster
+    this.#settings = settings
+    this.#random = prng(settings.seed, 'episodes')
+  }
+
+  /** Plays a script and heals its faults. Returns the leader that was not replaced, if there was one. */
+  async play(script: (controls: EpisodeControls) => Promise<void>): Promise<NodeId | null> {
+    const controls = this.#controls()
+    let unreplaced: NodeId | null = null
+    try {
+      await script(controls)
+    } catch (error) {
+      if (!(error instanceof NoFailover)) throw error
+      unreplaced = controls.leader
+    }
+    for (const fault of this.#activeFaults) this.#heal(fault)
+    return unreplaced
+  }
+
+  /** Waits until all nodes are ready, one leads and writes succeed. False if that is not so within the limit. */
+  async serves(count = defaultWrites, limitMs = this.#settings.limitMs): Promise<boolean> {
+    const before = this.#writeCount()
+    const isServing = (writes: number): boolean => this.#isFormed && this.#writeCount() - before >= writes
+    // At a low rate, the usual number may take longer than the limit.
+    return (await this.#until(() => isServing(count), limitMs)) || isServing(1)
+  }
+
+  /** `except` is a node whose writes do not count. */
+  async writes(count: number, except?: NodeId, limitMs = this.#optionalMs): Promise<void> {
+    const before = this.#writeCount(except)
+    await this.#until(() => this.#writeCount(except) - before >= count, limitMs)
+  }
+
+  #controls(): EpisodeControls {
+    const nodes = this.#random.shuffle(this.#cluster.nodes().map(({ node }) => node))
+    const leader = this.#leaders[0]?.node ?? nodes[0]!
+    const { failoverMs, limitMs, timeoutMs } = this.#settings
+    return {
+      nodes,
+      leader,
+      followers: nodes.filter((node) => node !== leader),
+      inject: (nemesis, target) => this.#inject(this.#actionOn(nemesis, target)),
+      cutLink: (first, second) => void this.#inject({ kind: 'clog', links: `${first}-${second}` }),
+      delayLinks: (failovers) => {
+        const meanMs = Math.round(failovers * this.#failoverMs)
+        this.#inject({ kind: 'delay', links: 'all', meanMs, jitterMs: meanMs })
+      },
+      hold: (failovers) => this.#sleep(failovers * this.#failoverMs * (0.8 + 0.4 * this.#random.unit())),
+      holdForTimeout: () => this.#sleep(timeoutMs),
+      writes: (count) => this.writes(count),
+      failover: async (from, writes) => {
+        if (failoverMs === 0) return this.#sleep(2 * this.#failoverMs)
+        if ((await this.#successor(from, limitMs, writes, true)) === null) throw new NoFailover()
+      },
+      election: (from, writes) => this.#successor(from, this.#optionalMs, writes, false),
+      recovery: async () => {
+        const isServing = await this.serves(defaultWrites, this.#optionalMs)
+        // Without automatic failover, there is no next leader to prepare for.
+        return isServing && failoverMs !== 0 ? (this.#leaders[0]?.node ?? null) : null
+      },
+    }
+  }
+
+  /** Waits for a new claim to lead, and then for writes. Those may need the old leader, so they are not required. */
+  async #successor(
+    from: NodeId,
+    limitMs: number,
+    writes = defaultWrites,
+    isMeasured = false,
+  ): Promise<NodeId | null> {
+    const sinceMs = this.#cluster.nowMs()
+    const find = (): NodeId | undefined =>
+      this.#leaders.find(({ node, leadsSinceMs }) => node !== from && leadsSinceMs! >= sinceMs)?.node
+    await this.#until(() => find() !== undefined, limitMs)
+    const successor = find()
+    if (successor === undefined) return null
+    const afterMs = Math.round(this.#cluster.nowMs() - sinceMs)
+    if (isMeasured) this.#failoversMs.push(afterMs)
+    this.#cluster.note(successor, { kind: 'failover', from, afterMs })
+    await this.writes(writes, from, Math.min(this.#failoverMs, 2 * this.#settings.timeoutMs))
+    return successor
+  }
+
+  /** The fault names the node's role, so that the saved experiment also fits a run in which another node leads. */
+  #actionOn(nemesis: SystemNemesis, target: NodeId): FaultAction {
+    if (target === 'all' || !this.#settings.hasRoles) return nemesisAction(nemesis, target)
+    const role = this.#leaders.some(({ node }) => node === target) ? 'leader' : 'follower'
+    return { ...nemesisAction(nemesis, role), pinned: [target] }
+  }
+
+  #inject(action: FaultAction): Heal {
+    const fault = this.#cluster.inject(action)
+    this.#activeFaults.add(fault)
+    return () => this.#heal(fault)
+  }
+
+  #heal(fault: string): void {
+    if (this.#activeFaults.delete(fault)) this.#cluster.heal(fault)
+  }
+
+  /** The median of the measured failovers, which scales every other wait. */
+  get #failoverMs(): number {
+    const sorted = this.#failoversMs.toSorted((a, b) => a - b)
+    const declaredMs = this.#settings.failoverMs || assumedFailoverMs
+    return Math.max(failoverMsMin, sorted[Math.floor(sorted.length / 2)] ?? declaredMs)
+  }
+
+  get #optionalMs(): number {
+    return Math.min(this.#settings.limitMs, optionalFailovers * this.#failoverMs)
+  }
+
+  get #leaders(): NodeState[] {
+    return this.#cluster.nodes().filter(({ leadsSinceMs }) => leadsSinceMs !== null)
+  }
+
+  get #isFormed(): boolean {
+    const isReady = this.#cluster.nodes().every((state) => state.isReady)
+    return isReady && (!this.#settings.hasRoles || this.#leaders.length === 1)
+  }
+
+  #writeCount(except?: NodeId): number {
+    return this.#cluster.nodes().reduce((sum, { node, writes }) => sum + (node === except ? 0 : writes), 0)
+  }
+
+  async #sleep(ms: number): Promise<void> {
+    await this.#until(() => false, ms)
+  }
+
+  async #until(holds: () => boolean, limitMs: number): Promise<boolean> {
+    const deadlineMs = this.#cluster.nowMs() + limitMs
+    while (!holds()) {
+      if (this.#cluster.nowMs() >= deadlineMs) return false
+      await this.#cluster.nextChange()
+    }
+    return true
+  }
+}

@@ -1,0 +1,34 @@
+import { apiClient } from '../../api/api-client.ts'
+import { t } from '../../kit/text.ts'
+import { useEditor } from '../run/editor.ts'
+import { useStageView } from '../run/stage-views.ts'
+import { useNavigation } from '../ui/navigation.ts'
+import { useNotices } from '../ui/notices.ts'
+
+/** Returns the action that tests the chosen adapter's system. The host plays each round on the workbench. */
+export function useSystemTest(): () => Promise<void> {
+  const editor = useEditor()
+  const stage = useStageView()
+  const navigation = useNavigation()
+  const notices = useNotices()
+
+  function showSummary(): void {
+    navigation.go({ view: 'workbench' })
+    stage.show('summary')
+  }
+
+  return async () => {
+    const { experiment } = editor
+    const invalid = Object.keys(editor.rejected)
+    if (invalid.length > 0) return notices.showError(t('editor.correctFirst', { fields: invalid.join(', ') }))
+    editor.closeRun()
+    stage.show('cluster')
+    await notices.attempt(async () => {
+      const outcome = await apiClient().request('system.test', experiment)
+      if (outcome === null) return
+      const { answer, reason, tested } = outcome
+      const text = t(`episode.notice.${answer}`, { reason: reason ?? '', tested })
+      notices.offer(text, { label: t('episode.notice.show'), run: showSummary })
+    })
+  }
+}
