@@ -1,28 +1,19 @@
 /** A puzzle step: the student's own moves, the position that they led to, and the prediction about them. */
-import type { MadeMove, Position } from '../../lab/board.ts'
+import type { MadeMove } from '../../lab/board.ts'
 import { countedMoves, type PuzzleReplay, type PuzzleStep } from '../../lab/puzzle.ts'
-import type { Tile, TileRow } from '../../model/guide.ts'
-import { describeMove, describeOutcome, describeRequest } from '../../narrative/board-moves.ts'
-import { valueText } from '../../narrative/sequence/fields.ts'
+import { describeMove } from '../../narrative/board-moves.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { holds } from '../../puzzle/goal.ts'
 import { playMoves } from '../../puzzle/play.ts'
 import { puzzleResult } from '../../puzzle/puzzle-result.ts'
 import { element, markupText } from '../result/markup.ts'
-import { list, table, type Block } from '../sections.ts'
+import { list, type Block } from '../sections.ts'
 import type { ReportedStep } from './lab-work.ts'
+import { positionBlock } from './position-block.ts'
 import type { Entry, ReportParts } from './report-parts.ts'
 
 /** In a larger cluster, only the nodes that took part in a move are shown. */
 const cardsMax = 5
-
-/** A node or a client after the last move. */
-interface Card {
-  readonly id: string
-  readonly title: string
-  readonly isDown: boolean
-  readonly rows: readonly (readonly [label: string, value: string])[]
-}
 
 /** `step` is the student's own version of the puzzle. */
 export function playBlocks({ step, graded }: ReportedStep<PuzzleStep>, parts: ReportParts): Block[] {
@@ -32,6 +23,9 @@ export function playBlocks({ step, graded }: ReportedStep<PuzzleStep>, parts: Re
   // The prediction names a move by its number, so it decides which win is listed.
   const listed = replay === null ? best : stored.prediction!.moves
   const play = playMoves(step, listed)
+  const involved = play.moves.flatMap(({ move }) =>
+    'message' in move ? [move.message.from, move.message.to] : 'node' in move ? [move.node] : [],
+  )
   const goal = step.goal.map((condition) => ({
     text: condition.label[parts.language],
     isRight: holds(condition, play),
@@ -50,7 +44,12 @@ export function playBlocks({ step, graded }: ReportedStep<PuzzleStep>, parts: Re
   return [
     parts.labText(step.text, 'task'),
     movesBlock(step, play.moves, replay?.differsAt ?? null, parts),
-    cardsBlock(cardsOf(step, play.position, play.moves, parts), parts),
+    positionBlock(
+      play,
+      parts.say('labReport.finalPosition'),
+      parts,
+      (node) => step.experiment.nodes <= cardsMax || involved.includes(node),
+    ),
     ...parts.entries(goal),
     parts.note(notes.join(parts.say('text.sentenceSeparator'))),
     ...(replay === null
@@ -112,96 +111,4 @@ function predictionEntries(
       isRight: null,
     },
   ]
-}
-
-function cardsOf(
-  step: PuzzleStep,
-  { nodes, clients, tiles }: Position,
-  moves: readonly MadeMove[],
-  parts: ReportParts,
-): Card[] {
-  const involved = moves.flatMap(({ move }) =>
-    'message' in move ? [move.message.from, move.message.to] : 'node' in move ? [move.node] : [],
-  )
-  const named = Object.values(step.requests).flatMap(({ operation }): unknown[] => Object.values(operation))
-  const nodeCards = nodes
-    .filter(({ node }) => nodes.length <= cardsMax || involved.includes(node))
-    .map(({ node, up, view }): Card => {
-      // A cluster of one node stands for a plain server, whose role and log would only distract.
-      const tile = nodes.length === 1 ? undefined : tiles[node]
-      const stored = Object.entries(view?.store ?? {}).filter(([key]) => named.includes(key))
-      const role = nodes.length === 1 || view === null ? 'board.server' : view.role
-      return {
-        id: node,
-        title: !up
-          ? parts.say('topology.crashed')
-          : tile === undefined
-            ? parts.say(role)
-            : tileTitle(tile, parts),
-        isDown: !up,
-        rows:
-          tile?.rows.map((row) => [parts.format(row.label), rowText(row, parts)]) ??
-          stored.map(([key, value]) => [key, valueText(value)]),
-      }
-    })
-  const clientCards = clients
-    .filter(({ operations }) => operations.length > 0)
-    .map(({ client, operations }): Card => ({
-      id: client,
-      title: parts.say('board.client'),
-      isDown: false,
-      rows: operations.map((entry) => [
-        parts.format(describeRequest(entry.operation)),
-        parts.format(describeOutcome(entry)),
-      ]),
-    }))
-  return [...nodeCards, ...clientCards]
-}
-
-function tileTitle({ title, subtitle }: Tile, parts: ReportParts): string {
-  return [title, ...(subtitle === null ? [] : [subtitle])].map((text) => parts.format(text)).join(' · ')
-}
-
-function rowText(row: TileRow, parts: ReportParts): string {
-  if (row.kind === 'text') return parts.format(row.text)
-  if (row.kind === 'tally') return `${row.count}\u00a0/\u00a0${row.total}`
-  const marks = { done: '\u00a0✓', open: '\u00a0?', refused: '\u00a0✗' }
-  return row.chips
-    .map(({ text, mark }) => parts.format(text) + (mark === null ? '' : marks[mark]))
-    .join(parts.say('text.listSeparator'))
-}
-
-function cardsBlock(cards: readonly Card[], parts: ReportParts): Block {
-  const title = parts.say('labReport.finalPosition')
-  const markup = ({ id, title: role, isDown, rows }: Card) =>
-    element(
-      'div',
-      { class: isDown ? 'picture-card down tone-fault' : 'picture-card' },
-      element(
-        'div',
-        { class: 'picture-card-head' },
-        element('span', { class: 'picture-id' }, id),
-        element('span', { class: isDown ? 'toned' : undefined }, role),
-      ),
-      rows.map(([label, value]) => element('div', {}, label, ' ', element('b', {}, value))),
-    )
-  const rowsText = ({ rows }: Card): string =>
-    rows.map(([label, value]) => parts.say('text.setting', { title: label, value })).join(' · ')
-  return {
-    kind: 'figure',
-    html: () =>
-      markupText(
-        element(
-          'figure',
-          { class: 'picture position' },
-          element('figcaption', {}, title),
-          element('div', { class: 'picture-sides' }, cards.map(markup)),
-        ),
-      ),
-    text: () =>
-      table(
-        ['', '', title],
-        cards.map((card) => [card.id, card.title, rowsText(card)]),
-      ),
-  }
 }
