@@ -1,6 +1,7 @@
 /** The lab report of a submission. The student's export and `faultline report` both come from here. */
 import { parseFactReference, factsOf } from '../../core/lab/facts.ts'
 import { katexOptions } from '../../core/lab/formulas.ts'
+import { illustrationOf, positionPlay } from '../../core/lab/illustration.ts'
 import type { Lab, LabStep, ObservationStep } from '../../core/lab/lab.ts'
 import { numbersOf } from '../../core/lab/observation.ts'
 import { shownSeconds } from '../../core/lab/quantity.ts'
@@ -84,6 +85,10 @@ async function labWorkOf({ replays, ...graded }: GradedWork): Promise<LabWork> {
       if (step.kind !== 'history' || !Object.hasOwn(submission.answers, step.id)) return null
       const { operations, clock } = await checkedHistory(step)
       return { clock, operations: operations.map((item) => ({ ...item, return: item.return ?? Infinity })) }
+    }),
+    boards: await byStep(async (step) => {
+      const { position } = illustrationOf(step)
+      return position?.decision === undefined ? null : positionPlay(findPlay(position.play), position)
     }),
     playTitles: await byStep(async (step) => {
       if (step.kind !== 'play') return null

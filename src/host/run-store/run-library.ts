@@ -416,7 +416,7 @@ export class RunLibrary {
 
   /** The lab report of a submission; `cancel` stops it. */
   async labReport(submission: string, labs: readonly Lab[], options: LabReportOptions): Promise<string> {
-    const { signal } = (this.#controller = new AbortController())
+    const { signal } = this.#gradingController
     const { submissionReport } = await import('../labs/submission-report.ts')
     return (await submissionReport(submission, labs, { ...options, signal })).text
   }

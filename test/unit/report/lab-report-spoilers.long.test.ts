@@ -54,7 +54,8 @@ function withOtherKey(step: LabStep, { answers }: Submission): LabStep {
     case 'question': {
       const ids = step.options.map(({ id }) => id).filter((id) => !selectedIn(step.correct).includes(id))
       const correct = ids.find((id) => step.kind === 'prediction' || !given.includes(id)) ?? 'none'
-      return { ...step, correct }
+      const position = step.position?.decision && { ...step.position, decision: 'deliver all' }
+      return { ...step, correct, ...(position && { position }) }
     }
     case 'number':
       return { ...step, correct: step.correct + 1234 }

@@ -40,6 +40,16 @@ test('a finished lab has its aim, each prediction beside its result, the run, th
   expect(await report(finished, { format: 'html' })).toContain('<svg class="plotted chart"')
 })
 
+test('a live step has the dead node’s rows and what it forgot, and says that it was simulated', async () => {
+  const raftFolder = 'resources/labs/leader-dies'
+  const raft = readLab(`${raftFolder}/lab.json`)
+  const text = await report((await submissionsByStep(raft, { folder: raftFolder })).at(-1)!, {}, [raft])
+  expect(text).toMatch(/^\| hardState \| In term \d+, .* voted for n\d/m)
+  expect(text).toMatch(/^\| Role \| leader → follower \|/im)
+  expect(text).toContain('The simulated disk of n')
+  expect(text).toContain('|  |  | The board |')
+})
+
 describe('an unfinished lab', () => {
   const { answers } = byStep[3]
   const work = { ...byStep[3], answers: { ...answers, predict: { first: 'yes', last: 'yes' } } }

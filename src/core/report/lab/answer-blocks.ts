@@ -1,22 +1,42 @@
 /** A step that takes an answer: its question, and the student's answers. The key is printed only for a prediction. */
 import { unreachable } from '../../base/unreachable.ts'
+import { rowLabel } from '../../comparison/setting-label.ts'
 import { operationText } from '../../history/recorded-text.ts'
 import type { RecordedOperation } from '../../history/recorded-history.ts'
 import { isClose, type GivenAnswer, type LabAnswer, type QuestionStep } from '../../lab/answers.ts'
+import { illustrationOf } from '../../lab/illustration.ts'
 import { answerText } from '../../lab/lab-names.ts'
 import { legalHistory, type EstimateStep, type ObservationStep } from '../../lab/lab.ts'
 import { formatQuantity } from '../../lab/quantity.ts'
+import { Play } from '../../puzzle/play.ts'
 import { renderBars } from '../counterexample-bars.ts'
 import { experimentTesting } from '../lab-about.ts'
 import { list, type Block } from '../sections.ts'
 import type { ReportedStep, ShownHistory } from './lab-work.ts'
+import { positionBlock } from './position-block.ts'
 import type { Entry, ReportParts } from './report-parts.ts'
 
 /** A longer history is not drawn. */
 const drawnOperationsMax = 16
 
 export function answerBlocks(reported: ReportedStep<QuestionStep>, parts: ReportParts): Block[] {
-  return [parts.labText(reported.step.question, 'question'), ...givenBlocks(reported, parts)]
+  const { step } = reported
+  return [
+    parts.labText(step.question, 'question'),
+    ...illustrationBlocks(step, parts),
+    ...givenBlocks(reported, parts),
+  ]
+}
+
+/** The board or the comparison that a question refers to. A comparison is only named, since it takes many runs. */
+function illustrationBlocks(step: QuestionStep, parts: ReportParts): Block[] {
+  const rules = parts.work.boards[step.id]
+  if (rules !== undefined) return [positionBlock(new Play(rules), parts.say('labReport.position'), parts)]
+  const { comparison } = illustrationOf(step)
+  if (comparison === undefined) return []
+  const { experiment, vary: path, values, seeds } = comparison
+  const rows = values.map((value) => rowLabel(experiment, [{ path, value }], parts.language).name).join(' · ')
+  return [parts.note(parts.say('labReport.comparison', { rows, seeds }))]
 }
 
 function givenBlocks(reported: ReportedStep<QuestionStep>, parts: ReportParts): Block[] {
@@ -135,7 +155,7 @@ function estimateResult(step: EstimateStep, guess: LabAnswer | null, parts: Repo
 }
 
 function observationBlocks({ step, graded }: ReportedStep<ObservationStep>, parts: ReportParts): Block[] {
-  const { answer, attempts, passed } = graded
+  const { answer, attempts, passed, marks, wasRight } = graded
   const figures = parts.work.figures[step.id]
   const entries = figures?.map(({ value, events }, index): Entry => {
     const figure = step.figures[index]!
@@ -144,7 +164,8 @@ function observationBlocks({ step, graded }: ReportedStep<ObservationStep>, part
       'event' in figure
         ? [time, ...events.map((event) => parts.format(event))].join(' · ')
         : `${value} ${figure.unit?.[parts.language] ?? ''}`.trim()
-    return { label: figure.label[parts.language], text: words, isRight: passed || null }
+    const isRight = wasRight === null ? null : (marks?.[index] ?? (passed || null))
+    return { label: figure.label[parts.language], text: words, isRight }
   }) ?? [{ label: parts.say('labReport.answer'), text: String(answer!.last), isRight: null }]
   const notes = [
     ...graded.items.map(({ sentence }) => parts.sentence(sentence)),

@@ -1,6 +1,7 @@
 /** The input of a lab report, and the rules for the parts of it that the report may show. */
 import type { RecordedHistory, RecordedOperation } from '../../history/recorded-history.ts'
 import { isPrediction } from '../../lab/answers.ts'
+import type { BoardRules } from '../../lab/board.ts'
 import type { Crash } from '../../lab/crashes.ts'
 import type { Lab, LocalizedText } from '../../lab/lab.ts'
 import type { MemoryChange } from '../../lab/memory-changes.ts'
@@ -30,6 +31,8 @@ export interface LabWork {
   /** For each answered observation, one item per figure. */
   readonly figures: ByStep<readonly GivenFigure[]>
   readonly histories: ByStep<ShownHistory>
+  /** For each question about a node's decision, the board that opens just before it. */
+  readonly boards: ByStep<BoardRules>
   readonly playTitles: ByStep<LocalizedText>
 }
 

@@ -39,6 +39,7 @@ export function playBlocks({ step, graded }: ReportedStep<PuzzleStep>, parts: Re
             max: step.solution.length + step.spareMoves,
           }),
         ]),
+    ...(ownBest !== null && countedMoves(best) < ownBest ? [parts.say('board.dropsFree')] : []),
     ...graded.items.map(({ sentence }) => parts.sentence(sentence)),
   ]
   return [

@@ -73,7 +73,7 @@ function tileTitle({ title, subtitle }: Tile, parts: ReportParts): string {
 function rowText(row: TileRow, parts: ReportParts): string {
   if (row.kind === 'text') return parts.format(row.text)
   if (row.kind === 'tally') return `${row.count}\u00a0/\u00a0${row.total}`
-  const marks = { done: '\u00a0✓', open: '\u00a0?', refused: '\u00a0✗' }
+  const marks = { done: '\u00a0✓', open: '', refused: '\u00a0✗' }
   return row.chips
     .map(({ text, mark }) => parts.format(text) + (mark === null ? '' : marks[mark]))
     .join(parts.say('text.listSeparator'))
@@ -90,7 +90,9 @@ function cardsBlock(cards: readonly Card[], title: string, parts: ReportParts): 
         element('span', { class: 'picture-id' }, id),
         element('span', { class: isDown ? 'toned' : undefined }, role),
       ),
-      rows.map(([label, value]) => element('div', {}, label, ' ', element('b', {}, value))),
+      rows.map(([label, value]) =>
+        element('div', {}, parts.say('text.setting', { title: label, value: '' }), element('b', {}, value)),
+      ),
     )
   const rowsText = ({ rows }: Card): string =>
     rows.map(([label, value]) => parts.say('text.setting', { title: label, value })).join(' · ')

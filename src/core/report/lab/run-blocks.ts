@@ -6,6 +6,8 @@ import { restartChecksOf } from '../../lab/restart-check.ts'
 import { defaultFreeFields } from '../../lab/run-match.ts'
 import type { ReportDocument } from '../document.ts'
 import { reportOverviewOf } from '../report-overview.ts'
+import { element, markupText } from '../result/markup.ts'
+import { stepLimits } from '../result/step-limits.ts'
 import { answersBlock, chartBlock } from '../run-sections.ts'
 import type { Block } from '../sections.ts'
 import { labelLines, setupLine } from '../table.ts'
@@ -16,41 +18,48 @@ import type { ReportParts } from './report-parts.ts'
 /** The chart of a larger cluster has no lanes of roles. */
 const lanesMax = 5
 
-export function runBlocks({ step, graded }: ReportedStep<ExperimentStep>, parts: ReportParts): Block[] {
-  const run = parts.work.runs[step.id]
-  const checks = graded.items.map(({ passed, sentence }) => ({
-    text: parts.sentence(sentence),
-    isRight: passed,
-  }))
-  return [
-    parts.labText(step.text, 'task'),
-    ...(run === undefined
-      ? []
-      : [parts.note(setupText(step, run, parts)), ...resultBlocks(step, run, parts)]),
-    ...parts.entries(checks),
-  ]
-}
-
-function resultBlocks(step: ExperimentStep, run: ReportDocument, parts: ReportParts): Block[] {
+export function runBlocks(
+  { step, number, graded }: ReportedStep<ExperimentStep>,
+  parts: ReportParts,
+): Block[] {
   const { language } = parts
-  const { page } = reportOverviewOf(run, language)
-  const labels = labelLines(run, language).map((text) =>
-    parts.note(text.charAt(0).toUpperCase() + text.slice(1)),
+  const task = parts.labText(step.text, 'task')
+  const checks = parts.entries(
+    graded.items.map(({ passed, sentence }) => ({ text: parts.sentence(sentence), isRight: passed })),
   )
+  const run = parts.work.runs[step.id]
+  if (run === undefined) return [task, ...checks]
+  const { page } = reportOverviewOf(run, language)
+  const notes = [
+    setupText(step, run, parts),
+    ...labelLines(run, language).map((text) => text.charAt(0).toUpperCase() + text.slice(1)),
+  ].map((text) => parts.note(text))
   // The cluster of such a step is idle, so its requests and the three answers say nothing.
-  if (restartChecksOf(step).length > 0)
-    return [
-      ...labels,
-      { ...chartBlock(run, page, { language, rows: ['nodes'], height: 0 }), text: () => [] },
-      ...crashBlocks(step, run.experiment, parts),
-    ]
-  const hasLanes =
-    run.experiment.nodes > 1 && run.experiment.nodes <= lanesMax && run.measures.faults.length > 0
-  const rows = ['faults', ...(hasLanes ? (['nodes'] as const) : []), 'requests', 'consistency'] as const
+  if (restartChecksOf(step).length > 0) {
+    const lanes = { ...chartBlock(run, page, { language, rows: ['nodes'], height: 0 }), text: () => [] }
+    return [task, ...notes, ...checks, lanes, ...crashBlocks(step, run.experiment, parts)]
+  }
+  const { nodes } = run.experiment
+  const hasLanes = nodes > 1 && nodes <= lanesMax && run.measures.faults.length > 0
+  const limits = stepLimits(step)
+  const rows = [
+    'faults',
+    ...(hasLanes ? (['nodes'] as const) : []),
+    'requests',
+    ...limits.map(({ row }) => row),
+    'consistency',
+  ] as const
+  const chart = chartBlock(run, { ...page, limits }, { language, rows, isCompact: false, height: 0 })
+  // The chart is often the first thing on a page.
+  const caption = markupText(
+    element('p', { class: 'note caption' }, parts.say('labReport.runOfStep', { number })),
+  )
   return [
-    ...labels,
+    task,
+    ...notes,
     answersBlock(page, language),
-    chartBlock(run, page, { language, rows, isCompact: false, height: 0 }),
+    ...checks,
+    { ...chart, html: () => caption + chart.html() },
   ]
 }
 

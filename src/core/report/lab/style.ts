@@ -16,7 +16,7 @@ section > h3.lab-step { display: flex; gap: 16px; justify-content: space-between
 .crash table { font-size: 11px; line-height: 16px; } .crash td { padding: 1px 8px 1px 0; border: 0; } .crash td:first-child { color: var(--text-soft); white-space: normal; } .crash td:not(:nth-child(2)) { overflow-wrap: normal; }
 section > .notes { padding: 6px 10px; border: 1px solid var(--line); border-radius: 6px; background: var(--panel); }
 section > .three-answers { --lead-size: 13px !important; min-height: 0; margin: 6px 0 0; break-inside: avoid; } section > .three-answers h2, section > .three-answers .answer-detail { font-size: 11px; line-height: 16px; } .three-answers .answer-lead { margin: 0; line-height: 18px; letter-spacing: 0; } .three-answers .answer-lead > .state-icon { margin-top: 3px; }
-section > figure:has(> .chart) { margin: 8px 0 4px; } .note:has(+ .three-answers) { break-after: avoid; }
+section > figure:has(> .chart) { margin: 6px 0 4px; } .caption, .note:has(+ .three-answers) { break-after: avoid; }
 .moves { padding-left: 0; columns: 2; column-gap: 24px; list-style-position: inside; } .moves .differs { font-weight: 700; }
 figure.position .picture-sides { display: grid; grid-template-columns: repeat(auto-fit, minmax(190px, 1fr)); } figure.position .picture-card { color: var(--text-soft); } figure.position b { color: var(--text); font-weight: 600; overflow-wrap: anywhere; }
 section > pre { font-size: 10px; line-height: 13px; }
