@@ -180,7 +180,7 @@ export function addServeCommand({ program, signal }: CommandContext): void {
 
 export function addStormCommands({ program, terminal, signal, end }: CommandContext): void {
   program
-    .command('storms')
+    .command('storms', { hidden: true })
     .description('help.storms.description')
     .argument('[protocols...]', 'help.common.protocols')
     .addOption(
@@ -199,7 +199,7 @@ export function addStormCommands({ program, terminal, signal, end }: CommandCont
       end(await stormsCommand({ protocols, ...options, signal }, terminal))
     })
   program
-    .command('storm')
+    .command('storm', { hidden: true })
     .description('help.storm.description')
     .argument('<protocol>', 'help.storm.protocol')
     .argument('<seed>', 'help.common.seed', numeric)
@@ -215,7 +215,7 @@ export function addStormCommands({ program, terminal, signal, end }: CommandCont
       end(stormCommand({ protocol, seed, ...options }, terminal))
     })
   program
-    .command('detection')
+    .command('detection', { hidden: true })
     .description('help.detection.description')
     .argument('[protocols...]', 'help.common.protocols')
     .option('--seeds <seeds>', 'help.detection.seeds', seedCount, 1000)

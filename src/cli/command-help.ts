@@ -81,9 +81,11 @@ export const helpGroups: { readonly [group: string]: { readonly [command: string
     init: { summary: 'help.init.summary', examples: ['init register.ts'] },
     test: {
       summary: 'help.test.summary',
+      notes: 'help.test.notes',
       exits: 'help.common.exits',
       examples: [
         'test register.ts --seeds 10',
+        'test raft --seed 3',
         'test register.ts --watch  # runs until stopped',
         'test --system ./redis.ts --for 60s  # needs Redis',
       ],

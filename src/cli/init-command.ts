@@ -48,6 +48,7 @@ const compilerOptions = {
   target: 'ES2023',
   lib: ['ES2023', 'WebWorker'],
   module: 'preserve',
+  allowImportingTsExtensions: true,
   types: [],
 }
 

@@ -1,4 +1,4 @@
-/** `faultline test`: tests a protocol file once, or whenever it is saved. */
+/** `faultline test`: tests a built-in protocol, or a protocol file once or whenever it is saved. */
 import { mkdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { UserError } from '../contract/user-error.ts'
@@ -14,15 +14,16 @@ import { defaultDataFolder } from '../platform/node/folders.ts'
 import { exitCodes } from './exit-code.ts'
 import { reportSaved, warn } from './notice.ts'
 import { checkRunOutputPath } from './out-file.ts'
-import { readProtocolFile } from './protocol-file.ts'
 import { shellCommand } from './shell-command.ts'
 import { printJson, type Terminal } from './terminal.ts'
 import { counterexampleLines, mutantLine, resultLines } from './test-lines.ts'
+import { builtInProtocolOf, fileSubject, withBuiltInSubject, type TestSubject } from './test-subject.ts'
 import { escapeLine } from './visible-text.ts'
 
 export interface TestCommand {
+  /** A file, or the id of a built-in protocol. */
   readonly file: string
-  readonly seeds: Seeds
+  readonly seeds?: Seeds | undefined
   /** In seconds. */
   readonly for?: number | undefined
   readonly strategy?: string | undefined
@@ -47,9 +48,23 @@ export async function testCommand(
   // Reports a bad setting before any thread starts.
   configOf(command.set)
   if (out !== undefined) checkRunOutputPath(out)
+  const builtIn = await builtInProtocolOf(file)
+  if (builtIn !== null) {
+    for (const flag of ['sandbox', 'watch'] as const)
+      if (command[flag] === true)
+        throw new UserError(problemAt(`--${flag}`, textFor('source.needsFile', { protocol: builtIn.id })))
+    return withBuiltInSubject(builtIn, { signal, workers: command.workers }, (subject) =>
+      testOnce(command, subject, terminal, signal),
+    )
+  }
   const tester = new CodeTester({ isTrusted: command.sandbox !== true, workers: command.workers ?? 'auto' })
-  const runOnce = (stop: AbortSignal | undefined, onImport?: (path: string) => void): Promise<number> =>
-    testOnce(command, tester, terminal, stop, onImport)
+  const runOnce = async (
+    stop: AbortSignal | undefined,
+    onImport?: (path: string) => void,
+  ): Promise<number> => {
+    tester.prepare(testOptions(command, () => undefined))
+    return testOnce(command, await fileSubject(file, tester, stop, onImport), terminal, stop)
+  }
   try {
     if (command.watch !== true) return await runOnce(signal)
     const { watchFile } = await import('../platform/node/file-watch.ts')
@@ -69,31 +84,26 @@ export async function testCommand(
 
 async function testOnce(
   command: TestCommand,
-  tester: CodeTester,
+  subject: TestSubject,
   terminal: Terminal,
   signal: AbortSignal | undefined,
-  onImport: ((path: string) => void) | undefined,
 ): Promise<number> {
-  const { file, seeds, json, out, language } = command
+  const { json, out, language } = command
   const print = (lines: readonly string[]): void => terminal.out(`${lines.map(escapeLine).join('\n')}\n`)
   const showStatus = (text: string): void => {
     if (terminal.isInteractive) terminal.err(`\r${text.padEnd(40)}\r`)
   }
-  tester.prepare(command.for === undefined ? seeds.count : Infinity)
-  const code = await readProtocolFile(file, tester, signal, onImport)
-  const mutants = Object.keys(code.manifest.mutants)
+  const { mutants } = subject
   // A protocol's own mutant of that name goes first.
   const testsAll = command.mutant === 'all' && !mutants.includes('all')
   if (testsAll && mutants.length === 0)
     throw new UserError(problemAt('--mutant', textFor('source.noMutants')))
   const mutant = testsAll ? undefined : command.mutant
   const testWith = (injected: string | undefined): Promise<CodeTest> =>
-    tester
-      .test(code, { ...testOptions(command, showStatus), mutant: injected, signal })
-      .finally(() => showStatus(''))
+    subject.test({ ...testOptions(command, showStatus), mutant: injected }).finally(() => showStatus(''))
   const test = await testWith(mutant)
   if (testsAll && test.verdict === 'ok') {
-    if (json !== true) print([...resultLines(code, test, language), ''])
+    if (json !== true) print([...resultLines(subject.name, test, language), ''])
     if (out !== undefined) warn(terminal, textFor('source.outNeedsOneMutant', { out }), language)
     const results: [string, ReturnType<typeof testResult>][] = []
     for (const name of mutants) {
@@ -114,18 +124,18 @@ async function testOnce(
   }
   if (testsAll) warn(terminal, textFor('source.mutantsNotTested'), language)
   if (json === true) printJson(terminal, testResult(test, language))
-  else print(resultLines(code, test, language))
+  else print(resultLines(subject.name, test, language))
   if (test.verdict !== 'illegal' && out !== undefined)
     warn(terminal, textFor('source.noSeedFailed', { out }), language)
   if (test.first === null) return exitCodes.ok
-  const destination = out ?? join(defaultDataFolder(), 'counterexamples', `${code.manifest.name}.faultline`)
+  const destination = out ?? join(defaultDataFolder(), 'counterexamples', `${subject.name}.faultline`)
   if (test.verdict === 'illegal' && (json !== true || out !== undefined)) {
     withDiskErrors(destination, () => mkdirSync(dirname(destination), { recursive: true }))
     showStatus(formatText(textFor('source.shrinking'), language))
     // While watching, the signal also means that the file has changed, which makes the failure obsolete.
     const [abandon, interrupt] = command.watch === true ? [signal, undefined] : [undefined, signal]
-    const counterexample = await tester
-      .counterexample(test.first, { file: destination }, abandon, interrupt)
+    const counterexample = await subject
+      .counterexample(test.first, destination, { abandon, interrupt })
       .finally(() => showStatus(''))
     if (interrupt?.aborted === true) warn(terminal, textFor('sequence.interrupted'), language)
     else if (counterexample?.isCutShort === true) warn(terminal, textFor('sequence.cutShort'), language)
@@ -149,28 +159,26 @@ async function testOnce(
 
 /** The time of `--for` counts from this call. */
 function testOptions(command: TestCommand, showStatus: (text: string) => void) {
-  const {
-    seeds: { first = 1, count },
-    set,
-    keepGoing,
-    generator,
-    strategy,
-    language,
-  } = command
+  const { seeds, set, keepGoing, generator, strategy, language } = command
+  const first = seeds?.first ?? 1
   const endMs = command.for === undefined ? null : performance.now() + 1000 * command.for
   return {
-    seeds: [first, first + count - 1] as const,
+    seeds: seeds && ([first, first + seeds.count - 1] as const),
     config: configOf(set),
     keepGoing,
     generator,
     strategy,
     more: endMs === null ? undefined : () => performance.now() < endMs,
-    onProgress({ seeds: done, replaced = [] }: CodeTest): void {
+    onProgress({ seeds: done, shortRuns = 0 }: CodeTest, total: number): void {
       const leftMs = (endMs ?? 0) - performance.now()
       const status =
         leftMs > 0
           ? textFor('source.timedProgress', { done, seconds: Math.ceil(leftMs / 1000) })
-          : textFor('source.seedProgress', { done, total: Math.max(done, count + replaced.length) })
+          : textFor(shortRuns === 0 ? 'source.seedProgress' : 'source.shortRunProgress', {
+              done,
+              total: Math.max(done, total),
+              shortRuns,
+            })
       showStatus(formatText(status, language))
     },
   }
@@ -193,7 +201,7 @@ function repeatCommand(
   seed: number,
 ): string {
   return shellCommand([
-    ...['test', file, '--seeds', `${seed}..${seed}`],
+    ...['test', file, '--seed', String(seed)],
     ...(mutant === undefined ? [] : ['--mutant', mutant]),
     ...set.flatMap((setting) => ['--set', setting]),
     ...(generator === undefined ? [] : ['--generator', String(generator)]),

@@ -1,25 +1,24 @@
 /** The text output of `faultline test`. */
 import { formatText } from '../core/text/format.ts'
-import { checkName } from '../core/i18n/verdict-text.ts'
 import { sequenceLines } from '../core/narrative/sequence/sequence-text.ts'
 import type { Language } from '../core/text/language.ts'
 import { problemAt, textFor } from '../core/text/catalogue-text.ts'
 import {
+  nameOfCheck,
   testedTexts,
   willBeShrunk,
   type CodeTest,
   type Counterexample,
-  type ProtocolCode,
 } from '../host/code/code-tester.ts'
 import { sequenceOfFile } from '../host/debug/run-sequence.ts'
 import { shellCommand } from './shell-command.ts'
 
 type Outcome = NonNullable<CodeTest['first']>
 
-export function resultLines({ manifest }: ProtocolCode, test: CodeTest, language: Language): string[] {
+export function resultLines(name: string, test: CodeTest, language: Language): string[] {
   const { seeds, passed, failed, unknown, replaced, lacking = [], first, tested } = test
   const counts = formatText(
-    problemAt(manifest.name, textFor('source.seedTotals', { seeds, passed, failed, unknown })),
+    problemAt(name, textFor('source.seedTotals', { seeds, passed, failed, unknown })),
     language,
   )
   const scope =
@@ -27,13 +26,19 @@ export function resultLines({ manifest }: ProtocolCode, test: CodeTest, language
       ? []
       : testedTexts(tested, seeds, test.shortRuns).map((text) => formatText(text, language))
   if (replaced !== undefined) {
-    const values = { count: replaced.length, seeds: replaced.join(', ') }
-    const reasons = lacking.map(
-      (item) => `  ${item.seeds.join(', ')}: ${formatText(item.sentence, language)}`,
-    )
+    const values = { count: replaced.length, seeds: seedList(replaced) }
+    const reasons = lacking
+      .slice(0, seedsListedMax)
+      .map((item) => `  ${seedList(item.seeds)}: ${formatText(item.sentence, language)}`)
     return [counts, formatText(textFor('source.seedsReplaced', values), language), ...reasons, ...scope]
   }
   return first === null ? [counts, ...scope] : [counts, '', ...findingLines(first, language)]
+}
+
+const seedsListedMax = 10
+
+function seedList(seeds: readonly number[]): string {
+  return [...seeds.slice(0, seedsListedMax), ...(seeds.length > seedsListedMax ? ['…'] : [])].join(', ')
 }
 
 /** The result of one mutant under `--mutant all`. */
@@ -43,7 +48,7 @@ export function mutantLine(mutant: string, { verdict, seeds, first }: CodeTest, 
       ? textFor('source.mutantSurvived', { seeds })
       : textFor(verdict === 'illegal' ? 'source.mutantCaught' : 'source.mutantUndecided', {
           seed: first.experiment.seed,
-          name: checkName(first.finding!.check, null),
+          name: nameOfCheck(first),
           strategy: first.strategy!,
         })
   return formatText(problemAt(mutant, result), language)
@@ -52,7 +57,7 @@ export function mutantLine(mutant: string, { verdict, seeds, first }: CodeTest, 
 function findingLines(outcome: Outcome, language: Language): string[] {
   const { verdict, finding, experiment } = outcome
   const { seed } = experiment
-  const name = checkName(finding!.check, null)
+  const name = nameOfCheck(outcome)
   const heading =
     verdict === 'illegal'
       ? textFor('source.seedViolates', { seed, name })

@@ -1,6 +1,6 @@
 /** The options of `faultline test` and `faultline init`. */
 import { Option, type Command } from 'commander'
-import { parseSeeds } from '../contract/seed-range.ts'
+import { parseSeed, parseSeeds, type Seeds } from '../contract/seed-range.ts'
 import { generatorOption, languageOption, validateWorkers, type CommandContext } from './command-context.ts'
 import type { InitCommand, SystemTemplate } from './init-command.ts'
 import { collect, numeric, seconds } from './option-values.ts'
@@ -12,9 +12,8 @@ export function addTestCommands({ program, terminal, signal, end }: CommandConte
     .command('test')
     .description('help.test.description')
     .argument('[protocol]', 'help.test.protocol')
-    .addOption(
-      new Option('--seeds <seeds>', 'help.common.seeds').argParser(parseSeeds).default({ count: 100 }, '100'),
-    )
+    .addOption(new Option('--seeds <seeds>', 'help.test.seeds').argParser(parseSeeds))
+    .addOption(new Option('--seed <number>', 'help.test.seed').argParser(parseSeed).conflicts('seeds'))
     .option('--for <time>', 'help.test.for', seconds)
     .option('--mutant <name>', 'help.test.mutant')
     .option('--set <setting=value>', 'help.test.set', collect, [])
@@ -27,16 +26,16 @@ export function addTestCommands({ program, terminal, signal, end }: CommandConte
     .option('--out <file>', 'help.test.out')
     .option('--json', 'help.test.json')
     .addOption(languageOption())
-    .action(async (file: string, options: Omit<TestCommand, 'file'>, command: Command) => {
+    .action(async (file: string, flags: Omit<TestCommand, 'file'> & { seed?: Seeds }, command: Command) => {
       const ofSystem = systemTestOf(file, command)
       if (ofSystem !== null) {
         const { systemTestCommand } = await import('./system-test-command.ts')
         return end(await systemTestCommand(ofSystem, terminal, signal))
       }
+      const { seed, ...options } = flags
       validateWorkers(options.workers)
-      const isTimed = options.for !== undefined && command.getOptionValueSource('seeds') === 'default'
       const { testCommand } = await import('./test-command.ts')
-      end(await testCommand({ file, ...options, ...(isTimed && { seeds: { count: 1 } }) }, terminal, signal))
+      end(await testCommand({ file, ...options, ...(seed && { seeds: seed }) }, terminal, signal))
     })
   addSystemTestOptions(test)
   program
@@ -44,7 +43,13 @@ export function addTestCommands({ program, terminal, signal, end }: CommandConte
     .description('help.init.description')
     .argument('[protocol]', 'help.init.protocol')
     .addOption(
-      new Option('--example <name>', 'help.init.example').choices(['abd', 'chain', 'raft', 'broadcast']),
+      new Option('--example <name>', 'help.init.example').choices([
+        'abd',
+        'chain',
+        'raft',
+        'broadcast',
+        'outbox',
+      ]),
     )
     .addOption(
       new Option('--system <name>', 'help.init.system')

@@ -4,7 +4,7 @@ import type { GeneratorVersion } from '../core/model/generator.ts'
 import type { CatalogueText } from '../core/text/catalogue-text.ts'
 import type { Answer } from '../core/model/verdict.ts'
 
-export const codeExamples = ['starter', 'abd', 'chain', 'raft', 'broadcast'] as const
+export const codeExamples = ['starter', 'abd', 'chain', 'raft', 'broadcast', 'outbox'] as const
 export type CodeExample = (typeof codeExamples)[number]
 
 export const codeSeedsMax = 10_000

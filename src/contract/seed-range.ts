@@ -17,7 +17,14 @@ export function parseSeeds(text: string): Seeds {
   return first === undefined ? { count } : { first: Number(first), count }
 }
 
-/** Parses the same syntax into a first and a last seed. A count starts at seed 1. */
+/** One seed, as a range. */
+export function parseSeed(text: string): Seeds {
+  const first = /^\d+$/.test(text.trim()) ? Number(text) : NaN
+  if (!Number.isSafeInteger(first)) throw new UserError(textFor('campaigns.seedOutOfRange', { seed: text }))
+  return { first, count: 1 }
+}
+
+/** Parses the syntax of `parseSeeds` into a first and a last seed. A count starts at seed 1. */
 export function parseSeedBounds(text: string): SeedRange {
   const { first = 1, count } = parseSeeds(text)
   return [first, first + count - 1]

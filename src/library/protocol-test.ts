@@ -16,6 +16,7 @@ import { shrinkSeed } from '../core/debug/shrink/shrink-seed.ts'
 import { checkExperiment } from '../core/experiment/check-experiment.ts'
 import type { Experiment } from '../core/experiment/experiment.ts'
 import { nodeIds } from '../core/model/identity.ts'
+import { scriptEndOf } from '../core/model/script-end.ts'
 import { sequenceOf } from '../core/narrative/sequence/sequence-of.ts'
 import { sequenceLines } from '../core/narrative/sequence/sequence-text.ts'
 import type { Sequence } from '../core/narrative/sequence/sequence.ts'
@@ -78,6 +79,7 @@ function violationSequence(experiment: Experiment, check: string, engine: Engine
     trace,
     verdict,
     nodes: nodeIds(experiment.nodes),
+    script: scriptEndOf(experiment.deeds),
     explain: (note, node) => info.explain(note, node),
   })
 }

@@ -54,7 +54,7 @@ function shortRunSpeed(code: ProtocolCode): Figure {
   let calls = 0
   for (let seed = 1; seed <= 2 * seedCount; seed++) {
     if (seed === seedCount + 1) [from, calls] = [process.cpuUsage(), 0]
-    for (const { inputCount } of shortRunsOf({ ...base, seed }, runsPerSeed)) calls += inputCount
+    for (const { inputCount } of shortRunsOf({ ...base, seed }, { count: runsPerSeed })) calls += inputCount
   }
   const { user, system } = process.cpuUsage(from)
   const seconds = (user + system) / 1_000_000

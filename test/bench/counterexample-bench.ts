@@ -1,61 +1,81 @@
-import { join } from 'node:path'
-import { temporaryFolder } from '../../src/platform/node/folders.ts'
-import { rootFolder } from '../../src/platform/node/shipped.ts'
-import { commandSeconds } from './command-seconds.ts'
-import { numberText, quantile, sortAscending, type Figure } from './figure.ts'
-import { realBugs } from './real-bugs-bench.ts'
+import { jsonDifference } from '../../src/core/base/json-difference.ts'
+import { withEngine, type Engine } from '../../src/core/code/engine.ts'
+import { traceOf } from '../../src/core/debug/reproduce.ts'
+import { shrinkSeed } from '../../src/core/debug/shrink/shrink-seed.ts'
+import type { Experiment } from '../../src/core/experiment/experiment.ts'
+import type { Sequence } from '../../src/core/narrative/sequence/sequence.ts'
+import { sandboxEventsMax } from '../../src/host/code/counterexample.ts'
+import { sequenceOfFailure } from '../unit/code/counterexample.ts'
+import { enginesOf, type EngineName } from '../unit/code/sources.ts'
+import { quantile, sortAscending, type Figure } from './figure.ts'
+import { defaultSearch, realBugs } from './real-bugs-bench.ts'
 
-const median = (values: readonly number[]): number => quantile(sortAscending(values), 0.5)
+const pageSteps = 40
+/** A step's messages leave once its writes are durable. */
+const stepUs = 2_000
 
-/** From `faultline test` to the printed counterexample, for each real bug. A bug that is missed counts as the slowest. */
+/** The counterexample of each real bug that the default test finds, and the CPU time to it, in one thread. */
 export async function counterexampleBench(
   report: (figure: Figure) => void,
-  isSandboxed: boolean,
+  engineName: EngineName,
 ): Promise<void> {
-  const folder = temporaryFolder()
-  const flags = ['--out', join(folder.path, 'bug.faultline'), ...(isSandboxed ? ['--sandbox'] : [])]
-  const rows: { cpu: number; wall: number; steps: number }[] = []
-  const baselines: number[] = []
-  try {
-    for (const [index, { name, path, mutant }] of (await realBugs()).entries()) {
-      if (!isSandboxed && index % 4 === 0)
-        baselines.push(commandSeconds(rootFolder, ['run', 'leader-dies', '--driver', 'simulated']).cpu)
-      const { cpu, wall, stdout } = commandSeconds(
-        rootFolder,
-        ['test', path, '--mutant', mutant, ...flags],
-        [0, 2],
-      )
-      const steps = Number(/\((\d+) steps?,/.exec(stdout)?.[1] ?? Infinity)
-      const isFound = steps < Infinity
-      rows.push(isFound ? { cpu, wall, steps } : { cpu: Infinity, wall: Infinity, steps })
-      const detail = isFound ? `${steps} steps, ${numberText(wall)} s` : 'not found'
-      report({ name, value: cpu, unit: 'CPU s', limit: null, detail })
+  const rows: { name: string; seconds: number; steps: number; showsFault: boolean }[] = []
+  for (const bug of await realBugs()) {
+    const { test, cpuSeconds } = await defaultSearch(bug, 1, engineName)
+    if (test.verdict !== 'illegal') continue
+    const { reference, fast = reference } = enginesOf(bug.code, engineName)
+    const [engine, before] = [await fast(), process.cpuUsage()]
+    const failure = { ...test.first!, check: test.first!.finding!.check }
+    const shrunk = await shrinkSeed(
+      failure,
+      engine,
+      undefined,
+      engineName === 'sandbox' ? sandboxEventsMax : Infinity,
+    )
+    const { experiment } = shrunk ?? failure
+    const sequence = sequenceOfFailure(experiment, failure.check, engine)
+    const { user, system } = process.cpuUsage(before)
+    const row = {
+      name: bug.name,
+      seconds: cpuSeconds + (user + system) / 1_000_000,
+      steps: sequence.steps.length + sequence.omittedCount,
+      showsFault: showsFaultyStep(sequence, experiment, engine),
     }
-  } finally {
-    folder.remove()
+    rows.push(row)
+    const detail = `${row.steps} steps, ${experiment.nodes} nodes${row.showsFault ? '' : ', WITHOUT the faulty step'}`
+    report({ name: bug.name, value: row.seconds, unit: 'CPU s', limit: null, detail })
   }
-  const medianOf = (field: 'cpu' | 'wall' | 'steps'): number => median(rows.map((row) => row[field]))
-  const cpu = medianOf('cpu')
+  const medianOf = (field: 'seconds' | 'steps'): number =>
+    quantile(sortAscending(rows.map((row) => row[field])), 0.5)
+  const longest = rows.reduce((a, b) => (b.steps > a.steps ? b : a))
+  const short = rows.filter(({ steps }) => steps <= pageSteps).length
+  const hiding = rows.filter(({ showsFault }) => !showsFault).map(({ name }) => name)
+  report({ name: 'median time', value: medianOf('seconds'), unit: 'CPU s', limit: null, detail: '' })
+  report({ name: 'median length', value: medianOf('steps'), unit: 'steps', limit: null, detail: '' })
+  report({ name: 'longest', value: longest.steps, unit: 'steps', limit: null, detail: longest.name })
   report({
-    name: 'median length',
-    value: medianOf('steps'),
-    unit: 'steps',
-    limit: { is: 'below', value: 29 },
-    detail: `${rows.filter(({ steps }) => steps < Infinity).length} of ${rows.length} bugs found`,
+    name: `at most ${pageSteps} steps`,
+    value: (100 * short) / rows.length,
+    unit: '%',
+    limit: { is: 'above', value: 89.99 },
+    detail: `${short} of ${rows.length}`,
   })
   report({
-    name: 'median time',
-    value: medianOf('wall'),
-    unit: 's',
-    limit: null,
-    detail: `${numberText(cpu)} CPU s`,
+    name: 'without the faulty step',
+    value: hiding.length,
+    unit: 'bugs',
+    limit: { is: 'below', value: 1 },
+    detail: hiding.join('; '),
   })
-  if (isSandboxed) return
-  report({
-    name: 'median CPU time against run leader-dies',
-    value: cpu / median(baselines),
-    unit: 'times',
-    limit: { is: 'below', value: 3 },
-    detail: `${numberText(cpu)} : ${numberText(median(baselines))}`,
-  })
+}
+
+/** Whether a printed step is the first in which a node visibly does something else than the correct protocol would. */
+function showsFaultyStep({ steps }: Sequence, experiment: Experiment, engine: Engine): boolean {
+  const code = withEngine(experiment.code!, engine)
+  const [faulty, correct] = [traceOf({ ...experiment, code }), traceOf({ ...experiment, code, mutant: null })]
+  const index = faulty.findIndex((event, i) => jsonDifference(event, correct[i]) !== null)
+  if (index === -1) return false
+  // The faulty step may have left something out, which only the correct run has.
+  const atUs = Math.min(faulty[index]!.timeUs, correct[index]?.timeUs ?? Infinity)
+  return atUs === 0 || steps.some((step) => step.seq <= faulty[index]!.seq && atUs - step.atUs <= stepUs)
 }

@@ -1,75 +1,93 @@
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { checkSeed } from '../../src/core/campaign/code-seed.ts'
-import { testSeeds, type CodeTestOptions } from '../../src/core/campaign/code-test.ts'
+import { testSeeds, type CodeTest, type CodeTestOptions } from '../../src/core/campaign/code-test.ts'
 import type { ProtocolCode } from '../../src/core/code/manifest.ts'
-import { enginesOf, loadExample, loadProtocolCode } from '../unit/code/sources.ts'
+import { enginesOf, loadExample, loadProtocolCode, type EngineName } from '../unit/code/sources.ts'
 import type { Figure } from './figure.ts'
 
-/** The search was tuned on all of these groups. */
+/** The choices of the short runs were tuned on the first group only. Tuning on the second would end its use as a measure. */
 const groups = [
   {
-    name: 'Raft and a counter',
-    files: ['raft', 'raft-lease', 'raft-reads', 'raft-members', 'pn-counter'],
-    foundMin: 19,
+    name: 'tuned on',
+    files: [
+      ...['raft', 'raft-lease', 'raft-reads', 'raft-members', 'pn-counter', 'zab', 'kafka'],
+      ...['fast-paxos', 'delta-set', 'read-leases', 'lease-server'],
+    ],
   },
-  { name: 'Zab and Kafka', files: ['zab', 'kafka'], foundMin: 3 },
-  { name: 'Fast Paxos and a delta CRDT', files: ['fast-paxos', 'delta-set'], foundMin: 5 },
-  { name: 'read leases', files: ['read-leases', 'lease-server'], foundMin: null },
+  {
+    name: 'held out',
+    files: ['lightweight-transactions', 'pull-replication', 'viewstamped', 'job-queue', 'order-saga'],
+  },
 ]
 
-/** These played no part in the tuning, so they measure how well it carries over. Tuning on them would end that. */
-const heldOut = {
-  name: 'held out',
-  files: ['lightweight-transactions', 'pull-replication', 'viewstamped'],
-  foundMin: null,
+/** The default command starts at the first of these. */
+const firstSeeds = [1, 1_001, 2_001, 3_001]
+const correctSeedCount = 1_000
+const examples = ['abd', 'chain', 'raft', 'broadcast', 'outbox']
+
+export interface RealBug {
+  readonly name: string
+  readonly group: string
+  readonly code: ProtocolCode
+  readonly mutant: string
 }
 
-/** The default command runs the first of these ranges. */
-const firstSeeds = [1, 1_001, 2_001, 3_001]
-const seedCount = 100
-const correctSeedCount = 1_000
-const examples = ['abd', 'chain', 'raft', 'broadcast']
+export interface Search {
+  readonly test: CodeTest
+  readonly cpuSeconds: number
+}
 
-/** Bugs from papers and bug reports: the first failing seed of each, and the CPU time to it, without shrinking. */
+/** Bugs from papers and bug reports: which of them the default test finds, from each of four starting seeds. */
 export async function realBugsBench(report: (figure: Figure) => void): Promise<void> {
-  for (const { name, files, foundMin } of [...groups, heldOut]) {
-    const found = firstSeeds.map(() => 0)
-    let bugCount = 0
-    for (const file of files) {
-      const code = await load(file)
-      for (const mutant of Object.keys(code.manifest.mutants)) {
-        const searches = []
-        for (const first of firstSeeds)
-          searches.push(await search(code, { mutant, seeds: [first, first + seedCount - 1] }))
-        bugCount++
-        for (const [i, { seed }] of searches.entries()) if (seed !== null) found[i]!++
-        const firsts = searches.map(({ test, seed }) =>
-          seed === null ? 'none' : `${seed} (${test.first!.strategy})`,
-        )
-        const detail = `first failing seed: ${firsts.join(', ')}`
-        report({
-          name: `${file}, ${mutant}`,
-          value: searches[0]!.cpuSeconds,
-          unit: 'CPU s',
-          limit: null,
-          detail,
-        })
-      }
+  const bugs = await realBugs()
+  for (const firstSeed of firstSeeds) {
+    const missed: RealBug[] = []
+    for (const bug of bugs) {
+      const { test, cpuSeconds } = await defaultSearch(bug, firstSeed)
+      const { verdict, first, shortRuns, calls } = test
+      if (verdict !== 'illegal') missed.push(bug)
+      const result = verdict === 'illegal' ? `seed ${first!.experiment.seed} (${first!.strategy})` : 'missed'
+      const detail = `${result}, after ${shortRuns} short runs with ${calls} calls`
+      report({
+        name: `${bug.name}, from seed ${firstSeed}`,
+        value: cpuSeconds,
+        unit: 'CPU s',
+        limit: null,
+        detail,
+      })
     }
+    const counts = groups.map(({ name }) => {
+      const [all, lost] = [bugs, missed].map((list) => list.filter(({ group }) => group === name).length)
+      return `${name}: ${all! - lost!} of ${all}`
+    })
     report({
-      name: `${name}, found in ${seedCount} seeds`,
-      value: Math.min(...found),
-      unit: 'bugs',
-      limit: foundMin === null ? null : { is: 'above', value: foundMin - 1 },
-      detail: `${found.join(', ')} of ${bugCount}, from seeds ${firstSeeds.join(', ')}`,
+      name: `found from seed ${firstSeed}`,
+      value: 100 * (1 - missed.length / bugs.length),
+      unit: '%',
+      limit: { is: 'above', value: 89.99 },
+      detail: `${counts.join(', ')}; missed: ${missed.map(({ name }) => name).join('; ') || 'none'}`,
     })
   }
 }
 
-/** The same protocols without their bugs, and the examples, with ten times the default budget. */
+const searches = new Map<string, Search>()
+
+/** Only the search from seed 1 shrinks its failure. `counterexamples` uses it too, so it is made once. */
+export async function defaultSearch(
+  { name, code, mutant }: RealBug,
+  firstSeed = 1,
+  engine: EngineName = 'native',
+): Promise<Search> {
+  const key = `${name} ${firstSeed} ${engine}`
+  if (!searches.has(key))
+    searches.set(key, await search(code, { mutant, firstSeed, engine }, firstSeed === 1))
+  return searches.get(key)!
+}
+
+/** The same protocols without their bugs, and the examples, with 1,000 seeds. */
 export async function falseAlarmsBench(report: (figure: Figure) => void): Promise<void> {
-  const files = [...groups, heldOut].flatMap((group) => group.files)
+  const files = groups.flatMap((group) => group.files)
   for (const code of [
     ...(await Promise.all(files.map(load))),
     ...(await Promise.all(examples.map(loadExample))),
@@ -86,15 +104,18 @@ export async function falseAlarmsBench(report: (figure: Figure) => void): Promis
   }
 }
 
-export async function realBugs(): Promise<{ name: string; path: string; mutant: string }[]> {
-  const bugs = []
-  for (const file of groups.flatMap(({ files }) => files))
-    for (const mutant of Object.keys((await load(file)).manifest.mutants))
-      bugs.push({ name: `${file}, ${mutant}`, path: pathOf(file), mutant })
+export async function realBugs(): Promise<RealBug[]> {
+  const bugs: RealBug[] = []
+  for (const { name: group, files } of groups)
+    for (const file of files) {
+      const code = await load(file)
+      for (const mutant of Object.keys(code.manifest.mutants))
+        bugs.push({ name: `${file}, ${mutant}`, group, code, mutant })
+    }
   return bugs
 }
 
-function pathOf(file: string): string {
+export function pathOf(file: string): string {
   return fileURLToPath(new URL(`../inputs/real-bugs/${file}.ts`, import.meta.url))
 }
 
@@ -102,11 +123,13 @@ function load(file: string): Promise<ProtocolCode> {
   return loadProtocolCode(readFileSync(pathOf(file), 'utf8'))
 }
 
-async function search(code: ProtocolCode, options: CodeTestOptions) {
-  const engines = enginesOf(code, 'native')
+/** It runs in one engine, and so leaves out the time of the audit in the sandbox. */
+async function search(code: ProtocolCode, options: CodeTestOptions, shrinks = false): Promise<Search> {
+  const { reference, fast = reference } = enginesOf(code, options.engine ?? 'native')
   const before = process.cpuUsage()
-  const test = await testSeeds(code, options, (schedule) => checkSeed(schedule, engines, 'never'))
+  const test = await testSeeds(code, options, (work) =>
+    checkSeed(work, { reference: fast }, shrinks ? 'on failure' : 'never'),
+  )
   const { user, system } = process.cpuUsage(before)
-  const seed = test.verdict === 'illegal' ? test.first!.experiment.seed : null
-  return { test, seed, cpuSeconds: (user + system) / 1_000_000 }
+  return { test, cpuSeconds: (user + system) / 1_000_000 }
 }

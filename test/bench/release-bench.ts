@@ -5,11 +5,13 @@ import { isDeepStrictEqual } from 'node:util'
 import { assert } from '../../src/core/base/assert.ts'
 import { seedExperiment } from '../../src/core/campaign/code-schedule.ts'
 import { checkSeed } from '../../src/core/campaign/code-seed.ts'
+import { temporaryFolder } from '../../src/platform/node/folders.ts'
 import { rootFolder } from '../../src/platform/node/shipped.ts'
 import { enginesOf, loadProtocolCode } from '../unit/code/sources.ts'
 import { commandSeconds } from './command-seconds.ts'
 import { numberText, quantile, sortAscending, type Figure } from './figure.ts'
 import { ratioInTurns } from './ratio-in-turns.ts'
+import { pathOf } from './real-bugs-bench.ts'
 
 const warmUpSeeds = 60
 const measuredSeeds = 120
@@ -32,23 +34,48 @@ export async function releaseBench(report: (figure: Figure) => void): Promise<vo
   })
 }
 
-/** A passing default `faultline test` against release 0.3.0, which FAULTLINE_BASELINE names. Its wall time needs an idle machine. */
+/** The bugs of the sample: the first of each of these protocols. Release 0.4.0 finds them all. */
+const sample = [
+  ['raft', 'counts-duplicate-votes'],
+  ['zab', 'epoch-before-history'],
+  ['kafka', 'truncates-to-high-watermark'],
+  ['fast-paxos', 'majority-fast-quorum'],
+  ['order-saga', 'try-after-cancel'],
+] as const
+
+/** The default `faultline test` against release 0.4.0, which FAULTLINE_BASELINE names. Its wall time needs an idle machine. */
 export function releaseTestBench(report: (figure: Figure) => void): void {
-  const release = releaseFolder('0.3.0')
+  const release = releaseFolder('0.4.0')
   if (release === undefined) return
-  const args = ['test', join(release, example)]
-  const rounds = Array.from({ length: 3 }, () =>
-    [rootFolder, release].map((root) => commandSeconds(root, args)),
-  )
-  for (const clock of ['wall', 'cpu'] as const) {
-    const pairs = rounds.map((round) => round.map((seconds) => seconds[clock]))
-    report({
-      name: `test of the example Raft, ${clock === 'cpu' ? 'CPU' : clock} s`,
-      value: quantile(sortAscending(pairs.map(([now, then]) => now! / then!)), 0.5),
-      unit: 'of 0.3.0',
-      limit: clock === 'wall' ? { is: 'below', value: 1.3 } : null,
-      detail: pairs.map((pair) => pair.map(numberText).join(' : ')).join(', '),
-    })
+  const folder = temporaryFolder()
+  const out = ['--out', join(folder.path, 'bug.faultline')]
+  const compare = (name: string, commands: readonly string[][], exitCode: number, ratioMax: number): void => {
+    const rounds = commands.map((args) =>
+      [rootFolder, release].map((root) => commandSeconds(root, ['test', ...args], [exitCode])),
+    )
+    for (const clock of ['wall', 'cpu'] as const) {
+      const pairs = rounds.map((round) => round.map((seconds) => seconds[clock]))
+      const [now, then] = [0, 1].map((side) => quantile(sortAscending(pairs.map((pair) => pair[side]!)), 0.5))
+      report({
+        name: `${name}, median ${clock === 'cpu' ? 'CPU' : clock} s`,
+        value: now! / then!,
+        unit: 'of 0.4.0',
+        limit: clock === 'wall' ? { is: 'below', value: ratioMax } : null,
+        detail: pairs.map((pair) => pair.map(numberText).join(' : ')).join(', '),
+      })
+    }
+  }
+  try {
+    compare(
+      'counterexample',
+      sample.map(([file, mutant]) => [pathOf(file), '--mutant', mutant, ...out]),
+      2,
+      1,
+    )
+    for (const name of ['raft', 'abd'])
+      compare(`pass of the example ${name}`, [[join(release, `resources/protocols/${name}.ts`)]], 0, 1.3)
+  } finally {
+    folder.remove()
   }
 }
 

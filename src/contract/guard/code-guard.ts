@@ -219,6 +219,7 @@ const definitionGuard = record({
   view: v.optional(handler),
   log: v.optional(handler),
   invariants: v.optional(limitedRecord(invariantName, handler)),
+  eventually: v.optional(limitedRecord(text(200, 1), handler)),
 })
 
 /**
@@ -236,8 +237,12 @@ export function manifestOf(description: unknown): Manifest {
   if (inconsistency !== null) throw new UserError(inconsistency)
   if (definition.order !== undefined && workload !== 'broadcast')
     throw new UserError(problemAt('order', textFor('source.orderNeedsBroadcast', { workload })))
-  if (definition.invariants !== undefined && definition.view === undefined && definition.log === undefined)
-    throw new UserError(problemAt('invariants', textFor('source.invariantsNeedView')))
+  const isOpaque = [definition.view, definition.log, definition.disk].every((member) => member === undefined)
+  for (const group of ['invariants', 'eventually'] as const)
+    if (definition[group] !== undefined && isOpaque)
+      throw new UserError(problemAt(group, textFor('source.invariantsNeedView')))
+  if (definition.eventually !== undefined && recoveryMs === null)
+    throw new UserError(problemAt('eventually', textFor('source.eventuallyNeedsRecovery')))
   const { specification, links } = definition
   if ((specification !== undefined) !== (workload === 'custom'))
     throw new UserError(problemAt('specification', textFor('source.specificationNeedsCustom')))

@@ -60,8 +60,9 @@ const results = {
   }),
   restore: v.null(),
   drop: v.null(),
+  outline: v.strictObject({ eventually: v.array(v.string()), readingDisks: v.array(v.string()) }),
   holds: v.boolean(),
-  specify: v.strictObject({ state: v.string(), result: json }),
+  specify: v.strictObject({ state: v.string(), result: json, readsClient: v.boolean() }),
   aftermath: v.object({ member: v.nullable(v.string()), logs: v.array(v.string()) }),
 } satisfies { readonly [N in keyof Guest]: v.GenericSchema }
 

@@ -8,11 +8,13 @@ import { codeExperiment } from '../experiment/code-experiment.ts'
 import { truncateExperiment } from '../experiment/truncate-experiment.ts'
 import type { Experiment } from '../experiment/experiment.ts'
 import { isRoleNote } from '../model/note.ts'
+import { scriptEndOf } from '../model/script-end.ts'
 import { literal, textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { TraceEvent } from '../trace/event.ts'
 import { CoverageRecorder } from './coverage.ts'
 import { runSeed, type SeedOutcome, type SeedRun } from './seed-runner.ts'
 import { checkShortRuns } from './short-runs/check-short-runs.ts'
+import type { ShortRunPlan } from './short-runs/short-runs.ts'
 
 export type { SeedOutcome }
 
@@ -30,19 +32,30 @@ const stepsMax = 100_000
 /** Nearly what one node may send in a second, and several times the messages of a busy run. */
 const floodMessagesMin = 40_000
 const stepsPerInstance = 50
+/** A run whose history is too hard for a user's specification is repeated up to this many unknown outcomes. */
+const unknownOutcomesMax = 3
 const searchPass = { fingerprinted: false, measured: false }
 
-/** With `shortRuns`, it stands for that many short runs of its seed, and not for its own run. */
-export type SeedWork = Experiment & { readonly shortRuns?: number }
+/** With `shortRuns`, it stands for those short runs of its seed, and not for its own run. */
+export type SeedWork = Experiment & { readonly shortRuns?: ShortRunPlan }
 
 export async function checkSeed(
   { shortRuns, ...experiment }: SeedWork,
   engines: Engines,
   audit: Audit,
 ): Promise<SeedOutcome> {
-  if (shortRuns === undefined) return checkRun(experiment, engines, audit)
+  if (shortRuns === undefined) {
+    const outcome = await checkRun(experiment, engines, audit)
+    if (outcome.checkableUs === undefined) return outcome
+    const shorter = await checkRun(
+      truncateExperiment(outcome.experiment, outcome.checkableUs),
+      engines,
+      audit,
+    )
+    return shorter.verdict === 'unknown' ? outcome : shorter
+  }
   return checkShortRuns(experiment, {
-    count: shortRuns,
+    ...shortRuns,
     engine: await (engines.fast ?? engines.reference)(),
     confirm: (candidate, isFinal, suspected) =>
       checkRun(candidate, engines, isFinal ? 'on failure' : 'never', suspected),
@@ -169,6 +182,7 @@ async function outcomeOf(
         ...withHandlerFailure(seedRun, monitor),
         coverage: recorder.coverage(candidate.nodes, isLive),
         experiment: { ...seedRun.outcome.experiment, code: candidate.code! },
+        calls: monitor.stepCount,
       },
     }
   }
@@ -177,10 +191,9 @@ async function outcomeOf(
   if (exceptionUs === null || pass !== undefined) return outcome
   // Each restart could repeat an endless loop, so the experiment that is reported ends at the exception.
   const truncated = truncateExperiment(outcome.experiment, exceptionUs)
-  const truncatedRun = await run(
-    truncated.durationSeconds > experiment.durationSeconds ? outcome.experiment : truncated,
-    false,
-  )
+  const endsThere =
+    scriptEndOf(experiment.deeds)?.how === 'hold' || truncated.durationSeconds > experiment.durationSeconds
+  const truncatedRun = await run(endsThere ? outcome.experiment : truncated, false)
   return truncatedRun.exceptionUs === null ? outcome : truncatedRun.outcome
 }
 
@@ -209,7 +222,11 @@ function withHandlerFailure({ outcome, violations, undecided }: SeedRun, monitor
     experiment.workload.kind === 'custom' &&
     outcome.verdict === 'unknown' &&
     undecided.some(({ kind }) => kind === 'limit')
-  if (monitor.overrun === null) return isTooHard ? { ...outcome, lacksEvidence: true } : outcome
+  const { checkableUs } = monitor
+  if (monitor.overrun === null)
+    return isTooHard
+      ? { ...outcome, lacksEvidence: true, ...(checkableUs !== null && { checkableUs }) }
+      : outcome
   return {
     verdict: 'unknown',
     finding: { check: 'steps', sentence: monitor.overrun },
@@ -223,8 +240,13 @@ class SeedMonitor {
   /** The first exception of a handler. */
   exception: { readonly atUs: number; readonly line: number | null } | null = null
   overrun: CatalogueText | null = null
+  /** The time at which the run reached `unknownOutcomesMax`. */
+  checkableUs: number | null = null
+  stepCount = 0
   readonly #stopsAtException: boolean
-  #stepCount = 0
+  #unknownCount = 0
+  /** How often each message or timer has occurred just before the limits. */
+  readonly #lastInputs = new Map<string, { readonly text: CatalogueText; count: number }>()
   #messageCount = 0
 
   constructor(stopsAtException: boolean) {
@@ -237,15 +259,32 @@ class SeedMonitor {
 
   observe(event: TraceEvent): void {
     const { kind } = event
-    if (kind === 'delivered' || kind === 'fired') this.#stepCount++
+    if (kind === 'delivered' || kind === 'fired') this.stepCount++
     else if (kind === 'sent') this.#messageCount++
+    else if (kind === 'completed' && event.outcome === 'info' && ++this.#unknownCount === unknownOutcomesMax)
+      this.checkableUs = event.timeUs
     else if (kind === 'noted' && (event.note as CodeNote).kind === 'exception') {
       this.exception ??= { atUs: event.timeUs, line: (event.note as CodeNote & CodeFailure).line }
       if (this.#stopsAtException) throw new Error('A handler has thrown.')
     }
-    if (this.#stepCount <= stepsMax && this.#messageCount <= 5 * stepsMax) return
+    const share = Math.max(this.stepCount / stepsMax, this.#messageCount / (5 * stepsMax))
+    if (share > 0.9) this.#countInput(event)
+    if (share <= 1) return
     const seconds = (event.timeUs / 1_000_000).toFixed(1)
-    this.overrun = textFor('code.overrun', { steps: this.#stepCount, messages: this.#messageCount, seconds })
+    const [busiest] = [...this.#lastInputs.values()].sort((a, b) => b.count - a.count)
+    const counts = { steps: this.stepCount, messages: this.#messageCount, seconds }
+    this.overrun = textFor('code.overrun', { ...counts, input: busiest?.text ?? '' })
     throw new Error('The run has too many steps.')
+  }
+
+  #countInput(event: TraceEvent): void {
+    if (event.kind !== 'sent' && event.kind !== 'fired') return
+    const text =
+      event.kind === 'sent'
+        ? textFor('code.busiestMessage', { type: event.message.type, from: event.from, to: event.to })
+        : textFor('code.busiestTimer', { timer: event.timer, node: event.node })
+    const key = JSON.stringify(text)
+    if (!this.#lastInputs.has(key)) this.#lastInputs.set(key, { text, count: 0 })
+    this.#lastInputs.get(key)!.count++
   }
 }

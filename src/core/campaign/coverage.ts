@@ -136,7 +136,8 @@ export function testedSummary({ source, manifest }: ProtocolCode, coverage: Cove
   }
 }
 
-export type TestedSummary = ReturnType<typeof testedSummary> & {
+export type TestedSummary = Omit<ReturnType<typeof testedSummary>, 'faults'> & {
+  readonly faults: readonly string[]
   /** The faults that the protocol would have to declare to get short runs. */
   readonly shortRunsNeed?: readonly string[]
 }

@@ -3,13 +3,13 @@ import type { Audit, SeedOutcome, SeedWork } from './code-seed.ts'
 import { endsTest } from './seed-runner.ts'
 
 /** Checks one seed. It is not called again before its promise has settled. */
-export type SeedCheck = (experiment: SeedWork, audit: Audit) => Promise<SeedOutcome>
+export type SeedCheck<Work = SeedWork, Outcome = SeedOutcome> = (work: Work, audit: Audit) => Promise<Outcome>
 
-export interface SeedSource {
+interface SeedSource<Work> {
   readonly firstSeed: number
   /** Asked again after every outcome, so the range may grow. */
   readonly lastSeed: () => number
-  readonly experimentOf: (seed: number) => SeedWork
+  readonly experimentOf: (seed: number) => Work
   /** The seed that is audited even if it passes. */
   readonly auditedSeed: number | null
   /** The seeds below this one all go to the first check. */
@@ -22,18 +22,18 @@ export interface SeedSource {
  * Gives the next seed to whichever check is free, and yields the outcomes in seed order. Audits the
  * lowest failing seed. When the iteration ends, checks of higher seeds may still be running; their results are dropped.
  */
-export async function* outcomesInOrder(
-  checks: readonly SeedCheck[],
-  { firstSeed, lastSeed, experimentOf, auditedSeed, parallelFrom = firstSeed, keepGoing }: SeedSource,
-): AsyncGenerator<SeedOutcome> {
+export async function* outcomesInOrder<Work, Outcome extends SeedOutcome>(
+  checks: readonly SeedCheck<Work, Outcome>[],
+  { firstSeed, lastSeed, experimentOf, auditedSeed, parallelFrom = firstSeed, keepGoing }: SeedSource<Work>,
+): AsyncGenerator<Outcome> {
   const idle = [...checks]
-  const started = new Map<number, Promise<SeedOutcome>>()
+  const started = new Map<number, Promise<Outcome>>()
   let nextSeed = firstSeed
   /** Seeds start in order, so a failure is always lower than the next seed. */
   let hasFailed = false
   let isOver = false
 
-  async function run(check: SeedCheck, seed: number): Promise<SeedOutcome> {
+  async function run(check: SeedCheck<Work, Outcome>, seed: number): Promise<Outcome> {
     const audit = seed === auditedSeed ? 'always' : hasFailed ? 'never' : 'on failure'
     const outcome = await check(experimentOf(seed), audit)
     hasFailed ||= outcome.verdict === 'illegal'

@@ -26,6 +26,8 @@ export interface SeedOutcome {
   readonly experiment: Experiment
   /** The verdict is `unknown` only because the faults left too little to check, as when no read succeeded, or too much for a user's specification. */
   readonly lacksEvidence?: true
+  /** The history was too hard to search. Up to this time, it has few unknown outcomes. */
+  readonly checkableUs?: number
   /** The verdict is `unknown` because the user's specification failed, and not for lack of evidence or time. */
   readonly hasBrokenSpecification?: true
   /** For a user's protocol, the strategy that chose the seed's faults. */
@@ -38,6 +40,8 @@ export interface SeedOutcome {
   readonly isFlood?: true
   /** Present if this is the outcome of a seed's short runs: the number that were made. */
   readonly shortRuns?: number
+  /** For a user's protocol, the number of handler calls that were made to search. */
+  readonly calls?: number
   /** The short run that failed, if `experiment` is the result of shrinking it. */
   readonly unshrunk?: Experiment
 }

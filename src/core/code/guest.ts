@@ -41,6 +41,17 @@ export interface SavedNode {
   readonly endpoint?: Endpoint
 }
 
+/** The arguments of an invariant. */
+export interface ClusterState {
+  readonly views: readonly CodeView[]
+  readonly logs: { readonly [node: string]: readonly CodeLogEntry[] }
+  /** Omitted if the invariant does not read them. */
+  readonly disks?: { readonly [node: string]: DiskRows }
+}
+
+/** The members of a definition that hold invariants. */
+export type InvariantGroup = 'invariants' | 'eventually'
+
 /** The calls into a guest. Arguments and results are JSON. An error in the user's code is thrown. */
 export interface Guest {
   /** The definition with `{ function: true }` in place of each function. */
@@ -58,11 +69,9 @@ export interface Guest {
   /** Evaluates the module anew for a saved node. */
   restore(slot: number, setup: GuestSetup, saved: SavedNode): null
   drop(slot: number): null
-  holds(
-    invariant: string,
-    views: readonly CodeView[],
-    logs: { readonly [node: string]: readonly CodeLogEntry[] },
-  ): boolean
+  /** The names in `eventually`, and those in `invariants` whose functions take the disks. */
+  outline(): { readonly eventually: readonly string[]; readonly readingDisks: readonly string[] }
+  holds(group: InvariantGroup, invariant: string, state: ClusterState): boolean
   /** Applies an operation to a serialized state of the specification, or to its initial state. */
   specify(
     state: string | null,
@@ -89,6 +98,8 @@ type Definition = { readonly [member: string]: Handler | undefined }
 /** The members of a definition that are not functions. */
 interface Declarations {
   readonly disk?: unknown
+  readonly invariants?: Definition
+  readonly eventually?: Definition
   readonly specification: Definition & {
     readonly operations: { readonly [name: string]: Definition & { readonly readOnly?: boolean } }
   }
@@ -101,6 +112,8 @@ interface Node {
   readonly incarnation: number
   readonly disk: DiskView | null
   readonly endpoint: Endpoint | null
+  /** Whether an invariant must be checked after each step that writes. */
+  readonly isDiskWatched: boolean
   state: unknown
   random: number
   view: CodeView | null
@@ -126,8 +139,8 @@ export function createGuest({
   const callsPerSecondMax = 50_000
   const bytesPerSecondMax = 100_000_000
   const nodes = new Map<number, Node>()
-  let invariants: Definition | null = null
-  let specification: Declarations['specification'] | null = null
+  /** The instance of the module in which the invariants and the specification run. */
+  let checking: Declarations | null = null
   // The step in progress.
   let running: Node | null = null
   let member: string | null = null
@@ -243,13 +256,7 @@ export function createGuest({
     const { incarnation = 1 } = from
     const definition = load(log) as Definition
     const declared = definition as unknown as Declarations
-    const disk =
-      declared.disk === undefined
-        ? null
-        : diskView(
-            copier.copy(declared.disk, 'disk') as { readonly [key: string]: Json },
-            (from.disk ?? []).map(([key, value]) => [key, copier.copy(value, 'disk')]),
-          )
+    const disk = declared.disk === undefined ? null : diskOf(declared, from.disk ?? [])
     const ctx = {
       id: setup.id,
       incarnation,
@@ -319,6 +326,7 @@ export function createGuest({
       disk,
       endpoint:
         setup.links === 'fifo' ? copyEndpoint(from.endpoint ?? { peers: {}, isProbeSet: false }) : null,
+      isDiskWatched: readingDisks(declared).length > 0,
       state: undefined,
       random: from.random,
       view: null,
@@ -329,6 +337,18 @@ export function createGuest({
     }
     nodes.set(slot, node)
     return node
+  }
+
+  function diskOf({ disk = {} }: Declarations, rows: DiskRows): DiskView {
+    return diskView(
+      copier.copy(disk, 'disk') as { readonly [key: string]: Json },
+      rows.map(([key, value]) => [key, copier.copy(value, 'disk')]),
+    )
+  }
+
+  /** Copying the disks at every step is slow, so only a function that declares a third parameter gets them. */
+  function readingDisks({ invariants = {} }: Declarations): string[] {
+    return Object.keys(invariants).filter((name) => invariants[name]!.length > 2)
   }
 
   function copyEndpoint(endpoint: Endpoint): Endpoint {
@@ -353,18 +373,19 @@ export function createGuest({
   }
 
   function end(node: Node): Effect[] {
-    const raw = node.definition['view'] === undefined ? {} : run(node.definition, 'view', node.state)
+    const disk = node.disk?.contents
+    const raw = node.definition['view'] === undefined ? {} : run(node.definition, 'view', node.state, disk)
     const view = node.view !== null && isSameView(raw, node.view) ? node.view : rules.view(raw)
     const change =
       node.definition['log'] === undefined
         ? null
-        : rules.logChange(run(node.definition, 'log', node.state), node.log)
+        : rules.logChange(run(node.definition, 'log', node.state, disk), node.log)
     if (change !== null) {
       copier.copy(change.appended, 'the change of the log')
       countOutput(node, 'log', copier.size())
       node.log = node.log.slice(0, change.kept).concat(change.appended)
       note({ kind: 'view', view, log: change })
-    } else if (view !== node.view) note({ kind: 'view', view })
+    } else if (view !== node.view || (writes !== null && node.isDiskWatched)) note({ kind: 'view', view })
     node.view = view
     running = null
     return effects
@@ -445,24 +466,33 @@ export function createGuest({
       nodes.delete(slot)
       return null
     },
-    holds(name, views, logs) {
+    outline() {
       begin(null)
-      invariants ??= (load(log) as { readonly invariants?: Definition }).invariants ?? {}
+      checking ??= load(log) as Declarations
+      return { eventually: Object.keys(checking.eventually ?? {}), readingDisks: readingDisks(checking) }
+    },
+    holds(group, name, { views, logs, disks }) {
+      begin(null)
+      checking ??= load(log) as Declarations
+      const ownDisks: { [node: string]: object } = {}
+      for (const id in disks) ownDisks[id] = diskOf(checking, disks[id]!).contents
       const ownLogs: { [node: string]: CodeLogEntry[] } = {}
       for (const id in logs) ownLogs[id] = logs[id]!.slice()
       // A view is flat.
       const result = run(
-        invariants,
+        checking[group] ?? {},
         name,
         sharesObjects ? views.map((view) => ({ ...view })) : views,
         ownLogs,
+        ...(disks === undefined ? [] : [ownDisks]),
       )
       if (typeof result === 'boolean') return result
       throw new TypeError(`the invariant returned ${rules.formatValue(result)}, expected true or false`)
     },
     specify(before, operation) {
       begin(null)
-      specification ??= (load(log) as Declarations).specification
+      checking ??= load(log) as Declarations
+      const { specification } = checking
       const { f } = operation
       const stateName = 'the state of the specification'
       const state = before === null ? run(specification, 'init') : codec.decode(before)
@@ -473,12 +503,19 @@ export function createGuest({
         )
       const original = before ?? codec.encode(state, stateName)
       const specified = specification.operations[f]!
-      const result = run(specified, 'apply', state, copyIfShared(operation))
+      let readsClient = false
+      const client = (): Json | undefined => {
+        readsClient = true
+        return operation['client']
+      }
+      const watched = Object.defineProperty({ ...copyIfShared(operation) }, 'client', { get: client })
+      const result = run(specified, 'apply', state, watched)
       member = f
       const after = codec.encode(state, stateName)
       if (specified.readOnly === true && after !== original)
         throw new TypeError(`${f} is declared readOnly, but changed the state`)
-      return { state: after, result: copier.copy(result ?? null, `the result of ${f}`) }
+      const reply = copier.copy(result ?? null, `the result of ${f}`)
+      return { state: after, result: reply, readsClient }
     },
     aftermath() {
       const notes = effects.flatMap((effect) => (effect.kind === 'note' ? [effect.note as CodeNote] : []))

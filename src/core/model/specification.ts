@@ -17,6 +17,8 @@ export interface Transition {
   /** The serialized state after the operation. */
   readonly state: string
   readonly result: Json
+  /** False if every client would have got the same state and result. */
+  readonly readsClient: boolean
 }
 
 export interface Specification {

@@ -16,6 +16,7 @@ import { codeProtocolInfo } from './code-info.ts'
 import { codeInvariants } from './code-invariants.ts'
 import { exceptionText, roleKey } from './code-explain.ts'
 import { codeSpecification } from './code-specification.ts'
+import { finalCheckOf } from './code-views.ts'
 import type { NodeContext, Protocol } from './contract.ts'
 import { OpaqueState } from './memory.ts'
 
@@ -42,6 +43,7 @@ export function codeProtocol(code: ProtocolCode, seed: number): Protocol<CodeNod
     },
     durability: [],
     invariants: codeInvariants(code),
+    finalCheck: (nodes) => finalCheckOf(code, nodes),
     ...(code.manifest.workload === 'custom' && { specification: codeSpecification(code) }),
     create: (context, disk) => new CodeNode(code, seed, context, disk),
     step: (node, input) => node.step(input),

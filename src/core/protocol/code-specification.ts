@@ -12,15 +12,15 @@ export function codeSpecification(code: ProtocolCode): Specification {
   const transitions = new Map<string, Transition>()
   return {
     apply(state, { name, args }, client) {
-      const key = `${client} ${name} ${JSON.stringify(args)} ${state}`
-      const known = transitions.get(key)
+      const key = `${name} ${JSON.stringify(args)} ${state}`
+      const known = transitions.get(key) ?? transitions.get(`${client}: ${key}`)
       if (known !== undefined) return known
       const engine = findEngine(code)
       if (engine === null) throw new SpecificationError(textFor('code.specification.unchecked'))
       try {
         const transition = engine.call('specify', state, { client, f: name, ...args })
         if (transitions.size === transitionsKeptMax) transitions.clear()
-        transitions.set(key, transition)
+        transitions.set(transition.readsClient ? `${client}: ${key}` : key, transition)
         return transition
       } catch (error) {
         if (!(error instanceof CodeError)) throw error

@@ -22,7 +22,7 @@ import type { Specification } from '../model/specification.ts'
 import type { GeneralStrategyName } from '../model/strategy.ts'
 import { literal, type CatalogueText } from '../text/catalogue-text.ts'
 import type { DurabilityRule } from '../trace/durability-rule.ts'
-import type { Invariant } from '../trace/invariant.ts'
+import type { FinalCheck, Invariant } from '../trace/invariant.ts'
 import type { ReplicaListener, ReplicaModel } from '../trace/replica-model.ts'
 import type { ProtocolCode } from '../code/manifest.ts'
 import type { Guide, Say } from './guide.ts'
@@ -397,6 +397,8 @@ export interface Protocol<S = unknown, M extends Message = Message> extends Prot
   readonly guide?: Guide<S>
   /** For the workload `custom`. */
   readonly specification?: Specification
+  /** Starts the check of a user's final invariants over one run. Null if there are none. */
+  readonly finalCheck?: (nodes: readonly NodeId[]) => FinalCheck | null
   /** Reconstructs the replicas' state from a trace. Without this, replica divergence is not measured. */
   readonly replicas?: (setup: ReplicaSetup, listener: ReplicaListener) => ReplicaModel
   /**

@@ -7,7 +7,9 @@ import type { RunSetup } from '../driver/setup.ts'
 import { isDamaging } from '../fault/kinds/index.ts'
 import { textFor } from '../text/catalogue-text.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
-import { convergenceUs, requiredService } from './liveness-requirements.ts'
+import type { FinalCheck } from '../trace/invariant.ts'
+import { isClient, nodeIdsOf } from '../model/identity.ts'
+import { convergenceUs, finalQuietUs, requiredService } from './liveness-requirements.ts'
 import { ServiceCheck } from './service-check.ts'
 import { asNodeFaults } from '../fault/site-faults.ts'
 import { findingOf, undecided, type Conclusion, type Undecided } from '../model/finding.ts'
@@ -20,23 +22,40 @@ const pollUs = 20_000
 export const monitoredSettleUs = 4_000_000
 
 export class LivenessMonitor {
-  /** The quiet period after the final reads, at the end of which the members must agree; 0 if they need not. */
+  /** The quiet period after the final reads, at the end of which the members must agree, or a user's final invariants must hold; 0 if there is none. */
   readonly quietUs: number
   readonly #setup: RunSetup
   /** Null: service is not required, or has been decided. */
   #service: ServiceCheck | null
+  readonly #final: FinalCheck | null
+  /** With final invariants: the end of the workload, or the later arrival of a request. */
+  #busyUs = 0
   #result: Result | null = null
 
   constructor(planned: RunSetup) {
     const setup = { ...planned, faults: asNodeFaults(planned.faults, planned.sites) }
     this.#setup = setup
-    this.quietUs = convergenceUs(setup)
+    const finalUs = finalQuietUs(setup)
+    this.#final = finalUs === 0 ? null : (setup.protocol.finalCheck?.(nodeIdsOf(setup)) ?? null)
+    this.quietUs = this.#final === null ? convergenceUs(setup) : finalUs
     const requirements = requiredService(setup)
     this.#service = requirements === null ? null : new ServiceCheck(requirements)
   }
 
   observe(event: TraceEvent): void {
     this.#service?.observe(event)
+    if (this.#final === null) return
+    this.#final.observe(event)
+    if (event.kind === 'delivered' && isClient(event.from)) this.#busyUs = event.timeUs
+  }
+
+  onWorkloadEnd(nowUs: number): void {
+    if (this.#final !== null) this.#busyUs = nowUs
+  }
+
+  /** The time before which the nodes' states prove no violation, if the last delayed message arrives at `delayedUs`. */
+  quietUntilUs(delayedUs: number): number {
+    return Math.max(delayedUs, this.#busyUs) + this.quietUs
   }
 
   /** The first time from `fromUs` on at which `poll` is due; null: the workload may end. */
@@ -63,6 +82,11 @@ export class LivenessMonitor {
     const service = this.#result
     if (this.quietUs === 0 || service?.answer === 'illegal')
       return service ?? resultOf(undecided('not-required', 'liveness.unbounded.service'), nowUs)
+    if (this.#final !== null) {
+      const finding = this.#final.finding()
+      if (finding !== null) return resultOf({ answer: 'illegal', ...finding }, nowUs)
+      return service ?? resultOf({ answer: 'ok', sentence: textFor('liveness.finalHeld') }, nowUs)
+    }
     return (
       divergenceOf(nodes(), nowUs) ??
       service ??

@@ -4,9 +4,11 @@ import { untoleratedFaults } from '../fault/untolerated-faults.ts'
 import { isDamaging } from '../fault/kinds/index.ts'
 import { isSelector } from '../fault/selector.ts'
 import { membershipFaults, targetsOf, type Fault } from '../model/fault.ts'
+import type { Intervention } from '../model/intervention.ts'
 import { clientIds } from '../model/identity.ts'
 import { clusterOf, servesWithout, servesWithoutLeader } from '../protocol/tolerance.ts'
 import { failsFast } from '../workload/policy/client-policy.ts'
+import { scriptEndingOf } from './script-ending.ts'
 import type { ServiceRequirements } from './service-check.ts'
 import { delaysPerOperation, longestOneWayMs } from '../model/sites.ts'
 
@@ -25,6 +27,15 @@ export function convergenceUs(setup: RunSetup): number {
   return recoveryMs === null ? 0 : 1000 * (recoveryMs + travelMs(setup))
 }
 
+/** The quiet period after which the final invariants of a user's protocol must hold; 0 if its faults excuse them. */
+export function finalQuietUs(setup: RunSetup): number {
+  const recoveryMs = setup.protocol.code?.manifest.recoveryMs ?? null
+  if (recoveryMs === null || isOutsideSchedule(setup)) return 0
+  const untolerated = unservedFaults(setup)
+  const isExcused = setup.faults.some((fault) => untolerated.includes(fault.kind) || isDamaging(fault))
+  return isExcused ? 0 : Math.round(1000 * (recoveryMs + travelMs(setup)))
+}
+
 /**
  * Returns the service that is required after the faults. Returns null if clients may be stuck at a node that does not
  * serve, or if the faults are outside the fault model.
@@ -32,14 +43,14 @@ export function convergenceUs(setup: RunSetup): number {
 export function requiredService(setup: RunSetup): ServiceRequirements | null {
   const { protocol, nodes, config, faults, workload, durationUs, liveness } = setup
   const { faultModel } = protocol
-  const untolerated = untoleratedFaults(protocol).filter(
-    (kind) => kind !== 'clock' || faultModel.servesUnderDrift !== true,
-  )
+  const untolerated = unservedFaults(setup)
+  const probers = scriptEndingOf(setup)?.probers
   const cluster = clusterOf(protocol, nodes, config)
   const recoveryMs = faultModel.recoveryMs(cluster.config)
   const permanentFaults = faults.filter(({ untilMs }) => untilMs === null)
   if (
     recoveryMs === null ||
+    probers?.size === 0 ||
     (liveness === 'generator-1' && convergenceUs(setup) > 0) ||
     workload.targeting === 'home' ||
     failsFast(workload.policy) ||
@@ -71,9 +82,16 @@ export function requiredService(setup: RunSetup): ServiceRequirements | null {
     recoveryUs: (recoveryMs + travelMs(setup)) * 1000,
     clientTimeoutUs: (attempts * timeoutMs + backOffMs) * 1000,
     isPartial: lostNodes.length > 0 && faultModel.canServe !== undefined,
-    clients: clientIds(workload.clients),
+    clients: probers === undefined ? clientIds(workload.clients) : [...probers.keys()],
+    isProbed: probers !== undefined,
     canServe: (operation) => faultModel.canServe?.(operation, lostNodes, cluster) ?? true,
   }
+}
+
+/** The kinds of fault after which the protocol need not recover. */
+function unservedFaults({ protocol }: RunSetup): string[] {
+  const { servesUnderDrift } = protocol.faultModel
+  return untoleratedFaults(protocol).filter((kind) => kind !== 'clock' || servesUnderDrift !== true)
 }
 
 /** The time that the messages of a recovery spend between sites. */
@@ -82,8 +100,16 @@ function travelMs(setup: RunSetup): number {
 }
 
 /** Whether something other than the fault schedule may keep nodes down or block messages. */
-function isOutsideSchedule({ deeds = [], supervisor = null }: RunSetup): boolean {
-  return supervisor !== null || deeds.some(({ kind }) => kind !== 'ask')
+function isOutsideSchedule(setup: RunSetup): boolean {
+  const { deeds = [], supervisor = null } = setup
+  if (supervisor !== null) return true
+  return scriptEndingOf(setup)?.kind === 'calm'
+    ? deeds.some(isTampering)
+    : deeds.some(({ kind }) => kind !== 'ask')
+}
+
+function isTampering(intervention: Intervention): boolean {
+  return intervention.kind === 'configure' || ('how' in intervention && intervention.how.kind === 'edit')
 }
 
 /** Whether permanent faults only remove single nodes, and the protocol claims to serve without those. */

@@ -38,6 +38,7 @@ export type ScheduledEvent =
   | { readonly kind: 'turn'; readonly fault: string }
   | { readonly kind: 'restart'; readonly plan: RestartPlan }
   | { readonly kind: 'act'; readonly intervention: InterventionAction }
+  | { readonly kind: 'endScript' }
   /** The end of the workload phase. */
   | { readonly kind: 'finish' }
   /** The liveness monitor decides whether the clients must go on. */

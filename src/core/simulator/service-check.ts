@@ -3,7 +3,7 @@ import type { ClientId, NodeId } from '../model/identity.ts'
 import { isRepairNote } from '../model/note.ts'
 import { isReadOnly, operationName, type Operation } from '../model/operation.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
-import type { TraceEvent } from '../trace/event.ts'
+import type { EventOf, TraceEvent } from '../trace/event.ts'
 
 /** The service required of a cluster after its faults have ended, allowing for nodes that stay down or partitioned. */
 export interface ServiceRequirements {
@@ -25,6 +25,8 @@ export interface ServiceRequirements {
   /** Redirects ignore whether their target is reachable. Then no operation that reaches a partitioned node need succeed. */
   readonly hasStaticRedirects?: boolean
   readonly clients: readonly ClientId[]
+  /** Each of `clients` repeats one operation, which may be a read. Other clients do not count. */
+  readonly isProbed?: boolean
   /** Whether the surviving nodes can serve the operation at all. */
   canServe(operation: Operation): boolean
 }
@@ -139,7 +141,7 @@ export class ServiceCheck {
     if (event.kind === 'crashed') this.#repairing.delete(event.node)
     if (event.kind === 'noted' && isRepairNote(event.note))
       this.#repairing[event.note.kind === 'whole' ? 'delete' : 'add'](event.node)
-    if (event.kind === 'invoked' && this.#requirements.canServe(event.operation))
+    if (event.kind === 'invoked' && this.#counts(event))
       this.#open.set(event.client, {
         operation: event.operation,
         atUs: event.timeUs,
@@ -162,6 +164,11 @@ export class ServiceCheck {
     else if (this.#mustSucceed(pending)) this.#onFailure(event.client, pending, event.reason ?? event.outcome)
   }
 
+  #counts({ client, operation }: EventOf<'invoked'>): boolean {
+    const { isProbed, clients } = this.#requirements
+    return (isProbed !== true || clients.includes(client)) && this.#requirements.canServe(operation)
+  }
+
   #mustSucceed({ reachedQuorum, reachedPartitioned }: PendingOperation): boolean {
     return reachedQuorum && !(reachedPartitioned === true && this.#requirements.hasStaticRedirects === true)
   }
@@ -180,7 +187,8 @@ export class ServiceCheck {
   }
 
   #onSuccess(client: ClientId, operation: Operation): void {
-    if (!isReadOnly(operation) || operation.f === 'read-members') this.#served.add(client)
+    const isOnlyKind = operation.f === 'read-members' || this.#requirements.isProbed === true
+    if (!isReadOnly(operation) || isOnlyKind) this.#served.add(client)
     for (const { key } of this.#scopesOf(client, operation)) this.#failures.delete(key)
   }
 

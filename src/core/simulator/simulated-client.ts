@@ -29,6 +29,8 @@ export interface SimulatedClientSetup {
   readonly pool: ClientPool
   /** The source of operations. If omitted, the workload's default generator is used. */
   readonly source?: OperationSource | undefined
+  /** Replaces the source's next operation. */
+  readonly next?: OperationSource['next'] | undefined
 }
 
 type Untimed = ClientInput extends infer I ? (I extends ClientInput ? Omit<I, 'nowUs'> : never) : never
@@ -62,7 +64,7 @@ export class SimulatedClient {
       settings,
       pool,
       index,
-      () => this.#source.next(),
+      setup.next ?? (() => this.#source.next()),
       (operation, value) => {
         const finalRead = this.#source.onResult?.(operation, value)
         if (finalRead !== undefined) this.client.remaining?.push(finalRead)
@@ -122,6 +124,14 @@ export class SimulatedClient {
   /** Updates the client after the protocol's settings have changed. */
   configure(contract: ClientContract): void {
     this.client.settings = { ...this.client.settings, ...contract }
+  }
+
+  /** Takes over an operation that interventions have directed. With `thinkUs`, the client also begins to issue its own. */
+  release(thinkUs: Client['settings']['thinkUs'] | null): void {
+    this.client.isDirected = false
+    if (thinkUs === null) return
+    this.client.settings = { ...this.client.settings, thinkUs }
+    if (this.client.pending === null) this.feed({ kind: 'started' })
   }
 
   finish(postponedUs: number): void {

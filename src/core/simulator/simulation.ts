@@ -29,6 +29,7 @@ import type { DropReason, TraceEventBody, TraceEvent } from '../trace/event.ts'
 import { createFingerprint } from '../trace/fingerprint.ts'
 import { isRecorded } from '../trace/recording.ts'
 import { isFinished } from '../workload/client.ts'
+import { idleRatePerSecond, thinkingTime } from '../workload/client-timing.ts'
 import { createPool } from '../workload/policy/client-pool.ts'
 import type { OperationSource } from '../workload/workload.ts'
 import { EventQueue, type QueueEntry } from './event-queue.ts'
@@ -37,6 +38,7 @@ import { defaultEnvironment, type Environment } from './environment.ts'
 import { settleUsOf } from '../driver/settle-time.ts'
 import { LivenessMonitor, monitoredSettleUs } from './liveness-monitor.ts'
 import { RequestSchedule } from './request-schedule.ts'
+import { scriptEndingOf, type ScriptEnding } from './script-ending.ts'
 import { SimulatedClient } from './simulated-client.ts'
 import type { MessageSnapshot, RunSnapshot } from '../driver/run-snapshot.ts'
 import {
@@ -89,6 +91,7 @@ export class Simulation {
   readonly #fingerprint = createFingerprint()
   readonly #isFingerprinted: boolean
   readonly #hasFifoLinks: boolean
+  readonly #scriptEnding: ScriptEnding | null
   #monitor: LivenessMonitor | null
   #seq = 0
   #lastEventUs = 0
@@ -107,6 +110,7 @@ export class Simulation {
     this.#isFingerprinted = setup.fingerprinted ?? true
     this.#hasFifoLinks = setup.protocol.code?.manifest.links === 'fifo'
     this.#monitor = setup.liveness === undefined ? null : new LivenessMonitor(setup)
+    const ending = (this.#scriptEnding = scriptEndingOf(setup))
     const { seed, protocol } = setup
     this.#networkPrng = prng(seed, 'network')
     const nodes = nodeIdsOf(setup)
@@ -141,10 +145,12 @@ export class Simulation {
             home,
             nodes,
             contract,
-            workload: setup.workload,
+            workload:
+              ending === null ? setup.workload : { ...setup.workload, ratePerSecond: idleRatePerSecond },
             seed,
             pool,
             source: setup.operations?.(index),
+            next: ending?.probers.get(id),
           },
           environment,
         )
@@ -397,9 +403,9 @@ export class Simulation {
 
   #end(): void {
     const result = this.#monitor?.end(this.#eventQueue.nowUs, () => this.view())
-    // Members may differ until a quiet period has followed the last delayed message.
-    const remainingUs = this.#lastDelayedUs + (this.#monitor?.quietUs ?? 0) - this.#eventQueue.nowUs
-    if (result?.finding === 'divergence' && remainingUs > 0)
+    // The nodes' states may be wrong until a quiet period has followed the last delayed message.
+    const remainingUs = (this.#monitor?.quietUntilUs(this.#lastDelayedUs) ?? 0) - this.#eventQueue.nowUs
+    if (result?.answer === 'illegal' && result.finding !== 'unavailability' && remainingUs > 0)
       return this.#eventQueue.after(remainingUs, { kind: 'end' })
     this.#finished = true
     // The result is stamped with the time of the last event, so that it does not lengthen the run for checks and
@@ -413,10 +419,18 @@ export class Simulation {
       })
   }
 
+  #endScript({ kind, probers }: ScriptEnding): void {
+    if (kind === 'stop') return this.#end()
+    this.#interventions.releaseAll()
+    const thinkUs = thinkingTime(this.setup.workload)
+    for (const [id, client] of this.#clients) client.release(probers.has(id) ? thinkUs : null)
+  }
+
   #finish(): void {
     if (this.#finishing) return
     this.#finishing = true
     this.#workloadEndUs = this.#eventQueue.nowUs
+    this.#monitor?.onWorkloadEnd(this.#workloadEndUs)
     this.#director.healAll(this.#eventQueue.nowUs)
     this.#interventions.releaseAll()
     const { protocol, settleUs } = this.setup
@@ -478,6 +492,7 @@ export class Simulation {
     for (const { atMs, ...intervention } of interventions)
       if (atMs * 1000 >= fromUs)
         this.#scheduleAt(Math.round(atMs * 1000), { kind: 'act', intervention: intervention })
+    if (this.#scriptEnding !== null) this.#scheduleAt(this.#scriptEnding.atUs, { kind: 'endScript' })
     this.#scheduleAt(durationUs, { kind: 'finish' })
   }
 
@@ -547,6 +562,9 @@ export class Simulation {
         return this.#director.restartPlanned(scheduled.plan)
       case 'act':
         if (!this.#finishing) this.act(scheduled.intervention)
+        return
+      case 'endScript':
+        if (!this.#finishing) this.#endScript(this.#scriptEnding!)
         return
       case 'finish':
         return this.#finishOrPoll(this.#eventQueue.nowUs)

@@ -31,6 +31,13 @@ export interface InvariantFold {
   conclusion?(): Exclude<Conclusion, Finding>
 }
 
+/** Invariants that must hold only once the cluster has been left alone for its recovery time. The caller knows when that is. */
+export interface FinalCheck {
+  observe(event: TraceEvent): void
+  /** The first invariant that is false now. */
+  finding(): Finding | null
+}
+
 /** The events that a fold checks: by event kind, by the type of a sent message, or by the kind of a note. */
 export interface Topics {
   readonly events?: readonly EventKind[]

@@ -1,7 +1,6 @@
 /** Plays a script in the untimed model, and ends a run. */
-import { prng } from '../base/prng.ts'
 import { unreachable } from '../base/unreachable.ts'
-import { operationSource } from '../workload/workload.ts'
+import { Calm, violationsSoFar } from './calm.ts'
 import type { Action, MessageName, ScriptRules } from './script.ts'
 import type { Evidence } from './untimed-clients.ts'
 import { UntimedCluster, type SentMessage, type Step } from './untimed-cluster.ts'
@@ -25,9 +24,9 @@ export interface UntimedRun {
 
 /** Timers that become due by themselves may add this many inputs to a script. */
 const addedInputsMax = 1_000
-const endingInputsMax = 5_000
-/** The replicas are read after these parts of the quiet period, until they agree. */
-const probeShares = [1 / 16, 1 / 4, 1]
+
+/** The check that a calm ending can violate. */
+export const stall = 'liveness'
 
 /**
  * Takes each action that is possible. With `substitutes`, a message that is no longer sent is replaced by the latest one
@@ -58,24 +57,39 @@ export function needsNoForcedTimer({ setup, rules, steps, violations }: UntimedR
   return violations.every((check) => leaping.violations.includes(check))
 }
 
-/** Adds the ending that the rules ask for, and checks the run. The cluster cannot be used afterwards. */
+/** Adds the endings that the rules ask for, and checks the run. The cluster cannot be used afterwards. */
 export function endRun(cluster: UntimedCluster): UntimedRun {
-  if (cluster.rules.ending === null) cluster.sync()
+  const { setup, steps, messages } = cluster
+  let { rules } = cluster
+  if (rules.ending === null) cluster.sync()
   else cluster.deliverOwn()
-  const { setup, rules, steps, messages, nowUs: endUs } = cluster
-  const stepCount = steps.length
-  const readsReplicas = rules.ending !== null && setup.workload.kind !== 'broadcast'
-  const violations = readsReplicas && !cluster.isOver ? endQuietly(cluster) : violationsSoFar(cluster)
+  let end = { stepCount: steps.length, atUs: cluster.nowUs }
+  const readsReplicas = rules.ending !== null && setup.workload.kind !== 'broadcast' && !cluster.isOver
+  let calm = readsReplicas ? new Calm(cluster) : null
+  let violations = calm?.readReplicas() ?? violationsSoFar(cluster)
+  if (violations.length === 0 && rules.calm !== undefined && !cluster.isOver) {
+    if (calm === null) {
+      cluster.deliverOwn()
+      end = { stepCount: steps.length, atUs: cluster.nowUs }
+      calm = new Calm(cluster)
+    }
+    const isStalled = rules.calm === 'service' ? !calm.serves() : !calm.settles()
+    // The steps of the ending are a script too, if they violate safety.
+    violations = rules.ending === null ? cluster.violations() : []
+    if (violations.length > 0) end = { stepCount: calm.adoptSteps(), atUs: cluster.nowUs }
+    else if (isStalled && !cluster.isOver) violations = [stall]
+  }
+  if (violations.length > 0 && violations[0] !== stall) rules = withoutCalm(rules)
   cluster.release()
   const quietTimers = steps
-    .splice(stepCount)
+    .splice(end.stepCount)
     .flatMap(({ action }) => (action.kind === 'fire' ? action.timer : []))
   return {
     setup,
     rules,
     steps,
     messages,
-    endUs,
+    endUs: end.atUs,
     quietTimers,
     inputCount: cluster.inputCount,
     evidence: cluster.clients.evidence,
@@ -83,20 +97,20 @@ export function endRun(cluster: UntimedCluster): UntimedRun {
   }
 }
 
-/** Without the quiet period, the history of replicas that only have to converge shows nothing. */
-function violationsSoFar(cluster: UntimedCluster): string[] {
-  const { checks } = cluster.setup.checkSetup
-  const violations = cluster.violations()
-  return cluster.rules.ending === null ? violations : violations.filter((check) => !checks!.includes(check))
+function withoutCalm({ calm: _, ...rules }: ScriptRules): ScriptRules {
+  return rules
 }
 
 function take(cluster: UntimedCluster, action: Action, substitutes: boolean): void {
   const { id, node } = action
+  if (action.followsPause ?? action.kind === 'request') cluster.pause()
   switch (action.kind) {
     case 'deliver': {
-      cluster.catchUp()
+      // A node's messages to itself precede the timers that are due, and the script has its own steps for those.
+      if (action.message.from === action.message.to) cluster.sync()
+      else cluster.catchUp()
       const sent = findMessage(cluster, action.message, substitutes)
-      if (sent !== undefined && mayDeliver(cluster, sent)) cluster.deliver(sent, id)
+      if (sent !== undefined && mayDeliver(cluster, sent)) cluster.deliverNow(sent, id)
       return
     }
     case 'fire': {
@@ -106,7 +120,7 @@ function take(cluster: UntimedCluster, action: Action, substitutes: boolean): vo
       return
     }
     case 'request':
-      return void cluster.request(node, action.operation, action.operationId, id)
+      return void cluster.requestNow(node, action.operation, action.operationId, id)
     case 'restart':
       return cluster.restart(node, action.losesWrite, id)
     case 'wait':
@@ -140,37 +154,4 @@ function findMessage(
     if (substitutes && sent.deliveredIn === -1) substitute ??= sent
   }
   return substitute
-}
-
-/** Delivers every new message and fires the timers on time, and then reads at every node. */
-function endQuietly(cluster: UntimedCluster): string[] {
-  const { messages, clients, setup, rules, nowUs: fromUs } = cluster
-  const held = messages.filter(({ deliveredIn }) => deliveredIn === -1)
-  // The script keeps the record of its own deliveries.
-  const queue = rules.ending === 'deliver' ? held.map((sent) => ({ ...sent })) : []
-  let seen = messages.length
-  const deliverAll = (): void => {
-    for (cluster.sync(); !cluster.isOver && (queue.length > 0 || seen < messages.length); cluster.sync())
-      cluster.deliver(queue.shift() ?? messages[seen++]!)
-  }
-  const reads = operationSource(setup.workload, 0, prng(0, 'final reads')).finalReads()
-  const readers = setup.nodes.map(() => clients.add())
-  cluster.inputsMax = cluster.inputCount + endingInputsMax
-  let violations: string[] = []
-  for (const share of probeShares) {
-    const untilUs = fromUs + share * setup.contract.restUs
-    for (deliverAll(); !cluster.isOver; deliverAll()) {
-      const timer = cluster.nextTimer()
-      if (timer === null || timer.dueUs > untilUs || !cluster.fire(timer.node, timer.name, false)) break
-    }
-    for (const [node, reader] of readers.entries())
-      for (const read of reads) {
-        if (reader.pending === null) cluster.request(node, read, 0, undefined, reader)
-        deliverAll()
-      }
-    if (cluster.isOver) return violationsSoFar(cluster)
-    violations = cluster.violations()
-    if (violations.length === 0) break
-  }
-  return violations
 }

@@ -3,25 +3,47 @@ import type { Experiment } from '../experiment/experiment.ts'
 import { withSitesResized } from '../experiment/site-edits.ts'
 import type { Fault } from '../model/fault.ts'
 import type { Intervention } from '../model/intervention.ts'
+import { lastDirectedClient, scriptClosing, scriptOpening, type ScriptEnd } from '../model/script-end.ts'
 import { idleRatePerSecond } from '../workload/client-timing.ts'
 import { siteClientTimeouts } from '../workload/policy/client-policy.ts'
+import { probesOf } from '../workload/probes.ts'
 import { workloadDefaults } from '../workload/workload.ts'
 import { precedes, type UntimedRun } from './play-script.ts'
+import { heldMessagesFate } from './script.ts'
 import type { SentMessage } from './untimed-cluster.ts'
 
-/** Clients' messages arrive at once, and all others wait for their action. */
-const messageRules: readonly Intervention[] = [
-  { kind: 'intercept', next: { type: 'Request', count: null }, how: { kind: 'deliver' }, atMs: 0 },
-  { kind: 'intercept', next: { type: 'Response', count: null }, how: { kind: 'deliver' }, atMs: 0 },
-  { kind: 'intercept', next: { count: null }, how: { kind: 'hold' }, atMs: 0 },
-]
+/** In a calm ending, each probe is repeated this often. */
+const probesPerSecond = 10
 
+/** The same for a user's protocol, with only the ending that the run's violation needs. */
+export function endedExperiment(run: UntimedRun): Experiment {
+  const { setup, rules, endUs: atUs } = run
+  const experiment = scriptExperiment({ ...run, rules: { ...rules, ending: rules.ending && 'deliver' } })
+  const closed = (how: ScriptEnd['how']): Experiment => ({
+    ...experiment,
+    deeds: [...experiment.deeds!, scriptClosing({ atUs, how })],
+  })
+  if (rules.ending === null && rules.calm === undefined) return closed('hold')
+  const ended = closed(heldMessagesFate(setup.experiment.code!.manifest) === 'lose' ? 'drop' : 'deliver')
+  if (rules.calm !== 'service') return rules.calm === undefined ? ended : { ...ended, liveness: true }
+  const clients = Math.max(
+    ended.workload.clients,
+    lastDirectedClient(ended.deeds) + probesOf(setup.workload).length,
+  )
+  return {
+    ...ended,
+    liveness: true,
+    workload: { ...ended.workload, clients, ratePerSecond: probesPerSecond * clients },
+  }
+}
+
+/** After the script, the held messages are released and the clients make their final reads. */
 export function scriptExperiment(run: UntimedRun): Experiment {
   const { setup, rules, steps, messages, endUs } = run
   const { nodes } = setup
   const { liveness: _, ...base } = setup.experiment
   const faults: Fault[] = []
-  const interventions = [...messageRules]
+  const interventions = [...scriptOpening]
   // The nodes start before the rules apply.
   if (messages[0]?.cause === 0)
     interventions.push({ kind: 'handle', message: { count: null }, how: { kind: 'hold' }, atMs: 0 })
@@ -42,12 +64,7 @@ export function scriptExperiment(run: UntimedRun): Experiment {
       interventions.push({ kind: 'fire', node, timer: action.timer, atMs })
   }
   if (rules.ending === 'lose' && messages.some(({ deliveredIn }) => deliveredIn === -1))
-    interventions.push({
-      kind: 'handle',
-      message: { count: null },
-      how: { kind: 'drop' },
-      atMs: endUs / 1000,
-    })
+    interventions.push(scriptClosing({ atUs: endUs, how: 'drop' }))
   const policy = { ...workloadDefaults.policy, ...siteClientTimeouts(base) }
   const { targeting } = workloadDefaults
   return withSitesResized({

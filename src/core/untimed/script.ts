@@ -7,7 +7,15 @@ import type { CodeFault, Manifest } from '../code/manifest.ts'
 import type { Operation } from '../model/operation.ts'
 
 /** `id` is unique within a script. `node` is an index into the list of nodes. */
-export type Action = { readonly id: number; readonly node: number } & (
+export type Action = {
+  readonly id: number
+  readonly node: number
+  /**
+   * Whether the pause after a successful operation ends here. By default it does at a request, but the timers that become
+   * due in the pause precede that request, and may complete another operation.
+   */
+  readonly followsPause?: boolean
+} & (
   | { readonly kind: 'deliver'; readonly message: MessageName }
   /** Unless `isEarly`, time passes until the timer is due. */
   | { readonly kind: 'fire'; readonly timer: string; readonly isEarly: boolean }
@@ -44,6 +52,8 @@ export interface ScriptRules {
    * after the held messages are lost or delivered.
    */
   readonly ending: 'lose' | 'deliver' | null
+  /** What is required once the faults have ended: that every kind of request is served, or the final invariants. */
+  readonly calm?: 'service' | 'invariants'
 }
 
 /** The faults that every script uses and that a user's protocol does not declare. */
@@ -52,17 +62,21 @@ export function missingFaults({ faults, links }: Manifest): CodeFault[] {
   return needed.filter((fault) => !faults.includes(fault))
 }
 
+/** What becomes of the messages that are still held when a script ends. */
+export function heldMessagesFate({ faults }: Manifest): 'lose' | 'deliver' {
+  return faults.includes('loss') ? 'lose' : 'deliver'
+}
+
 /** The rules that use only the faults that a user's protocol declares, provided that none is missing. */
 export function declaredRules(
   manifest: Manifest,
   hasEnding = manifest.consistency === 'eventual',
 ): ScriptRules {
   const { faults, links } = manifest
-  const ending = faults.includes('loss') ? 'lose' : 'deliver'
   return {
     earlyTimers: 'leap',
     duplicates: faults.includes('duplicate') && links !== 'fifo',
     overtakes: links !== 'fifo' || faults.includes('loss') || faults.includes('partition'),
-    ending: hasEnding ? ending : null,
+    ending: hasEnding ? heldMessagesFate(manifest) : null,
   }
 }

@@ -56,7 +56,21 @@ class ScriptShrinker {
       if (this.#script.length === before) await this.#removeWithSubstitutes()
       if (this.#script.length === before) await this.#removePairs()
     }
+    await this.#deliverOwnAtOnce()
     return this.#smallest
+  }
+
+  /** A node's message to itself reads as part of the step that sent it, unless the node takes another step in between. */
+  async #deliverOwnAtOnce(): Promise<void> {
+    for (const { id } of this.#script) {
+      const index = this.#script.findIndex((action) => action.id === id)
+      const action = this.#script[index]
+      if (action?.kind !== 'deliver' || action.message.from !== action.node) continue
+      let earliest = this.#script.findIndex((other) => other.id === action.message.cause) + 1
+      while (earliest < index && isOwnMessage(this.#script[earliest]!)) earliest++
+      if (earliest < index)
+        await this.#try(this.#script.toSpliced(index, 1).toSpliced(earliest, 0, action), false, 0)
+    }
   }
 
   async #removeGroups(groupOf: (action: Action) => string | number | null): Promise<void> {
@@ -93,16 +107,21 @@ class ScriptShrinker {
     if (rest.length < this.#script.length) await this.#try(rest, substitutes)
   }
 
-  /** Keeps the script if it violates the checks in fewer steps. A timer that was removed may become due by itself. */
-  async #try(script: readonly Action[], substitutes = false): Promise<boolean> {
+  /** Keeps the script if it violates the checks and saves steps. A timer that was removed may become due by itself. */
+  async #try(script: readonly Action[], substitutes = false, savedMin = 1): Promise<boolean> {
     if (this.#isStopped) return false
     const run = this.#play(script, substitutes)
     this.#isStopped = !(await this.#continues(run.inputCount))
-    if (run.steps.length >= (this.#smallest?.steps.length ?? Infinity) || !this.#fails(run)) return false
+    if (run.steps.length + savedMin > (this.#smallest?.steps.length ?? Infinity) || !this.#fails(run))
+      return false
     this.#smallest = run
     this.#script = run.steps.map(({ action }) => action)
     return true
   }
+}
+
+function isOwnMessage(action: Action): boolean {
+  return action.kind === 'deliver' && action.message.from === action.node
 }
 
 const pairDistanceMax = 6

@@ -73,6 +73,10 @@ export class UntimedClients {
       .map(({ operationId, invoked }) => ({ operationId, operation: invoked.operation }))
   }
 
+  hasSucceeded(operationId: number): boolean {
+    return this.#invocations.findLast((item) => item.operationId === operationId)?.completed?.outcome === 'ok'
+  }
+
   /** The client that retries the operation, or the first idle one if the operation is new. Null if it cannot be sent. */
   clientFor(operationId: number): Client | null {
     const earlier = this.#invocations.find((invocation) => invocation.operationId === operationId)
@@ -136,7 +140,8 @@ export class UntimedClients {
       monitor: null,
       assurance: null,
       progress: () => undefined,
-    }
+      isUnread: true,
+    } as const
     return setup.checks!.filter((check) => {
       const verdict = runBuiltInCheck(check, { ...input, budget: new CheckBudget(checkStepsMax) })
       this.evidence.hasBrokenCheck ||= verdict.kind === 'unsupported'

@@ -17,6 +17,7 @@ import type { Operation } from '../model/operation.ts'
 import { OpaqueState } from '../protocol/memory.ts'
 import { defaultEnvironment } from '../simulator/environment.ts'
 import type { TraceEvent, TraceEventBody } from '../trace/event.ts'
+import type { FinalCheck } from '../trace/invariant.ts'
 import type { Client } from '../workload/client.ts'
 import type { Action, MessageName, ScriptRules } from './script.ts'
 import { UntimedClients } from './untimed-clients.ts'
@@ -88,6 +89,8 @@ export class UntimedCluster {
   effectCount = 0
   /** The most inputs of the run. */
   inputsMax: number
+  /** Null unless the rules require final invariants, and the protocol has some. */
+  readonly finalCheck: FinalCheck | null
   readonly #hosts: Host[]
   readonly #folds: InvariantFolds
   /** The time of the latest step. */
@@ -101,6 +104,7 @@ export class UntimedCluster {
   /** The node whose latest step awaits its sync. */
   #unsynced: Host | null = null
   #hasThrown = false
+  #hasPaused = false
   /** The messages of nodes to themselves since the latest `deliverOwn`. */
   readonly #own: SentMessage[] = []
 
@@ -111,6 +115,7 @@ export class UntimedCluster {
     this.inputsMax = inputsMax
     this.#lastId = lastId
     this.#folds = new InvariantFolds(setup.checkSetup, setup.invariants)
+    this.finalCheck = rules.calm === 'invariants' ? (setup.protocol.finalCheck?.(setup.nodes) ?? null) : null
     this.clients = new UntimedClients(setup, (event) => this.#emit(event))
     this.#hosts = setup.nodes.map((_, index) => this.#createHost(index))
     this.#emit({
@@ -166,8 +171,13 @@ export class UntimedCluster {
     }
   }
 
-  deliver(sent: SentMessage, id?: number): void {
-    if (this.catchUp() && (sent.from !== sent.to || sent.deliveredIn === -1)) this.#deliver(sent, id)
+  /** Delivers a message after the timers that are due. */
+  deliver(sent: SentMessage): void {
+    if (this.catchUp()) this.deliverNow(sent)
+  }
+
+  deliverNow(sent: SentMessage, id?: number): void {
+    if (!this.isOver && (sent.from !== sent.to || sent.deliveredIn === -1)) this.#deliver(sent, id)
   }
 
   /** Completes the latest step, and delivers the messages that nodes have sent to themselves. */
@@ -206,8 +216,12 @@ export class UntimedCluster {
 
   /** Invokes or retries an operation at a node. False if its client may not send it again. */
   request(node: number, operation: Operation, operationId: number, id?: number, by?: Client): boolean {
-    this.sync()
-    this.nowUs = Math.max(this.nowUs, this.clients.lastSuccessUs + visibleUs)
+    this.pause()
+    return this.requestNow(node, operation, operationId, id, by)
+  }
+
+  /** The same without the pause. */
+  requestNow(node: number, operation: Operation, operationId: number, id?: number, by?: Client): boolean {
     const client = this.catchUp() ? (by ?? this.clients.clientFor(operationId)) : null
     if (client === null) return false
     const { nodes } = this.setup
@@ -222,6 +236,14 @@ export class UntimedCluster {
       this.#step(index, { kind: 'requested', client: from, seq, operation, nowUs: this.#clockOf(index) })
     }
     return true
+  }
+
+  /** Lets the latest successful operation visibly precede the next one. */
+  pause(): void {
+    this.sync()
+    const untilUs = this.clients.lastSuccessUs + visibleUs
+    this.#hasPaused ||= untilUs > this.nowUs
+    this.nowUs = Math.max(this.nowUs, untilUs)
   }
 
   /** With `losesWrite`, the node's unsynced write is lost, if it has one. */
@@ -294,7 +316,15 @@ export class UntimedCluster {
   }
 
   #begin(action: Action, atUs: number, client: ClientId | null = null, leapUs = 0): void {
-    this.steps.push({ action, atUs, client, leapUs })
+    const isRequest = action.kind === 'request'
+    const followsPause = isRequest ? atUs >= this.clients.lastSuccessUs + visibleUs : this.#hasPaused
+    this.steps.push({
+      action: followsPause === isRequest ? action : { ...action, followsPause },
+      atUs,
+      client,
+      leapUs,
+    })
+    this.#hasPaused = false
     this.#cause = action.id
     this.#atUs = atUs
     this.nowUs = Math.max(this.nowUs, atUs + stepUs)
@@ -392,6 +422,7 @@ export class UntimedCluster {
     event.seq = ++this.#seq
     event.timeUs = this.#atUs
     this.#folds.observe(event)
+    this.finalCheck?.observe(event)
     return event
   }
 }

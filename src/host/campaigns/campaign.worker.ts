@@ -1,7 +1,7 @@
 /** The worker thread for a campaign's seeds, random fault schedules and bug searches. */
 import { thisThread } from '#platform/threads.ts'
 import { runTrial } from '../../core/campaign/detectors.ts'
-import { runDetection, runStorms } from '../../core/campaign/batch.ts'
+import { checkStormSeed } from '../../core/campaign/storm-seed.ts'
 import { remedyTrial } from '../../core/comparison/remedy-trial.ts'
 import { baselineOf } from '../../core/experiment/deadline.ts'
 import { serveCalls } from '../../platform/worker-call.ts'
@@ -21,8 +21,7 @@ const calls = {
     return remedyTrial(...args)
   },
   sample: sampleRun,
-  storms: runStorms,
-  detection: runDetection,
+  storm: checkStormSeed,
   detector: runTrial,
   theory: runTheoryBatch,
 }

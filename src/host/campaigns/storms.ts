@@ -1,8 +1,7 @@
 /** Runs storms (random fault schedules) and searches for injected bugs on worker threads. */
 import { suggestKey } from '../../contract/guard/nearest-key.ts'
 import { UserError } from '../../contract/user-error.ts'
-import { detectionMarkdown, type Detection } from '../../core/campaign/detection.ts'
-import type { StormBatchResult } from '../../core/campaign/batch.ts'
+import { detect, detectionMarkdown, type Detection } from '../../core/campaign/detection.ts'
 import {
   formatStormFailure,
   runStorm,
@@ -17,9 +16,9 @@ import type { Language } from '../../core/text/language.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import type { Mutant, Protocol, StormHint } from '../../core/protocol/contract.ts'
 import { protocols } from '../../core/protocol/registry.ts'
-import { mapOnWorkers, type PoolProgressOptions } from './worker-pool.ts'
+import { withStormLanes } from './storm-lanes.ts'
+import type { PoolProgressOptions } from './worker-pool.ts'
 
-const seedsPerBatch = 50
 /** Seeds that were noted without a generator keep their schedules. */
 const defaultGenerator = 2
 
@@ -44,54 +43,88 @@ export interface StormCampaign extends ProtocolSelection {
   readonly strategy?: StormHint['strategy']
 }
 
+interface StormTotals {
+  readonly protocol: string
+  storms: number
+  /** The number of successful operations. A schedule without any would prove nothing. */
+  succeeded: number
+  /** A line for each schedule with a finding: the violation, and the command that reproduces it. */
+  readonly findings: string[]
+  readonly generator: number
+  /** The number of schedules in which the cluster was required to serve requests. */
+  serviceRequired: number
+  /** Every verdict that was neither a pass nor a violation. */
+  readonly unknown: (StormFinding & { readonly seed: number })[]
+}
+
 /** Runs the correct protocols under random fault schedules on all cores. One result per protocol, in registry order. */
-export async function stormCampaign(campaign: StormCampaign): Promise<StormBatchResult[]> {
-  const { workload } = campaign
+export function stormCampaign(campaign: StormCampaign): Promise<StormTotals[]> {
+  const { workload, from, seeds, progress } = campaign
   const generator = chosenGenerator(campaign) ?? defaultGenerator
   const selected = supportingWorkload(resolveProtocols(campaign.protocols), workload)
-  const upTo = campaign.from + campaign.seeds - 1
-  const batches = selected.flatMap(({ id }) =>
-    Array.from({ length: Math.ceil(campaign.seeds / seedsPerBatch) }, (_, i) => {
-      const from = campaign.from + i * seedsPerBatch
-      const last = Math.min(upTo, from + seedsPerBatch - 1)
-      return {
-        kind: 'storms' as const,
-        protocol: id,
-        from,
-        upTo: last,
-        hint: { ...hintOf(campaign), generator },
+  const work = { mutant: null, hint: { ...hintOf(campaign), generator } }
+  const range = { firstSeed: from, lastSeed: () => from + seeds - 1, keepGoing: true }
+  return withStormLanes(campaign, async (outcomesOf) => {
+    const results: StormTotals[] = []
+    for (const { id: protocol } of selected) {
+      const totals: StormTotals = {
+        protocol,
+        storms: 0,
+        succeeded: 0,
+        findings: [],
+        generator,
+        serviceRequired: 0,
+        unknown: [],
       }
-    }),
-  )
-  const results = await mapOnWorkers(batches, (call, batch) => call('storms', batch), campaign)
-  return selected.map(({ id }) => {
-    const protocolResults = results.filter(({ protocol }) => protocol === id)
-    return {
-      protocol: id,
-      storms: protocolResults.reduce((sum, { storms }) => sum + storms, 0),
-      succeeded: protocolResults.reduce((sum, { succeeded }) => sum + succeeded, 0),
-      findings: protocolResults.flatMap(({ findings }) => findings),
-      generator,
-      serviceRequired: protocolResults.reduce((sum, { serviceRequired }) => sum + serviceRequired, 0),
-      unknown: protocolResults.flatMap(({ unknown }) => unknown),
+      for await (const outcome of outcomesOf({ protocol, ...work, ...range })) {
+        totals.storms++
+        totals.succeeded += outcome.operations.ok
+        if (outcome.failure !== null) totals.findings.push(outcome.failure)
+        if (outcome.isServiceRequired) totals.serviceRequired++
+        totals.unknown.push(
+          ...outcome.unknown.map((verdict) => ({ seed: outcome.experiment.seed, ...verdict })),
+        )
+        progress?.(results.length * seeds + totals.storms, selected.length * seeds)
+      }
+      results.push(totals)
     }
+    return results
   })
 }
 
-/** Runs every injected bug under random fault schedules until a check detects it. Rows are in registry order. */
+/**
+ * Runs every injected bug under random fault schedules until a check detects it, and the same schedules without it. The
+ * default generator is the bug's own. Rows are in registry order.
+ */
 export function detectionCampaign(
   options: ProtocolSelection & Pick<StormCampaign, 'generator'> & { readonly seedsMax: number },
 ): Promise<Detection[]> {
-  const batches = resolveProtocols(options.protocols).flatMap(({ id, mutants }) =>
-    mutants.map(({ name }) => ({
-      kind: 'detection' as const,
-      protocol: id,
-      mutant: name,
-      seedsMax: options.seedsMax,
-      generator: options.generator,
-    })),
+  const { generator, seedsMax, progress } = options
+  const bugs = resolveProtocols(options.protocols).flatMap((protocol) =>
+    protocol.mutants.map((mutant) => ({ protocol, mutant })),
   )
-  return mapOnWorkers(batches, (call, batch) => call('detection', batch), options)
+  const range = { firstSeed: 1, lastSeed: () => seedsMax, keepGoing: true }
+  return withStormLanes(options, async (outcomesOf) => {
+    const rows: Detection[] = []
+    for (const { protocol, mutant } of bugs) {
+      const hint = { ...mutant.storm, ...(generator !== undefined && { generator }) }
+      const outcomes = outcomesOf({
+        protocol: protocol.id,
+        mutant: mutant.name,
+        hint,
+        hasControl: true,
+        ...range,
+      })
+      rows.push(await detect(protocol, mutant, outcomes))
+      progress?.(rows.length, bugs.length)
+    }
+    return rows
+  })
+}
+
+/** The names of the injected bugs of each built-in protocol, by its id. */
+export function builtInMutants(): Map<string, string[]> {
+  return new Map(protocols.map(({ id, mutants }) => [id, mutants.map(({ name }) => name)]))
 }
 
 /** Formats the rows as a Markdown document. */

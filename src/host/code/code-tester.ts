@@ -13,6 +13,8 @@ import {
 import type { SeedCheck } from '../../core/campaign/seed-lanes.ts'
 import type { ProtocolCode } from '../../core/code/manifest.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
+import { checkName } from '../../core/i18n/verdict-text.ts'
+import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { throwIfAborted } from '../../platform/event-loop.ts'
 import { OutOfMemory } from '../../platform/thread.ts'
@@ -80,12 +82,12 @@ export class CodeTester {
   }
 
   /**
-   * Starts the threads for a test of this many seeds, so that they load while the source is read. A native test
+   * Starts the threads for a test with these options, so that they load while the source is read. A native test
    * starts them on demand, since it finds most bugs with one.
    */
-  prepare(seedCount: number): void {
+  prepare(options: CodeTestOptions): void {
     if (this.#isTrusted) return
-    for (const lane of this.#lanesFor(seedCount)) lane.thread ??= this.#start(lane)
+    for (const lane of this.#lanesFor(workOf(options))) lane.thread ??= this.#start(lane)
   }
 
   /** `file` is the name used in messages. The source is evaluated in the sandbox, even if it is trusted. */
@@ -104,15 +106,15 @@ export class CodeTester {
     code: ProtocolCode,
     options: CodeTestOptions & {
       readonly signal?: AbortSignal | undefined
-      readonly onProgress?: (partial: CodeTest) => void
+      readonly onProgress?: (partial: CodeTest, total: number) => void
       /** Leaves the other cores to other work. */
       readonly threadsMax?: number | undefined
     } = {},
   ): Promise<CodeTest> {
     const problem = testOptionsProblem(code, options)
     if (problem !== null) throw new UserError(problem)
-    const [first, last] = seedsOf(options)
-    const lanes = this.#lanesFor(options.more === undefined ? last - first + 1 : Infinity)
+    const [first, last] = seedsOf(code, options)
+    const lanes = this.#lanesFor(workOf(options))
     const checks = lanes.slice(0, options.threadsMax).map(
       (lane): SeedCheck =>
         (experiment, audit) =>
@@ -126,7 +128,9 @@ export class CodeTester {
     )
     try {
       const engine = this.#isTrusted ? 'native' : 'sandbox'
-      return await testSeeds(code, { ...options, engine }, checks, options.onProgress)
+      return await testSeeds(code, { ...options, engine }, checks, (partial) =>
+        options.onProgress?.(partial, last - first + 1 + (partial.replaced?.length ?? 0)),
+      )
     } finally {
       // Seeds above the first failure may still be running, and may never finish.
       await Promise.all(this.#lanes.filter(({ isBusy }) => isBusy).map(stopLane))
@@ -243,13 +247,24 @@ export class CodeTester {
   }
 }
 
+/** The length of a test in seeds. The default takes about as long as 100. */
+function workOf({ seeds = 100, more }: CodeTestOptions): number {
+  if (more !== undefined) return Infinity
+  return typeof seeds === 'number' ? seeds : seeds[1] - seeds[0] + 1
+}
+
 async function stopLane({ thread }: Lane): Promise<void> {
   await thread?.end(new LaneStopped(textFor('run.wasStopped')))
 }
 
+/** The name of the check that a seed failed or could not decide. A user's invariant keeps its own. */
+export function nameOfCheck({ finding, experiment }: SeedOutcome): CatalogueText {
+  return checkName(finding!.check, experiment.code === undefined ? protocolInfoOf(experiment) : null)
+}
+
 /** Whether `counterexample` shrinks the seed's run. A run with an exception simply ends there. */
 export function willBeShrunk(outcome: SeedOutcome): boolean {
-  return hasFailingRun(outcome) && outcome.finding!.check !== 'exception'
+  return hasFailingRun(outcome) && !['exception', 'assertion'].includes(outcome.finding!.check)
 }
 
 function hasFailingRun({ verdict, fingerprint, isFromAudit }: SeedOutcome): boolean {

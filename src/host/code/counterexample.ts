@@ -25,7 +25,7 @@ export interface Counterexample {
 }
 
 /** Takes about 20 seconds with a Raft in the sandbox, which is as long as a student should wait. */
-const sandboxEventsMax = 200_000
+export const sandboxEventsMax = 200_000
 
 /** The search uses the fast engine, if any. The saved run always comes from the sandbox, like every replay of it. */
 export async function saveCounterexample(

@@ -2,6 +2,7 @@
 import { UserError } from '../../contract/user-error.ts'
 import type { ReplaySetup } from '../../core/debug/replay/replayer.ts'
 import { nodeIds } from '../../core/model/identity.ts'
+import { scriptEndOf } from '../../core/model/script-end.ts'
 import type { Verdict } from '../../core/model/verdict.ts'
 import { sequenceOf } from '../../core/narrative/sequence/sequence-of.ts'
 import type { Sequence } from '../../core/narrative/sequence/sequence.ts'
@@ -30,6 +31,7 @@ export function sequenceOfRun(
     verdict,
     nodes: nodeIds(record.experiment.nodes),
     isOpaque: record.experiment.system !== undefined,
+    script: scriptEndOf(record.experiment.deeds),
     explain: (note, node) => info.explain(note, node),
     replay: trace.length <= replayedEventsMax ? replayForViews(record) : undefined,
   })

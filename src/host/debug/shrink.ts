@@ -23,6 +23,8 @@ export interface ShrunkRun extends ReturnType<typeof mainViolationOf> {
 }
 
 interface ShrinkOptions {
+  /** The check to preserve. The default is the run's main violation. */
+  readonly check?: string
   readonly output?: OpenOutput
   readonly signal?: AbortSignal | undefined
   /** Ends the search with the smallest failure so far, whereas `signal` abandons it. */
@@ -56,11 +58,17 @@ export function mainViolationOf({ experiment, verdicts }: Pick<RunRecord, 'exper
  * does not recur in the simulator.
  */
 export async function shrinkRun(
-  { id, experiment, verdicts, measures }: Pick<RunRecord, 'id' | 'experiment' | 'verdicts' | 'measures'>,
-  { output, signal, interrupt, onProgress }: ShrinkOptions = {},
+  {
+    id,
+    experiment,
+    verdicts,
+    measures,
+  }: Pick<RunRecord, 'experiment' | 'verdicts' | 'measures'> & { readonly id: string | undefined },
+  { check: wanted, output, signal, interrupt, onProgress }: ShrinkOptions = {},
 ): Promise<ShrunkRun> {
   checkSimulable(experiment)
-  const { check, rule } = mainViolationOf({ experiment, verdicts })
+  const { check, rule } =
+    wanted === undefined ? mainViolationOf({ experiment, verdicts }) : { check: wanted, rule: null }
   await loadCode(experiment)
   const result = await shrink(experiment, rule === null ? [check] : [check, rule], async (runs, size) => {
     onProgress?.(runs, size)
@@ -85,7 +93,7 @@ export async function shrinkRun(
       signal,
       beforeSave: (record) => ({
         ...record,
-        shrunk: { ...shrunk, parentId: id, ...(isCutShort && { isCutShort }) },
+        shrunk: { ...shrunk, ...(id !== undefined && { parentId: id }), ...(isCutShort && { isCutShort }) },
       }),
     },
   )

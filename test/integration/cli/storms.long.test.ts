@@ -56,7 +56,7 @@ test('the detection command catches an injected bug, and the storm command repro
 
 test('detection --generator 3 prints seeds that the storm command reproduces with that generator', async () => {
   await run('detection', 'publish-subscribe', '--seeds', '1', '--generator', '3')
-  expect(stdout).toContain('`faultline storm PROTOCOL SEED --mutant BUG --generator 3`')
+  expect(stdout).toContain('`faultline test PROTOCOL --mutant BUG --seed SEED --generator 3`')
   const rows = [...stdout.matchAll(/^\| `(.+?)` \|.*?\|.*?\| (.*?) \|/gm)].slice(0, 3)
   expect(rows).toHaveLength(3)
   for (const [, mutant, catches] of rows) {

@@ -103,14 +103,14 @@ test('A failure prints its counterexample, and the commands that open and repeat
   expect(code).toBe(2)
   // The smallest lost write: a write, a restart of the server, and a read.
   expect(out).toMatch(
-    /violates Linearizability[^]*→ n\d +write[^]*n1 is down[^]*completes read x → null\n\* Lost write/,
+    /violates Linearizability[^]*→ n\d +write[^]*n1 is down[^]*completes read x → null\n\* Stale read or lost write/,
   )
   const steps = out.match(/^[* ] +\d+ {2}/gm)!
   expect(out).toContain(`Smallest counterexample found (${steps.length} steps, `)
   expect(out.match(/n1 is down/g)).toHaveLength(1)
   expect(out.match(/→ n\d +write/g)!.length).toBeLessThanOrEqual(2)
   expect(out).toMatch(
-    /Open it: faultline serve --open --run .+starter\.faultline'?\nRepeat it: faultline test .+ --seeds (\d+)\.\.\1 --mutant forgets\n$/,
+    /Open it: faultline serve --open --run .+starter\.faultline'?\nRepeat it: faultline test .+ --seed \d+ --mutant forgets\n$/,
   )
 })
 
@@ -143,14 +143,15 @@ test('the terminal names the anomaly of --json, also if shrinking leads to anoth
     '--mutant',
     'forgets',
     '--seeds',
-    '2..2',
+    '6..6',
     '--generator',
     '3',
   ]
   const { first } = (await faultline(...options, '--json')).json() as { first: { message: string } }
   const { out } = await faultline(...options)
+  expect(first.message).toMatch(/^Lost write/)
   expect(out).toContain(`\n  ${first.message}\nThe smaller run below`)
-  expect(out).toContain('* Lost write')
+  expect(out).toContain('* Stale read or lost write')
 })
 
 test('test prints the same for any number of threads', async () => {
@@ -189,6 +190,44 @@ test.each([
   expect(await faultline('test', examplePath('raft'), ...options)).toMatchObject({
     code: 1,
     err: expect.stringContaining(message) as string,
+  })
+})
+
+describe('test with a built-in protocol', () => {
+  test('runs the seed of storm, and prints its counterexample', async () => {
+    const bug = ['--mutant', 'commits-on-any-yes']
+    const { fingerprint } = (await faultline('storm', 'two-phase-commit', '1', ...bug, '--json')).json() as {
+      fingerprint: string
+    }
+    const command = ['test', 'two-phase-commit', '--seed', '1', ...bug]
+    expect((await faultline(...command, '--json')).json()).toMatchObject({
+      failed: 1,
+      first: { seed: 1, fingerprint },
+    })
+    const { code, out } = await faultline(...command)
+    expect([code, out]).toEqual([
+      2,
+      expect.stringMatching(/Smallest counterexample[^]*Repeat it: .* --seed 1 --mutant/),
+    ])
+  })
+
+  test('yields to a file of that name', async () => {
+    writeSource('raft', registerSource())
+    const command = [...bundle.cliProgram, 'test', 'raft', '--seed', '1']
+    expect((await promisify(execFile)(process.execPath, command, { cwd: folder })).stdout).toMatch(
+      /^mine: seeds 1/,
+    )
+  })
+
+  test.each([
+    [['rafft'], 'no such file or built-in protocol'],
+    [['raft', '--watch'], '--watch: needs a protocol file'],
+    [['raft', '--seed', '1..2'], 'expected a whole number'],
+  ])('refuses %j', async (words, message) => {
+    expect(await faultline('test', ...words)).toMatchObject({
+      code: 1,
+      err: expect.stringContaining(message),
+    })
   })
 })
 
@@ -285,7 +324,7 @@ describe('a runaway protocol is stopped with a message for', () => {
       await firstFailureOf(
         registerSource({ members, handler: "if (request.seq < 3) ctx.send('n1', { type: 'Ping' })" }),
       ),
-    ).toMatchObject({ code: 3, check: 'steps' })
+    ).toMatchObject({ code: 3, check: 'steps', message: expect.stringContaining('Ping from n1 to n1') })
   })
 
   test('messages that multiply', async () => {

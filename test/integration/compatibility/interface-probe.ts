@@ -126,6 +126,9 @@ async function execute(checkout: Checkout, words: readonly string[]): Promise<{ 
   return { code, out }
 }
 
+/** Every release has these, but the overview no longer lists them. */
+const unlistedCommands = ['storms', 'storm', 'detection']
+
 async function observeHelp(
   checkout: Checkout,
   command: readonly string[],
@@ -144,6 +147,7 @@ async function observeHelp(
     })
   for (const [name] of subcommands.matchAll(/(?<=^ {2})[a-z][\w-]*/gm))
     if (name !== 'help') await observeHelp(checkout, [...command, name], seen)
+  if (command.length === 0) for (const name of unlistedCommands) await observeHelp(checkout, [name], seen)
 }
 
 async function observeRoutes(ask: Ask, folder: string, seen: Observations): Promise<void> {

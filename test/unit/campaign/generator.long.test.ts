@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { runStorms } from '../../../src/core/campaign/batch.ts'
+import { checkStormSeed } from '../../../src/core/campaign/storm-seed.ts'
 import { formatStormFailure, runStorm } from '../../../src/core/campaign/storm-run.ts'
 import { stormSetup, type StormSetup } from '../../../src/core/campaign/storm.ts'
 import { configProblem } from '../../../src/core/experiment/validation/config-problem.ts'
@@ -89,10 +89,10 @@ describe('liveness while the leader can send but not receive', () => {
 it('the convergence verdict is unknown when a single client reads a single replica, in both campaign and replay', () => {
   const protocol = 'multi-primary'
   const { seed } = schedules(protocolOf({ protocol })).find(({ workload }) => workload.clients === 1)!
-  const result = runStorms({ kind: 'storms', protocol, from: seed, upTo: seed, hint: { generator: 2 } })
-  expect(result).toMatchObject({ findings: [], unknown: [{ seed, check: 'converged' }] })
+  const result = checkStormSeed({ protocol, seed, mutant: null, hint: { generator: 2 } })
+  expect(result).toMatchObject({ findings: [], unknown: [{ check: 'converged' }] })
   expect(replayStorm(resolveStorm(protocol, seed, null)).replay).toMatchObject({
-    operations: { ok: result.succeeded },
+    operations: { ok: result.operations.ok },
     unknown: [{ check: 'converged' }],
   })
 })

@@ -25,6 +25,12 @@ const mutants = {
     'no-sessions',
     'one-election',
   ],
+  outbox: [
+    'publishes-before-commit',
+    'no-relay-after-restart',
+    'acknowledges-earlier-rows',
+    'no-deduplication',
+  ],
 }
 
 describe.each(Object.entries(mutants))('The example %s', (name, names) => {

@@ -43,10 +43,14 @@ const queue = `export default {
   },
 }`
 
-test('a correct queue passes, although some of its histories are too hard to search', async () => {
-  const { verdict, replaced } = await testProtocol(queue, 'native', { seeds: 12, generator: 3 })
-  expect(verdict).toBe('ok')
-  expect(replaced).toBeDefined()
+const jobQueue = readFileSync(new URL('../../inputs/real-bugs/job-queue.ts', import.meta.url), 'utf8')
+
+test.each([
+  ['queue', queue],
+  ['job queue', jobQueue],
+])('a correct %s passes, although many of its operations have unknown outcomes', async (_, protocol) => {
+  const { verdict, passed } = await testProtocol(protocol, 'native', { seeds: 8, generator: 3 })
+  expect([verdict, passed]).toEqual(['ok', 8])
 })
 
 test('a counterexample shows that an update which took effect had failed', async () => {

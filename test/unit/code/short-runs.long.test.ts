@@ -1,19 +1,18 @@
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { checkSeed } from '../../../src/core/campaign/code-seed.ts'
 import { testSeeds } from '../../../src/core/campaign/code-test.ts'
 import { checkShortRuns } from '../../../src/core/campaign/short-runs/check-short-runs.ts'
 import { shortRunsOf, shortRunsPerSeed } from '../../../src/core/campaign/short-runs/short-runs.ts'
-import { withEngine } from '../../../src/core/code/engine.ts'
 import { traceOf } from '../../../src/core/debug/reproduce.ts'
-import { checkExperiment } from '../../../src/core/experiment/check-experiment.ts'
 import { isClient } from '../../../src/core/model/identity.ts'
-import { sequenceOf } from '../../../src/core/narrative/sequence/sequence-of.ts'
 import { sequenceLines } from '../../../src/core/narrative/sequence/sequence-text.ts'
+import { playScript, type UntimedRun } from '../../../src/core/untimed/play-script.ts'
 import { scriptExperiment } from '../../../src/core/untimed/script-experiment.ts'
 import { trustedEngine } from '../../../src/drivers/code/trusted-source.ts'
 import { breadth } from '../../soak.ts'
 import { experimentOf, forwarding } from './forwarding-protocol.ts'
+import { sequenceOfFailure } from './counterexample.ts'
 import { enginesOf, loadProtocolCode, testProtocol } from './sources.ts'
 
 const input = (name: string) => readFileSync(new URL(`../../inputs/${name}.ts`, import.meta.url), 'utf8')
@@ -23,7 +22,7 @@ describe('the untimed model', () => {
   test.each(['real-bugs/raft-members', 'real-bugs/raft-lease', 'real-bugs/zab'])(
     'sends the same messages as the simulator does with the experiment of a short run of %s',
     async (name) => {
-      const runs = [...shortRunsOf(await experimentOf(input(name)), breadth(12, 200))]
+      const runs = [...shortRunsOf(await experimentOf(input(name)), { count: breadth(12, 200) })]
       const agreeing = runs.filter((run) => {
         const { nodes } = run.setup
         const simulated = traceOf(scriptExperiment(run)).flatMap((event) =>
@@ -38,6 +37,18 @@ describe('the untimed model', () => {
       })
       // A timer that is due in the same microsecond as another event may be ordered differently.
       expect(agreeing.length / runs.filter(({ messages }) => messages.length > 0).length).toBeGreaterThan(0.9)
+    },
+  )
+
+  test.each(readdirSync(new URL('../../inputs/real-bugs', import.meta.url)))(
+    'replays every short run of %s step by step, at the same times',
+    async (file) => {
+      const stepsOf = ({ steps }: UntimedRun) => steps.map(({ action, atUs }) => `${action.id} ${atUs}`)
+      const base = await experimentOf(input(`real-bugs/${file.replace('.ts', '')}`))
+      for (const run of shortRunsOf(base, { count: breadth(9, 200), isExtended: true })) {
+        const actions = run.steps.map(({ action }) => action)
+        expect(stepsOf(playScript(run.setup, run.rules, actions))).toEqual(stepsOf(run))
+      }
     },
   )
 })
@@ -138,20 +149,13 @@ describe('short runs', () => {
     const code = await loadProtocolCode(forwarding(members))
     const engines = enginesOf(code, 'native')
     const { first } = await testSeeds(code, {}, (work, audit) => checkSeed(work, engines, audit))
-    const experiment = { ...first!.experiment, code: withEngine(code, await engines.fast!()) }
-    const verdict = checkExperiment(experiment).verdicts.find(({ answer }) => answer === 'illegal')!
-    const sequence = sequenceOf({
-      trace: traceOf(experiment),
-      verdict,
-      nodes: ['n1', 'n2'],
-      explain: () => [],
-    })
+    const sequence = sequenceOfFailure(first!.experiment, 'linearizable', await engines.fast!())
     expect(sequenceLines(sequence, 'en').join('\n')).toMatch(/connection to n1 broken[^]*kind=redirected/)
   })
 
   test('end when a protocol floods the network', async () => {
     const flood = "for (let i = 0; i < 10; i++) ctx.send(ctx.nodes, { type: 'Forward', request }); return"
-    const runs = [...shortRunsOf(await experimentOf(forwarding('', flood)), 3)]
+    const runs = [...shortRunsOf(await experimentOf(forwarding('', flood)), { count: 3 })]
     expect(Math.max(...runs.map(({ messages }) => messages.length))).toBeLessThan(20_000)
     expect(runs.flatMap(({ violations }) => violations)).toEqual([])
   })

@@ -13,7 +13,7 @@ import { experimentOf, forwarding } from './forwarding-protocol.ts'
 import { enginesOf, loadProtocolCode, testProtocol } from './sources.ts'
 
 async function scriptsOf(members: string): Promise<Experiment[]> {
-  return [...shortRunsOf(await experimentOf(forwarding(members)), 60)].map(scriptExperiment)
+  return [...shortRunsOf(await experimentOf(forwarding(members)), { count: 60 })].map(scriptExperiment)
 }
 
 describe('short runs', () => {
@@ -67,7 +67,7 @@ describe('short runs', () => {
         state.waiting = state.waiting.filter((other) => other !== id)
       },
       onTimer(ctx, state) { if (state.waiting.length > 0) throw new Error('held back') },`
-    const runs = [...shortRunsOf(await experimentOf(forwarding(members)), 60)]
+    const runs = [...shortRunsOf(await experimentOf(forwarding(members)), { count: 60 })]
     expect(runs.some(({ messages }) => messages.length > 0)).toBe(true)
     expect(runs.flatMap(({ violations }) => violations)).toEqual([])
     const { setup, rules, steps } = runs.find(({ steps }) =>
@@ -96,14 +96,14 @@ describe('short runs', () => {
         if (name !== ['first', 'second'][state.fired++]) throw new Error('out of order')
         if (ctx.now - state.since < 100 * state.fired - 0.001) throw new Error('early')
       },`
-    const runs = [...shortRunsOf(await experimentOf(forwarding(members)), 60)]
+    const runs = [...shortRunsOf(await experimentOf(forwarding(members)), { count: 60 })]
     expect(runs.some(({ steps }) => steps.some(({ leapUs }) => leapUs > 0))).toBe(true)
     expect(runs.flatMap(({ violations }) => violations)).toEqual([])
   })
 
   test('clear the timers of a node that restarts, and no others', async () => {
     const members = "init(ctx) { if (ctx.now < 1) ctx.setTimer('once', 50); return {} }, onTimer() {},"
-    const { setup, rules } = [...shortRunsOf(await experimentOf(forwarding(members)), 1)][0]!
+    const { setup, rules } = [...shortRunsOf(await experimentOf(forwarding(members)), { count: 1 })][0]!
     const cluster = new UntimedCluster(setup, rules, 100)
     const nodesWithTimers = () => cluster.timers.map(({ node }) => setup.nodes[node])
     expect(nodesWithTimers()).toEqual(['n1', 'n2'])

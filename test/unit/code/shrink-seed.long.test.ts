@@ -42,7 +42,7 @@ async function failingExperiment() {
 test('a double election shrinks to two timers, two requests for a vote and two votes', async () => {
   const { experiment } = await failingExperiment()
   const smallest = (await shrinkAsScript(experiment, ['agree'], () => Promise.resolve(true)))!
-  const kinds = smallest.deeds!.map(({ kind }) => kind).filter((kind) => kind !== 'intercept')
+  const kinds = smallest.deeds!.slice(3, -1).map(({ kind }) => kind)
   expect(kinds.sort()).toEqual(['fire', 'fire', 'handle', 'handle', 'handle', 'handle'])
   expect(smallest.faults).toEqual([])
   expect(violationTimeUs(smallest, ['agree'], traceOf(smallest))).not.toBeNull()
@@ -83,7 +83,7 @@ test('shrinking that is told to stop makes no further attempt, and returns a run
 
 test('shrinking ends with the attempt that reaches the limit of events, and says that it was cut short', async () => {
   const { experiment, engine } = await failingExperiment()
-  const eventsMax = 2 * traceOf(experiment).length
+  const eventsMax = 200
   const spent: number[] = []
   const shrunk = await shrinkSeed(
     { experiment, check: 'agree' },

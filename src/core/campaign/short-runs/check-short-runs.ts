@@ -4,13 +4,12 @@ import type { Experiment } from '../../experiment/experiment.ts'
 import { experimentProblem } from '../../experiment/validation/experiment-problem.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { textFor } from '../../text/catalogue-text.ts'
-import { needsNoForcedTimer, type UntimedRun } from '../../untimed/play-script.ts'
-import { scriptExperiment } from '../../untimed/script-experiment.ts'
-import type { Action } from '../../untimed/script.ts'
-import { shrinkScript, violatesAll } from '../../untimed/shrink-script.ts'
+import { stall, type UntimedRun } from '../../untimed/play-script.ts'
+import { endedExperiment, scriptExperiment } from '../../untimed/script-experiment.ts'
+import { scriptOfRun, smallestScript, stallsAnyway } from '../../untimed/smallest-script.ts'
 import { endsTest, type SeedOutcome } from '../seed-runner.ts'
 import { ShortRunCoverage } from './short-run-coverage.ts'
-import { shortRunsOf, shortRunsStrategy } from './short-runs.ts'
+import { shortRunsOf, shortRunsStrategy, type ShortRunPlan } from './short-runs.ts'
 
 /**
  * Simulates and checks an experiment. With `isFinal`, its outcome may be reported. `suspected` is the check that the script
@@ -18,18 +17,17 @@ import { shortRunsOf, shortRunsStrategy } from './short-runs.ts'
  */
 export type Confirm = (experiment: Experiment, isFinal: boolean, suspected?: string) => Promise<SeedOutcome>
 
-export interface ShortRunOptions {
-  readonly count: number
+export interface ShortRunOptions extends ShortRunPlan {
   readonly engine: Engine
   readonly confirm: Confirm
   /** Whether a failure is shrunk. The verdict does not depend on it. */
   readonly shrinks: boolean
 }
 
-/** A seed's short runs end after this many suspicions that the simulator did not confirm. */
+/** A seed's short runs end after this many suspicions that the simulator did not confirm. Stalls get one try, and do not count. */
 const unconfirmedMax = 3
-/** Shrinking takes a third of this for most failures. */
-const shrinkInputsMax = 60_000
+/** Shrinking takes a tenth of this for most failures. Each attempt at a stall includes its calm ending. */
+const shrinkInputsMax = 200_000
 
 export async function checkShortRuns(base: Experiment, options: ShortRunOptions): Promise<SeedOutcome> {
   const coverage = new ShortRunCoverage()
@@ -37,17 +35,26 @@ export async function checkShortRuns(base: Experiment, options: ShortRunOptions)
   let unconfirmed = 0
   const served: { [kind: string]: boolean } = {}
   let failure: SeedOutcome | null = null
-  for (const run of shortRunsOf({ ...base, code: withEngine(base.code!, options.engine) }, options.count)) {
+  let calls = 0
+  let trustsStalls = true
+  for (const run of shortRunsOf({ ...base, code: withEngine(base.code!, options.engine) }, options)) {
     shortRuns++
+    calls += run.inputCount
     coverage.add(run)
     for (const [kind, isServed] of Object.entries(run.evidence.served)) served[kind] ||= isServed
     if (run.violations.length === 0 && !run.evidence.hasBrokenCheck) continue
-    failure = await failureOf(run, base, options)
-    if (failure !== null || ++unconfirmed === unconfirmedMax) break
+    const isStall = run.violations[0] === stall
+    if (isStall && (!trustsStalls || stallsAnyway(run.setup, run.rules))) continue
+    const checked = await failureOf(run, base, options)
+    failure = checked.failure
+    calls += checked.calls
+    if (isStall) trustsStalls = false
+    else unconfirmed++
+    if (failure !== null || unconfirmed === unconfirmedMax) break
   }
   const hasEvidence = Object.keys(served).length > 0 && !Object.values(served).includes(false)
   const outcome = failure ?? { ...(hasEvidence ? passed : unserved), fingerprint: '', experiment: base }
-  return { ...outcome, shortRuns, coverage: coverage.result }
+  return { ...outcome, shortRuns, calls, coverage: coverage.result }
 }
 
 const passed = { verdict: 'ok', finding: null } as const
@@ -61,37 +68,22 @@ async function failureOf(
   run: UntimedRun,
   { code }: Experiment,
   { confirm, shrinks }: ShortRunOptions,
-): Promise<SeedOutcome | null> {
-  const confirmed = async (candidate: UntimedRun | null, isFinal: boolean): Promise<SeedOutcome | null> => {
-    const experiment = candidate && { ...scriptExperiment(candidate), code: code! }
+): Promise<{ readonly failure: SeedOutcome | null; readonly calls: number }> {
+  const suspected = run.violations.slice(0, 1)
+  const simulate = async (candidate: Experiment | null, isFinal: boolean): Promise<SeedOutcome | null> => {
+    const experiment = candidate && { ...candidate, code: code! }
     if (experiment === null || experimentProblem(experiment, protocolInfoOf(experiment)) !== null) return null
-    const outcome = await confirm(experiment, isFinal, run.violations[0])
-    return (isFinal ? outcome.verdict === 'illegal' : endsTest(outcome)) ? outcome : null
+    return confirm(experiment, isFinal, suspected[0])
   }
-  const found = await confirmed(run, false)
-  if (found?.verdict !== 'illegal' || !shrinks) return found
-  // Once the failure is known to be real, its timers may simply fire, which spares the reader the leaps of the clocks.
-  const mayForce = code!.manifest.faults.includes('clock')
-  for (const earlyTimers of mayForce ? (['force', 'leap'] as const) : (['leap'] as const)) {
-    const smallest = await shrink(run, earlyTimers)
-    const shrunk = smallest && needsNoForcedTimer(smallest) ? await confirmed(smallest, true) : null
-    if (shrunk !== null) return { ...shrunk, unshrunk: found.experiment }
-  }
-  return (await confirmed(run, true)) ?? found
-}
-
-function shrink(run: UntimedRun, earlyTimers: 'force' | 'leap'): Promise<UntimedRun | null> {
-  const actions = run.steps.flatMap(({ action }): Action[] => {
-    if (earlyTimers === 'leap') return [action]
-    return action.kind === 'wait' ? [] : [action.kind === 'fire' ? { ...action, isEarly: true } : action]
-  })
+  const whole = suspected[0] === stall ? endedExperiment(run) : scriptExperiment(run)
+  const found = await simulate(whole, false)
+  const calls = found?.calls ?? 0
+  if (found === null || !endsTest(found)) return { failure: null, calls }
+  if (found.verdict !== 'illegal' || !shrinks) return { failure: found, calls }
   let inputs = 0
   const continues = (cost: number): boolean => (inputs += cost) < shrinkInputsMax
-  return shrinkScript(
-    run.setup,
-    { ...run.rules, earlyTimers },
-    actions,
-    violatesAll(run.violations.slice(0, 1)),
-    continues,
-  )
+  const shrunk = await simulate(await smallestScript(scriptOfRun(run), suspected, continues), true)
+  if (shrunk?.verdict === 'illegal') return { failure: { ...shrunk, unshrunk: found.experiment }, calls }
+  const audited = await simulate(whole, true)
+  return { failure: audited?.verdict === 'illegal' ? audited : found, calls }
 }

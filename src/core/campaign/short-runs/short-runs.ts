@@ -1,5 +1,5 @@
 /** The short runs of one seed: a fixed number of walks through the untimed model. */
-import { prng } from '../../base/prng.ts'
+import { prng, type Prng } from '../../base/prng.ts'
 import type { Manifest } from '../../code/manifest.ts'
 import type { Experiment } from '../../experiment/experiment.ts'
 import { nodeIds } from '../../model/identity.ts'
@@ -13,19 +13,51 @@ export const shortRunsPerSeed = { native: 9, sandbox: 3 } as const
 
 export const shortRunsStrategy = 'short-runs'
 
-/** Two thirds of the runs have the protocol's usual cluster size, and the others take the remaining sizes in turn. */
-export function* shortRunsOf(base: Experiment, count: number): Generator<UntimedRun> {
+/** The workloads whose operations are spread over keys, and that generator 4 gives only one. */
+const keyedWorkloads: readonly string[] = ['kv', 'counter', 'set']
+
+export interface ShortRunPlan {
+  readonly count: number
+  /**
+   * Adds to the runs of generator 4, which stay the same: two in three end calmly, and a third as many again have two
+   * keys.
+   */
+  readonly isExtended?: boolean
+  /** The only cluster size. By default two thirds of the runs have the usual one, and the others take turns. */
+  readonly nodes?: number
+}
+
+export function* shortRunsOf(base: Experiment, plan: ShortRunPlan): Generator<UntimedRun> {
+  const { kind } = base.workload
+  yield* runsWithKeys(base, kind === 'list-append' ? 2 : 1, plan, prng(base.seed, 'short runs'))
+  if (plan.isExtended !== true || !keyedWorkloads.includes(kind)) return
+  yield* runsWithKeys(base, 2, { ...plan, count: Math.ceil(plan.count / 3) }, prng(base.seed, 'two keys'))
+}
+
+function* runsWithKeys(
+  base: Experiment,
+  keys: number,
+  plan: ShortRunPlan,
+  random: Prng,
+): Generator<UntimedRun> {
   const { manifest } = base.code!
-  const [usual, ...others] = manifest.nodes
-  const random = prng(base.seed, 'short runs')
-  const workload = { ...base.workload, keys: base.workload.kind === 'list-append' ? 2 : 1 }
-  const sizes = new Map<number, readonly [UntimedSetup, Scope]>()
-  for (let i = 0; i < count; i++) {
-    const nodes = (i % 3 === 2 ? others[(base.seed + (i - 2) / 3) % others.length] : undefined) ?? usual!
-    if (!sizes.has(nodes))
-      sizes.set(nodes, [untimedSetup({ ...base, nodes, workload }), scopeOf(manifest, nodes)])
-    yield shortRun(...sizes.get(nodes)!, random)
+  const endsCalmly = plan.isExtended === true && manifest.recoveryMs !== null
+  const setups = new Map<number, UntimedSetup>()
+  for (let index = 0; index < plan.count; index++) {
+    const nodes = plan.nodes ?? sizeInTurn(manifest, base.seed, index)
+    const setup = setups.get(nodes) ?? untimedSetup({ ...base, nodes, workload: { ...base.workload, keys } })
+    setups.set(nodes, setup)
+    const scope = scopeOf(manifest, nodes)
+    const calm = endsCalmly ? calmEndings[index % 3] : undefined
+    yield shortRun(setup, calm === undefined ? scope : { ...scope, rules: { ...scope.rules, calm } }, random)
   }
+}
+
+const calmEndings = ['service', 'invariants', undefined] as const
+
+function sizeInTurn({ nodes: [usual, ...others] }: Manifest, seed: number, index: number): number {
+  if (index % 3 !== 2 || others.length === 0) return usual!
+  return others[(seed + (index - 2) / 3) % others.length]!
 }
 
 function scopeOf(manifest: Manifest, nodes: number): Scope {

@@ -102,6 +102,7 @@ type States = readonly Json[]
 export function toSearchModel(
   custom: CustomModel,
   operation: (index: number) => CustomOperation,
+  isReadOnly: (index: number) => boolean = () => false,
 ): Model<States> {
   const keyOfState = (state: Json): string => {
     if (custom.key === undefined) return canonicalJson(state)
@@ -114,7 +115,10 @@ export function toSearchModel(
     initial: [deepFreeze(custom.init)],
     key: (states) =>
       states.length === 1 ? keyOfState(states[0]!) : JSON.stringify(states.map(keyOfState).sort()),
-    move: (timed) => moveOf(custom, withResultIfKnown(operation(timed.index), timed), keyOfState),
+    move: (timed) => ({
+      ...moveOf(custom, withResultIfKnown(operation(timed.index), timed), keyOfState),
+      isReadOnly: isReadOnly(timed.index),
+    }),
   }
 }
 
@@ -132,7 +136,7 @@ function moveOf(
   custom: CustomModel,
   operation: CustomOperation,
   keyOfState: (state: Json) => string,
-): Move<States> {
+): Omit<Move<States>, 'isReadOnly'> {
   const apply = (states: States): States | undefined => {
     const next = new Map<string, Json>()
     for (const state of states) {
@@ -141,7 +145,7 @@ function moveOf(
     return next.size === 0 ? undefined : [...next.values()]
   }
   const { process, f, key, input, output, outputKnown } = operation
-  return { apply, isReadOnly: false, effectKey: canonicalJson([process, f, key, input, output, outputKnown]) }
+  return { apply, effectKey: canonicalJson([process, f, key, input, output, outputKnown]) }
 }
 
 function nextStates(custom: CustomModel, state: Json, operation: CustomOperation): States {

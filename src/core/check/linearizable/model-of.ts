@@ -37,7 +37,7 @@ export function modelOf(object: SequentialObject): Model<unknown> {
     case 'multi-register':
       return multiRegisterModel(object.initial)
     case 'custom':
-      return toSearchModel(object.model, object.operation)
+      return toSearchModel(object.model, object.operation, object.isReadOnly)
     default:
       return unreachable(object)
   }

@@ -42,6 +42,8 @@ export type SequentialObject =
       readonly kind: 'custom'
       readonly model: CustomModel
       readonly operation: (index: number) => CustomOperation
+      /** True only if the operation changes no state. By default any may. */
+      readonly isReadOnly?: (index: number) => boolean
     }
 
 /** Decides whether the operations are linearizable, using the fastest algorithm for the object's type. */

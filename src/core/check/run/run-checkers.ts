@@ -6,6 +6,7 @@ import type { Verdict } from '../../model/verdict.ts'
 import type { HistoryOperation } from '../../trace/history.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { checkAgreement } from './agreement.ts'
+import { registerResults, withAllowedResults } from './allowed-results.ts'
 import type { Assurance } from './assurance.ts'
 import type { CheckBudget } from '../check-budget.ts'
 import { requestableLevels, sessionCheckNames } from './check-names.ts'
@@ -48,6 +49,8 @@ export interface RunCheckInput {
   readonly assurance: Assurance | null
   readonly budget: CheckBudget
   readonly progress: (part: number) => void
+  /** Set by a search, which reads only the answer. */
+  readonly isUnread?: true
 }
 
 interface RunChecker {
@@ -67,10 +70,15 @@ const runCheckers: { readonly [check in ClientCheckName | 'durable-before-send']
     maelstrom: checkFinalSet,
   },
   linearizable: {
-    standard({ history, budget, setup, progress }) {
+    standard({ history, budget, setup, progress, isUnread }) {
       const options = { budget, progress: (done: number, total: number) => progress(done / total) }
-      if (setup.workload === 'custom') return checkSpecified(history, setup.specification, options)
-      return checkLinearizable(history, { object: setup.workload === 'set' ? 'set' : 'register', ...options })
+      // Only a user's protocol declares its consistency.
+      const namesResults = setup.consistency !== undefined && isUnread !== true
+      if (setup.workload === 'custom')
+        return checkSpecified(history, setup.specification, { ...options, namesResults })
+      if (setup.workload === 'set') return checkLinearizable(history, { object: 'set', ...options })
+      const verdict = checkLinearizable(history, { object: 'register', ...options })
+      return namesResults ? withAllowedResults(verdict, history, registerResults, budget) : verdict
     },
   },
   bank: { standard: ({ history, budget, setup }) => checkBank(history, budget, setup.accounts) },

@@ -1,7 +1,8 @@
 /** Estimates how much of a failing run a reader has to follow. */
 import type { Experiment } from '../../experiment/experiment.ts'
+import { scriptEndOf } from '../../model/script-end.ts'
 import type { TraceEvent } from '../../trace/event.ts'
-import { proofTimeUs, violationTimeUs } from '../reproduce.ts'
+import { proofTimeUs, traceOf, violationTimeUs } from '../reproduce.ts'
 
 /** Counts up to the proof of the violation. */
 export interface ReadingSize {
@@ -29,6 +30,29 @@ export function readingSize(
     writes: events.filter(({ kind }) => kind === 'wrote').length,
     faults: experiment.faults.length,
   }
+}
+
+/**
+ * About the number of steps that are printed for a script: without a node's messages to itself, and with one for
+ * consecutive firings of a timer.
+ */
+export function stepCountOf(script: Experiment, checks: readonly string[]): number {
+  const trace = traceOf(script)
+  const untilUs = scriptEndOf(script.deeds)?.atUs ?? violationTimeUs(script, checks, trace) ?? Infinity
+  const lastTimers = new Map<string, string>()
+  let count = 0
+  for (const event of trace) {
+    if (event.timeUs > untilUs) break
+    if (event.kind === 'fired') {
+      if (lastTimers.get(event.node) !== event.timer) count++
+      lastTimers.set(event.node, event.timer)
+    } else if (event.kind === 'delivered' && event.from !== event.to) {
+      count++
+      lastTimers.delete(event.from)
+      lastTimers.delete(event.to)
+    } else if (event.kind === 'injected') count += event.faultKind === 'crash' ? 2 : 1
+  }
+  return count
 }
 
 /**

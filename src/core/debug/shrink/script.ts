@@ -4,12 +4,13 @@ import { runSetup } from '../../experiment/run-setup.ts'
 import type { Request, Response } from '../../model/envelope.ts'
 import { isClient, nodeIdsOf, type NodeId } from '../../model/identity.ts'
 import { isReadOnly } from '../../model/operation.ts'
+import { scriptEndOf } from '../../model/script-end.ts'
 import { completeConfig, driftPercentAllowed } from '../../protocol/contract.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { standInAuthenticator } from '../../simulator/stand-in-authenticator.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
-import { needsNoForcedTimer } from '../../untimed/play-script.ts'
-import { scriptExperiment } from '../../untimed/script-experiment.ts'
+import { stall } from '../../untimed/play-script.ts'
+import { endedExperiment, scriptExperiment } from '../../untimed/script-experiment.ts'
 import {
   declaredRules,
   missingFaults,
@@ -18,6 +19,7 @@ import {
   type ScriptRules,
 } from '../../untimed/script.ts'
 import { shrinkScript, violatesAll, type Continues, type Fails } from '../../untimed/shrink-script.ts'
+import { smallestScript, stallsAnyway } from '../../untimed/smallest-script.ts'
 import { needsQuietPeriod, untimedSetup } from '../../untimed/untimed-setup.ts'
 import { Replayer } from '../replay/replayer.ts'
 import { traceOf, violationTimeUs } from '../reproduce.ts'
@@ -52,6 +54,7 @@ export async function shrinkAsScript(
   continues: Continues,
 ): Promise<Experiment | null> {
   if (checks.some(needsQuietPeriod)) return shrinkOmission(experiment, checks, continues)
+  if (checks.includes(stall)) return shrinkStall(experiment, continues)
   const trace = traceOf(experiment)
   const setup = untimedSetup(experiment, checks)
   const declared = experiment.code && declaredRules(experiment.code.manifest)
@@ -73,9 +76,25 @@ export async function shrinkAsScript(
   const decidable = ['assertion', ...setup.invariants.map(({ id }) => id), ...setup.checkSetup.checks!]
   const modelled = checks.filter((check) => decidable.includes(check))
   if (modelled.length === 0) return null
+  if (experiment.code !== undefined)
+    return smallestScript({ setup, rules, actions: script }, modelled, continues)
   const smallest = await shrinkScript(setup, rules, script, violatesAll(modelled), continues)
-  if (smallest === null || (experiment.code !== undefined && !needsNoForcedTimer(smallest))) return null
-  return scriptExperiment(smallest)
+  return smallest && scriptExperiment(smallest)
+}
+
+/** For a user's protocol. The script ends with the faults, and one of the calm endings takes the place of the rest. */
+async function shrinkStall(experiment: Experiment, continues: Continues): Promise<Experiment | null> {
+  const untilUs = scriptEndOf(experiment.deeds)?.atUs ?? 1_000_000 * experiment.durationSeconds
+  const actions = scriptOf(experiment, traceOf(experiment), untilUs)
+  const setup = untimedSetup(experiment)
+  for (const calm of ['invariants', 'service'] as const) {
+    const rules = { ...declaredRules(experiment.code!.manifest), calm }
+    const smallest = stallsAnyway(setup, rules)
+      ? null
+      : await smallestScript({ setup, rules, actions }, [stall], continues)
+    if (smallest !== null) return smallest
+  }
+  return null
 }
 
 /**
@@ -95,7 +114,7 @@ async function shrinkOmission(
   })
   let events = 0
   const fails: Fails = (run) => {
-    const candidate = scriptExperiment(run)
+    const candidate = endedExperiment(run)
     const trace = traceOf(candidate)
     events = trace.length
     return violationTimeUs(candidate, checks, trace) !== null
@@ -116,7 +135,7 @@ async function shrinkOmission(
       fails,
       continuesAfterRun,
     )
-    if (smallest !== null) return scriptExperiment(smallest)
+    if (smallest !== null) return endedExperiment(smallest)
   }
   return null
 }

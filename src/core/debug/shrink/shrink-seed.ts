@@ -5,10 +5,8 @@ import { truncateExperiment } from '../../experiment/truncate-experiment.ts'
 import { isLivenessCheck } from '../../model/check-table.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { traceOf, violationTimeUs } from '../reproduce.ts'
-import { earlierFailure } from './earlier-failure.ts'
-import { readingSize } from './reading-size.ts'
+import { shortestStory } from './shorter-story.ts'
 import {
-  messagesReadableMax,
   shrink,
   sizeOf,
   workloadInvocations,
@@ -43,47 +41,39 @@ export async function shrinkSeed(
   if (check === 'exception') return null
   const code = experiment.code!
   const original = { ...experiment, code: withEngine(code, engine) }
-  const size = (candidate: Experiment, trace = traceOf(candidate)): RunSize =>
-    sizeOf(candidate, workloadInvocations(candidate, trace).length)
-  if (unshrunk !== undefined)
-    return {
-      before: size({ ...unshrunk, code: original.code }),
-      after: size(original),
-      isCutShort: false,
-      experiment,
-    }
-  const trace = traceOf(original)
-  let isStopped = false
+  const size = (candidate: Experiment): RunSize =>
+    sizeOf(candidate, workloadInvocations(candidate, traceOf(candidate)).length)
+  const before = size(unshrunk === undefined ? original : { ...unshrunk, code: original.code })
   let events = 0
-  let progress: readonly [runs: number, smallest: RunSize]
-  /** For one search, which counts its events from 0. */
-  const startSearch = (): ((searchEvents: number) => Promise<boolean>) => {
-    const before = events
-    return async (searchEvents) => {
-      events = before + searchEvents
-      isStopped ||= (await onProgress?.(...progress, events)) === 'stop' || events >= eventsMax
-      return !isStopped
-    }
+  const report = async (runs: number, smallest: RunSize, spent: number): Promise<'stop' | 'continue'> => {
+    events = spent
+    return (await onProgress?.(runs, smallest, events)) === 'stop' || events >= eventsMax
+      ? 'stop'
+      : 'continue'
   }
-  const shrinkRun = (run: Experiment, runTrace: readonly TraceEvent[]): Promise<Shrunk | null> => {
-    const continues = startSearch()
-    return shrink(shortened(run, check, runTrace), [check], async (runs, smallest, searchEvents) => {
-      progress = [runs, smallest]
-      return (await continues(searchEvents)) ? 'continue' : 'stop'
-    })
-  }
-  let result = await shrinkRun(original, trace)
+  const result =
+    unshrunk === undefined
+      ? await shrink(shortened(original, check, traceOf(original)), [check], report)
+      : await searchAgain(original, check, size(original), report)
   if (result === null) return null
-  const messagesOf = ({ experiment: run }: Shrunk): number => readingSize(run, [check], traceOf(run)).messages
-  if (!isStopped && !isLivenessCheck(check) && messagesOf(result) > messagesReadableMax) {
-    const endUs = violationTimeUs(original, [check], trace) ?? 0
-    const earlier = await earlierFailure(original, check, endUs, startSearch())
-    const other = earlier && (await shrinkRun(earlier, traceOf(earlier)))
-    if (other !== null && messagesOf(other) < messagesOf(result)) result = other
-  }
   const isCutShort = result.isCutShort || events >= eventsMax
-  const sizes = { before: size(original, trace), after: size(result.experiment) }
-  return { ...sizes, isCutShort, experiment: { ...result.experiment, code } }
+  return { before, after: size(result.experiment), isCutShort, experiment: { ...result.experiment, code } }
+}
+
+async function searchAgain(
+  script: Experiment,
+  check: string,
+  size: RunSize,
+  onProgress: ShrinkProgressCallback,
+): Promise<Shrunk> {
+  let [runs, events] = [0, 0]
+  const shortest = await shortestStory(
+    script,
+    script,
+    [check],
+    async (inputs) => (await onProgress(++runs, size, (events += inputs))) !== 'stop',
+  )
+  return { experiment: shortest!, isCutShort: false }
 }
 
 /** The liveness monitor keeps the clients working for seconds after the faults, which a safety violation rarely needs. */

@@ -24,12 +24,12 @@ import { aimedCrashVariants } from './aimed-crash.ts'
 import { scheduledFinalReads } from './final-reads.ts'
 import { isEasyToRead, readingSize, type ReadingSize } from './reading-size.ts'
 import { isScriptable, shrinkAsScript } from './script.ts'
+import { shortestStory } from './shorter-story.ts'
 import {
   brieferVariant,
   retimedVariant,
   keyExcerpt,
   partialVariant,
-  sparseVariant,
   counterexampleVariant,
 } from './sparse-schedule.ts'
 import { withSitesResized } from '../../experiment/site-edits.ts'
@@ -95,13 +95,8 @@ const largeCutPartsMin = 4
 /** The search for a stall with less work before it (see `workOf`) stops after this many consecutive misses, or at this little. */
 const workMissesMax = 150
 const workSmallEnough = 5
-/** The fault counts of the sparse variants to try, and the attempts with each. */
-const sparseCounts = [1, 2, 3, 4, 6]
-const sparseAttempts = 40
-/** With no more faults than this, a counterexample is not worth a second search. */
-const faultsSmallEnough = 2
 /** With more messages than this, a run is worth a search with other seeds. */
-export const messagesReadableMax = 60
+const messagesReadableMax = 60
 /** The budget of simulated events for each method: the search over faults and times, and the search over a script. */
 const eventsMaxDefault = 1_200_000
 /** A long run gets a larger budget: the events of this many runs like it. */
@@ -195,21 +190,36 @@ class Shrinker {
     return this.#withoutFinalReads(this.#smallerOf(reduced, await this.#searchFrom(reduced)))
   }
 
+  /** A script reads best. Faults and times remain for what it cannot show: clocks, and nodes that stay down. */
   async #shrinkCode(found: Experiment, budget: number): Promise<Experiment> {
     this.#keepsFailureLimits = !exceedsFailureLimits(found)
-    const scripted = await this.#scriptOf([found], budget)
-    if (scripted !== null || this.#isStopped) return scripted ?? found
+    this.#allow(budget)
+    const story = (await this.#needsPermanentFault(found)) ? null : await this.#storyOf(found, budget)
+    if (story !== null || this.#isStopped) return story ?? found
     this.#allow(budget / 2)
     const brief = await this.#withLessWork(found)
     this.#allow(brief === found ? budget : budget / 2)
-    const first = await this.#searchFrom(brief)
-    // A sparse variant has the whole workload again.
-    if (brief !== found && first.faults.length <= sparseCounts.at(-1)!) return first
-    const sparse = await this.#findSparseVariant(found, first.faults.length)
-    const second = sparse === null ? first : await this.#searchFrom(sparse)
-    // The budget may end before the variant has lost its random workload.
-    const smallest = this.#isCutShort ? this.#smallerOf(first, second) : second
+    const smallest = await this.#searchFrom(brief)
     return (await this.#scriptOf([smallest], budget / 4)) ?? this.#withoutFinalReads(smallest)
+  }
+
+  async #needsPermanentFault(found: Experiment): Promise<boolean> {
+    const faults = found.faults.filter(({ untilMs }) => untilMs !== null)
+    if (!this.#checks.some(isLivenessCheck) || faults.length === found.faults.length) return false
+    return !(await this.#reproduces({ ...found, faults }))
+  }
+
+  /** The run's own script or, if that is long or does not fail, a shorter one. */
+  async #storyOf(found: Experiment, budget: number): Promise<Experiment | null> {
+    const own = await this.#scriptOf([found], budget)
+    // Short runs do not check that a broadcast arrives.
+    if (this.#isStopped || this.#checks.some(needsQuietPeriod)) return own
+    const story = await shortestStory(found, own, this.#checks, async (inputs) => {
+      await this.#reportScript(inputs)
+      return !this.#isStopped
+    })
+    if (story !== own) this.#isCutShort = false
+    return story
   }
 
   #smallerOf(first: Experiment, second: Experiment): Experiment {
@@ -235,12 +245,15 @@ class Shrinker {
   }
 
   #isScriptable(found: Experiment): boolean {
-    return isScriptable(found) && !this.#checks.some(isLivenessCheck)
+    return (
+      isScriptable(found) &&
+      ((found.liveness === true && found.code !== undefined) || !this.#checks.some(isLivenessCheck))
+    )
   }
 
   /**
    * Shrinks the script of the first of these runs whose script reproduces the violation. Null if there is none, or if the
-   * first run is small enough with its faults and times.
+   * first run is a built-in protocol's, and small enough with its faults and times.
    */
   async #scriptOf(
     starts: readonly [Experiment, ...Experiment[]],
@@ -248,23 +261,20 @@ class Shrinker {
   ): Promise<Experiment | null> {
     const [reduced] = starts
     if (this.#isStopped || !this.#isScriptable(reduced)) return null
-    const size = this.#readingSize(reduced)
-    // The size counts up to the last event that happened, which is early if the violation is an omission.
-    const isOmission = this.#checks.some(needsQuietPeriod)
-    if (isEasyToRead(size) && !isOmission) return null
+    // A user's script is printed whole, which no run with faults and times is.
+    const size = reduced.code === undefined ? this.#readingSize(reduced) : null
+    if (size !== null && isEasyToRead(size)) return null
     const wasCutShort = this.#isCutShort
     this.#allow(budget)
     for (const start of new Set(starts)) {
       const scripted = await shrinkAsScript(start, this.#checks, async (inputs) => {
-        this.#events += inputs
-        this.#scriptRuns++
-        await this.#report()
+        await this.#reportScript(inputs)
         return !this.#isStopped && this.#hasBudget()
       })
       if (
         scripted !== null &&
         this.#isCounterexample(scripted) &&
-        (isOmission || this.#readingSize(scripted).messages <= size.messages)
+        (size === null || this.#readingSize(scripted).messages <= size.messages)
       )
         return scripted
       if (this.#isStopped) break
@@ -280,7 +290,8 @@ class Shrinker {
   #isCounterexample(scripted: Experiment): boolean {
     if (experimentProblem(scripted, protocolInfoOf(scripted)) !== null) return false
     // A script has one fault for each node that crashes, where the original may have one for all.
-    if (scripted.faults.length > this.#faultsOfFound || exceedsFailureLimits(scripted)) return false
+    if (scripted.code === undefined && scripted.faults.length > this.#faultsOfFound) return false
+    if (exceedsFailureLimits(scripted)) return false
     return violationTimeUs(scripted, this.#checks, this.#traceOf(scripted)) !== null
   }
 
@@ -288,6 +299,12 @@ class Shrinker {
     const trace = traceOf(experiment)
     this.#events += trace.length
     return trace
+  }
+
+  #reportScript(inputs: number): Promise<void> {
+    this.#events += inputs
+    this.#scriptRuns++
+    return this.#report()
   }
 
   async #report(): Promise<void> {
@@ -401,22 +418,6 @@ class Shrinker {
       misses = 0
     }
     return smallest
-  }
-
-  /**
-   * Searches for a new failure with fewer than `faultCount` faults. In a dense schedule, removing any fault changes all
-   * later elections and targets, so every fault seems necessary. The search uses the random workload, which works with
-   * any seed.
-   */
-  async #findSparseVariant(experiment: Experiment, faultCount: number): Promise<Experiment | null> {
-    if (faultCount <= faultsSmallEnough) return null
-    const random = prng(experiment.seed, 'sparse schedule')
-    for (const count of sparseCounts.filter((item) => item < faultCount))
-      for (let i = 0; i < sparseAttempts; i++) {
-        const candidate = sparseVariant(experiment, count, random)
-        if (await this.#reproduces(candidate)) return candidate
-      }
-    return null
   }
 
   /**

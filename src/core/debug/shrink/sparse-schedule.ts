@@ -8,38 +8,10 @@ import type { Operation } from '../../model/operation.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import type { HistoryOperation } from '../../trace/history.ts'
 
-/** The time left before, between and after the faults: enough for a typical election and some operations. */
+/** The time left before an excerpt's first operation: enough for a typical election and some operations. */
 const quietMs = 500
 /** Slower clients would take too long to show a stall. */
 const rateMin = 5
-
-/** Returns a variant with at most `count` of the faults, moved close together. */
-export function sparseVariant(experiment: Experiment, count: number, random: Prng): Experiment {
-  const faults: Fault[] = []
-  let shiftMs = 0
-  let lastMs = 0
-  let endMs = 0
-  for (const fault of drawFaults(experiment.faults, count, random)) {
-    const atMs = Math.min(fault.atMs - shiftMs, lastMs + quietMs)
-    shiftMs = fault.atMs - atMs
-    const moved = movedEarlier(fault, shiftMs)
-    faults.push(random.chance(0.5) ? intensify(moved, experiment) : moved)
-    lastMs = atMs
-    endMs = Math.max(endMs, Math.min(faults.at(-1)!.untilMs ?? Infinity, atMs + quietMs) + quietMs)
-  }
-  const durationSeconds = Math.min(experiment.durationSeconds, Math.ceil(endMs / 100) / 10)
-  const interventions = (experiment.deeds ?? []).filter(({ atMs }) => atMs < durationSeconds * 1000)
-  // Operations on one key are the most likely to conflict.
-  const workload = { ...experiment.workload, keys: 1, ratePerSecond: random.pick([20, 80]) }
-  return {
-    ...experiment,
-    workload,
-    faults,
-    deeds: interventions,
-    durationSeconds,
-    seed: random.integer(1, 9_999),
-  }
-}
 
 /**
  * Returns a variant with only the operations that prove a violation, and one or two of the faults during them. Half of
@@ -206,19 +178,4 @@ function drawFaults(faults: readonly Fault[], count: number, random: Prng): Faul
 
 export function movedEarlier(fault: Fault, byMs: number): Fault {
   return { ...fault, atMs: fault.atMs - byMs, untilMs: fault.untilMs === null ? null : fault.untilMs - byMs }
-}
-
-/**
- * Lengthens a partition or pause and aims it at the leader, since one long isolation often has the effect of many short
- * faults.
- */
-function intensify(fault: Fault, { code }: Experiment): Fault {
-  if ((fault.kind !== 'partition' && fault.kind !== 'pause') || fault.untilMs === null) return fault
-  const untilMs = Math.max(fault.untilMs, fault.atMs + 2 * quietMs)
-  return {
-    ...fault,
-    untilMs,
-    ...(fault.kind === 'partition' && { shape: 'isolate' }),
-    ...(code?.manifest.hasLeader === true && { target: 'leader' }),
-  }
 }

@@ -9,13 +9,14 @@ import type { Message } from '../../model/message.ts'
 import type { NodeView } from '../../model/node-view.ts'
 import { operationText } from '../../model/operation-text.ts'
 import { textFor } from '../../text/catalogue-text.ts'
+import type { RowChange } from '../../trace/disk-changes.ts'
 import type { EventOf } from '../../trace/event.ts'
-import type { RowChange } from './disk-changes.ts'
 import type { Change, Field } from './sequence.ts'
 
 const valueLengthMax = 64
 const fieldsMax = 12
-const rowsMax = 3
+/** A script has so few steps that each can show more. */
+export const rowsMax = { run: 3, script: 10 }
 
 type Members = { readonly [name: string]: Json | undefined }
 type RowValues = Pick<RowChange, 'before' | 'after'>
@@ -75,7 +76,7 @@ export function viewChanges(before: readonly Field[], after: readonly Field[]): 
  * The net changes of a step's writes, and then the rows that kept their value: a write that is not listed would look
  * like a bug of the protocol.
  */
-export function writeChanges(rows: readonly RowChange[]): Change[] {
+export function writeChanges(rows: readonly RowChange[], countMax = rowsMax.run): Change[] {
   const net = new Map<string, RowValues>()
   for (const { table, key, before, after } of rows) {
     // A user's protocol has only this table.
@@ -84,9 +85,9 @@ export function writeChanges(rows: readonly RowChange[]): Change[] {
   }
   const changes = [...net]
     .sort(([, a], [, b]) => Number(isUnchanged(a)) - Number(isUnchanged(b)))
-    .slice(0, rowsMax)
+    .slice(0, countMax)
     .flatMap(([name, values]) => rowChanges(name, values))
-  return [...changes, ...remainder('…', net.size - rowsMax)]
+  return [...changes, ...remainder('…', net.size - countMax)]
 }
 
 function rowChanges(name: string, values: RowValues): Change[] {

@@ -186,7 +186,7 @@ function silentTimers(past: readonly TraceStep[], all: readonly TraceStep[]): Tr
     .sort((a, b) => a.event.seq - b.event.seq)
 }
 
-function hasEffect({ event, views, rows, notes }: TraceStep): boolean {
+export function hasEffect({ event, views, rows, notes }: TraceStep): boolean {
   if (event.kind === 'started') return false
   return (
     views !== null ||

@@ -7,6 +7,7 @@ import { isClient, type Address, type NodeId } from '../../model/identity.ts'
 import { isRoleNote } from '../../model/note.ts'
 import { isReadOnly } from '../../model/operation.ts'
 import { operationResultText, operationText } from '../../model/operation-text.ts'
+import type { ScriptEnd } from '../../model/script-end.ts'
 import { omissionOf, type Verdict } from '../../model/verdict.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
@@ -18,10 +19,12 @@ import {
   codeViewFields,
   messageContent,
   nodeViewFields,
+  rowsMax,
   valueText,
   viewChanges,
   writeChanges,
 } from './fields.ts'
+import { selectScript, withoutServedRequests, type FoldedStep } from './script-steps.ts'
 import {
   selectBeforeStall,
   selectCausalPast,
@@ -42,6 +45,8 @@ export interface ViolatedRun {
   readonly replay?: ReplaySetup | undefined
   /** For a real system, whose trace does not show what a request changed. Only the proof's requests are then listed. */
   readonly isOpaque?: boolean
+  /** Present if the run is a script, whose steps are then all shown. */
+  readonly script?: ScriptEnd | null
 }
 
 /** The views of a built-in protocol: their changes by the `seq` of a step, and the last ones. */
@@ -56,7 +61,15 @@ const repeatWindowUs = 1_000_000
 const repeatsMax = 10
 const notesMax = 3
 
-export function sequenceOf({ trace, verdict, nodes, explain, replay, isOpaque }: ViolatedRun): Sequence {
+export function sequenceOf({
+  trace,
+  verdict,
+  nodes,
+  explain,
+  replay,
+  isOpaque,
+  script = null,
+}: ViolatedRun): Sequence {
   const isStall = isLivenessCheck(verdict.check)
   const lastSeq = lastSeqOf(trace, verdict)
   const traced = new TraceSteps(
@@ -67,7 +80,7 @@ export function sequenceOf({ trace, verdict, nodes, explain, replay, isOpaque }:
     // A real system's notes follow from no step.
     if (isOpaque !== true || event.kind !== 'noted') traced.observe(event)
   }
-  if (isStall) traced.markOldestOpenOperation()
+  if (isStall) traced.markOldestOpenOperation(script?.atUs)
   const omission = omissionOf(verdict)
   const sinceUs = omission === undefined ? 0 : earliestCauseUs(traced.steps)
   const accused =
@@ -75,8 +88,10 @@ export function sequenceOf({ trace, verdict, nodes, explain, replay, isOpaque }:
       ? null
       : traced.steps.filter(({ lane, event }) => lane === omission.node && event.timeUs >= sinceUs)
   const select = isOpaque === true ? selectProof : isStall ? selectBeforeStall : selectCausalPast
-  const selection = accused === null ? select(traced.steps) : selectOmission(traced.steps, accused)
-  const shown = withoutRepeatedHealings(withoutImpliedInvocations(selection.steps))
+  const selectOfRun = () => (accused === null ? select(traced.steps) : selectOmission(traced.steps, accused))
+  const selection =
+    script === null ? selectOfRun() : { steps: selectScript(traced.steps, script), omitted: [] }
+  const shown: FoldedStep[] = withoutRepeatedHealings(withoutImpliedInvocations(selection.steps))
   const replayed = replay === undefined ? null : replayViews(trace, replay, shown, lastSeq)
   const { voidDeliveries } = traced
   const { omitted } = selection
@@ -88,8 +103,11 @@ export function sequenceOf({ trace, verdict, nodes, explain, replay, isOpaque }:
     replayed,
     lateUs: lateUsOf(traced.steps),
     verdict,
+    rowsMax: script === null ? rowsMax.run : rowsMax.script,
   }
   const steps = shown.map((_, index) => describeStep(index, context))
+  const hasEnding = script !== null && script.how !== 'hold'
+  const stepsBeforeEnding = shown.filter(({ event }) => event.timeUs < (script?.atUs ?? Infinity)).length
   const lanes = new Set(
     steps.flatMap((step) => (step.kind === 'message' ? [step.from, step.lane] : (step.lane ?? []))),
   )
@@ -100,7 +118,8 @@ export function sequenceOf({ trace, verdict, nodes, explain, replay, isOpaque }:
     lanes: [...lanes].sort(compareLanes),
     steps,
     omittedCount: omitted.length,
-    unlistedMessages: traced.messagesBesides(shown),
+    unlistedMessages: traced.messagesBesides(shown.flatMap((step) => [step, ...(step.own ?? [])])),
+    ...(hasEnding && { ending: { after: stepsBeforeEnding, losesMessages: script.how === 'drop' } }),
     ...(verdict.check === 'counter' && { unlistedUpdates: unlistedUpdateCount(traced.steps, shown) }),
     views: nodes.map((node) => {
       const isUp = traced.upNodes.has(node)
@@ -108,7 +127,7 @@ export function sequenceOf({ trace, verdict, nodes, explain, replay, isOpaque }:
       return { node, isUp, fields: isUp ? fields : [] }
     }),
     ...(omission !== undefined && { omission: { ...omission, sinceUs } }),
-    repeats: isStall ? stallRepeats(traced.steps) : arrivalCounts(accused ?? [], 1),
+    repeats: isStall ? stallRepeats(traced.steps, script && verdict.atUs!) : arrivalCounts(accused ?? [], 1),
   }
 }
 
@@ -215,13 +234,14 @@ function lateUsOf(steps: readonly TraceStep[]): number {
 }
 
 interface StepContext {
-  readonly shown: readonly TraceStep[]
+  readonly shown: readonly FoldedStep[]
   readonly omitted: readonly TraceStep[]
   readonly explain: Explain
   readonly replayed: ReplayedViews | null
   readonly lateUs: number
   readonly voidDeliveries: ReadonlySet<number>
   readonly verdict: Verdict
+  readonly rowsMax: number
 }
 
 function describeStep(index: number, context: StepContext): Step {
@@ -229,7 +249,7 @@ function describeStep(index: number, context: StepContext): Step {
   const { seq, timeUs } = step.event
   const gapUs = timeUs - (context.shown[index - 1]?.event.timeUs ?? 0)
   const previousSeq = context.shown[index - 1]?.event.seq ?? 0
-  const changes = changesOf(step, context.replayed)
+  const changes = changesOf(step, context)
   return {
     ...actionOf(step, context),
     number: index + 1,
@@ -239,11 +259,16 @@ function describeStep(index: number, context: StepContext): Step {
     omittedBefore: context.omitted.filter(({ event }) => event.seq > previousSeq && event.seq < seq).length,
     isMarked: step.isMarked,
     changes,
-    notes: notesOf(step, changes.length > 0, context),
+    notes: [...notesOf(step, changes.length > 0, context), ...ownMessageTexts(step)],
   }
 }
 
-function actionOf(step: TraceStep, { shown, explain, lateUs }: StepContext): StepAction {
+function ownMessageTexts({ own = [] }: FoldedStep): CatalogueText[] {
+  const types = abbreviate(own.map(({ sent }) => sent!.message.type).join(', '))
+  return own.length === 0 ? [] : [textFor('sequence.ownMessages', { types })]
+}
+
+function actionOf(step: FoldedStep, { shown, explain, lateUs }: StepContext): StepAction {
   const { event, lane, sent } = step
   if (sent !== null)
     return {
@@ -260,25 +285,27 @@ function actionOf(step: TraceStep, { shown, explain, lateUs }: StepContext): Ste
     return { kind: 'fault', lane: null, text: describeHealing(step.cause.event) }
   const text = clockFaultText(event) ?? describeEvent(event, explain, {})[0]!
   if (lane === null) return { kind: 'fault', lane, text }
-  if (event.kind === 'fired')
-    return {
-      kind: 'timer',
-      lane,
-      text: textFor(step.isForced ? 'sequence.earlyTimer' : 'sequence.timer', {
-        timer: abbreviate(event.timer),
-      }),
-    }
+  if (event.kind === 'fired') return { kind: 'timer', lane, text: timerText(abbreviate(event.timer), step) }
   if (event.kind !== 'invoked') return { kind: isClient(lane) ? 'operation' : 'node', lane, text }
   const operation = abbreviate(operationText(event.operation))
   return { kind: 'operation', lane, text: textFor('sequence.invokes', { operation }) }
 }
 
-function changesOf({ event, views, rows }: TraceStep, replayed: ReplayedViews | null): readonly Change[] {
+function timerText(timer: string, { isForced, silentFirings }: FoldedStep): CatalogueText {
+  if (silentFirings !== undefined)
+    return textFor('sequence.repeatedTimer', { timer, count: silentFirings + 1 })
+  return textFor(isForced ? 'sequence.earlyTimer' : 'sequence.timer', { timer })
+}
+
+function changesOf(
+  { event, views, rows }: TraceStep,
+  { replayed, rowsMax: countMax }: StepContext,
+): readonly Change[] {
   const changes =
     views === null
       ? (replayed?.changes.get(event.seq) ?? [])
       : viewChanges(codeViewFields(views.before), codeViewFields(views.after))
-  return [...changes, ...writeChanges(rows)]
+  return [...changes, ...writeChanges(rows, countMax)]
 }
 
 /** Notes mostly repeat the changes. Those are kept that belong to the proof, and a user's log. */
@@ -289,6 +316,7 @@ function notesOf(
 ): CatalogueText[] {
   if (step.sent !== null && step.completion !== null) {
     const { invoked, completed } = step.completion
+    if (completed.outcome === 'fail') return [textFor('sequence.fails')]
     const result = abbreviate(operationResultText(invoked.operation, completed.value))
     return [textFor('sequence.completes', { result })]
   }
@@ -314,8 +342,10 @@ function notesOf(
   return texts.slice(-notesMax)
 }
 
-function stallRepeats(steps: readonly TraceStep[]): Repeat[] {
-  const fromUs = (steps.at(-1)?.event.timeUs ?? 0) - repeatWindowUs
+/** `endUs` is given for the calm ending of a script, whose last step may be long before. */
+function stallRepeats(all: readonly TraceStep[], endUs: number | null): Repeat[] {
+  const steps = endUs === null ? all : withoutServedRequests(all)
+  const fromUs = (endUs ?? steps.at(-1)?.event.timeUs ?? 0) - repeatWindowUs
   return arrivalCounts(
     steps.filter(({ event }) => event.timeUs > fromUs),
     2,

@@ -93,12 +93,23 @@ export function omissionLines(
   ].map((text) => formatText(text, language))
 }
 
-/** The marks of the steps that are left out just before a step and, for the last one, after it. */
+/** The marks of the steps that are left out, or of a script's end, just before a step and, for the last one, after it. */
 export function stepGaps(
   { number, omittedBefore }: Step,
-  { steps, omittedCount }: Sequence,
+  { steps, omittedCount, ending }: Sequence,
   language: Language,
 ): { readonly before: string | null; readonly after: string | null } {
+  if (ending !== undefined) {
+    const text = formatText(
+      textFor(ending.losesMessages ? 'sequence.endingLoses' : 'sequence.endingDelivers'),
+      language,
+    )
+    const isLast = number === steps.length
+    return {
+      before: number === ending.after + 1 ? text : null,
+      after: isLast && number === ending.after ? text : null,
+    }
+  }
   const mark = (count: number): string | null =>
     count === 0 ? null : formatText(textFor('sequence.omitted', { count }), language)
   const rest =

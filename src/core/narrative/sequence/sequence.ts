@@ -16,6 +16,8 @@ export interface Sequence {
   readonly omittedCount: number
   /** The messages between nodes that no step shows. `missing`: lost, or in transit at the violation. */
   readonly unlistedMessages: { readonly arrived: number; readonly missing: number }
+  /** Present if a calm ending follows the first `after` steps, which are a script. Only some of its steps are shown. */
+  readonly ending?: { readonly after: number; readonly losesMessages: boolean }
   /** For a counter, whose bounds depend on every update: the number of those that no step shows. */
   readonly unlistedUpdates?: number
   /** Each node's view at the violation. */

@@ -4,8 +4,8 @@ import type { CodeNote, CodeView } from '../../code/notes.ts'
 import { isClient, type Address, type NodeId } from '../../model/identity.ts'
 import type { Witness } from '../../model/verdict.ts'
 import { DurableClaims } from '../../protocol/durable-claims.ts'
+import { DiskChanges, type RowChange } from '../../trace/disk-changes.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
-import { DiskChanges, type RowChange } from './disk-changes.ts'
 import type { Sequence } from './sequence.ts'
 
 export interface TraceStep {
@@ -76,9 +76,9 @@ export class TraceSteps {
     if (this.steps.length >= 2 * stepsKeptMax) this.#forgetOldSteps()
   }
 
-  /** Marks the invocation that has waited longest for its outcome. */
-  markOldestOpenOperation(): void {
-    const [oldest] = this.#open
+  /** Marks the invocation from `fromUs` on that has waited longest for its outcome. */
+  markOldestOpenOperation(fromUs = 0): void {
+    const oldest = [...this.#open].find(({ event }) => event.timeUs >= fromUs)
     if (oldest !== undefined) oldest.isMarked = true
   }
 

@@ -1,8 +1,8 @@
 /** Follows the nodes' disks through a trace, to tell what each write replaced. */
-import type { Json } from '../../base/json.ts'
-import { applyWrite, type DiskImage, type DurableWrite, type Key, type Row } from '../../model/durable.ts'
-import type { NodeId } from '../../model/identity.ts'
-import type { TraceEvent } from '../../trace/event.ts'
+import type { Json } from '../base/json.ts'
+import { applyWrite, type DiskImage, type DurableWrite, type Key, type Row } from '../model/durable.ts'
+import type { NodeId } from '../model/identity.ts'
+import type { TraceEvent } from './event.ts'
 
 /** Undefined: the row does not exist. */
 export interface RowChange extends Row {
@@ -14,6 +14,11 @@ export interface RowChange extends Row {
 export class DiskChanges {
   /** The contents include the writes in `unsynced`. */
   readonly #disks = new Map<NodeId, { contents: DiskImage; unsynced: RowChange[] }>()
+
+  /** A table of a node's disk, with the writes that are not durable yet. */
+  rowsOf(node: NodeId, table: string): [Key, Json][] {
+    return [...(this.#disks.get(node)?.contents.get(table) ?? [])]
+  }
 
   /** Returns the rows that a `wrote` event changes; none for any other event. */
   observe(event: TraceEvent & { readonly node: NodeId }): RowChange[] {
