@@ -225,5 +225,6 @@ function codeBlocks(steps: readonly ReportedStep[], parts: ReportParts): Block[]
 function gradingBlocks(parts: ReportParts): Block[] {
   const { grade, remarks } = parts.work
   const method = parts.say('labReport.method', { lab: grade.lab, revision: grade.revision })
-  return [method, ...remarks.map((remark) => parts.sentence(remark))].map((text) => parts.note(text))
+  const sentences = [method, ...remarks.map((remark) => parts.sentence(remark))]
+  return [parts.note(sentences.join(parts.say('text.sentenceSeparator')))]
 }

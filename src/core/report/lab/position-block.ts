@@ -1,7 +1,7 @@
 /** A position on the board, as a card for each node and client. */
 import type { BoardRules, Position } from '../../lab/board.ts'
 import type { Tile, TileRow } from '../../model/guide.ts'
-import type { NodeId } from '../../model/identity.ts'
+import { isClient, type NodeId } from '../../model/identity.ts'
 import { describeOutcome, describeRequest } from '../../narrative/board-moves.ts'
 import { valueText } from '../../narrative/sequence/fields.ts'
 import { element, markupText } from '../result/markup.ts'
@@ -42,7 +42,7 @@ function cardsOf(
       return {
         id: node,
         title: !up
-          ? parts.say('topology.crashed')
+          ? parts.say(tile === undefined ? 'topology.crashed' : 'board.crashed')
           : tile === undefined
             ? parts.say(role)
             : tileTitle(tile, parts),
@@ -94,6 +94,8 @@ function cardsBlock(cards: readonly Card[], title: string, parts: ReportParts): 
         element('div', {}, parts.say('text.setting', { title: label, value: '' }), element('b', {}, value)),
       ),
     )
+  const clientMarkup = (card: Card) =>
+    element('span', {}, element('b', { class: 'picture-id' }, card.id), rowsText(card))
   const rowsText = ({ rows }: Card): string =>
     rows.map(([label, value]) => parts.say('text.setting', { title: label, value })).join(' · ')
   return {
@@ -104,7 +106,12 @@ function cardsBlock(cards: readonly Card[], title: string, parts: ReportParts): 
           'figure',
           { class: 'picture position' },
           element('figcaption', {}, title),
-          element('div', { class: 'picture-sides' }, cards.map(markup)),
+          element('div', { class: 'picture-sides' }, cards.filter(({ id }) => !isClient(id)).map(markup)),
+          element(
+            'div',
+            { class: 'picture-notes' },
+            cards.filter(({ id }) => isClient(id)).map(clientMarkup),
+          ),
         ),
       ),
     text: () =>

@@ -10,7 +10,7 @@ section > h2 { margin-bottom: 6px; padding-bottom: 3px; border-bottom: 1px solid
 section > h3.lab-step { display: flex; gap: 16px; justify-content: space-between; margin: 16px 0 0; font-size: 13px; break-inside: avoid; } section > h2 + h3.lab-step { margin-top: 8px; }
 .lab-text { overflow-wrap: break-word; } .lab-text > * + * { margin-top: 4px; } .lab-text img { max-width: 100%; max-height: 240px; } .lab-text code { font-family: var(--mono-family); font-size: 0.92em; } .lab-text blockquote { margin-inline: 12px; }
 .lab-text.task, .note { color: var(--text-soft); font-size: 11px; line-height: 16px; } .lab-text.task strong { font-weight: 600; } section > h3 + .lab-text { margin-top: 2px; } .lab-text.question, .lab-text.task { break-after: avoid; break-inside: avoid; }
-.entries { padding: 0; list-style: none; } .entries li { display: flex; gap: 0 12px; } .entries li > * { min-width: 0; overflow-wrap: anywhere; } .entry-label { flex: 0 1 auto; color: var(--text-soft); }
+.entries { padding: 0; list-style: none; break-inside: avoid; } .entries li { display: flex; gap: 0 12px; } .entries li > * { min-width: 0; overflow-wrap: anywhere; } .entry-label { flex: 0 1 auto; color: var(--text-soft); }
 .lines .entry-label { min-width: 84px; max-width: 45%; } .entry-text { display: flex; flex: 1; gap: 6px; } .entry-text > [role] { flex: none; padding-top: 0.3em; }
 .pair { display: grid; grid-template-columns: 1fr 1fr; border: 1px solid var(--line); border-radius: 6px; background: var(--panel); break-inside: avoid; } .pair li { display: block; padding: 4px 10px 6px; } .pair li + li { border-left: 1px solid var(--line); } .pair .entry-label { font-size: 11px; }
 .crash table { font-size: 11px; line-height: 16px; } .crash td { padding: 1px 8px 1px 0; border: 0; } .crash td:first-child { color: var(--text-soft); white-space: normal; } .crash td:not(:nth-child(2)) { overflow-wrap: normal; }
@@ -18,9 +18,9 @@ section > .notes { padding: 6px 10px; border: 1px solid var(--line); border-radi
 section > .three-answers { --lead-size: 13px !important; min-height: 0; margin: 6px 0 0; break-inside: avoid; } section > .three-answers h2, section > .three-answers .answer-detail { font-size: 11px; line-height: 16px; } .three-answers .answer-lead { margin: 0; line-height: 18px; letter-spacing: 0; } .three-answers .answer-lead > .state-icon { margin-top: 3px; }
 section > figure:has(> .chart) { margin: 6px 0 4px; } .caption, .note:has(+ .three-answers) { break-after: avoid; }
 .moves { padding-left: 0; columns: 2; column-gap: 24px; list-style-position: inside; } .moves .differs { font-weight: 700; }
-figure.position .picture-sides { display: grid; grid-template-columns: repeat(auto-fit, minmax(190px, 1fr)); } figure.position .picture-card { color: var(--text-soft); } figure.position b { color: var(--text); font-weight: 600; overflow-wrap: anywhere; }
+figure.position .picture-sides { display: grid; grid-template-columns: repeat(auto-fit, minmax(190px, 1fr)); } figure.position .picture-card { color: var(--text-soft); } figure.position .picture-notes { color: var(--text-soft); } figure.position b { color: var(--text); font-weight: 600; overflow-wrap: anywhere; }
 section > pre { font-size: 10px; line-height: 13px; }
-main > .note { margin-top: 2px; } main > section + .note { margin-top: 16px; padding-top: 6px; border-top: 1px solid var(--line); }
+main > .note { margin-top: 16px; break-before: avoid; break-inside: avoid; padding-top: 6px; border-top: 1px solid var(--line); }
 @media print { main { padding: 0 1px; } }
 @media screen and (max-width: 640px) { .cover { grid-template-columns: 1fr 1fr; } .cover .total { text-align: left; } .moves { columns: 1; } }
 `.trim()
