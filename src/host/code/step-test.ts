@@ -42,7 +42,7 @@ export async function testStep(
     })
     if (test.verdict !== 'ok' || step.losesResponses !== true) return { kind: 'tested', test }
     const retried = await tester.test(code, { ...lostResponsesTest(step), signal })
-    return { kind: 'tested', test: retried.verdict === 'ok' ? test : retried }
+    return { kind: 'tested', test: retried.verdict === 'illegal' ? retried : test }
   } catch (error) {
     if (!(error instanceof UnfinishedTest)) throw error
     return { kind: 'unfinished', sentence: textFor('labProgram.testIncomplete', { reason: error.sentence }) }

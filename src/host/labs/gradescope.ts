@@ -66,9 +66,10 @@ export function gradescopeResults(
     return { score: 0, output: [...output, ...ignored].join('\n'), ...plainText, tests: [] }
   }
   const summary = `${studentLabel(grade)} (${title}): ${format(scoreText(grade))}`
+  const warnings = grade.steps.some(isUndecided) ? [format(textFor('grades.scoreIncomplete'))] : []
   return {
     score: grade.points,
-    output: [summary, ...grade.remarks.map(format), ...ignored].join('\n'),
+    output: [...warnings, summary, ...grade.remarks.map(format), ...ignored].join('\n'),
     ...plainText,
     tests: grade.steps.map((step) => testOf(step, format)),
   }

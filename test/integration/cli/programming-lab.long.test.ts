@@ -85,6 +85,7 @@ test('a test that a clock stops leaves the points pending, in the gradebook and 
   expect(gradescopeResults(grading, lab, [lab], 'en').tests).toEqual([
     { name: 'persist (5 points pending)', output: expect.stringContaining('pending') },
   ])
+  expect(gradescopeResults(grading, lab, [lab], 'en').output).toMatch(/^This score is not final/)
   const book = readGradebook('First name,Last name,ID number\nStudent,001,S001\n') as Gradebook
   const { problems } = fillGradebook(book, [grade], [lab], 'en', {})
   expect(problems.map((problem) => formatText(problem, 'en'))).toEqual([

@@ -13,12 +13,16 @@ import { withEntry, withTeacherPoints, type FreeTextId } from '../../../core/lab
 import { textFor, verbatim } from '../../../core/text/catalogue-text.ts'
 import { apiClient as host } from '../../api/api-client.ts'
 import { base64Of } from '../../kit/file-dialog.ts'
+import { useSettings } from '../../stores/ui/settings.ts'
 import { findSubmissions } from './chosen-submissions.ts'
 
 interface GradingChoices {
   readonly seeds?: SeedRange | undefined
   readonly isRegrade?: boolean
 }
+
+/** A browser has six connections to the server, and Stop needs one of them. */
+const httpRequestsMax = 5
 
 type FileResult = SubmissionGrade | RejectedSubmission
 
@@ -87,9 +91,9 @@ export const useClassResults = defineStore('class-results', () => {
         show()
       }
     }
-    await Promise.all(Array.from({ length: navigator.hardwareConcurrency }, gradeInTurn)).finally(
-      stopListening,
-    )
+    const requestsMax = useSettings().about?.shell === 'browser' ? httpRequestsMax : Infinity
+    const length = Math.min(navigator.hardwareConcurrency, requestsMax)
+    await Promise.all(Array.from({ length }, gradeInTurn)).finally(stopListening)
     return results
   }
 
