@@ -30,12 +30,13 @@ export function describeLabRun(
 /**
  * The id of the experiment that tests a prediction or an estimate; null if the lab does not say. An estimate names it.
  * For a prediction it is the only experiment before the next prediction or explanation, or the first of several if the
- * explanation is about that one.
+ * explanation is about that one. A prediction that is followed by a puzzle is about that puzzle.
  */
 export function experimentTesting({ steps }: Pick<Lab, 'steps'>, step: LabStep): string | null {
   if (step.kind === 'estimate') return parseFactReference(step.fact)[0]
   const later = steps.slice(steps.findIndex(({ id }) => id === step.id) + 1)
   const start = later.findIndex(({ kind }) => kind === 'experiment' || kind === 'puzzle')
+  if (later[start]?.kind === 'puzzle') return null
   const end = later.findIndex(
     (other, index) => other.kind === 'explanation' || (index > start && isPrediction(other)),
   )

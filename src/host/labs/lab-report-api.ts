@@ -6,6 +6,7 @@ import type { HostOptions } from '../host.ts'
 import type { LibraryThread } from '../run-store/library-thread.ts'
 import type { LabProgressStore } from './lab-progress.ts'
 import type { LabRegistry } from './lab-registry.ts'
+import type { LiveSteps } from './live-steps.ts'
 import { submissionName, submissionOf } from './submission.ts'
 
 export type LabReportApi = Pick<AppApi, 'labs.report' | 'labs.reportPdf'>
@@ -14,10 +15,12 @@ export function labReportApi(
   registry: LabRegistry,
   progress: LabProgressStore,
   library: LibraryThread,
+  liveSteps: LiveSteps,
   pdf: HostOptions['pdf'],
 ): LabReportApi {
   // The report is made from a submission, so that it is the one that the teacher gets.
   const report: LabReportApi['labs.report'] = async (id, format, language, student, studentId = '') => {
+    await liveSteps.finish(registry.find(id))
     const lab = forStudent(registry.find(id), student)
     const submission = await submissionOf(lab, progress.of(lab.id), { student, studentId }, library)
     const revisions = registry.revisions.filter((revision) => revision.id === lab.id)

@@ -57,7 +57,7 @@ export function labsApi(
     ...studentApi(registry, progress, library, liveSteps),
     ...programsApi(registry, progress, code),
     ...puzzlesApi(registry, progress),
-    ...labReportApi(registry, progress, library, pdf),
+    ...labReportApi(registry, progress, library, liveSteps, pdf),
     ...labPlaysApi(
       (id, step) => registry.step(id, step, ['play', 'story', 'prediction', 'question', 'explanation']).step,
     ),

@@ -88,7 +88,7 @@ async function labWorkOf({ replays, ...graded }: GradedWork): Promise<LabWork> {
     }),
     boards: await byStep(async (step) => {
       const { position } = illustrationOf(step)
-      return position?.decision === undefined ? null : positionPlay(findPlay(position.play), position)
+      return position === undefined ? null : positionPlay(findPlay(position.play), position)
     }),
     playTitles: await byStep(async (step) => {
       if (step.kind !== 'play') return null

@@ -1,5 +1,6 @@
 /** Takes a step with `restarted` checks through the host's API, doing only what the screen's checklist offers. */
 import { vi } from 'vitest'
+import type { FileContent } from '../../../src/contract/api.ts'
 import type { LabInfo, LiveStepView } from '../../../src/contract/lab.ts'
 import type { SessionFrame, SessionState } from '../../../src/contract/session.ts'
 import type { DriverKind } from '../../../src/core/experiment/experiment.ts'
@@ -77,6 +78,10 @@ export class LiveStepPlayer {
   async progress(): Promise<LabInfo['progress']> {
     const labs = await this.server.ask<LabInfo[]>('labs.list')
     return labs.find(({ id }) => id === this.#lab.id)!.progress
+  }
+
+  async report(): Promise<string> {
+    return (await this.server.ask<FileContent>('labs.report', this.#lab, 'md', 'en', student)).content
   }
 
   async submitAndGrade(): Promise<SubmissionGrade> {

@@ -33,7 +33,7 @@ async function gradeOf(player: LiveStepPlayer) {
   return { points, proof: steps[0]!.run?.proof, remarks: remarks.map((remark) => formatText(remark, 'en')) }
 }
 
-test('a killed participant’s rows are those of its SQLite file, it restarts in doubt, and submitting finishes its run', async () => {
+test('a killed participant’s rows are those of its SQLite file, it restarts in doubt, and a report or a submission finishes its run', async () => {
   const folder = scratchFolder()
   const player = await openStep(folder)
   await player.run()
@@ -64,7 +64,10 @@ test('a killed participant’s rows are those of its SQLite file, it restarts in
     [formatText(label, 'en'), after && formatText(after, 'en'), kind].join(' | '),
   )
   expect(memory).toEqual(expect.arrayContaining(['Prepared | T1-1 | kept', 'Locks held | a2: T1-1 | kept']))
-  expect(await gradeOf(player)).toEqual({
+  const [report, grade] = await Promise.all([player.report(), gradeOf(player)])
+  expect(report).toContain('| Points | 3 / 3 |')
+  expect(report).toContain('| On the disk of n3 |')
+  expect(grade).toEqual({
     points: 3,
     proof: 'live',
     remarks: [expect.stringContaining('cannot be repeated')],

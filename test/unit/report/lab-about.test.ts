@@ -15,7 +15,8 @@ function labOf(outline: string): Lab {
 
 test.each([
   ['p e1 x>e1 e2', 'e1'],
-  ['e1 p z e2 x>e1', 'e2'],
+  ['e1 p e2 z x>e1', 'e2'],
+  ['p z e1 x>e1', null],
   ['p g>e1 e1 x>e1', 'e1'],
   ['p e1 p2 e2 x>e2', 'e1'],
   ['p z p2 e1 x>e1', null],

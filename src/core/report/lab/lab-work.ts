@@ -31,7 +31,7 @@ export interface LabWork {
   /** For each answered observation, one item per figure. */
   readonly figures: ByStep<readonly GivenFigure[]>
   readonly histories: ByStep<ShownHistory>
-  /** For each question about a node's decision, the board that opens just before it. */
+  /** For each step with a position, the board that opens there. A node's decision is not yet made on it. */
   readonly boards: ByStep<BoardRules>
   readonly playTitles: ByStep<LocalizedText>
 }
