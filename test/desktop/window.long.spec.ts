@@ -1,7 +1,7 @@
 /** What the desktop app must do in its window before it is published. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { resourcesFolder } from '../../src/platform/node/shipped.ts'
+import { resourcesFolder, rootFolder } from '../../src/platform/node/shipped.ts'
 import { doMainJob } from '../e2e/main-job.ts'
 import { t } from '../e2e/screen-text.ts'
 import { Workbench } from '../e2e/workbench.ts'
@@ -83,5 +83,20 @@ test('An adapter runs without a usable Node.js, and its node is killed by mouse 
   await bench.inspector.getByRole('button', { name: t('app.close') }).click()
   await bench.finish()
   await expect(app.getByTestId('untested')).toContainText(/Not tested: .*partitions/)
+  await quit()
+})
+
+test('Test under faults finds a bug of a real system, and names its episode', async ({ openWindow }) => {
+  const { app, quit } = await openWindow('--system', join(rootFolder, 'test/inputs/raft-store/adapter.mjs'))
+  const bench = new Workbench(app)
+  await bench.button('app.workbench').click()
+  await bench.openSideTab('editor.title')
+  await app.getByLabel(t('editor.system'), { exact: true }).first().selectOption('system')
+  await app.getByLabel('bug', { exact: true }).fill('early-ack')
+  await app.keyboard.press('Tab')
+  await bench.button('episode.button').click()
+  await bench.button('episode.notice.show').click()
+  await expect(app.getByTestId('story-head')).toContainText(/Seen in episode \d/)
+  await expect(app.getByTestId('tested')).toContainText('failover')
   await quit()
 })

@@ -25,7 +25,7 @@ export function testedCounts(rounds: readonly Round[]) {
     )
   const episodes = rounds.flatMap(({ measures }) => measures.episodes ?? [])
   return {
-    episodes: episodes.filter(({ isComplete }) => isComplete).length,
+    episodes: episodes.length,
     failovers: episodes.reduce((total, { failovers }) => total + failovers, 0),
     restartsOfAll: faults(['crash'], 'all'),
     powerLosses: faults(['power-loss'], 'all'),
@@ -38,11 +38,13 @@ export function testedCounts(rounds: readonly Round[]) {
   }
 }
 
-/** `Saw 12 episodes: 7 failovers, 2 restarts of all nodes, 950 writes.` */
+/** `In 12 episodes, the test saw 7 failovers, 2 restarts of all nodes and 950 acknowledged writes.` */
 export function testedText({ episodes, ...counts }: TestedCounts): CatalogueText {
   const items = Object.entries(counts)
     .filter(([name, count]) => count > 0 || name === 'writes')
     .map(([name, count]) => textFor(`episode.count.${name}`, { count }))
-  const list = items.reduce((first, second) => textFor('story.list', { first, second }))
+  const list = items.reduce((first, second, i) =>
+    textFor(i === items.length - 1 ? 'story.list.last' : 'story.list', { first, second }),
+  )
   return textFor('episode.tested', { count: episodes, list })
 }

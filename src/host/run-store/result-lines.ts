@@ -97,14 +97,21 @@ function checkLines(run: RunRecord, { data }: Result, room: number, language: La
   const nameOf = (verdict: Verdict): string => formatText(verdictLabel(verdict, info), language)
   const explained = (verdict: Verdict): string[] => {
     const text = textFor('result.explained', { label: nameOf(verdict), clause: verdict.sentence })
-    const mark = verdict.answer === 'illegal' ? '✗ ' : '? '
-    return hanging(mark, formatText(text, language, { shortTimes: true }))
+    return hanging(markOf(verdict.answer), formatText(text, language, { shortTimes: true }))
   }
   const all = [main, ...others].flatMap((verdict) => explained(verdict))
   if (all.length <= room) return all
-  const names = others.map(nameOf).join(formatKey('result.separator', language))
-  const rest = names === '' ? [] : hanging('✗ ', names)
+  const rest = (['illegal', 'unknown'] as const).flatMap((wanted) => {
+    const names = others.filter(({ answer }) => answer === wanted).map(nameOf)
+    return names.length === 0
+      ? []
+      : hanging(markOf(wanted), names.join(formatKey('result.separator', language)))
+  })
   return [...explained(main), ...rest]
+}
+
+function markOf(answer: Verdict['answer']): string {
+  return answer === 'illegal' ? '✗ ' : '? '
 }
 
 function hanging(prefix: string, text: string, linesMax?: number): string[] {

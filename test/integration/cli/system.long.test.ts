@@ -180,7 +180,9 @@ describe.runIf(process.platform === 'linux')('a real system', () => {
     const { code, out } = await faultline('test', '--system', path, '--for', '10ms', '--nemesis', 'kill')
     expect([code, out]).toEqual([
       0,
-      expect.stringMatching(/Passed: Linearizability held\.\n {2}Saw 1 restart of all/),
+      expect.stringMatching(
+        /Passed: Linearizability held\.\n {2}In 1 episode, the test saw 1 restart of all/,
+      ),
     ])
     expect(readdirSync(process.env.FAULTLINE_DATA!)).toEqual([])
     await poll(left).toEqual([])

@@ -31,6 +31,10 @@ export function systemDataStatement(
   return coincidence('after', faultsDuring(measures, { fromUs: 0, untilUs: violatedUs }), measures)
 }
 
+export function systemDeathStatement(measures: Measures, diedUs: number): BlameStatement {
+  return coincidence('after', faultsDuring(measures, { fromUs: 0, untilUs: diedUs }), measures)
+}
+
 /**
  * Names the episode of `test --system` in which the first violation was seen, and that of the first lost write. Null
  * without a violation, or before the first episode.

@@ -12,7 +12,12 @@ import { dataMechanism } from './data-mechanism.ts'
 import type { DataAnswer, Mechanism, Result, ServiceAnswer, WhyAnswer } from './result.ts'
 import { seconds } from './service-answer.ts'
 import { serviceMechanism } from './service-mechanism.ts'
-import { episodeStatement, systemDataStatement, systemServiceStatement } from './system-blame.ts'
+import {
+  episodeStatement,
+  systemDataStatement,
+  systemDeathStatement,
+  systemServiceStatement,
+} from './system-blame.ts'
 
 /** `run` is null if it has not been measured. */
 export function whyAnswer(
@@ -29,6 +34,8 @@ export function whyAnswer(
     const violatedUs = verdicts?.find(({ check }) => check === data.checks[0])?.atUs ?? Infinity
     return answerOf(null, systemDataStatement(measures, data.state, violatedUs))
   }
+  const diedUs = verdicts?.find(({ kind }) => kind === 'node-died')?.atUs
+  if (diedUs !== undefined) return answerOf(null, systemDeathStatement(measures, diedUs))
   if (service.state === 'overloaded') return plainAnswer('unknown', 'why.unknown', 'why.overloaded')
   if (service.state === 'unknown') return plainAnswer('unknown', 'why.unknown', 'why.unmeasured')
   if (service.state === 'served') {

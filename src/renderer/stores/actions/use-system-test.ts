@@ -1,6 +1,7 @@
 import { apiClient } from '../../api/api-client.ts'
 import { t } from '../../kit/text.ts'
 import { useEditor } from '../run/editor.ts'
+import { named } from '../run/simulation.ts'
 import { useStageView } from '../run/stage-views.ts'
 import { useNavigation } from '../ui/navigation.ts'
 import { useNotices } from '../ui/notices.ts'
@@ -18,7 +19,7 @@ export function useSystemTest(): () => Promise<void> {
   }
 
   return async () => {
-    const { experiment } = editor
+    const experiment = named(editor.experiment)
     const invalid = Object.keys(editor.rejected)
     if (invalid.length > 0) return notices.showError(t('editor.correctFirst', { fields: invalid.join(', ') }))
     editor.closeRun()
