@@ -150,6 +150,14 @@ describe('the bank checker rejects', () => {
     expect(verdict.witness.events.length).toBeGreaterThan(0)
   })
 
+  it('a range that rests on an earlier read, and names that read', () => {
+    const history = historyOfLines([0, 1, {}], [2, 3, { a1: 109, a2: 91 }])
+    expect(checkBank(history, new CheckBudget(10_000)).sentence).toMatchObject({
+      key: 'bank.range',
+      values: { reader: 'c2', since: 'read', other: 'c1', otherBalance: 100 },
+    })
+  })
+
   it('a read that omits some accounts', () => {
     const verdict = checkBank([operation(0, 0, 10, { f: 'read-balances' }, 'ok', { a1: 600 })])
     expect(verdict.sentence.key).toBe('bank.malformed')

@@ -181,7 +181,14 @@ function outOfRangeVerdict(
     account: name,
     balance,
   }
-  const range = { least: base + losses, most: base + gains }
+  // The range starts from the earlier read, which may be the wrong one of the two.
+  const earlier = before && {
+    since: 'read',
+    other: before.source.process,
+    otherBalance: before.balances[account]!,
+    otherTime: timeOf(before.source, bank.formatTime),
+  }
+  const range = { least: base + losses, most: base + gains, ...earlier }
   const reasons: CatalogueText[] = [
     before === null
       ? textFor('bank.reason.opening', { account: name, balance: bank.opening[account]! })
