@@ -129,7 +129,9 @@ export class ProgressLine {
   }
 
   end(): void {
-    if (this.#lastText !== '') this.#terminal.err(`\r${' '.repeat(this.#lastText.length)}\r`)
+    // A carriage return is escaped unless it begins a write.
+    if (this.#lastText !== '')
+      for (const line of [' '.repeat(this.#lastText.length), '']) this.#terminal.err(`\r${line}`)
     this.#lastText = ''
   }
 }

@@ -39,6 +39,8 @@ export interface TestCommand {
   readonly language: Language
 }
 
+const statusWidth = 48
+
 export async function testCommand(
   command: TestCommand,
   terminal: Terminal,
@@ -91,7 +93,8 @@ async function testOnce(
   const { json, out, language } = command
   const print = (lines: readonly string[]): void => terminal.out(`${lines.map(escapeLine).join('\n')}\n`)
   const showStatus = (text: string): void => {
-    if (terminal.isInteractive) terminal.err(`\r${text.padEnd(40)}\r`)
+    // A carriage return is escaped unless it begins a write.
+    if (terminal.isInteractive) for (const line of [text.padEnd(statusWidth), '']) terminal.err(`\r${line}`)
   }
   const { mutants } = subject
   // A protocol's own mutant of that name goes first.

@@ -15,7 +15,7 @@ import type { ProtocolCode } from '../../core/code/manifest.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { checkName } from '../../core/i18n/verdict-text.ts'
 import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
-import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
+import { problemAt, textFor, verbatim, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { throwIfAborted } from '../../platform/event-loop.ts'
 import { OutOfMemory } from '../../platform/thread.ts'
 import { StalledError } from '../../platform/watchdog.ts'
@@ -257,8 +257,10 @@ async function stopLane({ thread }: Lane): Promise<void> {
   await thread?.end(new LaneStopped(textFor('run.wasStopped')))
 }
 
-/** The name of the check that a seed failed or could not decide. A user's invariant keeps its own. */
+/** The name of the check that a seed failed or could not decide. A user's invariant keeps its own, in quotes, since it may be a sentence. */
 export function nameOfCheck({ finding, experiment }: SeedOutcome): CatalogueText {
+  if (experiment.code?.manifest.invariants.includes(finding!.check) === true)
+    return verbatim(`"${finding!.check}"`)
   return checkName(finding!.check, experiment.code === undefined ? protocolInfoOf(experiment) : null)
 }
 
