@@ -1,9 +1,10 @@
-import { jsonDifference } from '../../src/core/base/json-difference.ts'
 import { withEngine, type Engine } from '../../src/core/code/engine.ts'
-import { traceOf } from '../../src/core/debug/reproduce.ts'
 import { shrinkSeed } from '../../src/core/debug/shrink/shrink-seed.ts'
 import type { Experiment } from '../../src/core/experiment/experiment.ts'
+import { runSetup } from '../../src/core/experiment/run-setup.ts'
 import type { Sequence } from '../../src/core/narrative/sequence/sequence.ts'
+import { Simulation } from '../../src/core/simulator/simulation.ts'
+import type { TraceEvent } from '../../src/core/trace/event.ts'
 import { sandboxEventsMax } from '../../src/host/code/counterexample.ts'
 import { sequenceOfFailure } from '../unit/code/counterexample.ts'
 import { enginesOf, type EngineName } from '../unit/code/sources.ts'
@@ -69,13 +70,31 @@ export async function counterexampleBench(
   })
 }
 
-/** Whether a printed step is the first in which a node visibly does something else than the correct protocol would. */
+/** Whether a printed step is the first after which a node's state or output differs from that of the correct protocol. */
 function showsFaultyStep({ steps }: Sequence, experiment: Experiment, engine: Engine): boolean {
   const code = withEngine(experiment.code!, engine)
-  const [faulty, correct] = [traceOf({ ...experiment, code }), traceOf({ ...experiment, code, mutant: null })]
-  const index = faulty.findIndex((event, i) => jsonDifference(event, correct[i]) !== null)
-  if (index === -1) return false
-  // The faulty step may have left something out, which only the correct run has.
-  const atUs = Math.min(faulty[index]!.timeUs, correct[index]?.timeUs ?? Infinity)
-  return atUs === 0 || steps.some((step) => step.seq <= faulty[index]!.seq && atUs - step.atUs <= stepUs)
+  const [faulty, correct] = [
+    steppedRun({ ...experiment, code }),
+    steppedRun({ ...experiment, code, mutant: null }),
+  ]
+  for (let own = faulty(); own !== null; own = faulty()) {
+    const { atUs, seq } = own
+    if (own.text === correct()?.text) continue
+    // A bug in `init` shows at the start, which needs no line.
+    return atUs === 0 || steps.some((step) => step.seq <= seq && atUs - step.atUs <= stepUs)
+  }
+  return false
+}
+
+/** Returns a function that simulates one event, and gives its trace and the nodes' states as text. */
+function steppedRun(experiment: Experiment): () => { atUs: number; seq: number; text: string } | null {
+  const events: TraceEvent[] = []
+  const simulation = new Simulation(runSetup(experiment), (event) => events.push(event))
+  return () => {
+    if (simulation.isFinished) return null
+    simulation.step()
+    const { atUs, seq, nodes } = simulation.snapshot
+    const states = [...nodes.values()].map(({ memory, timers }) => [memory, [...timers]])
+    return { atUs, seq, text: JSON.stringify([events.splice(0), states]) }
+  }
 }

@@ -79,13 +79,16 @@ export function layoutSequence(sequence: Sequence, language: Language, widthMax 
     const toX = step.lane === null ? null : xOf(step.lane)
     const fromX = step.kind === 'message' && step.from !== step.lane ? xOf(step.from) : null
     const { before, after } = stepGaps(step, sequence, language)
-    const labelTop = top + (before === null ? 0 : gapHeight)
+    const [linesBefore, linesAfter] = [before, after].map((text) =>
+      text === null ? [] : wrap(text, effectsX + effectsWidth - 8),
+    )
+    const labelTop = top + gapHeightOf(linesBefore!)
     const y = labelTop + lineHeight * labelLines.length + 7
     const labelWidth = Math.max(...labelLines.map(widthOf))
     const centreX = toX === null ? gutter + lanesWidth / 2 : ((fromX ?? toX) + toX) / 2
     const reach = step.kind === 'message' && step.fate === 'dropped' ? 0.75 : 1
     const bottom = y + Math.max(7, lineHeight * (effects.length - 1) + 5)
-    const height = bottom - top + (after === null ? 0 : gapHeight)
+    const height = bottom - top + gapHeightOf(linesAfter!)
     rows.push({
       step,
       top,
@@ -106,13 +109,17 @@ export function layoutSequence(sequence: Sequence, language: Language, widthMax 
       dotX: fromX === null ? toX : null,
       time: stepTime(step, sequence) || null,
       gaps: [
-        ...(before === null ? [] : [{ text: before, x: 8, y: top + lineHeight + 2 }]),
-        ...(after === null ? [] : [{ text: after, x: 8, y: bottom + lineHeight + 2 }]),
+        ...linesBefore!.map((text, i) => ({ text, x: 8, y: top + (i + 1) * lineHeight + 2 })),
+        ...linesAfter!.map((text, i) => ({ text, x: 8, y: bottom + (i + 1) * lineHeight + 2 })),
       ],
     })
     top += height
   }
   return { width: effectsX + effectsWidth, height: top + 6, lanes, laneTop, lineHeight, rows }
+}
+
+function gapHeightOf({ length }: readonly string[]): number {
+  return length === 0 ? 0 : gapHeight + (length - 1) * lineHeight
 }
 
 /** Chinese characters are twice as wide. */

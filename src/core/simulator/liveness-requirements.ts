@@ -44,7 +44,10 @@ export function requiredService(setup: RunSetup): ServiceRequirements | null {
   const { protocol, nodes, config, faults, workload, durationUs, liveness } = setup
   const { faultModel } = protocol
   const untolerated = unservedFaults(setup)
-  const probers = scriptEndingOf(setup)?.probers
+  const ending = scriptEndingOf(setup)
+  const probers = ending?.probers
+  // Messages give the time in hundredths of a second.
+  const calmUs = ending === null ? durationUs : Math.ceil(ending.atUs / 10_000) * 10_000
   const cluster = clusterOf(protocol, nodes, config)
   const recoveryMs = faultModel.recoveryMs(cluster.config)
   const permanentFaults = faults.filter(({ untilMs }) => untilMs === null)
@@ -78,7 +81,7 @@ export function requiredService(setup: RunSetup): ServiceRequirements | null {
     partitioned,
     hasStaticRedirects: protocol.family === 'locks',
     isContended: liveness !== 'generator-1' && ['atomic-commitment', 'locks'].includes(protocol.family),
-    faultsEndUs: Math.max(durationUs, Math.round(lastChangeMs * 1000)),
+    faultsEndUs: Math.max(calmUs, Math.round(lastChangeMs * 1000)),
     recoveryUs: (recoveryMs + travelMs(setup)) * 1000,
     clientTimeoutUs: (attempts * timeoutMs + backOffMs) * 1000,
     isPartial: lostNodes.length > 0 && faultModel.canServe !== undefined,

@@ -67,7 +67,8 @@ export function endRun(cluster: UntimedCluster): UntimedRun {
   const readsReplicas = rules.ending !== null && setup.workload.kind !== 'broadcast' && !cluster.isOver
   let calm = readsReplicas ? new Calm(cluster) : null
   let violations = calm?.readReplicas() ?? violationsSoFar(cluster)
-  if (violations.length === 0 && rules.calm !== undefined && !cluster.isOver) {
+  const endsCalmly = rules.calm === 'service' || cluster.finalCheck !== null
+  if (violations.length === 0 && endsCalmly && !cluster.isOver) {
     if (calm === null) {
       cluster.deliverOwn()
       end = { stepCount: steps.length, atUs: cluster.nowUs }

@@ -18,13 +18,14 @@ const probesPerSecond = 10
 /** The same for a user's protocol, with only the ending that the run's violation needs. */
 export function endedExperiment(run: UntimedRun): Experiment {
   const { setup, rules, endUs: atUs } = run
+  const { manifest } = setup.experiment.code!
   const experiment = scriptExperiment({ ...run, rules: { ...rules, ending: rules.ending && 'deliver' } })
   const closed = (how: ScriptEnd['how']): Experiment => ({
     ...experiment,
     deeds: [...experiment.deeds!, scriptClosing({ atUs, how })],
   })
   if (rules.ending === null && rules.calm === undefined) return closed('hold')
-  const ended = closed(heldMessagesFate(setup.experiment.code!.manifest) === 'lose' ? 'drop' : 'deliver')
+  const ended = closed(heldMessagesFate(manifest) === 'lose' ? 'drop' : 'deliver')
   if (rules.calm !== 'service') return rules.calm === undefined ? ended : { ...ended, liveness: true }
   const clients = Math.max(
     ended.workload.clients,
@@ -33,6 +34,8 @@ export function endedExperiment(run: UntimedRun): Experiment {
   return {
     ...ended,
     liveness: true,
+    // The metrics cover only the duration, and must see the requests that are not served.
+    durationSeconds: Math.ceil(10 * ended.durationSeconds + manifest.recoveryMs! / 100) / 10,
     workload: { ...ended.workload, clients, ratePerSecond: probesPerSecond * clients },
   }
 }

@@ -17,6 +17,8 @@ import { resolveStorm } from './storms.ts'
 /** Some injected bugs need hundreds of seeds, and a test ends at the first that fails. */
 const defaultSeeds = { correct: 100, mutant: 1_000 }
 
+const seedsAhead = 100
+
 export interface BuiltInTestOptions extends CodeTestOptions {
   readonly seeds?: readonly [first: number, last: number] | undefined
   readonly onProgress?: (partial: CodeTest, total: number) => void
@@ -36,8 +38,9 @@ export async function testBuiltIn(
   const seeds = { firstSeed: range[0], lastSeed: () => tally.lastSeed, keepGoing }
   for await (const outcome of outcomesOf({ protocol, mutant, hint, ...seeds })) {
     tally.add(outcome.verdict === 'unknown' ? { ...outcome, lacksEvidence: true } : outcome)
-    if (more?.() === true) tally.extend(100)
-    else if (more !== undefined && outcome.experiment.seed >= range[1] && tally.result.passed > 0) break
+    // The range runs ahead of the time, so that no thread waits. It ends with a seed that was decided.
+    if (more?.() === true) tally.extend(seedsAhead)
+    else if (more !== undefined && outcome.experiment.seed >= range[1] && outcome.verdict !== 'unknown') break
     onProgress?.(tally.result, tally.lastSeed - range[0] + 1)
   }
   const { result } = tally

@@ -28,6 +28,25 @@ describe('a stall', () => {
     expect(verdicts).toContainEqual(expect.objectContaining({ check: 'liveness', answer: 'ok' }))
   })
 
+  test('shows the timeout that caused it, although that changes no view, and counts as unserved', async () => {
+    const members = `
+      faults: ['loss', 'delay', 'reorder'],
+      init: () => ({ value: null }),
+      onRequest(ctx, state, request) {
+        if (state.isStuck) return
+        if (ctx.id === 'n2') return ctx.reject(request, 'n1')
+        ctx.send('n2', { type: 'Ping' })
+        ctx.setTimer('pong', 20)
+        if (request.f === 'write') state.value = request.value
+        ctx.reply(request, request.f === 'read' ? state.value : null)
+      },
+      onMessage: (ctx, state, { type }) => (type === 'Ping' ? ctx.send('n1', { type: 'Pong' }) : ctx.clearTimer('pong')),
+      onTimer: (ctx, state) => void (state.isStuck = true),`
+    const { experiment, text } = await counterexampleOf(forwarding(members))
+    expect(text).toMatch(/ n1 +timer pong\n.*lost: n1 → n2 Ping;/)
+    expect(checkExperiment(experiment).measures.requests.unanswered).toBeGreaterThan(0)
+  })
+
   test('is not reported for a protocol that needs requests to recover', async () => {
     const members = `
       init: (ctx, disk) => ({ value: disk.get('value') ?? null, ignored: ctx.incarnation > 1 ? 0 : 2 }),

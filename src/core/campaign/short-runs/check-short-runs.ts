@@ -26,8 +26,8 @@ export interface ShortRunOptions extends ShortRunPlan {
 
 /** A seed's short runs end after this many suspicions that the simulator did not confirm. Stalls get one try, and do not count. */
 const unconfirmedMax = 3
-/** Shrinking takes a tenth of this for most failures. Each attempt at a stall includes its calm ending. */
-const shrinkInputsMax = 200_000
+/** Shrinking takes a sixth of this for most failures. It is shared by the attempts with forced timers and with leaps. */
+const shrinkInputsMax = 120_000
 
 export async function checkShortRuns(base: Experiment, options: ShortRunOptions): Promise<SeedOutcome> {
   const coverage = new ShortRunCoverage()

@@ -19,7 +19,7 @@ const keyedWorkloads: readonly string[] = ['kv', 'counter', 'set']
 export interface ShortRunPlan {
   readonly count: number
   /**
-   * Adds to the runs of generator 4, which stay the same: two in three end calmly, and a third as many again have two
+   * Adds to the runs of generator 4, which stay the same: some end calmly, and a third as many again have two
    * keys.
    */
   readonly isExtended?: boolean

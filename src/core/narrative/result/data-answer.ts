@@ -35,7 +35,9 @@ const withoutData: readonly WorkloadId[] = ['members', 'broadcast', 'echo', 'uni
 const staleReadForms: readonly ViolationKind[] = ['contradiction', 'non-monotonic-read', 'overwritten-value']
 
 /** Whether the check is about data or a protocol's state, and not about service. */
-export function isSafetyCheck({ check }: Pick<Verdict, 'check'>): boolean {
+export function isSafetyCheck({ check, kind }: Pick<Verdict, 'check' | 'kind'>): boolean {
+  // A user's final invariant is checked as part of liveness.
+  if (kind === 'invariant' || kind === 'exception') return true
   return !['liveness', 'availability'].includes(checkInfoOf(check).kind)
 }
 

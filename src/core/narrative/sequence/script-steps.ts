@@ -1,7 +1,9 @@
 /** The steps of a shrunk script. Shrinking has selected them already, so all are shown. */
+import { groupBy } from '../../base/group-by.ts'
 import { isClient, type Address } from '../../model/identity.ts'
 import { isRoleNote } from '../../model/note.ts'
 import type { ScriptEnd } from '../../model/script-end.ts'
+import { abbreviate } from './fields.ts'
 import { hasEffect } from './select-steps.ts'
 import type { TraceStep } from './trace-steps.ts'
 
@@ -17,8 +19,11 @@ export interface FoldedStep extends TraceStep {
 const endingStepsMax = 12
 /** How often the ending shows a step of one kind at one node. */
 const recurrencesMax = 2
+/** The most timers that are shown only because the script may have left them pending. */
+const timersMax = 8
+const lostKindsMax = 4
 
-/** Returns the script's steps, and then the marked steps of its ending and the first that have an effect. */
+/** Returns the script's steps, and then the marked steps of its ending, its first timers and the first steps that have an effect. */
 export function selectScript(all: readonly TraceStep[], { atUs, how }: ScriptEnd): FoldedStep[] {
   const { steps, hostOf } = withOwnMessagesFolded(all.filter(isShown))
   const isInScript = ({ event }: TraceStep): boolean => event.timeUs < atUs || how === 'hold'
@@ -29,7 +34,19 @@ export function selectScript(all: readonly TraceStep[], { atUs, how }: ScriptEnd
   )
   const chosen = steps.filter((step) => isInScript(step) || ending.has(step))
   const causes = new Set(chosen.map(({ cause }) => cause && hostOf(cause)))
-  return withSilentTimersFolded(chosen, (step) => !step.isMarked && !hasEffect(step) && !causes.has(step))
+  const isSilent = (step: FoldedStep): boolean =>
+    isInScript(step) && !step.isMarked && !hasEffect(step) && !causes.has(step)
+  return withSilentTimersFolded(chosen, isSilent, how !== 'hold')
+}
+
+/** The messages that the end of a script drops, such as `2 × n2 → n1 Call`. */
+export function lostMessagesText(all: readonly TraceStep[], { atUs }: ScriptEnd): string {
+  const lost = all.filter(({ event }) => event.kind === 'dropped' && event.timeUs === atUs)
+  const groups = [
+    ...groupBy(lost, ({ sent }) => `${sent!.from} → ${sent!.to} ${abbreviate(sent!.message.type)}`),
+  ]
+  const texts = groups.map(([name, { length }]) => (length === 1 ? name : `${length} × ${name}`))
+  return [...texts.slice(0, lostKindsMax), ...(texts.length > lostKindsMax ? ['…'] : [])].join(', ')
 }
 
 /** Leaves out the steps of the operations that succeed, which would hide what repeats without progress. */
@@ -113,7 +130,7 @@ function selectEnding(
   const requests = marked.flatMap(
     (step) => steps.findLast(({ cause, sent }) => sent !== null && cause === step) ?? [],
   )
-  const selected = new Set([...marked, ...requests])
+  const selected = new Set([...marked, ...requests, ...firstFirings(steps).slice(0, timersMax)])
   const countMax = selected.size + endingStepsMax
   const counts = new Map<string, number>()
   for (const step of steps) {
@@ -130,29 +147,39 @@ function selectEnding(
   return selected
 }
 
+/** The first firing of each timer. A timeout may do its harm to a state that no view shows. */
+function firstFirings(steps: readonly FoldedStep[]): FoldedStep[] {
+  const firings = steps.flatMap((step) =>
+    step.event.kind === 'fired' ? { step, key: `${step.lane} ${step.event.timer}` } : [],
+  )
+  return [...groupBy(firings, ({ key }) => key).values()].map(([first]) => first!.step)
+}
+
 /**
  * Time passes in a script by timers that fire when they are due. A silent firing is counted at the node's next firing of
- * that timer, if the node takes no other step before it. A node's last ones cannot have mattered.
+ * that timer, if the node takes no other step before it. If nothing follows the script, a node's last ones cannot have
+ * mattered.
  */
 function withSilentTimersFolded(
   steps: readonly FoldedStep[],
   isSilent: (step: FoldedStep) => boolean,
+  hasEnding: boolean,
 ): FoldedStep[] {
   const kept: FoldedStep[] = []
   /** For each node that takes a later step: the positions of the firings that precede its next other step, by timer. */
   const firings = new Map<Address | null, Map<string, number>>()
   for (const step of steps.toReversed()) {
     const { event, lane } = step
-    const isFoldable = event.kind === 'fired' && !step.isForced && isSilent(step)
-    const later = firings.get(lane)
-    if (isFoldable && later === undefined) continue
-    const position = isFoldable ? later!.get(event.timer) : undefined
+    const timer = event.kind === 'fired' && !step.isForced ? event.timer : null
+    const isFoldable = timer !== null && isSilent(step)
+    if (isFoldable && !hasEnding && !firings.has(lane)) continue
+    const position = isFoldable ? firings.get(lane)?.get(timer) : undefined
     if (position !== undefined) {
       kept[position] = { ...kept[position]!, silentFirings: (kept[position]!.silentFirings ?? 0) + 1 }
       continue
     }
-    if (!isFoldable) firings.set(lane, new Map())
-    if (event.kind === 'fired') firings.get(lane)!.set(event.timer, kept.length)
+    if (!isFoldable || !firings.has(lane)) firings.set(lane, new Map())
+    if (timer !== null) firings.get(lane)!.set(timer, kept.length)
     kept.push(step)
   }
   return kept.reverse()

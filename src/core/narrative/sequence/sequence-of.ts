@@ -24,7 +24,7 @@ import {
   viewChanges,
   writeChanges,
 } from './fields.ts'
-import { selectScript, withoutServedRequests, type FoldedStep } from './script-steps.ts'
+import { lostMessagesText, selectScript, withoutServedRequests, type FoldedStep } from './script-steps.ts'
 import {
   selectBeforeStall,
   selectCausalPast,
@@ -119,7 +119,12 @@ export function sequenceOf({
     steps,
     omittedCount: omitted.length,
     unlistedMessages: traced.messagesBesides(shown.flatMap((step) => [step, ...(step.own ?? [])])),
-    ...(hasEnding && { ending: { after: stepsBeforeEnding, losesMessages: script.how === 'drop' } }),
+    ...(hasEnding && {
+      ending: {
+        after: stepsBeforeEnding,
+        lost: script.how === 'drop' ? lostMessagesText(traced.steps, script) : null,
+      },
+    }),
     ...(verdict.check === 'counter' && { unlistedUpdates: unlistedUpdateCount(traced.steps, shown) }),
     views: nodes.map((node) => {
       const isUp = traced.upNodes.has(node)

@@ -1,6 +1,6 @@
 /** The wording of a sequence, and its numbered list. */
 import { timeDigitsOf } from '../../text/argument-types.ts'
-import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
+import { literal, textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { formatText } from '../../text/format.ts'
 import type { Language } from '../../text/language.ts'
 import type { Change, Field, FinalView, Repeat, Sequence, Step } from './sequence.ts'
@@ -100,10 +100,10 @@ export function stepGaps(
   language: Language,
 ): { readonly before: string | null; readonly after: string | null } {
   if (ending !== undefined) {
-    const text = formatText(
-      textFor(ending.losesMessages ? 'sequence.endingLoses' : 'sequence.endingDelivers'),
-      language,
-    )
+    const { lost } = ending
+    const key =
+      lost === null ? 'sequence.endingDelivers' : lost === '' ? 'sequence.ending' : 'sequence.endingLoses'
+    const text = formatText(textFor(key, { lost: literal(lost ?? '') }), language)
     const isLast = number === steps.length
     return {
       before: number === ending.after + 1 ? text : null,

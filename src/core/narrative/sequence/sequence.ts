@@ -17,7 +17,11 @@ export interface Sequence {
   /** The messages between nodes that no step shows. `missing`: lost, or in transit at the violation. */
   readonly unlistedMessages: { readonly arrived: number; readonly missing: number }
   /** Present if a calm ending follows the first `after` steps, which are a script. Only some of its steps are shown. */
-  readonly ending?: { readonly after: number; readonly losesMessages: boolean }
+  readonly ending?: {
+    readonly after: number
+    /** The messages that are lost at the script's end. Null if those in transit arrive instead. */
+    readonly lost: string | null
+  }
   /** For a counter, whose bounds depend on every update: the number of those that no step shows. */
   readonly unlistedUpdates?: number
   /** Each node's view at the violation. */
