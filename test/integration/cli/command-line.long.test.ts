@@ -481,7 +481,7 @@ describe('faultline labs check', () => {
     expect(grade.steps[0]!.items.some((item) => !item.passed)).toBe(true)
     expect(await faultline('labs', 'check', submissionFolder)).toBe(2)
     expect(printed.out).toMatch(
-      /^not passed The leader dies \(leader-dies\)\n {2}not passed step 4 \(crash\)/,
+      /^not passed The leader dies \(leader-dies\)\n.*earlier revision.*\n {2}not passed step 4 \(crash\)/,
     )
   })
 

@@ -120,7 +120,7 @@ test('the revision that a caller gets does not depend on what another has asked 
   }
   await ask('labs.open', inApp('fourth-node'))
   expect(await begun('fourth-node', 'fourth-node')).toBe(of030['fourth-node'])
-  expect(await begun(inApp('leader-dies'), 'leader-dies')).toBe(findLab(current, 'leader-dies').hash)
+  expect(await begun(inApp('one-phase-more'), 'one-phase-more')).toBe(findLab(current, 'one-phase-more').hash)
   // This lab never had format 2, so a program that names no format gets the steps of its release.
   expect(await ask('labs.open', 'several-machines')).toMatchObject({ hash: of040['several-machines'] })
   // A program of release 0.4.0 names its format only when it opens the lab.

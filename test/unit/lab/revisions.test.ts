@@ -4,10 +4,17 @@ import { describe, expect, test } from 'vitest'
 import { canonicalJson } from '../../../src/core/base/canonical-json.ts'
 import { hashOf } from '../../../src/core/base/hash.ts'
 import type { Json } from '../../../src/core/base/json.ts'
+import { corePath } from '../../../src/core/lab/course.ts'
 import { evaluateChecks } from '../../../src/core/lab/evaluate.ts'
 import type { Submission } from '../../../src/core/lab/submission.ts'
-import type { Lab } from '../../../src/core/lab/lab.ts'
-import { findRevision, firstRelease, releases, secondRelease } from '../../../src/core/lab/revision.ts'
+import type { Lab, LabStep } from '../../../src/core/lab/lab.ts'
+import {
+  criteriaOf,
+  findRevision,
+  firstRelease,
+  releases,
+  secondRelease,
+} from '../../../src/core/lab/revision.ts'
 import { temporaryFolder } from '../../../src/platform/node/folders.ts'
 import { runExperiment } from '../host/traced-run.ts'
 import { parseLab } from '../../../src/host/labs/lab-file.ts'
@@ -53,6 +60,19 @@ describe.each(releases)('release %s', (release) => {
       expect(hashOf(canonicalJson(experiment as Json)), advice(`presets/${id}.json`)).toBe(hash)
     }
   })
+})
+
+// Start over keeps attempts and first answers by the step's id, also when it leads to a new revision.
+test('a question of the core path has the id of a released one only if it has the same options and key', () => {
+  const keyOf = (step: LabStep): string => JSON.stringify(criteriaOf(step))
+  const reused = corePath.flatMap((id) => {
+    const released = findRevision(labs, id, releases[0]!)!.steps
+    return findLab(labs, id)
+      .steps.filter((step) => 'options' in step)
+      .filter((step) => released.some((former) => former.id === step.id && keyOf(former) !== keyOf(step)))
+      .map((step) => `${id}/${step.id}`)
+  })
+  expect(reused).toEqual([])
 })
 
 test("a teacher's lab keeps the preset of the release under which it was imported", () => {

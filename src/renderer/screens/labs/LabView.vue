@@ -95,7 +95,7 @@ const experiment = computed<ExperimentStep | null>(() => {
 provideLiveStep(lab, experiment, index)
 const position = computed(() => illustrationOf(step.value).position)
 const comparison = computed(() => illustrationOf(step.value).comparison)
-useLabComparison(() => comparison.value)
+useLabComparison(() => step.value)
 /** Beside the texts of a lab that has only puzzles, the stage offers its experiment for free exploration. */
 const staged = computed(() => {
   if (comparison.value !== undefined) return comparison.value.experiment

@@ -1,6 +1,7 @@
 /** Opens the Compare tab on the comparison of the step that is shown. */
 import { onBeforeUnmount, watch } from 'vue'
-import type { LabComparison } from '../../../core/lab/illustration.ts'
+import { illustrationOf, type LabComparison } from '../../../core/lab/illustration.ts'
+import type { LabStep } from '../../../core/lab/lab.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
 import { useCampaigns } from '../../stores/library/campaigns.ts'
 import { planOf, useComparison } from '../../stores/run/comparison.ts'
@@ -8,7 +9,8 @@ import { useEditor } from '../../stores/run/editor.ts'
 import { useStageView } from '../../stores/run/stage-views.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 
-export function useLabComparison(current: () => LabComparison | undefined): void {
+export function useLabComparison(step: () => LabStep | null): void {
+  const current = (): LabComparison | undefined => illustrationOf(step()).comparison
   const campaigns = useCampaigns()
   const comparison = useComparison()
   const draft = useDraft()
@@ -16,19 +18,20 @@ export function useLabComparison(current: () => LabComparison | undefined): void
   const notices = useNotices()
   const stage = useStageView()
 
-  /** A comparison of this experiment stays as the student has changed it. */
+  /** Steps that share a comparison do not repeat its runs. */
   async function open({ experiment, vary, values, seeds }: LabComparison): Promise<void> {
     editor.closeRun()
     draft.load(experiment)
     stage.show('compare')
     await campaigns.load()
-    if (comparison.shown === null && current()?.experiment.name === experiment.name)
+    const isShown = comparison.shown?.plan.grid[0]?.path === vary
+    if (!isShown && current()?.experiment.name === experiment.name)
       await comparison.start(planOf(experiment, [{ path: vary, values }], seeds))
   }
 
-  // Every answer loads the lab anew, so the step's comparison is recognized by its name.
+  // Every answer loads the lab anew, so the step is recognized by its id.
   watch(
-    () => current()?.experiment.name,
+    () => step()?.id,
     () => {
       const next = current()
       stage.comparesInLab = next !== undefined
