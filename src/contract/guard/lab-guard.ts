@@ -334,7 +334,7 @@ const stepGuard = v.variant(
       correct: v.exactOptional(correctHistoryAnswer),
       why: v.exactOptional(localised),
     }),
-    record({ kind: v.literal('free-text'), id, points, question: localised }),
+    record({ kind: v.literal('free-text'), id, points, question: localised, ...illustration }),
     observation,
     programming,
     record({

@@ -1,8 +1,10 @@
-/** A text or a choice question may have a board or a comparison beside it, in place of a run. */
+/** A text or a question may have a board or a comparison beside it, in place of a run. */
 import type { Experiment } from '../experiment/experiment.ts'
 import type { SettingValue } from '../experiment/setting-value.ts'
 import type { LabStep } from './lab.ts'
 import type { SavedPlay } from './saved-play.ts'
+
+export const illustratedKinds = ['story', 'prediction', 'question', 'free-text', 'explanation'] as const
 
 export interface Illustrated {
   readonly position?: LabPosition

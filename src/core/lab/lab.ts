@@ -100,7 +100,7 @@ export type LabStep =
     })
 
 /** A question that the student answers in their own words and the teacher grades. Any answer passes. */
-export interface FreeTextStep {
+export interface FreeTextStep extends Illustrated {
   readonly kind: 'free-text'
   readonly id: string
   readonly question: LocalizedText

@@ -12,7 +12,7 @@ import { migrateClockFaults } from '../../core/experiment/clock-migration.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { runSetup } from '../../core/experiment/run-setup.ts'
 import { selectionOf } from '../../core/lab/answers.ts'
-import type { Illustrated } from '../../core/lab/illustration.ts'
+import type { Illustrated, illustratedKinds } from '../../core/lab/illustration.ts'
 import type { HistoryStep, Lab, LabCheck, LabStep } from '../../core/lab/lab.ts'
 import { labProblems } from '../../core/lab/lab-problem.ts'
 import { defaultFreeFields } from '../../core/lab/run-match.ts'
@@ -102,6 +102,8 @@ function completeStep(step: FileStep, path: string, file: CompleteFile, sources:
   switch (step.kind) {
     case 'story':
       return withIllustration(step, path, file, sources)
+    case 'free-text':
+      return withIllustration(step, path, file, sources)
     case 'explanation':
       return withIllustration(step, path, file, sources)
     case 'prediction':
@@ -173,7 +175,7 @@ function resolvePlay(
 }
 
 /** Validates a step's position, and resolves the experiment of its comparison. */
-function withIllustration<S extends FileStep & { kind: 'story' | 'prediction' | 'question' | 'explanation' }>(
+function withIllustration<S extends FileStep & { kind: (typeof illustratedKinds)[number] }>(
   { comparison, ...step }: S,
   path: string,
   { format, title }: CompleteFile,

@@ -6,6 +6,7 @@ import { decodeText, fileBytesMax } from '../../contract/text-file.ts'
 import { isKey, selectedIn, type QuestionStep, type LabAnswer } from '../../core/lab/answers.ts'
 import type { Facts } from '../../core/lab/facts.ts'
 import { forStudent } from '../../core/lab/for-student.ts'
+import { illustratedKinds } from '../../core/lab/illustration.ts'
 import type { ExperimentStep, HistoryStep, Lab } from '../../core/lab/lab.ts'
 import { numbersOf, withEventTimes } from '../../core/lab/observation.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
@@ -58,9 +59,7 @@ export function labsApi(
     ...programsApi(registry, progress, code),
     ...puzzlesApi(registry, progress),
     ...labReportApi(registry, progress, library, liveSteps, pdf),
-    ...labPlaysApi(
-      (id, step) => registry.step(id, step, ['play', 'story', 'prediction', 'question', 'explanation']).step,
-    ),
+    ...labPlaysApi((id, step) => registry.step(id, step, ['play', ...illustratedKinds]).step),
     ...teacherApi(teacherPoints, registry, progress, library),
   }
 }

@@ -55,10 +55,10 @@ test.each([
 })
 
 test('a comparison may vary only a setting that Compare offers', () => {
-  const story = (vary: string): string => {
+  const stepVarying = (vary: string): string => {
     const comparison = { experiment: { protocol: 'raft', nodes: 3 }, vary, values: [3, 5] }
     return JSON.stringify({ kind: 'story', id: 'sizes', text, comparison })
   }
-  expect(withPlay(story('nodes')).steps[0]).toMatchObject({ comparison: { seeds: 10 } })
-  expect(() => withPlay(story('node'))).toThrow(/steps\[0\]\.comparison\.vary: "node".* nodes,/)
+  expect(withPlay(stepVarying('nodes')).steps[0]).toMatchObject({ comparison: { seeds: 10 } })
+  expect(() => withPlay(stepVarying('node'))).toThrow(/steps\[0\]\.comparison\.vary: "node".* nodes,/)
 })
