@@ -24,7 +24,7 @@ const mechanisms: Record<string, RegExp> = {
   'long-election-timeout': /^The leader n\d had stopped, .*Election timeout: 2000\sms/,
   'lossy-pubsub': /^Fire-and-forget delivery never resends/,
   'lww-counter': /concurrent updates, and last-writer-wins kept only/,
-  'manual-failover': /was not replaced\. Failover is manual/,
+  'manual-failover': /was not replaced for [\d.]+\ss\. Failover is manual/,
   'one-copy': /needed n2, which was not running\. Each key has N = 1 replica;/,
   'one-power-loss': /^Disks ignored fsync/,
   'paused-past-the-lease': /^A holder wrote after its lease had expired/,
@@ -36,6 +36,8 @@ const mechanisms: Record<string, RegExp> = {
   'slow-backup-hedged': /^0 faults mattered/,
   // The leader steps down at 1.8 s, and the next is elected at 4.3 s.
   'slow-disks-everywhere': /^Disk writes were slow .* For 2\.5 s there was no working leader/,
+  // Four of seven nodes are left, and all of them must vote for the same candidate.
+  'slow-election': /^The leader n\d had stopped and was not replaced for 1\.\d+\ss/,
   'supervisor-gives-up':
     /^No quorum: .* restarts in the cluster, but gave up on n\d: the cluster’s \d crashes/,
   'three-disks-no-repair': /^Fewer than k = 4 of a key’s 6 fragments were left/,

@@ -223,7 +223,13 @@ function mainCauseOf(disruption: Disruption, measures: Measures): CatalogueText 
   if (elections !== undefined) return variantText('failover.repeated', { count: elections })
   if (challenger !== undefined && cause === 'failover')
     return variantText('failover.challenged', { challenger })
-  if (leaderWas !== undefined) return variantText(`${cause}.${leaderWas}`)
+  if (leaderWas !== undefined) {
+    const loss = variantText(`${cause}.${leaderWas}`)
+    // A leader that was replaced in the end was stuck only until then.
+    return cause === 'stuck-leader' && evidence.leaderlessUs !== undefined
+      ? variantText('stuck-leader.until', { loss, time: duration(evidence.leaderlessUs) })
+      : loss
+  }
   if (cause === 'node-down') return variantText(stopped(cause))
   return variantText(cause === 'in-doubt' && nodes.length === 0 ? 'in-doubt.some' : cause)
 }
