@@ -63,17 +63,14 @@ export async function runCommand(
     if (command.out !== undefined)
       return runAndPrint(experiment, { ...command, launch, onEvent }, terminal, signal)
     const temporary = new (await import('./kept-run.ts')).TemporaryRun()
-    const checked: CheckedRun[] = []
+    // A run that is aborted may still have a violation.
+    const answers: string[] = []
+    const onChecked = ({ record }: CheckedRun): void => void answers.push(runAnswer(record))
     try {
-      const options = {
-        launch,
-        onEvent,
-        output: temporary.output,
-        onChecked: (run: CheckedRun) => checked.push(run),
-      }
-      const code = await runAndPrint(experiment, { ...command, ...options }, terminal, signal)
-      if (code === exitCodes.illegal || code === exitCodes.unknown)
-        reportSaved(terminal, temporary.keep(checked[0]!.record), command.language)
+      const options = { ...command, launch, onEvent, onChecked, output: temporary.output }
+      const code = await runAndPrint(experiment, options, terminal, signal)
+      if (answers[0] === 'illegal' || code === exitCodes.unknown)
+        reportSaved(terminal, temporary.keep(), command.language)
       return code
     } finally {
       temporary.remove()

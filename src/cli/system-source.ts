@@ -33,10 +33,12 @@ export async function systemRun(
   if (fields === null) throw new UserError(textFor('adapter.needsExperimentFile', { source: source! }))
   // The manifest and the defaults depend on these settings, so they are applied first.
   const config = { ...fields.config }
-  let { nodes } = fields
+  let { nodes, workload: clients } = fields
   const otherSettings = set.filter((text) => {
     const { path: name, value } = overrideOf(text)
     if (name === 'nodes' && Number.isInteger(value) && Number(value) > 0) nodes = Number(value)
+    if (name === 'workload.policy.timeoutMs' && typeof value === 'number' && value > 0)
+      clients = { ...clients, policy: { ...clients?.policy, timeoutMs: value } }
     if (!name.startsWith('config.') || typeof value === 'object') return true
     config[name.slice('config.'.length)] = value
     return false
@@ -48,7 +50,7 @@ export async function systemRun(
       ...fields,
       config,
       ...(nodes !== undefined && { nodes }),
-      ...(workload !== undefined && { workload: { ...fields.workload, kind: workload } }),
+      workload: { ...clients, ...(workload !== undefined && { kind: workload }) },
     },
     signal,
   )

@@ -90,7 +90,7 @@ export async function systemTestCommand(
     // An error of the adapter, or of the start, needs no more than its message.
     const isError = abortReasons.length > 0 && outcome!.answer !== 'illegal'
     const hasFailedRun = !isError && record.verdicts.some(({ answer }) => answer !== 'ok')
-    const saved = hasFailedRun || out !== undefined ? temporary.keep(record, out) : null
+    const saved = hasFailedRun || out !== undefined ? temporary.keep(out) : null
     for (const reason of abortReasons) tell(reason, 'faultline: ')
     if (saved !== null) reportSaved(terminal, saved, language)
     if (isError) return exitCodes.badInput
@@ -98,7 +98,7 @@ export async function systemTestCommand(
     if (command.json === true)
       printJson(terminal, { ...jsonOf(outcome!, runs, language), seed: base.seed, saved, experimentFile })
     else {
-      const details = hasFailedRun ? [...runLines(runs.at(-1)!, language), ''] : []
+      const details = hasFailedRun ? [...runLines(runs.at(-1)!, language, { isRound: true }), ''] : []
       const repeat = experimentFile && shellCommand(['run', experimentFile, '--system', path])
       const hint =
         repeat === null ? [] : [formatText(textFor('episode.repeat', { command: repeat }), language)]
@@ -106,6 +106,11 @@ export async function systemTestCommand(
       terminal.out(`${lines.map(escapeLine).join('\n')}\n`)
     }
     return exitCodes[outcome!.answer]
+  } catch (error) {
+    const kept = signal?.aborted === true ? temporary.keepInterrupted() : null
+    if (kept === null) throw error
+    tell(textFor('cli.interruptedRunSaved', { path: kept }), 'faultline: ')
+    return exitCodes.stopped
   } finally {
     temporary.remove()
   }

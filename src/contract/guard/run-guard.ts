@@ -255,6 +255,7 @@ export const measuresGuard = record({
       unmatched: v.exactOptional(record({ count, node: text(40), client: v.string(), body: text(1_000) })),
     }),
   ),
+  silentNodes: v.exactOptional(list(text(40), 100)),
   episodes: v.exactOptional(
     v.array(record({ name: text(100), fromUs: amount, failovers: count, isComplete: flag() })),
   ),

@@ -26,7 +26,7 @@ export function runLabels(
   experiment: Experiment,
   protocol: ProtocolInfo,
   faultKinds: readonly string[],
-  measures: Pick<Measures, 'processorWaitMs' | 'faults' | 'leaders' | 'episodes'> | null = null,
+  measures: Pick<Measures, 'processorWaitMs' | 'faults' | 'leaders' | 'episodes' | 'silentNodes'> | null = null,
 ): readonly RunLabel[] {
   const processorWaitMs = measures?.processorWaitMs ?? 0
   const violation = experiment.unsafe === true ? violatedConfigRule(experiment, protocol) : null
@@ -53,7 +53,7 @@ export function runLabels(
             kind: 'untested',
             details: [
               withFailover(
-                untestedText(experiment, faultKinds, measures?.faults ?? []),
+                untestedText(experiment, faultKinds, measures ?? { faults: [] }),
                 experiment,
                 measures,
               ),
@@ -85,11 +85,12 @@ const testedBy = {
 function untestedText(
   { workload }: Experiment,
   faultKinds: readonly string[],
-  faults: Measures['faults'],
+  { faults, silentNodes }: Pick<Measures, 'faults' | 'silentNodes'>,
 ): CatalogueText {
   const udpNodes = faults.find((fault) => fault.udpNodes !== undefined)?.udpNodes
   const dropped = faults.flatMap(({ effect }) => effect?.bytesDropped ?? [])
   return [
+    ...(silentNodes === undefined ? [] : [textFor('system.untested.silent', { nodes: silentNodes.join(', ') })]),
     ...(udpNodes === undefined ? [] : [textFor('system.untested.udp', { nodes: udpNodes.join(', ') })]),
     ...(workload.kind === 'lock'
       ? [textFor('lock.untested', { seconds: lockStallMs(workload.policy) / 1000 })]

@@ -83,6 +83,8 @@ export interface Measures {
   readonly faults: readonly FaultReport[]
   /** Only for a round of `test --system`. */
   readonly episodes?: readonly EpisodeReport[]
+  /** The nodes of a real system that should serve and answered no read. Omitted if there are none. */
+  readonly silentNodes?: readonly NodeId[]
   /** One for each site. Omitted if the experiment has none. */
   readonly sites?: readonly SiteMeasures[]
   /** The interventions. Omitted if there were none, or if an earlier release measured the run. */

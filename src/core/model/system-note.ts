@@ -49,9 +49,13 @@ export type SystemNote =
   | { readonly kind: 'episode'; readonly number: number; readonly name: string }
   /** The node claims to lead, that long after an episode's fault hit the leader. */
   | { readonly kind: 'failover'; readonly from: NodeId; readonly afterMs: number }
+  /** The episodes have waited a few seconds for the system, and go on waiting. */
+  | { readonly kind: 'waiting'; readonly text: CatalogueText }
   /** The episode's faults have healed, and the cluster serves again. */
   | { readonly kind: 'episodeEnded' }
-  /** The episodes were given up, so the run is no pass. */
+  /** The node should serve, but answered no read at the start or at the end. */
+  | { readonly kind: 'silent' }
+  /** A reason why the run is no pass, such as episodes that were given up. */
   | { readonly kind: 'gap'; readonly reason: CatalogueText }
   /** A problem that does not end the run, with the end of the node's log. */
   | { readonly kind: 'nodeProblem'; readonly text: CatalogueText }
@@ -77,7 +81,9 @@ const requiredFields: ReadonlyMap<string, { readonly [field: string]: 'string' |
       died: { reason: 'object', log: 'string' },
       episode: { number: 'number', name: 'string' },
       failover: { from: 'string', afterMs: 'number' },
+      waiting: { text: 'object' },
       episodeEnded: {},
+      silent: {},
       gap: { reason: 'object' },
     } as const satisfies Record<SystemNote['kind'], object>),
   )
@@ -99,6 +105,7 @@ export function systemNoteOf(note: Note): SystemNote | null {
 export function episodeProgress(note: SystemNote, node: NodeId): CatalogueText | null {
   if (note.kind === 'episode')
     return textFor('episode.began', { number: note.number, name: textFor(`episode.name.${note.name}`) })
+  if (note.kind === 'waiting') return note.text
   return note.kind === 'failover'
     ? textFor('episode.failover', { node, from: note.from, seconds: (note.afterMs / 1000).toFixed(1) })
     : null

@@ -12,6 +12,8 @@ export const episodeNames = [
   'each-killed',
   'follower-isolated',
   'leader-wakes-isolated',
+  'idle-election',
+  'idle-restart',
   'leader-deaf',
   'each-deaf',
   'bridge',

@@ -66,6 +66,8 @@ export interface SimulationSetup extends RunSetup {
    * which asks the clients' sources for their final reads again.
    */
   readonly beforeFinalReads?: () => void
+  /** A crash leaves the clients waiting until `reset` is called, since a real process may answer until it is dead. */
+  readonly resetsLater?: boolean
   /** Draws a message's latency, which is added to the environment's. */
   readonly latencyUs?: (from: Address, to: Address) => number
   /** Answers a message to a service: an address that is neither a node nor a client. Null: no answer. */
@@ -128,7 +130,7 @@ export class Simulation {
       isTampered: () => this.#isTampered,
       markTampered,
       onNodeStopped: (node) => {
-        this.#reset(node)
+        this.reset(node)
         this.#director.onNodeStopped(node)
       },
     }
@@ -162,7 +164,7 @@ export class Simulation {
       rate === null
         ? null
         : new RequestSchedule([...this.#clients.values()], rate, this.#eventQueue, prng(seed, 'schedule'))
-    const reset = (node: NodeId): void => this.#reset(node)
+    const reset = (node: NodeId): void => (setup.resetsLater === true ? undefined : this.reset(node))
     this.#director = new FaultDirector(
       {
         ...simulatedActuator({
@@ -341,6 +343,12 @@ export class Simulation {
   /** Executes a node's effects now. For nodes that are real processes, whose output does not come from a step. */
   push(node: NodeId, effects: readonly Effect[]): void {
     this.#nodes.get(node)!.push(effects)
+  }
+
+  /** Delivers an answer that a real process gave before its crash took effect. */
+  replyLate(node: NodeId, { client, seq, reply }: Effect & { readonly kind: 'reply' }): void {
+    const response: Response = { type: 'Response', seq, reply }
+    this.#transmit(node, client, response, null)
   }
 
   /** Records a note about a node, even if it is down. */
@@ -669,7 +677,7 @@ export class Simulation {
   }
 
   /** Resets the clients' connections to the node. */
-  #reset(node: NodeId): void {
+  reset(node: NodeId): void {
     for (const client of this.#clients.values()) client.feed({ kind: 'reset', node })
   }
 

@@ -12,6 +12,10 @@ const outputMax = 100_000
 export interface NodeListener {
   /** The node has output: see `takeOutput`. */
   onOutput(node: ExternalNode): void
+  /** Output of an incarnation that the run has already recorded as crashed. */
+  onLateOutput(node: NodeId, effects: readonly Effect[]): void
+  /** Its processes are gone. */
+  onKilled(node: NodeId): void
   onError(node: NodeId, error: unknown): void
 }
 
@@ -69,7 +73,7 @@ export class ExternalNode {
     this.#current = incarnation
     const isCurrent = (): boolean => this.#current === incarnation
     const push = (effects: readonly Effect[]): void => {
-      if (!isCurrent()) return
+      if (!isCurrent()) return this.#listener.onLateOutput(this.id, effects)
       // Output is buffered while the run is paused, and a program may log without end.
       const isFull = incarnation.output.length >= outputMax
       for (const effect of effects)
@@ -92,8 +96,12 @@ export class ExternalNode {
   }
 
   kill(): void {
+    this.#listener.onLateOutput(this.id, this.#current?.output ?? [])
     this.#current = null
-    this.#enqueue(() => this.#system.signal(this.id, 'kill'))
+    this.#enqueue(async () => {
+      await this.#system.signal(this.id, 'kill')
+      this.#listener.onKilled(this.id)
+    })
   }
 
   wipe(): void {

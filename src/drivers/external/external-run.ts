@@ -8,7 +8,7 @@
 import { UserError } from '../../contract/user-error.ts'
 import { settleSeconds, type Experiment } from '../../core/experiment/experiment.ts'
 import { runSetup } from '../../core/experiment/run-setup.ts'
-import type { Note } from '../../core/model/effect.ts'
+import type { Effect, Note } from '../../core/model/effect.ts'
 import type { Fault } from '../../core/model/fault.ts'
 import { nodeIdsOf, type NodeId } from '../../core/model/identity.ts'
 import type { AbortNote } from '../../core/model/process-note.ts'
@@ -44,6 +44,8 @@ export class ExternalRun {
   readonly #withOutput = new Set<ExternalNode>()
   readonly #notes: (readonly [NodeId, Note])[] = []
   readonly #endedFaults: string[] = []
+  /** The late answers and resets of killed nodes, in order. */
+  readonly #crashSteps: ((simulation: Simulation) => void)[] = []
   readonly #pausedByFault = new Set<NodeId>()
   /** Null until every node is ready. */
   #simulation: Simulation | null = null
@@ -92,6 +94,13 @@ export class ExternalRun {
     })
     const listener = {
       onOutput: (node: ExternalNode) => this.#onOutput(node),
+      onLateOutput: (node: NodeId, effects: readonly Effect[]) => {
+        // An error may be Faultline's own doing, since it closes the connections, so it proves nothing.
+        for (const effect of effects)
+          if (effect.kind === 'reply' && effect.reply.kind === 'done')
+            this.#afterCrash((simulation) => simulation.replyLate(node, effect))
+      },
+      onKilled: (node: NodeId) => this.#afterCrash((simulation) => simulation.reset(node)),
       onError: (node: NodeId, error: unknown) => this.#onError(node, error),
     }
     this.#nodes = new Map(ids.map((id) => [id, new ExternalNode(id, this.#system, listener)]))
@@ -281,6 +290,12 @@ export class ExternalRun {
     this.#advanceSoon()
   }
 
+  #afterCrash(step: (simulation: Simulation) => void): void {
+    if (this.setup.resetsLater !== true) return
+    this.#crashSteps.push(step)
+    this.#advanceSoon()
+  }
+
   #advanceSoon(): void {
     if (this.#isAdvanceDue) return
     this.#isAdvanceDue = true
@@ -294,7 +309,10 @@ export class ExternalRun {
   #pushOutput(simulation: Simulation): boolean {
     for (const [node, note] of this.#notes.splice(0)) simulation.note(node, note)
     for (const fault of this.#endedFaults.splice(0)) simulation.heal(fault)
-    if (this.#withOutput.size === 0) return false
+    const crashStep = this.#crashSteps.shift()
+    crashStep?.(simulation)
+    // An answer must arrive before the reset that follows it.
+    if (this.#withOutput.size === 0) return crashStep !== undefined
     const nodes = [...this.#withOutput]
     this.#withOutput.clear()
     for (const node of nodes) simulation.push(node.id, node.takeOutput())

@@ -14,7 +14,7 @@ import type { Config } from '../../core/protocol/contract.ts'
 import type { NetworkRules } from './network/tcp-proxy.ts'
 import type { ProcessGroups } from './process-groups.ts'
 
-/** Passes a node's replies, messages and notes to the run. It does nothing once that incarnation has been killed. */
+/** Passes a node's replies, messages and notes to the run. Once that incarnation has been killed, only successes count. */
 export type PushEffects = (effects: readonly Effect[]) => void
 
 /** `start` and `signal` are called one at a time for each node. A `UserError` from either aborts the run. */
@@ -42,7 +42,7 @@ export interface ExternalSystem {
   /** Called once, however the run ends and even while `start` is pending, before the processes are killed. */
   close?(): Promise<void>
   /** Replaces the default workload generators and network latency, and adds services. */
-  readonly setup?: Pick<SimulationSetup, 'operations' | 'sharesSchedule' | 'latencyUs' | 'serve'> &
+  readonly setup?: Pick<SimulationSetup, 'operations' | 'sharesSchedule' | 'resetsLater' | 'latencyUs' | 'serve'> &
     Partial<Pick<SimulationSetup, 'workload'>>
 }
 

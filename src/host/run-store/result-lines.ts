@@ -7,6 +7,7 @@ import { isSafetyCheck } from '../../core/narrative/result/data-answer.ts'
 import { answerText, questions, toneOfAnswer } from '../../core/narrative/result/result-text.ts'
 import type { Result } from '../../core/narrative/result/result.ts'
 import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
+import { documentLabels } from '../../core/report/document.ts'
 import { labelLines } from '../../core/report/table.ts'
 import { timelineLines } from '../../core/report/text-timeline.ts'
 import { verdictsBySeverity } from '../../core/report/verdict-summary.ts'
@@ -28,19 +29,28 @@ const detailLinesMax = 2
 const marks = { good: '✓', warning: '~', bad: '✗', unknown: '?', neutral: '!' }
 const serviceMarks: { readonly [state: string]: string } = { paused: '‖', partial: '◐' }
 
-/** `hasDetails`: the details follow, so that nothing points to `--verbose`. */
-export function resultLines(run: ShownRun, result: Result, language: Language, hasDetails = false): string[] {
+/**
+ * `hasDetails`: the details follow, so that nothing points to `--verbose`. `isRound`: the run is part of a test, whose
+ * other rounds may have tested what this one did not.
+ */
+export function resultLines(
+  run: ShownRun,
+  result: Result,
+  language: Language,
+  { hasDetails = false, isRound = false } = {},
+): string[] {
   // The run of a real system cannot be repeated for its details, and its pass means little without its limits.
   const isSystem = run.experiment.system !== undefined
   const footer = hasDetails ? '' : formatKey('terminal.details', language)
   const head = [titleLine(run, language), ...answerLines(result, language, isSystem)]
   const timeline = timelineLines(run, result, { language, width, footer })
-  const warnings = labelLines(run, language)
+  const labels = documentLabels(run)
+  const warnings = labelLines(run, language).filter((_, i) => !isRound || labels[i]!.kind !== 'untested')
   const spare = (...blocks: readonly (readonly string[])[]): number =>
     height - [head, timeline, ...blocks].flat().length
   const checks = checkLines(run, result, spare(warnings), language)
   const linesEach =
-    isSystem && checks.length === 0
+    isSystem
       ? undefined
       : Math.max(1, Math.floor((spare(checks) + extraLines) / warnings.length))
   const notes = [...checks, ...warnings.flatMap((text) => hanging('! ', text, linesEach))]

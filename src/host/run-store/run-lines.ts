@@ -40,7 +40,8 @@ export function runLines(
   {
     verbose = false,
     without,
-  }: { readonly verbose?: boolean | undefined; readonly without?: string | undefined } = {},
+    isRound = false,
+  }: { readonly verbose?: boolean | undefined; readonly without?: string | undefined; readonly isRound?: boolean } = {},
 ): string[] {
   const runSummary = narrativeOfRun(checked)
   const { record, summaryEvents: narratedEvents } = checked
@@ -54,7 +55,7 @@ export function runLines(
   const run = { ...record, periods }
   // A Maelstrom program has no known fault model or visible replicas, and its run cannot be replayed.
   const isProgram = run.experiment.protocol === 'maelstrom'
-  if (!verbose && !isProgram) return resultLines(run, runSummary.result, language)
+  if (!verbose && !isProgram) return resultLines(run, runSummary.result, language, { isRound })
   const omittedIds = without?.split(',').map((id) => id.trim()) ?? []
   const disruptions = runSummary.disruptions.map((row) => ({
     ...row,
@@ -62,7 +63,7 @@ export function runLines(
   }))
   const summary = summaryText({ ...runSummary, disruptions }, language)
   return [
-    ...resultLines(run, runSummary.result, language, true),
+    ...resultLines(run, runSummary.result, language, { hasDetails: true }),
     '',
     ...labelLines(run, language).map((label) => `warning: ${label}`),
     ...summary.lines,

@@ -104,7 +104,7 @@ describe.runIf(process.platform === 'linux')('a real system', () => {
     ],
     [
       "startTimeoutMs: 300, register: { write, read() { throw new Error('still joining') } }",
-      /n1: not ready after 0\.3 s\. A read failed: still joining\./,
+      /n1: register\.read never succeeded .* still joining/,
     ],
     ['startTimeoutMs: 300, role: async () => null', /n1: not ready after 0\.3 s/],
     [
@@ -160,6 +160,17 @@ describe.runIf(process.platform === 'linux')('a real system', () => {
     expect(code).toBe(3)
     expect(err).toMatch(/The action fix failed on n1: (No way \(adapter\.ts:\d+\)|cancelled)/)
     expect(err).toMatch(/n1: not ready after \S+ s\. role returned null\. Its last lines:\n {2}started/)
+  })
+
+  test('a write that is acknowledged while its node is being killed counts, and so does its loss', async () => {
+    // Faultline closes the connections once the process is dead, and only then does this write return.
+    const { path } = writeAdapter(`workloads: ['set'], close: () => void starts.find((item) => typeof item === 'function')?.(), set: {
+      add: async (_, key) => { if (!data.has('asked')) await new Promise((resolve) => (data.set('asked', 1), starts.push(resolve))); else throw new Error('busy') },
+      read: async () => [],
+    }, hadNoEffect: () => true, role: async () => ({ leads: true })`)
+    const policy = ['--set', `workload.policy.timeoutMs=${scaledTimeout(5_000)}`, '--set', 'workload.ratePerSecond=1000']
+    const { code, out } = await faultline('run', '--system', path, ...policy, ...scheduled({ kind: 'crash', target: 'n1', atMs: 499 }))
+    expect([code, out]).toEqual([2, expect.stringMatching(/No, 1 write lost/)])
   })
 
   test('a node that dies while restarting is a violation, with its log', async () => {

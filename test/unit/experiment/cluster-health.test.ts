@@ -31,15 +31,17 @@ function rulesFor(f: 'add' | 'write', { isOrdered = false, ...rules } = {}): Hea
 }
 
 /** n1 leads. An answer is a value, or the kind of an error. */
-function kindOf(answers: readonly Json[], rules: HealthRules, leaders = [0]) {
+function healthWith(answers: readonly Json[], rules: HealthRules, leaders = [0]) {
   const nodes = answers.map((value, i) => ({
     node: `n${i + 1}`,
     problem: null,
     leads: leaders.includes(i),
     results: [typeof value === 'string' ? { kind: value, reason: 'no' } : { kind: 'done', value }],
   }))
-  return healthOf({ reads: [{ f: 'read', key: 'k' }], nodes }, rules).kind
+  return healthOf({ reads: [{ f: 'read', key: 'k' }], nodes }, rules)
 }
+
+const kindOf = (...args: Parameters<typeof healthWith>) => healthWith(...args).kind
 
 describe('the health of a cluster', () => {
   const whole = [1, 2]
@@ -66,14 +68,6 @@ describe('the health of a cluster', () => {
       'healthy',
     ],
     ['a key that every shard refuses', ['refused', 'refused'], { ...partial, hasRoles: false }, 'unready'],
-    [
-      'two of three equal nodes that never joined',
-      [whole, 'failed', 'failed'],
-      { ...partial, hasRoles: false },
-      'unready',
-    ],
-    ['followers that never serve', [whole, 'failed', 'failed'], partial, 'healthy'],
-    ['one follower that fails where another serves', [whole, whole, 'failed'], partial, 'unready'],
     ['a leader that fails', ['failed', 'failed'], partial, 'unready'],
   ])('with %s', (_, answers, rules, expected) => {
     expect(kindOf(answers, rulesFor('add', rules))).toBe(expected)
@@ -87,6 +81,20 @@ describe('the health of a cluster', () => {
     [[1, 1], true, 'lacking'],
   ])('with the registers %j, where ordered writes are promised: %s', (answers, isOrdered, expected) => {
     expect(kindOf(answers, rulesFor('write', { isOrdered }))).toBe(expected)
+  })
+
+  test('tells a replica that has skipped a write from one that is behind', () => {
+    const { viewOf } = rulesFor('add')
+    expect([[1], [1, 3], [1, 4], [1, 2, 4]].map((elements) => viewOf('k', elements)?.hasHole)).toEqual([false, false, true, false])
+  })
+
+  test.each([
+    ['failed', true, true],
+    ['refused', false, true],
+    ['failed', false, false],
+  ])('names a node that has never served and %s; with roles: %s; by design: %s', (answer, hasRoles, isExplained) => {
+    const health = healthWith([whole, whole, answer], rulesFor('add', { ...partial, hasRoles }))
+    expect(health).toMatchObject({ kind: 'healthy', silent: [{ node: 'n3', isExplained }] })
   })
 
   test('needs exactly one leader', () => {
@@ -126,6 +134,7 @@ describe('the wait for health, with a limit of 10 s and a quiet period of 1 s', 
       {},
       ['readable', 9_000],
     ],
+    ['a replica that has skipped a write', () => ({ ...differing(), hasHole: true }), {}, ['diverged', 4_900]],
     ['a replica that never catches up', () => differing(), {}, ['diverged', 11_000]],
     ['a replica that is still catching up', (ms: number) => differing(String(ms)), {}, ['unsettled', 11_100]],
     [

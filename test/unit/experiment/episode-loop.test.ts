@@ -56,6 +56,7 @@ async function play(
     note: (_: string, note: SystemNote) => notes.push(note),
     awaitHealth: async () => health(),
     hasStaleRead: () => hasStaleRead,
+    holdWrites() {},
   }
   const end = await runEpisodes(
     cluster,
@@ -176,6 +177,7 @@ describe('the plan of a test', () => {
       'all-killed',
       'each-paused',
       'each-killed',
+      'idle-restart',
       'killed-twice',
     ])
     expect(planOf().episodes).not.toContain('node-wiped')
@@ -189,7 +191,7 @@ describe('the plan of a test', () => {
     const second = nextRound(planOf(), [round('set', ...basics)], 500)
     expect([second.workload.kind, second.round.episodes.slice(0, second.round.episodesMin)]).toEqual([
       'register',
-      [...basics.slice(0, 3), 'leader-wakes-isolated'],
+      [...basics.slice(0, 3), 'leader-wakes-isolated', 'idle-election', 'idle-restart'],
     ])
   })
 
@@ -207,6 +209,8 @@ describe('the plan of a test', () => {
     expect(gapOf(planOf(), round('set', ...basics.slice(0, 3)))).toMatch(
       /too short to test: power, register\./,
     )
+    const silent = { ...round('register', 'all-killed'), silentNodes: ['n2'] }
+    expect(gapOf(planOf(), round('set', ...basics), silent)).toMatch(/n2 answered no read/)
     const blind = (failoverMs: number | null) =>
       planOf({ failoverMs, nemeses: ['kill'], workload: 'set' }, { hasRoles: false })
     expect(gapOf(blind(null), round('set', 'all-killed'))).toMatch(/has no role/)

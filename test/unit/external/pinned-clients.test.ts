@@ -4,6 +4,18 @@ import { isReadOnly } from '../../../src/core/model/operation.ts'
 import { workloadDefaults } from '../../../src/core/workload/workload.ts'
 import { PinnedClients } from '../../../src/drivers/external/adapter/pinned-clients.ts'
 
+test('after a kill, the register from before it is still read, and held writes leave only reads', () => {
+  const clients = new PinnedClients({ seed: 1, workload: { ...workloadDefaults, clients: 1 } } as never, ['n1'], () => true)
+  const source = clients.sourceOf(0)
+  const draw = () => Array.from({ length: 20 }, () => source.next())
+  draw()
+  clients.retireRegisters()
+  clients.areWritesHeld = true
+  const operations = draw()
+  expect(operations.every(isReadOnly)).toBe(true)
+  expect(new Set(operations.flatMap(keysOf))).toEqual(new Set(['x', 'x_2']))
+})
+
 test.each([
   ['register', false],
   ['rw-register', false],

@@ -9,6 +9,8 @@ export interface ReplicaView {
   /** Equal for replicas that agree. */
   readonly text: string
   readonly lacksWrite: boolean
+  /** It lacks a write, but has a later one: it is not merely behind. */
+  readonly hasHole?: boolean
 }
 
 interface Write {
@@ -25,12 +27,19 @@ export class AcknowledgedWrites {
   /** By key and value. No value is written twice. */
   readonly #writes = new Map<string, Map<Json, Write>>()
 
+  readonly #examinesReads: boolean
+
+  /** Examining a read takes time in proportion to the writes of its key, so `hasStaleRead` is kept only on request. */
+  constructor(examinesReads = false) {
+    this.#examinesReads = examinesReads
+  }
+
   /** Returns whether the event acknowledges a write. */
   observe(event: TraceEvent): boolean {
     if (event.kind === 'invoked') this.#pending.set(event.client, event)
     if (event.kind !== 'completed' || event.outcome !== 'ok') return false
     const { operation, seq } = this.#pending.get(event.client)!
-    if (operation.f === 'read' || operation.f === 'read-set')
+    if (this.#examinesReads && (operation.f === 'read' || operation.f === 'read-set'))
       this.hasStaleRead ||= this.viewOf(operation.key, event.value, seq, true)?.lacksWrite === true
     if (!isAcknowledgedWrite(operation, event.value)) return false
     for (const [key, value] of writesOf(operation)) {
@@ -51,7 +60,9 @@ export class AcknowledgedWrites {
     const due = new Map(all.filter(([, { acknowledgedSeq }]) => acknowledgedSeq <= untilSeq))
     if (Array.isArray(value)) {
       const elements = (value as readonly number[]).filter((element) => due.has(element))
-      return { text: elements.join(), lacksWrite: new Set(elements).size < due.size }
+      const lacksWrite = new Set(elements).size < due.size
+      const isLater = (element: number): boolean => (this.#writes.get(key)?.get(element)?.invokedSeq ?? 0) > untilSeq
+      return { text: elements.join(), lacksWrite, hasHole: lacksWrite && (value as readonly number[]).some(isLater) }
     }
     if (value === null) return { text: '', lacksWrite: due.size > 0 }
     const own = due.get(value)

@@ -10,7 +10,7 @@ import type { SystemNote } from '../../model/system-note.ts'
 import type { SystemRound } from '../../model/system-round.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { episodes, type EpisodeControls, type Heal } from './episodes.ts'
-import type { HealthOutcome } from './health.ts'
+import { slowWaitMs, type HealthOutcome } from './health.ts'
 
 export interface NodeState {
   readonly node: NodeId
@@ -33,6 +33,7 @@ export interface TestedCluster {
   awaitHealth(limitMs: number): Promise<HealthOutcome>
   /** Whether the system promises fresh reads, and one has been stale. */
   hasStaleRead(): boolean
+  holdWrites(isHeld: boolean): void
 }
 
 export interface LoopSettings {
@@ -86,6 +87,7 @@ export async function runEpisodes(
     const healedMs = cluster.nowMs()
     if (!(await loop.serves())) return giveUp(unrecovered, 'unhealthy')
     const { kind, health } = await cluster.awaitHealth(settings.limitMs - (cluster.nowMs() - healedMs))
+    if (kind === 'diverged') return giveUp(textFor('episode.gap.diverged', { number }), 'unhealthy')
     if (kind !== 'readable') return giveUp(unrecovered, 'unhealthy')
     cluster.note(first, { kind: 'episodeEnded' })
     // The checks decide now, before a later episode can hide a loss or take the blame.
@@ -121,6 +123,7 @@ class EpisodeLoop {
       unreplaced = controls.leader
     }
     for (const fault of this.#activeFaults) this.#heal(fault)
+    this.#cluster.holdWrites(false)
     return unreplaced
   }
 
@@ -129,7 +132,7 @@ class EpisodeLoop {
     const before = this.#writeCount()
     const isServing = (writes: number): boolean => this.#isFormed && this.#writeCount() - before >= writes
     // At a low rate, the usual number may take longer than the limit.
-    return (await this.#until(() => isServing(count), limitMs)) || isServing(1)
+    return (await this.#until(() => isServing(count), limitMs, 'service')) || isServing(1)
   }
 
   /** `except` is a node whose writes do not count. */
@@ -153,6 +156,8 @@ class EpisodeLoop {
         this.#inject({ kind: 'delay', links: 'all', meanMs, jitterMs: meanMs })
       },
       hold: (failovers) => this.#sleep(failovers * this.#failoverMs * (0.8 + 0.4 * this.#random.unit())),
+      holdWrites: () => this.#cluster.holdWrites(true),
+      formed: async () => void (await this.#until(() => this.#isFormed, limitMs)),
       holdForTimeout: () => this.#sleep(timeoutMs),
       writes: (count) => this.writes(count),
       failover: async (from, writes) => {
@@ -178,7 +183,7 @@ class EpisodeLoop {
     const sinceMs = this.#cluster.nowMs()
     const find = (): NodeId | undefined =>
       this.#leaders.find(({ node, leadsSinceMs }) => node !== from && leadsSinceMs! >= sinceMs)?.node
-    await this.#until(() => find() !== undefined, limitMs)
+    await this.#until(() => find() !== undefined, limitMs, 'failover')
     const successor = find()
     if (successor === undefined) return null
     const afterMs = Math.round(this.#cluster.nowMs() - sinceMs)
@@ -233,10 +238,17 @@ class EpisodeLoop {
     await this.#until(() => false, ms)
   }
 
-  async #until(holds: () => boolean, limitMs: number): Promise<boolean> {
+  /** A slow wait with a `subject` is announced. */
+  async #until(holds: () => boolean, limitMs: number, subject?: 'service' | 'failover'): Promise<boolean> {
     const deadlineMs = this.#cluster.nowMs() + limitMs
+    let slowMs = subject === undefined || limitMs < 2 * slowWaitMs ? Infinity : this.#cluster.nowMs() + slowWaitMs
     while (!holds()) {
       if (this.#cluster.nowMs() >= deadlineMs) return false
+      if (this.#cluster.nowMs() >= slowMs) {
+        const text = textFor(`episode.waiting.${subject}`, { seconds: Math.round(limitMs / 1000) })
+        this.#cluster.note(this.#cluster.nodes()[0]!.node, { kind: 'waiting', text })
+        slowMs = Infinity
+      }
       await this.#cluster.nextChange()
     }
     return true

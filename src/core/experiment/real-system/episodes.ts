@@ -20,6 +20,10 @@ export interface EpisodeControls {
   hold(failovers: number): Promise<void>
   /** Waits until every client has given up its present request, and has sent another. */
   holdForTimeout(): Promise<void>
+  /** The clients only read for the rest of the episode. */
+  holdWrites(): void
+  /** Waits until all nodes are ready and one leads. */
+  formed(): Promise<void>
   /** Waits for acknowledged writes, for a limited time, since a fault may prevent them. */
   writes(count: number): Promise<void>
   /** Waits until another node leads, which the system must achieve, and then for its writes. */
@@ -112,6 +116,28 @@ export const episodes: { readonly [name in EpisodeName]: Episode } = {
       e.inject('partition', e.leader)
       await e.failover(e.leader)
       resume()
+      await e.hold(0.5)
+    },
+  },
+  // A write would bring a new leader, or a node that has restarted, up to date before a read shows that it is not.
+  'idle-election': {
+    nemeses: ['kill'],
+    needs: 'election',
+    group: 'staleness',
+    async play(e) {
+      e.holdWrites()
+      e.inject('kill', e.leader)
+      await e.failover(e.leader, 0)
+      await e.hold(0.5)
+    },
+  },
+  'idle-restart': {
+    nemeses: ['kill'],
+    group: 'staleness',
+    async play(e) {
+      e.holdWrites()
+      await stopAll(e, 'kill')
+      await e.formed()
       await e.hold(0.5)
     },
   },

@@ -33,14 +33,32 @@ export interface HealthRules {
   readonly hasRoles: boolean
   /** Whether the healthy cluster has shown that each serving node answers every read. */
   readonly servesEverywhere: boolean
-  viewOf(key: string, value: Json): ReplicaView | null
+  readonly viewOf: (key: string, value: Json) => ReplicaView | null
+}
+
+/** A node that should serve and answers no read, in a cluster that has never served everywhere. */
+export interface SilentNode {
+  readonly node: NodeId
+  readonly reason: string
+  /** Whether it is a follower or refuses, so that this may be by design. */
+  readonly isExplained: boolean
 }
 
 /** `state` is equal in two probes if no replica has changed in what the finding is about. */
 export type Health =
   /** `isPartial`: some nodes refuse some reads, as followers or the shards of other keys do. */
-  | { readonly kind: 'healthy'; readonly leader: NodeId | null; readonly isPartial: boolean }
-  | { readonly kind: 'unready'; readonly problems: readonly (readonly [NodeId, CatalogueText])[] }
+  | {
+      readonly kind: 'healthy'
+      readonly leader: NodeId | null
+      readonly isPartial: boolean
+      readonly silent: readonly SilentNode[]
+    }
+  /** `isFormed`: all nodes are ready and one leads, but reads fail. */
+  | {
+      readonly kind: 'unready'
+      readonly problems: readonly (readonly [NodeId, CatalogueText])[]
+      readonly isFormed: boolean
+    }
   | { readonly kind: 'leaders'; readonly count: number }
   /** The nodes agree, but all lack an acknowledged write. */
   | { readonly kind: 'lacking'; readonly state: string }
@@ -50,48 +68,49 @@ export type Health =
       readonly key: string
       readonly nodes: readonly [NodeId, NodeId]
       readonly hasOneLeader: boolean
+      /** A replica applies the single leader's new writes, but has skipped an earlier one. */
+      readonly hasHole: boolean
     }
 
 export function healthOf(probe: Probe, rules: HealthRules): Health {
   const unready = probe.nodes.flatMap(({ node, problem }) => (problem ? [[node, problem] as const] : []))
-  if (unready.length > 0) return { kind: 'unready', problems: unready }
+  if (unready.length > 0) return { kind: 'unready', problems: unready, isFormed: false }
   const leaders = probe.nodes.filter(({ leads }) => leads)
   const hasOneLeader = !rules.hasRoles || leaders.length === 1
-  const silent = silentNodes(probe, rules)
-  const keys = silent.length > 0 ? [] : viewsByKey(probe, rules)
+  const failing = failingNodes(probe, rules)
+  const keys = failing.length > 0 ? [] : viewsByKey(probe, rules)
   const differing = keys.filter(([, views]) => views.some(({ text }) => text !== views[0]!.text))
   if (differing.length > 0) {
     const [key, views] = differing[0]!
     const other = views.find(({ text }) => text !== views[0]!.text)!
     const nodes = [views[0]!.node, other.node] as const
-    return { kind: 'differing', state: JSON.stringify(differing), key, nodes, hasOneLeader }
+    const hasHole = rules.hasRoles && hasOneLeader && differing.some(([, all]) => all.some((view) => view.hasHole))
+    return { kind: 'differing', state: JSON.stringify(differing), key, nodes, hasOneLeader, hasHole }
   }
   if (!hasOneLeader) return { kind: 'leaders', count: leaders.length }
-  if (silent.length > 0) return { kind: 'unready', problems: silent }
+  if (failing.length > 0) return { kind: 'unready', problems: failing, isFormed: true }
   const lacking = keys.filter(([, views]) => views[0]!.lacksWrite)
   if (lacking.length > 0) return { kind: 'lacking', state: JSON.stringify(lacking) }
   const isPartial = probe.nodes.some(({ results }) => results?.some(({ kind }) => kind !== 'done'))
-  return { kind: 'healthy', leader: leaders[0]?.node ?? null, isPartial }
+  return { kind: 'healthy', leader: leaders[0]?.node ?? null, isPartial, silent: silentNodes(probe, rules) }
 }
 
-/**
- * The nodes that should answer a read and did not. Unless the cluster serves everywhere, a node may refuse a read that
- * another node answers, and followers may fail all reads if none of them answers any.
- */
-function silentNodes(
-  { nodes }: Probe,
-  { hasRoles, servesEverywhere }: HealthRules,
-): [NodeId, CatalogueText][] {
+/** The nodes that should answer a read and did not. Unless the cluster serves everywhere, one answer is enough. */
+function failingNodes({ nodes }: Probe, { servesEverywhere }: HealthRules): [NodeId, CatalogueText][] {
   const isAnswered = (read: number): boolean => nodes.some(({ results }) => results?.[read]?.kind === 'done')
-  const doFollowersServe = nodes.some(({ leads, results }) => !leads && results?.some(isDone))
-  return nodes.flatMap(({ node, leads, results }) => {
-    const mayFail = hasRoles && !leads && !doFollowersServe
-    const isExcused = ({ kind }: ProbeResult, read: number): boolean =>
-      !servesEverywhere && (mayFail || (kind === 'refused' && isAnswered(read)))
-    const missed = results?.find((result, read) => !isDone(result) && !isExcused(result, read))
+  return nodes.flatMap(({ node, results }) => {
+    const missed = results?.find((result, read) => !isDone(result) && (servesEverywhere || !isAnswered(read)))
     return missed === undefined || missed.kind === 'done'
       ? []
       : [[node, textFor('adapter.readFailed', { reason: missed.reason })]]
+  })
+}
+
+function silentNodes({ nodes }: Probe, { hasRoles }: HealthRules): SilentNode[] {
+  return nodes.flatMap(({ node, leads, results }) => {
+    const first = results?.[0]
+    if (first === undefined || first.kind === 'done' || results!.some(isDone)) return []
+    return { node, reason: first.reason, isExplained: first.kind === 'refused' || (hasRoles && !leads) }
   })
 }
 
@@ -124,6 +143,8 @@ export interface ProbedCluster {
   sleep(ms: number): Promise<void>
   /** Compares the replicas on the writes that were acknowledged before the wait began. */
   probe(): Promise<Health>
+  /** Called once if the cluster is still not healthy after a few seconds. */
+  onSlow?(health: Health): void
 }
 
 export interface HealthWait {
@@ -137,12 +158,14 @@ export interface HealthWait {
 
 /**
  * `readable`: reads in the history will decide. The cluster is healthy, or all that is wrong with it shows in them.
- * `diverged`: replicas still differ after the time limit, and have stopped changing. `unsettled`: anything else then.
+ * `diverged`: replicas have stopped changing, and differ after the time limit or by a hole. `unsettled`: anything else then.
  */
 export type HealthOutcome =
   | { readonly kind: 'readable' | 'unsettled'; readonly health: Health }
   | { readonly kind: 'diverged'; readonly health: Health & { readonly kind: 'differing' } }
 
+/** A wait that lasts longer than this is announced. */
+export const slowWaitMs = 5_000
 const probeGapMs = 100
 /**
  * A finding lasts once this many probes in a row have found the same state. Probes are counted rather than time, since
@@ -156,6 +179,7 @@ export async function awaitHealth(
   { limitMs, quietMs, promisesFreshReads }: HealthWait,
 ): Promise<HealthOutcome> {
   const deadlineMs = cluster.nowMs() + limitMs + quietMs
+  let slowMs = cluster.nowMs() + slowWaitMs
   let streak = { state: '', sinceMs: 0, probes: 0, lateChanges: 0 }
   for (; ; await cluster.sleep(probeGapMs)) {
     const health = await cluster.probe()
@@ -170,9 +194,13 @@ export async function awaitHealth(
     const showsInReads =
       health.kind === 'lacking' || (health.kind === 'differing' && health.hasOneLeader && promisesFreshReads)
     if (showsInReads && isQuiet && streak.probes >= lastingProbesMin.loss) return { kind: 'readable', health }
-    if (!isLate) continue
-    if (health.kind === 'differing' && streak.probes >= lastingProbesMin.divergence)
+    if (health.kind === 'differing' && (isLate || health.hasHole) && streak.probes >= lastingProbesMin.divergence)
       return { kind: 'diverged', health }
+    if (health.kind !== 'healthy' && nowMs >= slowMs) {
+      cluster.onSlow?.(health)
+      slowMs = Infinity
+    }
+    if (!isLate) continue
     // After the deadline, one more state may run its course.
     const mayLast = health.kind !== 'unready' && health.kind !== 'leaders' && streak.lateChanges <= 1
     if (!mayLast) return { kind: 'unsettled', health }

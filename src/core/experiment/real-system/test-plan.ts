@@ -44,6 +44,7 @@ export interface TestPlan {
 export interface PlayedRound {
   readonly workload: WorkloadId
   readonly episodes?: Measures['episodes']
+  readonly silentNodes?: Measures['silentNodes']
 }
 
 export interface PlannedRound {
@@ -126,8 +127,9 @@ export function nextRound(
   const index = played.length
   const leftSeconds = plan.seconds - elapsedSeconds
   const isFirstTurn = index < plan.workloads.length
+  // If only a workload is missing for a pass, it gets one episode even after the time.
   const isDue = isFirstTurn
-    ? index === 0 || !plan.isTimeGiven || leftSeconds > 0
+    ? index === 0 || !plan.isTimeGiven || leftSeconds > 0 || missingNemeses(plan, played).length === 0
     : leftSeconds >= extraRoundSecondsMin
   if (!isDue) return null
   const workload = plan.workloads[index % plan.workloads.length]!
@@ -189,6 +191,8 @@ export function testGap(plan: TestPlan, played: readonly PlayedRound[]): Catalog
   ]
   if (missing.length > 0)
     return textFor('episode.gap.tooShort', { seconds: plan.seconds, missing: missing.join(', ') })
+  const silent = [...new Set(played.flatMap(({ silentNodes = [] }) => silentNodes))]
+  if (silent.length > 0) return textFor('episode.gap.silent', { nodes: silent.join(', ') })
   return plan.isFailoverUnknown ? textFor('episode.gap.noRole') : null
 }
 

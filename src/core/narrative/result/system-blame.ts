@@ -55,7 +55,8 @@ export function episodeStatement(measures: Measures, verdicts: readonly Verdict[
   const window = series.lostWrites?.findIndex((count) => count > 0) ?? -1
   if (window !== -1) {
     const acknowledged = indexAt((window + 0.5) * series.windowUs)
-    const time = textFor('story.seconds', { value: ((window * series.windowUs) / 1_000_000).toFixed(1) })
+    const [from, to] = [window, window + 1].map((index) => ((index * series.windowUs) / 1_000_000).toFixed(1))
+    const time = textFor('episode.why.period', { from: from!, to: to! })
     if (acknowledged === -1 || acknowledged === seen) sentences.push(textFor('episode.why.lost', { time }))
     else sentences.push(textFor('episode.why.lostIn', { time, ...valuesOf(acknowledged) }))
   }

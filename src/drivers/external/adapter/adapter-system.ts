@@ -10,7 +10,7 @@ import { isPermanent } from '../../../core/model/fault.ts'
 import { clientIds, type ClientId, type NodeId } from '../../../core/model/identity.ts'
 import type { Input } from '../../../core/model/input.ts'
 import type { NodeView } from '../../../core/model/node-view.ts'
-import { isAcknowledgedWrite, type Operation, type Reply } from '../../../core/model/operation.ts'
+import { isAcknowledgedWrite, isReadOnly, type Operation, type Reply } from '../../../core/model/operation.ts'
 import { isDecision } from '../../../core/model/rejection.ts'
 import type { StderrNote } from '../../../core/model/process-note.ts'
 import { lockStallMs } from '../../../core/model/system-bounds.ts'
@@ -88,6 +88,8 @@ export class AdapterSystem implements ExternalSystem {
   #actionCount = 0
   #lastFailed: AdapterNode | null = null
   #wasHealthy = false
+  #hasHadFault = false
+  #healedUs = 0
   /** The first node that has died. */
   #dead: AdapterNode | null = null
   /** Whether the episodes have already waited in vain for the cluster to get healthy. */
@@ -109,7 +111,7 @@ export class AdapterSystem implements ExternalSystem {
       this.#serves(this.#nodes.get(node)!) || this.#leaders.length === 0
     this.#clients = new PinnedClients(experiment, nodes, isWorthAsking)
     this.#round = round
-    this.#health = new HealthProbe(experiment, {
+    this.#health = new HealthProbe(experiment, round !== undefined, {
       nodes: () => this.#running,
       serves: (node) => this.#serves(node),
       reads: () => this.#clients.readsOfEveryKey(),
@@ -117,6 +119,7 @@ export class AdapterSystem implements ExternalSystem {
     this.setup = {
       operations: (index) => this.#clients.sourceOf(index),
       sharesSchedule: true,
+      resetsLater: true,
       workload: { ...workload, ratePerSecond: workload.ratePerSecond ?? ratePerSecondMax },
     }
   }
@@ -157,6 +160,7 @@ export class AdapterSystem implements ExternalSystem {
         else if (reply.kind !== 'redirected') this.#countFailure(request, reply.reason, null)
         if (reply.kind === 'done' && isAcknowledgedWrite(operation, reply.value)) node.writeCount++
         this.#errors.add(node, reply.kind === 'done' || isDecision(reply.reason) ? null : reply.reason)
+        if (!this.#hasHadFault && isReadOnly(operation)) this.#health.onEarlyRead(node, reply.kind === 'done')
         answer(reply)
       },
       (error: unknown) => node.abort(reasonOf(error)),
@@ -165,6 +169,7 @@ export class AdapterSystem implements ExternalSystem {
 
   observe(event: TraceEvent): void {
     this.#power.observe(event)
+    this.#hasHadFault ||= event.kind === 'injected'
     if (this.#health.writes.observe(event)) this.#episodes.onWrite()
     if (event.kind === 'completed') this.#onCompleted(event)
     else if (event.kind === 'invoked') this.#invokedUs.set(event.client, event.timeUs)
@@ -173,6 +178,7 @@ export class AdapterSystem implements ExternalSystem {
     else if (event.kind === 'started') this.#finishStep('restart', event.node)
     else if (event.kind === 'injected' && 'action' in event) this.#onInjected(event.fault, event)
     else if (event.kind === 'healed') {
+      this.#healedUs = event.timeUs
       this.#lastingSides.delete(event.fault)
       this.#underWay.delete(event.fault)
     }
@@ -184,6 +190,8 @@ export class AdapterSystem implements ExternalSystem {
     if (signal === 'resume') return
     this.#note(id, { kind: 'signalled', signal, processes })
     if (!reachesDescendants()) this.#note(id, { kind: 'unobserved', what: 'processes' })
+    // The adapter first passes on the answers that the node gave before it died.
+    if (signal === 'kill') await this.#adapter.call('ping')
   }
 
   wipe(id: NodeId): void {
@@ -281,9 +289,14 @@ export class AdapterSystem implements ExternalSystem {
       const end = await this.#episodes.run(cluster, [...this.#nodes.values()], round, {
         awaitHealth: (limitMs) => {
           this.#clients.retireRegisters()
-          return this.#health.await(cluster, sleep, limitMs)
+          return this.#health.await(cluster, sleep, limitMs, 0, (health) => {
+            const [{ id }, reason] = this.#problemOf(health)
+            const text = textFor('episode.waiting.health', { node: id, reason, seconds: Math.round(limitMs / 1000), kind: health.kind })
+            this.#note(id, { kind: 'waiting', text: withRedactedPaths(text) })
+          })
         },
-        hasStaleRead: () => this.#health.hasStaleRead,
+        hasStaleRead: () => this.#health.writes.hasStaleRead,
+        holdWrites: (isHeld) => (this.#clients.areWritesHeld = isHeld),
       })
       this.#isGivenUp = end === 'unhealthy'
       schedule.finish()
@@ -317,7 +330,8 @@ export class AdapterSystem implements ExternalSystem {
     if (outcome === undefined || this.#dead !== null)
       return unsettled(textFor('system.dead', { node: this.#dead!.id }), [this.#dead!.id])
     const seconds = startTimeoutMs / 1000
-    if (outcome.kind === 'unsettled') {
+    // Under a permanent fault, replicas may have no way to agree.
+    if (outcome.kind === 'unsettled' || (outcome.kind === 'diverged' && this.#running.length < this.#nodes.size)) {
       const { health } = outcome
       const [node, problem] = this.#problemOf(health)
       const unready = health.kind === 'unready' ? health.problems.map(([id]) => id) : []
@@ -327,7 +341,11 @@ export class AdapterSystem implements ExternalSystem {
     }
     if (outcome.kind === 'diverged') {
       const { key, nodes } = outcome.health
-      this.#note(nodes[0], { kind: 'diverged', other: nodes[1], key, seconds })
+      this.#note(nodes[0], { kind: 'diverged', other: nodes[1], key, seconds: Math.floor(this.#context.nowMs() / 1000 - this.#healedUs / 1_000_000) })
+    }
+    for (const { node, reason, isExplained } of outcome.health.kind === 'healthy' ? outcome.health.silent : []) {
+      this.#note(node, { kind: 'silent' })
+      if (!isExplained) this.#note(node, { kind: 'gap', reason: withRedactedPaths(textFor('system.gap.silent', { node, reason })) })
     }
     await cluster.network.findBypasses()
     this.#clients.readFinallyAt(this.#running.filter((node) => this.#serves(node)).map(({ id }) => id))
@@ -339,7 +357,9 @@ export class AdapterSystem implements ExternalSystem {
     if (health.kind === 'unready') return [this.#nodes.get(health.problems[0]![0])!, health.problems[0]![1]]
     const [first] = this.#nodes.values()
     if (health.kind === 'leaders') return [first!, textFor('adapter.leaderCount', { count: health.count })]
-    return [first!, textFor('adapter.stillChanging')]
+    if (health.kind !== 'differing') return [first!, textFor('adapter.stillChanging')]
+    const [node, other] = health.nodes
+    return [first!, textFor('adapter.replicasDiffer', { node, other, key: health.key })]
   }
 
   /** Until the cluster has been healthy, the likely cause of an exit is the adapter's command. */
@@ -426,8 +446,8 @@ export class AdapterSystem implements ExternalSystem {
         waitFor(attempt('connect', nodes[index % nodes.length]!, client)),
       ),
     )
-    const { kind, health } = await this.#health.awaitStart(this.#cluster!, (ms) => this.#pause(ms))
-    if (kind !== 'readable') {
+    const health = await this.#health.awaitStart(this.#cluster!, (ms) => this.#pause(ms))
+    if (health !== null) {
       const [node, problem] = this.#problemOf(health)
       throw node.error(textFor('adapter.notReady', { seconds, problem }))
     }

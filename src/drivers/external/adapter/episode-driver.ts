@@ -23,7 +23,7 @@ export class EpisodeDriver {
     { context, description }: Cluster,
     nodes: readonly AdapterNode[],
     round: SystemRound,
-    health: Pick<TestedCluster, 'awaitHealth' | 'hasStaleRead'>,
+    clients: Pick<TestedCluster, 'awaitHealth' | 'hasStaleRead' | 'holdWrites'>,
   ): Promise<LoopEnd> {
     const { schedule, experiment } = context
     const { hasRoles, failoverMs, startTimeoutMs } = description
@@ -50,7 +50,7 @@ export class EpisodeDriver {
         checkIsOpen()
         context.note(node, note)
       },
-      ...health,
+      ...clients,
     }
     return runEpisodes(cluster, round, {
       seed: experiment.seed,

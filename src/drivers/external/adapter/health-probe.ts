@@ -6,13 +6,14 @@ import { AcknowledgedWrites } from '../../../core/experiment/real-system/acknowl
 import {
   awaitHealth,
   healthOf,
+  type Health,
   type HealthOutcome,
   type NodeReport,
   type ProbeResult,
 } from '../../../core/experiment/real-system/health.ts'
 import { isFreshnessCheck } from '../../../core/model/check-table.ts'
 import type { Operation } from '../../../core/model/operation.ts'
-import type { AdapterNode, Cluster } from './adapter-node.ts'
+import { pollMs, type AdapterNode, type Cluster } from './adapter-node.ts'
 import { AdapterError, within } from './adapter-process.ts'
 
 export interface ProbeTargets {
@@ -28,40 +29,52 @@ type Sleep = (ms: number) => Promise<void>
 
 const user = 'probe'
 const readMsMin = 2_000
-/** At the start, nodes that refuse reads get this long to show that they were merely not ready. */
-const refusalGraceMs = 2_000
+/** At the start, a cluster that is formed gets this long to answer every read at every node. */
+const startGraceMs = 3_000
+/** A shard, or a node whose election has not been seen yet, may answer fewer reads than this in a row. */
+const servingReadsMin = 15
 
 export class HealthProbe {
-  readonly writes = new AcknowledgedWrites()
+  readonly writes: AcknowledgedWrites
   readonly #targets: ProbeTargets
   readonly #promisesFreshReads: boolean
+  readonly #readCounts = new Map<AdapterNode, number>()
   #servesEverywhere = false
 
-  constructor(experiment: Experiment, targets: ProbeTargets) {
+  /** `isRound`: episodes are played, which end early at a stale read if fresh reads are promised. */
+  constructor(experiment: Experiment, isRound: boolean, targets: ProbeTargets) {
     this.#targets = targets
     this.#promisesFreshReads = clientCheckSetup(experiment).checks!.some(isFreshnessCheck)
+    this.writes = new AcknowledgedWrites(isRound && this.#promisesFreshReads)
   }
 
-  /** Whether a read in the history is stale, although fresh reads are promised. */
-  get hasStaleRead(): boolean {
-    return this.#promisesFreshReads && this.writes.hasStaleRead
-  }
-
-  /** Also learns which nodes serve in the healthy cluster. The same is required of it later. */
-  async awaitStart(cluster: Cluster, sleep: Sleep): Promise<HealthOutcome> {
-    const isPartial = ({ health }: HealthOutcome): boolean => health.kind === 'healthy' && health.isPartial
+  /**
+   * Resolves with null when the run may begin, or with the problem. A node that does not answer reads yet does not prevent
+   * that: it may be meant not to, and some systems fail reads until the first write.
+   */
+  async awaitStart(cluster: Cluster, sleep: Sleep): Promise<Health | null> {
     const { context, description } = cluster
-    let outcome = await this.await(cluster, sleep, description.startTimeoutMs)
-    const graceEndMs = context.nowMs() + refusalGraceMs
-    while (isPartial(outcome) && context.nowMs() < graceEndMs) {
-      await sleep(refusalGraceMs / 20)
-      outcome = await this.await(cluster, sleep, description.startTimeoutMs)
+    const deadlineMs = context.nowMs() + description.startTimeoutMs
+    for (let formedMs = Infinity; ; await sleep(pollMs)) {
+      const { health } = await this.await(cluster, sleep, 0)
+      const nowMs = context.nowMs()
+      this.#servesEverywhere = health.kind === 'healthy' && !health.isPartial
+      const isFormed = health.kind === 'healthy' || (health.kind === 'unready' && health.isFormed)
+      formedMs = isFormed ? Math.min(formedMs, nowMs) : Infinity
+      if (this.#servesEverywhere || nowMs - formedMs >= startGraceMs) return null
+      if (nowMs >= deadlineMs) return isFormed ? null : health
     }
-    this.#servesEverywhere = !isPartial(outcome)
-    return outcome
   }
 
-  await(cluster: Cluster, sleep: Sleep, limitMs: number, quietMs = 0): Promise<HealthOutcome> {
+  /** A client's read before any fault. If all nodes answer many in a row, they must answer every read later. */
+  onEarlyRead(node: AdapterNode, isAnswered: boolean): void {
+    if (node.role?.leads !== true) this.#readCounts.set(node, isAnswered ? (this.#readCounts.get(node) ?? 0) + 1 : 0)
+    const isServing = (other: AdapterNode): boolean =>
+      other.role?.leads === true || (this.#readCounts.get(other) ?? 0) >= servingReadsMin
+    this.#servesEverywhere ||= this.#targets.nodes().every(isServing)
+  }
+
+  await(cluster: Cluster, sleep: Sleep, limitMs: number, quietMs = 0, onSlow?: (health: Health) => void): Promise<HealthOutcome> {
     const { context, description } = cluster
     const promisesFreshReads = this.#promisesFreshReads
     const untilSeq = this.writes.lastSeq
@@ -78,7 +91,7 @@ export class HealthProbe {
       )
     }
     return awaitHealth(
-      { nowMs: () => context.nowMs(), sleep, probe },
+      { nowMs: () => context.nowMs(), sleep, probe, ...(onSlow && { onSlow }) },
       { limitMs, quietMs, promisesFreshReads },
     )
   }

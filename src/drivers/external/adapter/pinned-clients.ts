@@ -21,6 +21,8 @@ const finalReadsUsMax = 5_000_000
 const keysPerFinalRead = 16
 
 export class PinnedClients {
+  /** While it is set, all clients only read. */
+  areWritesHeld = false
   readonly #experiment: Experiment
   readonly #nodes: readonly NodeId[]
   readonly #serves: (node: NodeId) => boolean
@@ -33,6 +35,7 @@ export class PinnedClients {
   /** Counts the sets of registers, from 1. */
   #generation = 1
   #isGenerationWritten = false
+  #readCount = 0
 
   /** `serves` says whether the clients of a node should send requests now. */
   constructor(experiment: Experiment, nodes: readonly NodeId[], serves: (node: NodeId) => boolean) {
@@ -59,8 +62,9 @@ export class PinnedClients {
       isReady: () =>
         (targeting === 'any' || this.#serves(home)) && performance.now() >= (this.#pausedUntilMs[index] ?? 0),
       next: () => {
-        if (onlyReads && kind === 'set') this.#pause(index, setReadPauseMs)
-        const operation = this.#inGeneration((onlyReads ? this.#reads : this.#updates).next())
+        const reads = onlyReads || this.areWritesHeld
+        if (reads && kind === 'set') this.#pause(index, setReadPauseMs)
+        const operation = this.#inGeneration((reads ? this.#reads : this.#updates).next())
         if (isReadOnly(operation)) return operation
         this.#isGenerationWritten = true
         for (const key of keysOf(operation)) this.#writtenKeys.add(key)
@@ -112,8 +116,10 @@ export class PinnedClients {
   }
 
   #inGeneration(operation: Operation): Operation {
-    if (this.#generation === 1) return operation
-    const renamed = (key: string): string => `${key}_${this.#generation}`
+    // Every other read is of the registers before, which a node that has just restarted or taken over may not have yet.
+    const generation = this.#generation - (isReadOnly(operation) ? ++this.#readCount % 2 : 0)
+    if (generation <= 1) return operation
+    const renamed = (key: string): string => `${key}_${generation}`
     if (operation.f === 'txn')
       return { f: 'txn', steps: operation.steps.map(([f, key, value]) => [f, renamed(key), value]) }
     return 'key' in operation ? { ...operation, key: renamed(operation.key) } : operation

@@ -1,5 +1,6 @@
+import { textFor } from '../../../core/text/catalogue-text.ts'
 import { apiClient } from '../../api/api-client.ts'
-import { t } from '../../kit/text.ts'
+import { localize, t } from '../../kit/text.ts'
 import { useEditor } from '../run/editor.ts'
 import { named } from '../run/simulation.ts'
 import { useStageView } from '../run/stage-views.ts'
@@ -27,8 +28,9 @@ export function useSystemTest(): () => Promise<void> {
     await notices.attempt(async () => {
       const outcome = await apiClient().request('system.test', experiment)
       if (outcome === null) return
-      const { answer, reason, tested } = outcome
-      const text = t(`episode.notice.${answer}`, { reason: reason ?? '', tested })
+      const { answer, reason, tested, untested } = outcome
+      const sentences = [textFor(`episode.notice.${answer}`, { reason: reason ?? '', tested }), ...(answer === 'ok' ? untested : [])]
+      const text = sentences.map((sentence) => localize(sentence, { shortTimes: true })).join(' ')
       notices.offer(text, { label: t('episode.notice.show'), run: showSummary })
     })
   }
