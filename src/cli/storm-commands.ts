@@ -48,7 +48,7 @@ export async function stormsCommand(
     ...command,
     from,
     seeds: count,
-    progress: progressLine(terminal, command.language),
+    progress: progressLine(terminal, command.language, 'source.seedProgress'),
   })
   const findings = results.flatMap((result) => result.findings)
   if (command.json === true) printJson(terminal, results)
@@ -129,7 +129,7 @@ export async function detectionCommand(
   const rows = await detectionCampaign({
     ...command,
     seedsMax: seeds,
-    progress: progressLine(terminal, language),
+    progress: progressLine(terminal, language, 'campaigns.batchProgress'),
   })
   if (command.json === true) printJson(terminal, rows)
   else if (out === undefined) terminal.out(detectionTable(rows, seeds, generator))
@@ -148,11 +148,13 @@ function checkSeed(seed: number, name: string): void {
     throw new UserError(problemAt(name, textFor('campaigns.seedOutOfRange', { seed })))
 }
 
-function progressLine(terminal: Terminal, language: Language): (done: number, total: number) => void {
+function progressLine(
+  terminal: Terminal,
+  language: Language,
+  key: string,
+): (done: number, total: number) => void {
   return (done, total) => {
     if (terminal.isInteractive)
-      terminal.err(
-        `\r${formatText(textFor('campaigns.batchProgress', { done, total: total }), language)}${done === total ? '\n' : ''}`,
-      )
+      terminal.err(`\r${formatText(textFor(key, { done, total }), language)}${done === total ? '\n' : ''}`)
   }
 }

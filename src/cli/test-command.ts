@@ -10,6 +10,7 @@ import { problemAt, textFor } from '../core/text/catalogue-text.ts'
 import { parseSetting } from '../host/campaigns/setting-text.ts'
 import { CodeTester, testResult, type CodeTest } from '../host/code/code-tester.ts'
 import { withDiskErrors } from '../platform/disk-problem.ts'
+import { pathExists } from '../platform/node/files.ts'
 import { defaultDataFolder } from '../platform/node/folders.ts'
 import { exitCodes } from './exit-code.ts'
 import { reportSaved, warn } from './notice.ts'
@@ -24,6 +25,8 @@ export interface TestCommand {
   /** A file, or the id of a built-in protocol. */
   readonly file: string
   readonly seeds?: Seeds | undefined
+  /** Set by `--seed`, which runs no other seed in place of one that cannot be decided. */
+  readonly isExact?: boolean
   /** In seconds. */
   readonly for?: number | undefined
   readonly strategy?: string | undefined
@@ -55,6 +58,9 @@ export async function testCommand(
     for (const flag of ['sandbox', 'watch'] as const)
       if (command[flag] === true)
         throw new UserError(problemAt(`--${flag}`, textFor('source.needsFile', { protocol: builtIn.id })))
+    const source = ['ts', 'js', 'mjs'].map((extension) => `${file}.${extension}`).find(pathExists)
+    if (source !== undefined)
+      warn(terminal, textFor('source.testsBuiltIn', { protocol: builtIn.id, source }), language)
     return withBuiltInSubject(builtIn, { signal, workers: command.workers }, (subject) =>
       testOnce(command, subject, terminal, signal),
     )
@@ -65,7 +71,12 @@ export async function testCommand(
     onImport?: (path: string) => void,
   ): Promise<number> => {
     tester.prepare(testOptions(command, () => undefined))
-    return testOnce(command, await fileSubject(file, tester, stop, onImport), terminal, stop)
+    return testOnce(
+      command,
+      await fileSubject(file, tester, stop, onImport, command.watch !== true),
+      terminal,
+      stop,
+    )
   }
   try {
     if (command.watch !== true) return await runOnce(signal)
@@ -167,6 +178,7 @@ function testOptions(command: TestCommand, showStatus: (text: string) => void) {
   const endMs = command.for === undefined ? null : performance.now() + 1000 * command.for
   return {
     seeds: seeds && ([first, first + seeds.count - 1] as const),
+    isExact: command.isExact,
     config: configOf(set),
     keepGoing,
     generator,

@@ -35,7 +35,13 @@ export function addTestCommands({ program, terminal, signal, end }: CommandConte
       const { seed, ...options } = flags
       validateWorkers(options.workers)
       const { testCommand } = await import('./test-command.ts')
-      end(await testCommand({ file, ...options, ...(seed && { seeds: seed }) }, terminal, signal))
+      end(
+        await testCommand(
+          { file, ...options, ...(seed && { seeds: seed, isExact: true }) },
+          terminal,
+          signal,
+        ),
+      )
     })
   addSystemTestOptions(test)
   program

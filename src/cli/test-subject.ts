@@ -39,12 +39,13 @@ export async function fileSubject(
   tester: CodeTester,
   signal: AbortSignal | undefined,
   onImport: ((path: string) => void) | undefined,
+  keepsFailure: boolean,
 ): Promise<TestSubject> {
   const code = await readProtocolFile(file, tester, signal, onImport)
   return {
     name: code.manifest.name,
     mutants: Object.keys(code.manifest.mutants),
-    test: (options) => tester.test(code, { ...options, signal }),
+    test: (options) => tester.test(code, { ...options, signal, keepsFailure }),
     counterexample: (failure, path, { abandon, interrupt }) =>
       tester.counterexample(failure, { file: path }, abandon, interrupt),
   }

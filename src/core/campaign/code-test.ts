@@ -26,6 +26,8 @@ export interface CodeTestOptions {
   readonly seeds?: number | readonly [first: number, last: number] | undefined
   /** The default is 1. */
   readonly firstSeed?: number | undefined
+  /** If true, a seed that cannot be decided is not replaced by a further one. */
+  readonly isExact?: boolean | undefined
   readonly mutant?: string | undefined
   readonly config?: { readonly [name: string]: number } | undefined
   /** Whether to continue after the first failing seed. */
@@ -113,8 +115,8 @@ export function seedsOf(
   options: CodeTestOptions,
 ): readonly [first: number, last: number] {
   const { firstSeed = 1, more } = options
-  const usual = isBudgeted(code, options) ? budgeted.seeds : 100
-  const { seeds = more === undefined ? usual : 1 } = options
+  const defaultCount = isBudgeted(code, options) ? budgeted.seeds : 100
+  const { seeds = more === undefined ? defaultCount : 1 } = options
   if (Array.isArray(seeds)) return seeds as [number, number]
   return [firstSeed, typeof seeds === 'number' ? firstSeed + seeds - 1 : NaN]
 }
@@ -158,7 +160,11 @@ class SeedLoop {
     this.#lanes = lanes
     this.#onProgress = onProgress
     this.#firstSeed = range[0]
-    this.#tally = new SeedTally({ range, keepGoing, replacedMax: (count) => replacedMax(generator, count) })
+    this.#tally = new SeedTally({
+      range,
+      keepGoing,
+      replacedMax: (count) => (options.isExact === true ? 0 : replacedMax(generator, count)),
+    })
     this.#wantsShortRuns = generator > 3 && strategy === shortRunsStrategy
     this.#short = { runs: 0, calls: 0, coverage: noCoverage, nextSeed: range[0] }
   }

@@ -4,7 +4,7 @@ import { isReadOnly } from '../model/operation.ts'
 import { clientPolicyDefaults } from '../workload/policy/client-policy.ts'
 import { probesOf, probeValueOffset } from '../workload/probes.ts'
 import { operationSource } from '../workload/workload.ts'
-import { heldMessagesFate } from './script.ts'
+import { heldMessagesEnding } from './script.ts'
 import type { SentMessage, UntimedCluster } from './untimed-cluster.ts'
 
 /** A protocol that needs more inputs than this for an ending is suspected of nothing. */
@@ -25,7 +25,7 @@ export class Calm {
   constructor(cluster: UntimedCluster) {
     const { messages, setup } = cluster
     this.#cluster = cluster
-    if (heldMessagesFate(setup.experiment.code!.manifest) === 'deliver')
+    if (heldMessagesEnding(setup.experiment.code!.manifest) === 'deliver')
       for (const sent of messages) if (sent.deliveredIn === -1) this.#originals.set({ ...sent }, sent)
     this.#late = [...this.#originals.keys()]
     this.#seen = messages.length

@@ -9,7 +9,7 @@ import { siteClientTimeouts } from '../workload/policy/client-policy.ts'
 import { probesOf } from '../workload/probes.ts'
 import { workloadDefaults } from '../workload/workload.ts'
 import { precedes, type UntimedRun } from './play-script.ts'
-import { heldMessagesFate } from './script.ts'
+import { heldMessagesEnding } from './script.ts'
 import type { SentMessage } from './untimed-cluster.ts'
 
 /** In a calm ending, each probe is repeated this often. */
@@ -25,7 +25,7 @@ export function endedExperiment(run: UntimedRun): Experiment {
     deeds: [...experiment.deeds!, scriptClosing({ atUs, how })],
   })
   if (rules.ending === null && rules.calm === undefined) return closed('hold')
-  const ended = closed(heldMessagesFate(manifest) === 'lose' ? 'drop' : 'deliver')
+  const ended = closed(heldMessagesEnding(manifest) === 'lose' ? 'drop' : 'deliver')
   if (rules.calm !== 'service') return rules.calm === undefined ? ended : { ...ended, liveness: true }
   const clients = Math.max(
     ended.workload.clients,

@@ -63,7 +63,7 @@ export function missingFaults({ faults, links }: Manifest): CodeFault[] {
 }
 
 /** What becomes of the messages that are still held when a script ends. */
-export function heldMessagesFate({ faults }: Manifest): 'lose' | 'deliver' {
+export function heldMessagesEnding({ faults }: Manifest): 'lose' | 'deliver' {
   return faults.includes('loss') ? 'lose' : 'deliver'
 }
 
@@ -77,6 +77,6 @@ export function declaredRules(
     earlyTimers: 'leap',
     duplicates: faults.includes('duplicate') && links !== 'fifo',
     overtakes: links !== 'fifo' || faults.includes('loss') || faults.includes('partition'),
-    ending: hasEnding ? heldMessagesFate(manifest) : null,
+    ending: hasEnding ? heldMessagesEnding(manifest) : null,
   }
 }

@@ -34,7 +34,11 @@ export async function testBuiltIn(
   const count = more === undefined ? defaultSeeds[mutant === null ? 'correct' : 'mutant'] : 1
   const range = options.seeds ?? [1, count]
   // A schedule may ask more than a protocol promises, such as service without a node that it must wait for.
-  const tally = new SeedTally({ range, keepGoing, replacedMax: (seeds) => Math.max(10, 4 * seeds) })
+  const tally = new SeedTally({
+    range,
+    keepGoing,
+    replacedMax: (seeds) => (options.isExact === true ? 0 : Math.max(10, 4 * seeds)),
+  })
   const seeds = { firstSeed: range[0], lastSeed: () => tally.lastSeed, keepGoing }
   for await (const outcome of outcomesOf({ protocol, mutant, hint, ...seeds })) {
     tally.add(outcome.verdict === 'unknown' ? { ...outcome, lacksEvidence: true } : outcome)

@@ -107,6 +107,8 @@ export class CodeTester {
     options: CodeTestOptions & {
       readonly signal?: AbortSignal | undefined
       readonly onProgress?: (partial: CodeTest, total: number) => void
+      /** If `signal` is aborted while a short run's failure is shrunk, the test ends with that failure as it was found. */
+      readonly keepsFailure?: boolean
       /** Leaves the other cores to other work. */
       readonly threadsMax?: number | undefined
     } = {},
@@ -128,8 +130,11 @@ export class CodeTester {
     )
     try {
       const engine = this.#isTrusted ? 'native' : 'sandbox'
-      return await testSeeds(code, { ...options, engine }, checks, (partial) =>
-        options.onProgress?.(partial, last - first + 1 + (partial.replaced?.length ?? 0)),
+      return await testSeeds(
+        code,
+        { ...options, engine },
+        options.keepsFailure === true ? checks.map((check) => keepingFailure(check, options.signal)) : checks,
+        (partial) => options.onProgress?.(partial, last - first + 1 + (partial.replaced?.length ?? 0)),
       )
     } finally {
       // Seeds above the first failure may still be running, and may never finish.
@@ -244,6 +249,19 @@ export class CodeTester {
     }
     thread.onFailure((error) => void end(error))
     return { call, end }
+  }
+}
+
+/** Short runs find and shrink a failure in one call, whose thread a signal ends. So a first call only finds it. */
+function keepingFailure(check: SeedCheck, signal: AbortSignal | undefined): SeedCheck {
+  return async (work, audit) => {
+    if (work.shortRuns === undefined || audit === 'never') return check(work, audit)
+    const found = await check(work, 'never')
+    if (!hasFailingRun(found)) return found
+    return check(work, audit).catch((error: unknown) => {
+      if (signal?.aborted === true) return found
+      throw error
+    })
   }
 }
 

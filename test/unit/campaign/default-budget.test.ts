@@ -52,3 +52,10 @@ test.each([false, true])(
     expect([verdict, failed, first?.experiment.seed]).toEqual(['illegal', 1, 150])
   },
 )
+
+test('an exact seed that leaves nothing to check is not replaced', async () => {
+  const check: SeedCheck = (experiment) =>
+    Promise.resolve({ verdict: 'unknown', lacksEvidence: true, finding: null, fingerprint: '', experiment })
+  const { verdict, seeds } = await testSeeds(code, { seeds: [5, 5], isExact: true }, check)
+  expect([verdict, seeds]).toEqual(['unknown', 1])
+})

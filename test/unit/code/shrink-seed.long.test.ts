@@ -10,6 +10,7 @@ import { historyOf } from '../../../src/core/trace/history.ts'
 import { idleRatePerSecond } from '../../../src/core/workload/client-timing.ts'
 import { trustedEngine } from '../../../src/drivers/code/trusted-source.ts'
 import { readSource } from '../../../src/host/code/read-source.ts'
+import { experimentOf, forwarding } from './forwarding-protocol.ts'
 import { loadExample } from './sources.ts'
 
 /** An election in which a node grants every request, so that two candidates can win a term. */
@@ -94,6 +95,24 @@ test('shrinking ends with the attempt that reaches the limit of events, and says
   expect(spent.filter((events) => events >= eventsMax)).toHaveLength(1)
   expect(shrunk!.isCutShort).toBe(true)
   expect(violationTimeUs(shrunk!.experiment, ['agree'], traceOf(shrunk!.experiment))).not.toBeNull()
+})
+
+test('a failure that no script shows is shrunk within a small budget', async () => {
+  const onForward =
+    "if (request.f === 'read' && Math.abs(ctx.wallClock - ctx.now) > 1) return ctx.reply(request, 0)"
+  const source = forwarding("faults: ['delay', 'reorder', 'wall-clock'],", onForward)
+  const faults = [
+    { kind: 'clock-offset', target: 'n1', aheadMs: 100, driftPercent: 0, atMs: 500, untilMs: 900 },
+  ] as const
+  const experiment = { ...(await experimentOf(source)), durationSeconds: 1, faults }
+  const { before, after } = (await shrinkSeed(
+    { experiment, check: 'linearizable' },
+    trustedEngine(source),
+    undefined,
+    20_000,
+  ))!
+  expect(before.operations).toBeGreaterThan(10)
+  expect(after.operations).toBeLessThanOrEqual(1)
 })
 
 /** A sequencer that sends an entry before it is durable, and so reuses its position after a crash. */

@@ -5,7 +5,7 @@ import { truncateExperiment } from '../../experiment/truncate-experiment.ts'
 import { isLivenessCheck } from '../../model/check-table.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { traceOf, violationTimeUs } from '../reproduce.ts'
-import { shortestStory } from './shorter-story.ts'
+import { shortestScript } from './shortest-script.ts'
 import {
   shrink,
   sizeOf,
@@ -51,10 +51,18 @@ export async function shrinkSeed(
       ? 'stop'
       : 'continue'
   }
+  // The search for another failure may find none, and must leave most of the budget to shrinking.
+  const searchCallsMax = eventsMax / 4
   const result =
     unshrunk === undefined
-      ? await shrink(shortened(original, check, traceOf(original)), [check], report)
-      : await searchAgain(original, check, size(original), report)
+      ? await shrink(
+          shortened(original, check, traceOf(original)),
+          [check],
+          report,
+          undefined,
+          searchCallsMax,
+        )
+      : await searchAgain(original, check, size(original), report, searchCallsMax)
   if (result === null) return null
   const isCutShort = result.isCutShort || events >= eventsMax
   return { before, after: size(result.experiment), isCutShort, experiment: { ...result.experiment, code } }
@@ -65,13 +73,15 @@ async function searchAgain(
   check: string,
   size: RunSize,
   onProgress: ShrinkProgressCallback,
+  callsMax: number,
 ): Promise<Shrunk> {
   let [runs, events] = [0, 0]
-  const shortest = await shortestStory(
+  const shortest = await shortestScript(
     script,
     script,
     [check],
     async (inputs) => (await onProgress(++runs, size, (events += inputs))) !== 'stop',
+    callsMax,
   )
   return { experiment: shortest!, isCutShort: false }
 }

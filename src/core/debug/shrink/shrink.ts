@@ -24,7 +24,7 @@ import { aimedCrashVariants } from './aimed-crash.ts'
 import { scheduledFinalReads } from './final-reads.ts'
 import { isEasyToRead, readingSize, type ReadingSize } from './reading-size.ts'
 import { isScriptable, shrinkAsScript } from './script.ts'
-import { shortestStory } from './shorter-story.ts'
+import { shortestScript } from './shortest-script.ts'
 import {
   brieferVariant,
   retimedVariant,
@@ -105,15 +105,17 @@ const budgetRunsMin = 20
 /**
  * Greedily removes faults, operations, messages, nodes, clients and time while all these checks still fail (delta
  * debugging: Zeller and Hildebrandt 2002). Always uses the simulator: for a live run it first searches for a seed
- * that reproduces the violation with the same schedule. Null if there is none. `eventsMax` replaces the default budget.
+ * that reproduces the violation with the same schedule. Null if there is none. `eventsMax` replaces the default budget,
+ * and `searchCallsMax` limits the search for another failure of a user's protocol.
  */
 export async function shrink(
   experiment: Experiment,
   checks: readonly string[],
   onProgress: ShrinkProgressCallback = () => Promise.resolve(),
   eventsMax?: number,
+  searchCallsMax?: number,
 ): Promise<Shrunk | null> {
-  const shrinker = new Shrinker(checks, onProgress)
+  const shrinker = new Shrinker(checks, onProgress, searchCallsMax)
   const found = await shrinker.find(inVirtualTime(experiment))
   return found === null ? null : shrinker.shrink(found, eventsMax)
 }
@@ -136,6 +138,7 @@ export function sizeOf(
 class Shrinker {
   readonly #checks: readonly string[]
   readonly #onProgress: ShrinkProgressCallback
+  readonly #searchCallsMax: number | undefined
   /** Hashes of the candidates that did not fail. The passes over a list repeat many of them. */
   readonly #passed = new Set<string>()
   #runs = 0
@@ -152,8 +155,9 @@ class Shrinker {
   #scriptRuns = 0
   #smallest: RunSize | null = null
 
-  constructor(checks: readonly string[], onProgress: ShrinkProgressCallback) {
+  constructor(checks: readonly string[], onProgress: ShrinkProgressCallback, searchCallsMax?: number) {
     this.#checks = checks
+    this.#searchCallsMax = searchCallsMax
     this.#onProgress = onProgress
   }
 
@@ -194,8 +198,10 @@ class Shrinker {
   async #shrinkCode(found: Experiment, budget: number): Promise<Experiment> {
     this.#keepsFailureLimits = !exceedsFailureLimits(found)
     this.#allow(budget)
-    const story = (await this.#needsPermanentFault(found)) ? null : await this.#storyOf(found, budget)
-    if (story !== null || this.#isStopped) return story ?? found
+    const shortest = (await this.#needsPermanentFault(found))
+      ? null
+      : await this.#shortestScriptOf(found, budget)
+    if (shortest !== null || this.#isStopped) return shortest ?? found
     this.#allow(budget / 2)
     const brief = await this.#withLessWork(found)
     this.#allow(brief === found ? budget : budget / 2)
@@ -210,16 +216,22 @@ class Shrinker {
   }
 
   /** The run's own script or, if that is long or does not fail, a shorter one. */
-  async #storyOf(found: Experiment, budget: number): Promise<Experiment | null> {
+  async #shortestScriptOf(found: Experiment, budget: number): Promise<Experiment | null> {
     const own = await this.#scriptOf([found], budget)
     // Short runs do not check that a broadcast arrives.
     if (this.#isStopped || this.#checks.some(needsQuietPeriod)) return own
-    const story = await shortestStory(found, own, this.#checks, async (inputs) => {
-      await this.#reportScript(inputs)
-      return !this.#isStopped
-    })
-    if (story !== own) this.#isCutShort = false
-    return story
+    const shortest = await shortestScript(
+      found,
+      own,
+      this.#checks,
+      async (inputs) => {
+        await this.#reportScript(inputs)
+        return !this.#isStopped
+      },
+      this.#searchCallsMax,
+    )
+    if (shortest !== own) this.#isCutShort = false
+    return shortest
   }
 
   #smallerOf(first: Experiment, second: Experiment): Experiment {

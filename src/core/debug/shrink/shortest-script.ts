@@ -1,5 +1,5 @@
 /**
- * Searches short runs for another failure of the same check. Removing steps cannot turn one story into another, and the
+ * Searches short runs for another failure of the same check. Removing steps cannot turn one failure into another, and the
  * first one found is often not the shortest, least of all on a large cluster.
  */
 import { shortRunsOf, shortRunsPerSeed } from '../../campaign/short-runs/short-runs.ts'
@@ -13,18 +13,19 @@ import { stepCountOf } from './reading-size.ts'
 
 /** A counterexample with more steps than this is worth a second search. */
 const stepsMax = 30
-/** The budget of handler calls, for searching and shrinking together. */
-const callsMax = 600_000
+/** The largest budget of handler calls, for searching and shrinking together. */
+const callsMaxDefault = 600_000
 
 /**
  * The shortest counterexample among `script` and those found on the smallest cluster. `script` is null if `failed` has
  * none. The result is null if there is none at all.
  */
-export async function shortestStory(
+export async function shortestScript(
   failed: Experiment,
   script: Experiment | null,
   checks: readonly string[],
   continues: Continues,
+  callsMax = Infinity,
 ): Promise<Experiment | null> {
   const { code, name, mutant, config } = failed
   if (missingFaults(code!.manifest).length > 0) return script
@@ -32,7 +33,7 @@ export async function shortestStory(
   let calls = 0
   let isOver = false
   const spend = async (cost: number): Promise<boolean> => {
-    isOver ||= (calls += cost) >= callsMax || !(await continues(cost))
+    isOver ||= (calls += cost) >= Math.min(callsMax, callsMaxDefault) || !(await continues(cost))
     return !isOver
   }
   const plan = { count: shortRunsPerSeed.native, isExtended: true, nodes: Math.min(...code!.manifest.nodes) }
