@@ -20,7 +20,10 @@ const order: readonly MemoryChange['kind'][] = ['kept', 'changed', 'forgotten']
 /** The ways in which a view shows a fact that has no value yet. */
 const emptyValues = ['', '–']
 
-/** Variables that have their initial value both times are left out, and so is a role that stays the same. */
+/**
+ * Variables that have their initial value both times are left out. The role is listed only if leadership changed, since
+ * other roles also depend on timers: a prepared participant is called in doubt only after a timeout, or a restart.
+ */
 export function memoryChanges(before: NodeView, after: NodeView): MemoryChange[] {
   const [old, restored] = [variablesOf(before), variablesOf(after)]
   const changes = [...new Set([...old.keys(), ...restored.keys()])].flatMap((name): MemoryChange[] => {
@@ -28,7 +31,7 @@ export function memoryChanges(before: NodeView, after: NodeView): MemoryChange[]
     const isInitial = (variable: Variable | undefined): boolean => variable?.isInitial ?? true
     if (isInitial(first) && isInitial(second)) return []
     const isSame = JSON.stringify(first?.value) === JSON.stringify(second?.value)
-    if (isSame && name === 'role') return []
+    if (name === 'role' && before.leads === after.leads) return []
     const kind = isSame ? 'kept' : isInitial(second) ? 'forgotten' : 'changed'
     return [
       { label: (first ?? second)!.label, before: first?.value ?? null, after: second?.value ?? null, kind },
