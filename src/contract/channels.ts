@@ -581,10 +581,10 @@ const channelTable = {
   /**
    * Grades a submission by rerunning its runs, which takes seconds. Requests that overlap share the cores, and
    * `runs.cancel` stops them all.
-   * `core/lab/class-table.ts` aggregates the grades of a class.
+   * A file that is too large for a request comes from `runs.upload`. `core/lab/class-table.ts` aggregates the grades of a class.
    */
   'labs.grade': channel(
-    inlineFile,
+    parameter<{ readonly upload: string } | FileContent>('file', importedFile),
     parameter<SeedRange | null | undefined>('seeds', v.optional(v.nullable(seedRangeGuard))),
     parameter<boolean | undefined>('regrade', v.optional(flag())),
   ).returns<SubmissionGrade>(),

@@ -8,7 +8,7 @@ declare const TextDecoder: new (
   options?: { readonly fatal: boolean; readonly ignoreBOM: boolean },
 ) => { decode(bytes: Uint8Array): string }
 
-/** Size limits of files that people write or pass on, in bytes. `inApp` is for labs and submissions, which the app sends in one request. */
+/** Size limits of files that people write or pass on, in bytes. `inApp` is for labs and progress backups, which the app sends in one request. */
 export const fileBytesMax = {
   experiment: 5e6,
   protocol: 1e6,

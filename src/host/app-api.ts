@@ -114,6 +114,7 @@ export function createAppApi(
       library,
       code,
       labRuns,
+      uploads,
       options.pdf,
     ),
   }

@@ -1,6 +1,7 @@
 import { flushPromises, type VueWrapper } from '@vue/test-utils'
 import { expect, test, vi } from 'vitest'
 import type { AppApi } from '../../src/contract/channels.ts'
+import { uploadChunkBytes } from '../../src/contract/history.ts'
 import type { Lab } from '../../src/core/lab/lab.ts'
 import type { SubmissionGrade } from '../../src/core/lab/submission.ts'
 import type { TeacherPoints } from '../../src/core/lab/teacher-points.ts'
@@ -129,4 +130,30 @@ test.each([
       .map((alert) => alert.text())
       .join(),
   ).toBe(problem)
+})
+
+test('submissions that exceed a request are uploaded whole, and each is graded before the next upload replaces it', async () => {
+  const calls: string[] = []
+  installApp(
+    fakeApp({
+      'runs.upload': async (name) => String(calls.push(name)),
+      'runs.send': async (upload, content) => void calls.push(`${upload}: ${atob(content).length}`),
+      'labs.grade': async (file) => {
+        calls.push(JSON.stringify(file))
+        return submission({})
+      },
+      'labs.revisions': async () => [lab],
+      'labs.teacherPoints': async () => ({ entries: [], problem: null }),
+    }),
+  )
+  const large = (name: string): File => new File([new Uint8Array(uploadChunkBytes + 1)], name)
+  await useClassResults().grade([large('a.handin'), large('b.handin')])
+  expect(calls).toEqual(
+    [1, 5].flatMap((id, index) => [
+      `submission-${index}.handin`,
+      `${id}: ${uploadChunkBytes}`,
+      `${id}: 1`,
+      `{"upload":"${id}"}`,
+    ]),
+  )
 })

@@ -17,6 +17,7 @@ import type { HostOptions } from '../host.ts'
 import { labPlaysApi, type LabPlaysApi } from '../plays/plays-api.ts'
 import type { UserFiles } from '../user-files.ts'
 import type { LibraryThread } from '../run-store/library-thread.ts'
+import type { Uploads } from '../run-store/uploads.ts'
 import { withFactsFilledIn, withoutSecrets } from './lab-explanation.ts'
 import { isCorrectAnswer, isDecided, checkedHistory } from './lab-history.ts'
 import { submissionFile } from './submission.ts'
@@ -48,6 +49,7 @@ export function labsApi(
   library: LibraryThread,
   code: CodeService,
   runs: LabRuns,
+  uploads: Uploads,
   pdf: HostOptions['pdf'],
 ): LabsApi {
   const registry = new LabRegistry(dataFolder, read, () => settings.get(), progress)
@@ -60,7 +62,7 @@ export function labsApi(
     ...puzzlesApi(registry, progress),
     ...labReportApi(registry, progress, library, liveSteps, pdf),
     ...labPlaysApi((id, step) => registry.step(id, step, ['play', ...illustratedKinds]).step),
-    ...teacherApi(teacherPoints, registry, progress, library),
+    ...teacherApi(teacherPoints, registry, progress, library, uploads),
   }
 }
 
@@ -196,10 +198,14 @@ function teacherApi(
   registry: LabRegistry,
   progress: LabProgressStore,
   { call }: LibraryThread,
+  uploads: Uploads,
 ): Pick<LabsApi, TeacherChannel> {
   return {
-    'labs.grade': (file, seeds, isRegrade) =>
-      call('grade', file, registry.revisions, { seeds: seeds ?? undefined, isRegrade }),
+    'labs.grade': async (file, seeds, isRegrade) => {
+      const content =
+        'upload' in file ? await uploads.takeContent(file.upload, fileBytesMax.submission) : file
+      return call('grade', content, registry.revisions, { seeds: seeds ?? undefined, isRegrade })
+    },
     'labs.revisions': async (id) => {
       const lab = findLab(registry.current, id)
       return registry.revisions.filter((revision) => revision.id === lab.id)

@@ -1,5 +1,16 @@
-import { bytesOf } from '#platform/bytes.ts'
-import { copy, joinPath, makeFolder, baseNameOf, remove, createFileWriter } from '#platform/files.ts'
+import { base64Of, bytesOf } from '#platform/bytes.ts'
+import {
+  copy,
+  joinPath,
+  makeFolder,
+  baseNameOf,
+  remove,
+  createFileWriter,
+  fileSize,
+  readBytes,
+} from '#platform/files.ts'
+import type { FileContent } from '../../contract/api.ts'
+import { checkSize } from '../../contract/text-file.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
 import { diskProblem, withDiskErrors } from '../../platform/disk-problem.ts'
@@ -50,6 +61,17 @@ export class Uploads {
     this.#upload = null
     await writer.close()
     return { path, name }
+  }
+
+  /** Like `take`, for a file that is read whole. The file is removed. */
+  async takeContent(id: string, bytesMax: number): Promise<FileContent> {
+    const { path, name } = await this.take(id)
+    try {
+      checkSize(fileSize(path), bytesMax)
+      return { name, mediaType: '', encoding: 'base64', content: base64Of(readBytes(path)) }
+    } finally {
+      remove(path)
+    }
   }
 
   /** Copies a local file as if it had been uploaded. */

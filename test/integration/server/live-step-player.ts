@@ -84,7 +84,11 @@ export class LiveStepPlayer {
     return (await this.server.ask<FileContent>('labs.report', this.#lab, 'md', 'en', student)).content
   }
 
+  /** The submission is uploaded, as that of a long run has to be. */
   async submitAndGrade(): Promise<SubmissionGrade> {
-    return this.server.ask('labs.grade', await this.server.ask('labs.handIn', this.#lab, student))
+    const { name, content } = await this.server.ask<FileContent>('labs.handIn', this.#lab, student)
+    const upload = await this.server.ask('runs.upload', name)
+    await this.server.ask('runs.send', upload, Buffer.from(content).toString('base64'))
+    return this.server.ask('labs.grade', { upload })
   }
 }

@@ -64,6 +64,7 @@ test('a killed participant’s rows are those of its SQLite file, it restarts in
     [formatText(label, 'en'), after && formatText(after, 'en'), kind].join(' | '),
   )
   expect(memory).toEqual(expect.arrayContaining(['Prepared | T1-1 | kept', 'Locks held | a2: T1-1 | kept']))
+  expect(memory.filter((line) => line.startsWith('Role'))).toEqual([])
   const [report, grade] = await Promise.all([player.report(), gradeOf(player)])
   expect(report).toContain('| Points | 3 / 3 |')
   expect(report).toContain('| On the disk of n3 |')
@@ -117,32 +118,31 @@ test.runIf(isSoak)(
   { timeout: scaledTimeout(1_200_000) },
   async () => {
     expect(builtInSteps.length).toBeGreaterThanOrEqual(6)
-    const players = await Promise.all(
-      builtInSteps.map(async (ids) => LiveStepPlayer.open(await startServer(scratchFolder()), ...ids)),
-    )
     const busy = Array.from({ length: 4 }, () =>
       spawn(process.execPath, ['-e', 'for (;;);'], { stdio: 'ignore' }),
     )
     onTestFinished(() => busy.forEach((child) => child.kill('SIGKILL')))
-    const results = await Promise.all(
-      players.map(async (player) => {
-        await player.run()
-        await player.viewWith(({ candidates }) => candidates.length > 0)
-        const idle = (await player.finishAndCheck()).passed
-        const failures: string[] = []
-        for (let round = 0; round < 10; round++) {
-          await player.run()
-          await player.crashAndRestart(({ crashes }) => expect(crashes.at(-1)!.source).toBe('file'))
-          const { items } = await player.finishAndCheck()
-          failures.push(
-            ...items.flatMap(({ passed, sentence }) => (passed ? [] : formatText(sentence, 'en'))),
-          )
-        }
-        return { idle, failures }
-      }),
-    )
-    expect(results.map((result, index) => [...builtInSteps[index]!, result])).toEqual(
-      builtInSteps.map((ids) => [...ids, { idle: false, failures: [] }]),
-    )
+    const waiting = [...builtInSteps]
+    const takeInTurn = async (): Promise<void> => {
+      for (let ids = waiting.shift(); ids !== undefined; ids = waiting.shift())
+        expect.soft(await tenPasses(...ids).catch(String), ids.join(' ')).toEqual({ idle: false, passes: 10 })
+    }
+    await Promise.all(Array.from({ length: 4 }, takeInTurn))
   },
 )
+
+/** Whether a run without any action passes, and how many of ten runs that follow the checklist do. */
+async function tenPasses(lab: string, step: string): Promise<{ idle: boolean; passes: number }> {
+  const player = await LiveStepPlayer.open(await startServer(scratchFolder()), lab, step)
+  await player.run()
+  await player.viewWith(({ candidates }) => candidates.length > 0)
+  const idle = (await player.finishAndCheck()).passed
+  let passes = 0
+  for (let round = 0; round < 10; round++) {
+    await player.run()
+    await player.crashAndRestart(({ crashes }) => expect(crashes.at(-1)!.source).toBe('file'))
+    if ((await player.finishAndCheck()).passed) passes++
+  }
+  player.server.child.kill('SIGTERM')
+  return { idle, passes }
+}

@@ -20,7 +20,7 @@ export async function findSubmissions(chosen: readonly File[]): Promise<FoundSub
     if (isInFolder && isMetadata(path)) found.skipped.push(path)
     else if (isArchive(path)) await searchArchive(await readBlob(path, file, fileBytesMax.archive), found)
     else if (!isInFolder || isSubmission(path, (await readBlob(path, file.slice(0, 512), 512)).read))
-      found.files.push(await readBlob(path, file, fileBytesMax.inApp))
+      found.files.push(await readBlob(path, file, fileBytesMax.submission))
     else found.skipped.push(path)
   }
   return withUploaders(found)

@@ -1,6 +1,7 @@
 /** The graded submissions of a class, with the points that the teacher has given for free text. */
 import { defineStore } from 'pinia'
 import { computed, shallowRef } from 'vue'
+import type { FileContent } from '../../../contract/api.ts'
 import type { StoredTeacherPoints } from '../../../contract/lab.ts'
 import { reasonOf } from '../../../contract/user-error.ts'
 import { checkSize, fileBytesMax } from '../../../contract/text-file.ts'
@@ -13,6 +14,7 @@ import { withEntry, withTeacherPoints, type FreeTextId } from '../../../core/lab
 import { textFor, verbatim } from '../../../core/text/catalogue-text.ts'
 import { apiClient as host } from '../../api/api-client.ts'
 import { base64Of } from '../../kit/file-dialog.ts'
+import { sendParts } from '../../stores/library/send-file.ts'
 import { useSettings } from '../../stores/ui/settings.ts'
 import { findSubmissions } from './chosen-submissions.ts'
 
@@ -38,6 +40,7 @@ export const useClassResults = defineStore('class-results', () => {
   )
   const stored = shallowRef<StoredTeacherPoints>({ entries: [], problem: null })
   let isStopped = false
+  let lastUpload: Promise<unknown> = Promise.resolve()
 
   const grades = computed(() =>
     withComparisonRemarks(graded.value).map((submission) =>
@@ -106,14 +109,10 @@ export const useClassResults = defineStore('class-results', () => {
     if (isStopped) return stopped
     try {
       const bytes = read()
-      checkSize(bytes.length, fileBytesMax.inApp)
-      const content = {
-        name,
-        mediaType: 'application/json',
-        encoding: 'base64',
-        content: base64Of(bytes),
-      } as const
-      const result = await host().request('labs.grade', content, seeds ?? null, isRegrade)
+      checkSize(bytes.length, fileBytesMax.submission)
+      const result = await withSentFile(bytes, name, (sent) =>
+        host().request('labs.grade', sent, seeds ?? null, isRegrade),
+      )
       return { ...result, file, ...(uploader !== undefined && { uploader }) }
     } catch (error) {
       if (isStopped) return stopped
@@ -124,6 +123,28 @@ export const useClassResults = defineStore('class-results', () => {
         : reasonOf(error)
       return { file, problem }
     }
+  }
+
+  /** The recording of a long live run can exceed a request. The host takes one upload at a time, so those wait in turn. */
+  function withSentFile<T>(
+    bytes: Uint8Array,
+    name: string,
+    use: (file: FileContent | { readonly upload: string }) => Promise<T>,
+  ): Promise<T> {
+    if (bytes.length <= fileBytesMax.inApp)
+      return use({ name, mediaType: 'application/json', encoding: 'base64', content: base64Of(bytes) })
+    const result = lastUpload.then(async () => {
+      const upload = await sendParts(
+        'runs',
+        new File([bytes.slice()], name),
+        () => !isStopped,
+        () => undefined,
+      )
+      if (isStopped) throw new Error('The grading was stopped.')
+      return use({ upload })
+    })
+    lastUpload = result.catch(() => undefined)
+    return result
   }
 
   async function stop(): Promise<void> {
