@@ -26,7 +26,8 @@ export class TemporaryRun {
   /** Checks an interrupted run as far as it went, and copies it to the data folder. Null if it has no events. */
   keepInterrupted(): string | null {
     const partial = this.#latest
-    const recovered = partial !== null && pathExists(partial.path) ? recoverPartialRun(partial.path, 'user') : null
+    const recovered =
+      partial !== null && pathExists(partial.path) ? recoverPartialRun(partial.path, 'user') : null
     return recovered && keepByDefault(recovered, partial!.head)
   }
 

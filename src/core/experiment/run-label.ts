@@ -26,7 +26,10 @@ export function runLabels(
   experiment: Experiment,
   protocol: ProtocolInfo,
   faultKinds: readonly string[],
-  measures: Pick<Measures, 'processorWaitMs' | 'faults' | 'leaders' | 'episodes' | 'silentNodes'> | null = null,
+  measures: Pick<
+    Measures,
+    'processorWaitMs' | 'faults' | 'leaders' | 'episodes' | 'silentNodes'
+  > | null = null,
 ): readonly RunLabel[] {
   const processorWaitMs = measures?.processorWaitMs ?? 0
   const violation = experiment.unsafe === true ? violatedConfigRule(experiment, protocol) : null
@@ -90,7 +93,9 @@ function untestedText(
   const udpNodes = faults.find((fault) => fault.udpNodes !== undefined)?.udpNodes
   const dropped = faults.flatMap(({ effect }) => effect?.bytesDropped ?? [])
   return [
-    ...(silentNodes === undefined ? [] : [textFor('system.untested.silent', { nodes: silentNodes.join(', ') })]),
+    ...(silentNodes === undefined
+      ? []
+      : [textFor('system.untested.silent', { nodes: silentNodes.join(', ') })]),
     ...(udpNodes === undefined ? [] : [textFor('system.untested.udp', { nodes: udpNodes.join(', ') })]),
     ...(workload.kind === 'lock'
       ? [textFor('lock.untested', { seconds: lockStallMs(workload.policy) / 1000 })]

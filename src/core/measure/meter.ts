@@ -113,7 +113,7 @@ class RunMeter implements Meter {
   readonly #consistency: ConsistencyMeter
   readonly #sites: SiteMeter
   readonly #episodes = new EpisodeLog()
-  readonly #silentNodes: NodeId[] = []
+  readonly #silentNodes = new Set<NodeId>()
   readonly #latency = new Histogram()
   readonly #leaders: Leadership[] = []
   /** The latest leader, until it steps down or crashes. */
@@ -296,7 +296,7 @@ class RunMeter implements Meter {
       leaderChanges: Math.max(0, this.#leaders.length - 1 - this.#renewals) + shardLeaderChanges,
       faults,
       ...(this.#episodes.reports.length > 0 && { episodes: this.#episodes.reports }),
-      ...(this.#silentNodes.length > 0 && { silentNodes: [...this.#silentNodes] }),
+      ...(this.#silentNodes.size > 0 && { silentNodes: [...this.#silentNodes] }),
       ...(sites.length > 0 && { sites }),
       ...(interventions.length > 0 && { interventions }),
       ...(this.#processorWaitMs > 0 && { processorWaitMs: this.#processorWaitMs }),
@@ -369,7 +369,7 @@ class RunMeter implements Meter {
     const evidence = systemNoteOf(note)
     if (evidence !== null) this.#faults.noted(evidence)
     if (evidence !== null) this.#episodes.noted(evidence, timeUs)
-    if (evidence?.kind === 'silent') this.#silentNodes.push(node)
+    if (evidence?.kind === 'silent') this.#silentNodes.add(node)
     if (!isRoleNote(note)) return
     this.#onClaim(node, note.leads, timeUs)
     if (note.role === this.#shardLeaders?.role) this.#shardTenures.add(`${node} ${note.epoch}`)

@@ -62,12 +62,14 @@ export interface SimulationSetup extends RunSetup {
   /** The clients share one `RequestSchedule`, instead of each pausing between its own operations. */
   readonly sharesSchedule?: boolean
   /**
-   * Called once, when the faults have healed and no operation is pending. The run then goes on until `beginFinalReads`,
+   * Called when the faults have healed and no operation is pending. The run then goes on until `beginFinalReads`,
    * which asks the clients' sources for their final reads again.
    */
   readonly beforeFinalReads?: () => void
   /** A crash leaves the clients waiting until `reset` is called, since a real process may answer until it is dead. */
   readonly resetsLater?: boolean
+  /** Asked when the final reads have ended. If true, `beforeFinalReads` is called again. */
+  readonly repeatsFinalReads?: () => boolean
   /** Draws a message's latency, which is added to the environment's. */
   readonly latencyUs?: (from: Address, to: Address) => number
   /** Answers a message to a service: an address that is neither a node nor a client. Null: no answer. */
@@ -103,7 +105,8 @@ export class Simulation {
   #isTampered = false
   #finishing = false
   #finished = false
-  #hasBegunFinalReads = false
+  /** With `beforeFinalReads`, the time limit of the final reads; null until they begin. */
+  #finalReadsEndUs: number | null = null
 
   /** `sink` gets every event of the trace as it happens. */
   constructor(setup: SimulationSetup, sink: (event: TraceEvent) => void) {
@@ -459,7 +462,7 @@ export class Simulation {
 
   /** See `SimulationSetup.beforeFinalReads`. */
   beginFinalReads(): void {
-    this.#hasBegunFinalReads = true
+    this.#finalReadsEndUs = this.nowUs + this.setup.settleUs
     for (const client of this.#clients.values()) client.finish(0)
     this.#eventQueue.after(this.setup.settleUs, { kind: 'end' })
     this.#checkClientsIdle()
@@ -581,6 +584,9 @@ export class Simulation {
       case 'rest':
         return this.#checkClientsIdle()
       case 'end':
+        // The limit of final reads that have been repeated no longer applies.
+        if (this.setup.repeatsFinalReads !== undefined && this.nowUs < (this.#finalReadsEndUs ?? Infinity))
+          return
         return this.#end()
       default:
         return unreachable(scheduled)
@@ -589,8 +595,9 @@ export class Simulation {
 
   #checkClientsIdle(): void {
     if ([...this.#clients.values()].every((client) => isFinished(client.client))) {
-      const { beforeFinalReads } = this.setup
-      if (beforeFinalReads !== undefined && !this.#hasBegunFinalReads) return beforeFinalReads()
+      const { beforeFinalReads, repeatsFinalReads } = this.setup
+      if (this.#finalReadsEndUs !== null && repeatsFinalReads?.() === true) this.#finalReadsEndUs = null
+      if (beforeFinalReads !== undefined && this.#finalReadsEndUs === null) return beforeFinalReads()
       const quietUs = this.#monitor?.quietUs ?? 0
       if (quietUs === 0) this.#end()
       else this.#eventQueue.after(quietUs, { kind: 'end' })

@@ -42,7 +42,10 @@ export interface ExternalSystem {
   /** Called once, however the run ends and even while `start` is pending, before the processes are killed. */
   close?(): Promise<void>
   /** Replaces the default workload generators and network latency, and adds services. */
-  readonly setup?: Pick<SimulationSetup, 'operations' | 'sharesSchedule' | 'resetsLater' | 'latencyUs' | 'serve'> &
+  readonly setup?: Pick<
+    SimulationSetup,
+    'operations' | 'sharesSchedule' | 'resetsLater' | 'repeatsFinalReads' | 'latencyUs' | 'serve'
+  > &
     Partial<Pick<SimulationSetup, 'workload'>>
 }
 

@@ -95,7 +95,8 @@ export class NodeProcess {
             signal === null
               ? textFor('process.exitedWithCode', { code: code ?? 0 })
               : textFor('process.killedBySignal', { signal })
-          const drainTimer = setTimeout(() => this.#fail(reason), drainMs).unref()
+          // After a stall, timers fire before pipes are read, so the output gets one more turn of the event loop.
+          const drainTimer = setTimeout(() => setImmediate(() => this.#fail(reason)), drainMs).unref()
           child.once('close', () => {
             clearTimeout(drainTimer)
             this.#fail(reason)

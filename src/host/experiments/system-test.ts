@@ -102,7 +102,11 @@ function experimentOf(base: Experiment, { workload: { kind, checks }, seed }: Pl
 }
 
 function played({ experiment, measures }: CheckedRound) {
-  return { workload: experiment.workload.kind, episodes: measures.episodes, silentNodes: measures.silentNodes }
+  return {
+    workload: experiment.workload.kind,
+    episodes: measures.episodes,
+    silentNodes: measures.silentNodes,
+  }
 }
 
 function outcomeOf(

@@ -41,7 +41,11 @@ export function runLines(
     verbose = false,
     without,
     isRound = false,
-  }: { readonly verbose?: boolean | undefined; readonly without?: string | undefined; readonly isRound?: boolean } = {},
+  }: {
+    readonly verbose?: boolean | undefined
+    readonly without?: string | undefined
+    readonly isRound?: boolean
+  } = {},
 ): string[] {
   const runSummary = narrativeOfRun(checked)
   const { record, summaryEvents: narratedEvents } = checked

@@ -164,14 +164,46 @@ describe.runIf(process.platform === 'linux')('a real system', () => {
 
   test('a write that is acknowledged while its node is being killed counts, and so does its loss', async () => {
     // Faultline closes the connections once the process is dead, and only then does this write return.
-    const { path } = writeAdapter(`workloads: ['set'], close: () => void starts.find((item) => typeof item === 'function')?.(), set: {
+    const { path } =
+      writeAdapter(`workloads: ['set'], close: () => void starts.find((item) => typeof item === 'function')?.(), set: {
       add: async (_, key) => { if (!data.has('asked')) await new Promise((resolve) => (data.set('asked', 1), starts.push(resolve))); else throw new Error('busy') },
       read: async () => [],
     }, hadNoEffect: () => true, role: async () => ({ leads: true })`)
-    const policy = ['--set', `workload.policy.timeoutMs=${scaledTimeout(5_000)}`, '--set', 'workload.ratePerSecond=1000']
-    const { code, out } = await faultline('run', '--system', path, ...policy, ...scheduled({ kind: 'crash', target: 'n1', atMs: 499 }))
+    const policy = [
+      '--set',
+      `workload.policy.timeoutMs=${scaledTimeout(5_000)}`,
+      '--set',
+      'workload.ratePerSecond=1000',
+    ]
+    const { code, out } = await faultline(
+      'run',
+      '--system',
+      path,
+      ...policy,
+      ...scheduled({ kind: 'crash', target: 'n1', atMs: 499 }),
+    )
     expect([code, out]).toEqual([2, expect.stringMatching(/No, 1 write lost/)])
   })
+
+  test.runIf(isSoak)(
+    'the final reads are repeated at the next leader, if they find the first deposed',
+    async () => {
+      // The probe's connection opens first, so a later one that reads after the workload makes a final read.
+      const { path } = writeAdapter(`nodes: 2, serves: 'leaders', connect: () => ({}),
+      role: async (_, { index }) => ({ leads: (index === 1) === data.has('deposed') }),
+      register: {
+        write: async (_, key, value) => data.set(key, value).set('written', Date.now()),
+        async read(client, key, { index }) {
+          if (!data.has('probed')) (data.set('probed', 1), (client.isProbe = true))
+          if (index === 0 && !client.isProbe && Date.now() - data.get('written') > 900) data.set('deposed', 1)
+          if (index === 0 && data.has('deposed')) throw new Error('deposed')
+          return data.get(key) ?? null
+        },
+      }, settleMs: 1000`)
+      const { code, out } = await faultline('run', '--system', path, '--duration', '0.5')
+      expect(code, out).toBe(0)
+    },
+  )
 
   test('a node that dies while restarting is a violation, with its log', async () => {
     const { path, left } = writeAdapter(`
@@ -353,11 +385,17 @@ describe.runIf(process.platform === 'linux')('a real system', () => {
 
   test.runIf(isSoak).each([
     ['the Raft store', 'test/inputs/raft-store/adapter.mjs'],
-    ['the HTTP template', join(http, 'http.ts')],
+    // The template's service never syncs its log.
+    [
+      'the HTTP template without power loss',
+      join(http, 'http.ts'),
+      '--nemesis',
+      'partition,kill,pause,one-way,delay',
+    ],
   ])(
     'a test passes %s',
-    async (_, path) => {
-      const { code, out } = await faultline('test', '--system', path)
+    async (_, ...words) => {
+      const { code, out } = await faultline('test', '--system', ...words)
       expect(code, out).toBe(0)
     },
     scaledTimeout(300_000),

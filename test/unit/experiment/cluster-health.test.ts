@@ -85,17 +85,25 @@ describe('the health of a cluster', () => {
 
   test('tells a replica that has skipped a write from one that is behind', () => {
     const { viewOf } = rulesFor('add')
-    expect([[1], [1, 3], [1, 4], [1, 2, 4]].map((elements) => viewOf('k', elements)?.hasHole)).toEqual([false, false, true, false])
+    expect([[1], [1, 3], [1, 4], [1, 2, 4]].map((elements) => viewOf('k', elements)?.hasHole)).toEqual([
+      false,
+      false,
+      true,
+      false,
+    ])
   })
 
   test.each([
     ['failed', true, true],
     ['refused', false, true],
     ['failed', false, false],
-  ])('names a node that has never served and %s; with roles: %s; by design: %s', (answer, hasRoles, isExplained) => {
-    const health = healthWith([whole, whole, answer], rulesFor('add', { ...partial, hasRoles }))
-    expect(health).toMatchObject({ kind: 'healthy', silent: [{ node: 'n3', isExplained }] })
-  })
+  ])(
+    'names a node that has never served and %s; with roles: %s; by design: %s',
+    (answer, hasRoles, isExplained) => {
+      const health = healthWith([whole, whole, answer], rulesFor('add', { ...partial, hasRoles }))
+      expect(health).toMatchObject({ kind: 'healthy', silent: [{ node: 'n3', isExplained }] })
+    },
+  )
 
   test('needs exactly one leader', () => {
     expect([[], [0, 1]].map((leaders) => kindOf([whole, whole], rulesFor('add'), leaders))).toEqual([
@@ -134,7 +142,12 @@ describe('the wait for health, with a limit of 10 s and a quiet period of 1 s', 
       {},
       ['readable', 9_000],
     ],
-    ['a replica that has skipped a write', () => ({ ...differing(), hasHole: true }), {}, ['diverged', 4_900]],
+    [
+      'a replica that has skipped a write',
+      () => ({ ...differing(), hasHole: true }),
+      {},
+      ['diverged', 4_900],
+    ],
     ['a replica that never catches up', () => differing(), {}, ['diverged', 11_000]],
     ['a replica that is still catching up', (ms: number) => differing(String(ms)), {}, ['unsettled', 11_100]],
     [

@@ -5,7 +5,11 @@ import { workloadDefaults } from '../../../src/core/workload/workload.ts'
 import { PinnedClients } from '../../../src/drivers/external/adapter/pinned-clients.ts'
 
 test('after a kill, the register from before it is still read, and held writes leave only reads', () => {
-  const clients = new PinnedClients({ seed: 1, workload: { ...workloadDefaults, clients: 1 } } as never, ['n1'], () => true)
+  const clients = new PinnedClients(
+    { seed: 1, workload: { ...workloadDefaults, clients: 1 } } as never,
+    ['n1'],
+    () => true,
+  )
   const source = clients.sourceOf(0)
   const draw = () => Array.from({ length: 20 }, () => source.next())
   draw()

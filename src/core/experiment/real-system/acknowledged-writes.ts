@@ -61,8 +61,13 @@ export class AcknowledgedWrites {
     if (Array.isArray(value)) {
       const elements = (value as readonly number[]).filter((element) => due.has(element))
       const lacksWrite = new Set(elements).size < due.size
-      const isLater = (element: number): boolean => (this.#writes.get(key)?.get(element)?.invokedSeq ?? 0) > untilSeq
-      return { text: elements.join(), lacksWrite, hasHole: lacksWrite && (value as readonly number[]).some(isLater) }
+      const isLater = (element: number): boolean =>
+        (this.#writes.get(key)?.get(element)?.invokedSeq ?? 0) > untilSeq
+      return {
+        text: elements.join(),
+        lacksWrite,
+        hasHole: lacksWrite && (value as readonly number[]).some(isLater),
+      }
     }
     if (value === null) return { text: '', lacksWrite: due.size > 0 }
     const own = due.get(value)

@@ -157,7 +157,9 @@ class EpisodeLoop {
       },
       hold: (failovers) => this.#sleep(failovers * this.#failoverMs * (0.8 + 0.4 * this.#random.unit())),
       holdWrites: () => this.#cluster.holdWrites(true),
-      formed: async () => void (await this.#until(() => this.#isFormed, limitMs)),
+      formed: async () => {
+        await this.#until(() => this.#isFormed, limitMs)
+      },
       holdForTimeout: () => this.#sleep(timeoutMs),
       writes: (count) => this.writes(count),
       failover: async (from, writes) => {
@@ -241,7 +243,8 @@ class EpisodeLoop {
   /** A slow wait with a `subject` is announced. */
   async #until(holds: () => boolean, limitMs: number, subject?: 'service' | 'failover'): Promise<boolean> {
     const deadlineMs = this.#cluster.nowMs() + limitMs
-    let slowMs = subject === undefined || limitMs < 2 * slowWaitMs ? Infinity : this.#cluster.nowMs() + slowWaitMs
+    let slowMs =
+      subject === undefined || limitMs < 2 * slowWaitMs ? Infinity : this.#cluster.nowMs() + slowWaitMs
     while (!holds()) {
       if (this.#cluster.nowMs() >= deadlineMs) return false
       if (this.#cluster.nowMs() >= slowMs) {

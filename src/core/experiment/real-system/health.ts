@@ -84,7 +84,8 @@ export function healthOf(probe: Probe, rules: HealthRules): Health {
     const [key, views] = differing[0]!
     const other = views.find(({ text }) => text !== views[0]!.text)!
     const nodes = [views[0]!.node, other.node] as const
-    const hasHole = rules.hasRoles && hasOneLeader && differing.some(([, all]) => all.some((view) => view.hasHole))
+    const hasHole =
+      rules.hasRoles && hasOneLeader && differing.some(([, all]) => all.some((view) => view.hasHole))
     return { kind: 'differing', state: JSON.stringify(differing), key, nodes, hasOneLeader, hasHole }
   }
   if (!hasOneLeader) return { kind: 'leaders', count: leaders.length }
@@ -194,9 +195,13 @@ export async function awaitHealth(
     const showsInReads =
       health.kind === 'lacking' || (health.kind === 'differing' && health.hasOneLeader && promisesFreshReads)
     if (showsInReads && isQuiet && streak.probes >= lastingProbesMin.loss) return { kind: 'readable', health }
-    if (health.kind === 'differing' && (isLate || health.hasHole) && streak.probes >= lastingProbesMin.divergence)
+    if (
+      health.kind === 'differing' &&
+      (isLate || health.hasHole) &&
+      streak.probes >= lastingProbesMin.divergence
+    )
       return { kind: 'diverged', health }
-    if (health.kind !== 'healthy' && nowMs >= slowMs) {
+    if (health.kind !== 'healthy' && !showsInReads && nowMs >= slowMs) {
       cluster.onSlow?.(health)
       slowMs = Infinity
     }

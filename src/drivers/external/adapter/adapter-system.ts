@@ -47,6 +47,8 @@ interface Request {
 /** The rate of a workload without a limit. Its clients need the shared schedule too, which skips idle nodes. */
 const ratePerSecondMax = 1_000_000
 const pingMs = 1_000
+/** The attempts at the final reads. */
+const settlesMax = 5
 /** A disk with less room than this counts as full. */
 const freeBytesMin = 64 * 1024
 
@@ -88,6 +90,7 @@ export class AdapterSystem implements ExternalSystem {
   #actionCount = 0
   #lastFailed: AdapterNode | null = null
   #wasHealthy = false
+  #settleCount = 0
   #hasHadFault = false
   #healedUs = 0
   /** The first node that has died. */
@@ -120,6 +123,9 @@ export class AdapterSystem implements ExternalSystem {
       operations: (index) => this.#clients.sourceOf(index),
       sharesSchedule: true,
       resetsLater: true,
+      // The leader may change just after the cluster was found healthy.
+      repeatsFinalReads: () =>
+        this.#clients.hasUnreadKeys && this.#dead === null && this.#settleCount < settlesMax,
       workload: { ...workload, ratePerSecond: workload.ratePerSecond ?? ratePerSecondMax },
     }
   }
@@ -213,6 +219,8 @@ export class AdapterSystem implements ExternalSystem {
 
   /** A deposed leader discards its writes only when it learns of its successor. An earlier read would hide the loss. */
   async settle(): Promise<void> {
+    this.#clients.readFinallyAt([])
+    if (++this.#settleCount > 1) return this.#awaitFinalHealth()
     this.#checkDisk()
     // Requests to a node that has died say nothing about the adapter.
     for (const { member, count, node, reason, isExcused } of this.#dead
@@ -291,7 +299,12 @@ export class AdapterSystem implements ExternalSystem {
           this.#clients.retireRegisters()
           return this.#health.await(cluster, sleep, limitMs, 0, (health) => {
             const [{ id }, reason] = this.#problemOf(health)
-            const text = textFor('episode.waiting.health', { node: id, reason, seconds: Math.round(limitMs / 1000), kind: health.kind })
+            const text = textFor('episode.waiting.health', {
+              node: id,
+              reason,
+              seconds: Math.round(limitMs / 1000),
+              kind: health.kind,
+            })
             this.#note(id, { kind: 'waiting', text: withRedactedPaths(text) })
           })
         },
@@ -331,7 +344,10 @@ export class AdapterSystem implements ExternalSystem {
       return unsettled(textFor('system.dead', { node: this.#dead!.id }), [this.#dead!.id])
     const seconds = startTimeoutMs / 1000
     // Under a permanent fault, replicas may have no way to agree.
-    if (outcome.kind === 'unsettled' || (outcome.kind === 'diverged' && this.#running.length < this.#nodes.size)) {
+    if (
+      outcome.kind === 'unsettled' ||
+      (outcome.kind === 'diverged' && this.#running.length < this.#nodes.size)
+    ) {
       const { health } = outcome
       const [node, problem] = this.#problemOf(health)
       const unready = health.kind === 'unready' ? health.problems.map(([id]) => id) : []
@@ -341,11 +357,22 @@ export class AdapterSystem implements ExternalSystem {
     }
     if (outcome.kind === 'diverged') {
       const { key, nodes } = outcome.health
-      this.#note(nodes[0], { kind: 'diverged', other: nodes[1], key, seconds: Math.floor(this.#context.nowMs() / 1000 - this.#healedUs / 1_000_000) })
+      this.#note(nodes[0], {
+        kind: 'diverged',
+        other: nodes[1],
+        key,
+        seconds: Math.floor(this.#context.nowMs() / 1000 - this.#healedUs / 1_000_000),
+      })
     }
-    for (const { node, reason, isExplained } of outcome.health.kind === 'healthy' ? outcome.health.silent : []) {
+    for (const { node, reason, isExplained } of outcome.health.kind === 'healthy'
+      ? outcome.health.silent
+      : []) {
       this.#note(node, { kind: 'silent' })
-      if (!isExplained) this.#note(node, { kind: 'gap', reason: withRedactedPaths(textFor('system.gap.silent', { node, reason })) })
+      if (!isExplained)
+        this.#note(node, {
+          kind: 'gap',
+          reason: withRedactedPaths(textFor('system.gap.silent', { node, reason })),
+        })
     }
     await cluster.network.findBypasses()
     this.#clients.readFinallyAt(this.#running.filter((node) => this.#serves(node)).map(({ id }) => id))

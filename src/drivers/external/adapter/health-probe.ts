@@ -68,13 +68,20 @@ export class HealthProbe {
 
   /** A client's read before any fault. If all nodes answer many in a row, they must answer every read later. */
   onEarlyRead(node: AdapterNode, isAnswered: boolean): void {
-    if (node.role?.leads !== true) this.#readCounts.set(node, isAnswered ? (this.#readCounts.get(node) ?? 0) + 1 : 0)
+    if (node.role?.leads !== true)
+      this.#readCounts.set(node, isAnswered ? (this.#readCounts.get(node) ?? 0) + 1 : 0)
     const isServing = (other: AdapterNode): boolean =>
       other.role?.leads === true || (this.#readCounts.get(other) ?? 0) >= servingReadsMin
     this.#servesEverywhere ||= this.#targets.nodes().every(isServing)
   }
 
-  await(cluster: Cluster, sleep: Sleep, limitMs: number, quietMs = 0, onSlow?: (health: Health) => void): Promise<HealthOutcome> {
+  await(
+    cluster: Cluster,
+    sleep: Sleep,
+    limitMs: number,
+    quietMs = 0,
+    onSlow?: (health: Health) => void,
+  ): Promise<HealthOutcome> {
     const { context, description } = cluster
     const promisesFreshReads = this.#promisesFreshReads
     const untilSeq = this.writes.lastSeq

@@ -32,6 +32,7 @@ export class PinnedClients {
   readonly #pausedUntilMs: number[] = []
   readonly #writtenKeys = new Set<string>()
   #finalReadNodes: readonly NodeId[] = []
+  #unreadAnywhere = new Set<string>()
   /** Counts the sets of registers, from 1. */
   #generation = 1
   #isGenerationWritten = false
@@ -71,7 +72,7 @@ export class PinnedClients {
         return operation
       },
       onResult: (operation, value) => {
-        unread.delete(operation)
+        if (unread.delete(operation)) this.#unreadAnywhere.delete(JSON.stringify(operation))
         this.#reads.onResult?.(operation, value)
       },
       finalReads: () => {
@@ -101,6 +102,14 @@ export class PinnedClients {
   /** Until this is called, there are no final reads. */
   readFinallyAt(nodes: readonly NodeId[]): void {
     this.#finalReadNodes = nodes
+    this.#unreadAnywhere = new Set(
+      nodes.length === 0 ? [] : this.readsOfEveryKey().map((read) => JSON.stringify(read)),
+    )
+  }
+
+  /** Whether a final read has succeeded at none of those nodes. */
+  get hasUnreadKeys(): boolean {
+    return this.#unreadAnywhere.size > 0
   }
 
   /** Unlike the workloads' own final reads, these cover every key that may have been written. */

@@ -29,7 +29,10 @@ export function useSystemTest(): () => Promise<void> {
       const outcome = await apiClient().request('system.test', experiment)
       if (outcome === null) return
       const { answer, reason, tested, untested } = outcome
-      const sentences = [textFor(`episode.notice.${answer}`, { reason: reason ?? '', tested }), ...(answer === 'ok' ? untested : [])]
+      const sentences = [
+        textFor(`episode.notice.${answer}`, { reason: reason ?? '', tested }),
+        ...(answer === 'ok' ? untested : []),
+      ]
       const text = sentences.map((sentence) => localize(sentence, { shortTimes: true })).join(' ')
       notices.offer(text, { label: t('episode.notice.show'), run: showSummary })
     })
