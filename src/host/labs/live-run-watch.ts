@@ -96,21 +96,34 @@ export function liveStepView(
 ): LiveStepView {
   const checks = restartChecksOf(step)
   const names = [...new Set(checks.flatMap(({ tables }) => tables))]
-  const crashView = ({ node, seq, tables, startSeq, memory }: RunCrashes['crashes'][number]): CrashView => ({
-    node,
-    source: files.has(seq) ? 'file' : driverCapabilities[driver].hasNodeThreads ? 'recording' : 'simulation',
-    tables: names.flatMap((name) => (files.get(seq) ?? tables).filter(({ table }) => table === name)),
-    isDown: startSeq === null,
-    memory,
-  })
+  const crashView = (crash: RunCrashes['crashes'][number]): CrashView => {
+    const { node, atUs, seq, tables, startSeq, memory } = crash
+    return {
+      node,
+      atUs,
+      isEarly: checks.some((check) => closestCrash(check, [crash])?.state === 'early'),
+      source: files.has(seq)
+        ? 'file'
+        : driverCapabilities[driver].hasNodeThreads
+          ? 'recording'
+          : 'simulation',
+      tables: names.flatMap((name) => (files.get(seq) ?? tables).filter(({ table }) => table === name)),
+      isDown: startSeq === null,
+      memory,
+    }
+  }
+  const closest = checks.map((check) => closestCrash(check, crashes))
+  const accepted = crashes.findLastIndex((crash) =>
+    closest.some((best) => best?.state === 'restarted' && best.crash === crash),
+  )
   return {
-    tasks: checks.map((check) => {
-      const closest = closestCrash(check, crashes)
-      if (closest?.state === 'restarted') return { node: closest.crash.node, isRestarted: true }
-      const isDown = closest?.state === 'crashed' && closest.crash.startSeq === null
-      return { node: isDown ? closest.crash.node : null, isRestarted: false }
+    tasks: closest.map((best) => {
+      if (best?.state === 'restarted') return { node: best.crash.node, isRestarted: true }
+      const isDown = best?.state === 'crashed' && best.crash.startSeq === null
+      return { node: isDown ? best.crash.node : null, isRestarted: false }
     }),
     candidates: [],
     crashes: crashes.map(crashView),
+    accepted: accepted === -1 ? null : accepted,
   }
 }

@@ -47,7 +47,7 @@ test('a killed participant’s rows are those of its SQLite file, it restarts in
     { table: 'accounts', rowCount: 1, rows: [{ key: 'a2', value: 100 }] },
   ]
   const { crashes } = await player.crashAndRestart((view) => {
-    expect(view.crashes).toEqual([{ node: 'n3', source: 'file', tables, isDown: true, memory: null }])
+    expect(view.crashes).toMatchObject([{ node: 'n3', source: 'file', tables, isDown: true, memory: null }])
     const files = readdirSync(join(folder, 'nodes'), { recursive: true, encoding: 'utf8' })
     const file = new Database(
       join(

@@ -8,6 +8,7 @@ import { formatText } from '../../../src/core/text/format.ts'
 import { simulateAttempt } from '../../../src/host/labs/lab-attempt.ts'
 import { parseLab } from '../../../src/host/labs/lab-file.ts'
 import { stepOf } from '../../../src/host/labs/labs.ts'
+import { liveStepView } from '../../../src/host/labs/live-run-watch.ts'
 import { documentedLiveLab } from './documented-live-lab.ts'
 
 const parse = (...change: Parameters<typeof documentedLiveLab>) =>
@@ -50,8 +51,20 @@ test.each([
   expect(formatText(sentence, 'en')).toContain(reason)
 })
 
-test('a crash that came too early does not spoil a later one', () => {
-  expect(checkAfter(['crash', 'n2', 100, 200], ['crash', 'n2', 1000, 2000]).passed).toBe(true)
+test('a crash that came too early does not spoil a later one, which is the one to explain', () => {
+  const { passed, crashes } = checkAfter(
+    ['crash', 'n2', 100, 200],
+    ['crash', 'n2', 1000, 2000],
+    ['crash', 'n1', 3000, 4000],
+  )
+  expect(passed).toBe(true)
+  const view = liveStepView(
+    step,
+    step.experiment,
+    crashes.map((crash) => ({ ...crash, memory: null })),
+  )
+  expect(view.crashes.map(({ isEarly }) => isEarly)).toEqual([true, false, false])
+  expect(view.crashes[view.accepted!]).toMatchObject({ node: 'n2', atUs: 1_000_000 })
 })
 
 test('a live step accepts its simulation, but a simulated step accepts no live run', () => {

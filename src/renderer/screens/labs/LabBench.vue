@@ -51,7 +51,13 @@ const rows = usePanes('labRows', [56, 44])
     <SplitterPanel class="below" :default-size="rows.size(1)" :min-size="20">
       <div v-if="crashStep" class="left">
         <TransportRow class="controls"><span class="fill" /></TransportRow>
-        <LabCrashes class="fill" :step="crashStep" :crashes="view?.crashes ?? []" :problem="problem" />
+        <LabCrashes
+          class="fill"
+          :step="crashStep"
+          :crashes="view?.crashes ?? []"
+          :initial="workbench.mode === 'session' ? null : (view?.accepted ?? null)"
+          :problem="problem"
+        />
       </div>
       <div v-else class="left" :class="{ 'with-checks': showsChecks }">
         <PlaybackPanel class="tracks" />

@@ -8,9 +8,11 @@ import { findProtocolInfo } from '../../../core/protocol/protocol-info-of.ts'
 import { localize, t } from '../../kit/text.ts'
 import DiskRows from '../../panels/inspector/DiskRows.vue'
 
-const { step, crashes, problem } = defineProps<{
+const { step, crashes, initial, problem } = defineProps<{
   step: ExperimentStep
   crashes: LiveStepView['crashes']
+  /** The position of the crash to show until the student chooses one; null for the latest. */
+  initial: number | null
   problem: string
 }>()
 
@@ -23,7 +25,7 @@ watch(
   () => crashes.length,
   () => (chosen.value = null),
 )
-const crash = computed(() => crashes.at(chosen.value ?? -1))
+const crash = computed(() => crashes.at(chosen.value ?? initial ?? -1))
 </script>
 
 <template>

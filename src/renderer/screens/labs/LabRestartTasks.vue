@@ -72,8 +72,7 @@ const runAction = computed<Action>(() => ({
 const strays = computed(() =>
   (view.value?.crashes ?? [])
     .filter(({ node, isDown }) => isDown && acceptsFaults.value && crashed.value.includes(node))
-    .map(({ node }) => node)
-    .filter((node) => !view.value!.tasks.some((task) => task.node === node && !task.isRestarted)),
+    .filter(({ node }) => !view.value!.tasks.some((task) => task.node === node && !task.isRestarted)),
 )
 
 const restartTasks = computed(() =>
@@ -157,8 +156,8 @@ watch(
         </div>
       </li>
     </ol>
-    <p v-for="node in strays" :key="node" class="actions">
-      <span class="small soft">{{ t('restart.stray', { node }) }}</span>
+    <p v-for="{ node, isEarly } in strays" :key="node" class="actions">
+      <span class="small soft">{{ t(isEarly ? 'restart.early' : 'restart.stray', { node }) }}</span>
       <button class="button" type="button" @click="restartAction(node).run()">
         {{ restartAction(node).label }}
       </button>

@@ -7,6 +7,7 @@ import { course } from '../../../core/lab/course.ts'
 import { isPersonalized } from '../../../core/lab/for-student.ts'
 import { illustrationOf } from '../../../core/lab/illustration.ts'
 import type { ExperimentStep } from '../../../core/lab/lab.ts'
+import { restartChecksOf } from '../../../core/lab/restart-check.ts'
 import { currentLabId } from '../../../core/lab/revision.ts'
 import { stepLimits } from '../../../core/report/result/step-limits.ts'
 import { apiClient as host } from '../../api/api-client.ts'
@@ -180,8 +181,24 @@ async function showRunOf(experimentId: string, atMs?: number): Promise<void> {
   prepareStage()
   if (run === undefined) return
   await reportingErrors(() => replay.open(run))
-  const atUs = atMs !== undefined ? atMs * 1000 : firstFaultUs(replay.faultEvents)
-  if (atUs !== null) replay.seek(atUs)
+  await reportingErrors(async () => {
+    const atUs = atMs !== undefined ? atMs * 1000 : await keyTimeOf(experimentId, run)
+    if (atUs !== null && replay.detail?.summary.id === run) replay.seek(atUs)
+  })
+}
+
+/** The crash that the step's check accepted, which need not be the student's first, or else the first fault. */
+async function keyTimeOf(stepId: string, run: string): Promise<number | null> {
+  if (restartChecksOf(lab.value?.steps.find((other) => other.id === stepId)).length > 0) {
+    const { crashes, accepted } = await host().request(
+      'labs.liveStep',
+      labReference(lab.value!.id),
+      stepId,
+      run,
+    )
+    if (accepted !== null) return crashes[accepted]!.atUs
+  }
+  return firstFaultUs(replay.faultEvents)
 }
 
 function prepareStage(): void {
