@@ -3,6 +3,7 @@ import type { RequestCounts } from '../../measure/availability/answer.ts'
 import type { Impact } from '../../measure/availability/impact.ts'
 import { lengthUs } from '../../measure/availability/spans.ts'
 import type { Measures } from '../../measure/measures.ts'
+import { isLivenessCheck } from '../../model/check-table.ts'
 import { systemProtocol } from '../../protocol/external/system-manifest.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
@@ -22,18 +23,30 @@ export function serviceAnswer({
   experiment,
   measures,
   isRunning = false,
-}: Pick<NarratedRun, 'experiment' | 'measures' | 'isRunning'>): ServiceAnswer {
+  verdicts = null,
+}: Pick<NarratedRun, 'experiment' | 'measures' | 'isRunning'> &
+  Partial<Pick<NarratedRun, 'verdicts'>>): ServiceAnswer {
   const impact = measures?.impact ?? null
   return {
     ...(measures === null
       ? { state: 'unknown', lead: textFor('service.unknown'), detail: null }
-      : statementOf(measures, experiment, isRunning)),
+      : withLaterStall(
+          statementOf(measures, experiment, isRunning),
+          verdicts?.filter(({ atUs = 0 }) => atUs > 1_000_000 * experiment.durationSeconds) ?? [],
+        )),
     ...(measures?.requests ?? { ...none, reads: none, writes: none, refusal: null }),
     deadlineMs: measures?.deadlineMs ?? null,
     period: impact && { fromUs: impact.fromUs, untilUs: impact.untilUs, isOpen: impact.isOpen },
     clients: impact?.clients ?? [],
     ...(measures?.processorWaits && { excused: measures.processorWaits.excused }),
   }
+}
+
+/** The metrics end with the workload, whereas the liveness monitor keeps the clients working after it. */
+function withLaterStall(statement: Statement, later: NonNullable<NarratedRun['verdicts']>): Statement {
+  const stall = later.find(({ check, kind }) => isLivenessCheck(check) && kind === 'unavailability')
+  if (stall === undefined || (statement.state !== 'unknown' && statement.state !== 'served')) return statement
+  return { ...statement, detail: textFor('service.laterStall', { stall: stall.sentence }) }
 }
 
 function statementOf(

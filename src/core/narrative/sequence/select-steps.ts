@@ -30,6 +30,7 @@ const recentContentsMax = 4
 const silentTimersMax = 3
 /** How often a step is shown that recurs during a stall. */
 const recurrencesMax = 2
+const lossesMax = 5
 
 /** Selects the marked steps and the faults. A real system replies later, so its last input need not be a reply's cause. */
 export function selectProof(all: readonly TraceStep[]): Selection {
@@ -121,13 +122,21 @@ export function selectBeforeStall(all: readonly TraceStep[]): Selection {
     if ((counts.get(kind) ?? 0) <= recurrencesMax) addWithCauses(selected, step)
     else recurring.add(step)
   }
-  const preferred = [...reversals(all), ...lastChanges(all)]
+  const preferred = [...fewLosses(all), ...reversals(all), ...lastChanges(all)]
   const { steps, omitted } = bounded(all, new Set([...selected, ...preferred]), {
     countMax: stallStepsMax,
     preferred,
   })
   const [shown, dropped] = [new Set(steps), new Set([...omitted, ...recurring])]
   return { steps, omitted: all.filter((step) => dropped.has(step) && !shown.has(step)) }
+}
+
+/** The messages between nodes that were dropped, if they are few. A stall then often waits for one of them. */
+function fewLosses(all: readonly TraceStep[]): TraceStep[] {
+  const lost = all.filter(
+    ({ event }) => event.kind === 'dropped' && !isClient(event.from) && !isClient(event.to),
+  )
+  return lost.length <= lossesMax ? lost : []
 }
 
 /** The steps that happened before a marked one, and the faults. A client passes nothing on from one node to another. */
