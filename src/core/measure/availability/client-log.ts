@@ -11,6 +11,8 @@ export interface Wait extends Span {
   readonly continues: boolean
   /** One of its requests was in flight for longer than the deadline, and was not merely refused. */
   readonly isBlocked: boolean
+  /** It ended because the client stopped asking, and not with an answer. */
+  readonly endsIdle?: true
 }
 
 /** The waits of one client, which has at most one request in flight. Timely requests take no memory. */
@@ -40,7 +42,9 @@ export class ClientLog {
   idled(nowUs: number): void {
     if (this.pendingSinceUs !== null || this.#failures === null) return
     this.wasIdled = true
-    this.answered(nowUs, nowUs, false)
+    this.#waits.push({ ...this.#failedWait(nowUs)!, endsIdle: true })
+    this.#failures = null
+    this.#wasLate = false
   }
 
   /** Discards the waits recorded during startup. */

@@ -40,12 +40,18 @@ export function stallsOf(
   const waits = [...waitsByClient.values()].flat()
   const starts = Float64Array.from(waits, ({ fromUs }) => fromUs).sort()
   const ends = Float64Array.from(waits, ({ untilUs }) => untilUs).sort()
+  const hasIdleClients = waits.some(({ endsIdle }) => endsIdle)
+  // A new leader idles the clients of the other nodes a moment before its first answer ends the gap.
+  const waitsUntilIdle = (own: readonly Wait[], gap: Span): boolean =>
+    overlapping(own, gap).some(({ untilUs, endsIdle }) => untilUs >= gap.untilUs || endsIdle)
   return gaps.flatMap(({ fromUs, untilUs, endsLate }) => {
     const begun = countBefore(starts, untilUs)
     const first = countBefore(starts, fromUs)
     const newWaitCount = begun - first
     const areAllWaiting = begun - countBefore(ends, untilUs) === waitsByClient.size
-    if (!areAllWaiting && newWaitCount < (endsLate ? 1 : failingClientsMin)) return []
+    const haveAllWaited =
+      hasIdleClients && [...waitsByClient.values()].every((own) => waitsUntilIdle(own, { fromUs, untilUs }))
+    if (!areAllWaiting && !haveAllWaited && newWaitCount < (endsLate ? 1 : failingClientsMin)) return []
     const gap = { fromUs: newWaitCount > 0 ? starts[first]! : fromUs, untilUs }
     const stall = { fromUs: Math.max(gap.fromUs, everyGroupWaitsFromUs(gap, waitsByClient, groups)), untilUs }
     return lengthUs(stall) > Math.max(shortestOutageUs, areAllWaiting ? 0 : deadlineUs) ? [stall] : []

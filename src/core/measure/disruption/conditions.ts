@@ -2,6 +2,7 @@
 import { link } from '../../fault/partition.ts'
 import type { Cause, DisruptionEvidence, Statement } from '../../model/disruption.ts'
 import { isClient, type ClientId, type NodeId } from '../../model/identity.ts'
+import { isIdleAt } from '../../model/idle-clients.ts'
 import type { Need } from '../../model/need.ts'
 import type { Span } from '../availability/spans.ts'
 import { cached, type ClusterHistory } from './cluster-history.ts'
@@ -102,10 +103,14 @@ export class ConditionFinder {
   #pinned(state: ClusterState, needs: readonly Need[], client: ClientId): Condition | null {
     const home = this.#history.model.homes.get(client)
     if (home === undefined) return null
+    const leaders = [...state.roles].flatMap(([node, role]) =>
+      role.leads && !state.stopped.has(node) ? node : [],
+    )
+    if (this.#history.model.idlesClients === true && isIdleAt(home, leaders)) return null
     const service = this.#history.service(needs, state)
     const [entry] = needs
     // A replaced leader that does not know it may go on serving.
-    const claimsToLead = state.roles.get(home)?.leads === true && !state.stopped.has(home)
+    const claimsToLead = leaders.includes(home)
     const isRedirected =
       entry?.leader !== undefined &&
       service.unmet === null &&
