@@ -13,6 +13,15 @@ import { releasedCopy } from '../../unit/released-fixtures.ts'
 import { startServer } from '../server-process.ts'
 import { observe, type Observations } from './interface-probe.ts'
 
+/** Prerequisites that a lab of the core path no longer has. The labs that they name still exist. */
+const formerPrerequisites = [
+  'whose-value/kinds-of-failure',
+  'holding-the-lock/dead-or-slow',
+  'design-a-store/r-plus-w',
+  'design-a-store/last-writer-wins',
+  'design-a-store/nines',
+]
+
 /** The differences that docs/compatibility.md lists. */
 const documented: Record<string, Observations> = {
   [firstRelease]: {
@@ -21,7 +30,13 @@ const documented: Record<string, Observations> = {
     ),
     'check @pending.edn --model register --json': ['exit=0'],
   },
-  [secondRelease]: { 'labs check @hand-ins/two-phase-commit-blocks --json': ['exit=2'] },
+  [secondRelease]: {
+    'ids of labs': ['holding-the-lock/dead-or-slow'],
+    'labs check @hand-ins/two-phase-commit-blocks --json': ['exit=2'],
+  },
+  '28ac5f2d': { 'ids of labs': formerPrerequisites },
+  '001e295a': { 'ids of labs': formerPrerequisites },
+  '79d9bcb0': { 'ids of labs': formerPrerequisites },
 }
 
 test('the commands, flags, ids, JSON keys, CSV columns, exit codes and routes of every release still exist', async () => {
