@@ -307,14 +307,14 @@ test('the end of a fault names its links or nodes', () => {
     'Messages are lost on the link between n1 and n2',
     'Messages are delayed on the links of n3',
     'n2: the disk is slow',
-    'Messages are no longer delayed on the link from n1 to n3',
-    'Messages are no longer lost on the link between n1 and n2',
-    'Messages are no longer delayed on the links of n3',
+    'A message delay ends on the link from n1 to n3',
+    'A period of message loss ends on the link between n1 and n2',
+    'A message delay ends on the links of n3',
     'Disk latency returns to normal (n2)',
   ])
   expect([steps[0]!, steps[4]!].map((step) => stepLabel(step, 'zh-CN'))).toEqual([
     '从 n1 到 n3 的链路开始延迟消息',
-    '从 n1 到 n3 的链路：消息不再延迟',
+    '从 n1 到 n3 的链路：一段消息延迟结束',
   ])
 })
 
@@ -462,7 +462,7 @@ test('delays that end together with a delay on all links end in one step', () =>
       .sequence([])
       .steps.slice(4)
       .map((step) => stepLabel(step, 'en')),
-  ).toEqual(['Messages are no longer delayed on the links of all nodes'])
+  ).toEqual(['A message delay ends on the links of all nodes'])
 })
 
 test('a long series of requests to one node leaves room for the steps before it', () => {
