@@ -48,10 +48,12 @@ export function releaseTestBench(report: (figure: Figure) => void): void {
   const release = releaseFolder('0.4.0')
   if (release === undefined) return
   const folder = temporaryFolder()
-  const out = ['--out', join(folder.path, 'bug.faultline')]
   const compare = (name: string, commands: readonly string[][], exitCode: number, ratioMax: number): void => {
     const rounds = commands.map((args) =>
-      [rootFolder, release].map((root) => commandSeconds(root, ['test', ...args], [exitCode])),
+      // A release does not overwrite a file of a later format, so each side has its own.
+      [rootFolder, release].map((root, side) =>
+        commandSeconds(root, ['test', ...args, '--out', join(folder.path, `${side}.faultline`)], [exitCode]),
+      ),
     )
     for (const clock of ['wall', 'cpu'] as const) {
       const pairs = rounds.map((round) => round.map((seconds) => seconds[clock]))
@@ -68,7 +70,7 @@ export function releaseTestBench(report: (figure: Figure) => void): void {
   try {
     compare(
       'counterexample',
-      sample.map(([file, mutant]) => [pathOf(file), '--mutant', mutant, ...out]),
+      sample.map(([file, mutant]) => [pathOf(file), '--mutant', mutant]),
       2,
       1,
     )
