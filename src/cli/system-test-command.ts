@@ -90,7 +90,7 @@ export async function systemTestCommand(
     // An error of the adapter, or of the start, needs no more than its message.
     const isError = abortReasons.length > 0 && outcome!.answer !== 'illegal'
     const hasFailedRun = !isError && record.verdicts.some(({ answer }) => answer !== 'ok')
-    const saved = hasFailedRun || out !== undefined ? temporary.keep(out) : null
+    const saved = (!isError && outcome!.answer !== 'ok') || out !== undefined ? temporary.keep(out) : null
     for (const reason of abortReasons) tell(reason, 'faultline: ')
     if (saved !== null) reportSaved(terminal, saved, language)
     if (isError) return exitCodes.badInput

@@ -29,19 +29,23 @@ export function testedCounts(rounds: readonly Round[]) {
     failovers: episodes.reduce((total, { failovers }) => total + failovers, 0),
     restartsOfAll: faults(['crash'], 'all'),
     powerLosses: faults(['power-loss'], 'all'),
-    kills: faults(['crash'], 'some'),
+    // In this episode, the leader's kill only delays its part in a restart of all nodes.
+    kills: Math.max(
+      0,
+      faults(['crash'], 'some') - episodes.filter(({ name }) => name === 'killed-leader-last').length,
+    ),
     partitions: faults(['partition', 'clog']),
     pauses: faults(['pause']),
     delays: faults(['delay']),
     wipes: faults(['wipe']),
-    writes: sum(({ measures: { requests } }) => requests.writes.onTime + requests.writes.slow),
+    operations: sum(({ measures }) => measures.operations.ok),
   }
 }
 
-/** `In 12 episodes, the test saw 7 failovers, 2 restarts of all nodes and 950 acknowledged writes.` */
+/** `In 12 episodes, the test saw 7 failovers, 2 restarts of all nodes and 950 successful operations.` */
 export function testedText({ episodes, ...counts }: TestedCounts): CatalogueText {
   const items = Object.entries(counts)
-    .filter(([name, count]) => count > 0 || name === 'writes')
+    .filter(([name, count]) => count > 0 || name === 'operations')
     .map(([name, count]) => textFor(`episode.count.${name}`, { count }))
   const list = items.reduce((first, second, i) =>
     textFor(i === items.length - 1 ? 'story.list.last' : 'story.list', { first, second }),

@@ -216,7 +216,7 @@ describe.runIf(process.platform === 'linux')('a real system', () => {
     await poll(left).toEqual([])
   })
 
-  test('a test whose time is too short for its faults is unknown, and a passing one keeps no file', async () => {
+  test('a test whose time is too short for its faults is unknown, and is kept, unlike a pass', async () => {
     const { path, left } = writeAdapter('')
     const short = await faultline('test', '--system', path, '--for', '10ms')
     expect([short.code, short.out]).toEqual([3, expect.stringMatching(/too short to test: pause/)])
@@ -227,7 +227,7 @@ describe.runIf(process.platform === 'linux')('a real system', () => {
         /Passed: Linearizability held\.\n {2}In 1 episode, the test saw 1 restart of all/,
       ),
     ])
-    expect(readdirSync(process.env.FAULTLINE_DATA!)).toEqual([])
+    expect(readdirSync(join(process.env.FAULTLINE_DATA!, 'counterexamples'))).toHaveLength(1)
     await poll(left).toEqual([])
   })
 

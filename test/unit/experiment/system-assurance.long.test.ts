@@ -495,6 +495,16 @@ describe('the disruptions of a real system', () => {
     expect(measuresOf(parts).availability).toBeCloseTo(0.55, 1)
   })
 
+  test('include an outage whose other clients become idle just before the first answer', () => {
+    const follows = note({ kind: 'role', role: 'system.role.follower', leads: false, epoch: 0 })
+    const failures = Array.from({ length: 10 }, () => [
+      ...writes(1, 1, 'fail'),
+      ...writes(2, 1, 'fail'),
+    ]).flat()
+    const parts = [leads('n1'), writes(1, 5, 'ok'), follows, failures, leads('n2'), writes(2, 5, 'ok')]
+    expect(measuresOf(parts, { ...manifest, serves: 'leaders' }).downtimes).toHaveLength(1)
+  })
+
   test('name the active faults and the node that took over, and no mechanism', () => {
     const crash = [...inject('crash'), { kind: 'crashed', node: 'n1' }]
     const failover = [

@@ -42,10 +42,10 @@ export interface Episode {
    */
   readonly needs?: 'leader' | 'election' | 'no-leader'
   /**
-   * `basic` and then `simple` episodes come first, in the order of `episodeNames`. `staleness` is basic where reads must
+   * `basic` and then `early` episodes come first, in the order of `episodeNames`. `staleness` is basic where reads must
    * be fresh, and otherwise comes last.
    */
-  readonly group: 'basic' | 'simple' | 'staleness' | 'shuffled'
+  readonly group: 'basic' | 'early' | 'staleness' | 'shuffled'
   /** The writes to wait for before the first fault, if more than usual. */
   readonly writesBefore?: number
   readonly play: (controls: EpisodeControls) => Promise<void>
@@ -91,17 +91,17 @@ export const episodes: { readonly [name in EpisodeName]: Episode } = {
   'leader-killed': {
     nemeses: ['kill'],
     needs: 'leader',
-    group: 'simple',
+    group: 'early',
     async play(e) {
       e.inject('kill', e.leader)
       await e.failover(e.leader)
     },
   },
-  'each-killed': inTurn('kill', 'simple', 1.5),
+  'each-killed': inTurn('kill', 'early', 1.5),
   'follower-isolated': {
     nemeses: ['partition'],
     needs: 'leader',
-    group: 'simple',
+    group: 'early',
     async play(e) {
       e.inject('partition', e.followers[0]!)
       await e.hold(1.5)
@@ -231,7 +231,7 @@ export const episodes: { readonly [name in EpisodeName]: Episode } = {
   'deposed-restarted': {
     nemeses: ['partition', 'kill'],
     needs: 'election',
-    group: 'shuffled',
+    group: 'early',
     async play(e) {
       const heal = e.inject('partition', e.leader)
       await e.failover(e.leader)
@@ -246,7 +246,7 @@ export const episodes: { readonly [name in EpisodeName]: Episode } = {
   'no-quorum': {
     nemeses: ['partition'],
     needs: 'election',
-    group: 'shuffled',
+    group: 'early',
     async play(e) {
       const heal = e.inject('partition', e.leader)
       const heals = e.followers.slice(1).map((node) => e.inject('partition', node))

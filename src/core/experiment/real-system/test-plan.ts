@@ -167,7 +167,7 @@ function deckOf(
     plan.episodes.filter((name) => groupOf(name) === group)
   const ordered = [
     ...inGroup('basic'),
-    ...inGroup('simple'),
+    ...inGroup('early'),
     ...random.shuffle(inGroup('shuffled')),
     ...inGroup('rest'),
   ]

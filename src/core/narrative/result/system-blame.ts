@@ -51,7 +51,9 @@ export function episodeStatement(measures: Measures, verdicts: readonly Verdict[
     number: index + 1,
     name: textFor(`episode.name.${episodes[index]!.name}`),
   })
-  const sentences = [textFor('episode.why.seen', valuesOf(seen))]
+  // An episode first waits for writes, so a violation may precede its faults.
+  const own = faults.filter(({ fromUs }) => indexAt(fromUs) === seen && fromUs <= seenUs)
+  const sentences = [textFor(own.length > 0 ? 'episode.why.seen' : 'episode.why.seenBefore', valuesOf(seen))]
   const window = series.lostWrites?.findIndex((count) => count > 0) ?? -1
   if (window !== -1) {
     const acknowledged = indexAt((window + 0.5) * series.windowUs)
@@ -60,8 +62,12 @@ export function episodeStatement(measures: Measures, verdicts: readonly Verdict[
     if (acknowledged === -1 || acknowledged === seen) sentences.push(textFor('episode.why.lost', { time }))
     else sentences.push(textFor('episode.why.lostIn', { time, ...valuesOf(acknowledged) }))
   }
-  const own = faults.filter(({ fromUs }) => indexAt(fromUs) === seen)
-  return { state: 'inferred', faults: own.map(({ fault }) => fault), effects: [], sentences }
+  return {
+    state: own.length > 0 ? 'inferred' : 'unknown',
+    faults: own.map(({ fault }) => fault),
+    effects: [],
+    sentences,
+  }
 }
 
 function coincidence(
