@@ -59,6 +59,8 @@ function comparisonWith(released: string): string {
     // Its result is its argument, so it has the members and values that later releases allow.
     if (name === 'defineProtocol')
       return 'void ((protocol: Old.Protocol<1, { type: "a" }, "kv">) => New.defineProtocol(protocol))'
+    if (name === 'defineSystem')
+      return 'void ((system: Old.System<"port", { a: 1 }, 1>) => New.defineSystem(system))'
     // The mappings that it suggests may have the values of later releases.
     if (name === 'checkHistory')
       return `New.checkHistory satisfies (...args: Parameters<typeof Old.checkHistory>) => Promise<Omit<Old.HistoryResult, 'readings'>>`
