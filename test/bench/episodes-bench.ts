@@ -21,7 +21,7 @@ const busyProcesses = 4
 
 /** Measures what the default `faultline test --system` finds, and whether it passes a correct system. */
 export async function episodesBench(report: (figure: Figure) => void): Promise<void> {
-  const names = Object.keys(bugs)
+  const names = Object.keys(bugs as object)
   const outcomes = await inTurns(names.map((bug) => () => test(raftStore, `config.bug=${bug}`)))
   const isFound = ({ verdict, seconds }: Outcome): boolean => verdict === 'illegal' && seconds <= secondsMax
   report({
