@@ -27,9 +27,12 @@ beforeAll(async () => {
 })
 afterAll(() => installation?.remove())
 
-for (const systemCase of cases) {
+// A power loss waits for the disk, which the other engines can keep busy for its whole run, so it goes last and alone.
+const isAlone = ({ experiment }: (typeof cases)[number]): boolean => experiment === 'power-loss'
+
+for (const systemCase of cases.toSorted((a, b) => Number(isAlone(a)) - Number(isAlone(b)))) {
   const { engine, name, experiment, fixes } = systemCase
-  const options = { concurrent: !isSoak, skip: !runnable.includes(systemCase) }
+  const options = { concurrent: !isSoak && !isAlone(systemCase), skip: !runnable.includes(systemCase) }
   test(`${engine} shows ${name}, but not with ${fixes.at(-1)}`, options, async ({ expect }) => {
     const { run } = runner
     const [broken, fixed] = await Promise.all([run(systemCase, []), run(systemCase, fixes.slice(-1))])
