@@ -83,16 +83,6 @@ describe('the health of a cluster', () => {
     expect(kindOf(answers, rulesFor('write', { isOrdered }))).toBe(expected)
   })
 
-  test('tells a replica that has skipped a write from one that is behind', () => {
-    const { viewOf } = rulesFor('add')
-    expect([[1], [1, 3], [1, 4], [1, 2, 4]].map((elements) => viewOf('k', elements)?.hasHole)).toEqual([
-      false,
-      false,
-      true,
-      false,
-    ])
-  })
-
   test.each([
     ['failed', true, true],
     ['refused', false, true],
@@ -141,12 +131,6 @@ describe('the wait for health, with a limit of 10 s and a quiet period of 1 s', 
       (ms: number) => (ms < 8_000 ? differing() : healthy),
       {},
       ['readable', 9_000],
-    ],
-    [
-      'a replica that has skipped a write',
-      () => ({ ...differing(), hasHole: true }),
-      {},
-      ['diverged', 4_900],
     ],
     ['a replica that never catches up', () => differing(), {}, ['diverged', 11_000]],
     ['a replica that is still catching up', (ms: number) => differing(String(ms)), {}, ['unsettled', 11_100]],

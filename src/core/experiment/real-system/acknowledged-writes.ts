@@ -9,8 +9,6 @@ export interface ReplicaView {
   /** Equal for replicas that agree. */
   readonly text: string
   readonly lacksWrite: boolean
-  /** It lacks a write, but has a later one: it is not merely behind. */
-  readonly hasHole?: boolean
 }
 
 interface Write {
@@ -60,14 +58,7 @@ export class AcknowledgedWrites {
     const due = new Map(all.filter(([, { acknowledgedSeq }]) => acknowledgedSeq <= untilSeq))
     if (Array.isArray(value)) {
       const elements = (value as readonly number[]).filter((element) => due.has(element))
-      const lacksWrite = new Set(elements).size < due.size
-      const isLater = (element: number): boolean =>
-        (this.#writes.get(key)?.get(element)?.invokedSeq ?? 0) > untilSeq
-      return {
-        text: elements.join(),
-        lacksWrite,
-        hasHole: lacksWrite && (value as readonly number[]).some(isLater),
-      }
+      return { text: elements.join(), lacksWrite: new Set(elements).size < due.size }
     }
     if (value === null) return { text: '', lacksWrite: due.size > 0 }
     const own = due.get(value)

@@ -68,8 +68,6 @@ export type Health =
       readonly key: string
       readonly nodes: readonly [NodeId, NodeId]
       readonly hasOneLeader: boolean
-      /** A replica applies the single leader's new writes, but has skipped an earlier one. */
-      readonly hasHole: boolean
     }
 
 export function healthOf(probe: Probe, rules: HealthRules): Health {
@@ -84,9 +82,7 @@ export function healthOf(probe: Probe, rules: HealthRules): Health {
     const [key, views] = differing[0]!
     const other = views.find(({ text }) => text !== views[0]!.text)!
     const nodes = [views[0]!.node, other.node] as const
-    const hasHole =
-      rules.hasRoles && hasOneLeader && differing.some(([, all]) => all.some((view) => view.hasHole))
-    return { kind: 'differing', state: JSON.stringify(differing), key, nodes, hasOneLeader, hasHole }
+    return { kind: 'differing', state: JSON.stringify(differing), key, nodes, hasOneLeader }
   }
   if (!hasOneLeader) return { kind: 'leaders', count: leaders.length }
   if (failing.length > 0) return { kind: 'unready', problems: failing, isFormed: true }
@@ -159,7 +155,7 @@ export interface HealthWait {
 
 /**
  * `readable`: reads in the history will decide. The cluster is healthy, or all that is wrong with it shows in them.
- * `diverged`: replicas have stopped changing, and differ after the time limit or by a hole. `unsettled`: anything else then.
+ * `diverged`: replicas have stopped changing, and differ after the time limit. `unsettled`: anything else then.
  */
 export type HealthOutcome =
   | { readonly kind: 'readable' | 'unsettled'; readonly health: Health }
@@ -195,11 +191,7 @@ export async function awaitHealth(
     const showsInReads =
       health.kind === 'lacking' || (health.kind === 'differing' && health.hasOneLeader && promisesFreshReads)
     if (showsInReads && isQuiet && streak.probes >= lastingProbesMin.loss) return { kind: 'readable', health }
-    if (
-      health.kind === 'differing' &&
-      (isLate || health.hasHole) &&
-      streak.probes >= lastingProbesMin.divergence
-    )
+    if (health.kind === 'differing' && isLate && streak.probes >= lastingProbesMin.divergence)
       return { kind: 'diverged', health }
     if (health.kind !== 'healthy' && !showsInReads && nowMs >= slowMs) {
       cluster.onSlow?.(health)
