@@ -1,4 +1,5 @@
 /** One simulated run of the search for remedies. */
+import { isLivenessCheck } from '../model/check-table.ts'
 import { checkExperiment } from '../experiment/check-experiment.ts'
 import type { Experiment } from '../experiment/experiment.ts'
 import { campaignValues } from '../measure/metric-keys.ts'
@@ -33,7 +34,9 @@ export function remedyTrial(experiment: Experiment, eventsMax: number | null): T
     seed: experiment.seed,
     measures: campaignValues(measures),
     subject: remedySubject({ data, service }),
-    isServed: service.state === 'served',
+    isServed:
+      service.state === 'served' &&
+      !verdicts.some(({ check, answer }) => answer === 'illegal' && isLivenessCheck(check)),
     violated: verdicts.filter(({ answer }) => answer === 'illegal').map(({ check }) => check),
     lostQuorum: disruptions.some(({ cause }) => cause === 'no-quorum'),
     endsInOutage: impact?.kind === 'outage' && impact.isOpen,
