@@ -3,9 +3,14 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { traceOf } from '../../../src/core/debug/reproduce.ts'
 import { checkExperiment } from '../../../src/core/experiment/check-experiment.ts'
+import type { Experiment } from '../../../src/core/experiment/experiment.ts'
+import { serviceAnswer } from '../../../src/core/narrative/result/service-answer.ts'
+import { sequenceLines } from '../../../src/core/narrative/sequence/sequence-text.ts'
+import { formatText } from '../../../src/core/text/format.ts'
 import { historyOf } from '../../../src/core/trace/history.ts'
-import { counterexampleOf } from './counterexample.ts'
-import { forwarding } from './forwarding-protocol.ts'
+import { trustedEngine } from '../../../src/drivers/code/trusted-source.ts'
+import { counterexampleOf, sequenceOfFailure } from './counterexample.ts'
+import { experimentOf, forwarding } from './forwarding-protocol.ts'
 import { examplePath, loadProtocolCode, registerSource, testProtocol } from './sources.ts'
 
 const saga = readFileSync(new URL('../../inputs/real-bugs/order-saga.ts', import.meta.url), 'utf8')
@@ -45,6 +50,27 @@ describe('a stall', () => {
     const { experiment, text } = await counterexampleOf(forwarding(members))
     expect(text).toMatch(/ n1 +timer pong\n.*lost: n1 → n2 Ping;/)
     expect(checkExperiment(experiment).measures.requests.unanswered).toBeGreaterThan(0)
+  })
+
+  test('after the workload shows the one message that a crash lost, and is not denied by the result', async () => {
+    const members = `
+      init: (ctx) => (ctx.id === 'n1' && ctx.send('n2', { type: 'Join' }), { hasJoined: false }),
+      onRequest: (ctx, state, request) => state.hasJoined && ctx.reply(request, null),
+      onMessage(ctx, state, { type }) {
+        state.hasJoined = true
+        if (type === 'Join') ctx.send('n1', { type: 'Joined' })
+      },`
+    const base = await experimentOf(forwarding(members))
+    const experiment = {
+      ...base,
+      durationSeconds: 0.01,
+      liveness: true,
+      faults: [{ kind: 'crash', target: 'n2', atMs: 0, untilMs: 5 }],
+    } satisfies Experiment
+    const sequence = sequenceOfFailure(experiment, 'liveness', trustedEngine(forwarding(members)))
+    expect(sequenceLines(sequence, 'en').join('\n')).toMatch(/n1 → n2 +Join \(lost\)/)
+    const { detail } = serviceAnswer({ ...checkExperiment(experiment), experiment })
+    expect(formatText(detail!, 'en')).toContain('service stalled after it')
   })
 
   test('is not reported for a protocol that needs requests to recover', async () => {
