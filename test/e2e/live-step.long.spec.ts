@@ -4,7 +4,7 @@ import { request } from './app-request.ts'
 import { expect, test } from './app.fixture.ts'
 
 test(
-  'A live step shows the dead node’s rows and its memory, says whether it is simulated, and passes if the student just goes on',
+  'A live step shows the dead node’s rows and its memory, says whether it is simulated, passes if the student just goes on, and is empty after Start over',
   { tag: '@soak' },
   async ({ app, shell }) => {
     const content = documentedLiveLab()
@@ -24,5 +24,10 @@ test(
     await expect(tasks.getByRole('button', { name: 'Finish and check' })).toBeVisible()
     await app.getByRole('main').getByRole('button', { name: 'Next', exact: true }).click()
     await expect(app.getByTestId('lab-points')).toHaveText('3 of 3 points')
+
+    await app.getByRole('button', { name: 'Start over', exact: true }).click()
+    await app.getByRole('button', { name: 'Clear progress', exact: true }).click()
+    await expect(tasks.getByRole('button', { name: 'Run', exact: true })).toBeVisible()
+    await expect(app.getByText('a1 100 → 70')).toHaveCount(0)
   },
 )

@@ -22,6 +22,7 @@ import { useSettings } from '../../stores/ui/settings.ts'
 import { usePanes } from '../../stores/ui/use-panes.ts'
 import { useReplay } from '../../stores/run/replay.ts'
 import { useRunControl } from '../../stores/actions/use-run-control.ts'
+import { useEditor } from '../../stores/run/editor.ts'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useSession } from '../../stores/run/session.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
@@ -50,6 +51,7 @@ import FormulaText from '../../kit/FormulaText.vue'
 const { id } = defineProps<{ id: string }>()
 const labs = useLabs()
 const draft = useDraft()
+const editor = useEditor()
 const selection = useSelection()
 const session = useSession()
 const replay = useReplay()
@@ -63,6 +65,7 @@ const titleOf = useRunTitle()
 const columns = usePanes('lab', [34, 66])
 
 const selected = ref(0)
+const resetCount = ref(0)
 /** Whether the lab is loaded, and `selected` is no longer only its initial value. */
 const isOpen = ref(false)
 /**
@@ -226,8 +229,13 @@ async function onNameEntered(name: string): Promise<void> {
   isChangingName.value = false
 }
 
+/** The finished run and its result go too, or a live step would show its tasks as done. */
 async function reset(): Promise<void> {
-  await reportingErrors(() => labs.reset(lab.value?.id ?? id))
+  await reportingErrors(async () => {
+    await labs.reset(lab.value?.id ?? id)
+    editor.closeRun()
+    resetCount.value++
+  })
   selected.value = 0
 }
 </script>
@@ -267,7 +275,7 @@ async function reset(): Promise<void> {
         </button>
       </p>
       <StudentNameForm v-if="needsStudentName" @submitted="onNameEntered" />
-      <LabStepList v-else v-model="selected" :lab="lab" />
+      <LabStepList v-else :key="resetCount" v-model="selected" :lab="lab" />
     </SplitterPanel>
     <SplitterResizeHandle class="handle" :aria-label="t('bench.resize')" />
     <SplitterPanel class="shown" :default-size="columns.size(1)" :min-size="40">
