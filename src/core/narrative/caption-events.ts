@@ -57,8 +57,8 @@ function subjectOf(event: TraceEvent): string | null {
 
 function isNotable(info: ProtocolInfo, event: TraceEvent): boolean {
   if (event.kind === 'started') return event.incarnation > 1
-  // The end of a crash fault is not shown; the node's start is.
-  if (event.kind === 'healed') return event.faultKind !== 'crash'
+  // A crash fault is shown by the node's crash and start, which in a live run come a moment later.
+  if (event.kind === 'injected' || event.kind === 'healed') return event.faultKind !== 'crash'
   if (event.kind !== 'noted') return true
   // A proposer that leads for one round trip would be replaced before its caption can be read.
   if (isRoleNote(event.note)) return event.note.leads && info.leadsBriefly !== true

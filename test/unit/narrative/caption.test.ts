@@ -79,6 +79,19 @@ test('a lost quorum takes priority, and a leaderless protocol reports no missing
   ])
 })
 
+test('a crash is not announced while its node is still up', () => {
+  const injected: TraceEvent = {
+    ...at(3999),
+    kind: 'injected',
+    fault: 'f1',
+    faultKind: 'crash',
+    targets: ['n3'],
+    text: 'n3',
+  }
+  expect(captionTexts([injected], cluster(3, 'n1'))).toEqual(['3 of 3 nodes are up', 'All nodes are up.'])
+  expect(captionTexts([injected, crash], cluster(3, 'n1', 'n3'))[0]).toBe('n3 is down')
+})
+
 test('when all nodes are down, the caption names no single node', () => {
   expect(
     captionTexts([crash], [nodeState('n1', null), nodeState('n2', null), nodeState('n3', null)])[0],
