@@ -1,5 +1,5 @@
 /** The results of a class as text and as JSON. */
-import { findQuestionStep, listedAnswers, questionName, titleOf } from '../../core/lab/lab-names.ts'
+import { findQuestionStep, listedAnswers, questionLine, titleOf } from '../../core/lab/lab-names.ts'
 import type { Lab } from '../../core/lab/lab.ts'
 import { scoreText } from '../../core/lab/score.ts'
 import { failureReasons, outcomeOf, studentLabel } from '../../core/lab/submission.ts'
@@ -42,7 +42,7 @@ export function classLines(
   const missedQuestionLines = questions.flatMap(({ lab, step: id, count, rightCount, answers }) => {
     const step = findQuestionStep(id, lab, labs)
     if (step === null || rightCount === null || rightCount === count) return []
-    const [title, question] = [titleOf(lab, labs, language), questionName(step, language)]
+    const [title, question] = [titleOf(lab, labs, language), questionLine(step, language)]
     const missed = format(
       textFor('grades.wrongFirstAnswers', { count: count - rightCount, total: count, title, question }),
     )

@@ -1,5 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { questionLine } from '../../../src/core/lab/lab-names.ts'
+import { formatText } from '../../../src/core/text/format.ts'
 import { parseLab } from '../../../src/host/labs/lab-file.ts'
 import { gradeSubmission } from '../../../src/host/labs/submission-grading.ts'
 
@@ -55,4 +57,11 @@ test.each([
   [{ ...number, correct: '3' }, /steps\[0\]\.correct/],
 ])('an invalid key is refused with its place (%#)', (step, message) => {
   expect(() => labWith(step)).toThrow(message)
+})
+
+test('a question on the command line is one line, without its image', () => {
+  const question = { en: '![A ring](ring.svg)\n\nYou are **n4**.\n\nWhat do you do?' }
+  expect(formatText(questionLine({ id: 'ring', question }, 'en'), 'en')).toBe(
+    '“You are n4. What do you do?” (ring)',
+  )
 })
