@@ -50,6 +50,21 @@ test('a live step has the dead node’s rows and what it forgot, and says that i
   expect(text).toContain('|  |  | The board |')
 })
 
+async function builtInReport(id: string): Promise<string> {
+  const builtIn = readLab(`resources/labs/${id}/lab.json`)
+  return report((await submissionsByStep(builtIn)).at(-1)!, {}, [builtIn])
+}
+
+test('a comparison’s rows are not repeated at a question that asks for others', async () => {
+  expect((await builtInReport('design-a-store')).match(/Primary-backup · Raft/g)).toHaveLength(1)
+})
+
+test('a value that a Paxos acceptor has accepted has no tick, since it need not be chosen', async () => {
+  const text = await builtInReport('whose-value')
+  expect(text).toMatch(/Accepted: \d/)
+  expect(text).not.toMatch(/Accepted: [^|]*✓/)
+})
+
 describe('an unfinished lab', () => {
   const { answers } = byStep[3]
   const work = { ...byStep[3], answers: { ...answers, predict: { first: 'yes', last: 'yes' } } }

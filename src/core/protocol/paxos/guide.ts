@@ -60,7 +60,8 @@ function acceptorRows(decree: Decree | undefined): TileRow[] {
   const votes = decree?.vote ? [decree.vote] : []
   const chips = votes.map(({ ballot, value }) => ({
     text: verbatim(`${ballotText(ballot)}: ${canonicalJson(value)}`),
-    mark: 'done' as const,
+    // An acceptor does not know whether its value is chosen.
+    mark: null,
   }))
   const promised = decree?.promised ? ballotText(decree.promised) : textFor('tile.none')
   return [textRow('paxos.promised', promised), chipsRow('paxos.accepted', chips)]

@@ -28,12 +28,20 @@ export function answerBlocks(reported: ReportedStep<QuestionStep>, parts: Report
   ]
 }
 
-/** The board or the comparison that a question refers to. A comparison is only named, since it takes many runs. */
+/**
+ * The board or the comparison that a question refers to. A comparison is only named, since it takes many runs, and only
+ * at its first question, since a later one may ask the student to change its rows.
+ */
 function illustrationBlocks(step: QuestionStep, parts: ReportParts): Block[] {
   const rules = parts.work.boards[step.id]
   if (rules !== undefined) return [positionBlock(new Play(rules), parts.say('labReport.position'), parts)]
   const { comparison } = illustrationOf(step)
   if (comparison === undefined) return []
+  const first = parts.work.lab.steps.find(
+    (other) =>
+      'question' in other && JSON.stringify(illustrationOf(other).comparison) === JSON.stringify(comparison),
+  )
+  if (first?.id !== step.id) return []
   const { experiment, vary: path, values, seeds } = comparison
   const rows = values.map((value) => rowLabel(experiment, [{ path, value }], parts.language).name).join(' · ')
   return [parts.note(parts.say('labReport.comparison', { rows, seeds }))]
