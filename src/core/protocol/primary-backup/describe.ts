@@ -65,7 +65,7 @@ function describeServer(node: Server): NodeView {
   const length = lengthOf(log)
   const leads = volatile.standing === 'primary'
   const lags = [...volatile.progress].map(([backup, { stage, match }]) =>
-    stage === 'transfer' ? `${backup}: …` : `${backup}: ${match === length ? 0 : `−${length - match}`}`,
+    stage === 'transfer' ? `${backup}: …` : `${backup}: ${length - match}`,
   )
   const confirmed = leads
     ? Math.min(length, ...[...volatile.progress.values()].map(({ match }) => match))
