@@ -177,7 +177,10 @@ function describeUnavailability(
     config: completeConfig(info.configFields, config),
   }
   const isCritical = !servesWithout(info, unavailable, cluster)
-  const isBlocked = current.some((event) => event.kind === 'noted' && event.note.kind === 'blocked')
+  // While the coordinator runs, a participant in doubt waits for its message, not for the nodes that are down.
+  const isBlocked =
+    !nodes.some(({ node, view }) => view?.leads === true && !unavailable.includes(node)) &&
+    current.some((event) => event.kind === 'noted' && event.note.kind === 'blocked')
   const protocolKey = `${info.id}.tooFew`
   const key = !isCritical
     ? 'caption.without'

@@ -129,6 +129,16 @@ test('a transaction is in doubt only until the participant learns the decision o
   expect(caption(blocked(4450, '1.51'), { ...crash, ...at(5000) })[1]).not.toMatch(/^The other nodes block/)
 })
 
+test('a crashed participant is not blamed for another’s doubt while the coordinator runs', () => {
+  const note = { kind: 'blocked', about: '1.1', accounts: ['a1'], writes: [], restored: false }
+  const [, status] = captionTexts(
+    [noteAt(3000, 'n2', note), crash],
+    cluster(3, 'n1', 'n3'),
+    protocolInfoOf({ protocol: 'two-phase-commit' }),
+  )
+  expect(status).toBe('n3 is not running: requests that need it wait or fail.')
+})
+
 test('a node that has stepped down is not described as leader', () => {
   const elected = noteAt(4200, 'n1', { ...followerNote, role: 'raft.role.leader', leads: true })
   expect(captionTexts([crash, elected], cluster(3, 'n1', 'n3'))[0]).toMatch(/^n1 is elected leader/)
