@@ -24,9 +24,9 @@ export function useLabComparison(step: () => LabStep | null): void {
     draft.load(experiment)
     stage.show('compare')
     await campaigns.load()
-    const isShown = comparison.shown?.plan.grid[0]?.path === vary
-    if (!isShown && current()?.experiment.name === experiment.name)
-      await comparison.start(planOf(experiment, [{ path: vary, values }], seeds))
+    const plan = planOf(experiment, [{ path: vary, values }], seeds)
+    const isShown = comparison.shown !== null && runsKey(comparison.shown.plan) === runsKey(plan)
+    if (!isShown && current()?.experiment.name === experiment.name) await comparison.start(plan)
   }
 
   // Every answer loads the lab anew, so the step is recognized by its id.
@@ -40,4 +40,9 @@ export function useLabComparison(step: () => LabStep | null): void {
     { flush: 'post' },
   )
   onBeforeUnmount(() => (stage.comparesInLab = false))
+}
+
+/** Equal for plans with the same rows and seeds. */
+function runsKey({ grid, seeds }: ReturnType<typeof planOf>): string {
+  return JSON.stringify([grid.map(({ path, values }) => [path, values]), seeds.from, seeds.upTo])
 }
