@@ -59,6 +59,7 @@ export function classCsv(
     ]),
     grade.steps.flatMap((step) => steps.pointCells(step, grade.lab)),
     grade.uploader === undefined ? [] : [[textFor('grades.column.uploader'), uploaderLabel(grade.uploader)]],
+    grade.steps.flatMap((step) => steps.partlyPendingCells(step, grade.lab)),
   ])
   const failed = refused.map(({ file, problem }): Cell[][] => [
     resultCells([file, '', '', '', yesOrNo(false), '', problem]),
@@ -66,9 +67,10 @@ export function classCsv(
     scoreCells(['', '', '', '', problem]),
     [],
     [],
+    [],
   ])
   const rows = [...graded, ...failed]
-  const groups = [resultCells([]), [], scoreCells([]), [], []].map((fixed, index) => [
+  const groups = [resultCells([]), [], scoreCells([]), [], [], []].map((fixed, index) => [
     ...fixed,
     ...rows.flatMap((row) => row[index]!),
   ])
@@ -156,11 +158,18 @@ class StepColumns {
     const name = this.#name(graded, lab)
     const points: Cell = [
       textFor('grades.column.stepPoints', { name }),
-      graded.pointsPending > 0 ? textFor('grading.pending') : graded.points,
+      graded.pointsPending > 0 && graded.points === 0 ? textFor('grading.pending') : graded.points,
     ]
     return graded.kind === 'free-text'
       ? [points]
       : [points, [textFor('grades.column.attempts', { name }), graded.attempts ?? '']]
+  }
+
+  /** A step with both earned and pending points has the former in its column of points, so that a row adds up. */
+  partlyPendingCells(graded: GradedStep, lab: string): Cell[] {
+    if (graded.points === 0 || graded.pointsPending === 0) return []
+    const name = this.#name(graded, lab)
+    return [[textFor('grades.column.stepPointsPending', { name }), graded.pointsPending]]
   }
 
   #name({ step }: GradedStep, labId: string): CatalogueText {

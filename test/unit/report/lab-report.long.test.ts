@@ -2,11 +2,13 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import type { Lab } from '../../../src/core/lab/lab.ts'
 import type { Submission } from '../../../src/core/lab/submission.ts'
+import { classCsv } from '../../../src/core/report/class-csv.ts'
 import { parseLab } from '../../../src/host/labs/lab-file.ts'
 import { readLab } from '../../../src/host/labs/labs.ts'
 import { gradeSubmission } from '../../../src/host/labs/submission-grading.ts'
 import { submissionReport } from '../../../src/host/labs/submission-report.ts'
 import { renderedText } from '../cli/rendered-markdown.ts'
+import { csvRows } from '../grading/generated-submissions.ts'
 import { submissionsByStep } from './model-student.ts'
 
 const folder = 'test/inputs/graded'
@@ -63,6 +65,21 @@ test('a value that a Paxos acceptor has accepted has no tick, since it need not 
   const text = await builtInReport('whose-value')
   expect(text).toMatch(/Accepted: \d/)
   expect(text).not.toMatch(/Accepted: [^|]*✓/)
+})
+
+test('a step with earned and pending points shows both, in the report and in the CSV', async () => {
+  const bank = readLab('resources/labs/bank-without-coordinator/lab.json')
+  const work = {
+    ...byStep[0],
+    lab: { id: bank.id, hash: 'of a later release' },
+    answers: { 'one-no': { first: 'another', last: 'oneNo' } },
+    attempts: { 'one-no': { count: 2, passedAt: 2 } },
+  }
+  expect(await report(work, {}, [bank])).toContain('| 3\\. Question | 1 / 2, 1 pending |')
+  const grades = [await gradeSubmission('', JSON.stringify(work), [bank])]
+  const [row] = csvRows(classCsv({ grades, refused: [] }, [bank], 'en'))
+  const name = `${bank.title.en}: step 3 (one-no)`
+  expect(row).toMatchObject({ points: '1', [`${name}, points`]: '1', [`${name}, points pending`]: '1' })
 })
 
 describe('an unfinished lab', () => {

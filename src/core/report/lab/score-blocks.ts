@@ -89,8 +89,10 @@ function pointsText({ graded, state }: ReportedStep, parts: ReportParts): string
   if (max === 0) return parts.say(state === 'untouched' ? 'labReport.notDone' : 'labReport.noPoints')
   if (state !== 'shown')
     return parts.say('grading.stepPoints', { points: state === 'withheld' ? '?' : '–', max })
+  if (pointsPending > 0 && points > 0)
+    return parts.say('labReport.partlyPending', { points, max, pending: pointsPending })
   return parts.say('grading.stepPoints', {
-    points: pointsPending > 0 && points === 0 ? parts.say('grading.pending') : points,
+    points: pointsPending > 0 ? parts.say('grading.pending') : points,
     max,
   })
 }
