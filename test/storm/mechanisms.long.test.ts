@@ -24,7 +24,7 @@ const mechanisms: Record<string, RegExp> = {
   'long-election-timeout': /^The leader n\d had stopped, .*Election timeout: 2000\sms/,
   'lossy-pubsub': /^Fire-and-forget delivery never resends/,
   'lww-counter': /concurrent updates, and last-writer-wins kept only/,
-  'manual-failover': /was not replaced for [\d.]+\ss\. Failover is manual/,
+  'manual-failover': /was not replaced\. Failover is manual/,
   'one-copy': /needed n2, which was not running\. Each key has N = 1 replica;/,
   'one-power-loss': /^Disks ignored fsync/,
   'paused-past-the-lease': /^A holder wrote after its lease had expired/,

@@ -226,8 +226,9 @@ function mainCauseOf(disruption: Disruption, measures: Measures): CatalogueText 
   if (leaderWas !== undefined) {
     const loss = variantText(`${cause}.${leaderWas}`)
     // A leader that was replaced in the end was stuck only until then.
-    return cause === 'stuck-leader' && evidence.leaderlessUs !== undefined
-      ? variantText('stuck-leader.until', { loss, time: duration(evidence.leaderlessUs) })
+    const { successor, leaderlessUs = 0 } = evidence
+    return cause === 'stuck-leader' && successor !== undefined && !nodes.includes(successor)
+      ? variantText('stuck-leader.until', { loss, time: duration(leaderlessUs) })
       : loss
   }
   if (cause === 'node-down') return variantText(stopped(cause))

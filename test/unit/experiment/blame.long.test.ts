@@ -342,7 +342,9 @@ describe('a cause holds throughout its row', () => {
 
   it('so a primary that only its lost site can replace is not a failover', async () => {
     const { rows } = await run(experimentFile('site-with-primary'))
-    expect(rows).toEqual(['the leader n3 had stopped and was not replaced. Ended when n2 and n3 restarted'])
+    expect(rows).toEqual([
+      'the leader n3 had stopped and was not replaced for 5.0 s. Ended when n2 and n3 restarted',
+    ])
   })
 
   it('so failures after a restart do not end with it', async () => {
