@@ -1,25 +1,31 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { WarmWorkers } from '../../../src/host/campaigns/warm-workers.ts'
+import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import * as threads from '../../../src/platform/node/threads.ts'
 
 test('a thread is reused after a finished campaign, and replaced if a stopped one leaves it busy', async () => {
   const startThread = vi.spyOn(threads, 'startThread')
   const workers = new WarmWorkers()
   onTestFinished(() => workers.close())
-  const batch = { kind: 'storms', protocol: 'paxos', from: 1, upTo: 1, hint: {} } as const
+  const experiment = validExperiment({
+    name: 'Short',
+    protocol: 'raft',
+    driver: 'simulated',
+    durationSeconds: 1,
+  })
   const finished = new AbortController()
   const first = workers.take(finished.signal)
-  const result = await first.call('storms', batch)
+  const result = await first.call('seed', experiment)
   await first.terminate()
   finished.abort()
 
   const stopped = new AbortController()
   const second = workers.take(stopped.signal)
-  expect(await second.call('storms', batch)).toEqual(result)
+  expect(await second.call('seed', experiment)).toEqual(result)
   expect(startThread).toHaveBeenCalledTimes(1)
-  const endless = second.call('storms', { ...batch, upTo: 1e9 })
+  const long = second.call('seed', { ...experiment, durationSeconds: 3_600 })
   stopped.abort()
-  await expect(endless).rejects.toThrow('stopped')
+  await expect(long).rejects.toThrow('stopped')
   await second.terminate()
 
   await workers.take(undefined).terminate()
