@@ -9,6 +9,9 @@ import { commandSeconds } from './command-seconds.ts'
 import { numberText, type Figure } from './figure.ts'
 
 const submissionCount = 8
+/** `FAULTLINE_GRADING_SEEDS=1..6` shortens the benchmark. By default each step has the lab's own seeds. */
+const seeds = process.env.FAULTLINE_GRADING_SEEDS
+const options = ['--json', ...(seeds === undefined ? [] : ['--seeds', seeds])]
 
 /**
  * Grades eight different, correct Rafts with this checkout and with that of release 0.4.0, which FAULTLINE_BASELINE
@@ -22,7 +25,7 @@ export function gradingBench(report: (figure: Figure) => void): void {
   try {
     writeSubmissions(submissions.path, release)
     const gradeIn = (root: string) =>
-      commandSeconds(root, ['labs', 'check', submissions.path, '--json', '--data', data.path])
+      commandSeconds(root, ['labs', 'check', submissions.path, ...options, '--data', data.path])
     const [now, then] = [gradeIn(rootFolder), gradeIn(release)]
     assert(
       isDeepStrictEqual(resultsIn(now.stdout), resultsIn(then.stdout)),
