@@ -20,10 +20,10 @@ test('A remedy opens in Compare, which concludes, resumes after a reload, and is
   await bench.openTab('summary')
   await bench.button('remedy.question').click()
   await app.getByRole('button', { name: /^Open in Compare: .*fencing tokens$/ }).click()
-  await expect(conclusion).toContainText('Only “Owner check” loses writes.')
+  await expect(conclusion).toContainText('Only “Owner check” damages data.')
   await expect(app.locator('[data-column=data] circle')).toHaveCount(40)
   expect(await axeViolations(app)).toEqual([])
-  expect(String(await exported('md'))).toContain('Only “Owner check” loses writes.')
+  expect(String(await exported('md'))).toContain('Only “Owner check” damages data.')
   const saved = await exported('file')
 
   await app.getByLabel(t('comparison.report.seeds'), { exact: true }).selectOption('1000')
