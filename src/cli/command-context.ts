@@ -2,13 +2,13 @@ import { Option, type Command } from 'commander'
 import { deadlineGuard } from '../contract/guard/experiment-guard.ts'
 import { validateWith } from '../contract/guard/validate.ts'
 import { UserError } from '../contract/user-error.ts'
-import { faultBudgetKinds } from '../core/model/budget.ts'
-import { generatorVersions } from '../core/model/generator.ts'
+import { faultBudgetKinds } from '../core/model/results/budget.ts'
+import { generatorVersions } from '../core/model/settings/generator.ts'
 import { languages } from '../core/text/language.ts'
 import { problemAt, textFor } from '../core/text/catalogue-text.ts'
 import type { CampaignQueue } from '../queue/queue.ts'
 import { choiceOf, milliseconds } from './option-values.ts'
-import type { Terminal } from './terminal.ts'
+import type { Terminal } from './output/terminal.ts'
 
 /** The context of a command; `end` receives its exit code. */
 export interface CommandContext {

@@ -1,14 +1,14 @@
 /** Declares the commands whose implementation is imported on demand. A "storm" is a random fault schedule. */
-import type { CompareFlags } from './compare-command.ts'
-import type { GeneratorVersion } from '../core/model/generator.ts'
-import { generalStrategyNames } from '../core/model/strategy.ts'
+import type { CompareFlags } from './inspect/compare-command.ts'
+import type { GeneratorVersion } from '../core/model/settings/generator.ts'
+import { generalStrategyNames } from '../core/model/settings/strategy.ts'
 import { Option } from 'commander'
 import { driverKinds } from '../contract/guard/experiment-guard.ts'
 import { reportFormats, type ReportFormat } from '../contract/run.ts'
 import { parseSeeds, type Seeds } from '../contract/seed-range.ts'
-import { systemNemeses } from '../core/model/system-nemesis.ts'
+import { systemNemeses } from '../core/model/external/system-nemesis.ts'
 import { workloadIds } from '../core/model/operation.ts'
-import { systemWorkloads } from '../core/model/system-bounds.ts'
+import { systemWorkloads } from '../core/model/external/system-bounds.ts'
 import type { Language } from '../core/text/language.ts'
 import {
   budgetOption,
@@ -20,7 +20,7 @@ import {
   type CommandContext,
 } from './command-context.ts'
 import { choiceOf, collect, listOf, numeric, percent, seconds, seedCount } from './option-values.ts'
-import type { StormOptions } from './storm-commands.ts'
+import type { StormOptions } from './protocols/storm-commands.ts'
 
 export function addRunCommand({ program, terminal, signal, end }: CommandContext): void {
   program
@@ -50,7 +50,7 @@ export function addRunCommand({ program, terminal, signal, end }: CommandContext
     .option('--json', 'help.common.json')
     .addOption(languageOption())
     .action(async (source: string | undefined, options: RunFlags) => {
-      const { runCommand } = await import('./run-command.ts')
+      const { runCommand } = await import('./run/run-command.ts')
       end(await runCommand({ source, ...options }, terminal, signal))
     })
 }
@@ -65,7 +65,7 @@ export function addSystemCommand({ program, terminal, signal, end }: CommandCont
     .option('--set <setting=value>', 'help.systemCheck.set', collect, [])
     .addOption(languageOption())
     .action(async (path: string, options: { readonly set: string[]; readonly language: Language }) => {
-      const { systemCheckCommand } = await import('./system-check-command.ts')
+      const { systemCheckCommand } = await import('./systems/system-check-command.ts')
       end(await systemCheckCommand({ path, ...options }, terminal, signal))
     })
 }
@@ -77,7 +77,7 @@ export function addListCommands({ program, terminal, end }: CommandContext): voi
     .option('--json', 'help.common.json')
     .addOption(languageOption())
     .action(async (options: ListFlags) => {
-      const { presetsCommand } = await import('./list-commands.ts')
+      const { presetsCommand } = await import('./run/list-commands.ts')
       end(presetsCommand(options, terminal))
     })
   program
@@ -86,7 +86,7 @@ export function addListCommands({ program, terminal, end }: CommandContext): voi
     .option('--json', 'help.common.json')
     .addOption(languageOption())
     .action(async (options: ListFlags) => {
-      const { protocolsCommand } = await import('./list-commands.ts')
+      const { protocolsCommand } = await import('./run/list-commands.ts')
       end(protocolsCommand(options, terminal))
     })
 }
@@ -105,7 +105,7 @@ export function addReportCommand({ program, terminal, signal, end }: CommandCont
     .option('--reveal', 'help.report.reveal')
     .addOption(languageOption())
     .action(async (run: string, options: ReportFlags) => {
-      const { reportCommand } = await import('./report-command.ts')
+      const { reportCommand } = await import('./inspect/report-command.ts')
       end(await reportCommand({ run, ...options, signal }, terminal))
     })
 }
@@ -120,7 +120,7 @@ export function addRecordedRunCommands({ program, terminal, signal, end }: Comma
     .option('--json', 'help.replay.json')
     .addOption(languageOption())
     .action(async (run: string, options: ReplayFlags) => {
-      const { replayCommand } = await import('./recorded-commands.ts')
+      const { replayCommand } = await import('./inspect/recorded-commands.ts')
       end(await replayCommand({ run, ...options, signal }, terminal))
     })
   program
@@ -131,7 +131,7 @@ export function addRecordedRunCommands({ program, terminal, signal, end }: Comma
     .option('--json', 'help.moment.json')
     .addOption(languageOption())
     .action(async (run: string, options: ListFlags & { at: number }) => {
-      const { momentCommand } = await import('./recorded-commands.ts')
+      const { momentCommand } = await import('./inspect/recorded-commands.ts')
       end(await momentCommand({ run, ...options, signal }, terminal))
     })
   program
@@ -141,7 +141,7 @@ export function addRecordedRunCommands({ program, terminal, signal, end }: Comma
     .option('--json', 'help.branches.json')
     .addOption(languageOption())
     .action(async (run: string, options: ListFlags) => {
-      const { branchesCommand } = await import('./recorded-commands.ts')
+      const { branchesCommand } = await import('./inspect/recorded-commands.ts')
       end(await branchesCommand({ run, ...options }, terminal))
     })
   program
@@ -156,7 +156,7 @@ export function addRecordedRunCommands({ program, terminal, signal, end }: Comma
     .option('--json', 'help.compare.json')
     .addOption(languageOption())
     .action(async (run: string, other: string | undefined, options: CompareFlags) => {
-      const { compareCommand } = await import('./compare-command.ts')
+      const { compareCommand } = await import('./inspect/compare-command.ts')
       end(await compareCommand({ run, other, ...options, signal }, terminal))
     })
 }
@@ -171,7 +171,7 @@ export function addServeCommand({ program, signal }: CommandContext): void {
     .option('--run <run>', 'help.serve.run')
     .option('--system <file>', 'help.serve.system')
     .action(async ({ port, open, run, system }: ServeFlags) => {
-      const runFile = run === undefined ? undefined : (await import('./run-source.ts')).runPath(run)
+      const runFile = run === undefined ? undefined : (await import('./run/run-source.ts')).runPath(run)
       const { serve } = await import('../server/serve.ts')
       const args = [...(port === undefined ? [] : [`--port=${port}`]), ...(open === true ? ['--open'] : [])]
       await serve(args, signal ?? new AbortController().signal, runFile, system)
@@ -195,7 +195,7 @@ export function addStormCommands({ program, terminal, signal, end }: CommandCont
     .option('--disks', 'help.common.disks')
     .option('--json', 'help.common.json')
     .action(async (protocols: string[], options: StormsFlags) => {
-      const { stormsCommand } = await import('./storm-commands.ts')
+      const { stormsCommand } = await import('./protocols/storm-commands.ts')
       end(await stormsCommand({ protocols, ...options, signal }, terminal))
     })
   program
@@ -211,7 +211,7 @@ export function addStormCommands({ program, terminal, signal, end }: CommandCont
     .option('--out <file>', 'help.storm.out')
     .option('--json', 'help.common.json')
     .action(async (protocol: string, seed: number, options: StormFlags) => {
-      const { stormCommand } = await import('./storm-commands.ts')
+      const { stormCommand } = await import('./protocols/storm-commands.ts')
       end(stormCommand({ protocol, seed, ...options }, terminal))
     })
   program
@@ -223,7 +223,7 @@ export function addStormCommands({ program, terminal, signal, end }: CommandCont
     .option('--out <file>', 'help.detection.out')
     .option('--json', 'help.common.json')
     .action(async (protocols: string[], options: DetectionFlags) => {
-      const { detectionCommand } = await import('./storm-commands.ts')
+      const { detectionCommand } = await import('./protocols/storm-commands.ts')
       end(await detectionCommand({ protocols, ...options, signal }, terminal))
     })
 }
@@ -241,7 +241,7 @@ export function addDetectorsCommand({ program, terminal, signal, end }: CommandC
     .option('--seeds <seeds>', 'help.detectors.seeds', seedCount, 20)
     .option('--json', 'help.common.json')
     .action(async (options: DetectorsFlags) => {
-      const { detectorsCommand } = await import('./detectors-command.ts')
+      const { detectorsCommand } = await import('./campaigns/detectors-command.ts')
       end(await detectorsCommand({ ...options, signal }, terminal))
     })
 }

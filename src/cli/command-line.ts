@@ -20,8 +20,8 @@ import { addHelp, commandsOf } from './command-help.ts'
 import { exitCodes } from './exit-code.ts'
 import { makeLenient } from './option-values.ts'
 import { parserError } from './parser-errors.ts'
-import type { RawTerminal } from './terminal.ts'
-import { escapingTerminal, escapeLine, noticeText } from './visible-text.ts'
+import type { RawTerminal } from './output/terminal.ts'
+import { escapingTerminal, escapeLine, noticeText } from './output/visible-text.ts'
 
 provideLocales()
 
@@ -35,61 +35,70 @@ const commandGroups: readonly CommandGroup[] = [
   [['run'], addRunCommand],
   [
     ['test', 'init'],
-    async (commandContext) => (await import('./test-options.ts')).addTestCommands(commandContext),
+    async (commandContext) => (await import('./protocols/test-options.ts')).addTestCommands(commandContext),
   ],
   [['presets', 'protocols'], addListCommands],
   [
     ['schema'],
-    async (commandContext) => (await import('./schema-command.ts')).addSchemaCommand(commandContext),
+    async (commandContext) => (await import('./run/schema-command.ts')).addSchemaCommand(commandContext),
   ],
   [['serve'], addServeCommand],
   [['report'], addReportCommand],
   [['replay', 'moment', 'branches', 'compare'], addRecordedRunCommands],
   [
     ['causes'],
-    async (commandContext) => (await import('./causes-command.ts')).addCausesCommand(commandContext),
+    async (commandContext) => (await import('./inspect/causes-command.ts')).addCausesCommand(commandContext),
   ],
   [
     ['branch'],
-    async (commandContext) => (await import('./branch-command.ts')).addBranchCommand(commandContext),
+    async (commandContext) => (await import('./inspect/branch-command.ts')).addBranchCommand(commandContext),
   ],
   [
     ['shrink'],
-    async (commandContext) => (await import('./shrink-command.ts')).addShrinkCommand(commandContext),
+    async (commandContext) => (await import('./inspect/shrink-command.ts')).addShrinkCommand(commandContext),
   ],
   [
     ['explore'],
-    async (commandContext) => (await import('./explore-command.ts')).addExploreCommand(commandContext),
+    async (commandContext) =>
+      (await import('./inspect/explore-command.ts')).addExploreCommand(commandContext),
   ],
   [
     ['recover'],
-    async (commandContext) => (await import('./recover-command.ts')).addRecoverCommand(commandContext),
+    async (commandContext) =>
+      (await import('./inspect/recover-command.ts')).addRecoverCommand(commandContext),
   ],
   [
     ['campaign'],
-    async (commandContext) => (await import('./campaign-command.ts')).addCampaignCommand(commandContext),
+    async (commandContext) =>
+      (await import('./campaigns/campaign-command.ts')).addCampaignCommand(commandContext),
   ],
   [
     ['campaign-worker'],
     async (commandContext) =>
-      (await import('./campaign-worker-command.ts')).addCampaignWorkerCommand(commandContext),
+      (await import('./campaigns/campaign-worker-command.ts')).addCampaignWorkerCommand(commandContext),
   ],
   [['storms', 'storm', 'detection'], addStormCommands],
   [['detectors'], addDetectorsCommand],
   [
     ['theory'],
-    async (commandContext) => (await import('./theory-command.ts')).addTheoryCommand(commandContext),
+    async (commandContext) =>
+      (await import('./campaigns/theory-command.ts')).addTheoryCommand(commandContext),
   ],
   [['system'], addSystemCommand],
   [
     ['maelstrom'],
-    async (commandContext) => (await import('./maelstrom-command.ts')).addMaelstromCommand(commandContext),
+    async (commandContext) =>
+      (await import('./systems/maelstrom-command.ts')).addMaelstromCommand(commandContext),
   ],
   [
     ['models', 'check', 'convert'],
-    async (commandContext) => (await import('./check-options.ts')).addHistoryCommands(commandContext),
+    async (commandContext) =>
+      (await import('./histories/check-options.ts')).addHistoryCommands(commandContext),
   ],
-  [['labs'], async (commandContext) => (await import('./labs-command.ts')).addLabsCommand(commandContext)],
+  [
+    ['labs'],
+    async (commandContext) => (await import('./labs/labs-command.ts')).addLabsCommand(commandContext),
+  ],
 ]
 
 /**

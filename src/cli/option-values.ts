@@ -3,7 +3,7 @@ import { Option, type Argument } from 'commander'
 import { suggestKey } from '../contract/guard/nearest-key.ts'
 import { UserError } from '../contract/user-error.ts'
 import { parseSeeds } from '../contract/seed-range.ts'
-import { parseQuantity, type QuantityKind } from '../core/model/quantity.ts'
+import { parseQuantity, type QuantityKind } from '../core/model/settings/quantity.ts'
 import { languageOf } from '../core/text/language.ts'
 import { problemAt, textFor } from '../core/text/catalogue-text.ts'
 

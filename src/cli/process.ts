@@ -1,7 +1,7 @@
 import { exitProcess, setOutputLanguage } from '../platform/node/exit.ts'
 import { findLanguage, runCommandLine } from './command-line.ts'
 import { exitCodes } from './exit-code.ts'
-import { processTerminal } from './terminal.ts'
+import { processTerminal } from './output/terminal.ts'
 
 /** Runs one command on this process's streams and signals, and returns its exit code. */
 export function runInProcess(args: readonly string[]): Promise<number> {

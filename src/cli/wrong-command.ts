@@ -8,8 +8,8 @@ import { textFor, type CatalogueText } from '../core/text/catalogue-text.ts'
 import { settingPathOf } from '../host/campaigns/setting.ts'
 import { readPresetsFor } from '../host/presets/presets.ts'
 import { parseJson, readFileStart, readTextFile } from '../host/user-json.ts'
-import { loadExperiment } from './experiment-source.ts'
-import { shellCommand } from './shell-command.ts'
+import { loadExperiment } from './run/experiment-source.ts'
+import { shellCommand } from './output/shell-command.ts'
 
 type InputKind = 'history' | 'experiment' | 'preset' | 'source' | 'run'
 

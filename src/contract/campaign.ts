@@ -6,7 +6,7 @@ import type { Interval } from '../core/measure/interval.ts'
 import type { Baseline } from '../core/measure/meter.ts'
 import type { CampaignMeasure, SiteValues } from '../core/measure/metric-keys.ts'
 import type { CatalogueText } from '../core/text/catalogue-text.ts'
-import type { GeneratorVersion } from '../core/model/generator.ts'
+import type { GeneratorVersion } from '../core/model/settings/generator.ts'
 import type { Answer } from '../core/model/verdict.ts'
 
 /**

@@ -1,6 +1,6 @@
 /** The types of the `code.*` channels, with which the app edits and tests a user's protocol. */
 import type { ProtocolCode } from '../core/code/manifest.ts'
-import type { GeneratorVersion } from '../core/model/generator.ts'
+import type { GeneratorVersion } from '../core/model/settings/generator.ts'
 import type { CatalogueText } from '../core/text/catalogue-text.ts'
 import type { Answer } from '../core/model/verdict.ts'
 

@@ -1,5 +1,5 @@
 import type { Experiment } from '../core/experiment/experiment.ts'
-import type { SystemRound } from '../core/model/system-round.ts'
+import type { SystemRound } from '../core/model/external/system-round.ts'
 import { textFor } from '../core/text/catalogue-text.ts'
 import { UserError } from './user-error.ts'
 

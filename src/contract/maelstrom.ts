@@ -1,5 +1,5 @@
 /** The settings from which the host makes a Maelstrom experiment for the app. */
-import type { MaelstromWorkload, Nemesis, Topology } from '../core/model/maelstrom-settings.ts'
+import type { MaelstromWorkload, Nemesis, Topology } from '../core/model/external/maelstrom-settings.ts'
 import type { Program } from './launch.ts'
 
 /** Each member is the flag of `faultline maelstrom test` with that name, in its unit. */

@@ -1,5 +1,5 @@
 import type { MessageMark } from '../contract/session.ts'
-import { fieldsOf } from '../core/model/message-fields.ts'
+import { fieldsOf } from '../core/model/display/message-fields.ts'
 import type { EventOf } from '../core/trace/event.ts'
 
 /** Summarises a message for display. `says` holds its main fields and `fate` its outcome so far. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { fieldsOf } from '../../src/core/model/message-fields.ts'
-import { fieldName } from '../../src/core/model/message-names.ts'
+import { fieldsOf } from '../../src/core/model/display/message-fields.ts'
+import { fieldName } from '../../src/core/model/display/message-names.ts'
 import type { Note } from '../../src/core/model/effect.ts'
 import { protocolInfoOf } from '../../src/core/protocol/protocol-info-of.ts'
 import { languages } from '../../src/core/text/language.ts'

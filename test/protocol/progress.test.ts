@@ -4,7 +4,7 @@ import { withExperimentDefaults } from '../../src/core/experiment/experiment-of.
 import { runSetup } from '../../src/core/experiment/run-setup.ts'
 import { protocolOf } from '../../src/core/protocol/protocol-of.ts'
 import type { Fault } from '../../src/core/model/fault.ts'
-import { distinctOwners, ringPositionOf, ringOf } from '../../src/core/model/hash-ring.ts'
+import { distinctOwners, ringPositionOf, ringOf } from '../../src/core/model/algorithms/hash-ring.ts'
 import { nodeIds } from '../../src/core/model/identity.ts'
 import { Simulation } from '../../src/core/simulator/simulation.ts'
 import type { TraceEvent } from '../../src/core/trace/event.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { prng } from '../../src/core/base/prng.ts'
-import { checkFailure } from '../../src/core/i18n/verdict-text.ts'
+import { checkFailure } from '../../src/core/narrative/verdict-text.ts'
 import type { BoardRules } from '../../src/core/lab/board.ts'
 import { rulesOf } from '../../src/core/protocol/guide.ts'
 import { protocolOf } from '../../src/core/protocol/protocol-of.ts'

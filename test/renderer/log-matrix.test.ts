@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { NodeFrame } from '../../src/contract/session.ts'
-import type { LogRow, NodeView } from '../../src/core/model/node-view.ts'
+import type { LogRow, NodeView } from '../../src/core/model/display/node-view.ts'
 import { logMatrix, type Matrix } from '../../src/renderer/panels/logs/log-matrix.ts'
 import { nodeFrame } from './samples.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { nodeIds } from '../../src/core/model/identity.ts'
-import type { LayoutHints } from '../../src/core/model/layout-hints.ts'
+import type { LayoutHints } from '../../src/core/model/display/layout-hints.ts'
 import { protocolInfos } from '../../src/core/protocol/protocol-infos.ts'
 import { completeConfig } from '../../src/core/protocol/contract.ts'
 import type { ClusterLayout } from '../../src/core/diagram/region-layout.ts'

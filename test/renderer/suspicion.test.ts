@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { NodeFrame } from '../../src/contract/session.ts'
-import type { Suspicion } from '../../src/core/model/node-view.ts'
+import type { Suspicion } from '../../src/core/model/display/node-view.ts'
 import { suspicionsOf, formatSuspicions } from '../../src/renderer/panels/topology/suspicion.ts'
 
 function frame(node: string, suspects: readonly Suspicion[], up = true): NodeFrame {

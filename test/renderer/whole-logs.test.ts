@@ -2,7 +2,7 @@ import { flushPromises } from '@vue/test-utils'
 import { beforeEach, expect, test, vi } from 'vitest'
 import type { RunDetail, RunSnapshot } from '../../src/contract/run.ts'
 import type { NodeFrame } from '../../src/contract/session.ts'
-import type { LogRow } from '../../src/core/model/node-view.ts'
+import type { LogRow } from '../../src/core/model/display/node-view.ts'
 import { measure } from '../../src/core/measure/measures.ts'
 import type { Recording } from '../../src/core/trace/recording.ts'
 import EntryPanel from '../../src/renderer/panels/logs/EntryPanel.vue'
@@ -14,7 +14,7 @@ import { useSession } from '../../src/renderer/stores/run/session.ts'
 import { fakeApp, type FakeApp } from './fake-app.ts'
 import { mounted, installApp } from './mounted.ts'
 import { experiment, frame, nodeFrame, state, summary, trace } from './samples.ts'
-import { requestCells } from '../../src/core/model/operation-text.ts'
+import { requestCells } from '../../src/core/model/display/operation-text.ts'
 
 beforeEach(() => {
   // A test's page has no layout.

@@ -5,8 +5,8 @@ import type { Effect } from '../../src/core/model/effect.ts'
 import type { NodeId } from '../../src/core/model/identity.ts'
 import type { Message } from '../../src/core/model/message.ts'
 import type { Operation } from '../../src/core/model/operation.ts'
-import { applyOnce, type Sessions } from '../../src/core/model/session.ts'
-import { createStore, type Store } from '../../src/core/model/store.ts'
+import { applyOnce, type Sessions } from '../../src/core/model/algorithms/session.ts'
+import { createStore, type Store } from '../../src/core/model/algorithms/store.ts'
 import type { NodeContext, Protocol } from '../../src/core/protocol/contract.ts'
 
 /**

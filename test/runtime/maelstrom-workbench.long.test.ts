@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest'
 import type { SessionFrame } from '../../src/contract/session.ts'
-import { isStderrNote } from '../../src/core/model/process-note.ts'
+import { isStderrNote } from '../../src/core/model/external/process-note.ts'
 import type { TraceEvent } from '../../src/core/trace/event.ts'
 import { maelstromExperiment } from '../../src/host/experiments/maelstrom-experiment.ts'
 import { createHost } from '../../src/host/host.ts'

@@ -71,13 +71,13 @@ test.each(['src/renderer/', 'src/preload/'])(
 
 test('an indirect load is reported with its chain, and a type import is not', () => {
   const chain = [
-    { path: 'src/renderer/a.ts', text: "import { b } from '../core/i18n/b.ts'" },
-    { path: 'src/core/i18n/b.ts', text: "import { raft } from '../protocol/raft/machine.ts'" },
+    { path: 'src/renderer/a.ts', text: "import { b } from '../core/narrative/b.ts'" },
+    { path: 'src/core/narrative/b.ts', text: "import { raft } from '../protocol/raft/machine.ts'" },
     { path: 'src/renderer/c.ts', text: "import type { Raft } from '../core/protocol/raft/state.ts'" },
     { path: 'src/core/protocol/raft/machine.ts', text: '' },
   ]
   expect(loadOffences(chain, 'src/renderer/', loadableByRenderer)).toEqual([
-    'src/renderer/ must not load src/core/protocol/raft/machine.ts <- src/core/i18n/b.ts <- src/renderer/a.ts',
+    'src/renderer/ must not load src/core/protocol/raft/machine.ts <- src/core/narrative/b.ts <- src/renderer/a.ts',
   ])
 })
 

@@ -35,7 +35,6 @@ const core = [
   'core/debug',
   'core/campaign',
   'core/experiment',
-  'core/i18n',
   'core/narrative',
   'core/comparison',
   'core/lab',
@@ -45,7 +44,6 @@ const core = [
 ]
 
 const presentation = [
-  'core/i18n',
   'core/narrative',
   'core/comparison',
   'core/lab',
@@ -231,7 +229,6 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
       'core/code',
       'core/experiment',
       'core/untimed',
-      'core/i18n',
     ],
   },
   'core/experiment': {
@@ -243,19 +240,6 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
     zones: core.filter((zone) => !['core/debug', 'core/campaign', ...presentation].includes(zone)),
   },
   'core/debug': { zones: core.filter((zone) => !presentation.includes(zone)) },
-  'core/i18n': {
-    zones: core.filter(
-      (zone) =>
-        ![
-          'core/narrative',
-          'core/comparison',
-          'core/lab',
-          'core/diagram',
-          'core/report',
-          'core/experiment',
-        ].includes(zone),
-    ),
-  },
   'core/narrative': {
     zones: core.filter(
       (zone) => !['core/comparison', 'core/diagram', 'core/report', 'core/experiment'].includes(zone),
@@ -273,7 +257,6 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
       'core/check',
       'core/measure',
       'core/experiment',
-      'core/i18n',
       'core/narrative',
     ],
     types: ['core/trace'],
@@ -375,7 +358,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
   },
   preload: { zones: ['contract'], packages: ['electron'] },
   server: {
-    zones: ['core/text', 'core/model', 'core/i18n', 'contract', 'platform', 'platform/node', 'host'],
+    zones: ['core/text', 'core/model', 'contract', 'platform', 'platform/node', 'host'],
     node: true,
     packages: ['ws'],
   },
@@ -399,7 +382,6 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
       'core/text',
       'core/model',
       'core/measure',
-      'core/i18n',
       'core/narrative',
       'contract',
       'platform',

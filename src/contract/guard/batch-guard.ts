@@ -1,7 +1,7 @@
 /** Schemas for the campaign batches and results that pass through the queue. */
 import * as v from 'valibot'
 import { campaignMeasures } from '../../core/measure/metric-keys.ts'
-import { siteNameLengthMax, sitesMax } from '../../core/model/sites.ts'
+import { siteNameLengthMax, sitesMax } from '../../core/model/settings/sites.ts'
 import type { BatchResult, CellSeed, SeedResult } from '../campaign.ts'
 import {
   choice,

@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot'
 import type { Json } from '../../core/base/json.ts'
-import { checkInfoOf } from '../../core/model/check-table.ts'
+import { checkInfoOf } from '../../core/model/results/check-table.ts'
 import type { CodeFault, CodeWorkload, Manifest, ProtocolCode } from '../../core/code/manifest.ts'
 import {
   broadcastOrders,

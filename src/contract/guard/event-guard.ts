@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import type { Json } from '../../core/base/json.ts'
-import { wallErrorParts } from '../../core/model/clock-setting.ts'
+import { wallErrorParts } from '../../core/model/settings/clock-setting.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import type { EventKind, TraceEvent } from '../../core/trace/event.ts'
 import { UserError } from '../user-error.ts'
@@ -11,7 +11,7 @@ import { choice, mapOf, numberWithin, problem, record, describeValue, text, whol
 import { validateWith } from './validate.ts'
 import { operationGuard } from './operation-guard.ts'
 import { catalogueTextGuard } from './run-guard.ts'
-import { unknownReasons, violationKinds } from '../../core/model/finding.ts'
+import { unknownReasons, violationKinds } from '../../core/model/results/finding.ts'
 
 const count = wholeNumber(0, Number.MAX_SAFE_INTEGER)
 const address = text(40, 1)

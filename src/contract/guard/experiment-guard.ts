@@ -3,9 +3,9 @@ import { diskChecks, scrubBoundsMs } from '../../core/disk/protection.ts'
 import type { DriverKind, Recording } from '../../core/experiment/experiment.ts'
 import type { ExperimentFile } from '../../core/experiment/experiment-file.ts'
 import { faultKinds } from '../../core/fault/kinds/index.ts'
-import { faultBudgetKinds } from '../../core/model/budget.ts'
+import { faultBudgetKinds } from '../../core/model/results/budget.ts'
 import { workloadIds } from '../../core/model/operation.ts'
-import { durationSecondsMax, durationSecondsMin } from '../../core/model/run-length.ts'
+import { durationSecondsMax, durationSecondsMin } from '../../core/model/settings/run-length.ts'
 import { configGuard, interventionGuard } from './intervention-guard.ts'
 import { faultGuard } from './fault-guard.ts'
 import {
@@ -21,8 +21,13 @@ import {
   wholeNumber,
 } from './field.ts'
 import { codeGuard } from './code-guard.ts'
-import { systemNodesMax, systemWorkloads } from '../../core/model/system-bounds.ts'
-import { oneWayMsMax, siteNameLengthMax, sitesMax, type SiteLatency } from '../../core/model/sites.ts'
+import { systemNodesMax, systemWorkloads } from '../../core/model/external/system-bounds.ts'
+import {
+  oneWayMsMax,
+  siteNameLengthMax,
+  sitesMax,
+  type SiteLatency,
+} from '../../core/model/settings/sites.ts'
 
 /** The drivers that a user can choose between. */
 export const driverKinds = ['live', 'simulated'] as const satisfies readonly DriverKind[]

@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { generatorVersions } from '../../core/model/generator.ts'
+import { generatorVersions } from '../../core/model/settings/generator.ts'
 import { describeValue, problem } from './field.ts'
 
 export const generatorGuard = v.picklist(generatorVersions, (issue) =>

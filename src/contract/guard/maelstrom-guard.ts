@@ -4,7 +4,7 @@ import {
   maelstromWorkloads,
   nemeses,
   topologies,
-} from '../../core/model/maelstrom-settings.ts'
+} from '../../core/model/external/maelstrom-settings.ts'
 import { choice, list, numberWithin, record, wholeNumber } from './field.ts'
 
 const within = (name: keyof typeof ranges) => numberWithin(ranges[name].min, ranges[name].max)

@@ -1,7 +1,7 @@
 /** The shapes of a file of saved plays, of a script, and of a learner's place in a play. */
 import * as v from 'valibot'
 import type { Json } from '../../core/base/json.ts'
-import { freeMovesMax } from '../../core/model/move-limit.ts'
+import { freeMovesMax } from '../../core/model/settings/move-limit.ts'
 import { choice, id, list, mapOf, record, text, translated, wholeNumber } from './field.ts'
 import { boardFields, movesGuard } from './puzzle-guard.ts'
 

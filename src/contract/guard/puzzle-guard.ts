@@ -1,7 +1,7 @@
 /** The shapes of a puzzle in a lab file, and of a student's play. */
 import * as v from 'valibot'
 import type { Json } from '../../core/base/json.ts'
-import { movesMax } from '../../core/model/move-limit.ts'
+import { movesMax } from '../../core/model/settings/move-limit.ts'
 import {
   choice,
   describeValue,

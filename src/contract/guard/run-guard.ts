@@ -1,21 +1,21 @@
 import * as v from 'valibot'
-import { inferenceReasons } from '../../core/model/blame.ts'
+import { inferenceReasons } from '../../core/model/results/blame.ts'
 import {
   affectedClasses,
   causes,
   clientCauses,
   unreachabilities,
   quorumStates,
-} from '../../core/model/disruption.ts'
+} from '../../core/model/results/disruption.ts'
 import { impactKinds } from '../../core/measure/availability/impact.ts'
-import { needRoles } from '../../core/model/need.ts'
-import { maelstromServices } from '../../core/model/maelstrom-settings.ts'
+import { needRoles } from '../../core/model/results/need.ts'
+import { maelstromServices } from '../../core/model/external/maelstrom-settings.ts'
 import type { Json } from '../../core/base/json.ts'
 import type { ShrunkFrom } from '../../core/debug/shrink/shrink.ts'
 import type { Measures } from '../../core/measure/measures.ts'
 import type { CatalogueText } from '../../core/text/catalogue-text.ts'
-import type { StoredVerdict } from '../../core/model/earlier-verdicts.ts'
-import { stepKinds, unknownReasons, violationKinds } from '../../core/model/finding.ts'
+import type { StoredVerdict } from '../../core/model/results/earlier-verdicts.ts'
+import { stepKinds, unknownReasons, violationKinds } from '../../core/model/results/finding.ts'
 import type { RunAbout } from '../../core/report/run-about.ts'
 import type { FaultEffect } from '../../core/trace/fault-effect.ts'
 import { parentGuard } from './branch-guard.ts'

@@ -1,5 +1,5 @@
 /** Finds the checks that catch each injected bug, and formats the results as a table. */
-import type { GeneratorVersion } from '../model/generator.ts'
+import type { GeneratorVersion } from '../model/settings/generator.ts'
 import type { Mutant, Protocol } from '../protocol/contract.ts'
 import type { StormSeedOutcome } from './storm-seed.ts'
 

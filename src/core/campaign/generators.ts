@@ -1,6 +1,6 @@
 /** The selections of the released generator 3. They are frozen: a seed keeps its strategy in every later release. */
 import type { Manifest } from '../code/manifest.ts'
-import type { GeneralStrategyName, StrategyName } from '../model/strategy.ts'
+import type { GeneralStrategyName, StrategyName } from '../model/settings/strategy.ts'
 
 const rotations = {
   withLeader: [

@@ -5,7 +5,7 @@ import { driverCapabilities, type Experiment } from '../experiment/experiment.ts
 import { faultProblem } from '../experiment/validation/fault-problem.ts'
 import { drawByzantineNodes, stormFaults } from '../fault/storm.ts'
 import type { Fault, FaultKind } from '../model/fault.ts'
-import type { GeneralStrategyName } from '../model/strategy.ts'
+import type { GeneralStrategyName } from '../model/settings/strategy.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
 import { clusterOf } from '../protocol/tolerance.ts'
 import { clockPatternKinds } from './clock-patterns.ts'

@@ -1,6 +1,6 @@
 import type { Json } from '../base/json.ts'
 import { noWitness, type VerdictDetails } from '../model/verdict.ts'
-import { omittedFindings, type Conclusion, type Finding } from '../model/finding.ts'
+import { omittedFindings, type Conclusion, type Finding } from '../model/results/finding.ts'
 
 /** A verdict without the name of the check that made it. */
 export type CheckResult = Conclusion & Omit<VerdictDetails, 'check'>

@@ -1,6 +1,6 @@
 import { unreachable } from '../base/unreachable.ts'
 import type { LimitReached, CheckBudget } from './check-budget.ts'
-import { undecided, type Undecided } from '../model/finding.ts'
+import { undecided, type Undecided } from '../model/results/finding.ts'
 
 /** Says which limit ended a check without an answer. */
 export function limitReached(budget: CheckBudget): Undecided {

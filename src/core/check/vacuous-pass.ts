@@ -1,8 +1,8 @@
-import { checkInfoOf } from '../model/check-table.ts'
+import { checkInfoOf } from '../model/results/check-table.ts'
 import { isReadOnly, type Outcome } from '../model/operation.ts'
 import type { Verdict } from '../model/verdict.ts'
 import type { HistoryOperation } from '../trace/history.ts'
-import { undecided } from '../model/finding.ts'
+import { undecided } from '../model/results/finding.ts'
 
 /**
  * Turns `ok` into `unknown` if no operation succeeded, or if no operation of a kind that the check requires succeeded.

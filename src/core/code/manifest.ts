@@ -1,6 +1,6 @@
 /** A user's protocol as data: its source, and the manifest that describes it without running it. */
 import type { NodeId } from '../model/identity.ts'
-import type { OperationShapes } from '../model/specification.ts'
+import type { OperationShapes } from '../model/clients/specification.ts'
 import { problemAt, textFor, type CatalogueText } from '../text/catalogue-text.ts'
 
 export const codeWorkloads = [

@@ -1,7 +1,7 @@
 /** Words the result of a search for remedies. */
 import type { Experiment } from '../experiment/experiment.ts'
 import { changesOf, changesPath } from '../experiment/setting-value.ts'
-import { checkName } from '../i18n/verdict-text.ts'
+import { checkName } from '../narrative/verdict-text.ts'
 import { nameList } from '../narrative/name-list.ts'
 import { findProtocolInfo } from '../protocol/protocol-info-of.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'

@@ -1,5 +1,5 @@
 /** One simulated run of the search for remedies. */
-import { isLivenessCheck } from '../model/check-table.ts'
+import { isLivenessCheck } from '../model/results/check-table.ts'
 import { checkExperiment } from '../experiment/check-experiment.ts'
 import type { Experiment } from '../experiment/experiment.ts'
 import { campaignValues } from '../measure/metric-keys.ts'

@@ -2,7 +2,7 @@
 import type { Connectivity } from '../measure/disruption/impairment.ts'
 import { peersOf, reachedCount } from '../measure/disruption/needs-met.ts'
 import type { NodeId } from '../model/identity.ts'
-import type { Need, NeedRole } from '../model/need.ts'
+import type { Need, NeedRole } from '../model/results/need.ts'
 
 export type Standing =
   /** The group reaches `connected` running members of a quorum. */

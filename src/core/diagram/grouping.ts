@@ -1,6 +1,6 @@
 /** The groups of nodes in a picture of the cluster. The layout does not know where a grouping comes from. */
 import type { ClientId, NodeId } from '../model/identity.ts'
-import type { LayoutHints } from '../model/layout-hints.ts'
+import type { LayoutHints } from '../model/display/layout-hints.ts'
 import { verbatim, type CatalogueText } from '../text/catalogue-text.ts'
 import type { GroupLink } from './network-groups.ts'
 

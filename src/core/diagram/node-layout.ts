@@ -1,5 +1,5 @@
 /** Positions the nodes of the Cluster view. */
-import type { LayoutHints } from '../model/layout-hints.ts'
+import type { LayoutHints } from '../model/display/layout-hints.ts'
 import type { NodeId } from '../model/identity.ts'
 import { boxAround, intersects, type Box, type LabelSide, type NodePosition, type Point } from './geometry.ts'
 import { drawnGrouping, ungrouped, type Grouping } from './grouping.ts'

@@ -1,6 +1,6 @@
 /** The wording of a quorum's count, shared by the groups' headings and the Quorum track. */
 import type { Experiment } from '../experiment/experiment.ts'
-import type { QuorumSpan } from '../model/disruption.ts'
+import type { QuorumSpan } from '../model/results/disruption.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 

@@ -1,6 +1,6 @@
 /** Groups a cluster by its sites. */
 import type { NodeId } from '../model/identity.ts'
-import { oneWayMsBetween, type Placement, type Site } from '../model/sites.ts'
+import { oneWayMsBetween, type Placement, type Site } from '../model/settings/sites.ts'
 import { textFor, verbatim, type CatalogueText } from '../text/catalogue-text.ts'
 import type { Group, Grouping, Heading } from './grouping.ts'
 

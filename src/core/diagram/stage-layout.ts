@@ -1,6 +1,6 @@
 /** The layout of the Cluster view: cards if they fit and circles if not, with the clients in their groups. */
 import type { ClientId, NodeId } from '../model/identity.ts'
-import type { LayoutHints } from '../model/layout-hints.ts'
+import type { LayoutHints } from '../model/display/layout-hints.ts'
 import { cardLayout, type StageLayout } from './card-layout.ts'
 import { clientColumn, clientWidthPx, outsideClients } from './client-places.ts'
 import { drawnGrouping, type Group, type Grouping } from './grouping.ts'

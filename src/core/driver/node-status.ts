@@ -1,5 +1,5 @@
 import type { NodeId } from '../model/identity.ts'
-import type { NodeView } from '../model/node-view.ts'
+import type { NodeView } from '../model/display/node-view.ts'
 
 /** A node as a driver reports it during a run. */
 export interface NodeStatusView {

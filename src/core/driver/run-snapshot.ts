@@ -1,7 +1,7 @@
 import type { PrngState } from '../base/prng.ts'
 import type { ActiveFaultData } from '../fault/kinds/fault-definition.ts'
 import type { MessageRule } from '../fault/message-rules.ts'
-import type { ClockSetting } from '../model/clock-setting.ts'
+import type { ClockSetting } from '../model/settings/clock-setting.ts'
 import type { DiskImage } from '../model/durable.ts'
 import type { Address, ClientId, NodeId } from '../model/identity.ts'
 import type { Message } from '../model/message.ts'

@@ -1,5 +1,5 @@
 import type { DiskProtection } from '../disk/protection.ts'
-import type { Authenticator } from '../model/authenticator.ts'
+import type { Authenticator } from '../model/algorithms/authenticator.ts'
 import type { Fault } from '../model/fault.ts'
 import type { NodeId } from '../model/identity.ts'
 import type { Intervention } from '../model/intervention.ts'
@@ -8,7 +8,7 @@ import type { SupervisorSettings } from '../recovery/supervisor.ts'
 import type { Recording } from '../trace/recording.ts'
 import type { WorkloadSettings } from '../workload/workload.ts'
 import type { RunSnapshot } from './run-snapshot.ts'
-import type { Placement } from '../model/sites.ts'
+import type { Placement } from '../model/settings/sites.ts'
 
 /**
  * The rules for checking liveness. `generator-1` selects the rules of the first generator of random fault schedules, so

@@ -1,7 +1,7 @@
 import { clientChecks, promisedChecks } from '../check/run/check-names.ts'
 import type { CheckSetup } from '../check/run/check-setup.ts'
 import { nodeIdsOf } from '../model/identity.ts'
-import { maelstromSettings } from '../model/maelstrom-settings.ts'
+import { maelstromSettings } from '../model/external/maelstrom-settings.ts'
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import { completeConfig, type ProtocolInfo } from '../protocol/contract.ts'
 import { systemProtocol } from '../protocol/external/system-manifest.ts'

@@ -14,7 +14,7 @@ import { withMaelstromWorkload } from './maelstrom-workload.ts'
 import { experimentProblem } from './validation/experiment-problem.ts'
 import { experimentDefaults, type Experiment } from './experiment.ts'
 import { configWithSiteDefaults } from './site-defaults.ts'
-import type { Placement } from '../model/sites.ts'
+import type { Placement } from '../model/settings/sites.ts'
 
 export type ExperimentParseResult =
   | { readonly kind: 'experiment'; readonly experiment: Experiment }

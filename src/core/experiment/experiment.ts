@@ -1,7 +1,7 @@
 import type { DetectorSettings } from '../detect/settings.ts'
 import type { DiskProtection } from '../disk/protection.ts'
 import type { LivenessRules } from '../driver/setup.ts'
-import type { FaultBudgetKind } from '../model/budget.ts'
+import type { FaultBudgetKind } from '../model/results/budget.ts'
 import type { WorkloadSettings } from '../workload/workload.ts'
 import type { Intervention } from '../model/intervention.ts'
 import type { Fault, FaultKind } from '../model/fault.ts'
@@ -10,7 +10,7 @@ import type { Config } from '../protocol/contract.ts'
 import type { SystemManifest } from '../protocol/external/system-manifest.ts'
 import type { Recording } from '../trace/recording.ts'
 import type { ProtocolCode } from '../code/manifest.ts'
-import type { Site, SiteLatency } from '../model/sites.ts'
+import type { Site, SiteLatency } from '../model/settings/sites.ts'
 
 export interface DriverCapabilities {
   /** Runs in virtual time, which can be stepped and slowed down. Otherwise timings depend on the machine. */

@@ -5,8 +5,8 @@ import { noWitness, type Verdict } from '../model/verdict.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
 import { ByzantineNodes } from '../trace/byzantine-nodes.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
-import { earlierConclusion } from '../model/earlier-verdicts.ts'
-import { undecided, type Conclusion } from '../model/finding.ts'
+import { earlierConclusion } from '../model/results/earlier-verdicts.ts'
+import { undecided, type Conclusion } from '../model/results/finding.ts'
 
 const unfinished: Verdict = {
   check: 'liveness',

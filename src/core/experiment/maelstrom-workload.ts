@@ -1,4 +1,4 @@
-import { maelstromKinds, maelstromSettings } from '../model/maelstrom-settings.ts'
+import { maelstromKinds, maelstromSettings } from '../model/external/maelstrom-settings.ts'
 import type { ExperimentFile } from './experiment-file.ts'
 
 /**

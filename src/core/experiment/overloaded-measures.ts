@@ -1,5 +1,5 @@
 import type { Measures } from '../measure/measures.ts'
-import { checkInfoOf } from '../model/check-table.ts'
+import { checkInfoOf } from '../model/results/check-table.ts'
 import type { Verdict } from '../model/verdict.ts'
 
 /** If this computer's stalls excuse what a Maelstrom program lacks, its writes may merely be late, and are not counted as lost. */

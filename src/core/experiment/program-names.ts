@@ -1,6 +1,6 @@
 import { nodeIds } from '../model/identity.ts'
 import type { Experiment } from './experiment.ts'
-import { siteNameOf } from '../model/sites.ts'
+import { siteNameOf } from '../model/settings/sites.ts'
 
 /** The fields of faults and interventions that hold node names. */
 const nodeNameFields = new Set(['target', 'links', 'groups', 'node', 'from', 'to'])

@@ -1,6 +1,6 @@
 import { hasFailover } from '../measure/failovers.ts'
 import type { Measures } from '../measure/measures.ts'
-import { lockStallMs } from '../model/system-bounds.ts'
+import { lockStallMs } from '../model/external/system-bounds.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
 import { systemProtocol } from '../protocol/external/system-manifest.ts'

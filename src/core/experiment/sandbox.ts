@@ -1,6 +1,6 @@
 import { experimentDefaults, type Experiment } from './experiment.ts'
-import { linkConditions } from '../model/link-condition.ts'
-import { durationSecondsMax } from '../model/run-length.ts'
+import { linkConditions } from '../model/settings/link-condition.ts'
+import { durationSecondsMax } from '../model/settings/run-length.ts'
 import { workloadDefaults } from '../workload/workload.ts'
 
 /** The cluster of the default sandbox. Its links are slow enough for messages to be seen in flight. */

@@ -1,4 +1,4 @@
-import { parseQuantity, type QuantityKind } from '../model/quantity.ts'
+import { parseQuantity, type QuantityKind } from '../model/settings/quantity.ts'
 
 /** The value of one setting of an experiment, as `--set` and a campaign's grid give it. */
 export type SettingValue = number | string | boolean | null

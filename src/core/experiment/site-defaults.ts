@@ -1,5 +1,5 @@
 /** The default timeouts of an experiment with sites, which follow its longest latency. */
-import { longestOneWayMs, timeoutMsFor, type Placement } from '../model/sites.ts'
+import { longestOneWayMs, timeoutMsFor, type Placement } from '../model/settings/sites.ts'
 import { completeConfig, type Config, type ProtocolInfo } from '../protocol/contract.ts'
 import { siteClientTimeouts } from '../workload/policy/client-policy.ts'
 import type { Experiment } from './experiment.ts'

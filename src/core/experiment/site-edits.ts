@@ -1,6 +1,6 @@
 /** Keeps an experiment's sites valid while its size changes. */
 import { clientIds, nodeIdsOf } from '../model/identity.ts'
-import { siteOf } from '../model/sites.ts'
+import { siteOf } from '../model/settings/sites.ts'
 import type { Experiment } from './experiment.ts'
 
 /**

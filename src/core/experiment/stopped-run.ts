@@ -1,7 +1,7 @@
 /** A run that was ended before its time. Its experiment has the length that it had, so that a replay repeats it. */
 import { unreachedFaults } from '../fault/unreached-faults.ts'
 import type { Measures } from '../measure/measures.ts'
-import { durationSecondsMin } from '../model/run-length.ts'
+import { durationSecondsMin } from '../model/settings/run-length.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { allFaults } from './all-faults.ts'
 import type { Experiment } from './experiment.ts'

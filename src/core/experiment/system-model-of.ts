@@ -1,11 +1,11 @@
 import { unknownSystem, type SystemModel } from '../measure/disruption/system-model.ts'
 import { nodeIdsOf, clientIds } from '../model/identity.ts'
-import { idlesClients } from '../model/idle-clients.ts'
+import { idlesClients } from '../model/external/idle-clients.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
 import { systemProtocol } from '../protocol/external/system-manifest.ts'
 import { clusterOf } from '../protocol/tolerance.ts'
 import type { Experiment } from './experiment.ts'
-import { topologyOf } from '../model/sites.ts'
+import { topologyOf } from '../model/settings/sites.ts'
 
 /** The model of an experiment's cluster and clients, for the disruption analysis. */
 export function systemModelOf(experiment: Experiment, info: ProtocolInfo): SystemModel {

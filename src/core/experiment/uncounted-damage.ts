@@ -1,6 +1,6 @@
 /** The counts of lost writes and stale reads are lower bounds, and a bound of 0 would deny damage that is proven. */
 import type { Measures } from '../measure/measures.ts'
-import type { ViolationKind } from '../model/finding.ts'
+import type { ViolationKind } from '../model/results/finding.ts'
 import type { Verdict } from '../model/verdict.ts'
 
 const losses: readonly ViolationKind[] = ['lost-write', 'lost-message', 'lost-update', 'wrong-count']

@@ -5,7 +5,7 @@
  * seen since it became Byzantine.
  */
 import type { Prng } from '../base/prng.ts'
-import type { Authenticator } from '../model/authenticator.ts'
+import type { Authenticator } from '../model/algorithms/authenticator.ts'
 import type { Response } from '../model/envelope.ts'
 import { isClient, type Address, type ClientId, type NodeId } from '../model/identity.ts'
 import type { Message } from '../model/message.ts'

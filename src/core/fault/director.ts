@@ -11,7 +11,7 @@ import { kindOfFault } from './kinds/index.ts'
 import type { ActionOf, ActiveFault, ActiveFaultData, FaultContext } from './kinds/fault-definition.ts'
 import type { NetworkRule, RuleCounts } from './network.ts'
 import { isSelector, resolveTarget, type NodeStatus } from './selector.ts'
-import type { Topology } from '../model/sites.ts'
+import type { Topology } from '../model/settings/sites.ts'
 import { chooseSides, type Sides } from './partition.ts'
 import { scopeOf } from './scope.ts'
 

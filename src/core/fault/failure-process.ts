@@ -3,7 +3,7 @@ import { prng, type Prng } from '../base/prng.ts'
 import type { Fault } from '../model/fault.ts'
 import { nodeIdsOf, type NamedNodes, type NodeId } from '../model/identity.ts'
 import { isSelector, resolveTarget } from './selector.ts'
-import { targetedSite, type Placement } from '../model/sites.ts'
+import { targetedSite, type Placement } from '../model/settings/sites.ts'
 
 export type RandomFailures = Fault & { readonly kind: 'random-failures' }
 

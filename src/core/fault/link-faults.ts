@@ -1,5 +1,5 @@
 import type { ClientId, NodeId } from '../model/identity.ts'
-import { topologyOf, type Topology } from '../model/sites.ts'
+import { topologyOf, type Topology } from '../model/settings/sites.ts'
 import { findFaultKind } from './kinds/index.ts'
 import { link, type Link } from './partition.ts'
 import { scopeOf, type RecordedFault } from './scope.ts'

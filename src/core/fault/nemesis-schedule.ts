@@ -3,7 +3,7 @@ import { prng, type Prng } from '../base/prng.ts'
 import { unreachable } from '../base/unreachable.ts'
 import type { Fault, FaultAction, Target } from '../model/fault.ts'
 import type { NodeId } from '../model/identity.ts'
-import type { Nemesis } from '../model/maelstrom-settings.ts'
+import type { Nemesis } from '../model/external/maelstrom-settings.ts'
 
 export interface NemesisPlan {
   readonly nemeses: readonly Nemesis[]

@@ -1,4 +1,4 @@
-import type { ClockSetting, WallError } from '../model/clock-setting.ts'
+import type { ClockSetting, WallError } from '../model/settings/clock-setting.ts'
 import type { Input, UntimedInput } from '../model/input.ts'
 
 /** A change to a node's clocks. An omitted member means that the clock has no error of that kind. */

@@ -2,7 +2,7 @@ import type { Prng } from '../base/prng.ts'
 import { unreachable } from '../base/unreachable.ts'
 import type { FaultAction } from '../model/fault.ts'
 import { without, type Address, type NodeId } from '../model/identity.ts'
-import { targetedSite, type Site } from '../model/sites.ts'
+import { targetedSite, type Site } from '../model/settings/sites.ts'
 import { resolveGroups, type NodeStatus } from './selector.ts'
 
 /** A directed link, `n1>n2`. */

@@ -1,7 +1,7 @@
 /** Resolves an injected fault to nodes and directed links. The network enforces this result, and all readers use it. */
 import { clientLinks, type LinkTarget } from '../model/fault.ts'
 import { without, type Address, type ClientId, type NodeId } from '../model/identity.ts'
-import { siteNameOf, targetedSite, type Topology } from '../model/sites.ts'
+import { siteNameOf, targetedSite, type Topology } from '../model/settings/sites.ts'
 import { legacyNotation, shapeOf, sidesOf, type Injection } from '../trace/injection.ts'
 import { findFaultKind } from './kinds/index.ts'
 import { link, namesSite, type Link, type PartitionAction, type Sides } from './partition.ts'

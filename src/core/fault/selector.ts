@@ -2,7 +2,7 @@ import type { Prng } from '../base/prng.ts'
 import { unreachable } from '../base/unreachable.ts'
 import type { NodeId } from '../model/identity.ts'
 import { selectors, type Selector, type Target } from '../model/fault.ts'
-import { siteNameOf, targetedSite, type Site } from '../model/sites.ts'
+import { siteNameOf, targetedSite, type Site } from '../model/settings/sites.ts'
 
 /** The state of a node that selectors use. */
 export interface NodeStatus {

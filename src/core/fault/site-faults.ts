@@ -1,5 +1,5 @@
 import type { Fault } from '../model/fault.ts'
-import { targetedSite, type Site } from '../model/sites.ts'
+import { targetedSite, type Site } from '../model/settings/sites.ts'
 import { kindOfFault } from './kinds/index.ts'
 import { namesSite } from './partition.ts'
 

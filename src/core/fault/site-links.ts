@@ -1,7 +1,13 @@
 /** The links between sites: their latencies, and the side of a partition on which each site's clients are. */
 import type { FaultAction } from '../model/fault.ts'
 import type { Address, ClientId, NodeId } from '../model/identity.ts'
-import { oneWayMsBetween, targetedSite, withAllClients, type Placement, type Site } from '../model/sites.ts'
+import {
+  oneWayMsBetween,
+  targetedSite,
+  withAllClients,
+  type Placement,
+  type Site,
+} from '../model/settings/sites.ts'
 import { link, type Link } from './partition.ts'
 
 /** The latency of each directed link between sites, in whole microseconds. Links within a site are left out. */

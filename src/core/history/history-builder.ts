@@ -1,5 +1,5 @@
 import type { Json } from '../base/json.ts'
-import { openingBalances } from '../model/bank.ts'
+import { openingBalances } from '../model/clients/bank.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { parseCellValue } from './cell-value.ts'
 import { ClockTicks, lastPlaceOf, lengthText, widenByTick } from './clock-ticks.ts'

@@ -1,6 +1,6 @@
 import type { Json } from '../base/json.ts'
 import { unreachable } from '../base/unreachable.ts'
-import { openingBalances } from '../model/bank.ts'
+import { openingBalances } from '../model/clients/bank.ts'
 import type { Operation } from '../model/operation.ts'
 import type { HistoryOperation } from '../trace/history.ts'
 import type { RecordedHistory, RecordedOperation } from './recorded-history.ts'

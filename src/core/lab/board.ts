@@ -5,7 +5,7 @@
 import type { Json } from '../base/json.ts'
 import type { NodeStatusView } from '../driver/node-status.ts'
 import type { Experiment } from '../experiment/experiment.ts'
-import type { Fact, Reason, Tile } from '../model/guide.ts'
+import type { Fact, Reason, Tile } from '../model/display/guide.ts'
 import type { Address, ClientId, NodeId } from '../model/identity.ts'
 import type { Message } from '../model/message.ts'
 import type { Operation, Outcome } from '../model/operation.ts'

@@ -1,5 +1,5 @@
 /** Evaluates the checks of a lab's experiment steps against recorded runs. */
-import { propertyKeys } from '../model/property-keys.ts'
+import { propertyKeys } from '../model/results/property-keys.ts'
 import { literal, textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { unreachable } from '../base/unreachable.ts'
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'

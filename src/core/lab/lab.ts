@@ -1,5 +1,5 @@
 import type { Experiment } from '../experiment/experiment.ts'
-import type { GeneratorVersion } from '../model/generator.ts'
+import type { GeneratorVersion } from '../model/settings/generator.ts'
 import type { Language } from '../text/language.ts'
 import type { CatalogueText } from '../text/catalogue-text.ts'
 import type { Illustrated } from './illustration.ts'

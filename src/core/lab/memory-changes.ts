@@ -1,5 +1,5 @@
 /** Compares a node's memory before a crash with its memory after the restart. */
-import type { NodeView } from '../model/node-view.ts'
+import type { NodeView } from '../model/display/node-view.ts'
 import { textFor, verbatim, type CatalogueText } from '../text/catalogue-text.ts'
 
 /** A variable of a node. Null means that it is empty. */

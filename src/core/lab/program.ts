@@ -1,6 +1,6 @@
 /** The rules of a programming step: the conditions under which a student's protocol is tested. */
 import type { Manifest, ProtocolCode } from '../code/manifest.ts'
-import type { GeneratorVersion } from '../model/generator.ts'
+import type { GeneratorVersion } from '../model/settings/generator.ts'
 import { problemAt, textFor, type CatalogueText } from '../text/catalogue-text.ts'
 
 export type SeedRange = readonly [first: number, last: number]

@@ -8,7 +8,7 @@ import type { BoardRules, Budget, MadeMove, Move, Position } from './board.ts'
 import type { LocalizedText } from './lab.ts'
 import type { Score } from './score.ts'
 
-export { movesMax } from '../model/move-limit.ts'
+export { movesMax } from '../model/settings/move-limit.ts'
 
 /** In its texts, `{n3}` stands for the node that has the role of n3 in the student's puzzle. */
 export interface PuzzleStep extends PuzzleRules {

@@ -1,12 +1,12 @@
 /** A saved play: a free board with a script of moves and captions. Any other move leaves the script. */
 import type { Json } from '../base/json.ts'
-import type { Question, Rule } from '../model/guide.ts'
+import type { Question, Rule } from '../model/display/guide.ts'
 import type { NodeId } from '../model/identity.ts'
 import type { CatalogueText } from '../text/catalogue-text.ts'
 import type { BoardRules, MadeMove, Move, Position } from './board.ts'
 import type { LocalizedText } from './lab.ts'
 
-export { freeMovesMax } from '../model/move-limit.ts'
+export { freeMovesMax } from '../model/settings/move-limit.ts'
 
 /** A walkthrough shows a rule only once it is used. A free board has no script. */
 export type PlayKind = 'walkthrough' | 'question' | 'free'

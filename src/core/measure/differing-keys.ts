@@ -1,5 +1,5 @@
 import { canonicalJson } from '../base/canonical-json.ts'
-import type { NodeView } from '../model/node-view.ts'
+import type { NodeView } from '../model/display/node-view.ts'
 
 /**
  * The number of keys for which two replicas hold different values. A node without the key is ignored, because in

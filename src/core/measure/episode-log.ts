@@ -1,4 +1,4 @@
-import type { SystemNote } from '../model/system-note.ts'
+import type { SystemNote } from '../model/external/system-note.ts'
 import type { EpisodeReport } from './measures.ts'
 
 /** The episodes of a round of `test --system`, in order. */

@@ -1,8 +1,12 @@
 /** Counts messages and operations as Maelstrom's network statistics do: over the whole run, final reads included. */
 import type { Request } from '../model/envelope.ts'
 import { isClient } from '../model/identity.ts'
-import { isService, type MaelstromService, type MaelstromWorkload } from '../model/maelstrom-settings.ts'
-import { isStaleReadNote, isUnmatchedReplyNote } from '../model/process-note.ts'
+import {
+  isService,
+  type MaelstromService,
+  type MaelstromWorkload,
+} from '../model/external/maelstrom-settings.ts'
+import { isStaleReadNote, isUnmatchedReplyNote } from '../model/external/process-note.ts'
 import type { TraceEvent } from '../trace/event.ts'
 
 export interface MaelstromTraffic {

@@ -1,5 +1,5 @@
 /** The time that service took to return after each fault. */
-import type { Disruption } from '../model/disruption.ts'
+import type { Disruption } from '../model/results/disruption.ts'
 import { shortestOutageUs } from './availability/outages.ts'
 import type { FaultReport, Measures, Recovery } from './measures.ts'
 

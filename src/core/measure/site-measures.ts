@@ -1,6 +1,6 @@
 /** The service that the clients of each site got. */
 import type { ClientId } from '../model/identity.ts'
-import type { Site } from '../model/sites.ts'
+import type { Site } from '../model/settings/sites.ts'
 import { availabilityOf } from './availability/availability.ts'
 import type { NotMeasurable, Service } from './availability/service-log.ts'
 import { Histogram, latencyMsOf } from './histogram.ts'

@@ -1,6 +1,6 @@
 import type { Json } from '../base/json.ts'
 import type { CatalogueText } from '../text/catalogue-text.ts'
-import type { Conclusion, Step } from './finding.ts'
+import type { Conclusion, Step } from './results/finding.ts'
 import type { NodeId } from './identity.ts'
 
 /** A violation: its explanation, and the `seq` of the trace events that prove it, in ascending order. */

@@ -1,9 +1,9 @@
 /** The moves on the board and its clients' operations in plain words, for the screen and for lab reports. */
 import { unreachable } from '../base/unreachable.ts'
 import type { ClientOperation, Move } from '../lab/board.ts'
-import { messageName } from '../model/message-names.ts'
+import { messageName } from '../model/display/message-names.ts'
 import { isReadOnly, type Operation } from '../model/operation.ts'
-import { operationText } from '../model/operation-text.ts'
+import { operationText } from '../model/display/operation-text.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
 import { hasMessage } from '../text/catalogue.ts'
 import { textFor, verbatim, type CatalogueText } from '../text/catalogue-text.ts'

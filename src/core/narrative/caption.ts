@@ -1,8 +1,8 @@
 /** The caption above the cluster view. */
-import { checkInfoOf } from '../model/check-table.ts'
-import type { QuorumSpan } from '../model/disruption.ts'
+import { checkInfoOf } from '../model/results/check-table.ts'
+import type { QuorumSpan } from '../model/results/disruption.ts'
 import type { NodeId } from '../model/identity.ts'
-import type { NodeView } from '../model/node-view.ts'
+import type { NodeView } from '../model/display/node-view.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { Verdict } from '../model/verdict.ts'
 import { completeConfig, type ProtocolInfo, type Cluster, type Config } from '../protocol/contract.ts'
@@ -13,7 +13,7 @@ import { currentCaptionEvents, describesState } from './caption-events.ts'
 import { narrate } from './narration.ts'
 import { servesWithout } from '../protocol/tolerance.ts'
 import { isolatedNodes, hasStableLeader } from './incidents.ts'
-import { checkName } from '../i18n/verdict-text.ts'
+import { checkName } from './verdict-text.ts'
 
 /** The latest event and the cluster's status, both as of the playhead. */
 export interface Caption {

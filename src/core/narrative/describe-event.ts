@@ -1,6 +1,6 @@
 /** Describes any trace event, including those that the feed omits. */
 import { unreachable } from '../base/unreachable.ts'
-import { operationText } from '../model/operation-text.ts'
+import { operationText } from '../model/display/operation-text.ts'
 import { hasMessage } from '../text/catalogue.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'

@@ -2,7 +2,7 @@
 import { findFaultKind, isInstant } from '../fault/kinds/index.ts'
 import type { FaultReport } from '../measure/measures.ts'
 import type { NodeId } from '../model/identity.ts'
-import { linkConditions } from '../model/link-condition.ts'
+import { linkConditions } from '../model/settings/link-condition.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
 import { isInert } from '../trace/fault-effect.ts'

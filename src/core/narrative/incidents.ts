@@ -11,7 +11,7 @@ import { clusterAfter, clusterAtStart, type ClusterAtTime } from '../trace/playb
 import type { FaultPeriod } from './fault-periods.ts'
 import { nameList } from './name-list.ts'
 import { narrate } from './narration.ts'
-import { siteNameOf } from '../model/sites.ts'
+import { siteNameOf } from '../model/settings/sites.ts'
 
 /** A fault that starts within this time is a condition of the cluster, not an event of the run. */
 export const initialPeriodUs = 100_000

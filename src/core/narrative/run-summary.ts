@@ -1,7 +1,7 @@
 /** Assembles the summary of a run. */
-import { isLivenessCheck } from '../model/check-table.ts'
+import { isLivenessCheck } from '../model/results/check-table.ts'
 import { systemProtocol } from '../protocol/external/system-manifest.ts'
-import type { Disruption } from '../model/disruption.ts'
+import type { Disruption } from '../model/results/disruption.ts'
 import { injectedBugOf } from '../model/intervention.ts'
 import { nodeIdsOf } from '../model/identity.ts'
 import type { Language } from '../text/language.ts'

@@ -1,13 +1,13 @@
 /** The violations of a run, and the operations that demonstrate them. */
-import { checkInfoOf } from '../model/check-table.ts'
+import { checkInfoOf } from '../model/results/check-table.ts'
 import type { HistoryOperation } from '../trace/history.ts'
 import type { Verdict } from '../model/verdict.ts'
-import { briefAnswerText, itemsShownMax, resultOf } from '../model/brief-answer.ts'
+import { briefAnswerText, itemsShownMax, resultOf } from '../model/results/brief-answer.ts'
 import { isReadOnly } from '../model/operation.ts'
-import { operationText } from '../model/operation-text.ts'
+import { operationText } from '../model/display/operation-text.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
-import type { ViolationKind } from '../model/finding.ts'
+import type { ViolationKind } from '../model/results/finding.ts'
 
 /** A violated guarantee. */
 export interface ViolatedCheck {

@@ -1,6 +1,6 @@
 /** Marks the log rows of a node's view that a crash would lose. */
 import type { Key } from '../model/durable.ts'
-import type { LogKind, LogRow, NodeView } from '../model/node-view.ts'
+import type { LogKind, LogRow, NodeView } from '../model/display/node-view.ts'
 import type { GatedWrite } from './gate.ts'
 
 /** A node's durable data and pending writes. */

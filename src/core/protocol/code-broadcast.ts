@@ -9,7 +9,7 @@ import type { Violation } from '../model/verdict.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { ClusterContext, InvariantFold } from '../trace/invariant.ts'
 import { BroadcastRecorder, type BroadcastEvent, type BroadcastHistory } from './code-broadcast-history.ts'
-import { undecided } from '../model/finding.ts'
+import { undecided } from '../model/results/finding.ts'
 
 /** A violation, or else the number of cases that could have been one. Without such a case the answer is unknown. */
 export type BroadcastResult = Violation | number

@@ -1,5 +1,5 @@
 /** The `ProtocolInfo` of each user protocol. It is built from the manifest alone, so showing a run executes no code. */
-import { factsCard } from '../model/node-card.ts'
+import { factsCard } from '../model/display/node-card.ts'
 import {
   broadcastChecks,
   checksValidity,

@@ -2,7 +2,7 @@
 import { CodeError, findEngine } from '../code/engine.ts'
 import type { ProtocolCode } from '../code/manifest.ts'
 import { formatLocation } from '../code/notes.ts'
-import { SpecificationError, type Specification, type Transition } from '../model/specification.ts'
+import { SpecificationError, type Specification, type Transition } from '../model/clients/specification.ts'
 import { literal, textFor } from '../text/catalogue-text.ts'
 
 /** The search tries the same operation on the same state many times, and a call into the sandbox is expensive. */

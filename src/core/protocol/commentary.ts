@@ -1,5 +1,5 @@
 import { copyDisk, type DiskImage } from '../model/durable.ts'
-import type { Fact, Reason, Tile } from '../model/guide.ts'
+import type { Fact, Reason, Tile } from '../model/display/guide.ts'
 import type { NodeId } from '../model/identity.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { NodeContext, Protocol } from './contract.ts'

@@ -2,7 +2,7 @@
  * A protocol's guide: what the board needs to teach it. Handlers report their decisions with `node.say?.(…)`. Only a
  * `Commentary` supplies that function, so other runs do not even compute the operands, and no trace holds a reason.
  */
-import type { Chip, Fact, Question, Reason, Rule, RuleChange, Tile, TileRow } from '../model/guide.ts'
+import type { Chip, Fact, Question, Reason, Rule, RuleChange, Tile, TileRow } from '../model/display/guide.ts'
 import { textFor, verbatim, type CatalogueText } from '../text/catalogue-text.ts'
 import type { Config, Protocol } from './contract.ts'
 

@@ -1,6 +1,6 @@
 /** The types and constructors of key figures. */
 import type { Measures } from '../measure/measures.ts'
-import type { Disruption } from '../model/disruption.ts'
+import type { Disruption } from '../model/results/disruption.ts'
 import type { Note } from '../model/effect.ts'
 import type { Verdict } from '../model/verdict.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'

@@ -18,7 +18,7 @@ import type { Effect } from '../model/effect.ts'
 import type { NodeId } from '../model/identity.ts'
 import type { Input } from '../model/input.ts'
 import type { Message } from '../model/message.ts'
-import type { NodeView } from '../model/node-view.ts'
+import type { NodeView } from '../model/display/node-view.ts'
 import type { Protocol } from './contract.ts'
 import { textFor } from '../text/catalogue-text.ts'
 

@@ -1,7 +1,7 @@
 /** "You are the node": the engine is the key, and a wrong answer that an injected bug gives is played out. */
 import { deliverAll, singleMoves, type BoardRules, type Position } from '../lab/board.ts'
 import type { PlayQuestion, SavedPlay } from '../lab/saved-play.ts'
-import type { Choice, Question } from '../model/guide.ts'
+import type { Choice, Question } from '../model/display/guide.ts'
 import type { NodeId } from '../model/identity.ts'
 import { questionOf } from '../protocol/guide.ts'
 import { protocolOf } from '../protocol/protocol-of.ts'

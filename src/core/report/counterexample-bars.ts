@@ -1,6 +1,6 @@
 import { ticks } from 'd3-array'
-import { briefAnswerText, resultOf } from '../model/brief-answer.ts'
-import { operationText } from '../model/operation-text.ts'
+import { briefAnswerText, resultOf } from '../model/results/brief-answer.ts'
+import { operationText } from '../model/display/operation-text.ts'
 import type { HistoryOperation } from '../trace/history.ts'
 import { line, picture, pictureWidth, rectangle, textElement } from './svg.ts'
 import { textWidth } from '../text/text-width.ts'

@@ -7,10 +7,10 @@ import { describeEvent } from '../narrative/describe-event.ts'
 import { narrate, type Explain } from '../narrative/narration.ts'
 import { formatText } from '../text/format.ts'
 import { violatedChecks } from '../narrative/summary-violations.ts'
-import { checkDefinition, verdictStatement } from '../i18n/verdict-text.ts'
+import { checkDefinition, verdictStatement } from '../narrative/verdict-text.ts'
 import { joinSentences } from './report-overview.ts'
 import { witnessOperations, type ReportDocument } from './document.ts'
-import type { Step } from '../model/finding.ts'
+import type { Step } from '../model/results/finding.ts'
 
 /** The counterexample of one violated check. */
 export interface ReportedCounterexample {

@@ -1,5 +1,5 @@
 /** The evidence in a run's report: the main counterexample, and the outcome of every other check. */
-import { checkName, verdictLabel } from '../i18n/verdict-text.ts'
+import { checkName, verdictLabel } from '../narrative/verdict-text.ts'
 import { listedToneOf, type Verdict } from '../model/verdict.ts'
 import type { Result } from '../narrative/result/result.ts'
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'

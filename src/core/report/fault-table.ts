@@ -1,8 +1,8 @@
 /** A run's fault periods in a report: their letters and their rows. */
 import { driverCapabilities } from '../experiment/experiment.ts'
 import { unreachedFaults } from '../fault/unreached-faults.ts'
-import { interventionResult } from '../i18n/intervention-text.ts'
-import { refusalTexts } from '../i18n/refusal-text.ts'
+import { interventionResult } from '../narrative/intervention-text.ts'
+import { refusalTexts } from '../narrative/refusal-text.ts'
 import { shortestOutageUs } from '../measure/availability/outages.ts'
 import type { FaultReport } from '../measure/measures.ts'
 import { faultTitle, formatFaultLabel, plannedFault } from '../narrative/fault-name.ts'

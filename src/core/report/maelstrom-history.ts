@@ -1,7 +1,7 @@
 /** A Maelstrom test's `history.edn`: Jepsen's format with the names, keys and nemesis entries that Maelstrom writes. */
 import type { Json } from '../base/json.ts'
-import { polledIn } from '../model/kafka-result.ts'
-import { wireKey, type MaelstromWorkload } from '../model/maelstrom-settings.ts'
+import { polledIn } from '../model/clients/kafka-result.ts'
+import { wireKey, type MaelstromWorkload } from '../model/external/maelstrom-settings.ts'
 import type { TransactionStep } from '../model/operation.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
 import type { HistoryOperation } from '../trace/history.ts'

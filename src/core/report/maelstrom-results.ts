@@ -1,7 +1,7 @@
 /** A Maelstrom test's results as EDN, under the keys that scripts read from Maelstrom's `results.edn`. */
 import { formatText } from '../text/format.ts'
 import type { Measures } from '../measure/measures.ts'
-import { checkInfoOf } from '../model/check-table.ts'
+import { checkInfoOf } from '../model/results/check-table.ts'
 import type { Verdict } from '../model/verdict.ts'
 import type { HistoryOperation } from '../trace/history.ts'
 import { overallAnswer } from './document.ts'

@@ -2,7 +2,7 @@ import { reportedVerdicts } from '../experiment/budget/liveness.ts'
 import type { CatalogueText } from '../text/catalogue-text.ts'
 import { listedToneOf, type Verdict } from '../model/verdict.ts'
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
-import { isNotRequired, verdictStatement } from '../i18n/verdict-text.ts'
+import { isNotRequired, verdictStatement } from '../narrative/verdict-text.ts'
 import type { ProtocolChoice } from '../protocol/contract.ts'
 import type { ReportDocument } from './document.ts'
 

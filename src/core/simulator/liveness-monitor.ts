@@ -12,7 +12,7 @@ import { isClient, nodeIdsOf } from '../model/identity.ts'
 import { convergenceUs, finalQuietUs, requiredService } from './liveness-requirements.ts'
 import { ServiceCheck } from './service-check.ts'
 import { asNodeFaults } from '../fault/site-faults.ts'
-import { findingOf, undecided, type Conclusion, type Undecided } from '../model/finding.ts'
+import { findingOf, undecided, type Conclusion, type Undecided } from '../model/results/finding.ts'
 
 type Result = Pick<EventOf<'monitored'>, 'kind' | 'answer' | 'finding' | 'sentence' | 'atUs'>
 

@@ -10,7 +10,7 @@ import { clusterOf, servesWithout, servesWithoutLeader } from '../protocol/toler
 import { failsFast } from '../workload/policy/client-policy.ts'
 import { scriptEndingOf } from './script-ending.ts'
 import type { ServiceRequirements } from './service-check.ts'
-import { delaysPerOperation, longestOneWayMs } from '../model/sites.ts'
+import { delaysPerOperation, longestOneWayMs } from '../model/settings/sites.ts'
 
 /** The quiet period in which replicas must converge without the help of a client's write; 0: they need not. */
 export function convergenceUs(setup: RunSetup): number {

@@ -1,7 +1,7 @@
 /** Decides what follows the script of a user's protocol. */
 import type { RunSetup } from '../driver/setup.ts'
 import { clientIds, type ClientId } from '../model/identity.ts'
-import { lastDirectedClient, scriptEndOf } from '../model/script-end.ts'
+import { lastDirectedClient, scriptEndOf } from '../model/settings/script-end.ts'
 import { idleRatePerSecond } from '../workload/client-timing.ts'
 import { probesOf, probeValueOffset } from '../workload/probes.ts'
 import type { OperationSource } from '../workload/workload.ts'

@@ -1,7 +1,7 @@
 /** Connects a client's state machine to the simulator. */
 import { prng, type Prng } from '../base/prng.ts'
 import { unreachable } from '../base/unreachable.ts'
-import type { ClientContract } from '../model/client-contract.ts'
+import type { ClientContract } from '../model/clients/client-contract.ts'
 import type { Response } from '../model/envelope.ts'
 import { type ClientId, type NodeId, homeOf } from '../model/identity.ts'
 import {

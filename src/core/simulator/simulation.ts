@@ -50,10 +50,10 @@ import {
 import { standInAuthenticator } from './stand-in-authenticator.ts'
 import { simulatedActuator } from './simulated-actuator.ts'
 import { streamsOf, SimulatedNode, type SimulatedEnvironment } from './simulated-node.ts'
-import { topologyOf } from '../model/sites.ts'
+import { topologyOf } from '../model/settings/sites.ts'
 import { siteLatenciesUs } from '../fault/site-links.ts'
 import { siteSettleUs } from './site-settle-time.ts'
-import { postponementUs } from '../model/client-contract.ts'
+import { postponementUs } from '../model/clients/client-contract.ts'
 
 export interface SimulationSetup extends RunSetup {
   readonly environment?: Environment

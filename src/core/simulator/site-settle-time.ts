@@ -1,5 +1,5 @@
 import type { RunSetup } from '../driver/setup.ts'
-import { delaysPerOperation, longestOneWayMs, type Placement } from '../model/sites.ts'
+import { delaysPerOperation, longestOneWayMs, type Placement } from '../model/settings/sites.ts'
 import { clientContractOf, type Protocol } from '../protocol/contract.ts'
 
 /** The time that the latencies between sites add to the limit for the final reads. */

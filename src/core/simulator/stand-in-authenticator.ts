@@ -1,5 +1,5 @@
 import { hashOf } from '../base/hash.ts'
-import type { Authenticator } from '../model/authenticator.ts'
+import type { Authenticator } from '../model/algorithms/authenticator.ts'
 import type { NodeId } from '../model/identity.ts'
 
 /**

@@ -1,5 +1,5 @@
 /** The closed forms of the theory pages that take more than one line. */
-import { choose } from '../model/quorum.ts'
+import { choose } from '../model/algorithms/quorum.ts'
 
 export function majorityOf(n: number): number {
   return Math.floor(n / 2) + 1

@@ -1,6 +1,6 @@
 import type { Json } from '../base/json.ts'
 import type { DurableWrite, Row } from '../model/durable.ts'
-import type { ClockSetting } from '../model/clock-setting.ts'
+import type { ClockSetting } from '../model/settings/clock-setting.ts'
 import type { InterventionAction } from '../model/intervention.ts'
 import type { Note } from '../model/effect.ts'
 import type { Address, ClientId, NodeId } from '../model/identity.ts'
@@ -11,7 +11,7 @@ import type { CatalogueText } from '../text/catalogue-text.ts'
 import type { Answer } from '../model/verdict.ts'
 import type { FaultEffect } from './fault-effect.ts'
 import type { Injection } from './injection.ts'
-import type { UnknownReason, ViolationKind } from '../model/finding.ts'
+import type { UnknownReason, ViolationKind } from '../model/results/finding.ts'
 
 /**
  * The reason why a message was not delivered. `cut`: a partition dropped it. `loss`: it was lost at random. `down`: the

@@ -1,7 +1,7 @@
 import { actionTargetText, type FaultAction, type PartitionShape } from '../model/fault.ts'
 import type { NodeId } from '../model/identity.ts'
 import type { TraceEvent } from './event.ts'
-import { siteNameOf, siteTarget } from '../model/sites.ts'
+import { siteNameOf, siteTarget } from '../model/settings/sites.ts'
 
 /** The trace's description of an injected fault. */
 export type Injection = {

@@ -3,7 +3,7 @@ import type { NodeId } from '../model/identity.ts'
 import type { WorkloadId } from '../model/operation.ts'
 import type { Violation } from '../model/verdict.ts'
 import type { EventKind, TraceEvent } from './event.ts'
-import type { Conclusion, Finding } from '../model/finding.ts'
+import type { Conclusion, Finding } from '../model/results/finding.ts'
 
 /** A cluster-wide invariant, checked as a fold over the trace. */
 export interface Invariant {

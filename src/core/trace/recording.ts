@@ -1,6 +1,6 @@
 import { isBlockedNote, isCommandRejectedNote, isRepairNote, isRoleNote } from '../model/note.ts'
-import { isAbortNote } from '../model/process-note.ts'
-import { systemNoteOf } from '../model/system-note.ts'
+import { isAbortNote } from '../model/external/process-note.ts'
+import { systemNoteOf } from '../model/external/system-note.ts'
 import type { TraceEventBody } from './event.ts'
 
 /**

@@ -3,7 +3,12 @@ import type { Experiment } from '../experiment/experiment.ts'
 import { withSitesResized } from '../experiment/site-edits.ts'
 import type { Fault } from '../model/fault.ts'
 import type { Intervention } from '../model/intervention.ts'
-import { lastDirectedClient, scriptClosing, scriptOpening, type ScriptEnd } from '../model/script-end.ts'
+import {
+  lastDirectedClient,
+  scriptClosing,
+  scriptOpening,
+  type ScriptEnd,
+} from '../model/settings/script-end.ts'
 import { idleRatePerSecond } from '../workload/client-timing.ts'
 import { siteClientTimeouts } from '../workload/policy/client-policy.ts'
 import { probesOf } from '../workload/probes.ts'

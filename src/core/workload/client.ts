@@ -1,7 +1,7 @@
 import { unreachable } from '../base/unreachable.ts'
 import { canonicalJson } from '../base/canonical-json.ts'
 import type { Json } from '../base/json.ts'
-import type { ClientContract } from '../model/client-contract.ts'
+import type { ClientContract } from '../model/clients/client-contract.ts'
 import type { ClientId, NodeId } from '../model/identity.ts'
 import { isReadOnly, isReply, type Operation, type Outcome, type Reply } from '../model/operation.ts'
 import { backOffRange } from './policy/back-off.ts'

@@ -1,6 +1,6 @@
 /** The operations of Maelstrom's kafka workload, in the proportions of Jepsen's Kafka test. */
 import type { Prng } from '../base/prng.ts'
-import { polledIn, sentOffsetIn } from '../model/kafka-result.ts'
+import { polledIn, sentOffsetIn } from '../model/clients/kafka-result.ts'
 import type { Offsets, Operation } from '../model/operation.ts'
 import type { KeyPool } from './key-pool.ts'
 import type { OperationSource } from './workload.ts'

@@ -2,7 +2,7 @@
 import type { Json } from '../base/json.ts'
 import { prng, type Prng } from '../base/prng.ts'
 import { unreachable } from '../base/unreachable.ts'
-import type { MaelstromSettings } from '../model/maelstrom-settings.ts'
+import type { MaelstromSettings } from '../model/external/maelstrom-settings.ts'
 import type { Operation, TransactionStep } from '../model/operation.ts'
 import { kafkaSources } from './kafka-sources.ts'
 import { KeyPool } from './key-pool.ts'

@@ -1,6 +1,6 @@
 /** The operations that a cluster must serve again after a script: one of each kind, for each key or choice of arguments. */
 import type { Operation } from '../model/operation.ts'
-import type { OperationShapes } from '../model/specification.ts'
+import type { OperationShapes } from '../model/clients/specification.ts'
 import { keyNames } from './key-names.ts'
 import type { WorkloadSettings } from './workload.ts'
 

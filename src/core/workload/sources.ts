@@ -2,7 +2,7 @@
 import type { Json } from '../base/json.ts'
 import type { Prng } from '../base/prng.ts'
 import type { Operation, TransactionStep } from '../model/operation.ts'
-import type { OperationShapes } from '../model/specification.ts'
+import type { OperationShapes } from '../model/clients/specification.ts'
 import { keyNames } from './key-names.ts'
 import type { OperationSource, WorkloadSettings } from './workload.ts'
 

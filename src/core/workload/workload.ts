@@ -1,13 +1,13 @@
 import { required } from '../base/assert.ts'
 import type { Prng } from '../base/prng.ts'
 import { unreachable } from '../base/unreachable.ts'
-import { accountNames, defaultAccountCount } from '../model/bank.ts'
+import { accountNames, defaultAccountCount } from '../model/clients/bank.ts'
 import { clientPolicyDefaults, type ClientPolicy } from './policy/client-policy.ts'
 import { keyNames } from './key-names.ts'
 import { customSource, decreeSource, removableSet, siblingsSource, transactionSource } from './sources.ts'
 import type { Json } from '../base/json.ts'
 import type { Operation, WorkloadId } from '../model/operation.ts'
-import type { OperationShapes } from '../model/specification.ts'
+import type { OperationShapes } from '../model/clients/specification.ts'
 
 /** The weights of the kinds of operation, on any positive scale. A workload ignores the kinds that it lacks. */
 export interface Mix {

@@ -2,9 +2,9 @@
 import type { Effect } from '../../core/model/effect.ts'
 import type { NodeId } from '../../core/model/identity.ts'
 import type { Input } from '../../core/model/input.ts'
-import type { NodeView } from '../../core/model/node-view.ts'
+import type { NodeView } from '../../core/model/display/node-view.ts'
 import { isRoleNote, type RoleNote } from '../../core/model/note.ts'
-import { isStderrNote } from '../../core/model/process-note.ts'
+import { isStderrNote } from '../../core/model/external/process-note.ts'
 import { stderrNote, type ExternalSystem } from './external-system.ts'
 
 const outputMax = 100_000

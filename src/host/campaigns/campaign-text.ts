@@ -12,7 +12,7 @@ import { conclusionOf, conclusionText } from '../../core/comparison/conclusion.t
 import { changesPath, changeTexts } from '../../core/experiment/setting-value.ts'
 import type { Language } from '../../core/text/language.ts'
 import { formatText } from '../../core/text/format.ts'
-import { violationLabel } from '../../core/i18n/violation-label.ts'
+import { violationLabel } from '../../core/narrative/violation-label.ts'
 import type { CatalogueText } from '../../core/text/catalogue-text.ts'
 import { problemInCell } from './cells.ts'
 import { settingText } from './setting-text.ts'

@@ -13,7 +13,7 @@ import {
 import type { SeedCheck } from '../../core/campaign/seed-lanes.ts'
 import type { ProtocolCode } from '../../core/code/manifest.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
-import { checkName } from '../../core/i18n/verdict-text.ts'
+import { checkName } from '../../core/narrative/verdict-text.ts'
 import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
 import { problemAt, textFor, verbatim, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { throwIfAborted } from '../../platform/event-loop.ts'

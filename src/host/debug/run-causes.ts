@@ -14,7 +14,7 @@ import { formatText, formatKey } from '../../core/text/format.ts'
 import type { RunFile } from '../recording/run-file.ts'
 import { checkTimeInRun, replayForDisplay } from './run-snapshot.ts'
 import type { ReplayOptions, WrittenRun } from './replayed-run.ts'
-import { topologyOf } from '../../core/model/sites.ts'
+import { topologyOf } from '../../core/model/settings/sites.ts'
 
 /** The number of events analysed on each side of the given one, a few tenths of a second of work. */
 const marginEvents = 25_000

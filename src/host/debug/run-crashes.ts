@@ -2,7 +2,7 @@
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { crashesOf, type Crash } from '../../core/lab/crashes.ts'
 import { memoryChanges, type MemoryChange } from '../../core/lab/memory-changes.ts'
-import type { NodeView } from '../../core/model/node-view.ts'
+import type { NodeView } from '../../core/model/display/node-view.ts'
 import { replayUntil, type WrittenRun } from './replayed-run.ts'
 
 export interface RunCrashes {

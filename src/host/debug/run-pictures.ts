@@ -2,7 +2,7 @@
 import { UserError } from '../../contract/user-error.ts'
 import { Replayer } from '../../core/debug/replay/replayer.ts'
 import type { NodeId } from '../../core/model/identity.ts'
-import type { NodeView } from '../../core/model/node-view.ts'
+import type { NodeView } from '../../core/model/display/node-view.ts'
 import type { CodeNote } from '../../core/code/notes.ts'
 import { codeNodeView } from '../../core/protocol/code-machine.ts'
 import { isClusterEvent } from '../../core/report/result/node-states.ts'

@@ -2,7 +2,7 @@
 import { UserError } from '../../contract/user-error.ts'
 import type { ReplaySetup } from '../../core/debug/replay/replayer.ts'
 import { nodeIds } from '../../core/model/identity.ts'
-import { scriptEndOf } from '../../core/model/script-end.ts'
+import { scriptEndOf } from '../../core/model/settings/script-end.ts'
 import type { Verdict } from '../../core/model/verdict.ts'
 import { sequenceOf } from '../../core/narrative/sequence/sequence-of.ts'
 import type { Sequence } from '../../core/narrative/sequence/sequence.ts'

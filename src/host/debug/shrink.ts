@@ -1,5 +1,5 @@
 /** Shrinks a recorded run and records the result as a new run. */
-import { isLivenessCheck } from '../../core/model/check-table.ts'
+import { isLivenessCheck } from '../../core/model/results/check-table.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { allFaults } from '../../core/experiment/all-faults.ts'
 import { shrink, sizeOf, type RunSize } from '../../core/debug/shrink/shrink.ts'

@@ -11,7 +11,7 @@ import {
   nemesisOnLinks,
   type MaelstromSettings,
   type Nemesis,
-} from '../../core/model/maelstrom-settings.ts'
+} from '../../core/model/external/maelstrom-settings.ts'
 import { isTransactional } from '../../core/model/operation.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import { idleRatePerSecond } from '../../core/workload/client-timing.ts'

@@ -2,7 +2,7 @@
 import { joinPath } from '#platform/files.ts'
 import { resourcesFolder } from '#platform/shipped.ts'
 import type { MaelstromSample } from '../../contract/maelstrom.ts'
-import { maelstromWorkloads } from '../../core/model/maelstrom-settings.ts'
+import { maelstromWorkloads } from '../../core/model/external/maelstrom-settings.ts'
 
 /** Each is started through its interpreter, because an installation may not keep the files executable. */
 export function maelstromSamples(): MaelstromSample[] {

@@ -15,9 +15,9 @@ import {
   type TestRequest,
 } from '../../core/experiment/real-system/test-plan.ts'
 import type { RunAssessment } from '../../core/experiment/run-checker.ts'
-import { isFreshnessCheck } from '../../core/model/check-table.ts'
-import { durationSecondsMax } from '../../core/model/run-length.ts'
-import type { SystemNemesis } from '../../core/model/system-nemesis.ts'
+import { isFreshnessCheck } from '../../core/model/results/check-table.ts'
+import { durationSecondsMax } from '../../core/model/settings/run-length.ts'
+import type { SystemNemesis } from '../../core/model/external/system-nemesis.ts'
 import { testedCounts, testedText } from '../../core/narrative/tested-text.ts'
 import { documentLabels, overallAnswer } from '../../core/report/document.ts'
 import { runnableExperiment } from './experiment-text.ts'

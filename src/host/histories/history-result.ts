@@ -17,7 +17,7 @@ import { inAllLanguages, type Language } from '../../core/text/language.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import type { Answer, Verdict } from '../../core/model/verdict.ts'
 import { formatText, formatKey } from '../../core/text/format.ts'
-import { verdictStatement } from '../../core/i18n/verdict-text.ts'
+import { verdictStatement } from '../../core/narrative/verdict-text.ts'
 import type { HistoryAssessment, OpenedSummary, LocatedOperation } from './history-check.ts'
 
 export type { Language }

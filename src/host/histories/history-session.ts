@@ -66,7 +66,7 @@ import { sourceLinesOf, type Located } from './source-lines.ts'
 import { modelQuestion } from './weaker-model.ts'
 import { unknownIfQueue, withEvidence } from './verdict-evidence.ts'
 import { textParsers } from './text-parsers.ts'
-import { undecided } from '../../core/model/finding.ts'
+import { undecided } from '../../core/model/results/finding.ts'
 
 export interface HistorySessionSetup {
   /** A shared flag that the parent thread sets to cancel. */

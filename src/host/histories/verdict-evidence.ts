@@ -5,7 +5,7 @@ import { counterevidence, explain, isReadStep, stepsOf } from '../../core/histor
 import { mappedTarget } from '../../core/history/field-names.ts'
 import type { ValueMap } from '../../core/history/mapping.ts'
 import type { RecordedHistory, RecordedOperation } from '../../core/history/recorded-history.ts'
-import { undecided } from '../../core/model/finding.ts'
+import { undecided } from '../../core/model/results/finding.ts'
 import { noWitness, type Answer, type Verdict } from '../../core/model/verdict.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import type { Interpretation } from './interpretation.ts'

@@ -1,6 +1,6 @@
 /** A weaker guarantee is used only on request, so an *ok* never rests on Faultline's own choice of the weaker model. */
 import type { ModelAnswer } from '../../core/history/open-question.ts'
-import { undecided } from '../../core/model/finding.ts'
+import { undecided } from '../../core/model/results/finding.ts'
 import { noWitness, type Verdict } from '../../core/model/verdict.ts'
 import { answerWith } from './other-readings.ts'
 

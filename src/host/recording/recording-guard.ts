@@ -10,12 +10,12 @@ import { runRecordGuard } from '../../contract/guard/run-guard.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { withExperimentDefaults } from '../../core/experiment/experiment-of.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
-import { durationSecondsMin } from '../../core/model/run-length.ts'
+import { durationSecondsMin } from '../../core/model/settings/run-length.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import { findProtocolInfo, knownProtocolIds } from '../../core/protocol/protocol-info-of.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import type { RunRecord } from './recorded-run.ts'
-import { withKinds } from '../../core/model/earlier-verdicts.ts'
+import { withKinds } from '../../core/model/results/earlier-verdicts.ts'
 
 /**
  * The complete experiment of a recorded run. Settings that this version would refuse are kept, since an earlier one

@@ -1,5 +1,5 @@
 /** The text files that Maelstrom writes for a test. */
-import { maelstromSettings } from '../../core/model/maelstrom-settings.ts'
+import { maelstromSettings } from '../../core/model/external/maelstrom-settings.ts'
 import { maelstromHistory } from '../../core/report/maelstrom-history.ts'
 import { resultsEdn } from '../../core/report/maelstrom-results.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'

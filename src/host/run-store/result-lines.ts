@@ -1,5 +1,5 @@
 /** A run's result for the terminal: the three answers, the violated checks and a timeline. */
-import { verdictLabel } from '../../core/i18n/verdict-text.ts'
+import { verdictLabel } from '../../core/narrative/verdict-text.ts'
 import { injectedBugOf } from '../../core/model/intervention.ts'
 import type { Verdict } from '../../core/model/verdict.ts'
 import type { FaultPeriod } from '../../core/narrative/fault-periods.ts'

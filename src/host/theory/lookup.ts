@@ -2,7 +2,7 @@
 import { suggestKey } from '../../contract/guard/nearest-key.ts'
 import { UserError } from '../../contract/user-error.ts'
 import type { TheoryPoint } from '../../contract/theory.ts'
-import { parseQuantity } from '../../core/model/quantity.ts'
+import { parseQuantity } from '../../core/model/settings/quantity.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import type { Curve, Parameter, TheorySettings, TheoryPage, Trial } from '../../core/theory/page.ts'
 import { theoryPages } from '../../core/theory/pages.ts'

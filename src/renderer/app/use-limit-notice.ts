@@ -1,5 +1,5 @@
 import { watch } from 'vue'
-import { durationSecondsMax } from '../../core/model/run-length.ts'
+import { durationSecondsMax } from '../../core/model/settings/run-length.ts'
 import { isOpenEnded } from '../../core/experiment/sandbox.ts'
 import { t } from '../kit/text.ts'
 import { useNotices } from '../stores/ui/notices.ts'

@@ -1,5 +1,5 @@
 import { clientChecks } from '../../core/check/run/check-names.ts'
-import { checkInfoOf } from '../../core/model/check-table.ts'
+import { checkInfoOf } from '../../core/model/results/check-table.ts'
 import { workloadIds } from '../../core/model/operation.ts'
 import { listedToneOf, toneOf, type Answer, type Verdict } from '../../core/model/verdict.ts'
 import type { RunSummary } from '../../contract/run.ts'

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import type { Disruption } from '../../../src/core/model/disruption.ts'
+import type { Disruption } from '../../../src/core/model/results/disruption.ts'
 import type { ResultText } from '../../../src/core/narrative/result/result-text.ts'
 import { runExperiment, saveAs } from '../../../src/host/run/run-experiment.ts'
 import { readRunFile } from '../../../src/host/recording/run-file.ts'

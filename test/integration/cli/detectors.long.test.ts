@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from 'vitest'
-import type { RawTerminal } from '../../../src/cli/terminal.ts'
+import type { RawTerminal } from '../../../src/cli/output/terminal.ts'
 import { runCommandLine } from '../../bundle.ts'
 
 let stdout = ''

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, expect, test } from 'vitest'
-import type { RawTerminal } from '../../../src/cli/terminal.ts'
+import type { RawTerminal } from '../../../src/cli/output/terminal.ts'
 import { runCommandLine } from '../../bundle.ts'
 import { isSoak } from '../../soak.ts'
 import { scratchFolder } from '../../unit/host/scratch-folder.ts'

@@ -2,7 +2,7 @@ import { copyFileSync, existsSync, readdirSync, readFileSync, renameSync } from 
 import { basename, dirname, join } from 'node:path'
 import { afterEach, expect, test, vi } from 'vitest'
 import { runCommandLine as runSources } from '../../../src/cli/command-line.ts'
-import { PartialRun } from '../../../src/cli/partial-run.ts'
+import { PartialRun } from '../../../src/cli/run/partial-run.ts'
 import { secondRelease } from '../../../src/core/lab/revision.ts'
 import type { RecordedRun } from '../../../src/host/recording/recorded-run.ts'
 import { readRunFile, RunFileWriter } from '../../../src/host/recording/run-file.ts'

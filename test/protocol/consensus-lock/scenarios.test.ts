@@ -4,7 +4,7 @@ import {
   readFenced,
   correctFenceRules,
   writeFenced,
-} from '../../../src/core/model/fenced-register.ts'
+} from '../../../src/core/model/algorithms/fenced-register.ts'
 import { LockCluster } from './script.ts'
 
 describe('consensus lock', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { distinctOwners, ringPositionOf, ringOf } from '../../../src/core/model/hash-ring.ts'
+import { distinctOwners, ringPositionOf, ringOf } from '../../../src/core/model/algorithms/hash-ring.ts'
 import { nodeIds } from '../../../src/core/model/identity.ts'
 import { completeConfig } from '../../../src/core/protocol/contract.ts'
 import { dynamo } from '../../../src/core/protocol/dynamo/machine.ts'

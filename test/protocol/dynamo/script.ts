@@ -1,4 +1,4 @@
-import { distinctOwners, ringPositionOf, ringOf } from '../../../src/core/model/hash-ring.ts'
+import { distinctOwners, ringPositionOf, ringOf } from '../../../src/core/model/algorithms/hash-ring.ts'
 import { nodeIds, type NodeId } from '../../../src/core/model/identity.ts'
 import type { Operation, Reply, WorkloadId } from '../../../src/core/model/operation.ts'
 import { completeConfig, type Config } from '../../../src/core/protocol/contract.ts'

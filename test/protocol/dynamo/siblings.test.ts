@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Json } from '../../../src/core/base/json.ts'
-import { contextOf } from '../../../src/core/model/dotted-versions.ts'
-import { vectorText } from '../../../src/core/model/version-vector.ts'
+import { contextOf } from '../../../src/core/model/algorithms/dotted-versions.ts'
+import { vectorText } from '../../../src/core/model/algorithms/version-vector.ts'
 import { DynamoScript } from './script.ts'
 
 const strictQuorum = { N: 3, R: 2, W: 2, sloppy: false }

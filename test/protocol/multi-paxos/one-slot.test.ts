@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { compareBallots, type Ballot } from '../../../src/core/model/ballot.ts'
+import { compareBallots, type Ballot } from '../../../src/core/model/algorithms/ballot.ts'
 import { PaxosScript } from './script.ts'
 
 const done = (value: unknown) => ({ kind: 'done', value })

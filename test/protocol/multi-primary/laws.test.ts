@@ -10,7 +10,11 @@ import {
   type PnCounter,
 } from '../../../src/core/model/crdt/pn-counter.ts'
 import { rulesOf } from '../../../src/core/protocol/multi-primary/mutants.ts'
-import { incrementVector, mergeVectors, type VersionVector } from '../../../src/core/model/version-vector.ts'
+import {
+  incrementVector,
+  mergeVectors,
+  type VersionVector,
+} from '../../../src/core/model/algorithms/version-vector.ts'
 
 /** A replicated data type under test. `update` applies one actor's update to its own replica. */
 interface Crdt<S> {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Json } from '../../../src/core/base/json.ts'
-import { descends, incrementVector, mergeVectors } from '../../../src/core/model/version-vector.ts'
+import { descends, incrementVector, mergeVectors } from '../../../src/core/model/algorithms/version-vector.ts'
 import { createScript, type MultiPrimaryScript } from './script.ts'
 
 const lamport = { resolution: 'last-writer-wins', clock: 'lamport' }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { emptyDisk, tablesWithin } from '../../../src/core/model/durable.ts'
 import type { Effect } from '../../../src/core/model/effect.ts'
-import type { StateMachine } from '../../../src/core/model/state-machine.ts'
+import type { StateMachine } from '../../../src/core/model/algorithms/state-machine.ts'
 import { completeConfig } from '../../../src/core/protocol/contract.ts'
 import { commandOperation, innerEvent, Nested, type Group } from '../../../src/core/protocol/nested.ts'
 import { raft, raftOver, type RaftMessage } from '../../../src/core/protocol/raft/machine.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { prng } from '../../../src/core/base/prng.ts'
-import { compareBallots } from '../../../src/core/model/ballot.ts'
+import { compareBallots } from '../../../src/core/model/algorithms/ballot.ts'
 import { decree, done, PaxosScript } from './script.ts'
 
 const [p1, p2, a1, a2, a3, a4] = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'] as const

@@ -1,6 +1,6 @@
 import type { Json } from '../../../src/core/base/json.ts'
 import { checkTrace } from '../../../src/core/check/run/check-trace.ts'
-import { ballotText } from '../../../src/core/model/ballot.ts'
+import { ballotText } from '../../../src/core/model/algorithms/ballot.ts'
 import type { NodeId } from '../../../src/core/model/identity.ts'
 import { completeConfig, type Config } from '../../../src/core/protocol/contract.ts'
 import { paxos } from '../../../src/core/protocol/paxos/machine.ts'

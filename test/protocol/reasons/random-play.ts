@@ -1,7 +1,7 @@
 /** Random moves of the board on bare nodes, which shows each step together with the state before it. */
 import { prng } from '../../../src/core/base/prng.ts'
 import { applyWrite, copyDisk, emptyDisk } from '../../../src/core/model/durable.ts'
-import type { Reason } from '../../../src/core/model/guide.ts'
+import type { Reason } from '../../../src/core/model/display/guide.ts'
 import { Commentary } from '../../../src/core/protocol/commentary.ts'
 import { completeConfig, type Protocol } from '../../../src/core/protocol/contract.ts'
 import { memoryOf } from '../../../src/core/protocol/memory.ts'

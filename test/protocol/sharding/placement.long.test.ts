@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { prng } from '../../../src/core/base/prng.ts'
-import { pointAt, ringSize, type HashRing } from '../../../src/core/model/hash-ring.ts'
+import { pointAt, ringSize, type HashRing } from '../../../src/core/model/algorithms/hash-ring.ts'
 import {
   modMovement,
   ownerIn,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { twoPhaseCommit } from '../../../src/core/protocol/two-phase-commit/machine.ts'
-import { compareTxids } from '../../../src/core/model/transaction-id.ts'
-import { releaseLocks, requestLocks, type Locks } from '../../../src/core/model/lock-table.ts'
+import { compareTxids } from '../../../src/core/model/algorithms/transaction-id.ts'
+import { releaseLocks, requestLocks, type Locks } from '../../../src/core/model/algorithms/lock-table.ts'
 import { completeConfig } from '../../../src/core/protocol/contract.ts'
 import { hasMessage } from '../../../src/core/text/catalogue.ts'
 import {

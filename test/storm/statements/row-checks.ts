@@ -1,6 +1,6 @@
-/** Tests each disruption against the trace, by the definitions in src/core/model/disruption.ts and docs/metrics.md. */
+/** Tests each disruption against the trace, by the definitions in src/core/model/results/disruption.ts and docs/metrics.md. */
 import type { Measures } from '../../../src/core/measure/measures.ts'
-import type { Disruption } from '../../../src/core/model/disruption.ts'
+import type { Disruption } from '../../../src/core/model/results/disruption.ts'
 import { coveredUs, gapsIn, isAnswered, isMissed, lengthUs, overlaps } from './observed-run.ts'
 import { realEndUs } from './view-checks.ts'
 import type { Expect, Fault, ObservedRun, Period, Request } from './observed-run.ts'

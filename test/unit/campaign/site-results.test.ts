@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { campaignLines } from '../../../src/cli/campaign-lines.ts'
+import { campaignLines } from '../../../src/cli/campaigns/campaign-lines.ts'
 import { batchResultGuard } from '../../../src/contract/guard/batch-guard.ts'
 import { validateWith } from '../../../src/contract/guard/validate.ts'
 import { campaignComparison } from '../../../src/host/campaigns/campaign-comparison.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Json } from '../../../src/core/base/json.ts'
 import { checkTrace } from '../../../src/core/check/run/check-trace.ts'
-import { openingBalances } from '../../../src/core/model/bank.ts'
+import { openingBalances } from '../../../src/core/model/clients/bank.ts'
 import type { Operation, Outcome, WorkloadId } from '../../../src/core/model/operation.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { withLostWrite } from '../../../src/core/check/run/lost-write-verdict.ts'
-import { findingOf } from '../../../src/core/model/finding.ts'
+import { findingOf } from '../../../src/core/model/results/finding.ts'
 import { noWitness } from '../../../src/core/model/verdict.ts'
 import { formatText } from '../../../src/core/text/format.ts'
 

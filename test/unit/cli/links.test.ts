@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { loadExperiment } from '../../../src/cli/experiment-source.ts'
+import { loadExperiment } from '../../../src/cli/run/experiment-source.ts'
 import { addresses } from '../../../src/platform/node/shipped.ts'
 import { linkOf } from '../../../src/host/experiments/experiment-link.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'

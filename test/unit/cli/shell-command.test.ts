@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { expect, test } from 'vitest'
-import { shellCommand, userShell } from '../../../src/cli/shell-command.ts'
+import { shellCommand, userShell } from '../../../src/cli/output/shell-command.ts'
 
 test.skipIf(process.platform === 'win32')('A POSIX shell passes every argument on unchanged', () => {
   const args = [

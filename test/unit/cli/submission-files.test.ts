@@ -2,7 +2,7 @@ import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { strToU8, zipSync } from 'fflate'
 import { expect, test } from 'vitest'
-import { findSubmissions } from '../../../src/cli/submission-files.ts'
+import { findSubmissions } from '../../../src/cli/labs/submission-files.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
 
 test('every file in a submissions folder is either found once or listed as skipped', async () => {

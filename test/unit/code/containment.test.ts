@@ -12,7 +12,7 @@ import { renderRunReport } from '../../../src/host/run-store/run-report.ts'
 import { runExperiment, saveAs } from '../../../src/host/run/run-experiment.ts'
 import { loadProtocolCode, registerSource } from './sources.ts'
 import { checkRun } from '../../../src/core/experiment/run-checker.ts'
-import { purposeOf } from '../../../src/core/model/purpose.ts'
+import { purposeOf } from '../../../src/core/model/display/purpose.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 
 async function experimentOf(source: string) {

@@ -8,8 +8,8 @@ import {
   type TestPlan,
 } from '../../../src/core/experiment/real-system/test-plan.ts'
 import type { Fault } from '../../../src/core/model/fault.ts'
-import type { SystemNote } from '../../../src/core/model/system-note.ts'
-import { episodeNames, type EpisodeName } from '../../../src/core/model/system-round.ts'
+import type { SystemNote } from '../../../src/core/model/external/system-note.ts'
+import { episodeNames, type EpisodeName } from '../../../src/core/model/external/system-round.ts'
 import { formatText } from '../../../src/core/text/format.ts'
 
 const healthy = { kind: 'readable', health: { kind: 'healthy' } }

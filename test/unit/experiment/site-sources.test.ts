@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
-import { resolveExperiment } from '../../../src/cli/experiment-source.ts'
+import { resolveExperiment } from '../../../src/cli/run/experiment-source.ts'
 import { parseExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { threeSites } from './site-fixtures.ts'
 

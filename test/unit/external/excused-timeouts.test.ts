@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { operationsFinding, isExcused } from '../../../src/cli/system-findings.ts'
+import { operationsFinding, isExcused } from '../../../src/cli/systems/system-findings.ts'
 import { measure } from '../../../src/core/measure/measures.ts'
 import { FailureLog } from '../../../src/drivers/external/adapter/failure-log.ts'
 import { TraceScript } from '../measure/trace-script.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { keysOf } from '../../../src/core/model/need.ts'
+import { keysOf } from '../../../src/core/model/results/need.ts'
 import { isReadOnly } from '../../../src/core/model/operation.ts'
 import { workloadDefaults } from '../../../src/core/workload/workload.ts'
 import { PinnedClients } from '../../../src/drivers/external/adapter/pinned-clients.ts'

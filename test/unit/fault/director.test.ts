@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 import { prng } from '../../../src/core/base/prng.ts'
-import { topologyOf } from '../../../src/core/model/sites.ts'
+import { topologyOf } from '../../../src/core/model/settings/sites.ts'
 import type { Actuator } from '../../../src/core/fault/actuator.ts'
 import { FaultDirector } from '../../../src/core/fault/director.ts'
 import type { Fault } from '../../../src/core/model/fault.ts'

@@ -6,7 +6,7 @@ import {
   withTimestamps,
   accurateClock,
 } from '../../../src/core/fault/node-clock.ts'
-import type { ClockSetting } from '../../../src/core/model/clock-setting.ts'
+import type { ClockSetting } from '../../../src/core/model/settings/clock-setting.ts'
 import { wallTime } from '../../../src/core/model/input.ts'
 
 describe("a node's monotonic clock", () => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { checkExperiment } from '../../../src/core/experiment/check-experiment.ts'
 import { scopeOf, type FaultScope } from '../../../src/core/fault/scope.ts'
-import { topologyOf } from '../../../src/core/model/sites.ts'
+import { topologyOf } from '../../../src/core/model/settings/sites.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 
 const placement = {

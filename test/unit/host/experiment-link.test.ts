@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { loadExperiment } from '../../../src/cli/experiment-source.ts'
+import { loadExperiment } from '../../../src/cli/run/experiment-source.ts'
 import { parseExperiment, validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { linkedText, linkOf } from '../../../src/host/experiments/experiment-link.ts'
 import { readPresets } from '../../../src/host/presets/presets.ts'

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { plannedExperiment, stopOf } from '../../../src/core/experiment/stopped-run.ts'
-import { durationSecondsMax } from '../../../src/core/model/run-length.ts'
+import { durationSecondsMax } from '../../../src/core/model/settings/run-length.ts'
 import { branchRun } from '../../../src/host/debug/branch.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { summaryOf, type RecordedRun } from '../../../src/host/recording/recorded-run.ts'

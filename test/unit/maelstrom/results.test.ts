@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { progressLine } from '../../../src/cli/run-command.ts'
-import type { MaelstromWorkload } from '../../../src/core/model/maelstrom-settings.ts'
+import { progressLine } from '../../../src/cli/run/run-command.ts'
+import type { MaelstromWorkload } from '../../../src/core/model/external/maelstrom-settings.ts'
 import { maelstromRows } from '../../../src/core/report/maelstrom-figures.ts'
 import { isHistoryEvent, maelstromHistory } from '../../../src/core/report/maelstrom-history.ts'
 import { nodesReplyingWith, done, correctProgram, virtualRun } from './virtual-run.ts'

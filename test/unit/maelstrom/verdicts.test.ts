@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Json } from '../../../src/core/base/json.ts'
 import type { Effect } from '../../../src/core/model/effect.ts'
-import { maelstromWorkloads } from '../../../src/core/model/maelstrom-settings.ts'
+import { maelstromWorkloads } from '../../../src/core/model/external/maelstrom-settings.ts'
 import type { Reply, TransactionStep } from '../../../src/core/model/operation.ts'
 import {
   nodesReplyingWith,

@@ -10,7 +10,7 @@ import { checkNeeds } from '../../../src/core/measure/disruption/needs-met.ts'
 import { quorumTrack } from '../../../src/core/measure/disruption/quorum-track.ts'
 import { unknownSystem } from '../../../src/core/measure/disruption/system-model.ts'
 import { nodeIds } from '../../../src/core/model/identity.ts'
-import { anyOf, majorityNeed, type Need } from '../../../src/core/model/need.ts'
+import { anyOf, majorityNeed, type Need } from '../../../src/core/model/results/need.ts'
 import { paxosInfo } from '../../../src/core/protocol/paxos/info.ts'
 
 const down = (...nodes: string[]): Impairment => ({

@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { dequeue, enqueue, shedExpired, type QueuedRequest } from '../../../src/core/model/admission-queue.ts'
+import {
+  dequeue,
+  enqueue,
+  shedExpired,
+  type QueuedRequest,
+} from '../../../src/core/model/algorithms/admission-queue.ts'
 
 const first: QueuedRequest = { client: 'c1', seq: 2, sinceUs: 0 }
 const second: QueuedRequest = { client: 'c2', seq: 1, sinceUs: 10 }

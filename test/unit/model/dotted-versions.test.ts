@@ -9,8 +9,8 @@ import {
   vectorOf,
   writeOver,
   type Siblings,
-} from '../../../src/core/model/dotted-versions.ts'
-import { vectorText } from '../../../src/core/model/version-vector.ts'
+} from '../../../src/core/model/algorithms/dotted-versions.ts'
+import { vectorText } from '../../../src/core/model/algorithms/version-vector.ts'
 
 const put = (stored: Siblings, actor: string, context: Siblings, value: string): Siblings =>
   writeOver(stored, { actor, context: contextOf(context), value, nowUs: 0 }).siblings

@@ -7,7 +7,7 @@ import {
   ringSize,
   ringShares,
   type HashRing,
-} from '../../../src/core/model/hash-ring.ts'
+} from '../../../src/core/model/algorithms/hash-ring.ts'
 
 function ownerOf(ring: HashRing, key: string): string {
   return ring[pointAt(ring, ringPositionOf(key))]!.owner

@@ -7,7 +7,7 @@ import {
   leafOfKey,
   merkleTree,
   type KeyDigest,
-} from '../../../src/core/model/merkle-tree.ts'
+} from '../../../src/core/model/algorithms/merkle-tree.ts'
 
 /** Returns the leaves in which two trees of equal depth differ, and the number of hashes compared. */
 function differingLeaves(a: MerkleTree, b: MerkleTree): { leaves: number[]; compared: number } {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { fieldsOf } from '../../../src/core/model/message-fields.ts'
+import { fieldsOf } from '../../../src/core/model/display/message-fields.ts'
 
 test("a message's fields are summarised as short values", () => {
   const operation = { f: 'write', key: 'x', value: 5 } as const

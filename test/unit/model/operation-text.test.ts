@@ -1,6 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import type { Operation, WorkloadId } from '../../../src/core/model/operation.ts'
-import { requestCells, parseOperation, operationText } from '../../../src/core/model/operation-text.ts'
+import {
+  requestCells,
+  parseOperation,
+  operationText,
+} from '../../../src/core/model/display/operation-text.ts'
 
 describe('An operation typed as text', () => {
   const operations: readonly [WorkloadId, Operation][] = [

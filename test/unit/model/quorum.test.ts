@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { prng } from '../../../src/core/base/prng.ts'
-import { missProbability } from '../../../src/core/model/quorum.ts'
+import { missProbability } from '../../../src/core/model/algorithms/quorum.ts'
 
 const cases = [
   [3, 1, 1, 2 / 3],

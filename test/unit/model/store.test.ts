@@ -1,14 +1,20 @@
 import { describe, expect, test } from 'vitest'
 import type { Json } from '../../../src/core/base/json.ts'
-import { defaultAccountCount, openingBalance } from '../../../src/core/model/bank.ts'
+import { defaultAccountCount, openingBalance } from '../../../src/core/model/clients/bank.ts'
 import type { Operation, TransactionStep } from '../../../src/core/model/operation.ts'
 import {
   applyOnce,
   restoreSessions,
   sessionsSnapshot,
   type Sessions,
-} from '../../../src/core/model/session.ts'
-import { createStore, execute, restoreStore, storeFor, storeSnapshot } from '../../../src/core/model/store.ts'
+} from '../../../src/core/model/algorithms/session.ts'
+import {
+  createStore,
+  execute,
+  restoreStore,
+  storeFor,
+  storeSnapshot,
+} from '../../../src/core/model/algorithms/store.ts'
 
 const write = (value: number): Operation => ({ f: 'write', key: 'x', value })
 

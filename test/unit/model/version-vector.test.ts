@@ -8,7 +8,7 @@ import {
   mergeVectors,
   vectorText,
   type VersionVector,
-} from '../../../src/core/model/version-vector.ts'
+} from '../../../src/core/model/algorithms/version-vector.ts'
 
 test('MM-004: a vector descends from another exactly when it covers all its counts', () => {
   expect(descends({ a: 1 }, {})).toBe(true)

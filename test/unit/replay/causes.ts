@@ -4,7 +4,7 @@ import { Causality } from '../../../src/core/debug/replay/causality.ts'
 import { nodeOf } from '../../../src/core/debug/replay/difference.ts'
 import { Replayer, type ReplaySetup } from '../../../src/core/debug/replay/replayer.ts'
 import type { EventKind, EventOf, TraceEvent } from '../../../src/core/trace/event.ts'
-import { topologyOf } from '../../../src/core/model/sites.ts'
+import { topologyOf } from '../../../src/core/model/settings/sites.ts'
 
 /** The event kinds that are inputs of a node. A live node takes its first step on `woke`. */
 const inputKinds: readonly EventKind[] = ['delivered', 'fired', 'administered', 'started', 'woke', 'synced']

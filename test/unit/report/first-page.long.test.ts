@@ -6,7 +6,7 @@ import { reproduceCommand, type ReportDocument } from '../../../src/core/report/
 import { counterexamplesOf } from '../../../src/core/report/counterexamples.ts'
 import { faultRowsOf } from '../../../src/core/report/fault-table.ts'
 import { textFor, type CatalogueText } from '../../../src/core/text/catalogue-text.ts'
-import { omittedFindings } from '../../../src/core/model/finding.ts'
+import { omittedFindings } from '../../../src/core/model/results/finding.ts'
 import { noWitness } from '../../../src/core/model/verdict.ts'
 import { renderReport } from '../../../src/core/report/report.ts'
 import { temporaryFolder } from '../../../src/platform/node/folders.ts'

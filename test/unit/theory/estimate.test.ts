@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { choose } from '../../../src/core/model/quorum.ts'
+import { choose } from '../../../src/core/model/algorithms/quorum.ts'
 import { estimateOf } from '../../../src/core/theory/estimate.ts'
 import { valueText } from '../../../src/core/theory/value-text.ts'
 

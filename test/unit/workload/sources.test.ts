@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { prng } from '../../../src/core/base/prng.ts'
-import { accountIndex } from '../../../src/core/model/bank.ts'
+import { accountIndex } from '../../../src/core/model/clients/bank.ts'
 import type { Operation, TransactionStep, WorkloadId } from '../../../src/core/model/operation.ts'
 import {
   operationSource,

@@ -1,7 +1,7 @@
 /** Prepares an imported history and its model for the dispatcher. */
 import { assert } from '../../base/assert.ts'
 import type { Json } from '../../base/json.ts'
-import { checkInfoOf, checksWhere } from '../../model/check-table.ts'
+import { checkInfoOf, checksWhere } from '../../model/results/check-table.ts'
 import { isNestedTooDeep, nestingMax } from '../../history/nesting.ts'
 import type { RecordedHistory, RecordedOperation } from '../../history/recorded-history.ts'
 import { valueText } from '../../history/value-translation.ts'

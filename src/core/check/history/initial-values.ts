@@ -5,7 +5,7 @@ import type { RecordedHistory, RecordedOperation } from '../../history/recorded-
 import { textFor } from '../../text/catalogue-text.ts'
 import type { Verdict } from '../../model/verdict.ts'
 import { valueText } from '../../history/value-translation.ts'
-import { undecided, type Undecided } from '../../model/finding.ts'
+import { undecided, type Undecided } from '../../model/results/finding.ts'
 
 /** The maximum number of alternative initial values to try. */
 const candidatesMax = 3

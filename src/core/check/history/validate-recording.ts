@@ -1,6 +1,6 @@
 import type { RecordedHistory, RecordedOperation } from '../../history/recorded-history.ts'
 import { timeText } from '../time-text.ts'
-import { undecided, type Undecided } from '../../model/finding.ts'
+import { undecided, type Undecided } from '../../model/results/finding.ts'
 
 /**
  * Checks that a history is well-formed: each operation has a unique index and a call time and returns after its

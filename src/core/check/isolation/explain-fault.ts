@@ -4,7 +4,7 @@ import { noWitness } from '../../model/verdict.ts'
 import type { Transactions } from '../transactions/transaction.ts'
 import type { IsolationDescriber } from './isolation-describer.ts'
 import type { ReadFault, RepeatedWrite } from './read-faults.ts'
-import { omittedFindings, undecided, type ViolationKind } from '../../model/finding.ts'
+import { omittedFindings, undecided, type ViolationKind } from '../../model/results/finding.ts'
 
 /** The number of anomalies that are listed individually. The data counts them all. */
 const faultsReportedMax = 20

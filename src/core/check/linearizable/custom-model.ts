@@ -1,6 +1,6 @@
 import { canonicalJson } from '../../base/canonical-json.ts'
 import type { Json } from '../../base/json.ts'
-import { SpecificationError } from '../../model/specification.ts'
+import { SpecificationError } from '../../model/clients/specification.ts'
 import type { Model, Move } from './model.ts'
 import type { TimedOperation } from './timed-operation.ts'
 

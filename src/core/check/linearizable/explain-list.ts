@@ -4,7 +4,7 @@ import { asText } from './models/list.ts'
 import { precedes } from './precedence.ts'
 import type { ExplainContext } from './explain-context.ts'
 import type { TimedOperation } from './timed-operation.ts'
-import { findingOf, type Finding } from '../../model/finding.ts'
+import { findingOf, type Finding } from '../../model/results/finding.ts'
 
 /** Returns the message for a violation on an append-only list or string, or null. */
 export function explainList(context: ExplainContext, core: readonly TimedOperation[]): Finding | null {

@@ -1,6 +1,6 @@
 import type { ExplainContext } from './explain-context.ts'
 import type { TimedOperation } from './timed-operation.ts'
-import { findingOf, type Finding } from '../../model/finding.ts'
+import { findingOf, type Finding } from '../../model/results/finding.ts'
 
 /** Returns the message for an acquire of a held lock or a release of a free one; null for anything else. */
 export function explainMutex(

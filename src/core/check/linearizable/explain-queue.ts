@@ -2,7 +2,7 @@ import { canonicalJson } from '../../base/canonical-json.ts'
 import { precedes } from './precedence.ts'
 import type { ExplainContext } from './explain-context.ts'
 import type { TimedOperation } from './timed-operation.ts'
-import { findingOf, type Finding } from '../../model/finding.ts'
+import { findingOf, type Finding } from '../../model/results/finding.ts'
 
 /** Returns the message for a violation on a queue, or null. */
 export function explainQueue(context: ExplainContext, core: readonly TimedOperation[]): Finding | null {

@@ -1,6 +1,6 @@
 import { canonicalJson } from '../../base/canonical-json.ts'
 import type { Json } from '../../base/json.ts'
-import { findingOf, type Finding } from '../../model/finding.ts'
+import { findingOf, type Finding } from '../../model/results/finding.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { ExplainContext } from './explain-context.ts'
 import { lastReturned, type KeyCounterexample } from './key-counterexample.ts'

@@ -2,7 +2,7 @@ import type { Json } from '../../base/json.ts'
 import { precedes } from './precedence.ts'
 import type { ExplainContext } from './explain-context.ts'
 import type { TimedOperation } from './timed-operation.ts'
-import { findingOf, type Finding } from '../../model/finding.ts'
+import { findingOf, type Finding } from '../../model/results/finding.ts'
 
 /** Returns the message for a violation that matches a known pattern, or null. */
 export function explainSet(context: ExplainContext, core: readonly TimedOperation[]): Finding | null {

@@ -12,7 +12,7 @@ import type { ExplainContext } from './explain-context.ts'
 import type { SequentialObject } from './sequential-object.ts'
 import type { ConflictCore } from './shrink.ts'
 import type { TimedOperation } from './timed-operation.ts'
-import { findingOf, type Finding } from '../../model/finding.ts'
+import { findingOf, type Finding } from '../../model/results/finding.ts'
 
 export interface Explanation {
   readonly headline: Finding

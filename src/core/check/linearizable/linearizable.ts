@@ -18,7 +18,7 @@ import { decide, type SequentialObject } from './sequential-object.ts'
 import { findStaleReads } from './stale-reads.ts'
 import { checkTied, type OperationsByKey, type TiedInput } from './tied-history.ts'
 import { operationsByKey, type TimedOperation } from './timed-operation.ts'
-import { undecided } from '../../model/finding.ts'
+import { undecided } from '../../model/results/finding.ts'
 
 export interface LinearizableOptions {
   /** `register`: every key is a register, initially null. `set`: a grow-only set, initially empty. */

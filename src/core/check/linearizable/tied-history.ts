@@ -8,7 +8,7 @@ import { modelOf } from './model-of.ts'
 import { decide, type SequentialObject } from './sequential-object.ts'
 import { searchWithTies, type KeyedOperation, type TiedResult } from './tied-search.ts'
 import type { TimedOperation } from './timed-operation.ts'
-import { undecided } from '../../model/finding.ts'
+import { undecided } from '../../model/results/finding.ts'
 
 export type OperationsByKey = ReadonlyMap<string, readonly TimedOperation[]>
 

@@ -1,7 +1,7 @@
 import type { Json } from '../../base/json.ts'
 import type { HistoryOperation } from '../../trace/history.ts'
 import { timeText } from '../time-text.ts'
-import { undecided, type Undecided } from '../../model/finding.ts'
+import { undecided, type Undecided } from '../../model/results/finding.ts'
 
 /**
  * Checks that a history is well-formed: each operation has a unique index and returns after its call, an

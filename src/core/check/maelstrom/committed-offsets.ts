@@ -3,7 +3,7 @@
  * consumer must not start beyond the first uncommitted message. It allows any lower offset, or none.
  */
 import { countWhile } from '../../base/count-while.ts'
-import { polledIn, sentOffsetIn } from '../../model/kafka-result.ts'
+import { polledIn, sentOffsetIn } from '../../model/clients/kafka-result.ts'
 import type { Offsets } from '../../model/operation.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import type { Verdict } from '../../model/verdict.ts'

@@ -9,7 +9,7 @@ import type { HistoryOperation } from '../../trace/history.ts'
 import { withEvents } from '../workload/workload-check.ts'
 import { overloadedVerdict, unknownVerdict, type MaelstromInput } from './maelstrom-input.ts'
 import { explainMissing, type MissingElement } from './missing-value.ts'
-import { undecided, type Step } from '../../model/finding.ts'
+import { undecided, type Step } from '../../model/results/finding.ts'
 
 export interface FinalRead {
   readonly node: NodeId

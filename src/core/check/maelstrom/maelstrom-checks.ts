@@ -28,7 +28,7 @@ import {
   type MaelstromInput,
 } from './maelstrom-input.ts'
 import { checkUnseen } from './unseen-messages.ts'
-import { undecided } from '../../model/finding.ts'
+import { undecided } from '../../model/results/finding.ts'
 
 /** Adds a reason that lists the node of each client mentioned in a violation, since the checkers name only clients. */
 export function withClientNodes(verdict: Verdict, { history, nodes }: MaelstromInput): Verdict {

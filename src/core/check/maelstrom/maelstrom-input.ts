@@ -6,7 +6,7 @@ import type { HistoryOperation } from '../../trace/history.ts'
 import type { CheckBudget } from '../check-budget.ts'
 import type { MaelstromChecks } from '../run/check-setup.ts'
 import type { ProcessMonitor } from './process-monitor.ts'
-import { undecided, type Undecided } from '../../model/finding.ts'
+import { undecided, type Undecided } from '../../model/results/finding.ts'
 
 /** The input of the checks of a Maelstrom test. */
 export interface MaelstromInput extends MaelstromChecks {

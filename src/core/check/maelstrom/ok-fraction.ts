@@ -1,6 +1,6 @@
 import { canonicalJson } from '../../base/canonical-json.ts'
 import { homeOf } from '../../model/identity.ts'
-import { operationText } from '../../model/operation-text.ts'
+import { operationText } from '../../model/display/operation-text.ts'
 import { literal, textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { noWitness, type Verdict } from '../../model/verdict.ts'
 import type { HistoryOperation } from '../../trace/history.ts'
@@ -11,7 +11,7 @@ import {
   unknownVerdict,
   type MaelstromInput,
 } from './maelstrom-input.ts'
-import { undecided } from '../../model/finding.ts'
+import { undecided } from '../../model/results/finding.ts'
 
 /**
  * Maelstrom's availability check, plus Jepsen's rule that every kind of operation must succeed at least once: a program

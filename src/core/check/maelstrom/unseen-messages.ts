@@ -1,6 +1,6 @@
 import { canonicalJson } from '../../base/canonical-json.ts'
 import { homeOf } from '../../model/identity.ts'
-import { polledIn, sentOffsetIn } from '../../model/kafka-result.ts'
+import { polledIn, sentOffsetIn } from '../../model/clients/kafka-result.ts'
 import { literal, textFor } from '../../text/catalogue-text.ts'
 import { noWitness, type Verdict } from '../../model/verdict.ts'
 import type { HistoryOperation } from '../../trace/history.ts'

@@ -9,7 +9,7 @@ import {
   type CustomOperation,
 } from '../linearizable/custom-model.ts'
 import { objectModel } from './object-model.ts'
-import { undecided } from '../../model/finding.ts'
+import { undecided } from '../../model/results/finding.ts'
 
 /**
  * Adapts a user's model for checking histories. The model must have passed `validateCustomModel`. A failure in one of

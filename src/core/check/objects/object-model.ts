@@ -9,7 +9,7 @@ import type { SequentialObject } from '../linearizable/sequential-object.ts'
 import { ProcessTies } from '../process-ties.ts'
 import { checkSequential } from '../sequential/sequential.ts'
 import { validateShape, type OperationShape } from './operation-shape.ts'
-import { undecided } from '../../model/finding.ts'
+import { undecided } from '../../model/results/finding.ts'
 
 /** The definition of an object type against which histories can be checked. */
 export interface ObjectSpec extends Pick<HistoryModel, 'initialShape' | 'normalize'> {

@@ -1,7 +1,7 @@
-import { isAbortNote, type AbortNote } from '../../model/process-note.ts'
+import { isAbortNote, type AbortNote } from '../../model/external/process-note.ts'
 import { noWitness, type Verdict } from '../../model/verdict.ts'
 import type { TraceEvent } from '../../trace/event.ts'
-import { undecided } from '../../model/finding.ts'
+import { undecided } from '../../model/results/finding.ts'
 
 export function abortNoteOf(event: TraceEvent): AbortNote | null {
   return event.kind === 'noted' && isAbortNote(event.note) ? event.note : null

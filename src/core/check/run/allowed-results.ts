@@ -1,8 +1,8 @@
 /** Restates a violation of linearizability that fits no pattern as the result that was returned, and those that were allowed. */
 import { canonicalJson } from '../../base/canonical-json.ts'
 import type { Json } from '../../base/json.ts'
-import { findingOf } from '../../model/finding.ts'
-import { operationText } from '../../model/operation-text.ts'
+import { findingOf } from '../../model/results/finding.ts'
+import { operationText } from '../../model/display/operation-text.ts'
 import type { Verdict } from '../../model/verdict.ts'
 import { literal } from '../../text/catalogue-text.ts'
 import type { HistoryOperation } from '../../trace/history.ts'

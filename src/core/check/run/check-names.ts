@@ -1,5 +1,5 @@
 /** The checks that apply to a run. */
-import { checksWhere } from '../../model/check-table.ts'
+import { checksWhere } from '../../model/results/check-table.ts'
 import { isTransactional, type WorkloadId } from '../../model/operation.ts'
 import type { CheckSetup } from './check-setup.ts'
 import { isolationLevels } from '../transactions/isolation-level.ts'

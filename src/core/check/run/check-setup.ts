@@ -1,6 +1,6 @@
 import type { DurabilityRule } from '../../trace/durability-rule.ts'
 import type { ClusterContext, Invariant } from '../../trace/invariant.ts'
-import type { Specification } from '../../model/specification.ts'
+import type { Specification } from '../../model/clients/specification.ts'
 import type { TableSpec } from '../../model/durable.ts'
 
 /** The checkers' inputs other than the trace. */

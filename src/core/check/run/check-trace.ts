@@ -12,7 +12,7 @@ import { withMissingWrite } from './missing-write.ts'
 import { runBuiltInCheck } from './run-checkers.ts'
 import { TraceMonitor } from './trace-monitor.ts'
 import { markUnknownIfNothingSucceeded, markUnknownIfUnserved } from '../vacuous-pass.ts'
-import { undecided, type Undecided } from '../../model/finding.ts'
+import { undecided, type Undecided } from '../../model/results/finding.ts'
 
 export interface CheckOptions extends Omit<DispatchOptions, 'pollLimits'> {
   /** Polled periodically. Once it returns true, every unfinished check answers `unknown`. */

@@ -8,7 +8,7 @@ import { checkConvergedHistory } from '../workload/converged-history.ts'
 import { isRead } from '../workload/final-reads.ts'
 import { checkRunHistory } from '../workload/workload-check.ts'
 import { workloadObjects } from '../workload/workload-object.ts'
-import { undecided } from '../../model/finding.ts'
+import { undecided } from '../../model/results/finding.ts'
 
 /**
  * Checks that after the last update and a quiet period, every client reads the same at its home node. Values that

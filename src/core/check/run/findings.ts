@@ -8,7 +8,7 @@ import type { CheckBudget } from '../check-budget.ts'
 import { FindingCollector } from '../finding-collector.ts'
 import { validateHistory } from '../linearizable/validate-history.ts'
 import { withEvents } from '../workload/workload-check.ts'
-import { undecided, type Finding } from '../../model/finding.ts'
+import { undecided, type Finding } from '../../model/results/finding.ts'
 
 /** A violation, with the operations that prove it. */
 export interface HistoryFinding extends Finding {

@@ -7,7 +7,7 @@ import { limitReached } from '../limit-messages.ts'
 import type { CheckBudget } from '../check-budget.ts'
 import type { CheckSetup } from './check-setup.ts'
 import { eventsPerReport, isLightRecording, lightRecordingVerdict } from './recording.ts'
-import type { Step, Undecided } from '../../model/finding.ts'
+import type { Step, Undecided } from '../../model/results/finding.ts'
 
 /**
  * Folds all of the protocol's invariants over the trace in a single pass, because a long trace is read from disk. Each

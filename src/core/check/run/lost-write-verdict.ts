@@ -1,7 +1,7 @@
 /** Names a missed write with what a run knows beyond its history, so that the checks agree with the metrics. */
 import { canonicalJson } from '../../base/canonical-json.ts'
 import { killingFaults } from '../../model/fault.ts'
-import { findingOf } from '../../model/finding.ts'
+import { findingOf } from '../../model/results/finding.ts'
 import type { Verdict } from '../../model/verdict.ts'
 import type { HistoryOperation } from '../../trace/history.ts'
 

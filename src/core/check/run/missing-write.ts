@@ -1,4 +1,4 @@
-import { operationText } from '../../model/operation-text.ts'
+import { operationText } from '../../model/display/operation-text.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import type { Verdict } from '../../model/verdict.ts'
 import type { HistoryOperation } from '../../trace/history.ts'

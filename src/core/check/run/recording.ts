@@ -1,7 +1,7 @@
 import { noWitness, type Verdict } from '../../model/verdict.ts'
 import type { EventKind, TraceEvent } from '../../trace/event.ts'
 import type { Trace } from '../../trace/trace.ts'
-import { undecided } from '../../model/finding.ts'
+import { undecided } from '../../model/results/finding.ts'
 
 /** Events that only a full recording holds. Any active node has fired a timer, written or sent. */
 const fullKinds: readonly EventKind[] = ['sent', 'delivered', 'dropped', 'fired', 'wrote', 'synced']

@@ -1,6 +1,6 @@
 /** The checker behind each check of a run. */
 import { assert } from '../../base/assert.ts'
-import type { ClientCheckName } from '../../model/check-table.ts'
+import type { ClientCheckName } from '../../model/results/check-table.ts'
 import { toRecordedHistory } from '../../history/recorded-operation.ts'
 import type { Verdict } from '../../model/verdict.ts'
 import type { HistoryOperation } from '../../trace/history.ts'

@@ -7,7 +7,7 @@ import { findUnsupportedOperation } from '../history/check-history.ts'
 import { validateHistory } from '../linearizable/validate-history.ts'
 import { listAppendModel, rwRegisterModel } from '../transactions/transaction-models.ts'
 import { withEvents } from '../workload/workload-check.ts'
-import { undecided } from '../../model/finding.ts'
+import { undecided } from '../../model/results/finding.ts'
 
 /**
  * Checks a run's transactions against the isolation level named by `check`, with the checker for imported histories. A

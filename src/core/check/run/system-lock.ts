@@ -1,4 +1,4 @@
-import { findingOf, undecided } from '../../model/finding.ts'
+import { findingOf, undecided } from '../../model/results/finding.ts'
 import type { Verdict } from '../../model/verdict.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import type { Assurance } from './assurance.ts'

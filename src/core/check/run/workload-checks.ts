@@ -1,5 +1,5 @@
 /** The checks of a run that use the workload checkers for imported histories. */
-import { openingBalances } from '../../model/bank.ts'
+import { openingBalances } from '../../model/clients/bank.ts'
 import type { Verdict } from '../../model/verdict.ts'
 import type { HistoryOperation } from '../../trace/history.ts'
 import { CheckBudget, stepsDefault } from '../check-budget.ts'

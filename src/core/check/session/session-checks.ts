@@ -18,7 +18,7 @@ import { causalPattern } from './causal-pattern.ts'
 import { asTransactions, findNonRegisterOperation } from './single-operations.ts'
 import { splitSessions } from './split-sessions.ts'
 import { monotonicReads, readYourWrites } from './version-order.ts'
-import { undecided, type Undecided, type ViolationKind } from '../../model/finding.ts'
+import { undecided, type Undecided, type ViolationKind } from '../../model/results/finding.ts'
 
 /** The number of operations that count as one step of the budget. */
 const operationsPerStep = 64

@@ -1,4 +1,4 @@
-import type { ViolationKind } from '../../model/finding.ts'
+import type { ViolationKind } from '../../model/results/finding.ts'
 /**
  * The kinds of cycles, the most severe first:
  * - G0: write-write dependencies only.

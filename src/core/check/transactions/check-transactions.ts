@@ -19,7 +19,7 @@ import {
 import { isDecidedByCycles, keepsSessionOrder, type LevelSearch } from './level-search.ts'
 import { noAssumptions, type OrderAssumptions } from './register-order.ts'
 import { aborted } from './transaction.ts'
-import { undecided, type Undecided } from '../../model/finding.ts'
+import { undecided, type Undecided } from '../../model/results/finding.ts'
 
 export interface TransactionsOptions {
   /** The required level. If null, the strongest level that the recording can refute is used. */

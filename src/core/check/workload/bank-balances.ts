@@ -3,7 +3,7 @@ import type { RecordedOperation } from '../../history/recorded-history.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { FindingCollector } from '../finding-collector.ts'
 import { workloadCheck } from './workload-check.ts'
-import { undecided, type ViolationKind } from '../../model/finding.ts'
+import { undecided, type ViolationKind } from '../../model/results/finding.ts'
 
 /** A violation in the balances of a single read. */
 export type BalanceViolation =

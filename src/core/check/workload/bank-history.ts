@@ -9,7 +9,7 @@ import { searchBankOrder } from './bank-order.ts'
 import { bankViolationKinds, isBalances, findBalanceViolation, type BankBalances } from './bank-balances.ts'
 import type { CheckResult } from '../finding-collector.ts'
 import { unknownResult, type WorkloadInput } from './workload-check.ts'
-import { findingOf, undecided, type Finding, type ViolationKind } from '../../model/finding.ts'
+import { findingOf, undecided, type Finding, type ViolationKind } from '../../model/results/finding.ts'
 
 /** A bank's history: its reads, its possible transfers and its definitely failed ones. */
 interface BankHistory {

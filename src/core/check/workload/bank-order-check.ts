@@ -3,7 +3,7 @@ import type { RecordedOperation } from '../../history/recorded-history.ts'
 import { isBalances, type BankBalances } from './bank-balances.ts'
 import { checkBankHistory } from './bank-history.ts'
 import { unknownResult, workloadCheck } from './workload-check.ts'
-import { undecided } from '../../model/finding.ts'
+import { undecided } from '../../model/results/finding.ts'
 
 /**
  * The check of `checkBankHistory` for any bank: each read reflects exactly the transfers before it. The opening

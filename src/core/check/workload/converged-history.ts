@@ -8,7 +8,7 @@ import { FindingCollector, type CheckFinding, type CheckResult } from '../findin
 import { isRead, finalReadsOf } from './final-reads.ts'
 import { unknownResult, workloadCheck } from './workload-check.ts'
 import { workloadObjects } from './workload-object.ts'
-import { undecided, type Undecided } from '../../model/finding.ts'
+import { undecided, type Undecided } from '../../model/results/finding.ts'
 
 const examplesMax = 5
 

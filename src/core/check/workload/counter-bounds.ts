@@ -3,7 +3,7 @@ import { checkCounterHistory } from './counter-history.ts'
 import { finalReadsOf } from './final-reads.ts'
 import { unknownResult, workloadCheck } from './workload-check.ts'
 import { workloadObjects } from './workload-object.ts'
-import { undecided } from '../../model/finding.ts'
+import { undecided } from '../../model/results/finding.ts'
 
 /** Jepsen's `counter` check: every read must lie within the bounds. */
 export const counterBounds = workloadCheck('counter', true, (input) => checkCounterHistory(input))

@@ -7,7 +7,7 @@ import { FindingCollector, type CheckFinding, type CheckResult } from '../findin
 import { finalReadsOf } from './final-reads.ts'
 import { unknownResult, type WorkloadInput } from './workload-check.ts'
 import { workloadObjects } from './workload-object.ts'
-import { findingOf, undecided, type Finding } from '../../model/finding.ts'
+import { findingOf, undecided, type Finding } from '../../model/results/finding.ts'
 
 type Kind = 'low' | 'high' | 'apart'
 

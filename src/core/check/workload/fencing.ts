@@ -4,7 +4,7 @@ import { FindingCollector, type CheckFinding } from '../finding-collector.ts'
 import { holdsOf } from './mutual-exclusion.ts'
 import { workloadCheck, type WorkloadInput } from './workload-check.ts'
 import { workloadObjects } from './workload-object.ts'
-import { findingOf } from '../../model/finding.ts'
+import { findingOf } from '../../model/results/finding.ts'
 
 const violationKinds = {
   'token-fell': 'wrong-order',

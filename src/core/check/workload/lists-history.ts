@@ -6,7 +6,7 @@ import { FindingCollector, type CheckResult } from '../finding-collector.ts'
 import { isRead } from './final-reads.ts'
 import type { WorkloadInput } from './workload-check.ts'
 import { workloadObjects, type WorkloadObject } from './workload-object.ts'
-import { findingOf } from '../../model/finding.ts'
+import { findingOf } from '../../model/results/finding.ts'
 
 const violationKinds = {
   lost: 'lost-write',

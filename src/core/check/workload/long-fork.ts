@@ -6,7 +6,7 @@ import { objectName } from '../../text/argument-types.ts'
 import { FindingCollector, type CheckFinding } from '../finding-collector.ts'
 import { workloadCheck } from './workload-check.ts'
 import { textOf } from './workload-object.ts'
-import { undecided, type Undecided } from '../../model/finding.ts'
+import { undecided, type Undecided } from '../../model/results/finding.ts'
 
 type MicroOperation = readonly [string, Json, Json]
 

@@ -4,7 +4,7 @@ import { textFor } from '../../text/catalogue-text.ts'
 import { FindingCollector, type CheckFinding } from '../finding-collector.ts'
 import { Topics, type TopicEntry, type Topic, type TopicStep } from './topic.ts'
 import { workloadCheck } from './workload-check.ts'
-import { findingOf, undecided } from '../../model/finding.ts'
+import { findingOf, undecided } from '../../model/results/finding.ts'
 
 const kinds = [
   'lost',

@@ -9,7 +9,7 @@ import { quantiles } from './quantiles.ts'
 import { setElements, type SetElements } from './set-elements.ts'
 import type { WorkloadInput } from './workload-check.ts'
 import { workloadObjects } from './workload-object.ts'
-import { findingOf, undecided, type Undecided } from '../../model/finding.ts'
+import { findingOf, undecided, type Undecided } from '../../model/results/finding.ts'
 
 export interface SetCheckOptions {
   /** Whether a read may miss an element that was known before it began, if a later read has it again. */

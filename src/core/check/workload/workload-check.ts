@@ -1,7 +1,7 @@
 import type { Json } from '../../base/json.ts'
 import type { RecordedHistory, RecordedOperation } from '../../history/recorded-history.ts'
 import { toRecordedHistory } from '../../history/recorded-operation.ts'
-import { checkInfoOf } from '../../model/check-table.ts'
+import { checkInfoOf } from '../../model/results/check-table.ts'
 import { noWitness, type Verdict } from '../../model/verdict.ts'
 import type { HistoryOperation } from '../../trace/history.ts'
 import { limitReached } from '../limit-messages.ts'
@@ -13,7 +13,7 @@ import { validateHistory } from '../linearizable/validate-history.ts'
 import { ProcessTies, withTieReason, type Retimed } from '../process-ties.ts'
 import { timeText } from '../time-text.ts'
 import type { CheckResult } from '../finding-collector.ts'
-import { undecided, type Undecided } from '../../model/finding.ts'
+import { undecided, type Undecided } from '../../model/results/finding.ts'
 
 /** The input of a workload checker. An operation of unknown outcome returns at Infinity, whatever was recorded. */
 export interface WorkloadInput {

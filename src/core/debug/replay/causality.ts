@@ -4,7 +4,7 @@ import { isClient, type ClientId, type NodeId } from '../../model/identity.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import { ExternalCauses } from './external-causes.ts'
 import type { Causes } from './replayed-node.ts'
-import type { Topology } from '../../model/sites.ts'
+import type { Topology } from '../../model/settings/sites.ts'
 
 /** The causes or consequences of an event, in trace order. */
 export interface RelatedEvents {

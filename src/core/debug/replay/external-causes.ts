@@ -3,7 +3,7 @@ import { diskFaults, faultKinds, findFaultKind, kindOfFault } from '../../fault/
 import { selectMessages } from '../../fault/message-rules.ts'
 import type { Link } from '../../fault/partition.ts'
 import { scopeOf } from '../../fault/scope.ts'
-import type { Topology } from '../../model/sites.ts'
+import type { Topology } from '../../model/settings/sites.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 

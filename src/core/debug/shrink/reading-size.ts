@@ -1,6 +1,6 @@
 /** Estimates how much of a failing run a reader has to follow. */
 import type { Experiment } from '../../experiment/experiment.ts'
-import { scriptEndOf } from '../../model/script-end.ts'
+import { scriptEndOf } from '../../model/settings/script-end.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { proofTimeUs, traceOf, violationTimeUs } from '../reproduce.ts'
 

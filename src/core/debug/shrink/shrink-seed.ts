@@ -2,7 +2,7 @@
 import { withEngine, type Engine } from '../../code/engine.ts'
 import type { Experiment } from '../../experiment/experiment.ts'
 import { truncateExperiment } from '../../experiment/truncate-experiment.ts'
-import { isLivenessCheck } from '../../model/check-table.ts'
+import { isLivenessCheck } from '../../model/results/check-table.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { traceOf, violationTimeUs } from '../reproduce.ts'
 import { shortestScript } from './shortest-script.ts'

@@ -10,10 +10,10 @@ import {
   type DataRemainder,
   type InferenceReason,
   type Omission,
-} from '../../model/blame.ts'
-import type { Disruption } from '../../model/disruption.ts'
+} from '../../model/results/blame.ts'
+import type { Disruption } from '../../model/results/disruption.ts'
 import { injectedBugOf } from '../../model/intervention.ts'
-import { linkConditions } from '../../model/link-condition.ts'
+import { linkConditions } from '../../model/settings/link-condition.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { withExplicitFaults, withTargetsPinned } from '../all-faults.ts'
 import type { Experiment } from '../experiment.ts'

@@ -4,7 +4,7 @@
  */
 import { isSelector } from '../../fault/selector.ts'
 import type { Measures } from '../../measure/measures.ts'
-import type { Blame } from '../../model/blame.ts'
+import type { Blame } from '../../model/results/blame.ts'
 import type { Fault } from '../../model/fault.ts'
 import { allFaults } from '../all-faults.ts'
 import type { Experiment } from '../experiment.ts'

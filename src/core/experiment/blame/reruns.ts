@@ -2,7 +2,7 @@
 import { ClientRequests, type ClientRequest } from '../../measure/disruption/client-requests.ts'
 import type { Measures } from '../../measure/measures.ts'
 import { createMeter, type MeterOptions } from '../../measure/meter.ts'
-import type { InferenceReason } from '../../model/blame.ts'
+import type { InferenceReason } from '../../model/results/blame.ts'
 import { withoutBugs } from '../../model/intervention.ts'
 import type { Protocol } from '../../protocol/contract.ts'
 import { protocolOf } from '../../protocol/protocol-of.ts'

@@ -3,9 +3,9 @@ import { shortestOutageUs } from '../../measure/availability/outages.ts'
 import { byName } from '../../measure/disruption/episodes.ts'
 import { impairmentOf, type Impairment } from '../../measure/disruption/impairment.ts'
 import type { FaultReport, Measures } from '../../measure/measures.ts'
-import type { Disruption, Statement } from '../../model/disruption.ts'
+import type { Disruption, Statement } from '../../model/results/disruption.ts'
 import { clientIds, nodeIdsOf } from '../../model/identity.ts'
-import { topologyOf } from '../../model/sites.ts'
+import { topologyOf } from '../../model/settings/sites.ts'
 import type { Experiment } from '../experiment.ts'
 
 /**

@@ -2,7 +2,7 @@
 import { lengthUs, overlapUs } from '../../measure/availability/spans.ts'
 import type { Measures } from '../../measure/measures.ts'
 import { recoveriesOf } from '../../measure/recovery.ts'
-import type { Disruption } from '../../model/disruption.ts'
+import type { Disruption } from '../../model/results/disruption.ts'
 import type { Experiment } from '../experiment.ts'
 import { restated } from './restatement.ts'
 

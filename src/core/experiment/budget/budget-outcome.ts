@@ -1,6 +1,6 @@
 /** Compares a run with the fault budget of its schedule. */
 import type { Measures } from '../../measure/measures.ts'
-import { isLivenessCheck } from '../../model/check-table.ts'
+import { isLivenessCheck } from '../../model/results/check-table.ts'
 import type { Verdict } from '../../model/verdict.ts'
 import type { FaultBudget } from './fault-budget.ts'
 import { checkLiveness, isNeverServed } from './liveness.ts'

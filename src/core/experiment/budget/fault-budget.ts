@@ -3,7 +3,7 @@ import { expandRandomFailures } from '../../fault/failure-process.ts'
 import { isDamaging } from '../../fault/kinds/index.ts'
 import { isSelector } from '../../fault/selector.ts'
 import { isAfterEnd } from '../../fault/unreached-faults.ts'
-import type { FaultBudgetKind } from '../../model/budget.ts'
+import type { FaultBudgetKind } from '../../model/results/budget.ts'
 import { clientLinks, type Target } from '../../model/fault.ts'
 import { nodeIdsOf } from '../../model/identity.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
@@ -21,7 +21,7 @@ import {
 } from './fault-impact.ts'
 import { recoveryBoundMs } from './recovery-bound.ts'
 import { asNodeFaults } from '../../fault/site-faults.ts'
-import { longestOneWayMs, toleratedDelayShare } from '../../model/sites.ts'
+import { longestOneWayMs, toleratedDelayShare } from '../../model/settings/sites.ts'
 
 /** The worst acceptable effect of a schedule, known before it runs. */
 export interface FaultBudget {

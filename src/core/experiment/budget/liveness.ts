@@ -1,7 +1,7 @@
 /** The bounded-liveness check. */
 import type { Measures } from '../../measure/measures.ts'
 import { textFor } from '../../text/catalogue-text.ts'
-import { isLivenessCheck } from '../../model/check-table.ts'
+import { isLivenessCheck } from '../../model/results/check-table.ts'
 import { noWitness, type Verdict } from '../../model/verdict.ts'
 import { completeConfig } from '../../protocol/contract.ts'
 import { systemProtocol } from '../../protocol/external/system-manifest.ts'
@@ -10,7 +10,7 @@ import { excuses } from '../../trace/processor-waits.ts'
 import { budgetOf } from '../all-faults.ts'
 import type { Experiment } from '../experiment.ts'
 import type { FaultBudget } from './fault-budget.ts'
-import { findingOf, undecided, type Conclusion } from '../../model/finding.ts'
+import { findingOf, undecided, type Conclusion } from '../../model/results/finding.ts'
 
 /** A period in which clients waited and no request succeeded. */
 interface Stall {

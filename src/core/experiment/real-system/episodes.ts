@@ -1,7 +1,7 @@
 /** The episodes of `test --system`: short scripts of faults, whose steps wait for the system instead of for a clock. */
 import type { NodeId } from '../../model/identity.ts'
-import type { SystemNemesis } from '../../model/system-nemesis.ts'
-import type { EpisodeName } from '../../model/system-round.ts'
+import type { SystemNemesis } from '../../model/external/system-nemesis.ts'
+import type { EpisodeName } from '../../model/external/system-round.ts'
 
 export type Heal = () => void
 

@@ -2,7 +2,7 @@
 import type { FaultKind } from '../../model/fault.ts'
 import { nodeNamePattern } from '../../model/identity.ts'
 import type { InterventionAction } from '../../model/intervention.ts'
-import { maelstromKinds, maelstromSettings } from '../../model/maelstrom-settings.ts'
+import { maelstromKinds, maelstromSettings } from '../../model/external/maelstrom-settings.ts'
 import { problemAt, textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { ProtocolInfo } from '../../protocol/contract.ts'
 import { systemProtocol } from '../../protocol/external/system-manifest.ts'

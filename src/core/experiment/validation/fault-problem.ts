@@ -16,7 +16,7 @@ import type { ProtocolInfo } from '../../protocol/contract.ts'
 import { systemProtocol } from '../../protocol/external/system-manifest.ts'
 import { diskFaultProblem } from './disk-problem.ts'
 import type { Experiment } from '../experiment.ts'
-import { siteNameOf, targetedSite, type Site } from '../../model/sites.ts'
+import { siteNameOf, targetedSite, type Site } from '../../model/settings/sites.ts'
 import { isSelector } from '../../fault/selector.ts'
 
 /** The first problem, such as `target: "n9" does not exist, …`, or null. Assumes the right shape. */

@@ -4,7 +4,7 @@ import { problemAt, textFor, type CatalogueText } from '../../text/catalogue-tex
 import { supervisorDefaults } from '../../recovery/supervisor.ts'
 import { workloadDefaults } from '../../workload/workload.ts'
 import type { Experiment } from '../experiment.ts'
-import { siteNameOf } from '../../model/sites.ts'
+import { siteNameOf } from '../../model/settings/sites.ts'
 
 /** Settings that nothing reads while the setting `cause` has its present value. */
 interface UnusedSettings {

@@ -1,6 +1,6 @@
 /** Validates an experiment's sites and the latencies between them. */
 import { clientIds, homeOf, nodeIdsOf, type Address } from '../../model/identity.ts'
-import { nearestHomeOf, siteOf, type Site, type SiteLatency } from '../../model/sites.ts'
+import { nearestHomeOf, siteOf, type Site, type SiteLatency } from '../../model/settings/sites.ts'
 import type { ProtocolInfo } from '../../protocol/contract.ts'
 import { problemAt, textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { Experiment } from '../experiment.ts'

@@ -1,5 +1,5 @@
 import type { Prng } from '../../base/prng.ts'
-import type { Cause } from '../../model/disruption.ts'
+import type { Cause } from '../../model/results/disruption.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { Fault, FaultAction, FaultKind, LinkTarget, Target } from '../../model/fault.ts'
 import type { AdminCommand } from '../../model/input.ts'

@@ -1,4 +1,4 @@
-import { siteNameOf } from '../../model/sites.ts'
+import { siteNameOf } from '../../model/settings/sites.ts'
 import { isSelector } from '../selector.ts'
 import { cutLinks, type FaultDefinition } from './fault-definition.ts'
 

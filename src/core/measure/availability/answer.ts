@@ -1,5 +1,5 @@
 import type { EventOf } from '../../trace/event.ts'
-import { isDecision } from '../../model/rejection.ts'
+import { isDecision } from '../../model/clients/rejection.ts'
 
 /**
  * Whether the system answered a request. Every other failure (no leader, connection refused, an open circuit breaker,

@@ -1,7 +1,7 @@
 /** Divides the clients into the groups that the faults treat alike. */
 import { scopeOf } from '../../fault/scope.ts'
 import type { ClientId } from '../../model/identity.ts'
-import type { Topology } from '../../model/sites.ts'
+import type { Topology } from '../../model/settings/sites.ts'
 import type { EventOf } from '../../trace/event.ts'
 import type { Span } from './spans.ts'
 

@@ -1,5 +1,5 @@
 import type { WorkloadId } from '../../model/operation.ts'
-import { systemNoteOf } from '../../model/system-note.ts'
+import { systemNoteOf } from '../../model/external/system-note.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import type { Recording } from '../../trace/recording.ts'
 import type { ReplicaListener, ReplicaModel } from '../../trace/replica-model.ts'

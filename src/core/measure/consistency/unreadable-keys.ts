@@ -1,5 +1,5 @@
 /** Finds the keys with an acknowledged write that could no longer be read. No check of the history sees these. */
-import { keysOf } from '../../model/need.ts'
+import { keysOf } from '../../model/results/need.ts'
 import { isFragmentNote } from '../../model/note.ts'
 import { isReadOnly, type Operation } from '../../model/operation.ts'
 import type { EventOf } from '../../trace/event.ts'

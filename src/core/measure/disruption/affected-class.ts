@@ -1,6 +1,6 @@
 /** Determines which class of requests a disruption affected, by comparing the missed requests with the timely ones. */
-import type { Disruption } from '../../model/disruption.ts'
-import { keysOf, type Need } from '../../model/need.ts'
+import type { Disruption } from '../../model/results/disruption.ts'
+import { keysOf, type Need } from '../../model/results/need.ts'
 import { isReadOnly, type Operation } from '../../model/operation.ts'
 import type { ClientRequest } from './client-requests.ts'
 import { byName, type Analysis, type Episode } from './episodes.ts'

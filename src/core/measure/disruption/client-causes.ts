@@ -4,7 +4,7 @@ import {
   type ClientCause,
   type Unreachability,
   type Statement,
-} from '../../model/disruption.ts'
+} from '../../model/results/disruption.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import { coveredBy, lengthUs, totalUs, union, type Span } from '../availability/spans.ts'
 import type { ClientRequest } from './client-requests.ts'

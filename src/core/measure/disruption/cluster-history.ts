@@ -1,5 +1,5 @@
 /** Queries over the cluster states of a run. Results are cached. */
-import type { Need } from '../../model/need.ts'
+import type { Need } from '../../model/results/need.ts'
 import type { Operation } from '../../model/operation.ts'
 import { countBefore, type Span } from '../availability/spans.ts'
 import type { ClusterState } from './cluster-states.ts'

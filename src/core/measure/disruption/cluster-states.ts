@@ -1,14 +1,14 @@
 /** Divides a run into intervals in which the same nodes run, reach each other and lead. */
 import { findFaultKind } from '../../fault/kinds/index.ts'
 import type { NodeId } from '../../model/identity.ts'
-import type { MemberChange } from '../../model/need.ts'
+import type { MemberChange } from '../../model/results/need.ts'
 import { isBlockedNote, isRoleNote, type RoleNote } from '../../model/note.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import type { Span } from '../availability/spans.ts'
 import type { FaultReport } from '../measures.ts'
 import { impairmentBy, type Interference } from './interference.ts'
 import { impairmentOf, noLinks, type Impairment } from './impairment.ts'
-import type { Topology } from '../../model/sites.ts'
+import type { Topology } from '../../model/settings/sites.ts'
 
 export interface ClusterState extends Span {
   /**

@@ -1,9 +1,9 @@
 /** Finds what stood in a request's way in each state of the cluster, and for how long. */
 import { link } from '../../fault/partition.ts'
-import type { Cause, DisruptionEvidence, Statement } from '../../model/disruption.ts'
+import type { Cause, DisruptionEvidence, Statement } from '../../model/results/disruption.ts'
 import { isClient, type ClientId, type NodeId } from '../../model/identity.ts'
-import { isIdleAt } from '../../model/idle-clients.ts'
-import type { Need } from '../../model/need.ts'
+import { isIdleAt } from '../../model/external/idle-clients.ts'
+import type { Need } from '../../model/results/need.ts'
 import type { Span } from '../availability/spans.ts'
 import { cached, type ClusterHistory } from './cluster-history.ts'
 import type { ClusterState } from './cluster-states.ts'

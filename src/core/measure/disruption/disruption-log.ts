@@ -2,9 +2,9 @@
  * Finds a run's disruptions. The requests show when something was wrong and for whom; the cluster's states show what held
  * meanwhile. Periods are the same in a light recording, which only lacks the evidence for some of the clients' causes.
  */
-import { inferredBlame } from '../../model/blame.ts'
-import type { Disruption, DisruptionEnding, Statement } from '../../model/disruption.ts'
-import { keysOf } from '../../model/need.ts'
+import { inferredBlame } from '../../model/results/blame.ts'
+import type { Disruption, DisruptionEnding, Statement } from '../../model/results/disruption.ts'
+import { keysOf } from '../../model/results/need.ts'
 import { isReadOnly, type Operation } from '../../model/operation.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { addProcessorWait, type ProcessorWaits } from '../../trace/processor-waits.ts'

@@ -1,7 +1,7 @@
 /** Divides the wait of each missed request by what stood in its way, and joins equal parts into episodes. */
-import type { DisruptionEvidence, Statement } from '../../model/disruption.ts'
-import type { Need } from '../../model/need.ts'
-import { isFromNode } from '../../model/rejection.ts'
+import type { DisruptionEvidence, Statement } from '../../model/results/disruption.ts'
+import type { Need } from '../../model/results/need.ts'
+import { isFromNode } from '../../model/clients/rejection.ts'
 import { shortestOutageUs } from '../availability/outages.ts'
 import { countBefore, lengthUs, type Span } from '../availability/spans.ts'
 import type { ClientRequest } from './client-requests.ts'

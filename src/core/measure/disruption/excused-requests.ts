@@ -1,5 +1,5 @@
 /** Finds the missed requests that this computer's stalls can account for. */
-import type { Disruption, DisruptionEvidence } from '../../model/disruption.ts'
+import type { Disruption, DisruptionEvidence } from '../../model/results/disruption.ts'
 import { excuses, waitsDuring, type ProcessorWaits } from '../../trace/processor-waits.ts'
 import { lengthUs, overlapUs, type Span } from '../availability/spans.ts'
 

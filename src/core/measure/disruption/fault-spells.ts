@@ -1,5 +1,5 @@
 /** Describes a wait that no condition explains by the latest fault before it. */
-import type { Statement } from '../../model/disruption.ts'
+import type { Statement } from '../../model/results/disruption.ts'
 import { shortestOutageUs } from '../availability/outages.ts'
 import { countBefore, overlapping, union, type Span } from '../availability/spans.ts'
 import type { ClusterHistory } from './cluster-history.ts'

@@ -3,10 +3,10 @@ import type { DelaySeverity, FaultDefinition, FaultImpairment } from '../../faul
 import { findFaultKind } from '../../fault/kinds/index.ts'
 import { link, type Link } from '../../fault/partition.ts'
 import { scopeOf, type RecordedFault } from '../../fault/scope.ts'
-import type { Cause } from '../../model/disruption.ts'
+import type { Cause } from '../../model/results/disruption.ts'
 import type { FaultAction } from '../../model/fault.ts'
 import type { Address, NodeId } from '../../model/identity.ts'
-import type { Topology } from '../../model/sites.ts'
+import type { Topology } from '../../model/settings/sites.ts'
 
 export interface Impairment {
   /** The id of the fault, or null if no fault accounts for the impairment, as when a node stops by itself. */

@@ -1,6 +1,6 @@
 /** Models interventions that dropped, delayed or changed messages as impairments. */
 import type { Link } from '../../fault/partition.ts'
-import type { DisruptionEvidence } from '../../model/disruption.ts'
+import type { DisruptionEvidence } from '../../model/results/disruption.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { MessagePattern } from '../../model/intervention.ts'
 import type { Span } from '../availability/spans.ts'

@@ -1,8 +1,8 @@
 /** Describes the periods in which enough nodes were connected, but no leader could use them. */
 import { link } from '../../fault/partition.ts'
-import type { DisruptionEvidence } from '../../model/disruption.ts'
+import type { DisruptionEvidence } from '../../model/results/disruption.ts'
 import type { NodeId } from '../../model/identity.ts'
-import type { Need } from '../../model/need.ts'
+import type { Need } from '../../model/results/need.ts'
 import { lengthUs, type Span } from '../availability/spans.ts'
 import type { ClusterHistory } from './cluster-history.ts'
 import type { ClusterState } from './cluster-states.ts'

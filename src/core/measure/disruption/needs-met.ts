@@ -1,6 +1,6 @@
 /** Compares what a request needs with the nodes that run, reach each other and lead. */
 import type { NodeId } from '../../model/identity.ts'
-import type { Need } from '../../model/need.ts'
+import type { Need } from '../../model/results/need.ts'
 import type { ClusterState } from './cluster-states.ts'
 import type { Connectivity } from './impairment.ts'
 

@@ -1,8 +1,8 @@
 /** The Quorum track: whether the workload's operations had the nodes that they need, whether or not a client asked. */
-import type { Need } from '../../model/need.ts'
+import type { Need } from '../../model/results/need.ts'
 import { cached, type ClusterHistory } from './cluster-history.ts'
 import type { ClusterState } from './cluster-states.ts'
-import type { QuorumSpan } from '../../model/disruption.ts'
+import type { QuorumSpan } from '../../model/results/disruption.ts'
 import { groupSizes, isAskedDirectly, peersOf, reachedCount } from './needs-met.ts'
 
 type Margin = Pick<QuorumSpan, 'connected' | 'needed'>

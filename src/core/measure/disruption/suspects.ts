@@ -1,5 +1,5 @@
 /** The faults that are inferred from a run alone, without re-runs. */
-import type { Disruption } from '../../model/disruption.ts'
+import type { Disruption } from '../../model/results/disruption.ts'
 import { shortestOutageUs } from '../availability/outages.ts'
 import { lengthUs, overlapUs, type Span } from '../availability/spans.ts'
 import type { FaultReport, Measures } from '../measures.ts'

@@ -1,7 +1,7 @@
 /** The facts about a system that the disruption analysis needs besides its trace. */
-import { keysOf, type MemberChange, type Need, type NeedsOf } from '../../model/need.ts'
+import { keysOf, type MemberChange, type Need, type NeedsOf } from '../../model/results/need.ts'
 import type { Operation } from '../../model/operation.ts'
-import type { Topology } from '../../model/sites.ts'
+import type { Topology } from '../../model/settings/sites.ts'
 
 export interface SystemModel extends Topology {
   /** Null for a user's protocol or program. */

@@ -1,4 +1,4 @@
-import { countOf, mergeVectors, type VersionVector } from '../version-vector.ts'
+import { countOf, mergeVectors, type VersionVector } from '../algorithms/version-vector.ts'
 
 /** The unique id of an update: its actor and that actor's counter, such as `n2@0#7`. */
 export type Dot = string

@@ -1,5 +1,5 @@
 import type { Json } from '../../base/json.ts'
-import { mergeVectors, type VersionVector } from '../version-vector.ts'
+import { mergeVectors, type VersionVector } from '../algorithms/version-vector.ts'
 import { isCovered, sortedEntries, withDot, type Dot, type DotStore } from './dot-store.ts'
 
 /**

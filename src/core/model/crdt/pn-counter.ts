@@ -1,4 +1,4 @@
-import { countOf, mergeVectors, type VersionVector } from '../version-vector.ts'
+import { countOf, mergeVectors, type VersionVector } from '../algorithms/version-vector.ts'
 
 /**
  * PN-counter: each actor's total increments and total decrements. Both only grow, so a merge takes the maximum

@@ -1,5 +1,5 @@
 import type { Measures } from '../../measure/measures.ts'
-import type { Disruption } from '../../model/disruption.ts'
+import type { Disruption } from '../../model/results/disruption.ts'
 import type { Cluster, ProtocolInfo } from '../../protocol/contract.ts'
 import type { KeyFigure, ProtocolFigures } from '../../protocol/key-figure.ts'
 import type { Incident } from '../../trace/incident.ts'

@@ -1,5 +1,5 @@
 /** Selects the key figures of a run's summary. */
-import { isLivenessCheck } from '../../model/check-table.ts'
+import { isLivenessCheck } from '../../model/results/check-table.ts'
 import type { Explanation, KeyFigure } from '../../protocol/key-figure.ts'
 import type { MeasuredRun } from './figure-source.ts'
 import { sourcesFor } from './sources.ts'

@@ -7,7 +7,7 @@ import {
   type Contradiction,
   type ViolatedCheck,
 } from '../summary-violations.ts'
-import { checkName } from '../../i18n/verdict-text.ts'
+import { checkName } from '../verdict-text.ts'
 import type { KeyFigure } from '../../protocol/key-figure.ts'
 
 /** Further violated checks are named up to this number, and counted beyond it. */

@@ -1,6 +1,6 @@
 /** Says which faults are to blame, and claims no more than the re-runs bear out. */
 import type { FaultReport } from '../../measure/measures.ts'
-import type { Blame } from '../../model/blame.ts'
+import type { Blame } from '../../model/results/blame.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { faultName, faultRoles } from '../fault-name.ts'
 import type { MeasuredRun } from '../key-figures/figure-source.ts'

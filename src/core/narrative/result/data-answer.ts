@@ -1,15 +1,15 @@
 /** Answers "Was the data safe?", and claims no more than was checked. */
-import { checkName } from '../../i18n/verdict-text.ts'
+import { checkName } from '../verdict-text.ts'
 import {
   collections,
   listsEveryWrite,
   lossUnits,
   type Consistency,
 } from '../../measure/consistency/consistency.ts'
-import { checkInfoOf, isFreshnessCheck } from '../../model/check-table.ts'
-import type { ViolationKind } from '../../model/finding.ts'
+import { checkInfoOf, isFreshnessCheck } from '../../model/results/check-table.ts'
+import type { ViolationKind } from '../../model/results/finding.ts'
 import type { WorkloadId } from '../../model/operation.ts'
-import { briefReason, isAbortNote } from '../../model/process-note.ts'
+import { briefReason, isAbortNote } from '../../model/external/process-note.ts'
 import type { Verdict } from '../../model/verdict.ts'
 import { completeConfig } from '../../protocol/contract.ts'
 import { systemProtocol } from '../../protocol/external/system-manifest.ts'

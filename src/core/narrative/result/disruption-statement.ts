@@ -1,7 +1,7 @@
 /** Words a disruption's cause so that it can stand alone, without the other cells of its row. */
-import type { Disruption } from '../../model/disruption.ts'
+import type { Disruption } from '../../model/results/disruption.ts'
 import { clientIds } from '../../model/identity.ts'
-import { topologyOf } from '../../model/sites.ts'
+import { topologyOf } from '../../model/settings/sites.ts'
 import { duration } from '../../protocol/key-figure.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { affectedOf, causeText, isPause, isSilence, largestGroupSize } from '../disruption-rows.ts'

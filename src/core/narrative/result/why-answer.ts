@@ -1,6 +1,11 @@
 /** Answers "Why?" about the data or, if that was not damaged, about the service: first the mechanism, then the faults. */
 import { dataSuspects, mainDisruption } from '../../measure/disruption/suspects.ts'
-import { inferredBlame, type Blame, type DataRemainder, type ServiceRemainder } from '../../model/blame.ts'
+import {
+  inferredBlame,
+  type Blame,
+  type DataRemainder,
+  type ServiceRemainder,
+} from '../../model/results/blame.ts'
 import { injectedBugOf } from '../../model/intervention.ts'
 import { mutantKey } from '../../protocol/contract.ts'
 import { systemProtocol } from '../../protocol/external/system-manifest.ts'

@@ -2,7 +2,7 @@
 import { groupBy } from '../../base/group-by.ts'
 import { isClient, type Address } from '../../model/identity.ts'
 import { isRoleNote } from '../../model/note.ts'
-import type { ScriptEnd } from '../../model/script-end.ts'
+import type { ScriptEnd } from '../../model/settings/script-end.ts'
 import { abbreviate } from './fields.ts'
 import { hasEffect } from './select-steps.ts'
 import type { TraceStep } from './trace-steps.ts'

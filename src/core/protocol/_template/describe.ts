@@ -1,4 +1,4 @@
-import type { NodeView } from '../../model/node-view.ts'
+import type { NodeView } from '../../model/display/node-view.ts'
 import type { TemplateNode } from './state.ts'
 
 /** Returns a node's state for display. The role `usher` is a node that only redirects clients to the owner. */

@@ -1,6 +1,6 @@
 import type { DiskImage } from '../../model/durable.ts'
 import type { Reply } from '../../model/operation.ts'
-import { createStore } from '../../model/store.ts'
+import { createStore } from '../../model/algorithms/store.ts'
 import type { NodeContext } from '../contract.ts'
 import { note } from '../effects.ts'
 import { becomeOwner, becomeRedirector } from './roles.ts'

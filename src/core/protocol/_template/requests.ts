@@ -2,7 +2,7 @@
 import type { DurableWrite } from '../../model/durable.ts'
 import type { ClientId } from '../../model/identity.ts'
 import { isReadOnly, type Operation, type Reply } from '../../model/operation.ts'
-import { applyOnce } from '../../model/session.ts'
+import { applyOnce } from '../../model/algorithms/session.ts'
 import { persist, sendReply, sendReplyEarly } from '../effects.ts'
 import type { TemplateNode } from './state.ts'
 

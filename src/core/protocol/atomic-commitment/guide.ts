@@ -1,8 +1,8 @@
 /** Both protocols on the board: a node's card, the outcome that some node does not know yet, and the bank's total. */
-import { openingBalance, type Write } from '../../model/bank.ts'
-import type { Chip, Fact, Tile, TileRow } from '../../model/guide.ts'
+import { openingBalance, type Write } from '../../model/clients/bank.ts'
+import type { Chip, Fact, Tile, TileRow } from '../../model/display/guide.ts'
 import type { NodeId } from '../../model/identity.ts'
-import { compareTxids, type Txid } from '../../model/transaction-id.ts'
+import { compareTxids, type Txid } from '../../model/algorithms/transaction-id.ts'
 import { textFor, verbatim } from '../../text/catalogue-text.ts'
 import { chipsRow, namesText, tallyRow, type Observer } from '../guide.ts'
 import type { AnyCoordinator, AnyParticipant, Transaction } from './state.ts'

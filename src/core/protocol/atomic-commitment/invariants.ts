@@ -2,10 +2,10 @@
  * The invariants shared by all atomic commitment protocols, as folds over the nodes' notes. AC are the properties
  * of atomic commitment (Bernstein, Hadzilacos and Goodman 1987, section 7.3).
  */
-import { openingBalance, type Write } from '../../model/bank.ts'
+import { openingBalance, type Write } from '../../model/clients/bank.ts'
 import type { Note } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
-import type { Txid } from '../../model/transaction-id.ts'
+import type { Txid } from '../../model/algorithms/transaction-id.ts'
 import type { Violation } from '../../model/verdict.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import type { Topics } from '../../trace/invariant.ts'

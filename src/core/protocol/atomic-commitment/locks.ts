@@ -1,7 +1,7 @@
 /** A participant's locks. Work waits behind older transactions and resumes when they release their locks. */
 import { assert } from '../../base/assert.ts'
-import { blockers, releaseLocks, requestLocks, type LockRequest } from '../../model/lock-table.ts'
-import type { Txid } from '../../model/transaction-id.ts'
+import { blockers, releaseLocks, requestLocks, type LockRequest } from '../../model/algorithms/lock-table.ts'
+import type { Txid } from '../../model/algorithms/transaction-id.ts'
 import { cancelTimer, note, setTimer } from '../effects.ts'
 import type { AnyParticipant, LockedWork } from './state.ts'
 

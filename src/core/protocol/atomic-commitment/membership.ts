@@ -3,9 +3,9 @@
  * participants round-robin.
  */
 import { assert, required } from '../../base/assert.ts'
-import { accountIndex, accountNames } from '../../model/bank.ts'
+import { accountIndex, accountNames } from '../../model/clients/bank.ts'
 import type { NodeId } from '../../model/identity.ts'
-import { anyOf, keysOf, type NeedsOf } from '../../model/need.ts'
+import { anyOf, keysOf, type NeedsOf } from '../../model/results/need.ts'
 import type { Cluster, NodeContext } from '../contract.ts'
 import { send } from '../effects.ts'
 import type { MessageOf } from './messages.ts'

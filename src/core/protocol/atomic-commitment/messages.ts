@@ -1,9 +1,9 @@
 /** The messages that two- and three-phase commit share: those up to the votes, and those that end a transaction. */
-import type { Change, Write } from '../../model/bank.ts'
+import type { Change, Write } from '../../model/clients/bank.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import type { BlockedNote, RoleNote } from '../../model/note.ts'
-import type { Txid } from '../../model/transaction-id.ts'
-import type { DecisionCode } from '../../model/rejection.ts'
+import type { Txid } from '../../model/algorithms/transaction-id.ts'
+import type { DecisionCode } from '../../model/clients/rejection.ts'
 
 export type Vote = 'yes' | 'no' | 'read-only'
 export type Decision = 'commit' | 'abort'

@@ -4,9 +4,9 @@
  * coordinator requests the votes once it has all values. Each vote confirms that the locks were held since the
  * read, so all were held at one instant and the result is a consistent snapshot (TPC-13, NBC-15).
  */
-import { accountNames } from '../../model/bank.ts'
+import { accountNames } from '../../model/clients/bank.ts'
 import type { NodeId } from '../../model/identity.ts'
-import type { Txid } from '../../model/transaction-id.ts'
+import type { Txid } from '../../model/algorithms/transaction-id.ts'
 import { cancelTimer, note, send, setTimer } from '../effects.ts'
 import { release } from './locks.ts'
 import { accountsOf, incarnationOf } from './membership.ts'

@@ -1,22 +1,22 @@
 /** The node state that both protocols share. Each adds the state of its own phases. */
 import { assert, required } from '../../base/assert.ts'
 import type { Json } from '../../base/json.ts'
-import type { QueuedRequest } from '../../model/admission-queue.ts'
-import type { Write } from '../../model/bank.ts'
+import type { QueuedRequest } from '../../model/algorithms/admission-queue.ts'
+import type { Write } from '../../model/clients/bank.ts'
 import type { DurableWrite } from '../../model/durable.ts'
 import type { Effect, Note } from '../../model/effect.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
-import type { Locks } from '../../model/lock-table.ts'
+import type { Locks } from '../../model/algorithms/lock-table.ts'
 import type { Message } from '../../model/message.ts'
 import type { Operation, Reply } from '../../model/operation.ts'
-import type { Txid } from '../../model/transaction-id.ts'
+import type { Txid } from '../../model/algorithms/transaction-id.ts'
 import type { Config } from '../contract.ts'
 import { send, sendEarly, sendReply, sendReplyEarly } from '../effects.ts'
 import type { Say } from '../guide.ts'
 import type { CommitmentMessage, CommitmentNote, Decision, MessageOf, Vote, VoteRequest } from './messages.ts'
 import type { VotingRules } from './mutants.ts'
 import type { CommitReason } from './reasons.ts'
-import type { RequestCells } from '../../model/node-view.ts'
+import type { RequestCells } from '../../model/display/node-view.ts'
 
 /** The configuration as both protocols use it. Times in whole microseconds. */
 export interface VotingSettings {

@@ -2,13 +2,13 @@
  * The coordinator's side, except for the decision: it admits requests, begins transactions, collects votes and ends
  * transactions.
  */
-import { dequeue, enqueue, shedExpired } from '../../model/admission-queue.ts'
-import { changesOf, type Change } from '../../model/bank.ts'
+import { dequeue, enqueue, shedExpired } from '../../model/algorithms/admission-queue.ts'
+import { changesOf, type Change } from '../../model/clients/bank.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { Input } from '../../model/input.ts'
 import type { Operation } from '../../model/operation.ts'
-import { requestCells } from '../../model/operation-text.ts'
-import type { Txid } from '../../model/transaction-id.ts'
+import { requestCells } from '../../model/display/operation-text.ts'
+import type { Txid } from '../../model/algorithms/transaction-id.ts'
 import { cancelTimer, note, sendReplyEarly, setTimer } from '../effects.ts'
 import {
   accountsOf,

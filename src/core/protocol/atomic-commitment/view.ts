@@ -1,9 +1,9 @@
 /** The node view that both protocols share. Each adds its own reason for blocking. */
-import { abbreviateStore, type LogRow, type NodeView } from '../../model/node-view.ts'
-import { requestCells } from '../../model/operation-text.ts'
+import { abbreviateStore, type LogRow, type NodeView } from '../../model/display/node-view.ts'
+import { requestCells } from '../../model/display/operation-text.ts'
 import { txidText } from '../../text/argument-types.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
-import { type Txid } from '../../model/transaction-id.ts'
+import { type Txid } from '../../model/algorithms/transaction-id.ts'
 import { coordinatorOf } from './membership.ts'
 import {
   recentMax,

@@ -1,8 +1,8 @@
 /** A participant's votes, and the later commit or abort of the transactions it voted on. */
 import { prng } from '../../base/prng.ts'
-import { writesOf, type Write } from '../../model/bank.ts'
+import { writesOf, type Write } from '../../model/clients/bank.ts'
 import type { NodeId } from '../../model/identity.ts'
-import { compareTxids, type Txid } from '../../model/transaction-id.ts'
+import { compareTxids, type Txid } from '../../model/algorithms/transaction-id.ts'
 import { cancelTimer, note } from '../effects.ts'
 import { release } from './locks.ts'
 import { forgetBelowFloor, force } from './log.ts'

@@ -1,4 +1,4 @@
-import type { NodeView } from '../../model/node-view.ts'
+import type { NodeView } from '../../model/display/node-view.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import {
   dataOf,

@@ -1,4 +1,4 @@
-import { correctFenceRules, type FenceRules } from '../../model/fenced-register.ts'
+import { correctFenceRules, type FenceRules } from '../../model/algorithms/fenced-register.ts'
 import { ruleTable, type InjectedBug } from '../rule-table.ts'
 
 /** The rules that injected bugs change. Each bug is the correct table with one member replaced. */

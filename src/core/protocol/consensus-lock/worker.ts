@@ -1,5 +1,5 @@
 /** The worker: its session with the lock service, and one critical section at a time for each lock. */
-import { dequeue, shedExpired } from '../../model/admission-queue.ts'
+import { dequeue, shedExpired } from '../../model/algorithms/admission-queue.ts'
 import {
   createCriticalSection,
   mayHaveWritten,
@@ -7,7 +7,7 @@ import {
   onValue,
   onWritten,
   type CriticalSection,
-} from '../../model/critical-section.ts'
+} from '../../model/algorithms/critical-section.ts'
 import type { Operation } from '../../model/operation.ts'
 import { note, persist, send, sendEarly, sendReplyEarly, setTimer } from '../effects.ts'
 import { resourceOf } from './membership.ts'

@@ -2,10 +2,10 @@
  * Request coordination: routing a request to its coordinator, and writing to replicas (Dynamo, sections 4.4 and 4.5).
  */
 import { assert } from '../../base/assert.ts'
-import { mergeSiblings, siblingsText, writeOver } from '../../model/dotted-versions.ts'
+import { mergeSiblings, siblingsText, writeOver } from '../../model/algorithms/dotted-versions.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { isReadOnly, type Operation, type Reply } from '../../model/operation.ts'
-import { emptyVector, type VersionVector } from '../../model/version-vector.ts'
+import { emptyVector, type VersionVector } from '../../model/algorithms/version-vector.ts'
 import { cancelTimer, note, send, sendEarly, sendReply, setTimer } from '../effects.ts'
 import { onHandedOff } from './hinted-handoff.ts'
 import { hintKey, persistVersions, persistHint } from './durability.ts'

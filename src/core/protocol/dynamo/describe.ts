@@ -1,10 +1,10 @@
 import type { Json } from '../../base/json.ts'
-import { contextOf, hasLoss, withValues } from '../../model/dotted-versions.ts'
-import { ringSize } from '../../model/hash-ring.ts'
+import { contextOf, hasLoss, withValues } from '../../model/algorithms/dotted-versions.ts'
+import { ringSize } from '../../model/algorithms/hash-ring.ts'
 import type { NodeId } from '../../model/identity.ts'
-import type { LogRow, NodeView } from '../../model/node-view.ts'
+import type { LogRow, NodeView } from '../../model/display/node-view.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
-import { vectorText } from '../../model/version-vector.ts'
+import { vectorText } from '../../model/algorithms/version-vector.ts'
 import { versionsAt, type DynamoNode } from './state.ts'
 
 const pointsShown = 64

@@ -1,7 +1,7 @@
 /** The state that must be durable before each message is sent (DYN-3, DYN-4, DYN-7). */
 import type { Json } from '../../base/json.ts'
 import { damageOf } from '../../model/damage.ts'
-import { hasSeen, type Dot, type Siblings } from '../../model/dotted-versions.ts'
+import { hasSeen, type Dot, type Siblings } from '../../model/algorithms/dotted-versions.ts'
 import { applyWrite, emptyDisk, row, type DiskImage, type DurableWrite } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { DurabilityRule } from '../../trace/durability-rule.ts'

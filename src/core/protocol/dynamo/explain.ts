@@ -1,9 +1,9 @@
 import type { Message } from '../../model/message.ts'
 import { unreachable } from '../../base/unreachable.ts'
-import type { Siblings } from '../../model/dotted-versions.ts'
+import type { Siblings } from '../../model/algorithms/dotted-versions.ts'
 import type { Note } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
-import { operationText } from '../../model/operation-text.ts'
+import { operationText } from '../../model/display/operation-text.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { DynamoMessage, DynamoNote } from './messages.ts'
 

@@ -1,6 +1,6 @@
 /** Quorum replication on the board: a node's card, and the replicas that are behind without knowing it. */
-import { mergeSiblings, siblingsText, type Siblings } from '../../model/dotted-versions.ts'
-import type { Fact, Tile, TileRow } from '../../model/guide.ts'
+import { mergeSiblings, siblingsText, type Siblings } from '../../model/algorithms/dotted-versions.ts'
+import type { Fact, Tile, TileRow } from '../../model/display/guide.ts'
 import { textFor, verbatim } from '../../text/catalogue-text.ts'
 import { chipsRow, namesText, tallyRow, textRow, type Guide } from '../guide.ts'
 import { countResponses } from './coordinator.ts'

@@ -1,6 +1,6 @@
 /** Sloppy quorums and hinted handoff: substitutes for nodes that do not respond (Dynamo, section 4.6). */
 import type { NodeId } from '../../model/identity.ts'
-import { dotText } from '../../model/dotted-versions.ts'
+import { dotText } from '../../model/algorithms/dotted-versions.ts'
 import { note, send, setTimer } from '../effects.ts'
 import { dropHint, hintKey } from './durability.ts'
 import { markSuspected, assignSubstitutes } from './preference-list.ts'

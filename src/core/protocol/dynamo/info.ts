@@ -1,9 +1,9 @@
-import { cardMark, keysCard } from '../../model/node-card.ts'
-import { distinctOwners, ringPositionOf, ringOf } from '../../model/hash-ring.ts'
-import { anyOf, keysOf } from '../../model/need.ts'
+import { cardMark, keysCard } from '../../model/display/node-card.ts'
+import { distinctOwners, ringPositionOf, ringOf } from '../../model/algorithms/hash-ring.ts'
+import { anyOf, keysOf } from '../../model/results/need.ts'
 import { isReadOnly } from '../../model/operation.ts'
 import { textFor } from '../../text/catalogue-text.ts'
-import type { MessagePurposes } from '../../model/purpose.ts'
+import type { MessagePurposes } from '../../model/display/purpose.ts'
 import {
   settingsText,
   completeConfig,
@@ -15,8 +15,8 @@ import { phasesOfForward, tables } from './state.ts'
 import type { DynamoMessage } from './messages.ts'
 import { explain, paraphrase } from './explain.ts'
 import { keyFigures } from './key-figures.ts'
-import { timeoutMsFor } from '../../model/sites.ts'
-import { lateMessageMs } from '../../model/client-contract.ts'
+import { timeoutMsFor } from '../../model/settings/sites.ts'
+import { lateMessageMs } from '../../model/clients/client-contract.ts'
 
 const nodesMax = 9
 

@@ -7,9 +7,9 @@ import {
   withValues,
   type Dot,
   type Siblings,
-} from '../../model/dotted-versions.ts'
+} from '../../model/algorithms/dotted-versions.ts'
 import type { Response } from '../../model/envelope.ts'
-import { distinctOwners, ringPositionOf, ringOf } from '../../model/hash-ring.ts'
+import { distinctOwners, ringPositionOf, ringOf } from '../../model/algorithms/hash-ring.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { Reply } from '../../model/operation.ts'
 import type { Violation } from '../../model/verdict.ts'
@@ -19,7 +19,7 @@ import {
   mergeVectors,
   vectorText,
   type VersionVector,
-} from '../../model/version-vector.ts'
+} from '../../model/algorithms/version-vector.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import type { ClusterContext, Invariant } from '../../trace/invariant.ts'
 import { traceRules, type EventCheck } from '../trace-rules.ts'

@@ -1,9 +1,9 @@
-import type { Dot, Siblings } from '../../model/dotted-versions.ts'
+import type { Dot, Siblings } from '../../model/algorithms/dotted-versions.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
-import type { KeyDigest } from '../../model/merkle-tree.ts'
+import type { KeyDigest } from '../../model/algorithms/merkle-tree.ts'
 import { repairNotes, roleNotes, type NoteTableOf, type RepairNote, type RoleNote } from '../../model/note.ts'
 import type { Operation, Reply } from '../../model/operation.ts'
-import type { VersionVector } from '../../model/version-vector.ts'
+import type { VersionVector } from '../../model/algorithms/version-vector.ts'
 
 /** The reason for a Store message: a client's write, a read repair or a hinted handoff. */
 export type StorePurpose = 'write' | 'repair' | 'handoff'

@@ -1,6 +1,11 @@
-import { mergeSiblings, siblingsText, type Dot, type Siblings } from '../../model/dotted-versions.ts'
-import { distinctOwners, pointAt, type HashRing } from '../../model/hash-ring.ts'
-import { mergeVectors, type VersionVector } from '../../model/version-vector.ts'
+import {
+  mergeSiblings,
+  siblingsText,
+  type Dot,
+  type Siblings,
+} from '../../model/algorithms/dotted-versions.ts'
+import { distinctOwners, pointAt, type HashRing } from '../../model/algorithms/hash-ring.ts'
+import { mergeVectors, type VersionVector } from '../../model/algorithms/version-vector.ts'
 import type { StormHint } from '../contract.ts'
 import { ruleTable, type InjectedBug } from '../rule-table.ts'
 

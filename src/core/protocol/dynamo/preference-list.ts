@@ -1,6 +1,6 @@
 /** Preference lists: which nodes store a key. Membership is fixed; the sharding protocol covers moving ranges. */
 import { required } from '../../base/assert.ts'
-import { ringPositionOf, type HashRing } from '../../model/hash-ring.ts'
+import { ringPositionOf, type HashRing } from '../../model/algorithms/hash-ring.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { DynamoMessage } from './messages.ts'
 import type { DynamoNode, Slot } from './state.ts'

@@ -8,7 +8,7 @@ import {
   siblingsText,
   withValues,
   type Siblings,
-} from '../../model/dotted-versions.ts'
+} from '../../model/algorithms/dotted-versions.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { Reply } from '../../model/operation.ts'
 import { note, send } from '../effects.ts'

@@ -1,18 +1,23 @@
 /** Startup, disk repair and anti-entropy between replicas (section 4.7). */
 import type { Json } from '../../base/json.ts'
 import { damagedRows, readRedundantRow } from '../../model/damage.ts'
-import { contextOf, mergeSiblings, siblingsText, type Siblings } from '../../model/dotted-versions.ts'
+import {
+  contextOf,
+  mergeSiblings,
+  siblingsText,
+  type Siblings,
+} from '../../model/algorithms/dotted-versions.ts'
 import type { DiskImage, DurableWrite, Key, Row } from '../../model/durable.ts'
-import { ringOf } from '../../model/hash-ring.ts'
+import { ringOf } from '../../model/algorithms/hash-ring.ts'
 import type { NodeId } from '../../model/identity.ts'
-import { hashAt, leafAt, leafOfKey, merkleTree, type KeyDigest } from '../../model/merkle-tree.ts'
+import { hashAt, leafAt, leafOfKey, merkleTree, type KeyDigest } from '../../model/algorithms/merkle-tree.ts'
 import {
   countOf,
   descends,
   emptyVector,
   mergeVectors,
   type VersionVector,
-} from '../../model/version-vector.ts'
+} from '../../model/algorithms/version-vector.ts'
 import type { NodeContext } from '../contract.ts'
 import { note, persist, send, setTimer } from '../effects.ts'
 import { parseHintKey, persistVersions, persistHint, siblingsOnDisk } from './durability.ts'

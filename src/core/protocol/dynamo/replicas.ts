@@ -1,5 +1,5 @@
-import { siblingsText, type Siblings } from '../../model/dotted-versions.ts'
-import { distinctOwners, ringPositionOf, ringOf } from '../../model/hash-ring.ts'
+import { siblingsText, type Siblings } from '../../model/algorithms/dotted-versions.ts'
+import { distinctOwners, ringPositionOf, ringOf } from '../../model/algorithms/hash-ring.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { durableRows } from '../../trace/durable-rows.ts'
 import type { ReplicaListener, ReplicaModel } from '../../trace/replica-model.ts'

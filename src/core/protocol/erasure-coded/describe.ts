@@ -1,4 +1,4 @@
-import { abbreviateStore, type LogRow, type NodeView } from '../../model/node-view.ts'
+import { abbreviateStore, type LogRow, type NodeView } from '../../model/display/node-view.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { fragmentWith, sizeOf, tagText } from './fragments.ts'
 import { suspectsOf } from './peers.ts'

@@ -2,8 +2,8 @@
  * The description of etcd. Its settings have the same names as the built-in Raft's, so that runs of the two can be
  * compared.
  */
-import { factRows, rowsCard } from '../../model/node-card.ts'
-import { majorityNeed } from '../../model/need.ts'
+import { factRows, rowsCard } from '../../model/display/node-card.ts'
+import { majorityNeed } from '../../model/results/need.ts'
 import type { Note } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { isRoleNote } from '../../model/note.ts'

@@ -3,7 +3,7 @@ import { assert } from '../../base/assert.ts'
 import type { Note } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { roleNotes } from '../../model/note.ts'
-import { isAbortNote } from '../../model/process-note.ts'
+import { isAbortNote } from '../../model/external/process-note.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { ProtocolInfo, Protocol } from '../contract.ts'
 

@@ -8,8 +8,8 @@ import {
   maelstromWorkloads,
   topologies,
   type MaelstromWorkload,
-} from '../../model/maelstrom-settings.ts'
-import { isStaleReadNote, isUnmatchedReplyNote } from '../../model/process-note.ts'
+} from '../../model/external/maelstrom-settings.ts'
+import { isStaleReadNote, isUnmatchedReplyNote } from '../../model/external/process-note.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import type { ProtocolInfo } from '../contract.ts'
 import { createExternalInfo } from './external-info.ts'

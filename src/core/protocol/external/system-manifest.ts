@@ -1,4 +1,4 @@
-import type { systemWorkloads } from '../../model/system-bounds.ts'
+import type { systemWorkloads } from '../../model/external/system-bounds.ts'
 import type { Config } from '../contract.ts'
 
 /** The `protocol` of an experiment on a real system that an adapter starts. */

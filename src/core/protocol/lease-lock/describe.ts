@@ -1,4 +1,4 @@
-import type { LogRow, NodeView } from '../../model/node-view.ts'
+import type { LogRow, NodeView } from '../../model/display/node-view.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { LeaseLockNode, Resource, Store, ActiveJob, Worker } from './state.ts'
 

@@ -1,5 +1,5 @@
 /** The lease lock on the board: a node's card, and a worker whose lease has ended without its knowing. */
-import type { Fact, Tile, TileRow } from '../../model/guide.ts'
+import type { Fact, Tile, TileRow } from '../../model/display/guide.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import { textRow, type Guide } from '../guide.ts'
 import type { Lease, Owner } from './messages.ts'

@@ -1,4 +1,4 @@
-import type { QueuedRequest } from '../../model/admission-queue.ts'
+import type { QueuedRequest } from '../../model/algorithms/admission-queue.ts'
 import type { Effect } from '../../model/effect.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import type { Config } from '../contract.ts'

@@ -1,6 +1,6 @@
 /** The worker: acquires the lock, reads, works, writes and releases the lock. */
 import { assert } from '../../base/assert.ts'
-import { dequeue, enqueue, shedExpired } from '../../model/admission-queue.ts'
+import { dequeue, enqueue, shedExpired } from '../../model/algorithms/admission-queue.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import type { Operation, Reply } from '../../model/operation.ts'
 import { cancelTimer, note, send, sendReply, sendReplyEarly, setTimer } from '../effects.ts'

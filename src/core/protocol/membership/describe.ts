@@ -1,6 +1,6 @@
 import { messagesPerSecond, opinionsOf, suspicionsIn } from '../../detect/detector.ts'
 import type { Opinion } from '../../detect/opinion.ts'
-import type { NodeView } from '../../model/node-view.ts'
+import type { NodeView } from '../../model/display/node-view.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { MembershipNode } from './state.ts'
 

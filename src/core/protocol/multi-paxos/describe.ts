@@ -1,12 +1,12 @@
-import { ballotNumber, ballotText } from '../../model/ballot.ts'
+import { ballotNumber, ballotText } from '../../model/algorithms/ballot.ts'
 import {
   abbreviateStore,
   type LogRow,
   type NodeView,
   type RoleShape,
   type RequestCells,
-} from '../../model/node-view.ts'
-import { requestCells } from '../../model/operation-text.ts'
+} from '../../model/display/node-view.ts'
+import { requestCells } from '../../model/display/operation-text.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { Command } from './messages.ts'
 import { isIsolated, type PaxosState } from './state.ts'

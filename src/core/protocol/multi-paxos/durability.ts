@@ -1,5 +1,5 @@
 import type { Json } from '../../base/json.ts'
-import { ballotText, compareBallots, type Ballot } from '../../model/ballot.ts'
+import { ballotText, compareBallots, type Ballot } from '../../model/algorithms/ballot.ts'
 import { damageOf, readRedundantRow } from '../../model/damage.ts'
 import type { DiskImage, DurableWrite } from '../../model/durable.ts'
 import { row } from '../../model/durable.ts'

@@ -1,5 +1,5 @@
 import { unreachable } from '../../base/unreachable.ts'
-import { ballotText, type Ballot } from '../../model/ballot.ts'
+import { ballotText, type Ballot } from '../../model/algorithms/ballot.ts'
 import type { Note } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'

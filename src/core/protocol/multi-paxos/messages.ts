@@ -1,6 +1,6 @@
 import { canonicalJson } from '../../base/canonical-json.ts'
 import type { Json } from '../../base/json.ts'
-import type { Ballot } from '../../model/ballot.ts'
+import type { Ballot } from '../../model/algorithms/ballot.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import { repairNotes, roleNotes, type NoteTableOf, type RepairNote, type RoleNote } from '../../model/note.ts'
 import type { Operation } from '../../model/operation.ts'

@@ -1,4 +1,4 @@
-import { compareBallots, type Ballot } from '../../model/ballot.ts'
+import { compareBallots, type Ballot } from '../../model/algorithms/ballot.ts'
 import { ruleTable, type InjectedBug } from '../rule-table.ts'
 import { sameCommand, type CommandId, type Vote } from './messages.ts'
 

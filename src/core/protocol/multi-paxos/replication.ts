@@ -1,11 +1,11 @@
 /** Phase 2 for each slot: proposing, accepting, learning and executing commands. */
 import { required } from '../../base/assert.ts'
-import { compareBallots, type Ballot } from '../../model/ballot.ts'
+import { compareBallots, type Ballot } from '../../model/algorithms/ballot.ts'
 import type { DurableWrite } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { Input } from '../../model/input.ts'
 import { isReadOnly } from '../../model/operation.ts'
-import { applyOnce } from '../../model/session.ts'
+import { applyOnce } from '../../model/algorithms/session.ts'
 import { note, persist, send, sendEarly, sendReplyEarly } from '../effects.ts'
 import { followBallot } from './election.ts'
 import { sameCommand, type Command, type DoneTag, type MessageOf, type PaxosMessage } from './messages.ts'

@@ -1,6 +1,6 @@
 /** Folds that reconstruct chosen values, execution and proposals from the trace, for the invariants. */
 import { canonicalJson } from '../../base/canonical-json.ts'
-import { ballotText, compareBallots, type Ballot } from '../../model/ballot.ts'
+import { ballotText, compareBallots, type Ballot } from '../../model/algorithms/ballot.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { isRoleNote } from '../../model/note.ts'
 import type { TraceEvent } from '../../trace/event.ts'

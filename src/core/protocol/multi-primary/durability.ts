@@ -1,5 +1,5 @@
 import { row, type DiskImage } from '../../model/durable.ts'
-import { countOf, descends, type VersionVector } from '../../model/version-vector.ts'
+import { countOf, descends, type VersionVector } from '../../model/algorithms/version-vector.ts'
 import type { DurabilityRule } from '../../trace/durability-rule.ts'
 import type { MultiPrimaryMessage } from './messages.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'

@@ -7,7 +7,7 @@ import type { Response } from '../../model/envelope.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import type { Violation } from '../../model/verdict.ts'
-import { countOf, descends, type VersionVector } from '../../model/version-vector.ts'
+import { countOf, descends, type VersionVector } from '../../model/algorithms/version-vector.ts'
 import type { EventOf } from '../../trace/event.ts'
 import type { Invariant } from '../../trace/invariant.ts'
 import {

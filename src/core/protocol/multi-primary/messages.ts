@@ -4,7 +4,7 @@ import type { Stamp } from '../../model/crdt/lww-register.ts'
 import type { PnCounter } from '../../model/crdt/pn-counter.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import { roleNotes, type NoteTableOf, type RoleNote } from '../../model/note.ts'
-import type { VersionVector } from '../../model/version-vector.ts'
+import type { VersionVector } from '../../model/algorithms/version-vector.ts'
 import type { KeyReplica } from './merge.ts'
 import { nodeOf } from './membership.ts'
 

@@ -1,7 +1,13 @@
 import type { DiskImage } from '../../model/durable.ts'
 import { row } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
-import { sumOf, countOf, descends, mergeVectors, type VersionVector } from '../../model/version-vector.ts'
+import {
+  sumOf,
+  countOf,
+  descends,
+  mergeVectors,
+  type VersionVector,
+} from '../../model/algorithms/version-vector.ts'
 import type { NodeContext } from '../contract.ts'
 import { note, persist, send, setTimer } from '../effects.ts'
 import { becomePrimary, mergeReplicas, type KeyReplica } from './merge.ts'

@@ -2,7 +2,7 @@
 import { isCovered, type Dot } from '../../model/crdt/dot-store.ts'
 import type { DurableWrite } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
-import type { VersionVector } from '../../model/version-vector.ts'
+import type { VersionVector } from '../../model/algorithms/version-vector.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import type { KeyReplica } from './merge.ts'
 import type { Intent, MultiPrimaryNote } from './messages.ts'

@@ -1,5 +1,5 @@
 /** The acceptor: phases 1b and 2b. */
-import { compareBallots, type Ballot } from '../../model/ballot.ts'
+import { compareBallots, type Ballot } from '../../model/algorithms/ballot.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { send, sendEarly } from '../effects.ts'
 import { sameVote, type MessageOf } from './messages.ts'

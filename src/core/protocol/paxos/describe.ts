@@ -1,6 +1,6 @@
 import { canonicalJson } from '../../base/canonical-json.ts'
-import { ballotNumber, ballotText } from '../../model/ballot.ts'
-import type { LogRow, NodeView, RoleShape } from '../../model/node-view.ts'
+import { ballotNumber, ballotText } from '../../model/algorithms/ballot.ts'
+import type { LogRow, NodeView, RoleShape } from '../../model/display/node-view.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { currentCampaign, epochOf, leadsNow, roleOf } from './proposer.ts'
 import type { PaxosNode } from './state.ts'

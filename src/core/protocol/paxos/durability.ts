@@ -1,4 +1,4 @@
-import { ballotText, compareBallots } from '../../model/ballot.ts'
+import { ballotText, compareBallots } from '../../model/algorithms/ballot.ts'
 import { row, type DiskImage } from '../../model/durable.ts'
 import type { Message } from '../../model/message.ts'
 import type { DurabilityRule } from '../../trace/durability-rule.ts'

@@ -1,7 +1,7 @@
 import type { Message } from '../../model/message.ts'
 import { canonicalJson } from '../../base/canonical-json.ts'
 import { unreachable } from '../../base/unreachable.ts'
-import { ballotText } from '../../model/ballot.ts'
+import { ballotText } from '../../model/algorithms/ballot.ts'
 import type { Note } from '../../model/effect.ts'
 import type { TableRow } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'

@@ -1,8 +1,8 @@
 /** Paxos on the board: a node's card, and the values that are chosen, whether or not a node knows it. */
 import { canonicalJson } from '../../base/canonical-json.ts'
 import type { Json } from '../../base/json.ts'
-import { ballotText, type Ballot } from '../../model/ballot.ts'
-import type { Fact, Tile, TileRow } from '../../model/guide.ts'
+import { ballotText, type Ballot } from '../../model/algorithms/ballot.ts'
+import type { Fact, Tile, TileRow } from '../../model/display/guide.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { textFor, verbatim } from '../../text/catalogue-text.ts'
 import { chipsRow, tallyRow, textRow, type Guide, type Observer } from '../guide.ts'

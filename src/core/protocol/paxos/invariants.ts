@@ -1,6 +1,6 @@
 import type { Json } from '../../base/json.ts'
 import { canonicalJson } from '../../base/canonical-json.ts'
-import { ballotText, compareBallots, type Ballot } from '../../model/ballot.ts'
+import { ballotText, compareBallots, type Ballot } from '../../model/algorithms/ballot.ts'
 import type { DurableWrite } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { Violation } from '../../model/verdict.ts'

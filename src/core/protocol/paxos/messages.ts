@@ -1,6 +1,6 @@
 import { canonicalJson } from '../../base/canonical-json.ts'
 import type { Json } from '../../base/json.ts'
-import { compareBallots, type Ballot } from '../../model/ballot.ts'
+import { compareBallots, type Ballot } from '../../model/algorithms/ballot.ts'
 import { roleNotes, type NoteTableOf, type RoleNote } from '../../model/note.ts'
 
 /** An accepted proposal. */

@@ -1,6 +1,6 @@
 /** The proposer: client requests, ballots, phases 1a and 2a, retries and preemption. */
 import type { Json } from '../../base/json.ts'
-import { ballotNumber, compareBallots, type Ballot } from '../../model/ballot.ts'
+import { ballotNumber, compareBallots, type Ballot } from '../../model/algorithms/ballot.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import type { Operation } from '../../model/operation.ts'
 import { note, send, sendEarly, sendReplyEarly, setTimer } from '../effects.ts'

@@ -1,6 +1,6 @@
 import { required } from '../../base/assert.ts'
 import type { Json } from '../../base/json.ts'
-import type { Ballot } from '../../model/ballot.ts'
+import type { Ballot } from '../../model/algorithms/ballot.ts'
 import type { DurableWrite, TableSpec } from '../../model/durable.ts'
 import type { Effect } from '../../model/effect.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'

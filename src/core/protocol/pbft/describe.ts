@@ -1,5 +1,5 @@
-import type { LogRow, NodeView, RequestCells } from '../../model/node-view.ts'
-import { requestCells } from '../../model/operation-text.ts'
+import type { LogRow, NodeView, RequestCells } from '../../model/display/node-view.ts'
+import { requestCells } from '../../model/display/operation-text.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { RequestOrNull } from './messages.ts'
 import { isPrimary, timeoutWithBackoff, primaryOf, type Entry, type PbftState } from './state.ts'

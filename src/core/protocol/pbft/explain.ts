@@ -1,7 +1,7 @@
 import { unreachable } from '../../base/unreachable.ts'
 import type { Note } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
-import type { PaperNames } from '../../model/message-names.ts'
+import type { PaperNames } from '../../model/display/message-names.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { PbftNote } from './messages.ts'
 

@@ -1,7 +1,7 @@
 /** Normal-case operation: request, pre-prepare, prepare, commit and execution. */
 import type { NodeId } from '../../model/identity.ts'
 import type { Input } from '../../model/input.ts'
-import { applyOnce } from '../../model/session.ts'
+import { applyOnce } from '../../model/algorithms/session.ts'
 import type { Reply } from '../../model/operation.ts'
 import { cancelTimer, note, persist, send, sendReply, setTimer } from '../effects.ts'
 import {

@@ -1,5 +1,5 @@
-import type { LogRow, NodeView, RoleShape } from '../../model/node-view.ts'
-import { requestCells } from '../../model/operation-text.ts'
+import type { LogRow, NodeView, RoleShape } from '../../model/display/node-view.ts'
+import { requestCells } from '../../model/display/operation-text.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { View } from './messages.ts'
 import {

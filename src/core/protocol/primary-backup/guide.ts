@@ -1,5 +1,5 @@
 /** Primary-backup on the board: a node's card, and a primary that has been replaced without knowing it. */
-import type { Fact, Tile } from '../../model/guide.ts'
+import type { Fact, Tile } from '../../model/display/guide.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import { textRow, type Guide } from '../guide.ts'
 import { deadServers } from './membership.ts'

@@ -1,9 +1,16 @@
-import { cardItem, cardMark, factRows, logCard, rowsCard, type NodeCard } from '../../model/node-card.ts'
-import type { NodeView } from '../../model/node-view.ts'
-import { anyOf } from '../../model/need.ts'
+import {
+  cardItem,
+  cardMark,
+  factRows,
+  logCard,
+  rowsCard,
+  type NodeCard,
+} from '../../model/display/node-card.ts'
+import type { NodeView } from '../../model/display/node-view.ts'
+import { anyOf } from '../../model/results/need.ts'
 import { textFor, verbatim, type CatalogueText } from '../../text/catalogue-text.ts'
 import { isReadOnly, isTransactional } from '../../model/operation.ts'
-import type { MessagePurposes } from '../../model/purpose.ts'
+import type { MessagePurposes } from '../../model/display/purpose.ts'
 import { settingsText, type ProtocolInfo, type Config, type ConfigField } from '../contract.ts'
 import { viewServiceOf } from './membership.ts'
 import { modes, tables } from './state.ts'

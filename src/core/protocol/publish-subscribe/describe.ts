@@ -1,5 +1,5 @@
 import type { NodeId } from '../../model/identity.ts'
-import type { LogRow, NodeView } from '../../model/node-view.ts'
+import type { LogRow, NodeView } from '../../model/display/node-view.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { isFirstPublisher } from './subscription.ts'
 import { publisherOf } from './membership.ts'

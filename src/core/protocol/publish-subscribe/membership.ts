@@ -1,4 +1,4 @@
-import { ringPositionOf } from '../../model/hash-ring.ts'
+import { ringPositionOf } from '../../model/algorithms/hash-ring.ts'
 import type { NodeId } from '../../model/identity.ts'
 
 /** Membership is fixed. The first `count` nodes publish, or all of them if it is 0 (PS-1). */

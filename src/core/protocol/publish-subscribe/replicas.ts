@@ -1,6 +1,6 @@
 import type { Json } from '../../base/json.ts'
 import { mapKeyOf } from '../../base/map-key.ts'
-import { ringPositionOf } from '../../model/hash-ring.ts'
+import { ringPositionOf } from '../../model/algorithms/hash-ring.ts'
 import { durableRows } from '../../trace/durable-rows.ts'
 import type { ReplicaListener, ReplicaModel } from '../../trace/replica-model.ts'
 import type { ReplicaSetup } from '../contract.ts'

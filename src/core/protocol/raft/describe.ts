@@ -1,6 +1,6 @@
 import { unreachable } from '../../base/unreachable.ts'
-import type { LogRow, NodeView, RoleShape, RequestCells } from '../../model/node-view.ts'
-import { requestCells } from '../../model/operation-text.ts'
+import type { LogRow, NodeView, RoleShape, RequestCells } from '../../model/display/node-view.ts'
+import { requestCells } from '../../model/display/operation-text.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { configurationOf, isVoter, members } from './membership.ts'
 import { entryAt, lastIndex, type Entry, type RaftNode } from './state.ts'

@@ -1,4 +1,4 @@
-import { operationText, requestCells } from '../../model/operation-text.ts'
+import { operationText, requestCells } from '../../model/display/operation-text.ts'
 import type { Message } from '../../model/message.ts'
 import { unreachable } from '../../base/unreachable.ts'
 import type { Note } from '../../model/effect.ts'

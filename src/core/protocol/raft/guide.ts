@@ -1,5 +1,5 @@
 /** Raft on the board: a node's card, and the facts that no single node can see. */
-import type { Fact, Tile, TileRow } from '../../model/guide.ts'
+import type { Fact, Tile, TileRow } from '../../model/display/guide.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { textFor, verbatim } from '../../text/catalogue-text.ts'
 import { chipsRow, tallyRow, textRow, type Guide, type Observer } from '../guide.ts'

@@ -1,9 +1,9 @@
-import { factRows, logCard, progressMarks } from '../../model/node-card.ts'
+import { factRows, logCard, progressMarks } from '../../model/display/node-card.ts'
 import type { NodeId } from '../../model/identity.ts'
-import { majorityNeed, membersAfter } from '../../model/need.ts'
+import { majorityNeed, membersAfter } from '../../model/results/need.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
-import type { PaperNames } from '../../model/message-names.ts'
-import type { MessagePurposes } from '../../model/purpose.ts'
+import type { PaperNames } from '../../model/display/message-names.ts'
+import type { MessagePurposes } from '../../model/display/purpose.ts'
 import {
   settingsText,
   type ProtocolInfo,

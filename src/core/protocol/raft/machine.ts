@@ -1,5 +1,5 @@
-import { storeMachine, type MachineFor } from '../../model/state-machine.ts'
-import type { Store } from '../../model/store.ts'
+import { storeMachine, type MachineFor } from '../../model/algorithms/state-machine.ts'
+import type { Store } from '../../model/algorithms/store.ts'
 import type { FalsificationKind, Protocol } from '../contract.ts'
 import { falsifiedOperation } from '../falsified-operation.ts'
 import { raftInfo } from './info.ts'

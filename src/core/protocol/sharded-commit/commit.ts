@@ -1,8 +1,8 @@
 /** Failure-free commit: the groups' replicated state machines, then the coordinator's leader, then a shard's leader. */
 import { assert } from '../../base/assert.ts'
-import { isCongested, shedExpired } from '../../model/admission-queue.ts'
-import { changesOf, type Change } from '../../model/bank.ts'
-import { compareTxids, type Txid } from '../../model/transaction-id.ts'
+import { isCongested, shedExpired } from '../../model/algorithms/admission-queue.ts'
+import { changesOf, type Change } from '../../model/clients/bank.ts'
+import { compareTxids, type Txid } from '../../model/algorithms/transaction-id.ts'
 import { commandOperation } from '../nested.ts'
 import { cancelTimer, note, setTimer } from '../effects.ts'
 import { sendToGroup, shardOf, coordinatorName } from './membership.ts'

@@ -1,9 +1,14 @@
 import { unreachable } from '../../base/unreachable.ts'
-import { abbreviateStore, type LogRow, type NodeView, type RequestCells } from '../../model/node-view.ts'
-import { requestCells } from '../../model/operation-text.ts'
+import {
+  abbreviateStore,
+  type LogRow,
+  type NodeView,
+  type RequestCells,
+} from '../../model/display/node-view.ts'
+import { requestCells } from '../../model/display/operation-text.ts'
 import { txidText } from '../../text/argument-types.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
-import { compareTxids, type Txid } from '../../model/transaction-id.ts'
+import { compareTxids, type Txid } from '../../model/algorithms/transaction-id.ts'
 import { isCoordinatorGroup } from './membership.ts'
 import type { Decision } from './messages.ts'
 import {

@@ -1,7 +1,7 @@
 /** Timeouts, retries and the handling of a leader change in a group. */
 import { unreachable } from '../../base/unreachable.ts'
 import type { NodeId } from '../../model/identity.ts'
-import type { Txid } from '../../model/transaction-id.ts'
+import type { Txid } from '../../model/algorithms/transaction-id.ts'
 import { leaderTermOf } from '../raft/machine.ts'
 import { note, setTimer } from '../effects.ts'
 import { isCoordinatorGroup, sendToGroup, tryNextMember, coordinatorName } from './membership.ts'

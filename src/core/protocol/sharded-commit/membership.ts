@@ -2,7 +2,7 @@
  * Group membership and routing between groups. Membership is fixed (SC-9): groups are assigned to consecutive
  * nodes, wrapping around if there are too few.
  */
-import { accountIndex, accountNames } from '../../model/bank.ts'
+import { accountIndex, accountNames } from '../../model/clients/bank.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { Group } from '../nested.ts'
 import { sendEarly } from '../effects.ts'

@@ -1,10 +1,10 @@
-import type { Change, Write } from '../../model/bank.ts'
+import type { Change, Write } from '../../model/clients/bank.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import { roleNotes, type BlockedNote, type NoteTableOf, type RoleNote } from '../../model/note.ts'
-import type { Txid } from '../../model/transaction-id.ts'
+import type { Txid } from '../../model/algorithms/transaction-id.ts'
 import type { GroupMessage, GroupNote } from '../nested.ts'
 import type { RaftMessage } from '../raft/machine.ts'
-import type { DecisionCode } from '../../model/rejection.ts'
+import type { DecisionCode } from '../../model/clients/rejection.ts'
 
 /**
  * The epoch of a transaction id is the term in which its coordinator leads. A term has one leader, and a node never

@@ -1,6 +1,6 @@
-import { ringSize } from '../../model/hash-ring.ts'
+import { ringSize } from '../../model/algorithms/hash-ring.ts'
 import type { NodeId } from '../../model/identity.ts'
-import type { LogRow, NodeView } from '../../model/node-view.ts'
+import type { LogRow, NodeView } from '../../model/display/node-view.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { sharesIn, type Placement } from './placement.ts'
 import { isComplete, sendersOf } from './recovery.ts'

@@ -1,4 +1,4 @@
-import { pointAt } from '../../model/hash-ring.ts'
+import { pointAt } from '../../model/algorithms/hash-ring.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { ruleTable, type InjectedBug } from '../rule-table.ts'
 import { rebalanced, correctLookup, type LookupRules } from './placement.ts'

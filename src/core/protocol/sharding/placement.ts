@@ -7,7 +7,7 @@ import {
   ringSize,
   ringShares,
   type HashRing,
-} from '../../model/hash-ring.ts'
+} from '../../model/algorithms/hash-ring.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { Configuration } from './messages.ts'
 

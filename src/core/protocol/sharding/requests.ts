@@ -1,8 +1,8 @@
 /** Client requests: serving a key, or redirecting to its owner. */
 import type { ClientId } from '../../model/identity.ts'
 import { isReadOnly, type Operation } from '../../model/operation.ts'
-import { applyOnce, type Sessions } from '../../model/session.ts'
-import { createStore, execute } from '../../model/store.ts'
+import { applyOnce, type Sessions } from '../../model/algorithms/session.ts'
+import { createStore, execute } from '../../model/algorithms/store.ts'
 import { note, persist } from '../effects.ts'
 import type { KeyRecord } from './messages.ts'
 import {

@@ -1,4 +1,4 @@
-import type { NodeView } from '../../model/node-view.ts'
+import type { NodeView } from '../../model/display/node-view.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { coordinatorView, blockedTransactionsOf, participantView } from '../atomic-commitment/view.ts'
 import { isRecovering } from './termination.ts'

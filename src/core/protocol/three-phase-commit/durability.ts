@@ -1,5 +1,5 @@
 import { row, type DiskImage } from '../../model/durable.ts'
-import { type Txid } from '../../model/transaction-id.ts'
+import { type Txid } from '../../model/algorithms/transaction-id.ts'
 import { txidText } from '../../text/argument-types.ts'
 import type { DurabilityRule } from '../../trace/durability-rule.ts'
 import {

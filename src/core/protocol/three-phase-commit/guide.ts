@@ -1,6 +1,6 @@
 /** Three-phase commit on the board. */
 import type { NodeId } from '../../model/identity.ts'
-import type { Txid } from '../../model/transaction-id.ts'
+import type { Txid } from '../../model/algorithms/transaction-id.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import { commitOperandText, commitTile, createCommitObserver } from '../atomic-commitment/guide.ts'
 import type { Guide } from '../guide.ts'

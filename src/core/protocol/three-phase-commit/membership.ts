@@ -4,7 +4,7 @@
  */
 import { required } from '../../base/assert.ts'
 import type { NodeId } from '../../model/identity.ts'
-import type { Txid } from '../../model/transaction-id.ts'
+import type { Txid } from '../../model/algorithms/transaction-id.ts'
 import type { PreparedRecord } from '../atomic-commitment/state.ts'
 import type { Participant } from './state.ts'
 

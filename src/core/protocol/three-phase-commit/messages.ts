@@ -1,6 +1,6 @@
 import { roleNotes, type NoteTableOf } from '../../model/note.ts'
 import type { NodeId } from '../../model/identity.ts'
-import type { Txid } from '../../model/transaction-id.ts'
+import type { Txid } from '../../model/algorithms/transaction-id.ts'
 import type {
   CommitmentMessage,
   CommitmentNote,

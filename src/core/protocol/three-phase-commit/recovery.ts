@@ -1,7 +1,7 @@
 /** Startup and crash recovery. */
-import type { Write } from '../../model/bank.ts'
+import type { Write } from '../../model/clients/bank.ts'
 import type { DiskImage } from '../../model/durable.ts'
-import { compareTxids, type Txid } from '../../model/transaction-id.ts'
+import { compareTxids, type Txid } from '../../model/algorithms/transaction-id.ts'
 import { coordinatorOf } from '../atomic-commitment/membership.ts'
 import {
   beginIncarnation,

@@ -1,6 +1,6 @@
 import { unreachable } from '../../base/unreachable.ts'
 import type { NodeId } from '../../model/identity.ts'
-import type { Txid } from '../../model/transaction-id.ts'
+import type { Txid } from '../../model/algorithms/transaction-id.ts'
 import { createStep } from '../atomic-commitment/dispatch.ts'
 import { onHello } from '../atomic-commitment/membership.ts'
 import { endReadOnly } from '../atomic-commitment/read-only-transactions.ts'

@@ -5,7 +5,7 @@
 import { unreachable } from '../../base/unreachable.ts'
 import type { DurableWrite } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
-import { compareTxids, type Txid } from '../../model/transaction-id.ts'
+import { compareTxids, type Txid } from '../../model/algorithms/transaction-id.ts'
 import { force } from '../atomic-commitment/log.ts'
 import type { Decision } from '../atomic-commitment/messages.ts'
 import { sendNow } from '../atomic-commitment/state.ts'

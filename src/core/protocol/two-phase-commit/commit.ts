@@ -4,10 +4,10 @@
  * three-phase commit, in `../atomic-commitment/`.
  */
 import { assert } from '../../base/assert.ts'
-import { bankProblem, type Change } from '../../model/bank.ts'
+import { bankProblem, type Change } from '../../model/clients/bank.ts'
 import type { DurableWrite } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
-import { compareTxids, type Txid } from '../../model/transaction-id.ts'
+import { compareTxids, type Txid } from '../../model/algorithms/transaction-id.ts'
 import { forgetBelowFloor, force } from '../atomic-commitment/log.ts'
 import type { Decision } from '../atomic-commitment/messages.ts'
 import { sendReads } from '../atomic-commitment/read-only-transactions.ts'

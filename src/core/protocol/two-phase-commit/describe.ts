@@ -1,5 +1,5 @@
 import { required } from '../../base/assert.ts'
-import type { NodeView } from '../../model/node-view.ts'
+import type { NodeView } from '../../model/display/node-view.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { coordinatorOf } from '../atomic-commitment/membership.ts'
 import { coordinatorView, blockedTransactionsOf, participantView } from '../atomic-commitment/view.ts'

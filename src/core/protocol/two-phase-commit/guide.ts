@@ -1,5 +1,5 @@
 /** Two-phase commit on the board. */
-import type { Fact } from '../../model/guide.ts'
+import type { Fact } from '../../model/display/guide.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import { commitOperandText, commitTile, createCommitObserver } from '../atomic-commitment/guide.ts'
 import { namesText, type Guide } from '../guide.ts'

@@ -1,5 +1,5 @@
 import { roleNotes, type NoteTableOf } from '../../model/note.ts'
-import type { Txid } from '../../model/transaction-id.ts'
+import type { Txid } from '../../model/algorithms/transaction-id.ts'
 import type {
   CommitmentMessage,
   CommitmentNote,

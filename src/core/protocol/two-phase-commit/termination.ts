@@ -4,7 +4,7 @@
  */
 import { unreachable } from '../../base/unreachable.ts'
 import type { NodeId } from '../../model/identity.ts'
-import { compareTxids, type Txid } from '../../model/transaction-id.ts'
+import { compareTxids, type Txid } from '../../model/algorithms/transaction-id.ts'
 import { sendNow } from '../atomic-commitment/state.ts'
 import {
   endWithoutLogging,

@@ -1,6 +1,6 @@
 /** A position on the board, as a card for each node and client. */
 import type { BoardRules, Position } from '../../lab/board.ts'
-import type { Tile, TileRow } from '../../model/guide.ts'
+import type { Tile, TileRow } from '../../model/display/guide.ts'
 import { isClient, type NodeId } from '../../model/identity.ts'
 import { describeOutcome, describeRequest } from '../../narrative/board-moves.ts'
 import { valueText } from '../../narrative/sequence/fields.ts'

@@ -1,7 +1,7 @@
 /** The chart's row of consistency: the anomalies at their times, or a strip that says what is known. */
-import { checkName, verdictLabel } from '../../i18n/verdict-text.ts'
+import { checkName, verdictLabel } from '../../narrative/verdict-text.ts'
 import type { Measures } from '../../measure/measures.ts'
-import { isLivenessCheck } from '../../model/check-table.ts'
+import { isLivenessCheck } from '../../model/results/check-table.ts'
 import type { Verdict } from '../../model/verdict.ts'
 import type { DataAnswer } from '../../narrative/result/result.ts'
 import type { ProtocolInfo } from '../../protocol/contract.ts'

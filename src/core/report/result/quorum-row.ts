@@ -1,6 +1,6 @@
 /** The chart's row of the quorum: whether enough nodes were connected for operations to succeed, and by what margin. */
 import { quorumSpanText } from '../../diagram/quorum-text.ts'
-import type { QuorumSpan } from '../../model/disruption.ts'
+import type { QuorumSpan } from '../../model/results/disruption.ts'
 import { formatText } from '../../text/format.ts'
 import { small, textWidth } from '../../text/text-width.ts'
 import { overlaps, type ChartFrame } from './chart-frame.ts'

@@ -1,5 +1,5 @@
 /** The parts of a run's result page. The app, Compare and reports arrange the same parts. */
-import { interventionResult } from '../../i18n/intervention-text.ts'
+import { interventionResult } from '../../narrative/intervention-text.ts'
 import { toneOf, type Verdict } from '../../model/verdict.ts'
 import { faultPeriods, type FaultPeriod } from '../../narrative/fault-periods.ts'
 import type { RunNarrative } from '../../narrative/run-summary.ts'

@@ -1,7 +1,7 @@
 /** The time in doubt after a coordinator crashes, and the risk of a split decision if it is partitioned instead. */
 import { prng } from '../../base/prng.ts'
 import type { ExperimentFile } from '../../experiment/experiment-file.ts'
-import type { Txid } from '../../model/transaction-id.ts'
+import type { Txid } from '../../model/algorithms/transaction-id.ts'
 import type { CommitmentNote, Decision } from '../../protocol/atomic-commitment/messages.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import type { TheoryQuantity, TheoryPage, Trial } from '../page.ts'

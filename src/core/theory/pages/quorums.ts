@@ -1,6 +1,6 @@
 /** The probability that a read quorum misses the last write. */
 import { nodeIds } from '../../model/identity.ts'
-import { missProbability } from '../../model/quorum.ts'
+import { missProbability } from '../../model/algorithms/quorum.ts'
 import type { TheoryPage } from '../page.ts'
 import { requestAt, completions, crashes, sample, scriptedWorkload, strictQuorums } from '../script.ts'
 

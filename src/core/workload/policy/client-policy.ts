@@ -1,4 +1,4 @@
-import { delaysPerOperation, longestOneWayMs, type Placement } from '../../model/sites.ts'
+import { delaysPerOperation, longestOneWayMs, type Placement } from '../../model/settings/sites.ts'
 import type { BackOff } from './back-off.ts'
 
 /** The clients' handling of slow, silent or failed nodes. All clients of a run share their knowledge of a node. */

@@ -2,7 +2,7 @@
 import type { ProbeResult } from '../../../core/experiment/real-system/health.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import type { Operation, Reply, WorkloadId } from '../../../core/model/operation.ts'
-import type { SystemNote } from '../../../core/model/system-note.ts'
+import type { SystemNote } from '../../../core/model/external/system-note.ts'
 import type { Config } from '../../../core/protocol/contract.ts'
 import type { DescribedSystem } from '../../../core/protocol/external/system-manifest.ts'
 import type { CatalogueText } from '../../../core/text/catalogue-text.ts'

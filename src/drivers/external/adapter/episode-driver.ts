@@ -5,7 +5,7 @@ import {
   type LoopEnd,
   type TestedCluster,
 } from '../../../core/experiment/real-system/episode-loop.ts'
-import type { SystemRound } from '../../../core/model/system-round.ts'
+import type { SystemRound } from '../../../core/model/external/system-round.ts'
 import type { AdapterNode, Cluster } from './adapter-node.ts'
 
 /** The loop looks at the roles and the clock at least this often. */

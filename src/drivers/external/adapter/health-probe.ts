@@ -11,7 +11,7 @@ import {
   type NodeReport,
   type ProbeResult,
 } from '../../../core/experiment/real-system/health.ts'
-import { isFreshnessCheck } from '../../../core/model/check-table.ts'
+import { isFreshnessCheck } from '../../../core/model/results/check-table.ts'
 import type { Operation } from '../../../core/model/operation.ts'
 import { pollMs, type AdapterNode, type Cluster } from './adapter-node.ts'
 import { AdapterError, within } from './adapter-process.ts'

@@ -9,8 +9,8 @@ import * as v from 'valibot'
 import type { System, SystemNode } from 'faultline'
 import type { ClientId } from '../../../core/model/identity.ts'
 import type { Operation, Reply } from '../../../core/model/operation.ts'
-import { decided } from '../../../core/model/rejection.ts'
-import type { SystemNote } from '../../../core/model/system-note.ts'
+import { decided } from '../../../core/model/clients/rejection.ts'
+import type { SystemNote } from '../../../core/model/external/system-note.ts'
 import { errorText, returned, type Shape } from './adapter-module.ts'
 
 export type LockNote = Extract<SystemNote, { kind: 'lockContended' | 'lockShared' }>

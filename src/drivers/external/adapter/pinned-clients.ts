@@ -8,7 +8,7 @@
 import { prng } from '../../../core/base/prng.ts'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
-import { keysOf } from '../../../core/model/need.ts'
+import { keysOf } from '../../../core/model/results/need.ts'
 import { isReadOnly, isTransactional, type Operation } from '../../../core/model/operation.ts'
 import { operationSource, type OperationSource } from '../../../core/workload/workload.ts'
 

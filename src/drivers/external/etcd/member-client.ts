@@ -1,7 +1,7 @@
 /** Connects a node of the run to an etcd member: passes on the clients' requests, and reports the member's role and term. */
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Input } from '../../../core/model/input.ts'
-import type { NodeView } from '../../../core/model/node-view.ts'
+import type { NodeView } from '../../../core/model/display/node-view.ts'
 import type { RoleNote } from '../../../core/model/note.ts'
 import { isReadOnly } from '../../../core/model/operation.ts'
 import { textFor } from '../../../core/text/catalogue-text.ts'

@@ -3,8 +3,8 @@ import { redactPaths } from '#platform/private-paths.ts'
 import { assert } from '../../../core/base/assert.ts'
 import { canonicalJson } from '../../../core/base/canonical-json.ts'
 import type { Json } from '../../../core/base/json.ts'
-import { polledIn } from '../../../core/model/kafka-result.ts'
-import { wireKey, type MaelstromWorkload } from '../../../core/model/maelstrom-settings.ts'
+import { polledIn } from '../../../core/model/clients/kafka-result.ts'
+import { wireKey, type MaelstromWorkload } from '../../../core/model/external/maelstrom-settings.ts'
 import {
   isReadOnly,
   type Offsets,

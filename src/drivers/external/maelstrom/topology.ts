@@ -1,4 +1,4 @@
-import type { Topology } from '../../../core/model/maelstrom-settings.ts'
+import type { Topology } from '../../../core/model/external/maelstrom-settings.ts'
 
 /** The neighbours that the broadcast workload suggests to each node. Every link goes both ways. */
 export function neighbours(topology: Topology, names: readonly string[]): { [node: string]: string[] } {

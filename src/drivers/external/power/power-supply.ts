@@ -1,7 +1,7 @@
 /** Turns the kills of a `power-loss` fault into power losses: the node is stopped, killed, and loses its unsynced data. */
 import { UserError } from '../../../contract/user-error.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
-import type { SystemNote } from '../../../core/model/system-note.ts'
+import type { SystemNote } from '../../../core/model/external/system-note.ts'
 import { textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 import { withRedactedPaths, type SystemContext } from '../external-system.ts'

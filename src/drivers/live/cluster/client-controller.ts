@@ -2,7 +2,7 @@
 import { prng, type Prng } from '../../../core/base/prng.ts'
 import { unreachable } from '../../../core/base/unreachable.ts'
 import type { Request, Response } from '../../../core/model/envelope.ts'
-import type { ClientContract } from '../../../core/model/client-contract.ts'
+import type { ClientContract } from '../../../core/model/clients/client-contract.ts'
 import { type ClientId, type NodeId, homeOf } from '../../../core/model/identity.ts'
 import type { Operation } from '../../../core/model/operation.ts'
 import { createClient, isFinished, stepClient } from '../../../core/workload/client.ts'
@@ -18,7 +18,7 @@ import type { AddressBook } from './address-book.ts'
 import type { Recorder } from './recorder.ts'
 import type { PauseControl } from './run-clock.ts'
 import type { Arrival, Outgoing, Wires } from './wires.ts'
-import { nearestHomeOf, type Placement } from '../../../core/model/sites.ts'
+import { nearestHomeOf, type Placement } from '../../../core/model/settings/sites.ts'
 
 export interface ClientControllerSetup {
   readonly addressBook: AddressBook

@@ -28,7 +28,7 @@ import type { SwitchCommand, SwitchReport, ThreadData } from './thread-message.t
 import { startThread, type Thread } from './thread.ts'
 import { TraceMerger } from './trace-merger.ts'
 import { switchThread } from './wires.ts'
-import { postponementUs } from '../../../core/model/client-contract.ts'
+import { postponementUs } from '../../../core/model/clients/client-contract.ts'
 
 const frameIntervalMs = 50
 const nodeRingBytes = 2 ** 21

@@ -16,7 +16,7 @@ import type { RunAlarms } from './run-alarm.ts'
 import type { RunClock } from './run-clock.ts'
 import type { SharedState } from './shared-state.ts'
 import type { SwitchCommand } from './thread-message.ts'
-import { topologyOf, type Placement } from '../../../core/model/sites.ts'
+import { topologyOf, type Placement } from '../../../core/model/settings/sites.ts'
 
 export interface FaultControllerSetup {
   readonly handles: readonly NodeHandle[]

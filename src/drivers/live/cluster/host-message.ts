@@ -1,7 +1,7 @@
 /** The messages between the host and the control thread. */
 import type { TableSpec } from '../../../core/model/durable.ts'
 import type { Fault } from '../../../core/model/fault.ts'
-import type { ClientContract } from '../../../core/model/client-contract.ts'
+import type { ClientContract } from '../../../core/model/clients/client-contract.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import type { Intervention, InterventionAction } from '../../../core/model/intervention.ts'
 import type { Config } from '../../../core/protocol/contract.ts'

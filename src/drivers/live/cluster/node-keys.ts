@@ -1,7 +1,7 @@
 /** Signing keys for the nodes of a live run. */
 import { createHash, createPrivateKey, createPublicKey, sign, verify, type KeyObject } from 'node:crypto'
 import { required } from '../../../core/base/assert.ts'
-import type { Authenticator } from '../../../core/model/authenticator.ts'
+import type { Authenticator } from '../../../core/model/algorithms/authenticator.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 
 /** A node's private key (PKCS 8) and all public keys (SPKI), as PEM. */

@@ -6,7 +6,7 @@ import { monotonicTime, withTimestamps, accurateClock } from '../../../core/faul
 import type { Request } from '../../../core/model/envelope.ts'
 import { isClient } from '../../../core/model/identity.ts'
 import type { AdminCommand, UntimedInput } from '../../../core/model/input.ts'
-import type { NodeView } from '../../../core/model/node-view.ts'
+import type { NodeView } from '../../../core/model/display/node-view.ts'
 import { isRoleNote } from '../../../core/model/note.ts'
 import { isReadOnly } from '../../../core/model/operation.ts'
 import { Gate, type NodeDriver } from '../../../core/node/gate.ts'

@@ -5,7 +5,11 @@
 import { behaviourBits, behavioursOf, type ByzantineCounts } from '../../../core/fault/byzantine.ts'
 import type { DiskFaultState } from '../../../core/disk/disk-fault-state.ts'
 import { withWallError } from '../../../core/fault/node-clock.ts'
-import { wallErrorParts, type ClockSetting, type WallError } from '../../../core/model/clock-setting.ts'
+import {
+  wallErrorParts,
+  type ClockSetting,
+  type WallError,
+} from '../../../core/model/settings/clock-setting.ts'
 import type { ByzantineBehaviour } from '../../../core/model/fault.ts'
 import type { Link } from '../../../core/fault/partition.ts'
 import type { Address } from '../../../core/model/identity.ts'

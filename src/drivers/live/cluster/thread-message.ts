@@ -2,12 +2,12 @@
 import type { MessagePort } from 'node:worker_threads'
 import type { DetectorSettings } from '../../../core/detect/settings.ts'
 import type { RuleCounts, NetworkRule } from '../../../core/fault/network.ts'
-import type { ClientContract } from '../../../core/model/client-contract.ts'
+import type { ClientContract } from '../../../core/model/clients/client-contract.ts'
 import type { Row } from '../../../core/model/durable.ts'
 import type { ClientId, NodeId } from '../../../core/model/identity.ts'
 import type { InterventionAction } from '../../../core/model/intervention.ts'
 import type { AdminCommand } from '../../../core/model/input.ts'
-import type { NodeView } from '../../../core/model/node-view.ts'
+import type { NodeView } from '../../../core/model/display/node-view.ts'
 import type { Operation, WorkloadId } from '../../../core/model/operation.ts'
 import type { Config } from '../../../core/protocol/contract.ts'
 import type { MessageSnapshot, InFlight } from '../../../core/driver/run-snapshot.ts'
@@ -16,7 +16,7 @@ import type { WorkloadSettings } from '../../../core/workload/workload.ts'
 import type { NodeKeys } from './node-keys.ts'
 import type { SharedBuffers } from './shared-state.ts'
 import type { ProtocolCode } from '../../../core/code/manifest.ts'
-import type { Placement } from '../../../core/model/sites.ts'
+import type { Placement } from '../../../core/model/settings/sites.ts'
 
 /** The initial data of every thread. */
 export interface ThreadData {

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { HeldMessage, Move, Position } from '../../../core/lab/board.ts'
-import { messageName } from '../../../core/model/message-names.ts'
+import { messageName } from '../../../core/model/display/message-names.ts'
 import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
 import Icon from '../../kit/Icon.vue'
 import { t } from '../../kit/text.ts'

@@ -2,7 +2,7 @@
 import { useElementSize } from '@vueuse/core'
 import { computed, useTemplateRef } from 'vue'
 import type { BoardRules, Move, Position } from '../../../core/lab/board.ts'
-import { emptyCard, factsCard, type CardItem } from '../../../core/model/node-card.ts'
+import { emptyCard, factsCard, type CardItem } from '../../../core/model/display/node-card.ts'
 import { valueText } from '../../../core/narrative/sequence/fields.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import { verbatim } from '../../../core/text/catalogue-text.ts'

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { Tile } from '../../../core/model/guide.ts'
+import type { Tile } from '../../../core/model/display/guide.ts'
 import { localize, t } from '../../kit/text.ts'
 import { appearanceColour, type NodeAppearance } from '../../stores/run/node-appearance.ts'
 

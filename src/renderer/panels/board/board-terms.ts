@@ -6,9 +6,9 @@ import {
   type Move,
   type Position,
 } from '../../../core/lab/board.ts'
-import type { Tile } from '../../../core/model/guide.ts'
+import type { Tile } from '../../../core/model/display/guide.ts'
 import { isClient } from '../../../core/model/identity.ts'
-import { messageName } from '../../../core/model/message-names.ts'
+import { messageName } from '../../../core/model/display/message-names.ts'
 import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
 import { timerId } from '../../../core/narrative/board-moves.ts'
 import type { CatalogueText } from '../../../core/text/catalogue-text.ts'

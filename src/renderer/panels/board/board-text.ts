@@ -1,5 +1,5 @@
 /** The board's messages, moves and their effects in plain words. */
-import { checkFailure, checkName } from '../../../core/i18n/verdict-text.ts'
+import { checkFailure, checkName } from '../../../core/narrative/verdict-text.ts'
 import type {
   BoardRules,
   ClientOperation,
@@ -10,8 +10,8 @@ import type {
 } from '../../../core/lab/board.ts'
 import type { Request, Response } from '../../../core/model/envelope.ts'
 import { isClient, type NodeId } from '../../../core/model/identity.ts'
-import { messageName } from '../../../core/model/message-names.ts'
-import { factsCard } from '../../../core/model/node-card.ts'
+import { messageName } from '../../../core/model/display/message-names.ts'
+import { factsCard } from '../../../core/model/display/node-card.ts'
 import { isRoleNote } from '../../../core/model/note.ts'
 import { isReadOnly, type Operation } from '../../../core/model/operation.ts'
 import {

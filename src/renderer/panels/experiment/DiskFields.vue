@@ -8,7 +8,7 @@ import {
   type DiskProtection,
 } from '../../../core/disk/protection.ts'
 import { nodeIds } from '../../../core/model/identity.ts'
-import { protectionTexts } from '../../../core/i18n/protection-text.ts'
+import { protectionTexts } from '../../../core/narrative/protection-text.ts'
 import { localize, t } from '../../kit/text.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
 import { useEditor } from '../../stores/run/editor.ts'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent } from 'vue'
-import { interventionTexts } from '../../../core/i18n/intervention-text.ts'
+import { interventionTexts } from '../../../core/narrative/intervention-text.ts'
 import type { Intervention } from '../../../core/model/intervention.ts'
 import { localizeAll, t } from '../../kit/text.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'

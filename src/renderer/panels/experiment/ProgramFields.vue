@@ -3,7 +3,7 @@
 import { computed, onMounted, shallowRef, useTemplateRef, watchPostEffect } from 'vue'
 import { launchText } from '../../../contract/launch.ts'
 import type { MaelstromSample } from '../../../contract/maelstrom.ts'
-import { maelstromSettings } from '../../../core/model/maelstrom-settings.ts'
+import { maelstromSettings } from '../../../core/model/external/maelstrom-settings.ts'
 import { apiClient } from '../../api/api-client.ts'
 import ChoiceField from '../../kit/ChoiceField.vue'
 import { t } from '../../kit/text.ts'

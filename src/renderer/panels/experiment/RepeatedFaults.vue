@@ -8,7 +8,7 @@ import {
   nemesisIntervalMin,
   nemesisOnLinks,
   type Nemesis,
-} from '../../../core/model/maelstrom-settings.ts'
+} from '../../../core/model/external/maelstrom-settings.ts'
 import { apiClient } from '../../api/api-client.ts'
 import NumberField from '../../kit/NumberField.vue'
 import { t } from '../../kit/text.ts'

@@ -7,7 +7,7 @@ import {
   siteNameLengthMax,
   sitesMax,
   withAllClients,
-} from '../../../core/model/sites.ts'
+} from '../../../core/model/settings/sites.ts'
 import { t } from '../../kit/text.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
 import { addedSite, movedMember, removedSite, renamedSite } from '../../stores/experiment/site-edits.ts'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The workloads that the system supports. Those of a Maelstrom program have Maelstrom's names. */
 import { computed } from 'vue'
-import { maelstromSettings, maelstromWorkloads } from '../../../core/model/maelstrom-settings.ts'
+import { maelstromSettings, maelstromWorkloads } from '../../../core/model/external/maelstrom-settings.ts'
 import type { WorkloadId } from '../../../core/model/operation.ts'
 import { t } from '../../kit/text.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { defaultAccountCount } from '../../../core/model/bank.ts'
+import { defaultAccountCount } from '../../../core/model/clients/bank.ts'
 import { t } from '../../kit/text.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
 import { useEditor } from '../../stores/run/editor.ts'

@@ -14,7 +14,7 @@ import PartitionGroups from './PartitionGroups.vue'
 import { settingsOf, toDisplayNumber } from '../../../core/fault/fault-settings.ts'
 import { linkEnds, targetOf, withSetting, withShape } from '../../stores/experiment/fault-edits.ts'
 import { offeredSelectors } from '../../stores/experiment/fault-targets.ts'
-import { siteTarget } from '../../../core/model/sites.ts'
+import { siteTarget } from '../../../core/model/settings/sites.ts'
 import { namesSite } from '../../../core/fault/partition.ts'
 
 /** The targets and settings of a fault of any kind. With a `path`, the fault is part of the draft. */

@@ -6,7 +6,7 @@ import { useWorkbench } from '../../stores/run/workbench.ts'
 import { toggledGroups } from '../../stores/experiment/fault-edits.ts'
 import MemberToggles from '../experiment/MemberToggles.vue'
 import { useLockReason } from '../experiment/use-field-state.ts'
-import { siteTarget } from '../../../core/model/sites.ts'
+import { siteTarget } from '../../../core/model/settings/sites.ts'
 import { isSelector } from '../../../core/fault/selector.ts'
 
 /** The groups of a partition: one row of toggles per group. */

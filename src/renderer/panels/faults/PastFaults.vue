@@ -2,7 +2,7 @@
 /** The faults of the shown run that have ended, with their effects, and those that it never reached. */
 import { computed } from 'vue'
 import { describeEffects, simultaneousTargetCount } from '../../../core/narrative/narration.ts'
-import { refusalTexts } from '../../../core/i18n/refusal-text.ts'
+import { refusalTexts } from '../../../core/narrative/refusal-text.ts'
 import { targetText } from '../../../core/fault/target-text.ts'
 import { unreachedFaults } from '../../../core/fault/unreached-faults.ts'
 import { localize, localizeAll, t } from '../../kit/text.ts'

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { RelatedEvents } from '../../../core/debug/replay/causality.ts'
 import { divergenceNotice } from '../../../core/debug/replay/divergence.ts'
-import { purposeOf } from '../../../core/model/purpose.ts'
+import { purposeOf } from '../../../core/model/display/purpose.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 import { describeEvent } from '../../../core/narrative/describe-event.ts'

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { driverCapabilities } from '../../../core/experiment/experiment.ts'
 import type { InterventionAction } from '../../../core/model/intervention.ts'
-import { purposeOf, type Purpose } from '../../../core/model/purpose.ts'
+import { purposeOf, type Purpose } from '../../../core/model/display/purpose.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import Icon from '../../kit/Icon.vue'
 import { durationText } from '../../kit/time-text.ts'

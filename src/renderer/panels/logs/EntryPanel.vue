@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { NodeId } from '../../../core/model/identity.ts'
-import type { LogRow } from '../../../core/model/node-view.ts'
+import type { LogRow } from '../../../core/model/display/node-view.ts'
 import { isRoleNote } from '../../../core/model/note.ts'
 import { textFor } from '../../../core/text/catalogue-text.ts'
 import { hasMessage } from '../../../core/text/catalogue.ts'

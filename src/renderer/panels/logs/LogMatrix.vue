@@ -2,7 +2,7 @@
 /** A table of log entries, with a row per node and a column per index or key. */
 import { computed, ref } from 'vue'
 import type { NodeFrame } from '../../../contract/session.ts'
-import type { LogKind } from '../../../core/model/node-view.ts'
+import type { LogKind } from '../../../core/model/display/node-view.ts'
 import { t } from '../../kit/text.ts'
 import { epochOf, statusKey, type Column, type MatrixCell } from './log-matrix.ts'
 import { moveInTable } from './move-in-table.ts'

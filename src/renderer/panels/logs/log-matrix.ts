@@ -1,6 +1,6 @@
 /** Lays out the nodes' logs as a matrix. */
 import type { NodeFrame } from '../../../contract/session.ts'
-import type { LogKind, LogRow } from '../../../core/model/node-view.ts'
+import type { LogKind, LogRow } from '../../../core/model/display/node-view.ts'
 
 /** A key counts as committed when all replicas agree on it. Only a transaction can be aborted or released. */
 export type CellStatus = 'committed' | 'durable' | 'volatile' | 'aborted' | 'released'

@@ -1,6 +1,6 @@
 import { computed, ref, watch, type ComputedRef, type Ref } from 'vue'
 import type { NodeFrame } from '../../../contract/session.ts'
-import type { LogKind } from '../../../core/model/node-view.ts'
+import type { LogKind } from '../../../core/model/display/node-view.ts'
 import { logMatrix, type Column } from './log-matrix.ts'
 
 interface MatrixPaging {

@@ -2,7 +2,7 @@
 import { useElementSize } from '@vueuse/core'
 import { computed, type ComputedRef, type Ref } from 'vue'
 import type { NodeFrame } from '../../../contract/session.ts'
-import type { LogKind } from '../../../core/model/node-view.ts'
+import type { LogKind } from '../../../core/model/display/node-view.ts'
 
 const namesPx = 112
 const headPx = 29

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { singleMoves, type MadeMove } from '../../../core/lab/board.ts'
 import type { PlayView } from '../../../core/lab/saved-play.ts'
-import { messageName } from '../../../core/model/message-names.ts'
+import { messageName } from '../../../core/model/display/message-names.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import { localize, t } from '../../kit/text.ts'
 import { addressColour } from '../board/address-colour.ts'

@@ -1,4 +1,4 @@
-import type { Rule } from '../../../core/model/guide.ts'
+import type { Rule } from '../../../core/model/display/guide.ts'
 
 /** A rule's number on the screen, from 1; null for an extension. */
 export function ruleNumber(rules: readonly Rule[], id: string): number | null {

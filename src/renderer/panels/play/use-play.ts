@@ -2,7 +2,7 @@
 import { computed, ref, shallowRef, type ComputedRef, type Ref } from 'vue'
 import type { Move } from '../../../core/lab/board.ts'
 import { startOfPlay, type PlayState, type PlayView } from '../../../core/lab/saved-play.ts'
-import type { Choice } from '../../../core/model/guide.ts'
+import type { Choice } from '../../../core/model/display/guide.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 

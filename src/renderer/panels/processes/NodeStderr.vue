@@ -3,7 +3,7 @@
 import { watchThrottled } from '@vueuse/core'
 import { computed, ref, shallowRef, watch } from 'vue'
 import type { NodeId } from '../../../core/model/identity.ts'
-import { isStderrNote } from '../../../core/model/process-note.ts'
+import { isStderrNote } from '../../../core/model/external/process-note.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { latestOnly } from '../../kit/latest-only.ts'
 import { t } from '../../kit/text.ts'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { PuzzleView } from '../../../core/lab/puzzle.ts'
-import { messageName } from '../../../core/model/message-names.ts'
+import { messageName } from '../../../core/model/display/message-names.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import Prose from '../../kit/Prose.vue'
 import { currentLanguage, t } from '../../kit/text.ts'

@@ -1,7 +1,7 @@
 /** Arranges the nodes' cards beside Timeline's lanes, so that the same log index is in the same column. */
 import { groupBy } from '../../../core/base/group-by.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
-import type { CardItem, NodeCard } from '../../../core/model/node-card.ts'
+import type { CardItem, NodeCard } from '../../../core/model/display/node-card.ts'
 import type { CatalogueText } from '../../../core/text/catalogue-text.ts'
 
 export interface CardColumn {

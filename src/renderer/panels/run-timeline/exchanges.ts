@@ -3,7 +3,7 @@ import type { MessageMark } from '../../../contract/session.ts'
 import { groupBy } from '../../../core/base/group-by.ts'
 import type { Span } from '../../../core/measure/availability/spans.ts'
 import { isClient } from '../../../core/model/identity.ts'
-import { purposeOf, type MessagePurposes, type Purpose } from '../../../core/model/purpose.ts'
+import { purposeOf, type MessagePurposes, type Purpose } from '../../../core/model/display/purpose.ts'
 import type { KeyMoment } from '../../../core/narrative/key-moments.ts'
 import type { ClientRequest } from '../../../core/report/result/chart-rows.ts'
 

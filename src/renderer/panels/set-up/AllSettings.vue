@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** The settings that few experiments change, and the protocol's own. */
 import { computed, ref } from 'vue'
-import { faultBudgetKinds, type FaultBudgetKind } from '../../../core/model/budget.ts'
-import { durationSecondsMax } from '../../../core/model/run-length.ts'
+import { faultBudgetKinds, type FaultBudgetKind } from '../../../core/model/results/budget.ts'
+import { durationSecondsMax } from '../../../core/model/settings/run-length.ts'
 import Term from '../../kit/Term.vue'
 import { t } from '../../kit/text.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The clients: their workload, number, rate and policy. */
 import { computed } from 'vue'
-import { maelstromSettings } from '../../../core/model/maelstrom-settings.ts'
+import { maelstromSettings } from '../../../core/model/external/maelstrom-settings.ts'
 import { t } from '../../kit/text.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
 import { useEditor } from '../../stores/run/editor.ts'

@@ -2,7 +2,7 @@
 /** The healthy network: the latency of all links, and the sites. */
 import { computed } from 'vue'
 import { isBaseLatency } from '../../../core/fault/base-latency.ts'
-import { longestOneWayMs } from '../../../core/model/sites.ts'
+import { longestOneWayMs } from '../../../core/model/settings/sites.ts'
 import { t } from '../../kit/text.ts'
 import { useFaultLimit } from '../../stores/actions/use-fault-limit.ts'
 import { withLatency } from '../../stores/experiment/draft-edits.ts'

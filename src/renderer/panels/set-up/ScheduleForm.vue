@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The form of the open bar: a fault, the conditions of single links, the interventions, or the random faults. */
 import { computed, ref, watch } from 'vue'
-import { refusalTexts } from '../../../core/i18n/refusal-text.ts'
+import { refusalTexts } from '../../../core/narrative/refusal-text.ts'
 import type { FaultReport } from '../../../core/measure/measures.ts'
 import type { Fault, FaultAction } from '../../../core/model/fault.ts'
 import { nameList } from '../../../core/narrative/name-list.ts'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The workbench's tabs. Summary carries the mark of the run's checks. */
 import { computed } from 'vue'
-import { verdictLabel, verdictStatement } from '../../../core/i18n/verdict-text.ts'
+import { verdictLabel, verdictStatement } from '../../../core/narrative/verdict-text.ts'
 import Icon from '../../kit/Icon.vue'
 import { localize, t } from '../../kit/text.ts'
 import { toneIcons, toneOfRun, verdictState } from '../../kit/verdict-state.ts'

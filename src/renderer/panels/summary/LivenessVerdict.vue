@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { livenessOf } from '../../../core/experiment/budget/liveness.ts'
-import { isNotRequired, verdictLabel } from '../../../core/i18n/verdict-text.ts'
+import { isNotRequired, verdictLabel } from '../../../core/narrative/verdict-text.ts'
 import TermText from '../../kit/TermText.vue'
 import { localize } from '../../kit/text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'

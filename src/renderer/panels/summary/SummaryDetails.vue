@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Everything about a result that its first screen leaves out: key figures, tables, key events and the checks. */
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
-import { verdictLabel } from '../../../core/i18n/verdict-text.ts'
+import { verdictLabel } from '../../../core/narrative/verdict-text.ts'
 import { listedToneOf } from '../../../core/model/verdict.ts'
 import { formatSummaryLine } from '../../../core/narrative/run-summary.ts'
 import TermText from '../../kit/TermText.vue'

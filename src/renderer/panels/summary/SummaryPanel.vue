@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { isLivenessCheck } from '../../../core/model/check-table.ts'
+import { isLivenessCheck } from '../../../core/model/results/check-table.ts'
 import { listedToneOf, toneOf, type Verdict } from '../../../core/model/verdict.ts'
-import { verdictLabel } from '../../../core/i18n/verdict-text.ts'
+import { verdictLabel } from '../../../core/narrative/verdict-text.ts'
 import { secondsText } from '../../kit/time-text.ts'
 import { useCheckTitle } from '../../stores/ui/use-check-title.ts'
 import { sortByAnswer, verdictState } from '../../kit/verdict-state.ts'

@@ -1,6 +1,6 @@
 /** The bars of the workbench's chart: the faults that have begun and, during a run, the scheduled ones. */
 import { computed, type ComputedRef } from 'vue'
-import { interventionTexts } from '../../../core/i18n/intervention-text.ts'
+import { interventionTexts } from '../../../core/narrative/intervention-text.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 import { formatFaultLabel } from '../../../core/narrative/fault-name.ts'
 import { chartFaults, interventionBars, type ChartFault } from '../../../core/report/result/chart-faults.ts'

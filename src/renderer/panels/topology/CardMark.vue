@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { CardMark } from '../../../core/model/node-card.ts'
+import type { CardMark } from '../../../core/model/display/node-card.ts'
 import Icon from '../../kit/Icon.vue'
 
 defineProps<{ kind: CardMark['kind'] }>()

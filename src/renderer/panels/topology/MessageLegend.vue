@@ -8,8 +8,8 @@ import {
   DropdownMenuTrigger,
 } from 'reka-ui'
 import { computed } from 'vue'
-import { messageName, messageTypesFor } from '../../../core/model/message-names.ts'
-import { purposes } from '../../../core/model/purpose.ts'
+import { messageName, messageTypesFor } from '../../../core/model/display/message-names.ts'
+import { purposes } from '../../../core/model/display/purpose.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import type { ProtocolChoice } from '../../../core/protocol/contract.ts'
 import { hasMessage } from '../../../core/text/catalogue.ts'

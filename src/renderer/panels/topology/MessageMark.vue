@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { Purpose } from '../../../core/model/purpose.ts'
+import type { Purpose } from '../../../core/model/display/purpose.ts'
 import { messageStyles } from './message-style.ts'
 
 /** The symbol of a message. A response's is hollow. */

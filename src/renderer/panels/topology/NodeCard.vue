@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The face of a node's card. It draws a `NodeCard` and knows no protocol. */
 import { computed } from 'vue'
-import type { CardItem, NodeCard } from '../../../core/model/node-card.ts'
+import type { CardItem, NodeCard } from '../../../core/model/display/node-card.ts'
 import Icon from '../../kit/Icon.vue'
 import { localize, t } from '../../kit/text.ts'
 import { appearanceColour, type NodeAppearance } from '../../stores/run/node-appearance.ts'

@@ -4,7 +4,11 @@ import { computed, ref, shallowRef } from 'vue'
 import { canonicalJson } from '../../../core/base/canonical-json.ts'
 import type { ClientId } from '../../../core/model/identity.ts'
 import type { Operation } from '../../../core/model/operation.ts'
-import { operationResultText, parseOperation, operationText } from '../../../core/model/operation-text.ts'
+import {
+  operationResultText,
+  parseOperation,
+  operationText,
+} from '../../../core/model/display/operation-text.ts'
 import { durationText } from '../../kit/time-text.ts'
 import { t } from '../../kit/text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'

@@ -9,7 +9,7 @@ import {
 } from 'reka-ui'
 import { computed } from 'vue'
 import type { FaultAction } from '../../../core/model/fault.ts'
-import { siteTarget } from '../../../core/model/sites.ts'
+import { siteTarget } from '../../../core/model/settings/sites.ts'
 import { faultTitle, formatFaultLabel } from '../../../core/narrative/fault-name.ts'
 import { namedSites } from '../../../core/trace/injection.ts'
 import { affectedLinks } from '../../../core/fault/link-faults.ts'

@@ -1,4 +1,4 @@
-import type { CardItem } from '../../../core/model/node-card.ts'
+import type { CardItem } from '../../../core/model/display/node-card.ts'
 import { localize, t } from '../../kit/text.ts'
 
 /** An item of a card in full: `54: write x 61 (c1#9) · 2 · committed`. */

@@ -1,7 +1,7 @@
 /** Animates the messages of the Cluster view. */
 import type { MessageMark } from '../../../contract/session.ts'
 import { isClient } from '../../../core/model/identity.ts'
-import { purposeOf, type MessagePurposes } from '../../../core/model/purpose.ts'
+import { purposeOf, type MessagePurposes } from '../../../core/model/display/purpose.ts'
 import { cachedPath } from '../../kit/drawing.ts'
 import type { CanvasLayer } from './draw-topology.ts'
 import { messageStyles } from './message-style.ts'

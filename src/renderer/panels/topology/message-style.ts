@@ -1,5 +1,5 @@
 /** The shape and colour of a message's mark, by purpose. */
-import type { Purpose } from '../../../core/model/purpose.ts'
+import type { Purpose } from '../../../core/model/display/purpose.ts'
 
 /**
  * The outline is in pixels around the origin, and the colour is a CSS token. The purposes `copy`, `move` and `life`

@@ -2,7 +2,7 @@
 import type { NodeFrame } from '../../../contract/session.ts'
 import { findFaultKind } from '../../../core/fault/kinds/index.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
-import type { HeldLock } from '../../../core/model/node-view.ts'
+import type { HeldLock } from '../../../core/model/display/node-view.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 
 /** A condition of a node that its role does not show. */

@@ -1,6 +1,6 @@
 /** The filter for which kinds of messages are drawn. */
 import { computed, type ComputedRef } from 'vue'
-import type { Purpose } from '../../../core/model/purpose.ts'
+import type { Purpose } from '../../../core/model/display/purpose.ts'
 import { useSettings } from '../../stores/ui/settings.ts'
 
 export type MessageView = 'cluster' | 'timeline'

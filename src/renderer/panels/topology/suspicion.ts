@@ -1,6 +1,6 @@
 /** Collects the failure detectors' opinions of a node. */
 import type { NodeFrame } from '../../../contract/session.ts'
-import type { Suspicion } from '../../../core/model/node-view.ts'
+import type { Suspicion } from '../../../core/model/display/node-view.ts'
 
 /** A suspecting node and its level of suspicion. */
 export interface NodeSuspicion extends Omit<Suspicion, 'node'> {

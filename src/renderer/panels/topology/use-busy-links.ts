@@ -1,7 +1,7 @@
 /** Highlights the links that carried a message just before the playhead. */
 import { watch } from 'vue'
 import { isClient } from '../../../core/model/identity.ts'
-import { isService } from '../../../core/model/maelstrom-settings.ts'
+import { isService } from '../../../core/model/external/maelstrom-settings.ts'
 import type { MessageMark } from '../../../contract/session.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import type { Topology } from './use-topology.ts'

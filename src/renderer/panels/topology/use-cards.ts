@@ -2,7 +2,7 @@
 import { computed, watch, type ComputedRef, type Ref } from 'vue'
 import type { NodeFrame } from '../../../contract/session.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
-import { emptyCard, type CardMark, type NodeCard } from '../../../core/model/node-card.ts'
+import { emptyCard, type CardMark, type NodeCard } from '../../../core/model/display/node-card.ts'
 import { textFor } from '../../../core/text/catalogue-text.ts'
 import { useInTurn } from '../../stores/run/use-in-turn.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'

@@ -8,7 +8,7 @@ import { latestOnly } from '../../kit/latest-only.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useClientSides } from './use-client-sides.ts'
 import type { ShownMessages } from './use-messages-in-flight.ts'
-import { nearestHomeOf } from '../../../core/model/sites.ts'
+import { nearestHomeOf } from '../../../core/model/settings/sites.ts'
 
 export interface ClientLink {
   readonly from: string

@@ -2,7 +2,7 @@
 import { computed, type ComputedRef } from 'vue'
 import { clientSides } from '../../../core/fault/link-faults.ts'
 import { clientIds, type ClientId, type NodeId } from '../../../core/model/identity.ts'
-import { topologyOf } from '../../../core/model/sites.ts'
+import { topologyOf } from '../../../core/model/settings/sites.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 
 /** The nodes that each client reaches, its home node first. Clients that reach every node are absent. */

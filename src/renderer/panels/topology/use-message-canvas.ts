@@ -2,7 +2,7 @@
 import { computed, onBeforeUnmount, ref, watch, type Ref } from 'vue'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
 import type { MessageMark } from '../../../contract/session.ts'
-import { purposeOf } from '../../../core/model/purpose.ts'
+import { purposeOf } from '../../../core/model/display/purpose.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import { drawOn } from '../../kit/drawing.ts'
 import { colourOf } from '../../kit/theme-colours.ts'

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { offeredChoices, offeredModels } from '../../../core/history/open-question.ts'
 import { isProvisional, provisionalText } from '../../../core/history/provisional.ts'
-import { verdictStatement } from '../../../core/i18n/verdict-text.ts'
+import { verdictStatement } from '../../../core/narrative/verdict-text.ts'
 import { toneOf } from '../../../core/model/verdict.ts'
 import { localize, t } from '../../kit/text.ts'
 import { useCheckTitle } from '../../stores/ui/use-check-title.ts'

@@ -2,7 +2,7 @@
 import type { Experiment } from '../../../core/experiment/experiment.ts'
 import type { Fault } from '../../../core/model/fault.ts'
 import { isClient, nodeIdsOf, type Address } from '../../../core/model/identity.ts'
-import { siteTarget, type Site } from '../../../core/model/sites.ts'
+import { siteTarget, type Site } from '../../../core/model/settings/sites.ts'
 
 type Change = Pick<Experiment, 'sites' | 'latencies'> & Partial<Pick<Experiment, 'faults'>>
 

@@ -1,5 +1,5 @@
 /** Chooses how a node is drawn. */
-import type { RoleShape } from '../../../core/model/node-view.ts'
+import type { RoleShape } from '../../../core/model/display/node-view.ts'
 import type { NodeFrame } from '../../../contract/session.ts'
 
 /** A running node's role shape, or else the reason why it is not running. */

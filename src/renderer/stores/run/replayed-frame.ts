@@ -1,12 +1,12 @@
 /** Builds node frames from the events of a recorded run. */
-import type { RoleShape } from '../../../core/model/node-view.ts'
+import type { RoleShape } from '../../../core/model/display/node-view.ts'
 import { textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import type { NodeAtTime } from '../../../core/trace/playback.ts'
 import { hasMessage } from '../../../core/text/catalogue.ts'
 import type { NodeFrame } from '../../../contract/session.ts'
 import { nodeAppearance, type NodeAppearance } from './node-appearance.ts'
-import { ballotOfNumber, ballotText } from '../../../core/model/ballot.ts'
+import { ballotOfNumber, ballotText } from '../../../core/model/algorithms/ballot.ts'
 
 const shapes: readonly RoleShape[] = ['leader', 'candidate', 'follower', 'learner', 'blocked', 'outside']
 

@@ -3,7 +3,7 @@ import { defineStore } from 'pinia'
 import { computed, ref, shallowRef } from 'vue'
 import type { MessageMark } from '../../../contract/session.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
-import type { LogRow } from '../../../core/model/node-view.ts'
+import type { LogRow } from '../../../core/model/display/node-view.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 import { useStoredForm } from '../../kit/use-stored-form.ts'
 

@@ -9,7 +9,7 @@ import type { InterventionAction } from '../../../core/model/intervention.ts'
 import type { Fault } from '../../../core/model/fault.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import type { Measures } from '../../../core/measure/measures.ts'
-import type { NodeView } from '../../../core/model/node-view.ts'
+import type { NodeView } from '../../../core/model/display/node-view.ts'
 import type { Verdict } from '../../../core/model/verdict.ts'
 import type {
   MessageMark,

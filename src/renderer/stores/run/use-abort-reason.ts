@@ -1,6 +1,6 @@
 /** Why the shown run of real processes was aborted. */
 import { computed, type ComputedRef } from 'vue'
-import { isAbortNote } from '../../../core/model/process-note.ts'
+import { isAbortNote } from '../../../core/model/external/process-note.ts'
 import { localize } from '../../kit/text.ts'
 import { useWorkbench } from './workbench.ts'
 

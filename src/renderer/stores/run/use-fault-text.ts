@@ -1,5 +1,5 @@
 /** Display text for fault targets. */
-import { formatTarget, translateWords } from '../../../core/i18n/target-label.ts'
+import { formatTarget, translateWords } from '../../../core/narrative/target-label.ts'
 import { roleName } from '../experiment/fault-targets.ts'
 import { currentLanguage, t } from '../../kit/text.ts'
 import { useWorkbench } from './workbench.ts'

@@ -1,7 +1,7 @@
 /** The names that a Maelstrom test adds to the diagrams: its services, and the program's name for the last node. */
 import { computed, type ComputedRef } from 'vue'
 import type { NodeId } from '../../../core/model/identity.ts'
-import type { MaelstromService } from '../../../core/model/maelstrom-settings.ts'
+import type { MaelstromService } from '../../../core/model/external/maelstrom-settings.ts'
 import { t } from '../../kit/text.ts'
 import { useWorkbench } from './workbench.ts'
 

@@ -1,6 +1,6 @@
 /** Labels for the selected message's type and fields, as the protocol's paper names them. */
 import { computed, type ComputedRef } from 'vue'
-import { fieldName, messageName } from '../../../core/model/message-names.ts'
+import { fieldName, messageName } from '../../../core/model/display/message-names.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import { t } from '../../kit/text.ts'
 import { useWorkbench } from './workbench.ts'

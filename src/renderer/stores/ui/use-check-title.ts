@@ -1,5 +1,5 @@
 import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
-import { checkName } from '../../../core/i18n/verdict-text.ts'
+import { checkName } from '../../../core/narrative/verdict-text.ts'
 import { localize } from '../../kit/text.ts'
 
 /** A check's name in the current language. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { prng, type Prng } from '../../../../src/core/base/prng.ts'
 import { isReadOnly, type Operation, type WorkloadId } from '../../../../src/core/model/operation.ts'
-import { createStore, execute } from '../../../../src/core/model/store.ts'
+import { createStore, execute } from '../../../../src/core/model/algorithms/store.ts'
 import { timedEventsOf, measureConsistency, workMs, type ScriptedOperation } from './scripted-history.ts'
 
 const key = 'x'

@@ -1,7 +1,7 @@
 import { canonicalJson } from '../../../../src/core/base/canonical-json.ts'
 import { nodeIds } from '../../../../src/core/model/identity.ts'
 import type { Json } from '../../../../src/core/base/json.ts'
-import type { NodeView } from '../../../../src/core/model/node-view.ts'
+import type { NodeView } from '../../../../src/core/model/display/node-view.ts'
 import { completeConfig } from '../../../../src/core/protocol/contract.ts'
 import { Simulation, type SimulationSetup } from '../../../../src/core/simulator/simulation.ts'
 import type { ReplicaVersion } from '../../../../src/core/trace/replica-model.ts'

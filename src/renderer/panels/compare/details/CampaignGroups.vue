@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { isLivenessCheck } from '../../../../core/model/check-table.ts'
+import { isLivenessCheck } from '../../../../core/model/results/check-table.ts'
 import { groupsByCheck, type CampaignState, type ViolationGroup } from '../../../../contract/campaign.ts'
 import { rowLabel } from '../../../../core/comparison/setting-label.ts'
-import { violationLabel } from '../../../../core/i18n/violation-label.ts'
+import { violationLabel } from '../../../../core/narrative/violation-label.ts'
 import Icon from '../../../kit/Icon.vue'
 import { currentLanguage, localize, t } from '../../../kit/text.ts'
 

@@ -1,0 +1,262 @@
+import { Option } from 'commander'
+import type { Settings } from '../../contract/api.ts'
+import { campaignMeasures, type CampaignMeasure } from '../../core/measure/metric-keys.ts'
+import type { CampaignProgress, CampaignResult } from '../../contract/campaign.ts'
+import { deadlineGuard } from '../../contract/guard/experiment-guard.ts'
+import { validateWith } from '../../contract/guard/validate.ts'
+import { UserError } from '../../contract/user-error.ts'
+import { parseSeeds, type Seeds } from '../../contract/seed-range.ts'
+import type { GeneratorVersion } from '../../core/model/settings/generator.ts'
+import type { Language } from '../../core/text/language.ts'
+import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
+import { coreCount } from '../../platform/node/threads.ts'
+import { Campaign, estimatedSeconds, type CampaignOptions } from '../../host/campaigns/campaign.ts'
+import { campaignReport, cellProblems } from '../../host/campaigns/campaign-text.ts'
+import { cellCountOf, cellsMax, runCountOf } from '../../host/campaigns/cells.ts'
+import { parseAxis } from '../../host/campaigns/setting-text.ts'
+import { formatText } from '../../core/text/format.ts'
+import { readPresets } from '../../host/presets/presets.ts'
+import { campaignLines } from './campaign-lines.ts'
+import {
+  budgetOption,
+  validateWorkers,
+  generatorOption,
+  languageOption,
+  connectQueue,
+  type CommandContext,
+} from '../command-context.ts'
+import { warnOfAmbiguousFile, warnOfIneffectiveSettings } from '../output/experiment-warning.ts'
+import { exitCodes } from '../exit-code.ts'
+import { loadExperiment } from '../run/experiment-source.ts'
+import { warn, warnOfSkipped } from '../output/notice.ts'
+import { collect, milliseconds, numeric } from '../option-values.ts'
+import { shellCommand } from '../output/shell-command.ts'
+import { printJson, type Terminal } from '../output/terminal.ts'
+import { escapeLine } from '../output/visible-text.ts'
+
+interface CampaignFlags {
+  readonly seeds?: Seeds
+  readonly grid: readonly string[]
+  readonly systems?: string
+  readonly swarm?: boolean
+  readonly generator?: GeneratorVersion
+  readonly budget?: string
+  readonly deadline?: number
+  readonly workers?: number
+  readonly queue?: string
+  readonly out?: string
+  readonly resume?: string
+  readonly yes?: boolean
+  readonly plot: CampaignMeasure
+  readonly json?: boolean
+  readonly csv?: boolean
+  readonly csvRuns?: boolean
+  readonly language: Settings['language']
+}
+
+export function addCampaignCommand({ program, terminal, signal, end }: CommandContext): void {
+  program
+    .command('campaign')
+    .description('help.campaign.description')
+    .argument('[experiment]', 'help.common.experiment')
+    .option('--seeds <seeds>', 'help.common.seeds', parseSeeds)
+    .option('--grid <setting=values>', 'help.campaign.grid', collect, [])
+    .option('--systems <ids>', 'help.campaign.systems')
+    .option('--swarm', 'help.common.swarm')
+    .addOption(generatorOption('help.common.generator'))
+    .addOption(budgetOption())
+    .option('--deadline <ms>', 'help.campaign.deadline', milliseconds)
+    .option('--workers <number>', 'help.common.workers', numeric)
+    .option('--queue <address>', 'help.campaign.queue')
+    .option('--out <file>', 'help.campaign.out')
+    .option('--resume <file>', 'help.campaign.resume')
+    .option('--yes', 'help.campaign.yes')
+    .addOption(
+      new Option('--plot <measure>', 'help.campaign.plot').choices(campaignMeasures).default('availability'),
+    )
+    .option('--json', 'help.campaign.json')
+    .addOption(new Option('--csv', 'help.campaign.csv').conflicts(['json', 'csvRuns']))
+    .addOption(new Option('--csv-runs', 'help.campaign.csvRuns').conflicts('json'))
+    .addOption(languageOption())
+    .action(async (source: string | undefined, flags: CampaignFlags) =>
+      end(await campaignCommand(source, flags, terminal, signal)),
+    )
+}
+
+async function campaignCommand(
+  source: string | undefined,
+  flags: CampaignFlags,
+  terminal: Terminal,
+  signal: AbortSignal | undefined,
+): Promise<number> {
+  const workers = validateWorkers(flags.workers)
+  if (flags.queue === undefined) return runCampaign(source, flags, { workers }, terminal, signal)
+  if (workers !== undefined)
+    throw new UserError(problemAt('--workers', textFor('campaigns.conflictsWithQueue')))
+  const queue = await connectQueue(flags.queue, terminal, signal)
+  try {
+    return await runCampaign(source, flags, { pool: queue.pool }, terminal, signal)
+  } finally {
+    queue.close()
+  }
+}
+
+async function runCampaign(
+  source: string | undefined,
+  flags: CampaignFlags,
+  pool: Pick<CampaignOptions, 'pool' | 'workers'>,
+  terminal: Terminal,
+  signal: AbortSignal | undefined,
+): Promise<number> {
+  const { resume } = flags
+  const campaign =
+    resume === undefined
+      ? await createCampaign(source, flags, terminal)
+      : resumeCampaign(resume, source, flags)
+  const startMs = performance.now()
+  try {
+    await campaign
+      .run({ ...pool, signal, onProgress: progressLine(terminal, flags.language) })
+      .catch((error: unknown) => {
+        // The completed runs are reported even if the campaign ends early.
+        if (!(error instanceof UserError)) throw error
+        warn(terminal, error.sentence, flags.language)
+      })
+    if (terminal.isInteractive) terminal.err('\n')
+    const seconds = (performance.now() - startMs) / 1000
+    const code = printResult(campaign, { ...flags, seconds }, terminal)
+    return code === exitCodes.stopped && signal?.aborted !== true ? exitCodes.badInput : code
+  } finally {
+    campaign.close()
+  }
+}
+
+function printResult(
+  campaign: Campaign,
+  flags: CampaignFlags & { readonly seconds: number },
+  terminal: Terminal,
+): number {
+  const { plan, result, comparison } = campaign
+  const { language, seconds, queue } = flags
+  // The number of workers on a queue is unknown.
+  const workers = queue === undefined ? (flags.workers ?? coreCount) : null
+  const report = campaignReport({ plan, result, comparison }, language, shellCommand)
+  if (flags.json === true) printJson(terminal, { ...report, seconds, workers })
+  else if (flags.csv === true) terminal.out(campaign.csv('cells'))
+  else if (flags.csvRuns === true) terminal.out(campaign.csv('runs'))
+  else for (const line of campaignLines(report, flags.plot, language)) terminal.out(`${escapeLine(line)}\n`)
+  if (result.runs < result.of) {
+    if (!result.otherBuild) reportStopped(result, flags, terminal)
+    return exitCodes.stopped
+  }
+  if (cellProblems(result).length > 0) return exitCodes.badInput
+  return result.failed > 0 ? exitCodes.illegal : result.unknown > 0 ? exitCodes.unknown : exitCodes.ok
+}
+
+/** The maximum number of runs that a campaign starts without `--yes`. */
+export const runsMaxUnconfirmed = 100_000
+
+/** The number of invalid cells that are reported before the others run. The output lists all. */
+const problemsListedMax = 5
+
+async function createCampaign(
+  source: string | undefined,
+  flags: CampaignFlags,
+  terminal: Terminal,
+): Promise<Campaign> {
+  const { systems, seeds, grid, budget, deadline, swarm = false, generator, workers, out = null, yes } = flags
+  const sourceName = source ?? (systems === undefined ? undefined : 'same-storm')
+  if (sourceName === undefined)
+    throw new UserError(problemAt('experiment', textFor('campaigns.missingExperiment')))
+  const presets = readPresets(warnOfSkipped(terminal, flags.language))
+  // As a grid axis, the budget appears in the table and in the commands that reproduce a run.
+  const budgetAxis = budget === undefined ? [] : [`budget=${budget}`]
+  const axes = [...(systems === undefined ? [] : [`protocol=${systems}`]), ...budgetAxis, ...grid].map(
+    parseAxis,
+  )
+  if (deadline !== undefined && axes.some(({ path }) => path === 'deadlineMs'))
+    throw new UserError(problemAt('--deadline', textFor('campaigns.deadlineAlsoInGrid')))
+  const plan = {
+    experiment: {
+      ...(await loadExperiment(sourceName, presets)),
+      ...(deadline !== undefined && { deadlineMs: validateWith(deadlineGuard, deadline, '--deadline') }),
+    },
+    source: sourceName,
+    grid: axes,
+    seeds: toSeedRange(seeds),
+    swarm,
+    ...(generator !== undefined && { generator }),
+  }
+  warnOfAmbiguousFile({ source: sourceName, language: flags.language }, plan.experiment, terminal)
+  const count = runCountOf(plan)
+  if (count <= runsMaxUnconfirmed || yes === true) {
+    const campaign = Campaign.create(plan, out)
+    warnOfIneffectiveSettings(campaign.firstExperiment, axes, flags.language, terminal)
+    for (const problem of cellProblems(campaign.result).slice(0, problemsListedMax))
+      warn(terminal, problem, flags.language)
+    return campaign
+  }
+  const duration = formatDuration(await estimatedSeconds(plan, workers))
+  throw new UserError(
+    cellCountOf(plan) > cellsMax
+      ? textFor('campaigns.gridTooLarge', { count, duration, cellsMax })
+      : textFor('campaigns.needsConfirmation', { count, duration, runsMaxUnconfirmed }),
+  )
+}
+
+function resumeCampaign(
+  path: string,
+  source: string | undefined,
+  { seeds, systems, grid, swarm, generator, budget, deadline, out }: CampaignFlags,
+) {
+  const hasConflictingFlags =
+    [source, seeds, systems, swarm, generator, budget, deadline, out].some((flag) => flag !== undefined) ||
+    grid.length > 0
+  if (hasConflictingFlags)
+    throw new UserError(problemAt('--resume', textFor('campaigns.resumeTakesNoSettings')))
+  return Campaign.resume(path)
+}
+
+function toSeedRange(seeds: Seeds | undefined): { from: number; upTo: number } {
+  if (seeds === undefined) throw new UserError(problemAt('--seeds', textFor('campaigns.missingSeeds')))
+  const { first = 1, count } = seeds
+  return { from: first, upTo: first + count - 1 }
+}
+
+/** Rewrites one line on a terminal; prints a line every two seconds to a log. */
+function progressLine(terminal: Terminal, language: Language): (progress: CampaignProgress) => void {
+  let reportedMs = -Infinity
+  return ({ done, of, failed, perSecond }) => {
+    const nowMs = performance.now()
+    if (done < of && nowMs - reportedMs < (terminal.isInteractive ? 100 : 2_000)) return
+    reportedMs = nowMs
+    const rate =
+      perSecond === null
+        ? ''
+        : textFor('campaigns.progressRate', {
+            perSecond: perSecond.toFixed(1),
+            remaining: formatDuration((of - done) / perSecond),
+          })
+    const line = formatText(textFor('campaigns.progress', { done, total: of, failed, rate }), language)
+    terminal.err(terminal.isInteractive ? `\r${line.padEnd(78)}` : `${line}\n`)
+  }
+}
+
+function reportStopped(
+  { runs, of }: CampaignResult,
+  { out, resume, language }: CampaignFlags,
+  terminal: Terminal,
+): void {
+  const path = out ?? resume
+  const resumeHint =
+    path === undefined
+      ? textFor('campaigns.nothingSaved')
+      : textFor('campaigns.resumeHint', { command: shellCommand(['campaign', '--resume', path]) })
+  warn(terminal, textFor('campaigns.stoppedEarly', { runs, total: of, resumeHint }), language)
+}
+
+function formatDuration(seconds: number): string {
+  if (seconds < 90) return `${Math.ceil(seconds)} s`
+  if (seconds < 90 * 60) return `${Math.round(seconds / 60)} min`
+  return seconds < 48 * 3_600 ? `${Math.round(seconds / 3_600)} h` : `${Math.round(seconds / 86_400)} d`
+}

@@ -1,0 +1,166 @@
+import { isLivenessCheck } from '../../core/model/results/check-table.ts'
+import { measureTables, unitOf, type MeasureTable } from '../../core/measure/campaign-tables.ts'
+import { campaignMetrics, siteMeasures, type CampaignMeasure } from '../../core/measure/metric-keys.ts'
+import type { CampaignCell } from '../../contract/campaign.ts'
+import type { Language } from '../../core/text/language.ts'
+import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
+import { metricTitle } from '../../core/measure/metric-title.ts'
+import { formatText } from '../../core/text/format.ts'
+import type { CampaignReport } from '../../host/campaigns/campaign-text.ts'
+import { textTable } from '../output/text-table.ts'
+import { escapeLine } from '../output/visible-text.ts'
+
+type Interval = NonNullable<CampaignCell['measures'][CampaignMeasure]>
+
+/**
+ * Formats a campaign report: the conclusion, tables with a row per cell, a plot of one measure, then each kind of violation with the
+ * command that reproduces it.
+ */
+export function campaignLines(
+  report: CampaignReport,
+  plotted: CampaignMeasure,
+  language: Language,
+): string[] {
+  const { cells, groups, runs, failed, unknown } = report
+  return [
+    report.conclusion.text,
+    '',
+    ...measureTables(cells).flatMap((table) => [...tableLines(report, table, language), '']),
+    ...siteTableLines(report, language),
+    ...cells.flatMap(({ settings, problem }) =>
+      problem === undefined ? [] : formatText(problemAt(cellName(settings), problem), language),
+    ),
+    formatText(textFor('campaigns.totals', { runs, failed, unknown }), language),
+    ...reportNotes(report).map((note) => formatText(note, language)),
+    ...plotLines(report, plotted, language),
+    ...groups.flatMap(({ check, label, promised, sentence: finding, runs: runCount, seeds, open }) => [
+      '',
+      formatText(
+        runCount === 1
+          ? textFor('campaigns.foundInOneRun', { label, seed: seeds.join(', ') })
+          : textFor('campaigns.foundInRuns', { label, runCount, seeds: seeds.join(', ') }),
+        language,
+      ) + (promised ? '' : formatText(advisoryText(check), language)),
+      `  ${finding}`,
+      `  ${open}`,
+    ]),
+  ]
+}
+
+function cellName(settings: CampaignReport['cells'][number]['settings']): string {
+  return Object.entries(settings)
+    .map(([path, value]) => `${path}=${value}`)
+    .join(', ')
+}
+
+function advisoryText(check: string): CatalogueText {
+  return isLivenessCheck(check)
+    ? textFor('campaigns.failsOnlyWithBudget')
+    : textFor('campaigns.notGuaranteed')
+}
+
+type Column = readonly [title: string, text: (cell: CampaignReport['cells'][number]) => string]
+
+function tableLines(report: CampaignReport, { topic, measures }: MeasureTable, language: Language): string[] {
+  const { cells } = report
+  const settings = Object.keys(cells[0]!.settings).map((name): Column => [
+    name,
+    (cell) => String(cell.settings[name]),
+  ])
+  const means = measures.map((name): Column => [
+    titleOf(name, report, language),
+    (cell) => intervalText(cell.measures[name], name, cell.runs),
+  ])
+  const columns: Column[] =
+    topic === 'availability'
+      ? [
+          ...settings,
+          [formatText(textFor('theories.runs'), language), ({ runs }) => String(runs)],
+          [formatText(textFor('campaigns.failed'), language), ({ failed }) => String(failed)],
+          ...means,
+          [
+            formatText(textFor('campaigns.neverRecovered'), language),
+            ({ neverRecovered }) => String(neverRecovered ?? '-'),
+          ],
+        ]
+      : [...settings, ...means]
+  return textTable([
+    columns.map(([title]) => title),
+    ...cells.map((cell) => columns.map(([, text]) => text(cell))),
+  ])
+}
+
+/** A table with a row for each site of each cell; nothing without sites. */
+function siteTableLines(report: CampaignReport, language: Language): string[] {
+  const rows = report.cells.flatMap(({ settings, runs, sites = [] }) =>
+    sites.map(({ name, measures }) => [
+      ...Object.values(settings).map(String),
+      escapeLine(name),
+      ...siteMeasures.map((measure) => intervalText(measures[measure], measure, runs)),
+    ]),
+  )
+  if (rows.length === 0) return []
+  const header = [
+    ...Object.keys(report.cells[0]!.settings),
+    formatText(textFor('site.site'), language).toLowerCase(),
+    ...siteMeasures.map((measure) => titleOf(measure, report, language)),
+  ]
+  return [...textTable([header, ...rows]), '']
+}
+
+function titleOf(name: CampaignMeasure, { earlierDefinition }: CampaignReport, language: Language): string {
+  return (
+    formatText(metricTitle(campaignMetrics[name]), language).toLowerCase() +
+    (earlierDefinition.includes(name) ? ' *' : '')
+  )
+}
+
+function reportNotes({ deadlineMs, earlierDefinition, otherBuild }: CampaignReport): CatalogueText[] {
+  const lines: CatalogueText[] = []
+  if (deadlineMs !== null) lines.push(textFor('campaigns.availabilityDeadline', { deadlineMs }))
+  if (earlierDefinition.length > 0) lines.push(textFor('campaigns.outdatedMetricNote'))
+  if (otherBuild) lines.push(textFor('campaigns.fromAnotherBuild'))
+  return lines
+}
+
+const plotWidth = 48
+
+/** One line per cell: the mean and its confidence interval, on a common scale. */
+function plotLines(report: CampaignReport, name: CampaignMeasure, language: Language): string[] {
+  const points = report.measures.filter(({ measure }) => measure === name)
+  if (points.length === 0)
+    return [
+      '',
+      formatText(problemAt(titleOf(name, report, language), textFor('campaigns.nothingToPlot')), language),
+    ]
+  if (points.length < 2) return []
+  const min = Math.min(...points.map(({ mean, low }) => low ?? mean))
+  const max = Math.max(...points.map(({ mean, high }) => high ?? mean))
+  const columnOf = (value: number): number => Math.round(((value - min) / (max - min || 1)) * (plotWidth - 1))
+  const rows = points.map(({ settings, mean, low, high }) => {
+    const bar = Array.from({ length: plotWidth }, () => ' ')
+    bar.fill('-', columnOf(low ?? mean), columnOf(high ?? mean) + 1)
+    return [...Object.values(settings).map(String), `|${bar.with(columnOf(mean), 'o').join('')}|`]
+  })
+  const [left, right] = [valueText(min, name), valueText(max, name)]
+  const scale = left + right.padStart(plotWidth + 2 - left.length)
+  return [
+    '',
+    titleOf(name, report, language),
+    ...textTable([[...Object.keys(points[0]!.settings), scale], ...rows]),
+  ]
+}
+
+/** Formats a mean with its confidence interval. Appends the sample size if some of the cell's runs lack the measure. */
+function intervalText(interval: Interval | null, name: CampaignMeasure, runs: number): string {
+  if (interval === null) return '-'
+  const { mean, low, high } = interval
+  const range = low === null || high === null ? '' : ` (${valueText(low, name)}-${valueText(high, name)})`
+  return valueText(mean, name) + range + (interval.runs < runs ? ` n=${interval.runs}` : '')
+}
+
+function valueText(value: number, name: CampaignMeasure): string {
+  const unit = unitOf(name)
+  const scaled = unit === 'share' ? 100 * value : value
+  return scaled.toFixed(unit !== 'share' && scaled >= 100 ? 0 : 1)
+}

@@ -1,0 +1,141 @@
+import { UserError } from '../../contract/user-error.ts'
+import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
+import {
+  terminatedVerdict,
+  MemoryLimitError,
+  openHistory,
+  unmappedAssessment,
+  type HistoryAssessment,
+  type HistoryCheckSettings,
+  type HistoryOpenOptions,
+  type HistoryCheckProgress,
+  type HistoryInputSource,
+  type OpenedSummary,
+} from '../../host/histories/history-check.ts'
+import {
+  checkLines,
+  checkResult,
+  checkWarnings,
+  overallHistoryAnswer,
+  type Language,
+} from '../../host/histories/history-result.ts'
+import { isModelFile } from '../../host/histories/model-module.ts'
+import { exitCodes } from '../exit-code.ts'
+import { warn } from '../output/notice.ts'
+import { MappingOutput } from './mapping-output.ts'
+import { printJson, type Terminal } from '../output/terminal.ts'
+import { escapeLine } from '../output/visible-text.ts'
+
+export interface CheckCommand extends Omit<HistoryCheckSettings, 'modelFile'> {
+  /** Paths, or `-` for standard input. */
+  readonly files: readonly string[]
+  readonly opening: HistoryOpenOptions
+  readonly json?: boolean | undefined
+  readonly language: Language
+  readonly saveMapping?: string | undefined
+}
+
+/** Checks a recorded history; the exit code is the verdict. */
+export async function checkCommand(
+  command: CheckCommand,
+  terminal: Terminal,
+  input: AsyncIterable<Uint8Array>,
+  signal?: AbortSignal,
+): Promise<number> {
+  validateLimits(command)
+  const { files, opening, model, checks, level, initial, budgetSeconds } = command
+  const line = new ProgressLine(terminal)
+  const mapping = new MappingOutput(command, terminal)
+  const progress = (update: HistoryCheckProgress): void => {
+    line.show(update)
+    mapping.onProgress(update)
+  }
+  const options = { signal, progress }
+  const modelFile = isModelFile(model) ? model : null
+  let summary: OpenedSummary | null = null
+  let assessment: HistoryAssessment
+  try {
+    const history = await openHistory(
+      sourceOf(files, input),
+      { ...opening, hasOwnModel: modelFile !== null },
+      options,
+    )
+    summary = history.summary
+    mapping.onOpened(summary)
+    try {
+      assessment = await history.runChecks(
+        { model, modelFile, checks, level, initial, budgetSeconds },
+        options,
+      )
+    } finally {
+      await history.close()
+    }
+  } catch (error) {
+    if (opening.isStrict === true && mapping.unmapped.length > 0)
+      assessment = unmappedAssessment(command, mapping.unmapped)
+    else if (error instanceof MemoryLimitError) {
+      // A history that exceeds the memory limit gets an unknown verdict, because the file itself may be valid.
+      const verdicts = (checks ?? ['read']).map((check) => terminatedVerdict(check, 'memory'))
+      assessment = { model, verdicts, cited: [] }
+    } else {
+      line.end()
+      mapping.end()
+      throw error
+    }
+  } finally {
+    line.end()
+  }
+  if (signal?.aborted === true) throw UserError.stopped()
+  if (command.json === true)
+    printJson(terminal, checkResult(files.join(' '), summary, assessment, command.language))
+  else terminal.out(`${checkLines(summary, assessment, command.language).map(escapeLine).join('\n')}\n`)
+  for (const warning of checkWarnings(assessment.verdicts)) warn(terminal, warning, command.language)
+  mapping.onChecked(assessment.verdicts)
+  mapping.end()
+  return exitCodes[overallHistoryAnswer(assessment.verdicts)]
+}
+
+/** Converts file arguments (paths, or `-` for standard input) to a history source. */
+export function sourceOf(files: readonly string[], input: AsyncIterable<Uint8Array>): HistoryInputSource {
+  if (!files.includes('-')) return { kind: 'paths', paths: files }
+  if (files.length > 1) throw new UserError(textFor('logFormat.cannotMergeStandardInput'))
+  return { kind: 'chunks', name: 'standard input', chunks: input, bytesTotal: null }
+}
+
+function validateLimits({ budgetSeconds, opening: { memoryMb } }: CheckCommand): void {
+  if (!(budgetSeconds > 0 && budgetSeconds <= 1_000_000))
+    throw new UserError(problemAt('--budget', textFor('history.timeBudgetOutOfRange', { budgetSeconds })))
+  if (!(memoryMb >= 64 && memoryMb <= 1_000_000))
+    throw new UserError(problemAt('--memory', textFor('history.memoryBudgetOutOfRange', { memoryMb })))
+}
+
+/** Shows progress on one updating terminal line. Prints nothing to a log, because checks are usually short. */
+export class ProgressLine {
+  readonly #terminal: Terminal
+  #lastText = ''
+
+  constructor(terminal: Terminal) {
+    this.#terminal = terminal
+  }
+
+  show(progress: HistoryCheckProgress): void {
+    if (!this.#terminal.isInteractive || progress.phase === 'judged' || progress.phase === 'refused') return
+    const line =
+      progress.phase === 'reading'
+        ? `reading ${megabytes(progress.bytes)}${progress.bytesTotal === null ? '' : ` of ${megabytes(progress.bytesTotal)}`} MB`
+        : `checking ${progress.check} (${progress.done + 1} of ${progress.of}), ${Math.floor(progress.part * 100)} %`
+    this.#terminal.err(`\r${line.padEnd(this.#lastText.length)}`)
+    this.#lastText = line
+  }
+
+  end(): void {
+    // A carriage return is escaped unless it begins a write.
+    if (this.#lastText !== '')
+      for (const line of [' '.repeat(this.#lastText.length), '']) this.#terminal.err(`\r${line}`)
+    this.#lastText = ''
+  }
+}
+
+function megabytes(bytes: number): string {
+  return (bytes / 1e6).toFixed(1)
+}

@@ -1,0 +1,75 @@
+import { writeAtomically } from '#platform/files.ts'
+import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
+import { formatText } from '../../core/text/format.ts'
+import type { Language } from '../../core/text/language.ts'
+import type { Verdict } from '../../core/model/verdict.ts'
+import type { HistoryCheckProgress, OpenedSummary } from '../../host/histories/history-check.ts'
+import {
+  mappingJson,
+  openEntriesOf,
+  withOpenQuestion,
+  type Mapping,
+} from '../../host/histories/user-mapping.ts'
+import { reportSaved } from '../output/notice.ts'
+import type { Terminal } from '../output/terminal.ts'
+import { escapeLine } from '../output/visible-text.ts'
+import { isNoHistory } from '../wrong-command.ts'
+
+interface MappedCommand {
+  readonly files: readonly string[]
+  readonly saveMapping?: string | undefined
+  readonly language: Language
+}
+
+/** Follows how a command reads its log, and saves or prints the mapping however the command ends. */
+export class MappingOutput {
+  readonly #path: string | undefined
+  readonly #files: readonly string[]
+  readonly #terminal: Terminal
+  readonly #language: Language
+  #mapping: Mapping | undefined
+  #needsMapping = false
+  /** The gaps in the mapping, if the log was refused because of them. */
+  unmapped: readonly CatalogueText[] = []
+
+  constructor({ files, saveMapping, language }: MappedCommand, terminal: Terminal) {
+    this.#path = saveMapping
+    this.#files = files
+    this.#terminal = terminal
+    this.#language = language
+  }
+
+  onProgress(progress: HistoryCheckProgress): void {
+    if (progress.phase !== 'refused') return
+    this.#mapping = progress.report.mapping
+    this.unmapped = progress.unmapped
+    this.#needsMapping = progress.unmapped.length > 0 && progress.report.format !== null
+  }
+
+  onOpened({ reading, models }: OpenedSummary): void {
+    this.#mapping = reading.mapping
+    this.#needsMapping = models.length === 0 && reading.guessed !== undefined
+  }
+
+  onChecked(verdicts: readonly Verdict[]): void {
+    this.#mapping &&= withOpenQuestion(this.#mapping, verdicts)
+    this.#needsMapping = false
+  }
+
+  /** Saves the mapping if that was asked for. Otherwise prints the draft for a log that was refused for lack of one. */
+  end(): void {
+    if (this.#mapping === undefined) return
+    const [json, count] = [mappingJson(this.#mapping), openEntriesOf(this.#mapping).length]
+    if (this.#path !== undefined) {
+      writeAtomically(this.#path, json)
+      reportSaved(this.#terminal, this.#path, this.#language)
+      if (count > 0) this.#print([textFor('logFormat.openEntriesSaved', { count })])
+    } else if (this.#needsMapping && !this.#files.some(isNoHistory))
+      this.#print([textFor('logFormat.draft'), ...json.trimEnd().split('\n'), textFor('logFormat.draftStep')])
+  }
+
+  #print(lines: readonly (CatalogueText | string)[]): void {
+    const texts = lines.map((line) => (typeof line === 'string' ? line : formatText(line, this.#language)))
+    this.#terminal.err(`${texts.map(escapeLine).join('\n')}\n`)
+  }
+}

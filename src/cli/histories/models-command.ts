@@ -1,0 +1,26 @@
+import { historyModelInfos, type Language } from '../../host/histories/history-result.ts'
+import { exitCodes } from '../exit-code.ts'
+import { printJson, type Terminal } from '../output/terminal.ts'
+
+/** Lists the history models, with their operations and checks. */
+export function modelsCommand(
+  { json, language }: { readonly json?: boolean | undefined; readonly language: Language },
+  terminal: Terminal,
+): number {
+  const models = historyModelInfos().map(({ id, title, operations, checks, onRequest }) => ({
+    id,
+    title: title[language],
+    operations: operations[language],
+    checks,
+    onRequest,
+  }))
+  if (json === true) printJson(terminal, models)
+  else
+    for (const { id, title, operations, checks, onRequest } of models)
+      terminal.out(
+        `${id}: ${title}\n  operations: ${operations}\n  checks: ${checks
+          .map((check) => (onRequest.includes(check) ? `${check} (when asked for)` : check))
+          .join(', ')}\n`,
+      )
+  return exitCodes.ok
+}

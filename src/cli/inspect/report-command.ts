@@ -1,0 +1,155 @@
+import { existsSync } from 'node:fs'
+import { extname } from 'node:path'
+import type { Settings } from '../../contract/api.ts'
+import { isCampaignFile } from '../../contract/campaign.ts'
+import { submissionExtension, submissionKind } from '../../contract/submission-file.ts'
+import { fileBytesMax } from '../../contract/text-file.ts'
+import { UserError } from '../../contract/user-error.ts'
+import { reportFormats, type ReportFormat } from '../../contract/run.ts'
+import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
+import { formatText } from '../../core/text/format.ts'
+import { turningPointForReport, renderRunReport } from '../../host/run-store/run-report.ts'
+import { readFileStart, readTextFile } from '../../host/user-json.ts'
+import { isFolder, writeAtomically } from '../../platform/node/files.ts'
+import { exitCodes } from '../exit-code.ts'
+import { reportSaved, warn } from '../output/notice.ts'
+import { checkReportOutputPath } from '../output/out-file.ts'
+import { runPath } from '../run/run-source.ts'
+import type { Terminal } from '../output/terminal.ts'
+
+export interface ReportCommand {
+  /** A run file, the id of a saved run, a campaign file or a submission. */
+  readonly run: string
+  /** Defaults to the format that the extension of `out` implies. */
+  readonly format?: ReportFormat | undefined
+  readonly out?: string | undefined
+  /** Whether an existing output file may be overwritten. */
+  readonly force?: boolean | undefined
+  /** Measures availability against this deadline, in milliseconds, instead of the recorded one. */
+  readonly deadline?: number | undefined
+  /** For a submission: a folder with a teacher's labs, and the options of its grading. */
+  readonly labs?: string | undefined
+  readonly regrade?: boolean | undefined
+  readonly reveal?: boolean | undefined
+  readonly language: Settings['language']
+  readonly signal?: AbortSignal | undefined
+}
+
+/** Renders the report of a recorded run, a campaign or a submission to a file, or to standard output. */
+export async function reportCommand(command: ReportCommand, terminal: Terminal): Promise<number> {
+  const { out, language, signal } = command
+  const format = command.format ?? formatFromExtension(out)
+  if (isSubmissionFile(command.run))
+    return writeReport([await submissionReportOf(command, format, terminal)], command, format, terminal)
+  const misplaced = (['labs', 'regrade', 'reveal'] as const).find((flag) => command[flag] !== undefined)
+  if (misplaced !== undefined)
+    throw new UserError(problemAt(`--${misplaced}`, textFor('labReport.onlyForSubmission')))
+  if (isCampaignFile(command.run))
+    return writeReport([await campaignReportOf(command, format)], command, format, terminal)
+  const run = runPath(command.run)
+  if (out !== undefined) checkReportOutputPath(out, run, format, command.force === true)
+  const turningPoint = await turningPointForReport(run, format, {
+    signal,
+    onProgress: (fraction) => {
+      if (terminal.isInteractive)
+        terminal.err(
+          `\r${formatText(textFor('cli.pointOfNoReturnProgress', { percent: Math.round(100 * fraction) }), language)}   `,
+        )
+    },
+  })
+  if (terminal.isInteractive && turningPoint !== undefined) terminal.err('\n')
+  return writeReport(
+    renderRunReport(run, format, language, turningPoint, command.deadline),
+    command,
+    format,
+    terminal,
+  )
+}
+
+async function campaignReportOf(
+  { run: path, out, force, deadline, language }: ReportCommand,
+  format: ReportFormat,
+): Promise<string> {
+  if (format !== 'html' && format !== 'md')
+    throw new UserError(problemAt('--format', textFor('campaigns.reportFormat', { format })))
+  if (deadline !== undefined)
+    throw new UserError(problemAt('--deadline', textFor('campaigns.reportDeadline')))
+  const { campaignFileReport } = await import('../../host/campaigns/campaign-file-report.ts')
+  const report = await campaignFileReport(path, format, language)
+  if (out !== undefined) checkReportOutputPath(out, path, format, force === true)
+  return report
+}
+
+/** By its extension or, since course platforms rename files, by its first bytes. */
+function isSubmissionFile(path: string): boolean {
+  if (extensionOf(path) === submissionExtension) return true
+  return existsSync(path) && !isFolder(path) && readFileStart(path).includes(submissionKind)
+}
+
+async function submissionReportOf(
+  command: ReportCommand,
+  format: ReportFormat,
+  terminal: Terminal,
+): Promise<string> {
+  const { run: path, out, force, deadline, language, signal } = command
+  if (format !== 'html' && format !== 'md')
+    throw new UserError(problemAt('--format', textFor('labReport.unknownFormat', { format })))
+  if (deadline !== undefined) throw new UserError(problemAt('--deadline', textFor('labReport.noDeadline')))
+  if (!existsSync(path)) throw new UserError(problemAt(path, textFor('file.noSuchFile')))
+  if (out !== undefined) checkReportOutputPath(out, path, format, force === true)
+  const [{ loadLabRevisions }, { submissionReport }] = await Promise.all([
+    import('../labs/load-labs.ts'),
+    import('../../host/labs/submission-report.ts'),
+  ])
+  const labs = loadLabRevisions(terminal, language, command.labs)
+  const options = { format, language, signal, isRegrade: command.regrade, isRevealed: command.reveal }
+  try {
+    const { text, pointsWithheld: points } = await submissionReport(
+      readTextFile(path, fileBytesMax.submission),
+      labs,
+      options,
+    )
+    if (points > 0) warn(terminal, problemAt(path, textFor('labReport.revealHint', { points })), language)
+    return text
+  } catch (error) {
+    throw error instanceof UserError ? new UserError(problemAt(path, error.sentence)) : error
+  }
+}
+
+function writeReport(
+  report: Iterable<string>,
+  { out, language }: ReportCommand,
+  format: ReportFormat,
+  terminal: Terminal,
+): number {
+  if (out === undefined) {
+    for (const chunk of report) terminal.out(chunk)
+    return exitCodes.ok
+  }
+  writeAtomically(out, report)
+  const extension = extensionOf(out)
+  if (extension !== '' && !extensions[format].includes(extension))
+    warn(terminal, problemAt(out, textFor('cli.extensionDiffersFromFormat', { format, extension })), language)
+  reportSaved(terminal, out, language)
+  return exitCodes.ok
+}
+
+const extensions: { readonly [format in ReportFormat]: readonly string[] } = {
+  html: ['.html', '.htm'],
+  md: ['.md', '.markdown'],
+  json: ['.json'],
+  csv: ['.csv'],
+  series: ['.csv'],
+  edn: ['.edn'],
+}
+
+function extensionOf(path: string): string {
+  return extname(path).toLowerCase()
+}
+
+/** HTML unless the extension names another format. */
+function formatFromExtension(out = ''): ReportFormat {
+  const extension = extensionOf(out)
+  if (extension === '.pdf') throw new UserError(problemAt(out, textFor('cli.pdfUnsupported')))
+  return reportFormats.find((format) => extensions[format].includes(extension)) ?? 'html'
+}

@@ -1,0 +1,249 @@
+/** `faultline labs check`: grades submissions, or one folder of run files. */
+import { basename, dirname, join, resolve } from 'node:path'
+import { Option, type Command } from 'commander'
+import type { Settings } from '../../contract/api.ts'
+import { UserError } from '../../contract/user-error.ts'
+import { parseSeedBounds } from '../../contract/seed-range.ts'
+import type { FoundSubmissions } from '../../contract/submission-file.ts'
+import { decodeText, fileBytesMax } from '../../contract/text-file.ts'
+import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
+import { formatText } from '../../core/text/format.ts'
+import {
+  classCsv,
+  fillGradebook,
+  readAutograderMetadata,
+  readGradebookFile,
+} from '../../host/labs/class-files.ts'
+import { classJson, classLines, refusedLines, resultText } from '../../host/labs/class-text.ts'
+import { gradeClass, seedsProblem, type ClassGrading, type SeedRange } from '../../host/labs/class-grading.ts'
+import { gradescopeResults } from '../../host/labs/gradescope.ts'
+import { gradeFolder, isGradedFile } from '../../host/labs/lab-grading.ts'
+import { findLab } from '../../host/labs/labs.ts'
+import { isFolder, pathExists } from '../../platform/node/files.ts'
+import { languageOption, validateWorkers, type CommandContext } from '../command-context.ts'
+import { exitCodes } from '../exit-code.ts'
+import { loadLabRevisions } from './load-labs.ts'
+import { warn } from '../output/notice.ts'
+import { numeric } from '../option-values.ts'
+import { findSubmissions } from './submission-files.ts'
+import { printJson, type Terminal } from '../output/terminal.ts'
+import { escapeLine } from '../output/visible-text.ts'
+
+interface CheckFlags {
+  readonly lab?: string
+  readonly labs?: string
+  readonly seeds?: SeedRange
+  readonly regrade?: boolean
+  readonly workers?: number
+  readonly csv?: boolean
+  readonly json?: boolean
+  readonly gradebook?: string
+  readonly column?: string
+  readonly outOf?: number
+  readonly gradescope?: boolean
+  readonly language: Settings['language']
+}
+
+export function addLabsCheckCommand(labs: Command, context: CommandContext): void {
+  labs
+    .command('check')
+    .description('help.labsCheck.description')
+    .argument('<paths...>', 'help.labsCheck.paths')
+    .option('--lab <id>', 'help.labsCheck.lab')
+    .option('--labs <folder>', 'help.labsCheck.labs')
+    .option('--seeds <range>', 'help.labsCheck.seeds', parseProgramSeeds)
+    .option('--regrade', 'help.labsCheck.regrade')
+    .option('--workers <number>', 'help.common.workers', numeric)
+    .option('--csv', 'help.labsCheck.csv')
+    .option('--json', 'help.common.json')
+    .addOption(new Option('--gradebook <file>', 'help.labsCheck.gradebook').conflicts(['csv', 'gradescope']))
+    .option('--column <heading>', 'help.labsCheck.column')
+    .option('--out-of <points>', 'help.labsCheck.outOf', parseMaximum)
+    .addOption(new Option('--gradescope', 'help.labsCheck.gradescope').conflicts('csv'))
+    .addOption(languageOption())
+    .action(async (paths: string[], _options: CheckFlags, command: Command) => {
+      context.end(await checkPaths(paths, command.optsWithGlobals<CheckFlags>(), context))
+    })
+}
+
+function parseProgramSeeds(text: string): SeedRange {
+  const seeds = parseSeedBounds(text)
+  const problem = seedsProblem(seeds)
+  if (problem !== null) throw new UserError(problem)
+  return seeds
+}
+
+function parseMaximum(text: string): number {
+  const points = Number(text)
+  if (points > 0 && Number.isFinite(points)) return points
+  throw new UserError(problemAt('--out-of', textFor('grades.invalidMaximum', { written: text })))
+}
+
+async function checkPaths(
+  paths: readonly string[],
+  flags: CheckFlags,
+  context: CommandContext,
+): Promise<number> {
+  // The parent command consumes --json, so commander does not see this conflict.
+  if (flags.json === true && flags.gradebook !== undefined)
+    throw new UserError(problemAt('--gradebook', textFor('grades.conflictsWithJson')))
+  if (flags.gradebook === undefined && (flags.column ?? flags.outOf) !== undefined)
+    throw new UserError(
+      problemAt(flags.column === undefined ? '--out-of' : '--column', textFor('grades.needsGradebook')),
+    )
+  const found = await findSubmissions(paths)
+  const [files, skipped] = [found.files.map(({ file }) => file), found.skipped]
+  const isTopLevel = (path: string): boolean => resolve(dirname(path)) === resolve(paths[0]!)
+  const runFiles = skipped.filter((path) => isTopLevel(path) && isGradedFile(basename(path)))
+  const isRunFolder =
+    paths.length === 1 &&
+    isFolder(paths[0]!) &&
+    flags.gradebook === undefined &&
+    flags.gradescope !== true &&
+    (files.length === 0 || (runFiles.length > 0 && !files.some(isTopLevel)))
+  const warnUser = (problem: CatalogueText): void => warn(context.terminal, problem, flags.language)
+  if (isRunFolder) {
+    for (const path of [...skipped, ...files].filter((item) => !runFiles.includes(item)))
+      warnUser(problemAt(path, textFor('cli.skippedExtraFile')))
+    if (flags.csv === true) warnUser(problemAt('--csv', textFor('cli.noEffectOnRunFolder')))
+    return checkFolder(paths[0]!, flags, context.terminal)
+  }
+  for (const path of skipped) warnUser(problemAt(path, textFor('cli.skippedNotSubmission')))
+  if (flags.gradescope === true) return checkForGradescope(paths[0]!, found, flags, context)
+  if (files.length === 0) throw new UserError(textFor('cli.noSubmissions'))
+  if (flags.lab !== undefined && flags.gradebook === undefined)
+    warnUser(problemAt('--lab', textFor('cli.noEffectOnSubmissions')))
+  return checkSubmissions(found, flags, context)
+}
+
+async function checkSubmissions(
+  found: FoundSubmissions,
+  flags: CheckFlags,
+  context: CommandContext,
+): Promise<number> {
+  const [{ csv, json, language }, { terminal }] = [flags, context]
+  const gradebook = flags.gradebook === undefined ? null : readGradebookFile(flags.gradebook)
+  const labs = loadLabRevisions(terminal, language, flags.labs)
+  const lab = gradebook === null || flags.lab === undefined ? undefined : findLab(labs, flags.lab).id
+  const grading = await gradeWithProgress(found, labs, flags, context)
+  const isInterrupted = grading.ungraded.length > 0
+  if (gradebook !== null && !isInterrupted) {
+    const options = { lab, column: flags.column, outOf: flags.outOf }
+    const { text, problems, notes } = fillGradebook(gradebook, grading.grades, labs, language, options)
+    const remarks = grading.grades.flatMap(({ file, remarks: gradeRemarks }) =>
+      gradeRemarks.map((item) => problemAt(file, item)),
+    )
+    for (const message of [...remarks, ...notes, ...problems]) warn(terminal, message, language)
+    terminal.out(text)
+    if (problems.length > 0) return exitCodes.badInput
+  } else if (json === true) printJson(terminal, { ...classJson(grading, language), skipped: found.skipped })
+  else if (csv === true) terminal.out(classCsv(grading, labs, language))
+  else {
+    // With --gradebook, stdout is the file to import, so the rows of an interrupted class must stay out of it.
+    const stream = gradebook === null ? 'out' : 'err'
+    for (const line of classLines(grading, labs, language)) terminal[stream](`${escapeLine(line)}\n`)
+  }
+  if (isInterrupted) return reportInterruption(grading, flags, terminal)
+  if (grading.refused.length > 0) return exitCodes.badInput
+  return grading.grades.every((grade) => grade.passed) ? exitCodes.ok : exitCodes.illegal
+}
+
+function reportInterruption({ ungraded }: ClassGrading, flags: CheckFlags, terminal: Terminal): number {
+  const messages = [
+    ...ungraded.map((file) => problemAt(file, textFor('grades.notGraded'))),
+    textFor('grades.interrupted', { count: ungraded.length }),
+    ...(flags.gradebook === undefined ? [] : [textFor('grades.noGradebookWritten')]),
+  ]
+  for (const message of messages) warn(terminal, message, flags.language)
+  return exitCodes.stopped
+}
+
+/** Exits with 0 whatever the student uploaded: only a failure of the autograder is an error. */
+async function checkForGradescope(
+  folder: string,
+  found: FoundSubmissions,
+  flags: CheckFlags,
+  context: CommandContext,
+): Promise<number> {
+  const { lab: id, language } = flags
+  if (id === undefined) throw new UserError(problemAt('--gradescope', textFor('grades.needsLab')))
+  const labs = loadLabRevisions(context.terminal, language, flags.labs)
+  const lab = findLab(labs, id)
+  // Gradescope puts the metadata beside the folder of the upload. The names inside that folder are the student's choice.
+  const metadata = join(isFolder(folder) ? folder : dirname(folder), '..', 'submission_metadata.json')
+  const uploader = pathExists(metadata) ? readAutograderMetadata(metadata) : null
+  if (uploader === null)
+    warn(context.terminal, problemAt(metadata, textFor('grades.noGradescopeMetadata')), language)
+  const files = found.files.map(({ file, read }) => ({ file, read, ...(uploader !== null && { uploader }) }))
+  const grading = await gradeWithProgress({ ...found, files }, labs, flags, context)
+  if (grading.ungraded.length > 0) return reportInterruption(grading, flags, context.terminal)
+  printJson(context.terminal, gradescopeResults(grading, lab, labs, language))
+  return exitCodes.ok
+}
+
+async function gradeWithProgress(
+  { files }: FoundSubmissions,
+  labs: ReturnType<typeof loadLabRevisions>,
+  { language, seeds, regrade, gradebook, workers }: CheckFlags,
+  { terminal, signal }: CommandContext,
+): Promise<ClassGrading> {
+  const texts = files.map((found) => ({
+    ...found,
+    read: () => decodeText(found.read(), fileBytesMax.submission),
+  }))
+  let lastLine = ''
+  const grading = await gradeClass(texts, labs, {
+    signal,
+    seeds,
+    isRegrade: regrade,
+    fillsGradebook: gradebook !== undefined,
+    workers: validateWorkers(workers),
+    onProgress: ({ file, number, part }) => {
+      const begun = textFor('cli.gradingProgress', { done: number, total: files.length, file })
+      const percent = Math.floor(100 * part)
+      const line = escapeLine(
+        formatText(
+          terminal.isInteractive ? textFor('cli.gradingPercent', { percent, begun }) : begun,
+          language,
+        ),
+      )
+      if (line !== lastLine)
+        terminal.err(terminal.isInteractive ? `\r${line.padEnd(lastLine.length)}` : `${line}\n`)
+      lastLine = line
+    },
+  })
+  if (terminal.isInteractive) terminal.err('\n')
+  if (
+    seeds !== undefined &&
+    grading.ungraded.length === 0 &&
+    !grading.grades.some(({ steps }) => steps.some(({ kind }) => kind === 'programming'))
+  )
+    warn(terminal, problemAt('--seeds', textFor('labProgram.noProgrammingStep')), language)
+  for (const line of refusedLines(grading, language)) terminal.err(`faultline: ${escapeLine(line)}\n`)
+  return grading
+}
+
+function checkFolder(
+  folder: string,
+  { lab, labs, regrade, json, language }: CheckFlags,
+  terminal: Terminal,
+): number {
+  const grade = gradeFolder(folder, loadLabRevisions(terminal, language, labs), lab ?? null, language, {
+    isRegrade: regrade,
+  })
+  if (json === true) printJson(terminal, grade)
+  else {
+    terminal.out(
+      `${resultText(grade.passed ? 'passed' : 'notPassed', language)} ${escapeLine(`${grade.title} (${grade.lab})`)}\n`,
+    )
+    for (const remark of grade.remarks) terminal.out(`  ! ${remark}\n`)
+    for (const step of grade.steps) {
+      terminal.out(
+        `  ${resultText(step.passed ? 'passed' : 'notPassed', language)} ${escapeLine(step.name)}\n`,
+      )
+      for (const item of step.items)
+        terminal.out(`    ${item.passed ? '+' : '-'} ${escapeLine(item.sentence)}\n`)
+    }
+  }
+  return grade.passed ? exitCodes.ok : exitCodes.illegal
+}

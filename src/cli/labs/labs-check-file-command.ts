@@ -1,0 +1,114 @@
+/**
+ * `faultline labs check-file`: validates a lab, runs its model solutions, and prints the texts that students will see.
+ */
+import { join } from 'node:path'
+import { formatText } from '../../core/text/format.ts'
+import type { Language } from '../../core/text/language.ts'
+import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
+import { checkLabFile, type LabFileCheck } from '../../host/labs/lab-check.ts'
+import { withFactsFilledIn } from '../../host/labs/lab-explanation.ts'
+import { LabError } from '../../host/labs/lab-error.ts'
+import {
+  feedbackText,
+  hasFixedSeed,
+  isDeterministic,
+  type StepVerification,
+} from '../../host/labs/lab-verification.ts'
+import { labFileName } from '../../host/labs/labs.ts'
+import { isFolder } from '../../platform/node/files.ts'
+import { exitCodes } from '../exit-code.ts'
+import { loadLabs } from './load-labs.ts'
+import { warn } from '../output/notice.ts'
+import type { Terminal } from '../output/terminal.ts'
+import { escapeLine } from '../output/visible-text.ts'
+
+export async function checkFile(inputPath: string, language: Language, terminal: Terminal): Promise<number> {
+  const path = isFolder(inputPath) ? join(inputPath, labFileName) : inputPath
+  try {
+    const { lab, experiments, programs, problems, warnings } = await checkLabFile(path)
+    const { id, steps, languages, needs } = lab
+    const installedIds = loadLabs(terminal, language).map((item) => item.id)
+    for (const missing of needs.filter((item) => !installedIds.includes(item)))
+      warn(terminal, problemAt(id, textFor('cli.missingPrerequisite', { lab: missing })), language)
+    for (const sentence of [...warnings, ...problems]) warn(terminal, problemAt(path, sentence), language)
+    if (problems.length > 0) return exitCodes.badInput
+    const lines = [
+      formatText(
+        problemAt(id, textFor('cli.labValid', { count: steps.length, languages: languages.join(', ') })),
+        language,
+      ),
+      ...experiments.flatMap((result) => experimentLines(result, language)),
+      ...steps.flatMap((step) =>
+        step.kind === 'puzzle'
+          ? [
+              '',
+              formatText(
+                problemAt(step.id, textFor('puzzle.solutionWins', { count: step.solution.length })),
+                language,
+              ),
+            ]
+          : [],
+      ),
+      ...programs.flatMap(({ step, results }) => [
+        '',
+        `${step.id}:`,
+        ...results.map((result) => `  ${formatText(result, language)}`),
+      ]),
+      ...explanationLines(lab, experiments, language),
+    ]
+    terminal.out(lines.map((line) => `${escapeLine(line)}\n`).join(''))
+    return exitCodes.ok
+  } catch (error) {
+    if (!(error instanceof LabError)) throw error
+    for (const problem of error.problems) warn(terminal, problem, language)
+    return exitCodes.badInput
+  }
+}
+
+function experimentLines({ step, seeds, rejected, figures }: StepVerification, language: Language): string[] {
+  if (seeds.length === 0) return []
+  const headline = hasFixedSeed(step)
+    ? problemAt(step.id, textFor('labFile.solutionPassesOnlySeed', { seed: seeds[0]! }))
+    : problemAt(step.id, textFor('labFile.solutionPassesSeeds', { count: seeds.length }))
+  const details: CatalogueText[] = [
+    ...(isDeterministic(step) ? [] : [textFor('labFile.simulatedInsteadOfLive')]),
+    ...rejected.map(({ name, feedback }) =>
+      textFor('labFile.wrongAttemptFails', { name, feedback: feedbackText(feedback, language) }),
+    ),
+    ...[...figures].flatMap(([{ id }, bySeed]) =>
+      [...bySeed].map(([seed, answer]) =>
+        problemAt(id, textFor('labFile.figuresWithSeed', { seed, figures: answer })),
+      ),
+    ),
+  ]
+  return ['', formatText(headline, language), ...details.map((detail) => `  ${formatText(detail, language)}`)]
+}
+
+/** Formats the estimates and explanations, filled in with the figures of the model solutions. */
+function explanationLines(
+  lab: LabFileCheck['lab'],
+  experiments: readonly StepVerification[],
+  language: Language,
+): string[] {
+  const facts = experiments.flatMap(({ step, facts }) => (facts === null ? [] : [[step.id, facts] as const]))
+  if (facts.length === 0 && experiments.length > 0) return []
+  return withFactsFilledIn(lab, Object.fromEntries(facts)).steps.flatMap((step) => {
+    if (step.kind === 'estimate' && step.measured !== undefined)
+      return [
+        '',
+        formatText(
+          problemAt(
+            step.id,
+            textFor('labFile.solutionMeasures', {
+              measured: Number(step.measured.toFixed(2)),
+              unit: step.unit[language],
+            }),
+          ),
+          language,
+        ),
+      ]
+    if (step.kind !== 'explanation') return []
+    const text = step.text[language].split('\n').map((line) => `  ${line}`.trimEnd())
+    return ['', formatText(problemAt(step.id, textFor('labFile.explanationReads')), language), ...text]
+  })
+}

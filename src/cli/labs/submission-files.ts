@@ -1,0 +1,66 @@
+/** Finds the submissions in the paths of `labs check`. */
+import { realpathSync, statSync } from 'node:fs'
+import { basename, join } from 'node:path'
+import { UserError } from '../../contract/user-error.ts'
+import {
+  isArchive,
+  isMetadata,
+  isSubmission,
+  searchArchive,
+  withUploaders,
+  type FoundFile,
+  type FoundSubmissions,
+} from '../../contract/submission-file.ts'
+import { checkSize, fileBytesMax } from '../../contract/text-file.ts'
+import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
+import { withDiskErrors } from '../../platform/disk-problem.ts'
+import {
+  isFolder,
+  pathExists,
+  listFolder,
+  readChunks,
+  readBytes,
+  fileSize,
+} from '../../platform/node/files.ts'
+
+/**
+ * Searches folders and zip archives recursively. Any other file given as an argument is treated as a submission.
+ * Duplicates are ignored.
+ */
+export async function findSubmissions(paths: readonly string[]): Promise<FoundSubmissions> {
+  const found: FoundSubmissions = { files: [], skipped: [] }
+  // Tracking real paths also prevents endless recursion through symbolic links.
+  const seen = new Set<string>()
+  const visit = async (path: string, isArgument: boolean): Promise<void> => {
+    const realPath = pathExists(path) ? realpathSync(path) : path
+    if (seen.has(realPath)) return
+    seen.add(realPath)
+    if (!isArgument && (isMetadata(basename(path)) || !pathExists(path))) found.skipped.push(path)
+    else if (isFolder(path))
+      for (const name of withDiskErrors(path, () => listFolder(path)).sort())
+        await visit(join(path, name), false)
+    else if (!isArgument && !statSync(path).isFile()) found.skipped.push(path)
+    else if (isArchive(path)) await searchArchive(fileAt(path, fileBytesMax.archive), found)
+    else if (isArgument || isSubmission(path, () => firstBytes(path)))
+      found.files.push(fileAt(path, fileBytesMax.submission))
+    else found.skipped.push(path)
+  }
+  for (const path of paths) {
+    if (!pathExists(path)) throw new UserError(problemAt(path, textFor('file.noSuchFileOrFolder')))
+    await visit(path, true)
+  }
+  return withUploaders(found)
+}
+
+function fileAt(path: string, bytesMax: number): FoundFile {
+  const read = (): Uint8Array => {
+    checkSize(fileSize(path), bytesMax)
+    return readBytes(path)
+  }
+  return { file: path, read: () => withDiskErrors(path, read) }
+}
+
+function firstBytes(path: string): Uint8Array {
+  const [bytes = new Uint8Array()] = readChunks(path, 512)
+  return bytes
+}

@@ -1,0 +1,74 @@
+/** The options of `faultline test` and `faultline init`. */
+import { Option, type Command } from 'commander'
+import { parseSeed, parseSeeds, type Seeds } from '../../contract/seed-range.ts'
+import { generatorOption, languageOption, validateWorkers, type CommandContext } from '../command-context.ts'
+import type { InitCommand, SystemTemplate } from './init-command.ts'
+import { collect, numeric, seconds } from '../option-values.ts'
+import { addSystemTestOptions, systemTestOf } from '../systems/system-test-options.ts'
+import type { TestCommand } from './test-command.ts'
+
+export function addTestCommands({ program, terminal, signal, end }: CommandContext): void {
+  const test = program
+    .command('test')
+    .description('help.test.description')
+    .argument('[protocol]', 'help.test.protocol')
+    .addOption(new Option('--seeds <seeds>', 'help.test.seeds').argParser(parseSeeds))
+    .addOption(new Option('--seed <number>', 'help.test.seed').argParser(parseSeed).conflicts('seeds'))
+    .option('--for <time>', 'help.test.for', seconds)
+    .option('--mutant <name>', 'help.test.mutant')
+    .option('--set <setting=value>', 'help.test.set', collect, [])
+    .addOption(generatorOption('help.test.generator'))
+    .option('--strategy <name>', 'help.test.strategy')
+    .option('--keep-going', 'help.test.keepGoing')
+    .option('--sandbox', 'help.test.sandbox')
+    .option('--workers <number>', 'help.common.workers', numeric)
+    .option('--watch', 'help.test.watch')
+    .option('--out <file>', 'help.test.out')
+    .option('--json', 'help.test.json')
+    .addOption(languageOption())
+    .action(async (file: string, flags: Omit<TestCommand, 'file'> & { seed?: Seeds }, command: Command) => {
+      const ofSystem = systemTestOf(file, command)
+      if (ofSystem !== null) {
+        const { systemTestCommand } = await import('../systems/system-test-command.ts')
+        return end(await systemTestCommand(ofSystem, terminal, signal))
+      }
+      const { seed, ...options } = flags
+      validateWorkers(options.workers)
+      const { testCommand } = await import('./test-command.ts')
+      end(
+        await testCommand(
+          { file, ...options, ...(seed && { seeds: seed, isExact: true }) },
+          terminal,
+          signal,
+        ),
+      )
+    })
+  addSystemTestOptions(test)
+  program
+    .command('init')
+    .description('help.init.description')
+    .argument('[protocol]', 'help.init.protocol')
+    .addOption(
+      new Option('--example <name>', 'help.init.example').choices([
+        'abd',
+        'chain',
+        'raft',
+        'broadcast',
+        'outbox',
+      ]),
+    )
+    .addOption(
+      new Option('--system <name>', 'help.init.system')
+        .choices(['redis', 'redis-lock', 'postgres', 'mongodb', 'zookeeper', 'http'])
+        .conflicts('example'),
+    )
+    .addOption(languageOption())
+    .action(
+      async (path: string | undefined, options: Omit<InitCommand, 'file'> & { system?: SystemTemplate }) => {
+        const { initCommand, initSystemCommand } = await import('./init-command.ts')
+        const { system, language } = options
+        if (system !== undefined) end(initSystemCommand({ folder: path ?? '.', system, language }, terminal))
+        else end(initCommand({ file: path ?? 'protocol.ts', ...options }, terminal))
+      },
+    )
+}
