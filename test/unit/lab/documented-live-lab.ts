@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 
-const [, example] = /```json\n(\{\n {2}"kind": "experiment"[\s\S]*?"restarted"[\s\S]*?\n\})\n```/.exec(
+const [, example] = /```json\n(\{\n {2}"kind": "experiment"[^`]*?"restarted"[\s\S]*?\n\})\n```/.exec(
   readFileSync('docs/labs.md', 'utf8'),
 )!
 

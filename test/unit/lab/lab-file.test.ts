@@ -8,7 +8,7 @@ import { readPresets } from '../../../src/host/presets/presets.ts'
 
 const presets = readPresets((message) => expect.fail(message))
 /** The complete example lab from the documentation. */
-const [, example] = /```json\n(\{\n {2}"format": 3[\s\S]*?\n\})\n```/.exec(
+const [, example] = /```json\n(\{\n {2}"format": 4[\s\S]*?\n\})\n```/.exec(
   readFileSync('docs/labs.md', 'utf8'),
 )!
 
@@ -42,6 +42,16 @@ describe("a teacher's lab file", () => {
       checks: [{ target: 'any' }, {}, {}],
     })
     expect(lab.yourWay).toMatchObject({ driver: 'live', nodes: 4 })
+  })
+
+  test('accepts the documented step with a baseline, and the documented checks', () => {
+    const blocks = [...readFileSync('docs/labs.md', 'utf8').matchAll(/```json\n(\{[^`]*)```/g)]
+    const documented = blocks.map(([, json]) => JSON.parse(json!) as JsonObject)
+    const step = documented.find((block) => 'against' in block)
+    const checks = documented.filter(({ kind }) => kind === 'measure' || kind === 'noted')
+    const { steps } = parseLabText(exampleWith({ 'steps.2.checks': checks, 'steps.4': step }))
+    expect(steps[2]).toMatchObject({ checks: [{ max: 200 }, { during: 'fault' }, { note: 'role' }] })
+    expect(steps[4]).toMatchObject({ against: 'crash', free: ['nodes'], experiment: { protocol: 'raft' } })
   })
 
   test('can extend a preset, and still uses the simulated driver', () => {
