@@ -67,8 +67,9 @@ export function detectionMarkdown(
   const head = [
     '# Which check detects which injected bug',
     '',
-    'Each injected bug, and the correct protocol, runs under random fault schedules with seeds 1, 2, 3 … A number is the first seed',
-    `at which a check failed. “–” marks an expected check that had not failed by seed ${seedsMax}, or within ${extraSeeds} seeds of the first detection.`,
+    'Each injected bug runs under random fault schedules with the seeds 1, 2, 3 … In the last column, “R1 (30)” means that the check R1',
+    `first failed with seed 30. “R1 (–)” means that R1 was expected to fail, but had not by seed ${seedsMax}, or within ${extraSeeds} seeds of the first detection.`,
+    'The column “violates” names the rules that the bug breaks, as the protocol’s README numbers them.',
     '',
     `${caught} of ${rows.length} bugs are detected. False positives of the correct protocols under the same schedules: ${falseAlarmCount}.`,
     '',
