@@ -70,7 +70,7 @@ describe('a stall', () => {
     const sequence = sequenceOfFailure(experiment, 'liveness', trustedEngine(forwarding(members)))
     expect(sequenceLines(sequence, 'en').join('\n')).toMatch(/n1 → n2 +Join \(lost\)/)
     const { detail } = serviceAnswer({ ...checkExperiment(experiment), experiment })
-    expect(formatText(detail!, 'en')).toContain('service stalled after it')
+    expect(formatText(detail!, 'en')).toContain('service did not return after it')
   })
 
   test('is not reported for a protocol that needs requests to recover', async () => {

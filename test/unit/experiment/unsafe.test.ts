@@ -58,7 +58,7 @@ describe('the labels of a run', () => {
     })
     expect(label?.kind).toBe('busy')
     expect(formatText(label!.details[0]!, 'en')).toBe(
-      'Nodes waited up to 0.82 s for a CPU, so machine load may have caused timeouts and elections.',
+      'Nodes waited up to 0.82 s for a CPU, so the overload of this computer may have caused timeouts and elections.',
     )
     expect(formatText(label!.details[0]!, 'zh-CN')).toContain('0.82 秒')
   })

@@ -226,7 +226,7 @@ describe('on an overloaded machine', () => {
   test('a missing value is unknown if overload took half of the quiet period, and only then', () => {
     const { checked } = broadcastOf17(flooding(), isolated('n2'))
     expect(checked([cpuStarvation(1.2, 1.7)]).answer).toBe('unknown')
-    expect(checked([cpuStarvation(1.2, 1.7)]).text('converged')).toMatch(/stalled[^]*n2 never received 17/)
+    expect(checked([cpuStarvation(1.2, 1.7)]).text('converged')).toMatch(/overloaded[^]*n2 never received 17/)
     expect(checked([cpuStarvation(1.2, 1.6), cpuStarvation(1.25, 1.62)]).answer).toBe('illegal')
     expect(checked([cpuStarvation(0, 1)]).answer).toBe('illegal')
     expect(checked([cpuStarvation(0, 1)]).measures.consistency.lostWrites).toBe(1)

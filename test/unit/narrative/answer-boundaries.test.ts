@@ -99,7 +99,7 @@ describe('"Why?"', () => {
   test('mentions the stalls of this computer if no fault is blamed', () => {
     const processorWaits = { excused: 0, excusesAll: false }
     const measures = { requests: requests(5, 1, 0), impact, faults: [], processorWaits }
-    expect(answersWith({ measures }).why.text).toContain('This computer also stalled')
+    expect(answersWith({ measures }).why.text).toContain('This computer was also overloaded')
   })
 
   test('names the rule that unsafe settings break', () => {

@@ -60,8 +60,8 @@ describe('ten late requests without a fault', () => {
     measured(addLateRequests(started(), 1_000, 5_000, waits, lateMs).steady('c1', 5_000, 6_000, 10), 6_000)
 
   it.each([
-    [10, 150, 'the machine was overloaded (waits for a CPU account for at least half of these requests)'],
-    [3, 150, 'in part, the machine was overloaded (waits for a CPU account for 3 of these requests)'],
+    [10, 150, 'this computer was overloaded (waits for a CPU account for at least half of these requests)'],
+    [3, 150, 'in part, this computer was overloaded (waits for a CPU account for 3 of these requests)'],
     [0, 150, 'no cause was identified'],
     [10, 380, 'no cause was identified'],
   ])('with %i waits of 90 ms and a latency of %i ms have the cause: %s', (waits, lateMs, cause) => {
@@ -103,7 +103,7 @@ describe('a stall of this computer', () => {
     script.operation('c1', 3_000, 3_500).steady('c1', 3_510, 4_000, 10)
     const { service, why } = answers(measured(script, 4_000))
     expect(service.text).toBe(
-      'Not for 0.5 s. 2 requests slow (over 100 ms), none unanswered. This computer stalled: waits of up to 1.00 s for a CPU can account for 1 of them.',
+      'Not for 0.5 s. 2 requests slow (over 100 ms), none unanswered. This computer was overloaded: waits of up to 1.00 s for a CPU can account for 1 of them.',
     )
     expect(why).toMatchObject({ cause: 'node-down', faults: ['f1'] })
   })
@@ -115,7 +115,7 @@ describe('a stall of this computer', () => {
       formatText(item, 'en'),
     )
     const text = [...texts, answers(measures).service.text].join(' ')
-    expect(text.match(/(?:up to|stalled for) [\d.]+\sm?s/g)).toEqual(['up to 0.12 s', 'up to 0.12 s'])
+    expect(text.match(/up to [\d.]+\sm?s/g)).toEqual(['up to 0.12 s', 'up to 0.12 s'])
   })
 
   it('does not excuse a timeout of which it is a small part, although the deadline is nearly as long', () => {
