@@ -25,7 +25,7 @@ const identifierWords: readonly (readonly [nonstandard: RegExp, standard: string
   [/^usual$/, 'default'],
 ]
 
-/** The names that a page gives in code spans. */
+/** The names that a page gives in code spans. A nonstandard property is allowed only if docs/released-names.md has it. */
 export function releasedNamesOf(page: SourceText): ReadonlySet<string> {
   return new Set(page.text.match(/`[^`]+`/g)?.flatMap((span) => span.match(/\w+/g) ?? []))
 }

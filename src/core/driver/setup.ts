@@ -12,7 +12,8 @@ import type { Placement } from '../model/settings/sites.ts'
 
 /**
  * The rules for checking liveness. `generator-1` selects the rules of the first generator of random fault schedules, so
- * that its seeds still reproduce.
+ * that its seeds still reproduce. They do not excuse waiting for a lock, and check convergence in place of service where
+ * they can.
  */
 export type LivenessRules = true | 'generator-1'
 

@@ -1,4 +1,4 @@
-/** Recomputes the stalls and every availability from the history, by "Availability" in docs/metrics.md. */
+/** Recomputes the stalls and every availability from the history, by the rules at `Service` in service-log.ts. */
 import type { Measures } from '../../../src/core/measure/measures.ts'
 import { coveredUs, gapsIn, isAnswered, lengthUs } from './observed-run.ts'
 import type { Expect, ObservedRun, Period, Request } from './observed-run.ts'

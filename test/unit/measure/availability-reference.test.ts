@@ -31,7 +31,7 @@ function randomHistory(seed: number): Request[][] {
   })
 }
 
-/** The definition in docs/metrics.md, evaluated for every client and millisecond. */
+/** The rules at `Service` in service-log.ts, evaluated for every client and millisecond. */
 function unservedCounts(history: Request[][]) {
   const isWaiting = (requests: Request[], at: number) => {
     const lastAnswer =

@@ -23,7 +23,18 @@ export type NotMeasurable = 'no-requests' | 'too-short'
 /** For each client that sent such requests, the disjoint spans in which they were slow or unanswered. */
 export type Unserved = readonly (readonly Span[])[]
 
-/** The periods in which clients were and were not served. docs/metrics.md has the definition. */
+/**
+ * The periods in which clients were and were not served. docs/metrics.md gives the main rules. In full, a client is
+ * unserved:
+ *
+ * 1. from the start of a slow or unanswered request until its next answer;
+ * 2. between a slow answer and its next request, if that one is not on time either;
+ * 3. during a stall (see `stallsOf`), even if it is idle. If it gave up during the stall and its next request is on time,
+ *    it is served again when the stall ends;
+ * 4. for the whole run, if it never meets the deadline and misses it even before the first fault.
+ *
+ * Users read only of outages, which are the stalls that `outagesOf` keeps.
+ */
 export interface Service {
   /** From the end of start-up to the end of the workload. */
   readonly period: Span
