@@ -46,7 +46,7 @@ export function addRunCommand({ program, terminal, signal, end }: CommandContext
     .addOption(budgetOption())
     .addOption(deadlineOption())
     .addOption(verboseOption())
-    .option('--out <file>', 'help.common.out')
+    .option('-o, --out <file>', 'help.common.out')
     .option('--json', 'help.common.json')
     .addOption(languageOption())
     .action(async (source: string | undefined, options: RunFlags) => {
@@ -91,17 +91,28 @@ export function addListCommands({ program, terminal, end }: CommandContext): voi
     })
 }
 
+export function addRunsCommand({ program, terminal, end }: CommandContext): void {
+  program
+    .command('runs')
+    .description('help.runs.description')
+    .option('--json', 'help.runs.json')
+    .action(async (options: ListFlags) => {
+      const { runsCommand } = await import('./inspect/runs-command.ts')
+      end(runsCommand(options, terminal))
+    })
+}
+
 export function addReportCommand({ program, terminal, signal, end }: CommandContext): void {
   program
     .command('report')
     .description('help.report.description')
     .argument('<run>', 'help.report.run')
     .addOption(new Option('--format <format>', 'help.report.format').choices(reportFormats))
-    .option('--out <file>', 'help.report.out')
+    .option('-o, --out <file>', 'help.report.out')
     .option('--force', 'help.report.force')
     .addOption(deadlineOption())
     .option('--labs <folder>', 'help.report.labs')
-    .option('--regrade', 'help.labsCheck.regrade')
+    .option('--regrade', 'help.labsGrade.regrade')
     .option('--reveal', 'help.report.reveal')
     .addOption(languageOption())
     .action(async (run: string, options: ReportFlags) => {
@@ -208,7 +219,7 @@ export function addStormCommands({ program, terminal, signal, end }: CommandCont
     .addOption(new Option('--strategy <name>', 'help.storms.strategy').choices(generalStrategyNames))
     .addOption(workloadOption())
     .option('--disks', 'help.common.disks')
-    .option('--out <file>', 'help.storm.out')
+    .option('-o, --out <file>', 'help.storm.out')
     .option('--json', 'help.common.json')
     .action(async (protocol: string, seed: number, options: StormFlags) => {
       const { stormCommand } = await import('./protocols/storm-commands.ts')
@@ -220,7 +231,7 @@ export function addStormCommands({ program, terminal, signal, end }: CommandCont
     .argument('[protocols...]', 'help.common.protocols')
     .option('--seeds <seeds>', 'help.detection.seeds', seedCount, 1000)
     .addOption(generatorOption('help.detection.generator'))
-    .option('--out <file>', 'help.detection.out')
+    .option('-o, --out <file>', 'help.detection.out')
     .option('--json', 'help.common.json')
     .action(async (protocols: string[], options: DetectionFlags) => {
       const { detectionCommand } = await import('./protocols/storm-commands.ts')

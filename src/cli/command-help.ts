@@ -20,26 +20,37 @@ interface CommandHelp {
   readonly examples: readonly string[]
 }
 
+/** The groups and their commands, in the order of the overview. The first group follows a new user's path. */
 export const helpGroups: { readonly [group: string]: { readonly [command: string]: CommandHelp } } = {
-  experiments: {
+  start: {
+    serve: { summary: 'help.serve.summary', examples: ['serve --open  # runs until stopped'] },
+    presets: { summary: 'help.presets.summary', examples: ['presets'] },
     run: {
       summary: 'help.run.summary',
       exits: 'help.common.exits',
       examples: [
-        'run leader-dies --driver simulated --duration 6s --out run.faultline',
-        'run lost-write --driver simulated --duration 6s --out lost.faultline  # exits with 2',
+        'run leader-dies --driver simulated --duration 6s -o run.faultline',
+        'run lost-write --driver simulated --duration 6s -o lost.faultline  # exits with 2',
       ],
     },
-    presets: { summary: 'help.presets.summary', examples: ['presets'] },
+    runs: { summary: 'help.runs.summary', examples: ['runs'] },
+    compare: {
+      summary: 'help.compare.summary',
+      examples: ['compare run.faultline lost.faultline', 'compare leader-dies --set nodes=3'],
+    },
+    campaign: {
+      summary: 'help.campaign.summary',
+      notes: 'help.campaign.notes',
+      exits: 'help.campaign.exits',
+      examples: ['campaign leader-dies --seeds 1..5 --grid loss=0,5% -o loss.campaign'],
+    },
+    report: { summary: 'help.report.summary', examples: ['report run.faultline -o report.html'] },
+  },
+  experiments: {
     protocols: { summary: 'help.protocols.summary', examples: ['protocols'] },
     schema: { summary: 'help.schema.summary', examples: ['schema > schema.json'] },
-    serve: { summary: 'help.serve.summary', examples: ['serve --open  # runs until stopped'] },
   },
   debugging: {
-    report: {
-      summary: 'help.report.summary',
-      examples: ['report run.faultline --out report.html'],
-    },
     moment: {
       summary: 'help.moment.summary',
       examples: ['moment run.faultline --at 4.2s'],
@@ -58,13 +69,12 @@ export const helpGroups: { readonly [group: string]: { readonly [command: string
       summary: 'help.branch.summary',
       notes: 'help.branch.notes',
       exits: 'help.common.exits',
-      examples: ['branch run.faultline --at 3s --with change.json --out branch.faultline'],
+      examples: ['branch run.faultline --at 3s --with change.json -o branch.faultline'],
     },
     branches: { summary: 'help.branches.summary', examples: ['branches run.faultline'] },
-    compare: { summary: 'help.compare.summary', examples: ['compare run.faultline branch.faultline'] },
     shrink: {
       summary: 'help.shrink.summary',
-      examples: ['shrink lost.faultline --out smallest.faultline'],
+      examples: ['shrink lost.faultline -o smallest.faultline'],
     },
     explore: {
       summary: 'help.explore.summary',
@@ -87,17 +97,11 @@ export const helpGroups: { readonly [group: string]: { readonly [command: string
         'test register.ts --seeds 10',
         'test raft --seed 3',
         'test register.ts --watch  # runs until stopped',
-        'test --system ./redis.ts --for 60s  # needs Redis',
+        'test --system ./redis.ts --timeout 60s  # needs Redis',
       ],
     },
   },
   seeds: {
-    campaign: {
-      summary: 'help.campaign.summary',
-      notes: 'help.campaign.notes',
-      exits: 'help.campaign.exits',
-      examples: ['campaign leader-dies --seeds 1..5 --grid loss=0,5% --out loss.campaign'],
-    },
     'campaign-worker': {
       summary: 'help.campaignWorker.summary',
       examples: ['campaign-worker --queue redis://localhost:6379  # needs Redis'],
@@ -115,7 +119,7 @@ export const helpGroups: { readonly [group: string]: { readonly [command: string
     detection: {
       summary: 'help.detection.summary',
       exits: 'help.detection.exits',
-      examples: ['detection raft --out detection.md  # takes minutes'],
+      examples: ['detection raft -o detection.md  # takes minutes'],
     },
     detectors: {
       summary: 'help.detectors.summary',
@@ -160,10 +164,10 @@ export const helpGroups: { readonly [group: string]: { readonly [command: string
   },
   teaching: {
     labs: { summary: 'help.labs.summary', examples: ['labs'] },
-    'labs check': {
-      summary: 'help.labsCheck.summary',
-      exits: 'help.labsCheck.exits',
-      examples: ['labs check class --csv > grades.csv'],
+    'labs grade': {
+      summary: 'help.labsGrade.summary',
+      exits: 'help.labsGrade.exits',
+      examples: ['labs grade class --csv > grades.csv'],
     },
     'labs check-file': {
       summary: 'help.labsCheckFile.summary',
@@ -172,7 +176,7 @@ export const helpGroups: { readonly [group: string]: { readonly [command: string
   },
 }
 
-/** Every command below `program`, with its name as it is typed: `run`, `labs check`. */
+/** Every command below `program`, with its name as it is typed: `run`, `labs grade`. */
 export function commandsOf(program: Command, prefix = ''): [name: string, command: Command][] {
   return program.commands.flatMap((command): [string, Command][] => [
     [prefix + command.name(), command],
@@ -191,9 +195,20 @@ export function addHelp(program: Command, language: Language): void {
       command?.addHelpText('after', () => closingSections(help, language))
     }
   program
-    .configureHelp({ ...configuration, subcommandTerm: (command) => command.name() })
+    .configureHelp({ ...configuration, ...overviewOrder() })
     .commandsGroup('help.group.help')
     .helpCommand('help [command]', 'help.help.summary')
+}
+
+/** Commander would list groups and commands in the order of their registration. */
+function overviewOrder(): HelpConfiguration {
+  const standard = new Help()
+  const names = [...Object.values(helpGroups).flatMap((members) => Object.keys(members)), 'help']
+  const position = (command: Command): number => names.indexOf(command.name())
+  return {
+    visibleCommands: (parent) => standard.visibleCommands(parent).sort((a, b) => position(a) - position(b)),
+    groupItems: (_, visible, groupOf) => standard.groupItems(visible, visible, groupOf),
+  }
 }
 
 function closingSections({ notes, exits, examples }: CommandHelp, language: Language): string {
@@ -212,7 +227,7 @@ const commanderKeys: { readonly [english: string]: string } = {
   'Arguments:': 'help.title.arguments',
   'Options:': 'help.title.options',
   'Commands:': 'help.title.commands',
-  'display help for command': 'help.help.description',
+  'display help for command': 'help.help.summary',
 }
 
 function helpConfiguration(language: Language): HelpConfiguration {
@@ -226,6 +241,9 @@ function helpConfiguration(language: Language): HelpConfiguration {
       .replace(/(?<=\(|, )(choices|default): /g, (_, label: string) => format(`help.label.${label}`))
   return {
     styleTitle: format,
+    // An alias is an earlier name, which still works but is not shown.
+    subcommandTerm: (command) => command.name(),
+    commandUsage: (command) => standard.commandUsage(command).replace(`|${command.alias()}`, ''),
     commandDescription: (command) => format(command.description()),
     subcommandDescription: (command) => format(standard.subcommandDescription(command)),
     optionDescription: (option) => withDetails(option.description, standard.optionDescription(option)),

@@ -12,6 +12,7 @@ import {
   addRecordedRunCommands,
   addReportCommand,
   addRunCommand,
+  addRunsCommand,
   addServeCommand,
   addStormCommands,
   addSystemCommand,
@@ -30,7 +31,7 @@ type CommandGroup = readonly [
   add: (commandContext: CommandContext) => void | Promise<void>,
 ]
 
-/** The commands, in the order in which the help lists them. Each module is imported on demand. */
+/** The commands, by the function that declares them. Each module is imported on demand. */
 const commandGroups: readonly CommandGroup[] = [
   [['run'], addRunCommand],
   [
@@ -43,6 +44,7 @@ const commandGroups: readonly CommandGroup[] = [
     async (commandContext) => (await import('./run/schema-command.ts')).addSchemaCommand(commandContext),
   ],
   [['serve'], addServeCommand],
+  [['runs'], addRunsCommand],
   [['report'], addReportCommand],
   [['replay', 'moment', 'branches', 'compare'], addRecordedRunCommands],
   [

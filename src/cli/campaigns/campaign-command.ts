@@ -68,7 +68,7 @@ export function addCampaignCommand({ program, terminal, signal, end }: CommandCo
     .option('--deadline <ms>', 'help.campaign.deadline', milliseconds)
     .option('--workers <number>', 'help.common.workers', numeric)
     .option('--queue <address>', 'help.campaign.queue')
-    .option('--out <file>', 'help.campaign.out')
+    .option('-o, --out <file>', 'help.campaign.out')
     .option('--resume <file>', 'help.campaign.resume')
     .option('--yes', 'help.campaign.yes')
     .addOption(

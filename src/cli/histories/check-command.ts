@@ -42,7 +42,7 @@ export async function checkCommand(
   input: AsyncIterable<Uint8Array>,
   signal?: AbortSignal,
 ): Promise<number> {
-  validateLimits(command)
+  validateMemory(command.opening)
   const { files, opening, model, checks, level, initial, budgetSeconds } = command
   const line = new ProgressLine(terminal)
   const mapping = new MappingOutput(command, terminal)
@@ -102,9 +102,7 @@ export function sourceOf(files: readonly string[], input: AsyncIterable<Uint8Arr
   return { kind: 'chunks', name: 'standard input', chunks: input, bytesTotal: null }
 }
 
-function validateLimits({ budgetSeconds, opening: { memoryMb } }: CheckCommand): void {
-  if (!(budgetSeconds > 0 && budgetSeconds <= 1_000_000))
-    throw new UserError(problemAt('--budget', textFor('history.timeBudgetOutOfRange', { budgetSeconds })))
+function validateMemory({ memoryMb }: HistoryOpenOptions): void {
   if (!(memoryMb >= 64 && memoryMb <= 1_000_000))
     throw new UserError(problemAt('--memory', textFor('history.memoryBudgetOutOfRange', { memoryMb })))
 }

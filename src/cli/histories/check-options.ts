@@ -22,6 +22,7 @@ import { checkCommand, type CheckCommand } from './check-command.ts'
 import { languageOption, type CommandContext } from '../command-context.ts'
 import { convertCommand } from './convert-command.ts'
 import { modelsCommand } from './models-command.ts'
+import { addOptionAlias } from '../option-alias.ts'
 import { mebibytes, milliseconds, seconds } from '../option-values.ts'
 
 interface ReadFlags {
@@ -43,7 +44,7 @@ interface CheckFlags extends ReadFlags {
   readonly check?: string
   readonly level?: string
   readonly initial?: string
-  readonly budget: number
+  readonly timeout: number
   readonly json?: boolean
   readonly language: CheckCommand['language']
 }
@@ -68,7 +69,7 @@ export function addHistoryCommands(context: CommandContext): void {
 }
 
 function addCheckCommand({ program, terminal, signal, end }: CommandContext): void {
-  addReadOptions(program.command('check'))
+  const checking = addReadOptions(program.command('check'))
     .description('help.check.description')
     .argument('<file...>', 'help.check.file')
     .option('--clock-skew <time>', 'help.check.clockSkew', milliseconds)
@@ -76,11 +77,11 @@ function addCheckCommand({ program, terminal, signal, end }: CommandContext): vo
     .option('--check <names>', 'help.check.check')
     .option('--level <level>', 'help.check.level')
     .option('--initial <value>', 'help.check.initial')
-    .option('--budget <seconds>', 'help.check.budget', seconds, checkDefaults.budgetSeconds)
+    .option('--timeout <time>', 'help.check.timeout', parseTimeout, checkDefaults.budgetSeconds)
     .option('--json', 'help.common.json')
     .addOption(languageOption())
     .action(async (files: string[], flags: CheckFlags) => {
-      const { model, check, level, initial, budget, json, language } = flags
+      const { model, check, level, initial, timeout, json, language } = flags
       const command: CheckCommand = {
         files,
         opening: readOptionsOf(flags),
@@ -88,13 +89,20 @@ function addCheckCommand({ program, terminal, signal, end }: CommandContext): vo
         checks: check === undefined ? null : check.split(',').map((name) => name.trim()),
         level: level ?? null,
         initial: initial ?? null,
-        budgetSeconds: budget,
+        budgetSeconds: timeout,
         json,
         language,
         saveMapping: flags.saveMapping,
       }
       end(await checkCommand(command, terminal, process.stdin, signal))
     })
+  addOptionAlias(checking, '--timeout', '--budget')
+}
+
+function parseTimeout(text: string): number {
+  const budgetSeconds = seconds(text)
+  if (budgetSeconds > 0 && budgetSeconds <= 1_000_000) return budgetSeconds
+  throw new UserError(textFor('history.timeBudgetOutOfRange', { budgetSeconds }))
 }
 
 function addConvertCommand({ program, terminal, signal, end }: CommandContext): void {

@@ -40,7 +40,7 @@ export function addBranchCommand({ program, terminal, signal, end }: CommandCont
     .argument('<run>', 'help.common.run')
     .requiredOption('--at <seconds>', 'help.common.at', seconds)
     .requiredOption('--with <change.json>', 'help.branch.with')
-    .requiredOption('--out <file>', 'help.common.out')
+    .requiredOption('-o, --out <file>', 'help.common.out')
     .option('--json', 'help.branch.json')
     .addOption(verboseOption())
     .addOption(languageOption())

@@ -9,7 +9,8 @@ import { saveAs } from '../../host/run/run-experiment.ts'
 import { languageOption, type CommandContext } from '../command-context.ts'
 import { exitCodes } from '../exit-code.ts'
 import { reportSaved, warn } from '../output/notice.ts'
-import { numeric, seconds as duration } from '../option-values.ts'
+import { addOptionAlias } from '../option-alias.ts'
+import { numeric, seconds } from '../option-values.ts'
 import { checkNotInputRun, checkRunOutputPath } from '../output/out-file.ts'
 import { runPath } from '../run/run-source.ts'
 import { printJson, type Terminal } from '../output/terminal.ts'
@@ -21,31 +22,33 @@ interface ExploreCommand {
   readonly at: number
   readonly steps: number
   readonly crashes: number
-  readonly seconds: number
+  /** In seconds. */
+  readonly timeout: number
   readonly out?: string
   readonly json?: boolean
   readonly language: Settings['language']
 }
 
 export function addExploreCommand({ program, terminal, signal, end }: CommandContext): void {
-  program
+  const explore = program
     .command('explore')
     .description('help.explore.description')
     .argument('<run>', 'help.common.run')
-    .requiredOption('--at <seconds>', 'help.common.at', duration)
+    .requiredOption('--at <seconds>', 'help.common.at', seconds)
     .requiredOption('--steps <number>', 'help.explore.steps', numeric)
     .option('--crashes <number>', 'help.explore.crashes', numeric, 0)
-    .option('--seconds <number>', 'help.explore.seconds', duration, 60)
-    .option('--out <file>', 'help.explore.out')
+    .option('--timeout <time>', 'help.explore.timeout', seconds, 60)
+    .option('-o, --out <file>', 'help.explore.out')
     .option('--json', 'help.explore.json')
     .addOption(languageOption())
     .action(async (run: string, options: Omit<ExploreCommand, 'run'>) =>
       end(await exploreCommand({ run, ...options }, terminal, signal)),
     )
+  addOptionAlias(explore, '--timeout', '--seconds')
 }
 
 async function exploreCommand(
-  { run, at, steps, crashes, seconds, out, json, language }: ExploreCommand,
+  { run, at, steps, crashes, timeout, out, json, language }: ExploreCommand,
   terminal: Terminal,
   signal?: AbortSignal,
 ): Promise<number> {
@@ -57,7 +60,7 @@ async function exploreCommand(
   const file = openRunFile(path, 'trusting')
   try {
     const atUs = Math.round(at * 1_000_000)
-    const request = { atUs, steps, crashes, seconds }
+    const request = { atUs, steps, crashes, seconds: timeout }
     const onProgress = ({ states, depth }: Pick<ExploreResult, 'states' | 'depth'>): void => {
       if (terminal.isInteractive)
         terminal.err(`\r${formatText(textFor('cli.exploreProgress', { states, depth }), language)}   `)

@@ -28,7 +28,7 @@ export function addShrinkCommand({ program, terminal, signal, end }: CommandCont
     .command('shrink')
     .description('help.shrink.description')
     .argument('<run>', 'help.common.run')
-    .requiredOption('--out <file>', 'help.common.out')
+    .requiredOption('-o, --out <file>', 'help.common.out')
     .option('--json', 'help.shrink.json')
     .addOption(languageOption())
     .action(async (run: string, options: Omit<ShrinkCommand, 'run'>) =>

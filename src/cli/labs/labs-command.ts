@@ -5,7 +5,7 @@ import { formatText } from '../../core/text/format.ts'
 import { languageOption, type CommandContext } from '../command-context.ts'
 import { exitCodes } from '../exit-code.ts'
 import { loadLabRevisions, loadLabs } from './load-labs.ts'
-import { addLabsCheckCommand } from './labs-check-command.ts'
+import { addLabsGradeCommand } from './labs-grade-command.ts'
 import { checkFile } from './labs-check-file-command.ts'
 import { printJson, type Terminal } from '../output/terminal.ts'
 
@@ -22,7 +22,7 @@ export function addLabsCommand(context: CommandContext): void {
     .option('--json', 'help.common.json')
     .addOption(languageOption())
     .action((options: ListFlags) => end(listLabs(options, terminal)))
-  addLabsCheckCommand(labsCommand, context)
+  addLabsGradeCommand(labsCommand, context)
   labsCommand
     .command('check-file')
     .description('help.labsCheckFile.description')

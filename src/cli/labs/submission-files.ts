@@ -1,4 +1,4 @@
-/** Finds the submissions in the paths of `labs check`. */
+/** Finds the submissions in the paths of `labs grade`. */
 import { realpathSync, statSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { UserError } from '../../contract/user-error.ts'

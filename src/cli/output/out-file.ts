@@ -31,7 +31,7 @@ const reportMarkers: { readonly [format in ReportFormat]: readonly string[] } = 
 
 /** Identify a lab report in Markdown, and the reports of 0.1.0 and of 0.2.0 to 0.4.0, which wrote the command differently. */
 const otherMarkdownMarkers = [
-  ['\n|  |  |\n| --- | --- |\n', 'faultline labs check'],
+  ['\n|  |  |\n| --- | --- |\n', 'faultline labs grade'],
   ['    npm run -s faultline -- run '],
   ['\n\n    faultline run ', ' --driver ', ' --seed ', '\n\n```json\n{'],
 ]

@@ -28,7 +28,7 @@ export interface TestCommand {
   /** Set by `--seed`, which runs no other seed in place of one that cannot be decided. */
   readonly isExact?: boolean
   /** In seconds. */
-  readonly for?: number | undefined
+  readonly timeout?: number | undefined
   readonly strategy?: string | undefined
   readonly mutant?: string | undefined
   readonly set: readonly string[]
@@ -171,11 +171,11 @@ async function testOnce(
   return exitCodes[test.verdict]
 }
 
-/** The time of `--for` counts from this call. */
+/** The time of `--timeout` counts from this call. */
 function testOptions(command: TestCommand, showStatus: (text: string) => void) {
   const { seeds, set, keepGoing, generator, strategy, language } = command
   const first = seeds?.first ?? 1
-  const endMs = command.for === undefined ? null : performance.now() + 1000 * command.for
+  const endMs = command.timeout === undefined ? null : performance.now() + 1000 * command.timeout
   return {
     seeds: seeds && ([first, first + seeds.count - 1] as const),
     isExact: command.isExact,

@@ -3,6 +3,7 @@ import { Option, type Command } from 'commander'
 import { parseSeed, parseSeeds, type Seeds } from '../../contract/seed-range.ts'
 import { generatorOption, languageOption, validateWorkers, type CommandContext } from '../command-context.ts'
 import type { InitCommand, SystemTemplate } from './init-command.ts'
+import { addOptionAlias } from '../option-alias.ts'
 import { collect, numeric, seconds } from '../option-values.ts'
 import { addSystemTestOptions, systemTestOf } from '../systems/system-test-options.ts'
 import type { TestCommand } from './test-command.ts'
@@ -14,7 +15,7 @@ export function addTestCommands({ program, terminal, signal, end }: CommandConte
     .argument('[protocol]', 'help.test.protocol')
     .addOption(new Option('--seeds <seeds>', 'help.test.seeds').argParser(parseSeeds))
     .addOption(new Option('--seed <number>', 'help.test.seed').argParser(parseSeed).conflicts('seeds'))
-    .option('--for <time>', 'help.test.for', seconds)
+    .option('--timeout <time>', 'help.test.timeout', seconds)
     .option('--mutant <name>', 'help.test.mutant')
     .option('--set <setting=value>', 'help.test.set', collect, [])
     .addOption(generatorOption('help.test.generator'))
@@ -23,7 +24,7 @@ export function addTestCommands({ program, terminal, signal, end }: CommandConte
     .option('--sandbox', 'help.test.sandbox')
     .option('--workers <number>', 'help.common.workers', numeric)
     .option('--watch', 'help.test.watch')
-    .option('--out <file>', 'help.test.out')
+    .option('-o, --out <file>', 'help.test.out')
     .option('--json', 'help.test.json')
     .addOption(languageOption())
     .action(async (file: string, flags: Omit<TestCommand, 'file'> & { seed?: Seeds }, command: Command) => {
@@ -43,6 +44,7 @@ export function addTestCommands({ program, terminal, signal, end }: CommandConte
         ),
       )
     })
+  addOptionAlias(test, '--timeout', '--for')
   addSystemTestOptions(test)
   program
     .command('init')

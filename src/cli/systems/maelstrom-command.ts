@@ -16,6 +16,7 @@ import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import { dataOption, languageOption, verboseOption, type CommandContext } from '../command-context.ts'
 import type { MaelstromFlags } from './maelstrom-test.ts'
 import { warn } from '../output/notice.ts'
+import { addOptionAlias } from '../option-alias.ts'
 import { choiceOf, listOf, milliseconds, numeric, seconds } from '../option-values.ts'
 
 /** Flags of Maelstrom and Jepsen that have no counterpart here. */
@@ -50,11 +51,13 @@ export function addMaelstromCommand({ program, terminal, signal, end }: CommandC
     .requiredOption('--bin <file>', 'help.maelstromTest.bin')
   const settings = settingOptions()
   for (const option of settings) test.addOption(option)
+  addOptionAlias(test, '--time-limit', '--timeout')
   test
     .addOption(
-      new Option('--experiment <file>', 'help.maelstromTest.experiment').conflicts(
-        settings.map((option) => option.attributeName()),
-      ),
+      new Option('--experiment <file>', 'help.maelstromTest.experiment').conflicts([
+        'timeout',
+        ...settings.map((option) => option.attributeName()),
+      ]),
     )
     .addOption(
       new Option('--test-count <number>', 'help.maelstromTest.testCount')
@@ -67,7 +70,7 @@ export function addMaelstromCommand({ program, terminal, signal, end }: CommandC
     .option('--log-net-recv', 'help.maelstromTest.logNetRecv')
     .option('--log-stderr', 'help.maelstromTest.logStderr')
     .addOption(verboseOption())
-    .option('--out <file>', 'help.common.out')
+    .option('-o, --out <file>', 'help.common.out')
     .option('--json', 'help.common.json')
     .addOption(languageOption())
     .action(async (args: string[], _flags: MaelstromFlags, command: Command) => {

@@ -7,7 +7,7 @@ import type { WorkloadId } from '../../core/model/operation.ts'
 import type { SystemNemesis } from '../../core/model/external/system-nemesis.ts'
 import { episodeProgress, systemNoteOf } from '../../core/model/external/system-note.ts'
 import { nameList } from '../../core/narrative/name-list.ts'
-import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
+import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { wrapToWidth } from '../../core/text/display-width.ts'
 import { formatText } from '../../core/text/format.ts'
 import type { Language } from '../../core/text/language.ts'
@@ -33,7 +33,7 @@ import { escapeLine } from '../output/visible-text.ts'
 export interface SystemTestCommand {
   readonly system: string
   /** In seconds. */
-  readonly for?: number | undefined
+  readonly timeout?: number | undefined
   readonly nemesis?: readonly SystemNemesis[] | undefined
   readonly workload?: WorkloadId | undefined
   readonly set: readonly string[]
@@ -52,12 +52,10 @@ export async function systemTestCommand(
   terminal: Terminal,
   signal?: AbortSignal,
 ): Promise<number> {
-  const { system: path, for: seconds, nemesis: nemeses, workload, set, out, language } = command
+  const { system: path, timeout: seconds, nemesis: nemeses, workload, set, out, language } = command
   const fixed = set.map(overrideOf).find((setting) => !settable.test(setting.path))
   if (fixed !== undefined)
     throw new UserError(textFor('adapter.notForTest', { other: `--set ${fixed.path}` }))
-  if (seconds !== undefined && seconds <= 0)
-    throw new UserError(problemAt('--for', textFor('episode.noTime')))
   if (out !== undefined) checkRunOutputPath(out)
   // No run of real processes repeats exactly, so a fixed seed would only keep some orders of episodes from ever occurring.
   const { experiment: base } = await systemRun(path, { workload, set, seed: randomInt(1, 1_000_000) }, signal)

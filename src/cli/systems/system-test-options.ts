@@ -3,12 +3,12 @@ import { Option, type Command } from 'commander'
 import { UserError } from '../../contract/user-error.ts'
 import { systemWorkloads } from '../../core/model/external/system-bounds.ts'
 import { systemNemeses } from '../../core/model/external/system-nemesis.ts'
-import { textFor } from '../../core/text/catalogue-text.ts'
+import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import { choiceOf, listOf } from '../option-values.ts'
 import type { SystemTestCommand } from './system-test-command.ts'
 
 const ownOptions = ['system', 'nemesis', 'workload']
-const sharedOptions = ['for', 'set', 'out', 'json', 'language']
+const sharedOptions = ['timeout', 'for', 'set', 'out', 'json', 'language']
 
 export function addSystemTestOptions(command: Command): void {
   command
@@ -36,5 +36,8 @@ export function systemTestOf(file: string | undefined, command: Command): System
   const other =
     given.find((option) => ![...ownOptions, ...sharedOptions].includes(option.name()))?.long ?? file
   if (other !== undefined) throw new UserError(textFor('adapter.notForTest', { other }))
+  const time = given.find((option) => ['timeout', 'for'].includes(option.name()))
+  if (time !== undefined && options.timeout! <= 0)
+    throw new UserError(problemAt(time.long!, textFor('episode.noTime')))
   return options as SystemTestCommand
 }

@@ -18,6 +18,36 @@ test("every command's help has an example, and every command is listed in a help
   expect((await faultline('--help')).out).not.toContain('\nCommands:')
 })
 
+test('the overview begins with the commands of the main path, and has one style of summary', async () => {
+  const { out } = await faultline('--help')
+  const rows = [...out.matchAll(/^ {2}([a-z][\w-]*) +(.*)/gm)]
+  expect(rows.slice(0, 7).map(([, name]) => name)).toEqual(
+    'serve presets run runs compare campaign report'.split(' '),
+  )
+  const help = messagesOf('en', 'help')
+  for (const [, command] of await allCommands()) expect(help[command.summary()]).toMatch(/^[A-Z].*[^.]$/)
+})
+
+test('every --out has the short form -o', async () => {
+  const options = (await allCommands()).flatMap(([, command]) => command.options)
+  expect(new Set(options.filter(({ long }) => long === '--out').map(({ short }) => short))).toEqual(
+    new Set(['-o']),
+  )
+})
+
+test.each([
+  ['test', '--timeout', '--for'],
+  ['explore', '--timeout', '--seconds'],
+  ['check', '--timeout', '--budget'],
+  ['maelstrom test', '--time-limit', '--timeout'],
+  ['labs', 'grade', 'check '],
+  ['labs check', 'labs grade [options]', 'check '],
+])('the help of %s shows %s, and not its other name', async (command, shown, hidden) => {
+  const { out } = await faultline(...command.split(' '), '--help')
+  expect(out).toContain(shown)
+  expect(out).not.toContain(` ${hidden}`)
+})
+
 test('every command, option and argument is described by a key of the catalogue', async () => {
   const help = messagesOf('en', 'help')
   const undescribed = (await allCommands()).flatMap(([name, command]) =>
@@ -60,6 +90,7 @@ test('docs/cli.md names every option in the section of its command, or among the
     const commandSection = sections.find((section) => section.split('\n')[0]!.split(', ').includes(name))
     if (commandSection === undefined) return [name]
     return options
+      .filter(({ hidden }) => !hidden)
       .filter(({ long }) => !new RegExp(`\`${long!}[\` ]`).test(commandSection + common))
       .map(({ long }) => `${name} ${long!}`)
   })

@@ -1,7 +1,8 @@
 import { truncateSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { faultline, faultlineJson } from '../../bundle.ts'
+import { commandsOf } from '../../../src/cli/command-help.ts'
+import { createProgram, faultline, faultlineJson } from '../../bundle.ts'
 import { scratchFolder } from '../../unit/host/scratch-folder.ts'
 
 test('the storms command treats --seeds 4..5 like --seeds 2 --from 4', async () => {
@@ -18,6 +19,32 @@ test.each([
   ['storms --seeds 1..3 --from 2', '--from: cannot be combined with a range in --seeds'],
 ])('%s exits 1 with a specific error message', async (command, message) => {
   expect(await faultline(...command.split(' '))).toEqual({ code: 1, out: '', err: `faultline: ${message}\n` })
+})
+
+/** The options that the command's action would get. */
+async function parsedOptions(words: readonly string[]): Promise<unknown> {
+  const terminal = { out: () => undefined, err: () => undefined, isInteractive: false }
+  const program = await createProgram(words, { terminal, signal: undefined, end: () => undefined })
+  let options: unknown
+  for (const [, command] of commandsOf(program)) command.action(() => void (options = command.opts()))
+  await program.parseAsync([...words], { from: 'user' })
+  return options
+}
+
+test.each([
+  ['test raft', '--for', 'timeout'],
+  ['explore run.faultline --at 1 --steps 1', '--seconds', 'timeout'],
+  ['check history.edn', '--budget', 'timeout'],
+  ['maelstrom test --bin node', '--time-limit', 'timeLimit'],
+])('%s takes its time limit as --timeout or as %s, but not as both', async (command, other, key) => {
+  const words = command.split(' ')
+  for (const flag of ['--timeout', other]) {
+    for (const time of ['90', '90s', '1.5min'])
+      expect(await parsedOptions([...words, flag, time])).toMatchObject({ [key]: 90 })
+    expect((await faultline(...words, flag, 'soon')).err).toContain(`${flag}: "soon" is not a valid value`)
+  }
+  const { code, err } = await faultline(...words, other, '5', '--timeout', '5')
+  expect([code, err]).toEqual([1, expect.stringMatching(/ is another name for .*; give only one of them/)])
 })
 
 test.each([

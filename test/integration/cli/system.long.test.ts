@@ -236,6 +236,7 @@ describe.runIf(process.platform === 'linux')('a real system', () => {
     [['protocol.ts'], /does not take protocol\.ts/],
     [['--set', 'faults=[]'], /does not take --set faults/],
     [['--for', '0'], /--for: the time must be more than 0/],
+    [['--timeout', '0'], /--timeout: the time must be more than 0/],
     [['--nemesis', 'partition'], /a single node has no links/],
   ])('test --system with %j is refused before anything starts', async (words, message) => {
     const { path, started } = writeAdapter('')

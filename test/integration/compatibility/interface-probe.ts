@@ -119,15 +119,24 @@ export async function observe(checkout: Checkout, folder: string): Promise<Obser
   return seen
 }
 
-async function execute(checkout: Checkout, words: readonly string[]): Promise<{ code: number; out: string }> {
-  let out = ''
-  const terminal = { out: (text: string) => void (out += text), tell: () => undefined, isInteractive: false }
-  const code = await checkout.runCommandLine(words, terminal)
-  return { code, out }
+async function execute(
+  checkout: Checkout,
+  words: readonly string[],
+): Promise<{ code: number; out: string; err: string }> {
+  const printed = { out: '', err: '' }
+  const code = await checkout.runCommandLine(words, {
+    out: (text) => void (printed.out += text),
+    tell: (text) => void (printed.err += text),
+    isInteractive: false,
+  })
+  return { code, ...printed }
 }
 
-/** Every release has these, but the overview no longer lists them. */
-const unlistedCommands = ['storms', 'storm', 'detection']
+/** Every release has these, but the help no longer lists them. */
+const unlistedCommands = [['storms'], ['storm'], ['detection'], ['labs', 'check']]
+
+/** Flags that the help no longer lists. One exists if the parser asks for its value. */
+const unlistedFlags = { test: '--for', explore: '--seconds', check: '--budget' }
 
 async function observeHelp(
   checkout: Checkout,
@@ -147,7 +156,11 @@ async function observeHelp(
     })
   for (const [name] of subcommands.matchAll(/(?<=^ {2})[a-z][\w-]*/gm))
     if (name !== 'help') await observeHelp(checkout, [...command, name], seen)
-  if (command.length === 0) for (const name of unlistedCommands) await observeHelp(checkout, [name], seen)
+  if (command.length > 0) return
+  for (const words of unlistedCommands) await observeHelp(checkout, words, seen)
+  for (const [name, flag] of Object.entries(unlistedFlags))
+    if ((await execute(checkout, [name, flag])).err.includes('argument missing'))
+      seen[`flags of faultline ${name}`]!.push(flag)
 }
 
 async function observeRoutes(ask: Ask, folder: string, seen: Observations): Promise<void> {

@@ -2,6 +2,7 @@
 export const movedHeadings: ReadonlyMap<string, string> = new Map(
   Object.entries({
     'broken-runs.testing-the-correct-protocols': 'campaigns.testing-the-correct-protocols',
+    'cli.labs-check': 'cli.labs-grade',
     'disks.erasure-codes': 'experiments.erasure-codes',
     'experiments.example-delay-one-message-and-cut-one-direction-of-a-link': 'experiments.interventions',
     'own-protocols.fix-it': 'own-protocols.2-persist-the-value',

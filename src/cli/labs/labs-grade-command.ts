@@ -1,4 +1,4 @@
-/** `faultline labs check`: grades submissions, or one folder of run files. */
+/** `faultline labs grade`: grades submissions, or one folder of run files. */
 import { basename, dirname, join, resolve } from 'node:path'
 import { Option, type Command } from 'commander'
 import type { Settings } from '../../contract/api.ts'
@@ -29,7 +29,7 @@ import { findSubmissions } from './submission-files.ts'
 import { printJson, type Terminal } from '../output/terminal.ts'
 import { escapeLine } from '../output/visible-text.ts'
 
-interface CheckFlags {
+interface GradeFlags {
   readonly lab?: string
   readonly labs?: string
   readonly seeds?: SeedRange
@@ -44,25 +44,26 @@ interface CheckFlags {
   readonly language: Settings['language']
 }
 
-export function addLabsCheckCommand(labs: Command, context: CommandContext): void {
+export function addLabsGradeCommand(labs: Command, context: CommandContext): void {
   labs
-    .command('check')
-    .description('help.labsCheck.description')
-    .argument('<paths...>', 'help.labsCheck.paths')
-    .option('--lab <id>', 'help.labsCheck.lab')
-    .option('--labs <folder>', 'help.labsCheck.labs')
-    .option('--seeds <range>', 'help.labsCheck.seeds', parseProgramSeeds)
-    .option('--regrade', 'help.labsCheck.regrade')
+    .command('grade')
+    .alias('check')
+    .description('help.labsGrade.description')
+    .argument('<paths...>', 'help.labsGrade.paths')
+    .option('--lab <id>', 'help.labsGrade.lab')
+    .option('--labs <folder>', 'help.labsGrade.labs')
+    .option('--seeds <range>', 'help.labsGrade.seeds', parseProgramSeeds)
+    .option('--regrade', 'help.labsGrade.regrade')
     .option('--workers <number>', 'help.common.workers', numeric)
-    .option('--csv', 'help.labsCheck.csv')
+    .option('--csv', 'help.labsGrade.csv')
     .option('--json', 'help.common.json')
-    .addOption(new Option('--gradebook <file>', 'help.labsCheck.gradebook').conflicts(['csv', 'gradescope']))
-    .option('--column <heading>', 'help.labsCheck.column')
-    .option('--out-of <points>', 'help.labsCheck.outOf', parseMaximum)
-    .addOption(new Option('--gradescope', 'help.labsCheck.gradescope').conflicts('csv'))
+    .addOption(new Option('--gradebook <file>', 'help.labsGrade.gradebook').conflicts(['csv', 'gradescope']))
+    .option('--column <heading>', 'help.labsGrade.column')
+    .option('--out-of <points>', 'help.labsGrade.outOf', parseMaximum)
+    .addOption(new Option('--gradescope', 'help.labsGrade.gradescope').conflicts('csv'))
     .addOption(languageOption())
-    .action(async (paths: string[], _options: CheckFlags, command: Command) => {
-      context.end(await checkPaths(paths, command.optsWithGlobals<CheckFlags>(), context))
+    .action(async (paths: string[], _options: GradeFlags, command: Command) => {
+      context.end(await checkPaths(paths, command.optsWithGlobals<GradeFlags>(), context))
     })
 }
 
@@ -81,7 +82,7 @@ function parseMaximum(text: string): number {
 
 async function checkPaths(
   paths: readonly string[],
-  flags: CheckFlags,
+  flags: GradeFlags,
   context: CommandContext,
 ): Promise<number> {
   // The parent command consumes --json, so commander does not see this conflict.
@@ -118,7 +119,7 @@ async function checkPaths(
 
 async function checkSubmissions(
   found: FoundSubmissions,
-  flags: CheckFlags,
+  flags: GradeFlags,
   context: CommandContext,
 ): Promise<number> {
   const [{ csv, json, language }, { terminal }] = [flags, context]
@@ -148,7 +149,7 @@ async function checkSubmissions(
   return grading.grades.every((grade) => grade.passed) ? exitCodes.ok : exitCodes.illegal
 }
 
-function reportInterruption({ ungraded }: ClassGrading, flags: CheckFlags, terminal: Terminal): number {
+function reportInterruption({ ungraded }: ClassGrading, flags: GradeFlags, terminal: Terminal): number {
   const messages = [
     ...ungraded.map((file) => problemAt(file, textFor('grades.notGraded'))),
     textFor('grades.interrupted', { count: ungraded.length }),
@@ -162,7 +163,7 @@ function reportInterruption({ ungraded }: ClassGrading, flags: CheckFlags, termi
 async function checkForGradescope(
   folder: string,
   found: FoundSubmissions,
-  flags: CheckFlags,
+  flags: GradeFlags,
   context: CommandContext,
 ): Promise<number> {
   const { lab: id, language } = flags
@@ -184,7 +185,7 @@ async function checkForGradescope(
 async function gradeWithProgress(
   { files }: FoundSubmissions,
   labs: ReturnType<typeof loadLabRevisions>,
-  { language, seeds, regrade, gradebook, workers }: CheckFlags,
+  { language, seeds, regrade, gradebook, workers }: GradeFlags,
   { terminal, signal }: CommandContext,
 ): Promise<ClassGrading> {
   const texts = files.map((found) => ({
@@ -225,7 +226,7 @@ async function gradeWithProgress(
 
 function checkFolder(
   folder: string,
-  { lab, labs, regrade, json, language }: CheckFlags,
+  { lab, labs, regrade, json, language }: GradeFlags,
   terminal: Terminal,
 ): number {
   const grade = gradeFolder(folder, loadLabRevisions(terminal, language, labs), lab ?? null, language, {
