@@ -67,8 +67,6 @@ const budgeted = {
   native: { calls: 1_000_000, runs: 8_000 },
   sandbox: { calls: 200_000, runs: 1_500 },
 }
-/** Natively, the short runs of this many seeds find most bugs before a second thread would have started. */
-const serialSeeds = 8
 
 /** The first problem with the options, or null. */
 export function testOptionsProblem(code: ProtocolCode, options: CodeTestOptions): CatalogueText | null {
@@ -173,11 +171,14 @@ class SeedLoop {
     const tally = this.#tally
     const missing = this.#wantsShortRuns ? missingFaults(this.#code.manifest) : []
     const hasBudget = isBudgeted(this.#code, this.#options)
+    // Short runs find most bugs for far less, so smaller blocks do not make the first simulated run come sooner.
+    const leadEnd =
+      hasBudget && this.#options.more === undefined ? this.#firstSeed + seedsPerBlock.first - 1 : 0
     for (let firstSeed = this.#firstSeed; !tally.isDone;) {
       const isFirst = firstSeed === this.#firstSeed
       const size = hasBudget ? budgeted.seedsPerBlock : seedsPerBlock[isFirst ? 'first' : 'later']
       const blockEnd = Math.min(firstSeed + size - 1, tally.lastSeed)
-      if (this.#wantsShortRuns && missing.length === 0) await this.#runShortRuns(blockEnd)
+      if (this.#wantsShortRuns && missing.length === 0) await this.#runShortRuns(Math.max(blockEnd, leadEnd))
       if (hasBudget) await this.#spendCalls(firstSeed - this.#firstSeed)
       if (!tally.isDone && this.#options.strategy !== shortRunsStrategy)
         await this.#simulate(firstSeed, blockEnd)
@@ -233,7 +234,8 @@ class SeedLoop {
       lastSeed: () => (strategy === shortRunsStrategy ? Math.min(lastSeed, this.#tally.lastSeed) : lastSeed),
       keepGoing,
       auditedSeed: null,
-      parallelFrom: this.#firstSeed + (engine === 'native' ? serialSeeds : 0),
+      // Natively, the first block finds most bugs before a second thread would have loaded and compiled its code.
+      parallelFrom: this.#firstSeed + (engine === 'native' ? seedsPerBlock.first : 0),
       experimentOf: (seed): SeedWork => ({ ...base, name: `${code.manifest.name}, seed ${seed}`, seed }),
     })) {
       const named = { ...outcome, strategy: shortRunsStrategy, coverage: noCoverage }

@@ -53,6 +53,18 @@ test.each([false, true])(
   },
 )
 
+test('the short runs of 20 seeds precede the first simulated run, and use one lane', async () => {
+  const calls: string[] = []
+  const lanes = [0, 1].map((lane): SeedCheck => ({ shortRuns, ...experiment }) => {
+    calls.push(`${shortRuns === undefined ? 'simulated' : 'short'} ${experiment.seed} on ${lane}`)
+    const verdict = shortRuns === undefined ? 'illegal' : 'ok'
+    return Promise.resolve({ verdict, finding: null, fingerprint: '', experiment })
+  })
+  await testSeeds(code, { firstSeed: 101 }, lanes)
+  const short = Array.from({ length: 20 }, (_, i) => `short ${101 + i} on 0`)
+  expect(calls.slice(0, 21)).toEqual([...short, 'simulated 101 on 0'])
+})
+
 test('an exact seed that leaves nothing to check is not replaced', async () => {
   const check: SeedCheck = (experiment) =>
     Promise.resolve({ verdict: 'unknown', lacksEvidence: true, finding: null, fingerprint: '', experiment })
