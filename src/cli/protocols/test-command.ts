@@ -12,6 +12,7 @@ import { CodeTester, testResult, type CodeTest } from '../../host/code/code-test
 import { withDiskErrors } from '../../platform/disk-problem.ts'
 import { pathExists } from '../../platform/node/files.ts'
 import { defaultDataFolder } from '../../platform/node/folders.ts'
+import type { Thread } from '../../platform/thread.ts'
 import { exitCodes } from '../exit-code.ts'
 import { reportSaved, warn } from '../output/notice.ts'
 import { checkRunOutputPath } from '../output/out-file.ts'
@@ -44,10 +45,12 @@ export interface TestCommand {
 
 const statusWidth = 48
 
+/** `thread` is an unused one from `startCodeThread`. */
 export async function testCommand(
   command: TestCommand,
   terminal: Terminal,
   signal?: AbortSignal,
+  thread?: Thread,
 ): Promise<number> {
   const { file, out, language } = command
   // Reports a bad setting before any thread starts.
@@ -65,7 +68,11 @@ export async function testCommand(
       testOnce(command, subject, terminal, signal),
     )
   }
-  const tester = new CodeTester({ isTrusted: command.sandbox !== true, workers: command.workers ?? 'auto' })
+  const tester = new CodeTester({
+    isTrusted: command.sandbox !== true,
+    workers: command.workers ?? 'auto',
+    thread,
+  })
   const runOnce = async (
     stop: AbortSignal | undefined,
     onImport?: (path: string) => void,

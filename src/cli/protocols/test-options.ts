@@ -1,6 +1,8 @@
 /** The options of `faultline test` and `faultline init`. */
 import { Option, type Command } from 'commander'
 import { parseSeed, parseSeeds, type Seeds } from '../../contract/seed-range.ts'
+import { startCodeThread } from '../../host/code/code-thread.ts'
+import { pathExists } from '../../platform/node/files.ts'
 import { generatorOption, languageOption, validateWorkers, type CommandContext } from '../command-context.ts'
 import type { InitCommand, SystemTemplate } from './init-command.ts'
 import { addOptionAlias } from '../option-alias.ts'
@@ -35,14 +37,15 @@ export function addTestCommands({ program, terminal, signal, end }: CommandConte
       }
       const { seed, ...options } = flags
       validateWorkers(options.workers)
-      const { testCommand } = await import('./test-command.ts')
-      end(
-        await testCommand(
-          { file, ...options, ...(seed && { seeds: seed, isExact: true }) },
-          terminal,
-          signal,
-        ),
-      )
+      // A file is tested in a thread, which loads its modules while this one loads the command's.
+      const thread = pathExists(file) ? startCodeThread() : undefined
+      try {
+        const { testCommand } = await import('./test-command.ts')
+        const seeds = seed && { seeds: seed, isExact: true }
+        end(await testCommand({ file, ...options, ...seeds }, terminal, signal, thread))
+      } finally {
+        await thread?.end()
+      }
     })
   addOptionAlias(test, '--timeout', '--for')
   addSystemTestOptions(test)

@@ -1,5 +1,5 @@
 /** The host's interface to users' protocols: reading a source, testing seeds, and saving a counterexample. */
-import { coreCount, startThread } from '#platform/threads.ts'
+import { coreCount } from '#platform/threads.ts'
 import type { SourceReadResult } from '../../contract/code.ts'
 import { reasonOf, UserError } from '../../contract/user-error.ts'
 import type { SeedOutcome } from '../../core/campaign/code-seed.ts'
@@ -17,9 +17,10 @@ import { checkName } from '../../core/narrative/verdict-text.ts'
 import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
 import { problemAt, textFor, verbatim, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { throwIfAborted } from '../../platform/event-loop.ts'
-import { OutOfMemory } from '../../platform/thread.ts'
+import { OutOfMemory, type Thread } from '../../platform/thread.ts'
 import { StalledError } from '../../platform/watchdog.ts'
 import { createCaller, type Caller } from '../../platform/worker-call.ts'
+import { startCodeThread } from './code-thread.ts'
 import type { CodeCalls } from './code.worker.ts'
 import type { Counterexample, Destination } from './counterexample.ts'
 import { refusedSource } from './read-source.ts'
@@ -39,6 +40,8 @@ export interface TesterOptions {
    * seed that ends in any other way is tried again on a new thread, and finally rejects with `UnfinishedTest`.
    */
   readonly retries?: RetryPolicy
+  /** An unused thread from `startCodeThread`, which becomes the tester's first. */
+  readonly thread?: Thread | undefined
 }
 
 export interface RetryPolicy {
@@ -64,7 +67,6 @@ interface Lane {
   isBusy: boolean
 }
 
-const threadMemoryMb = 1_024
 /** Starting a thread and compiling its hot code take about as long as this many seeds. */
 const seedsPerThread = { native: 40, sandbox: 10 }
 
@@ -75,10 +77,13 @@ export class CodeTester {
   readonly #retries: RetryPolicy | undefined
   readonly #lanes: Lane[] = []
 
-  constructor({ isTrusted = false, workers = 1, retries }: TesterOptions = {}) {
+  constructor({ isTrusted = false, workers = 1, retries, thread }: TesterOptions = {}) {
     this.#retries = retries
     this.#isTrusted = isTrusted
     this.#workers = workers
+    if (thread === undefined) return
+    const lane = this.#lanesFor(1)[0]!
+    lane.thread = this.#start(lane, thread)
   }
 
   /**
@@ -239,8 +244,7 @@ export class CodeTester {
     }
   }
 
-  #start(lane: Lane): CodeThread {
-    const thread = startThread('code', import.meta.url, { memoryMb: threadMemoryMb })
+  #start(lane: Lane, thread = startCodeThread()): CodeThread {
     const { call, abandon } = createCaller<CodeCalls>(thread)
     const end = (reason: Error): Promise<void> => {
       if (lane.thread?.call === call) lane.thread = null
