@@ -11,7 +11,7 @@ export function commandSeconds(
   root: string,
   args: readonly string[],
   exitCodes: readonly number[] = [0],
-): { cpu: number; wall: number; stdout: string } {
+): { cpu: number; wall: number; stdout: string; exitCode: number } {
   const NODE_OPTIONS = `--import=data:text/javascript,${encodeURIComponent(cpuProbe)}`
   const env = { ...process.env, NODE_OPTIONS, NODE_COMPILE_CACHE: undefined, NODE_EXTRA_CA_CERTS: undefined }
   const launcher = join(root, 'build/launcher/faultline.mjs')
@@ -23,5 +23,5 @@ export function commandSeconds(
   const wall = (performance.now() - fromMs) / 1000
   assert(exitCodes.includes(status ?? -1), `The command failed in ${root}: ${stderr}`)
   const cpu = [...stderr.matchAll(/^cpu (\d+)$/gm)].reduce((sum, [, us]) => sum + Number(us), 0) / 1e6
-  return { wall, cpu, stdout }
+  return { wall, cpu, stdout, exitCode: status! }
 }

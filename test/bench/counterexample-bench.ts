@@ -1,4 +1,5 @@
 import { withEngine, type Engine } from '../../src/core/code/engine.ts'
+import { traceOf } from '../../src/core/debug/reproduce.ts'
 import { shrinkSeed } from '../../src/core/debug/shrink/shrink-seed.ts'
 import type { Experiment } from '../../src/core/experiment/experiment.ts'
 import { runSetup } from '../../src/core/experiment/run-setup.ts'
@@ -70,12 +71,17 @@ export async function counterexampleBench(
   })
 }
 
-/** Whether a printed step is the first after which a node's state or output differs from that of the correct protocol. */
+/**
+ * Whether a printed step is the first after which a node's state or output differs from that of the correct protocol. The
+ * fields of a message that never arrives do not count, since they cannot have caused the violation.
+ */
 function showsFaultyStep({ steps }: Sequence, experiment: Experiment, engine: Engine): boolean {
   const code = withEngine(experiment.code!, engine)
+  const trace = traceOf({ ...experiment, code })
+  const arrived = new Set(trace.flatMap((event) => (event.kind === 'delivered' ? event.id : [])))
   const [faulty, correct] = [
-    steppedRun({ ...experiment, code }),
-    steppedRun({ ...experiment, code, mutant: null }),
+    steppedRun({ ...experiment, code }, arrived),
+    steppedRun({ ...experiment, code, mutant: null }, arrived),
   ]
   for (let own = faulty(); own !== null; own = faulty()) {
     const { atUs, seq } = own
@@ -87,9 +93,18 @@ function showsFaultyStep({ steps }: Sequence, experiment: Experiment, engine: En
 }
 
 /** Returns a function that simulates one event, and gives its trace and the nodes' states as text. */
-function steppedRun(experiment: Experiment): () => { atUs: number; seq: number; text: string } | null {
+function steppedRun(
+  experiment: Experiment,
+  arrived: ReadonlySet<number>,
+): () => { atUs: number; seq: number; text: string } | null {
   const events: TraceEvent[] = []
-  const simulation = new Simulation(runSetup(experiment), (event) => events.push(event))
+  const simulation = new Simulation(runSetup(experiment), (event) =>
+    events.push(
+      event.kind === 'sent' && !arrived.has(event.id)
+        ? { ...event, message: { type: event.message.type } }
+        : event,
+    ),
+  )
   return () => {
     if (simulation.isFinished) return null
     simulation.step()

@@ -28,6 +28,7 @@ const examples = ['abd', 'chain', 'raft', 'broadcast', 'outbox']
 
 export interface RealBug {
   readonly name: string
+  readonly file: string
   readonly group: string
   readonly code: ProtocolCode
   readonly mutant: string
@@ -110,7 +111,7 @@ export async function realBugs(): Promise<RealBug[]> {
     for (const file of files) {
       const code = await load(file)
       for (const mutant of Object.keys(code.manifest.mutants))
-        bugs.push({ name: `${file}, ${mutant}`, group, code, mutant })
+        bugs.push({ name: `${file}, ${mutant}`, file, group, code, mutant })
     }
   return bugs
 }

@@ -11,7 +11,7 @@ import { enginesOf, loadProtocolCode } from '../unit/code/sources.ts'
 import { commandSeconds } from './command-seconds.ts'
 import { numberText, quantile, sortAscending, type Figure } from './figure.ts'
 import { ratioInTurns } from './ratio-in-turns.ts'
-import { pathOf } from './real-bugs-bench.ts'
+import { pathOf, realBugs } from './real-bugs-bench.ts'
 
 const warmUpSeeds = 60
 const measuredSeeds = 120
@@ -43,18 +43,20 @@ const sample = [
   ['order-saga', 'try-after-cancel'],
 ] as const
 
-/** The default `faultline test` against release 0.4.0, which FAULTLINE_BASELINE names. Its wall time needs an idle machine. */
-export function releaseTestBench(report: (figure: Figure) => void): void {
+/**
+ * The default `faultline test` against release 0.4.0, which FAULTLINE_BASELINE names. Its wall time needs an idle machine.
+ * With FAULTLINE_BUGS=all, it times every bug that both find instead of the sample.
+ */
+export async function releaseTestBench(report: (figure: Figure) => void): Promise<void> {
   const release = releaseFolder('0.4.0')
   if (release === undefined) return
   const folder = temporaryFolder()
-  const compare = (name: string, commands: readonly string[][], exitCode: number, ratioMax: number): void => {
-    const rounds = commands.map((args) =>
-      // A release does not overwrite a file of a later format, so each side has its own.
-      [rootFolder, release].map((root, side) =>
-        commandSeconds(root, ['test', ...args, '--out', join(folder.path, `${side}.faultline`)], [exitCode]),
-      ),
+  const testBoth = (args: readonly string[], exitCodes: readonly number[]) =>
+    // A release does not overwrite a file of a later format, so each side has its own.
+    [rootFolder, release].map((root, side) =>
+      commandSeconds(root, ['test', ...args, '--out', join(folder.path, `${side}.faultline`)], exitCodes),
     )
+  const compare = (name: string, rounds: readonly ReturnType<typeof testBoth>[], ratioMax: number): void => {
     for (const clock of ['wall', 'cpu'] as const) {
       const pairs = rounds.map((round) => round.map((seconds) => seconds[clock]))
       const [now, then] = [0, 1].map((side) => quantile(sortAscending(pairs.map((pair) => pair[side]!)), 0.5))
@@ -68,14 +70,25 @@ export function releaseTestBench(report: (figure: Figure) => void): void {
     }
   }
   try {
-    compare(
-      'counterexample',
-      sample.map(([file, mutant]) => [pathOf(file), '--mutant', mutant]),
-      2,
-      1,
-    )
+    const bugs =
+      process.env.FAULTLINE_BUGS === 'all'
+        ? (await realBugs()).map(({ file, mutant }) => [file, mutant] as const)
+        : sample
+    const found = bugs.flatMap(([file, mutant]) => {
+      // A release refuses a protocol that uses a later part of the API.
+      const round = testBoth([pathOf(file), '--mutant', mutant], [0, 1, 2, 3])
+      const codes = round.map(({ exitCode }) => exitCode)
+      if (codes.every((code) => code === 2)) return [round]
+      console.error(`left out: ${file}, ${mutant}, with the exit codes ${codes.join(' : ')}`)
+      return []
+    })
+    compare(`counterexample of ${found.length} bugs`, found, 1)
     for (const name of ['raft', 'abd'])
-      compare(`pass of the example ${name}`, [[join(release, `resources/protocols/${name}.ts`)]], 0, 1.3)
+      compare(
+        `pass of the example ${name}`,
+        [testBoth([join(release, `resources/protocols/${name}.ts`)], [0])],
+        1.3,
+      )
   } finally {
     folder.remove()
   }
