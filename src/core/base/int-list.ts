@@ -1,6 +1,7 @@
 /** A growable list of 32-bit integers in a typed array, used as a stack or as an arena for records. */
 export class IntList {
-  items = new Int32Array(64)
+  /** V8 allocates a typed array of up to 64 bytes on its heap, which is much faster. */
+  items = new Int32Array(16)
   length = 0
 
   push(item: number): void {

@@ -46,10 +46,12 @@ export function createArgumentRules(): ArgumentRules {
     return new TypeError(`${label} is ${formatValue(value).slice(0, 200)}, expected ${expected}`)
   }
 
-  function scalar(value: unknown, label: string): CodeLogEntry {
+  function isScalar(value: unknown): value is CodeLogEntry {
     const isText = typeof value === 'string' && value.length <= 1_000
-    if (isText || value === null || typeof value === 'boolean' || Number.isFinite(value))
-      return value as CodeLogEntry
+    return isText || value === null || typeof value === 'boolean' || Number.isFinite(value)
+  }
+
+  function refuseScalar(label: string, value: unknown): never {
     throw argumentError(
       label,
       value,
@@ -106,9 +108,11 @@ export function createArgumentRules(): ArgumentRules {
       let kept = 0
       while (kept < previous.length && value[kept] === previous[kept]) kept++
       if (kept === previous.length && kept === value.length) return null
-      const appended = Array.from(value.slice(kept) as unknown[], (item, i) =>
-        scalar(item, `log[${kept + i}]`),
-      )
+      const appended: CodeLogEntry[] = []
+      for (let i = kept; i < value.length; i++) {
+        const item: unknown = value[i]
+        appended.push(isScalar(item) ? item : refuseScalar(`log[${i}]`, item))
+      }
       return { kept, appended }
     },
     view(value) {
@@ -129,7 +133,7 @@ export function createArgumentRules(): ArgumentRules {
         if (label === 'role' && !(isText && item.length <= 40))
           throw argumentError('view.role', item, 'a string of at most 40 characters')
         if (label === 'term' && !Number.isFinite(item)) throw argumentError('view.term', item, 'a number')
-        scalar(item, `view.${label}`)
+        if (!isScalar(item)) refuseScalar(`view.${label}`, item)
       }
       return view as CodeView
     },

@@ -102,7 +102,9 @@ function agreeFold(): InvariantFold {
               seq: event.seq,
             })
           : pending.observe(event)
-      return durable.map(checkClaim).find((violation) => violation !== null) ?? null
+      let violation: Violation | null = null
+      for (const claim of durable) violation ??= checkClaim(claim)
+      return violation
     },
     subscription: { events: ['crashed', 'synced', 'wrote'], notes: ['agree'] },
     end: () => null,

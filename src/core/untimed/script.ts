@@ -37,7 +37,7 @@ export interface MessageName {
   readonly nth: number
 }
 
-/** What the environment of a script may do. */
+/** The faults that a script may use, and its ending. */
 export interface ScriptRules {
   /**
    * How a timer fires before it is due. `leap`: the node's clock leaps to it, so that the node's earlier timers fire
@@ -52,7 +52,7 @@ export interface ScriptRules {
    * after the held messages are lost or delivered.
    */
   readonly ending: 'lose' | 'deliver' | null
-  /** What is required once the faults have ended: that every kind of request is served, or the final invariants. */
+  /** The requirement once the faults have ended: every kind of request is served, or the final invariants hold. */
   readonly calm?: 'service' | 'invariants'
 }
 
@@ -62,7 +62,7 @@ export function missingFaults({ faults, links }: Manifest): CodeFault[] {
   return needed.filter((fault) => !faults.includes(fault))
 }
 
-/** What becomes of the messages that are still held when a script ends. */
+/** The fate of the messages that are still held when a script ends. */
 export function heldMessagesEnding({ faults }: Manifest): 'lose' | 'deliver' {
   return faults.includes('loss') ? 'lose' : 'deliver'
 }

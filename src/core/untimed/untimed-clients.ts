@@ -28,7 +28,7 @@ interface Invocation {
   completed: EventOf<'completed'> | null
 }
 
-/** What the clients of a run have shown, besides violations. */
+/** The observations of a run's clients, besides violations. */
 export interface Evidence {
   /** The kinds of operation that were invoked, each with whether one succeeded. A read must also return a value. */
   readonly served: { reads?: boolean; updates?: boolean }

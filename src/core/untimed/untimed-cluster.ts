@@ -69,6 +69,7 @@ const syncUs = defaultEnvironment.syncUs.to
 const horizonUs = 60_000_000
 /** A run ends when its nodes have sent this many messages for each step that it may take. */
 const messagesPerStepMax = 10
+const trafficEvents = ['sent', 'delivered', 'fired'] as const
 
 export class UntimedCluster {
   readonly setup: UntimedSetup
@@ -93,6 +94,8 @@ export class UntimedCluster {
   readonly finalCheck: FinalCheck | null
   readonly #hosts: Host[]
   readonly #folds: InvariantFolds
+  /** Most events are those of messages and timers, so they are made only if a check follows them. */
+  readonly #emitsTraffic: boolean
   /** The time of the latest step. */
   #atUs = 0
   /** No timer is due before this. */
@@ -116,6 +119,7 @@ export class UntimedCluster {
     this.#lastId = lastId
     this.#folds = new InvariantFolds(setup.checkSetup, setup.invariants)
     this.finalCheck = rules.calm === 'invariants' ? (setup.protocol.finalCheck?.(setup.nodes) ?? null) : null
+    this.#emitsTraffic = this.finalCheck !== null || trafficEvents.some((kind) => this.#folds.follows(kind))
     this.clients = new UntimedClients(setup, (event) => this.#emit(event))
     this.#hosts = setup.nodes.map((_, index) => this.#createHost(index))
     this.#emit({
@@ -193,7 +197,7 @@ export class UntimedCluster {
     const { nodes } = this.setup
     sent.deliveredIn = this.steps.length
     this.#begin({ id: id ?? ++this.#lastId, node: to, kind: 'deliver', message: sent }, this.nowUs)
-    this.#emit({ kind: 'delivered', id: sent.id, from: nodes[from]!, to: nodes[to]! })
+    if (this.#emitsTraffic) this.#emit({ kind: 'delivered', id: sent.id, from: nodes[from]!, to: nodes[to]! })
     this.#step(to, { kind: 'received', from: nodes[from]!, message, nowUs: this.#clockOf(to) })
   }
 
@@ -230,9 +234,12 @@ export class UntimedCluster {
     for (const { to, seq } of this.clients.ask(client, operationId, operation, nodes[node]!, this.#atUs)) {
       this.sync()
       const index = nodes.indexOf(to)
-      const message = { type: 'Request', seq, operation }
-      this.#emit({ kind: 'sent', id: ++this.#messageCount, from, to, message })
-      this.#emit({ kind: 'delivered', id: this.#messageCount, from, to })
+      this.#messageCount++
+      if (this.#emitsTraffic) {
+        const message = { type: 'Request', seq, operation }
+        this.#emit({ kind: 'sent', id: this.#messageCount, from, to, message })
+        this.#emit({ kind: 'delivered', id: this.#messageCount, from, to })
+      }
       this.#step(index, { kind: 'requested', client: from, seq, operation, nowUs: this.#clockOf(index) })
     }
     return true
@@ -311,7 +318,7 @@ export class UntimedCluster {
     }
     const atUs = isEarly ? this.nowUs : Math.max(timer.dueUs, this.#atUs)
     this.#begin({ id, node, kind: 'fire', timer: name, isEarly }, atUs, null, leapUs)
-    this.#emit({ kind: 'fired', node: this.setup.nodes[node]!, timer: name })
+    if (this.#emitsTraffic) this.#emit({ kind: 'fired', node: this.setup.nodes[node]!, timer: name })
     this.#step(node, { kind: 'fired', timer: name, nowUs: this.#clockOf(node) })
   }
 
@@ -398,9 +405,9 @@ export class UntimedCluster {
     const id = ++this.#messageCount
     this.effectCount++
     this.outputCount++
-    this.#emit({ kind: 'sent', id, from: nodes[from]!, to: address, message })
+    if (this.#emitsTraffic) this.#emit({ kind: 'sent', id, from: nodes[from]!, to: address, message })
     if (isClient(address)) {
-      this.#emit({ kind: 'delivered', id, from: nodes[from]!, to: address })
+      if (this.#emitsTraffic) this.#emit({ kind: 'delivered', id, from: nodes[from]!, to: address })
       return this.clients.receive(address, nodes[from]!, message as Response, this.#atUs)
     }
     const { messages } = this

@@ -130,12 +130,13 @@ class Walk {
     this.#scope = scope
     this.#random = random
     this.#size = setup.nodes.length
-    const mix = {} as { [name: string]: number }
     const options = {
       ...choices,
       ...(!scope.leaps && timedChoices),
       ...(setup.workload.kind === 'decree' && decreeChoices),
     }
+    // An object that gets this many members one by one would be a slow dictionary in V8.
+    const mix: { [name: string]: unknown } = { ...options }
     for (const name in options) mix[name] = random.pick(options[name as keyof Mix])
     this.#mix = mix as Mix
     const { fallible, downAtOnce, rules } = scope

@@ -42,12 +42,14 @@ function* runsWithKeys(
 ): Generator<UntimedRun> {
   const { manifest } = base.code!
   const endsCalmly = plan.isExtended === true && manifest.recoveryMs !== null
-  const setups = new Map<number, UntimedSetup>()
+  const clusters = new Map<number, readonly [UntimedSetup, Scope]>()
   for (let index = 0; index < plan.count; index++) {
     const nodes = plan.nodes ?? sizeInTurn(manifest, base.seed, index)
-    const setup = setups.get(nodes) ?? untimedSetup({ ...base, nodes, workload: { ...base.workload, keys } })
-    setups.set(nodes, setup)
-    const scope = scopeOf(manifest, nodes)
+    const [setup, scope] = clusters.get(nodes) ?? [
+      untimedSetup({ ...base, nodes, workload: { ...base.workload, keys } }),
+      scopeOf(manifest, nodes),
+    ]
+    clusters.set(nodes, [setup, scope])
     const calm = endsCalmly ? calmEndings[index % 3] : undefined
     yield shortRun(setup, calm === undefined ? scope : { ...scope, rules: { ...scope.rules, calm } }, random)
   }

@@ -80,6 +80,18 @@ export class InvariantFolds {
     }
   }
 
+  /** Whether an event of this kind can matter to some fold. */
+  follows(kind: EventKind): boolean {
+    return this.#folds.some(
+      ({ fold: { subscription } }) =>
+        subscription === undefined ||
+        subscription.skip !== undefined ||
+        subscription.events?.includes(kind) === true ||
+        (kind === 'sent' && subscription.messages !== undefined) ||
+        (kind === 'noted' && subscription.notes !== undefined),
+    )
+  }
+
   #foldsOf(event: TraceEvent): readonly RunningFold[] {
     const { kind } = event
     const { events, messages, notes } = this.#subscribers

@@ -14,7 +14,7 @@ export const scriptOpening: readonly Intervention[] = [
 
 export interface ScriptEnd {
   readonly atUs: number
-  /** What becomes of the held messages. If they stay held, nothing follows the script. */
+  /** The fate of the held messages. If they stay held, nothing follows the script. */
   readonly how: 'hold' | 'drop' | 'deliver'
 }
 
