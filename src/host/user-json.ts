@@ -10,7 +10,7 @@ import { withDiskErrors } from '../platform/disk-problem.ts'
  * The nesting limit, needed because the parser and the validators recurse. Faultline's own files nest about ten levels
  * deep.
  */
-export const nestingMax = 100
+const nestingMax = 100
 
 /** The text ended inside a value. */
 export class TruncatedJson extends UserError {}

@@ -65,8 +65,6 @@ const rendererPackages = [
   '@vueuse/core',
   'cytoscape',
   'd3-array',
-  'd3-array',
-  'd3-scale',
   'dompurify',
   'katex',
   'marked',

@@ -100,7 +100,7 @@ export function chineseOffences(sources: readonly SourceText[]): string[] {
  */
 const addsValuesLater = '/fault-budget.ts'
 
-/** Comparisons with a catalogue key. Code branches on `verdictReason` instead, whose table is the one reader of keys. */
+/** Comparisons with a catalogue key. Code branches on the `kind` of a verdict or a step instead. */
 export function branchOffences(sources: readonly SourceText[], english: Messages): string[] {
   const keys = [...english.keys()]
   return sources

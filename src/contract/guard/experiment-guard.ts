@@ -160,7 +160,7 @@ const supervisor = record({
   resetAfterMs: durationMs,
 })
 
-export const systemManifestGuard = record({
+const systemManifestGuard = record({
   name: text(200, 1),
   nodes: wholeNumber(1, systemNodesMax),
   settings: configGuard,

@@ -3,7 +3,7 @@ import type { CampaignMeasure } from '../measure/metric-keys.ts'
 import type { CatalogueText } from '../text/catalogue-text.ts'
 
 /** Lost writes, lost keys, stale reads, or another violation of safety. The worst comes first. */
-export const damageKinds = ['writes', 'keys', 'reads', 'checks'] as const
+const damageKinds = ['writes', 'keys', 'reads', 'checks'] as const
 export type DamageKind = (typeof damageKinds)[number]
 
 /**

@@ -36,7 +36,7 @@ export const ungrouped: Grouping = { groups: [], links: null, heading: noHeading
 type Groups = NonNullable<LayoutHints['groups']>
 
 /** Whether the protocol's groups are drawn side by side: they partition the nodes, at most three each. */
-export function canDrawAsGroups(ids: readonly NodeId[], groups: Groups): boolean {
+function canDrawAsGroups(ids: readonly NodeId[], groups: Groups): boolean {
   const members = groups.flatMap((group) => group.members)
   const isPartition = members.length === ids.length && new Set(members).size === ids.length
   return isPartition && groups.every((group) => group.members.length <= 3)

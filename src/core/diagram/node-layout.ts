@@ -140,7 +140,7 @@ export function angles(count: number): number[] {
  * Angles around a central node. An even count leaves a gap at the bottom, so that no link passes through the centre
  * and its label has room.
  */
-export function anglesAround(count: number): number[] {
+function anglesAround(count: number): number[] {
   if (count % 2 === 1) return angles(count)
   const step = (2 * Math.PI * 5) / 6 / count
   return Array.from({ length: count }, (_, i) => -Math.PI / 2 + (i - (count - 1) / 2) * step)

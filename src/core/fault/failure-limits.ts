@@ -20,12 +20,12 @@ interface Outage {
   readonly untilMs: number
 }
 
-export function hasFailureLimits({ neverFail = [], downAtOnce }: FailureLimits): boolean {
+function hasFailureLimits({ neverFail = [], downAtOnce }: FailureLimits): boolean {
   return neverFail.length > 0 || downAtOnce !== undefined
 }
 
 /** Whether the node may crash or pause while those in `down` are down or recovering. */
-export function mayGoDown(
+function mayGoDown(
   { neverFail = [], downAtOnce = Infinity }: FailureLimits,
   node: NodeId,
   down: readonly NodeId[],

@@ -29,10 +29,7 @@ export function runMismatchProblem(
 }
 
 /** Whether the run is a simulation of a live step. It counts, because the web edition has no threads for nodes. */
-export function isSimulatedInstead(
-  { experiment }: Pick<ExperimentStep, 'experiment'>,
-  run: Experiment,
-): boolean {
+function isSimulatedInstead({ experiment }: Pick<ExperimentStep, 'experiment'>, run: Experiment): boolean {
   return driverCapabilities[experiment.driver].hasNodeThreads && driverCapabilities[run.driver].hasVirtualTime
 }
 

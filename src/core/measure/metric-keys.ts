@@ -27,7 +27,7 @@ const releasedCampaignOrder: readonly KeyOf<'campaignKey'>[] = [
  * The released measures of labs, including those that only labs compute. Each has its own title, `lab.measure.<key>`,
  * which stored results refer to. A newer measure has the title of its metric.
  */
-export const releasedLabMeasures = [
+const releasedLabMeasures = [
   'availabilityPercent',
   'servedPercent',
   'definitePercent',

@@ -17,7 +17,7 @@ export interface ViolatedCheck {
 }
 
 /** Whether the check is a protocol invariant rather than a check of the clients' history. */
-export function isInvariantOf(info: ProtocolInfo, check: string): boolean {
+function isInvariantOf(info: ProtocolInfo, check: string): boolean {
   return checkInfoOf(check).kind === 'durability' || info.names.invariant.includes(check)
 }
 

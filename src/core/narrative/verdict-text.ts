@@ -61,7 +61,7 @@ export function isNotRequired(verdict: Verdict): boolean {
 }
 
 /** The last part of the catalogue keys that word a verdict's outcome. */
-export function outcomeName(verdict: Verdict): Verdict['answer'] | 'notRequired' | 'inapplicable' {
+function outcomeName(verdict: Verdict): Verdict['answer'] | 'notRequired' | 'inapplicable' {
   if (verdict.applies === false) return 'inapplicable'
   return isNotRequired(verdict) ? 'notRequired' : verdict.answer
 }

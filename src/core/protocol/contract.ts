@@ -317,8 +317,6 @@ export interface ProtocolInfo {
   readonly rejectsCas?: true
   /** True if each node stores another fragment of a value, so that the nodes' values cannot be compared. */
   readonly storesFragments?: true
-  /** True if its node views report `locks`. */
-  readonly hasLocks?: true
   /** True if a node leads only while it proposes, so having no leader is normal. */
   readonly leadsBriefly?: boolean
   /** The supported operator commands. The default is none. */
@@ -349,8 +347,6 @@ export interface ProtocolInfo {
   readonly card?: (view: NodeView) => NodeCard
   /** The layout of the nodes in the cluster diagram. By default, all nodes are on one circle. */
   formation?(cluster: Cluster): LayoutHints
-  /** The members at the start, if other nodes can be added later. */
-  initialMembers?(cluster: Cluster): readonly NodeId[]
   /** Describes an invalid combination of settings, or returns null. Each field is already within its bounds. */
   configProblem(config: Config, nodes: number): CatalogueText | null
   /** The event feed's sentence for a note, or null to hide it. */

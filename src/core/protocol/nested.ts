@@ -264,7 +264,7 @@ function innerWrites({ writes }: EventOf<'wrote'>, group: string): DurableWrite[
 }
 
 /** A group's rows, with the inner protocol's names for its tables. */
-export function diskOf(disk: DiskImage, group: string): DiskImage {
+function diskOf(disk: DiskImage, group: string): DiskImage {
   const prefix = `${group}.`
   return new Map(
     [...disk].flatMap(([table, rows]): [string, Map<number | string, Json>][] =>

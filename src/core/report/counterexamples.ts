@@ -1,6 +1,5 @@
 import type { Language } from '../text/language.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
-import { toneOf, type Answer } from '../model/verdict.ts'
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import type { HistoryOperation } from '../trace/history.ts'
 import { describeEvent } from '../narrative/describe-event.ts'
@@ -15,11 +14,8 @@ import type { Step } from '../model/results/finding.ts'
 /** The counterexample of one violated check. */
 export interface ReportedCounterexample {
   readonly check: string
-  /** True for a protocol invariant, false for a check of the client history. */
-  readonly isInvariant: boolean
   /** The time at which the violation became detectable; null for a run of an earlier release. */
   readonly atUs: number | null
-  readonly tone: Answer | 'unpromised'
   /** Which property was violated, and how. */
   readonly statement: string
   /** The check's definition with its label, or an empty string if the check has no definition. */
@@ -43,7 +39,7 @@ export function counterexamplesOf(
     proof.flatMap((event) => (event.kind === 'sent' ? [[event.id, event.message.type]] : [])),
   )
   const explain: Explain = (note, node) => info.explain(note, node)
-  return violatedChecks(info, verdicts).map(({ verdict, isRule }) => {
+  return violatedChecks(info, verdicts).map(({ verdict }) => {
     const { check, witness, sentence: finding, atUs = null } = verdict
     const definition = checkDefinition(check, info)
     const similar = summarizeSimilar(finding, witness.reasons)
@@ -55,9 +51,7 @@ export function counterexamplesOf(
     )
     return {
       check,
-      isInvariant: isRule,
       atUs,
-      tone: toneOf(verdict),
       statement: formatText(verdictStatement(verdict, info), language),
       definition: definition === null ? '' : formatText(definition, language),
       finding: joinSentences(

@@ -5,7 +5,6 @@ import { systemProtocol } from '../protocol/external/system-manifest.ts'
 import { runLabels, type RunLabel } from '../experiment/run-label.ts'
 import { stopText, type StoppableRun } from '../experiment/stopped-run.ts'
 import type { Measures } from '../measure/measures.ts'
-import { nodeIdsOf, type NodeId } from '../model/identity.ts'
 import type { Language } from '../text/language.ts'
 import type { CatalogueText } from '../text/catalogue-text.ts'
 import { toneOf, type Verdict } from '../model/verdict.ts'
@@ -64,15 +63,6 @@ export interface ReportedPreset {
   readonly title: { readonly [L in Language]: string }
   /** Whether the preset was run unchanged, apart from driver and seed. */
   readonly isUnchanged: boolean
-}
-
-export function nodesOf({ experiment }: Pick<ReportDocument, 'experiment'>): readonly NodeId[] {
-  return nodeIdsOf(experiment)
-}
-
-/** The end of the workload phase. The final reads after it are not measured. */
-export function workUntilUs({ experiment, durationUs }: ReportDocument): number {
-  return Math.min(durationUs, experiment.durationSeconds * 1_000_000)
 }
 
 /** The operations that a verdict's witness names, in order. */

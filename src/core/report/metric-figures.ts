@@ -39,11 +39,6 @@ export function metricFigures(
     .map((id) => figureOf(id, measures, progress))
 }
 
-/** The figures of all topics that are relevant to the run. */
-export function allFigures(measures: Measures): readonly Figure[] {
-  return metricNames.filter((id) => isRelevant(id, measures)).map((id) => figureOf(id, measures))
-}
-
 export function isRelevant(id: MetricName, measures: Measures): boolean {
   return metrics[id].isRelevant?.(measures) ?? true
 }

@@ -41,9 +41,8 @@ const isUnderFlag = (left: number): boolean =>
 </script>
 
 <template>
-  <div class="track-row axis">
-    <span class="gutter"><slot name="gutter" /></span>
-    <div ref="lane" class="lane ticks">
+  <div class="axis">
+    <div ref="lane" class="ticks">
       <span
         v-for="tick in ticks"
         v-show="!isUnderFlag(tick.left)"
@@ -59,7 +58,6 @@ const isUnderFlag = (left: number): boolean =>
         :style="{ left: `clamp(28px, ${flagLeft * 100}%, 100% - 12px)` }"
         >{{ flag }}</span
       >
-      <slot />
     </div>
   </div>
 </template>
@@ -67,20 +65,12 @@ const isUnderFlag = (left: number): boolean =>
 <style scoped>
 .axis {
   height: 22px;
-}
-
-.gutter {
-  flex: none;
-  width: 104px;
-  padding-left: 10px;
+  padding: 0 16px 0 104px;
 }
 
 .ticks {
-  overflow: visible;
-}
-
-.ticks:has(:focus-visible) {
-  outline: 2px solid var(--accent);
+  position: relative;
+  height: 100%;
 }
 
 .tick {

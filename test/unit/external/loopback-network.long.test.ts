@@ -4,12 +4,9 @@ import { connect, createServer, type Socket } from 'node:net'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import type { NetworkRule } from '../../../src/core/fault/network.ts'
 import { link } from '../../../src/core/fault/partition.ts'
-import {
-  checkCanCut,
-  LoopbackNetwork,
-  proxyMethod,
-} from '../../../src/drivers/external/network/loopback-network.ts'
+import { LoopbackNetwork, proxyMethod } from '../../../src/drivers/external/network/loopback-network.ts'
 import { loopback, loopbackUrl, reservePorts } from '../../../src/drivers/external/network/ports.ts'
+import { checkCanInject } from '../../../src/host/experiments/system-experiment.ts'
 import {
   directConnections,
   listWithLsof,
@@ -259,8 +256,10 @@ describe.runIf(isLinux)('by socket', () => {
 test('outside Linux, partitions need an address per peer', async () => {
   expect(proxyMethod('shared', 'linux')).toBe('socket')
   expect(proxyMethod('per-peer', 'darwin')).toBe('per-peer')
-  expect(() => checkCanCut('per-peer')).not.toThrow()
-  expect(() => checkCanCut(proxyMethod('shared', 'win32'))).toThrow(
+  const partitionWith = (network: string) => () =>
+    checkCanInject([{ kind: 'partition' }] as never, { network } as never)
+  expect(partitionWith('per-peer')).not.toThrow()
+  expect(partitionWith(proxyMethod('shared', 'win32'))).toThrow(
     expect.objectContaining({ sentence: expect.objectContaining({ key: 'proxy.needsLinux' }) as unknown }),
   )
   const { dial } = await startNetwork('none')

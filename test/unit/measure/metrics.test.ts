@@ -4,7 +4,7 @@ import { formatText } from '../../../src/core/text/format.ts'
 import { LatencyBins } from '../../../src/core/measure/latency-bins.ts'
 import { metricNames } from '../../../src/core/measure/metrics.ts'
 import { comparedFigures } from '../../../src/core/report/compared-figures.ts'
-import { allFigures, figureOf } from '../../../src/core/report/metric-figures.ts'
+import { figureOf, isRelevant } from '../../../src/core/report/metric-figures.ts'
 import { seedResult } from '../../../src/host/campaigns/seed-result.ts'
 import { figuresOf } from '../../../src/host/run-store/run-result.ts'
 import { messagesOf } from '../../catalogue.ts'
@@ -29,8 +29,10 @@ test('a campaign and `run` report the slower of two recoveries, and Compare has 
   expect(recoveryMs).toBeGreaterThan(1200)
   expect(seedResult(experiment).measures.recoveryMs).toBe(recoveryMs)
   const rows = comparedFigures(faultFree, measures)
-  expect(rows.map(({ figures }) => figures[0])).toEqual(expect.arrayContaining([...allFigures(faultFree)]))
-  expect(rows.map(({ figures }) => figures[1])).toEqual(expect.arrayContaining([...allFigures(measures)]))
+  const allFigures = (run: typeof measures) =>
+    metricNames.filter((id) => isRelevant(id, run)).map((id) => figureOf(id, run))
+  expect(rows.map(({ figures }) => figures[0])).toEqual(expect.arrayContaining(allFigures(faultFree)))
+  expect(rows.map(({ figures }) => figures[1])).toEqual(expect.arrayContaining(allFigures(measures)))
   expect(formatText(rows.find(({ id }) => id === 'outages')!.difference!, 'en')).toBe('+2')
 })
 

@@ -95,9 +95,7 @@ describe('The report of a coordinator crash after Prepare', () => {
 test('A counterexample has its time, its operations and a description of each violated invariant', async () => {
   const document = await documentOfPreset('lost-write')
   const all = counterexamplesOf(document, 'en')
-  const clientVisible = all.filter(({ isInvariant }) => !isInvariant)
-  expect(clientVisible.map(({ check }) => check)).toEqual(['linearizable'])
-  expect(clientVisible[0]!.operations).toHaveLength(2)
+  expect(all.find(({ check }) => check === 'linearizable')!.operations).toHaveLength(2)
   expect(all.every(({ atUs }) => atUs !== null)).toBe(true)
   for (const format of ['html', 'md'] as const) {
     const report = renderReport(document, format, 'en')

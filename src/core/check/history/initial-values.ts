@@ -101,7 +101,7 @@ function unknownVerdict({ check, sentence: found, witness }: Verdict, reason: Un
  * values observed before any update of the register completed, starting with those that no operation could have
  * written yet. O(operations).
  */
-export function otherInitialValues({ operations, initial }: RecordedHistory): Json[] {
+function otherInitialValues({ operations, initial }: RecordedHistory): Json[] {
   const nameOf = (key: Json): Json => (typeof key === 'object' ? `\0${canonicalJson(key)}` : key)
   /** The time at which each register's first update returned. */
   const firstUpdateReturn = new Map<Json, number>()

@@ -52,11 +52,6 @@ export class DynamicOrder {
     return this.#position[a]! < this.#position[b]!
   }
 
-  /** The number of edges that were added and not removed. */
-  get addedCount(): number {
-    return this.#from.length
-  }
-
   /**
    * Adds an edge and returns null. If the edge would close a cycle, returns the labels of the added edges on the path
    * from its target back to its source instead.

@@ -42,7 +42,7 @@ export function blockOf(groups: readonly (readonly RegisterOperation[])[], isIni
   }
 }
 
-export function mustPrecede(a: Block, b: Block): boolean {
+function mustPrecede(a: Block, b: Block): boolean {
   return a.from < b.to
 }
 

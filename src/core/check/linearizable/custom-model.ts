@@ -83,7 +83,7 @@ export function validateCustomModel(value: unknown): string | null {
 /** The maximum nesting depth of a state. */
 const depthMax = 100
 
-export function isJson(value: unknown, depth = 0): value is Json {
+function isJson(value: unknown, depth = 0): value is Json {
   if (value === null || typeof value === 'string' || typeof value === 'boolean') return true
   if (typeof value === 'number') return Number.isFinite(value)
   if (typeof value !== 'object' || depth === depthMax) return false

@@ -14,8 +14,8 @@ export type BankOrder =
   | { readonly kind: 'found' }
   /** The budget ran out, or overdrafts prevented a result, before an order was found or excluded. */
   | { readonly kind: 'bound' }
-  /** No order exists. The best attempt placed `placed` reads and could not continue with any of `blockedReads`. */
-  | { readonly kind: 'none'; readonly placed: number; readonly blockedReads: readonly BankRead[] }
+  /** No order exists. The best attempt placed `placed` reads. */
+  | { readonly kind: 'none'; readonly placed: number }
 
 /**
  * Searches for an order of all operations, consistent with real time, in which every read reflects the transfers
@@ -66,7 +66,7 @@ class OrderSearch {
   #placed = 0
   /** True if a bundle was abandoned because of an overdraft. */
   #overdrawn = false
-  #best: { placed: number; blockedReads: readonly BankRead[] } = { placed: -1, blockedReads: [] }
+  #placedMax = -1
 
   constructor(
     opening: readonly number[],
@@ -105,15 +105,13 @@ class OrderSearch {
       const moves = this.#moves()
       stack.push({ moves, undo: null })
     }
-    return this.#overdrawn ? { kind: 'bound' } : { kind: 'none', ...this.#best }
+    return this.#overdrawn ? { kind: 'bound' } : { kind: 'none', placed: this.#placedMax }
   }
 
   /** Every possible move: the next read, and the transfers placed before it. */
   *#moves(): Generator<BankMove> {
     const next = this.#nextReads()
-    if (this.#placed > this.#best.placed) {
-      this.#best = { placed: this.#placed, blockedReads: next.map((index) => this.#reads[index]!) }
-    }
+    this.#placedMax = Math.max(this.#placedMax, this.#placed)
     const limit = next.reduce((min, index) => Math.min(min, this.#reads[index]!.end), Infinity)
     const pending = this.#unplacedTransfers(limit)
     for (const read of next) {

@@ -84,7 +84,7 @@ function timersOf(
 }
 
 /** Converts protocol state to JSON: maps become objects, sets become arrays, and functions are omitted. */
-export function stateToJson(value: unknown): Json {
+function stateToJson(value: unknown): Json {
   if (typeof value !== 'object' || value === null) return (value ?? null) as Json
   if ('isReported' in value && 'saved' in value) return codeStateToJson(value as CodeNodeSnapshot)
   if (value instanceof Map)

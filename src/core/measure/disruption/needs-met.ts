@@ -42,7 +42,7 @@ export function isAskedDirectly(need: Need, needs: readonly Need[]): boolean {
 }
 
 /** The members that reach enough others. */
-export function servingMembers(need: Need, connectivity: Connectivity, roles: Roles | null): NodeId[] {
+function servingMembers(need: Need, connectivity: Connectivity, roles: Roles | null): NodeId[] {
   const leader = roles === null || need.leader === undefined ? undefined : leaderOf(need, roles)
   const reachesWitness = (node: NodeId): boolean =>
     need.witnesses?.some(

@@ -33,7 +33,7 @@ export interface CardMark {
 /** The mark of each status of a log row. A status that is not listed has none. */
 export type CardMarks = { readonly [status in LogRow['status']]?: CardMark }
 
-export const cardCellsMax = 5
+const cardCellsMax = 5
 const cardRowsMax = 4
 
 export const emptyCard: NodeCard = { status: null, cells: [], rows: [] }

@@ -34,7 +34,7 @@ export function messageContent({ from, to, message }: EventOf<'sent'>): { type: 
   return { type, fields: fieldsOf({ seq, ...(kind === 'done' ? details : reply) }) }
 }
 
-export function fieldsOf(members: Members | CodeView): Field[] {
+function fieldsOf(members: Members | CodeView): Field[] {
   const entries = Object.entries(members).filter(([, value]) => value !== undefined)
   const fields = entries
     .slice(0, fieldsMax)

@@ -9,7 +9,7 @@ import type { Change, Field, FinalView, Repeat, Sequence, Step } from './sequenc
 const labelWidthMax = 64
 
 /** `term=3 lastIndex=7` */
-export function fieldsText(fields: readonly Field[], language: Language): string {
+function fieldsText(fields: readonly Field[], language: Language): string {
   return fields.map(({ name, value }) => `${textOf(name, language)}=${textOf(value, language)}`).join(' ')
 }
 

@@ -143,7 +143,6 @@ export const consensusLockInfo: ProtocolInfo = {
         errands: 'pending',
       }),
     ),
-  hasLocks: true,
   formation({ nodes, config }) {
     const locks = lockGroupOf(nodes, config)
     return { groups: [locks, { name: '', members: without(nodes, locks.members) }] }

@@ -109,8 +109,6 @@ export type DynamoNote =
       readonly isLost: boolean
     }
 
-export type NoteOf<K extends DynamoNote['kind']> = DynamoNote & { readonly kind: K }
-
 /** The types of each note's scalar fields. */
 export const notes = {
   ...roleNotes,

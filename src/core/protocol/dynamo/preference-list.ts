@@ -20,12 +20,6 @@ export function isReplicaOf(node: DynamoNode, key: string, candidate: NodeId = n
   return preferenceList(node, key).includes(candidate)
 }
 
-/** A node that serves a key. `substituteFor` is the replica that it substitutes for, if any. */
-export interface ActiveReplica {
-  readonly node: NodeId
-  readonly substituteFor: NodeId | null
-}
-
 /** The slots of an operation. DYN-6: nodes that are already suspected get substitutes at once. */
 export function slotsOf(node: DynamoNode, key: string): Slot[] {
   const slots = preferenceList(node, key).map((primary): Slot => ({

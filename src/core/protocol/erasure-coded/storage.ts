@@ -54,7 +54,7 @@ export function adoptLabel(node: ErasureNode, key: string, { finalized, isSettle
   persistShare(node, key, { finalized, isSettled, fragments })
 }
 
-export function persistShare(node: ErasureNode, key: string, share: Share): void {
+function persistShare(node: ErasureNode, key: string, share: Share): void {
   node.shares.set(key, share)
   persist(node, [{ kind: 'put', table: 'fragments', key, value: rowOf(key, share) }])
   if (isIncomplete(share)) node.missing.add(key)

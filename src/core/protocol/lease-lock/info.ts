@@ -134,7 +134,6 @@ export const leaseLockInfo: ProtocolInfo = {
         phase: 'phase',
       }),
     ),
-  hasLocks: true,
   formation: ({ nodes }) => ({ middle: layoutOf(nodes, false).store }),
   configProblem(config, nodes) {
     if (

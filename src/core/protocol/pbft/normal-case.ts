@@ -61,7 +61,7 @@ export function onForward(state: PbftState, forward: Forward, nowUs: number, out
 }
 
 /** A node vouches for a client's request. Once it is authentic, it is queued for execution (PBFT-3). */
-export function vouch(
+function vouch(
   state: PbftState,
   from: NodeId,
   request: ClientRequest,

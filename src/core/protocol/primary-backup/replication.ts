@@ -58,7 +58,7 @@ export function awaitBackups(node: Server, answer: Omit<PendingReply, 'index' | 
  * Appends records to the log, and applies them to the store and sessions. `from` is the view whose primary ordered
  * them.
  */
-export function append(node: Server, records: readonly LogRecord[], from: number): void {
+function append(node: Server, records: readonly LogRecord[], from: number): void {
   const { durable } = node
   const writes: DurableWrite[] = []
   const recordIds: RecordId[] = []

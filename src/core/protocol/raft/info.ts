@@ -106,7 +106,6 @@ export const raftInfo: ProtocolInfo = {
   strategies: [{ name: 'read' }, { name: 'electionTimeoutMs', values: [150, 500, 1500] }],
   workloads: ['register', 'kv', 'set', 'bank', 'list-append', 'rw-register'],
   sessions: true,
-  initialMembers,
   administers: ['transferLeadership', 'addMember', 'addLearner', 'removeMember', 'snapshot'],
   names: {
     invariant: [

@@ -59,7 +59,7 @@ export function forwardToLeader(node: ShardedNode, message: InterGroupMessage): 
 }
 
 /** A group's presumed leader: from this node's own replica, from the group's last message, or else its first member. */
-export function leaderOf(node: ShardedNode, name: string): NodeId {
+function leaderOf(node: ShardedNode, name: string): NodeId {
   const group = node.groups.find((candidate) => candidate.name === name)!
   return node.parts.get(name)?.member.state.leader ?? node.leaders.get(name) ?? group.members[0]!
 }

@@ -14,7 +14,7 @@ import type { TraceEvent } from '../../trace/event.ts'
 import type { ChartFault } from './chart-faults.ts'
 import type { Content } from './markup.ts'
 
-export const seriesRows = [
+const seriesRows = [
   'availability',
   'throughput',
   'percentiles',

@@ -1,9 +1,7 @@
 /** The network of a cluster of local processes: their ports, and the proxy between them. */
 import { startThread } from '#platform/threads.ts'
-import { UserError } from '../../../contract/user-error.ts'
 import { required } from '../../../core/base/assert.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
-import { textFor } from '../../../core/text/catalogue-text.ts'
 import type { Thread } from '../../../platform/thread.ts'
 import { createCaller, serveCalls, type Caller } from '../../../platform/worker-call.ts'
 import { reservePorts, type Reservation } from './ports.ts'
@@ -28,11 +26,6 @@ export function proxyMethod(
 ): Exclude<ProxyMethod, 'header'> {
   if (platform === 'linux') return 'socket'
   return addressing === 'per-peer' ? 'per-peer' : 'none'
-}
-
-/** Refuses partitions and delays, with the reason, where the proxy cannot tell the callers apart. */
-export function checkCanCut(method: ProxyMethod): void {
-  if (method === 'none') throw new UserError(textFor('proxy.needsLinux'))
 }
 
 export class LoopbackNetwork {

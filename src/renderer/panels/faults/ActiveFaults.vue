@@ -81,8 +81,4 @@ const canHeal = faults.canInject
   min-width: 0;
   overflow-wrap: anywhere;
 }
-
-.what .mono {
-  margin-left: 4px;
-}
 </style>

@@ -3,7 +3,7 @@ import type { Json } from '../../../core/base/json.ts'
 import type { RecordedOperation } from '../../../core/history/recorded-history.ts'
 
 /** Formats a key as verdicts do: a string unchanged, anything else as canonical JSON. */
-export function keyText(key: Json): string {
+function keyText(key: Json): string {
   return typeof key === 'string' ? key : key === null ? '' : canonicalJson(key)
 }
 

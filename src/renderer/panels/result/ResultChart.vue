@@ -43,7 +43,6 @@ const layout = computed(() =>
 )
 const drawing = computed(() => layout.value.draw(atUs))
 const foldedLanes = computed(() => layout.value.lanes.filter(({ nodes }) => nodes.length > 1))
-defineExpose({ layout })
 
 const pointedUs = ref<number | null>(null)
 const pointed = computed(() => {

@@ -229,7 +229,7 @@ function drawFlight(
 }
 
 /** The cross of a lost message, centred on the origin. */
-export function drawCross(context: CanvasRenderingContext2D, colour: string): void {
+function drawCross(context: CanvasRenderingContext2D, colour: string): void {
   context.strokeStyle = colour
   context.lineWidth = 2
   context.beginPath()
@@ -241,7 +241,7 @@ export function drawCross(context: CanvasRenderingContext2D, colour: string): vo
 }
 
 /** The ring around the selected message. */
-export function drawRing(context: CanvasRenderingContext2D, colour: string): void {
+function drawRing(context: CanvasRenderingContext2D, colour: string): void {
   context.strokeStyle = colour
   context.lineWidth = 1.5
   context.setLineDash([3, 4])

@@ -253,7 +253,7 @@ function create(container: HTMLElement, onLink: (click: LinkClick) => void): Cor
 }
 
 /** In order of precedence: cut both ways, cut one way, lossy, slow. */
-export function linkFaultClass({ cut, lossy, slow }: LinkFaults, a: string, b: string): string {
+function linkFaultClass({ cut, lossy, slow }: LinkFaults, a: string, b: string): string {
   const [isCutForward, isCutBackward] = [cut.has(link(a, b)), cut.has(link(b, a))]
   if (isCutForward && isCutBackward) return 'cut'
   if (isCutForward) return 'cut-there'

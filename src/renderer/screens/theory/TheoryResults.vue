@@ -174,10 +174,6 @@ p {
   margin: 6px 0 0;
 }
 
-.work {
-  padding: 8px 0 0;
-}
-
 .actions {
   display: flex;
   flex-wrap: wrap;

@@ -47,7 +47,7 @@ export function withSetting<A extends FaultAction>(action: A, name: string, valu
   return Object.fromEntries(entries.filter(([, item]) => item !== '')) as unknown as A
 }
 
-export function hasTarget({ shape }: Pick<Partition, 'shape'>): boolean {
+function hasTarget({ shape }: Pick<Partition, 'shape'>): boolean {
   return shape === 'isolate' || shape === 'one-way'
 }
 

@@ -14,10 +14,6 @@ export interface Span {
 type TimeViewState = ReturnType<typeof createTimeAxis> & {
   readonly span: ComputedRef<Span>
   readonly lengthUs: ComputedRef<number>
-  /** The playhead is at the newest time of a run in progress. */
-  readonly isAtNow: ComputedRef<boolean>
-  /** Shows a window of that length around the playhead. */
-  readonly showPlayhead: (lengthUs: number) => void
   /** Pans to the playhead if it is out of view. */
   readonly revealPlayhead: () => void
   /** The sliding window of a run in progress, or else the whole run. */
@@ -43,8 +39,10 @@ function createTimeView(): TimeViewState {
   )
   const span = computed<Span>(() => ({ fromUs: axis.window.value.from, untilUs: axis.window.value.to }))
   const lengthUs = computed(() => span.value.untilUs - span.value.fromUs)
+  /** The playhead is at the newest time of a run in progress. */
   const isAtNow = computed(() => session.isActive && !workbench.isPast)
 
+  /** Shows a window of that length around the playhead. */
   function showPlayhead(length: number): void {
     const from = workbench.nowUs - length * (isAtNow.value ? nowFraction - slideFraction : 0.5)
     axis.show({ from, to: from + length })
@@ -86,5 +84,5 @@ function createTimeView(): TimeViewState {
     },
   )
 
-  return { ...axis, span, lengthUs, isAtNow, showPlayhead, revealPlayhead, reset }
+  return { ...axis, span, lengthUs, revealPlayhead, reset }
 }
