@@ -6,13 +6,29 @@ import {
   rendererFolderOf,
   restrictionOffences,
 } from './import-rule.ts'
-import { importTable, loadableByRenderer, restrictedImports } from './import-table.ts'
-import { filesBelow } from './repository.ts'
+import { coreStages, coreUpTo, importTable, loadableByRenderer, restrictedImports } from './import-table.ts'
+import { fileIfAny, filesBelow } from './repository.ts'
 
 const files = filesBelow('src', '.ts', '.vue')
 
 test('every import is one that the import table allows', () => {
   expect(importOffences(files, importTable)).toEqual([])
+})
+
+test('no folder of the core may import code from a later stage', () => {
+  for (const [stage, folders] of Object.entries(coreStages))
+    for (const folder of folders)
+      expect(coreUpTo(stage), folder).toEqual(
+        expect.arrayContaining([...importTable[`core/${folder}`]!.zones]),
+      )
+  const zones = Object.keys(importTable).filter((zone) => zone.startsWith('core/'))
+  expect(zones.sort()).toEqual(coreUpTo('show').sort())
+})
+
+test('ARCHITECTURE.md lists the stages of the core and their folders', () => {
+  const stages = fileIfAny('ARCHITECTURE.md')[0]!.text.matchAll(/^\d (\w+):.*\n((?: .*\n)+)/gm)
+  const listed = [...stages].map(([, stage, lines]) => [stage, lines!.match(/(?<=^ {4})\w+/gm)])
+  expect(listed).toEqual(Object.entries(coreStages))
 })
 
 test('the lists of protocols and the simulator have only their listed importers', () => {

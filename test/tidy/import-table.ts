@@ -12,45 +12,24 @@ export interface ZoneRule {
   readonly packages?: readonly string[]
 }
 
-const core = [
-  'core/base',
-  'core/text',
-  'core/model',
-  'core/trace',
-  'core/history',
-  'core/detect',
-  'core/disk',
-  'core/fault',
-  'core/workload',
-  'core/recovery',
-  'core/code',
-  'core/protocol',
-  'core/node',
-  'core/check',
-  'core/measure',
-  'core/theory',
-  'core/driver',
-  'core/simulator',
-  'core/untimed',
-  'core/debug',
-  'core/campaign',
-  'core/experiment',
-  'core/narrative',
-  'core/comparison',
-  'core/lab',
-  'core/puzzle',
-  'core/diagram',
-  'core/report',
-]
+/** The folders of src/core/ by stage. A folder imports code only from its own stage and from earlier ones. */
+export const coreStages = {
+  model: ['base', 'text', 'model', 'trace'],
+  protocols: ['detect', 'code', 'protocol'],
+  run: ['disk', 'recovery', 'fault', 'workload', 'node', 'driver', 'simulator'],
+  check: ['history', 'check', 'measure', 'experiment'],
+  search: ['untimed', 'campaign', 'debug'],
+  teach: ['theory', 'lab', 'puzzle'],
+  show: ['narrative', 'comparison', 'diagram', 'report'],
+}
 
-const presentation = [
-  'core/narrative',
-  'core/comparison',
-  'core/lab',
-  'core/puzzle',
-  'core/diagram',
-  'core/report',
-]
+/** The zones of a stage and of all earlier ones. */
+export function coreUpTo(stage: string): string[] {
+  const folders = Object.values(coreStages).slice(0, Object.keys(coreStages).indexOf(stage) + 1)
+  return folders.flat().map((folder) => `core/${folder}`)
+}
+
+const core = coreUpTo('show')
 
 const rendererPackages = [
   '@codemirror/autocomplete',
@@ -144,7 +123,7 @@ export const restrictedImports: Readonly<Record<string, readonly string[]>> = {
 
 /**
  * The allowed imports of each zone; anything not listed is rejected. A zone is a folder of src/, src/core/ or
- * src/renderer/. Zones are listed in data-flow order, so nearly every entry refers only to earlier ones.
+ * src/renderer/.
  *
  * Durability rules and invariants are checked on the trace, which is why protocol and fault may import trace. A
  * protocol may import another only as `nestedProtocols` allows, and of other folders only those in
@@ -229,15 +208,9 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
       'core/untimed',
     ],
   },
-  'core/experiment': {
-    zones: core.filter(
-      (zone) => !['core/untimed', 'core/debug', 'core/campaign', ...presentation].includes(zone),
-    ),
-  },
-  'core/untimed': {
-    zones: core.filter((zone) => !['core/debug', 'core/campaign', ...presentation].includes(zone)),
-  },
-  'core/debug': { zones: core.filter((zone) => !presentation.includes(zone)) },
+  'core/experiment': { zones: coreUpTo('check') },
+  'core/untimed': { zones: coreUpTo('check') },
+  'core/debug': { zones: coreUpTo('search') },
   'core/narrative': {
     zones: core.filter(
       (zone) => !['core/comparison', 'core/diagram', 'core/report', 'core/experiment'].includes(zone),
