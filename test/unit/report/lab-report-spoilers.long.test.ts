@@ -2,35 +2,28 @@
  * A report gives away no answer if it stays the same when the answers change. So each lab is compared with a copy that
  * has other keys for the questions that are still open, and other words wherever the student has not read yet.
  */
-import { expect, test, vi } from 'vitest'
+import { beforeAll, expect, test, vi } from 'vitest'
 import { isPrediction, selectedIn } from '../../../src/core/lab/answers.ts'
 import type { Lab, LabStep } from '../../../src/core/lab/lab.ts'
 import { isScored } from '../../../src/core/lab/score.ts'
 import type { Submission } from '../../../src/core/lab/submission.ts'
+import * as labHistory from '../../../src/host/labs/lab-history.ts'
 import { readLabs } from '../../../src/host/labs/labs.ts'
 import { submissionReport } from '../../../src/host/labs/submission-report.ts'
 import { isSoak } from '../../soak.ts'
 import { submissionsByStep } from './model-student.ts'
 
 // Checking a history starts a thread, which would take most of the time. This one is always illegal.
-vi.mock('../../../src/host/labs/lab-history.ts', async (original) => {
-  const operation = {
-    process: 'p0',
-    f: 'read',
-    key: null,
-    input: null,
-    output: 1,
-    outcome: 'ok',
-    call: 0,
-    return: 1,
-  }
+// `vi.mock` would miss the modules that earlier files have loaded in this worker.
+beforeAll(() => {
+  const operation = { process: 'p0', f: 'read', key: null, input: null, output: 1, outcome: 'ok' }
   const indexes = [...Array(12).keys()]
-  const history = {
+  const spy = vi.spyOn(labHistory, 'checkedHistory').mockResolvedValue({
     clock: 'index',
-    operations: indexes.map((index) => ({ ...operation, index })),
+    operations: indexes.map((index) => ({ ...operation, call: 0, return: 1, index })),
     verdicts: [{ answer: 'illegal', witness: { operations: indexes } }],
-  }
-  return { ...(await original<object>()), checkedHistory: async () => history }
+  } as never)
+  return () => spy.mockRestore()
 })
 
 const labs = readLabs((problem) => expect.fail(problem))
