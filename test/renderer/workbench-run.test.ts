@@ -168,6 +168,17 @@ test('A fault by key while the nodes are starting gets the reason, not an error'
   expect(sent('session.inject')).toEqual([])
 })
 
+test('A run takes no more commands once it is asked to finish, also if an earlier frame arrives late', async () => {
+  const { control, sent } = openWorkbench()
+  const paused = frame({ state: state({ phase: 'paused' }) })
+  useSession().handleFrames(paused)
+  void control.finish()
+  expect([useWorkbench().phase, control.canStep.value]).toEqual(['finishing', false])
+  useSession().handleFrames(paused)
+  await inSetup(useFaults).toggle('crash', 'n1')
+  expect([useWorkbench().phase, sent('session.inject')]).toEqual(['finishing', []])
+})
+
 describe('A run in progress that makes way for another', () => {
   const report = (change) => useSession().handleFrames(frame({ state: state({ runId: 'first', ...change }) }))
 

@@ -30,6 +30,9 @@ import { isOpenEnded } from '../../../core/experiment/sandbox.ts'
 
 const shownPhases: readonly SessionState['phase'][] = ['starting', 'running', 'paused', 'finishing']
 
+const isUnderway = (state: SessionState | null): boolean =>
+  state?.phase === 'running' || state?.phase === 'paused'
+
 export const useSession = defineStore('session', () => {
   const state = shallowRef<SessionState | null>(null)
   const nodes = shallowRef<readonly NodeFrame[]>([])
@@ -50,9 +53,11 @@ export const useSession = defineStore('session', () => {
     const phase = state.value?.phase
     return phase !== undefined && phase !== 'done' && phase !== 'failed'
   })
-  const acceptsFaults = computed(() => state.value?.phase === 'running' || state.value?.phase === 'paused')
+  const acceptsFaults = computed(() => isUnderway(state.value))
   /** The id of the last cleared run, so that a late frame cannot bring it back. */
   let dismissedRunId: string | null = null
+  /** The id of the run that was asked to finish. The host refuses its commands before a frame says so. */
+  let finishingRunId: string | null = null
 
   const listen = (): (() => void) => apiClient().listen('session', batched(handleFrames))
 
@@ -88,7 +93,7 @@ export const useSession = defineStore('session', () => {
 
   function apply(frame: SessionFrame): void {
     if (frame.state.runId !== state.value?.runId) clear()
-    state.value = frame.state
+    show(frame.state)
     for (const { node, view } of nodes.value) if (view !== null) lastViews.set(node, view)
     // The cluster is shut down at the end, but the view keeps its last state.
     if (shownPhases.includes(frame.state.phase) && frame.nodes.some(({ up }) => up)) nodes.value = frame.nodes
@@ -98,6 +103,11 @@ export const useSession = defineStore('session', () => {
     if (frame.verdicts !== null) verdicts.value = frame.verdicts
     if (frame.measures !== null) measures.value = frame.measures
     if (frame.events.length > 0) events.add(frame.events, frame.state.experiment)
+  }
+
+  function show(reported: SessionState): void {
+    const isOutdated = reported.runId === finishingRunId && isUnderway(reported)
+    state.value = isOutdated ? { ...reported, phase: 'finishing' } : reported
   }
 
   function clear(): void {
@@ -155,7 +165,18 @@ export const useSession = defineStore('session', () => {
   const resume = (): Promise<void> => apiClient().request('session.resume')
   const step = (): Promise<void> => apiClient().request('session.step')
   const setSpeed = (speed: number): Promise<void> => apiClient().request('session.setSpeed', speed)
-  const finish = (): Promise<void> => apiClient().request('session.finish')
+  async function finish(): Promise<void> {
+    const current = state.value!
+    finishingRunId = current.runId
+    show(current)
+    try {
+      await apiClient().request('session.finish')
+    } catch (error) {
+      // The next frame shows the run as it is.
+      finishingRunId = null
+      throw error
+    }
+  }
   async function discard(): Promise<void> {
     // The host refuses commands from the moment of the request.
     dismiss()
