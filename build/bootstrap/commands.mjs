@@ -25,10 +25,10 @@ export const commands = {
   pictures: () => soak(['e2e', 'pictures.long.spec.ts', '--project=browser', '--update-snapshots=all']),
 }
 
-/** Runs the long tier in soak mode; `test/soak.ts` reads the variable. */
+/** `test/soak.ts` reads the variable. */
 function soak(args) {
   process.env.FAULTLINE_SOAK = '1'
-  return runStages(args, 'long')
+  return runStages(args, 'soak')
 }
 
 /** Runs the CLI from source. Only `serve` needs a build. */

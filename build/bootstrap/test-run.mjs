@@ -38,7 +38,7 @@ export async function runStages(args, tier = 'quick') {
   return total.failed === 0 ? 0 : 1
 }
 
-/** Checks belong to the long tier, and run in either when they are named. */
+/** Checks belong to the long tier, and run in any when they are named. */
 function isSelected({ name, kind, folders, onlyByName }, tier, requested) {
   if (requested.length > 0 && !requested.includes(name)) return false
   if (kind !== 'check') return folders.some((folder) => hasTests(folder, tier))
@@ -103,8 +103,8 @@ async function runPlaywright([{ name, config, needsWebEdition }], tier, runnerAr
     print(`skipped: ${chromium.reason}`)
     return { tally: { ...emptyTally, skipped: 1 }, files: [] }
   }
-  // The long tier also tests the web edition.
-  if (tier === 'long' && needsWebEdition && (await buildWebEdition()) !== 0) return failure
+  // Only the quick tier leaves the web edition out.
+  if (tier !== 'quick' && needsWebEdition && (await buildWebEdition()) !== 0) return failure
   await ensureCjkFont()
   const reportPath = newReportPath(name)
   const env = {

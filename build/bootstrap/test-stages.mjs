@@ -1,3 +1,7 @@
+import { existsSync, readFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { fromRoot } from './repository.mjs'
+
 /**
  * The stages of a test run, in order. A `check` stage counts as one test; adjacent ones run side by side, because each
  * keeps one processor busy. `vitest` and `playwright` stages are counted from the runner's report. Adjacent stages marked
@@ -43,7 +47,7 @@ export const testStages = [
     name: 'runtime',
     kind: 'vitest',
     title: 'live threads, processes and disks',
-    folders: ['runtime'],
+    folders: ['runtime', 'alone'],
     needsBuild: true,
   },
   {
@@ -67,14 +71,25 @@ export const testStages = [
 
 /**
  * Returns a predicate for the paths below test/ of the Vitest files that a command runs: `quick` for `npm test`, `long`
- * for `npm run test:long`, `check` for `npm run check`, or `both`. A file is quick unless its name says `.long`.
+ * for `npm run test:long`, `soak` for `npm run test:soak`, `check` for `npm run check`, or `both`. A file is quick unless
+ * its name says `.long`.
  */
 export function tierFilter(tier) {
   const isLong = (path) => /\.long\.(test|spec)\.ts$/.test(path)
   return {
     quick: (path) => !isLong(path),
     long: isLong,
+    soak: (path) => isLong(path) && readsSoakMode(fromRoot('test', path)),
     check: (path) => !isLong(path) || /^tidy[\\/]/.test(path),
     both: () => true,
   }[tier]
+}
+
+/** Whether a file imports `test/soak.ts`, itself or through other files in test/. Any other would repeat the long tier. */
+function readsSoakMode(file, seen = new Set()) {
+  if (file === fromRoot('test', 'soak.ts')) return true
+  if (seen.has(file) || !file.startsWith(fromRoot('test')) || !existsSync(file)) return false
+  seen.add(file)
+  const imports = readFileSync(file, 'utf8').matchAll(/ from '(\.[^']+\.ts)'$/gm)
+  return [...imports].some(([, path]) => readsSoakMode(join(dirname(file), path), seen))
 }

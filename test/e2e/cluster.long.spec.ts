@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { driverCapabilities, type Experiment } from '../../src/core/experiment/experiment.ts'
-import { isSoak } from '../soak.ts'
+import { isSoak, widerInSoak } from '../soak.ts'
 import { expect, test } from './app.fixture.ts'
 import { presets } from './preset-link.ts'
 import { overlappingTexts } from './screen-checks.ts'
@@ -14,20 +14,19 @@ const sample = ['github-failover', 'dynamo-siblings']
 const problemsOn = (page: Page): Promise<string[]> =>
   page.evaluate(overlappingTexts, ['.cluster-view, [data-testid=status], [data-testid=chart]'] as const)
 
-test('No text of a preset’s cluster overlaps another or is clipped while its first fault lasts', async ({
-  app,
-  shell,
-}) => {
-  // Every shell has the same layout, so one of them shows all presets.
-  const showsAll = isSoak && shell === 'browser'
-  test.slow(showsAll)
-  const bench = new Workbench(app)
-  for (const id of showsAll ? simulable.map((preset) => preset.id) : sample) {
-    await bench.showDuringFault(experimentOf(id))
-    expect.soft(await problemsOn(app), id).toEqual([])
-    if (id === 'github-failover') await expect(bench.nodesWithStatus('n\\d also leads')).toHaveCount(2)
-  }
-})
+test(
+  'No text of a preset’s cluster overlaps another or is clipped while its first fault lasts',
+  widerInSoak,
+  async ({ app }) => {
+    test.slow(isSoak)
+    const bench = new Workbench(app)
+    for (const id of isSoak ? simulable.map((preset) => preset.id) : sample) {
+      await bench.showDuringFault(experimentOf(id))
+      expect.soft(await problemsOn(app), id).toEqual([])
+      if (id === 'github-failover') await expect(bench.nodesWithStatus('n\\d also leads')).toHaveCount(2)
+    }
+  },
+)
 
 test('Twenty nodes and long names with markup stay readable in a window of 900 pixels', async ({ app }) => {
   const bench = new Workbench(app)

@@ -54,7 +54,7 @@ for (const lab of labs) {
   for (const language of isCore && isSoak ? languages : (['en'] as const))
     test(
       `The right answers to ${lab.id} (${isCore ? 'core path, ' : ''}${language}) earn full points on the screen`,
-      { tag: lab.id === cheapLab ? '@node' : tag },
+      { tag: isSoak ? tag : '@node' },
       ({ app, dataFolder }) => expectFullPoints(app, new LabPlayer(app, dataFolder, lab, language)),
     )
 }

@@ -1,4 +1,3 @@
-import { isSoak } from '../soak.ts'
 import { expect, test } from './app.fixture.ts'
 import { untranslatedKeys } from './screen-checks.ts'
 import { t } from './screen-text.ts'
@@ -8,7 +7,7 @@ test(
   'Every question opens on the start view, and a preset of it runs, without an untranslated key',
   { tag: '@soak' },
   async ({ app }) => {
-    test.slow(isSoak)
+    test.slow()
     const bench = new Workbench(app)
     const questions = app.locator('[data-question]')
     await expect(questions).toHaveCount(10)
@@ -20,10 +19,6 @@ test(
       await app.locator(`[data-question=${question}]`).press('Enter')
       await expect(bench.button('start.back')).toBeVisible()
       expect(await app.evaluate(untranslatedKeys), `the start view with ${question} open`).toEqual([])
-      if (!isSoak && question !== ids[0]) {
-        await bench.button('start.back').click()
-        continue
-      }
       const preset = app.locator('[data-preset]').first()
       const id = await preset.getAttribute('data-preset')
       await preset.press('Enter')

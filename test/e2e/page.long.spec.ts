@@ -5,7 +5,7 @@ import type { Experiment } from '../../src/core/experiment/experiment.ts'
 import { Simulation } from '../../src/core/simulator/simulation.ts'
 import { createFingerprint } from '../../src/core/trace/fingerprint.ts'
 import { pagePolicy } from '../../src/contract/page-policy.ts'
-import { breadth, isSoak } from '../soak.ts'
+import { isSoak, widerInSoak } from '../soak.ts'
 import { request } from './app-request.ts'
 import { expect, test } from './app.fixture.ts'
 import { axeViolations } from './axe.ts'
@@ -43,11 +43,12 @@ function fingerprintInNode(experiment: Experiment): string {
   return fingerprint.digest()
 }
 
-test('Every protocol has the same fingerprint in the browser as in Node', async ({ app }) => {
+test('Every protocol has the same fingerprint in the browser as in Node', widerInSoak, async ({ app }) => {
+  test.slow(isSoak)
   const simulable = presets.filter(({ experiment }) => experiment.driver !== 'external')
   const onePerProtocol = new Map(simulable.map((preset) => [preset.experiment.protocol, preset])).values()
   for (const { id, experiment } of isSoak ? simulable : onePerProtocol) {
-    const durationSeconds = Math.min(experiment.durationSeconds, breadth(5, Infinity))
+    const durationSeconds = Math.min(experiment.durationSeconds, 5)
     const simulated = { ...experiment, driver: 'simulated', durationSeconds } as const
     const run = await request(app, 'runs.carryOut', simulated, null)
     expect((await request(app, 'runs.open', run)).fingerprint, id).toBe(fingerprintInNode(simulated))

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { driverCapabilities, type Experiment } from '../../src/core/experiment/experiment.ts'
-import { isSoak } from '../soak.ts'
+import { isSoak, widerInSoak } from '../soak.ts'
 import { request } from './app-request.ts'
 import { expect, test } from './app.fixture.ts'
 import { presets } from './preset-link.ts'
@@ -27,12 +27,10 @@ async function problemsOf(page: Page, experiment: Experiment, addRun = simulate)
   return page.evaluate(overlappingTexts, ['[data-testid=result]'] as const)
 }
 
-test('No text of a preset’s result overlaps another or is clipped', async ({ app, shell }) => {
-  // Every shell has the same layout, so one of them shows all presets.
-  const showsAll = isSoak && shell === 'browser'
-  test.slow(showsAll)
-  const addRun = showsAll ? (await import('./imported-recording.ts')).importRecording : simulate
-  for (const id of showsAll ? simulable.map((preset) => preset.id) : ['github-failover', 'lost-write'])
+test('No text of a preset’s result overlaps another or is clipped', widerInSoak, async ({ app }) => {
+  test.slow(isSoak)
+  const addRun = isSoak ? (await import('./imported-recording.ts')).importRecording : simulate
+  for (const id of isSoak ? simulable.map((preset) => preset.id) : ['github-failover', 'lost-write'])
     expect.soft(await problemsOf(app, experimentOf(id), addRun), id).toEqual([])
 })
 

@@ -8,7 +8,6 @@ import { zipSync } from 'fflate'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { appVersion, rootFolder } from '../../src/platform/node/shipped.ts'
 import { callApi } from '../bench/lab-process.ts'
-import { breadth } from '../soak.ts'
 import { failuresIn, helpExamples, pages, submission } from './documented-commands.ts'
 import { installTarball, type Installation, type User } from './installed-tarball.ts'
 
@@ -37,8 +36,8 @@ describe.skipIf(process.platform === 'win32')('The installed tarball', () => {
       const examples = await helpExamples(installation)
       expect(examples.length).toBeGreaterThan(25)
       expect(examples).not.toContainEqual([])
-      // The pages run the same commands, so outside the soak run these are only parsed.
-      const lines = examples.flat().map((line) => breadth(`${line} # takes the soak run`, line))
+      // The pages run the same commands, so these are only parsed here. help-examples.long.test.ts runs them.
+      const lines = examples.flat().map((line) => `${line} # takes the soak run`)
       expect(await failuresIn([codeBlock(lines)], installation)).toEqual([])
     })
 

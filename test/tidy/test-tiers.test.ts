@@ -2,11 +2,13 @@ import { globSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { testStages, tierFilter } from '../../build/bootstrap/test-stages.mjs'
 
-test('the quick tier has a file of every folder that Vitest runs, and no test file is in another folder', () => {
+test('the quick tier has a file of every folder that Vitest runs side by side, and no test file is in another folder', () => {
   const folders = testStages.flatMap((stage) => (stage.kind === 'vitest' ? stage.folders : []))
   const files = globSync('**/*.test.ts', { cwd: new URL('..', import.meta.url) })
   const foldersOf = (paths: string[]) => new Set(paths.map((path) => path.split(/[\\/]/)[0]))
-  expect(foldersOf(files.filter(tierFilter('quick')))).toEqual(new Set(folders))
+  expect(foldersOf(files.filter(tierFilter('quick')))).toEqual(
+    new Set(folders.filter((folder) => folder !== 'alone')),
+  )
   expect(foldersOf(files)).toEqual(new Set(folders))
 })
 
@@ -18,4 +20,12 @@ test.each([
   ['tidy\\new-rule.long.test.ts', ['long', 'check', 'both']],
 ])('%s runs in %j', (path, tiers) => {
   expect(['quick', 'long', 'check', 'both'].filter((tier) => tierFilter(tier)(path))).toEqual(tiers)
+})
+
+test.each([
+  ['runtime/kill.long.test.ts', 'asks for its breadth', true],
+  ['storm/storm.long.test.ts', 'gets its breadth from a helper', true],
+  ['runtime/pause.long.test.ts', 'would only repeat the long tier', false],
+])('the soak run decides on %s, which %s', (path, _, isSoaked) => {
+  expect(tierFilter('soak')(path)).toBe(isSoaked)
 })

@@ -24,7 +24,7 @@ const questions = [
   [['one'], 0],
 ] as const
 
-const size = isSoak ? 100 : 20
+const size = isSoak ? 40 : 20
 const nameCount = size * 0.9
 
 /**

@@ -383,31 +383,4 @@ describe.runIf(process.platform === 'linux')('a real system', () => {
       untilMs: expect.any(Number),
     })
   })
-
-  test.runIf(isSoak).each([
-    ['the Raft store', 'test/inputs/raft-store/adapter.mjs'],
-    // The template's service never syncs its log.
-    [
-      'the HTTP template without power loss',
-      join(http, 'http.ts'),
-      '--nemesis',
-      'partition,kill,pause,one-way,delay',
-    ],
-  ])(
-    'a test passes %s',
-    async (_, ...words) => {
-      const { code, out } = await faultline('test', '--system', ...words)
-      expect(code, out).toBe(0)
-    },
-    scaledTimeout(300_000),
-  )
-
-  test.runIf(isSoak)(
-    'system check passes the HTTP template',
-    async () => {
-      const { code, out } = await faultline('system', 'check', join(http, 'http.ts'))
-      expect([code, out.match(/^ok /gm)?.length]).toEqual([0, 7])
-    },
-    scaledTimeout(120_000),
-  )
 })

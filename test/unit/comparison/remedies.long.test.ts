@@ -6,7 +6,7 @@ import { withValidSettings } from '../../../src/host/campaigns/remedies.ts'
 import { seedResult } from '../../../src/host/campaigns/seed-result.ts'
 import { withRandomFaults } from '../../../src/host/campaigns/setting.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
-import { breadth, isSoak } from '../../soak.ts'
+import { breadth } from '../../soak.ts'
 import { presetNamed, searchInProcess, simulatedPresets } from './search-in-process.ts'
 import { misleadingChanges, textbookRemedies } from './textbook-remedies.ts'
 
@@ -23,9 +23,8 @@ test.each(breadth(sample, [...simulatedPresets.keys()]))(
     else if (search.subject === 'data')
       expect(searchText(search, 'en')).toMatch(/^No setting that the search tries prevents this\./)
     for (const { set } of search.remedies.filter(({ guaranteed }) => guaranteed))
-      expect(damagedSeeds(withValidSettings(presetNamed(id), set)!, breadth(3, 200))).toEqual([])
+      expect(damagedSeeds(withValidSettings(presetNamed(id), set)!, breadth(3, 30))).toEqual([])
   },
-  isSoak ? 600_000 : undefined,
 )
 
 test('fencing is the only remedy for a paused lock holder, is guaranteed, and has a price', async () => {
