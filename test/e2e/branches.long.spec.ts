@@ -2,35 +2,37 @@ import { expect, test } from './app.fixture.ts'
 import { t } from './screen-text.ts'
 import { Workbench } from './workbench.ts'
 
-test('A run and its branch are compared side by side, and the parent opens at the displayed time', async ({
-  app: page,
-}) => {
-  const bench = new Workbench(page)
-  await bench.setUp('simulated', 6)
-  await bench.run()
-  await bench.runToEnd()
+test(
+  'A run and its branch are compared side by side, and the parent opens at the displayed time',
+  { tag: '@soak' },
+  async ({ app: page }) => {
+    const bench = new Workbench(page)
+    await bench.setUp('simulated', 6)
+    await bench.run()
+    await bench.runToEnd()
 
-  // Crashing a node at an earlier time creates a branch.
-  await page.getByRole('radio', { name: t('stage.cluster'), exact: true }).click()
-  await page.getByRole('slider', { name: t('tracks.moment') }).fill('3000000')
-  await expect(bench.phase).toHaveText(t('bench.recorded'))
-  await bench.chooseFromNodeMenu(await bench.leaderId(), 'faults.crash')
-  await expect(bench.nodesWithStatus(t('topology.crashed'))).toHaveCount(1)
-  await bench.button('compare.beside').click()
+    // Crashing a node at an earlier time creates a branch.
+    await page.getByRole('radio', { name: t('stage.cluster'), exact: true }).click()
+    await page.getByRole('slider', { name: t('tracks.moment') }).fill('3000000')
+    await expect(bench.phase).toHaveText(t('bench.recorded'))
+    await bench.chooseFromNodeMenu(await bench.leaderId(), 'faults.crash')
+    await expect(bench.nodesWithStatus(t('topology.crashed'))).toHaveCount(1)
+    await bench.button('compare.beside').click()
 
-  await expect(page.getByRole('heading', { name: t('comparison.oneRunEach') })).toBeVisible()
-  await bench.openDetails()
-  await expect(page.getByText(/^The runs diverge at 3\.0\d\d s\. .*Crash injected on/)).toBeVisible()
-  await bench.button('compare.next').click()
-  const tree = page.getByRole('complementary', { name: t('compare.differs') })
-  await expect(tree.getByRole('listitem')).toHaveCount(2)
+    await expect(page.getByRole('heading', { name: t('comparison.oneRunEach') })).toBeVisible()
+    await bench.openDetails()
+    await expect(page.getByText(/^The runs diverge at 3\.0\d\d s\. .*Crash injected on/)).toBeVisible()
+    await bench.button('compare.next').click()
+    const tree = page.getByRole('complementary', { name: t('compare.differs') })
+    await expect(tree.getByRole('listitem')).toHaveCount(2)
 
-  const shownAt = await bench.seconds()
-  await page.getByRole('region', { name: /^A: / }).getByRole('button').click()
-  await bench.leaderId()
-  await expect(bench.nodesWithStatus(t('topology.crashed'))).toHaveCount(0)
-  expect(await bench.seconds()).toBe(shownAt)
-})
+    const shownAt = await bench.seconds()
+    await page.getByRole('region', { name: /^A: / }).getByRole('button').click()
+    await bench.leaderId()
+    await expect(bench.nodesWithStatus(t('topology.crashed'))).toHaveCount(0)
+    expect(await bench.seconds()).toBe(shownAt)
+  },
+)
 
 test('While a run is in progress, its past shows the causes of a message, and a crash there creates a branch', async ({
   app: page,

@@ -120,17 +120,21 @@ test('A fault schedule is classified before it runs', { tag: '@soak' }, async ({
   await expect(label).toContainText('Beyond the fault model')
 })
 
-test('A run that is finished early says so, and keeps its whole experiment', async ({ app }) => {
-  const bench = new Workbench(app)
-  await bench.setUp()
-  await bench.run()
-  await bench.finish()
-  await bench.verdict.click()
-  await expect(app.getByTestId('stopped')).toHaveText(/^Stopped at [\d.]+ of 600 s\./)
-  await app.reload()
-  await bench.open('app.runs')
-  await expect(app.locator('[data-run] [data-label=stopped]')).toBeVisible()
-  await app.locator('[data-run] .title').click()
-  await bench.openSideTab('editor.title')
-  await expect(app.getByLabel(t('editor.duration'), { exact: true })).toHaveValue('600')
-})
+test(
+  'A run that is finished early says so, and keeps its whole experiment',
+  { tag: '@soak' },
+  async ({ app }) => {
+    const bench = new Workbench(app)
+    await bench.setUp()
+    await bench.run()
+    await bench.finish()
+    await bench.verdict.click()
+    await expect(app.getByTestId('stopped')).toHaveText(/^Stopped at [\d.]+ of 600 s\./)
+    await app.reload()
+    await bench.open('app.runs')
+    await expect(app.locator('[data-run] [data-label=stopped]')).toBeVisible()
+    await app.locator('[data-run] .title').click()
+    await bench.openSideTab('editor.title')
+    await expect(app.getByLabel(t('editor.duration'), { exact: true })).toHaveValue('600')
+  },
+)

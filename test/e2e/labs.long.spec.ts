@@ -261,94 +261,98 @@ test('A lab that was begun in release 0.4.0 can be finished, shows its key point
   await expect(app.getByRole('alert')).toContainText('half.handin: this file is truncated')
 })
 
-test('A whole lab can be completed by keyboard, and each step receives the focus', async ({ app }) => {
-  const bench = new Workbench(app)
-  const { keyboard } = app
-  const focused = app.locator('*:focus')
-  /** Presses Tab until the target has the focus, at most 25 times. */
-  const goTo = async (target: Locator): Promise<void> => {
-    for (let pressed = 0; pressed < 25; pressed++) {
-      if (await target.evaluate((element) => element === document.activeElement)) return
-      await keyboard.press('Tab')
+test(
+  'A whole lab can be completed by keyboard, and each step receives the focus',
+  { tag: '@soak' },
+  async ({ app }) => {
+    const bench = new Workbench(app)
+    const { keyboard } = app
+    const focused = app.locator('*:focus')
+    /** Presses Tab until the target has the focus, at most 25 times. */
+    const goTo = async (target: Locator): Promise<void> => {
+      for (let pressed = 0; pressed < 25; pressed++) {
+        if (await target.evaluate((element) => element === document.activeElement)) return
+        await keyboard.press('Tab')
+      }
+      expect(await focused.textContent()).toBe(await target.textContent())
     }
-    expect(await focused.textContent()).toBe(await target.textContent())
-  }
-  const next = async (kind: string): Promise<void> => {
-    await goTo(bench.button('labs.next'))
+    const next = async (kind: string): Promise<void> => {
+      await goTo(bench.button('labs.next'))
+      await keyboard.press('Enter')
+      await expect(focused).toHaveAccessibleName(t(`step.${kind}`))
+    }
+
+    await installFailoverLab(app)
+    await goTo(bench.button('app.learn'))
     await keyboard.press('Enter')
-    await expect(focused).toHaveAccessibleName(t(`step.${kind}`))
-  }
+    await expect(app.getByTestId('forward')).toBeFocused()
+    await bench.button('app.labs').press('Enter')
+    await goTo(app.locator('[data-lab=leader-dies]'))
+    await app.locator('[data-lab=failover]').press('Enter')
+    await expect(focused).toHaveAccessibleName(t('step.story'))
 
-  await installFailoverLab(app)
-  await goTo(bench.button('app.learn'))
-  await keyboard.press('Enter')
-  await expect(app.getByTestId('forward')).toBeFocused()
-  await bench.button('app.labs').press('Enter')
-  await goTo(app.locator('[data-lab=leader-dies]'))
-  await app.locator('[data-lab=failover]').press('Enter')
-  await expect(focused).toHaveAccessibleName(t('step.story'))
-
-  await next('prediction')
-  await keyboard.press('Tab')
-  await keyboard.press('ArrowDown')
-  await keyboard.press('Space')
-  await expect(app.getByRole('status')).toHaveText(t('labs.predicted'))
-
-  await next('estimate')
-  await keyboard.press('Tab')
-  for (let i = 0; i < 5; i++) await keyboard.press('ArrowRight')
-  await goTo(app.getByTestId('keep-guess'))
-  await keyboard.press('Enter')
-  await expect(app.getByLabel(t('labs.yourName'))).toBeFocused()
-  await keyboard.type('Ada')
-  await keyboard.press('Enter')
-  await expect(focused).toHaveAccessibleName(t('step.experiment'))
-
-  await keyboard.press('Space')
-  await expect(bench.phase).toHaveAttribute('data-phase', 'running')
-  const leader = await bench.leaderId()
-  await keyboard.press(leader.slice(1))
-  await keyboard.press('c')
-  await bench.anotherLeaderThan(leader)
-  await bench.runFor(2)
-  await keyboard.press('f')
-  await bench.untilSaved()
-  await goTo(bench.button('labs.handIn'))
-  await keyboard.press('Enter')
-  await expect(app.getByTestId('lab-result')).toHaveAttribute('data-passed', 'true')
-  await expect(bench.button('labs.handIn')).toBeFocused()
-
-  await next('observation')
-  await expect(bench.phase).toHaveText(t('bench.recorded'))
-  for (const field of await app.getByTestId('event-field').all()) {
+    await next('prediction')
     await keyboard.press('Tab')
-    await keyboard.press('Enter')
-    await expect(app.getByTestId('feed')).toBeFocused()
     await keyboard.press('ArrowDown')
-    await expect(focused).toContainText(`${leader} is down`)
+    await keyboard.press('Space')
+    await expect(app.getByRole('status')).toHaveText(t('labs.predicted'))
+
+    await next('estimate')
+    await keyboard.press('Tab')
+    for (let i = 0; i < 5; i++) await keyboard.press('ArrowRight')
+    await goTo(app.getByTestId('keep-guess'))
     await keyboard.press('Enter')
-    await expect(field).toBeFocused()
-    await expect(field).toContainText(`${leader} is down`)
-  }
-  await keyboard.press('Tab')
-  await keyboard.type('3')
-  await keyboard.press('Enter')
-  await expect(app.getByText(t('labs.markedWrong'))).toBeVisible()
-  await keyboard.type('4')
-  await keyboard.press('Enter')
-  await expect(app.getByText(t('labs.markedWrongAgain'))).toBeVisible()
+    await expect(app.getByLabel(t('labs.yourName'))).toBeFocused()
+    await keyboard.type('Ada')
+    await keyboard.press('Enter')
+    await expect(focused).toHaveAccessibleName(t('step.experiment'))
 
-  await next('explanation')
-  const clock = app.getByTestId('clock')
-  const shown = await clock.textContent()
-  await keyboard.press('ArrowRight')
-  await expect(clock).not.toHaveText(shown!)
+    await keyboard.press('Space')
+    await expect(bench.phase).toHaveAttribute('data-phase', 'running')
+    const leader = await bench.leaderId()
+    await keyboard.press(leader.slice(1))
+    await keyboard.press('c')
+    await bench.anotherLeaderThan(leader)
+    await bench.runFor(2)
+    await keyboard.press('f')
+    await bench.untilSaved()
+    await goTo(bench.button('labs.handIn'))
+    await keyboard.press('Enter')
+    await expect(app.getByTestId('lab-result')).toHaveAttribute('data-passed', 'true')
+    await expect(bench.button('labs.handIn')).toBeFocused()
 
-  await goTo(app.getByLabel(t('labs.yourName')))
-  const saved = app.waitForEvent('download')
-  await keyboard.press('Enter')
-  expect((await saved).suggestedFilename()).toBe('failover-ada.handin')
-})
+    await next('observation')
+    await expect(bench.phase).toHaveText(t('bench.recorded'))
+    for (const field of await app.getByTestId('event-field').all()) {
+      await keyboard.press('Tab')
+      await keyboard.press('Enter')
+      await expect(app.getByTestId('feed')).toBeFocused()
+      await keyboard.press('ArrowDown')
+      await expect(focused).toContainText(`${leader} is down`)
+      await keyboard.press('Enter')
+      await expect(field).toBeFocused()
+      await expect(field).toContainText(`${leader} is down`)
+    }
+    await keyboard.press('Tab')
+    await keyboard.type('3')
+    await keyboard.press('Enter')
+    await expect(app.getByText(t('labs.markedWrong'))).toBeVisible()
+    await keyboard.type('4')
+    await keyboard.press('Enter')
+    await expect(app.getByText(t('labs.markedWrongAgain'))).toBeVisible()
+
+    await next('explanation')
+    const clock = app.getByTestId('clock')
+    const shown = await clock.textContent()
+    await keyboard.press('ArrowRight')
+    await expect(clock).not.toHaveText(shown!)
+
+    await goTo(app.getByLabel(t('labs.yourName')))
+    const saved = app.waitForEvent('download')
+    await keyboard.press('Enter')
+    expect((await saved).suggestedFilename()).toBe('failover-ada.handin')
+  },
+)
 
 test('The linearizability lab typesets formulas, and a history question can be answered by keyboard', async ({
   app,
@@ -374,22 +378,24 @@ test('The linearizability lab typesets formulas, and a history question can be a
   await expect(app.getByRole('status')).toHaveText(t('labs.right'))
 })
 
-test('The happens-before lab keeps vector timestamps visible for its question, and its run does not block the next lab', async ({
-  app,
-}) => {
-  const bench = await open(app, 'happens-before', 'not-after')
-  await runAndSubmit(bench, true)
-  await app.getByText('n1 commits T1-1.').click()
-  await expect(app.getByRole('button', { name: t('bench.play'), exact: true })).toBeVisible()
-  await bench.openTab('timeline')
-  await app.getByRole('combobox', { name: t('timeline.clock-label') }).selectOption('vector')
-  await bench.button('labs.next').click()
-  await expect(app.locator('[data-option=concurrent]')).toBeVisible()
-  await expect(
-    app.getByRole('button', { name: /^Vote from n2 .* timestamp \[7,5,3\] when sent/ }),
-  ).toBeAttached()
+test(
+  'The happens-before lab keeps vector timestamps visible for its question, and its run does not block the next lab',
+  { tag: '@soak' },
+  async ({ app }) => {
+    const bench = await open(app, 'happens-before', 'not-after')
+    await runAndSubmit(bench, true)
+    await app.getByText('n1 commits T1-1.').click()
+    await expect(app.getByRole('button', { name: t('bench.play'), exact: true })).toBeVisible()
+    await bench.openTab('timeline')
+    await app.getByRole('combobox', { name: t('timeline.clock-label') }).selectOption('vector')
+    await bench.button('labs.next').click()
+    await expect(app.locator('[data-option=concurrent]')).toBeVisible()
+    await expect(
+      app.getByRole('button', { name: /^Vote from n2 .* timestamp \[7,5,3\] when sent/ }),
+    ).toBeAttached()
 
-  await bench.open('app.labs')
-  await app.locator('[data-lab=nines]').click()
-  await expect(bench.button('bench.run')).toBeVisible()
-})
+    await bench.open('app.labs')
+    await app.locator('[data-lab=nines]').click()
+    await expect(bench.button('bench.run')).toBeVisible()
+  },
+)

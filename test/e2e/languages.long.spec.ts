@@ -2,22 +2,26 @@ import { expect, test } from './app.fixture.ts'
 import { uiTexts } from './screen-text.ts'
 import { Workbench } from './workbench.ts'
 
-test('The app switches to Chinese at once, and keeps the language after a reload', async ({ app }) => {
-  await new Workbench(app).choose('app.more', 'app.settings')
-  await app.getByLabel('简体中文').check()
-  await expect(app.getByRole('heading', { name: '设置' })).toBeVisible()
-  await app.getByRole('button', { name: '学习', exact: true }).click()
-  await app.getByRole('button', { name: '课程', exact: true }).click()
-  await expect(app.locator('[data-lab=leader-dies]')).toContainText('领导者宕机')
-  await app.reload()
-  await app.getByRole('button', { name: '首页' }).click()
-  await expect(app.getByRole('button', { name: '看一次领导者宕机' })).toBeEnabled()
-  await new Workbench(app).runPreset('leader-dies')
-  await expect(app.getByRole('main')).toContainText('当选')
-  await new Workbench(app).choose('app.more', 'app.settings', uiTexts('zh-CN'))
-  await app.getByLabel('English').check()
-  await expect(app.getByRole('heading', { name: 'Settings' })).toBeVisible()
-})
+test(
+  'The app switches to Chinese at once, and keeps the language after a reload',
+  { tag: '@soak' },
+  async ({ app }) => {
+    await new Workbench(app).choose('app.more', 'app.settings')
+    await app.getByLabel('简体中文').check()
+    await expect(app.getByRole('heading', { name: '设置' })).toBeVisible()
+    await app.getByRole('button', { name: '学习', exact: true }).click()
+    await app.getByRole('button', { name: '课程', exact: true }).click()
+    await expect(app.locator('[data-lab=leader-dies]')).toContainText('领导者宕机')
+    await app.reload()
+    await app.getByRole('button', { name: '首页' }).click()
+    await expect(app.getByRole('button', { name: '看一次领导者宕机' })).toBeEnabled()
+    await new Workbench(app).runPreset('leader-dies')
+    await expect(app.getByRole('main')).toContainText('当选')
+    await new Workbench(app).choose('app.more', 'app.settings', uiTexts('zh-CN'))
+    await app.getByLabel('English').check()
+    await expect(app.getByRole('heading', { name: 'Settings' })).toBeVisible()
+  },
+)
 
 test(
   'Text colours have a contrast of at least 4.5:1 in the dark and the light theme',

@@ -91,13 +91,8 @@ test('Quitting twice during a run, while a file is being read, exits cleanly', a
   expect(window.messageBoxes).toEqual([])
 })
 
-/** Each opens a field, and names the file or folder of the data folder that stores it. */
+/** Each opens a field, and names the file that stores it. The stage `desktop` tests a run's notes. */
 const fields: { [name: string]: (page: Page, bench: Workbench) => Promise<[Locator, string]> } = {
-  async "a run's notes"(page, bench) {
-    await bench.recordShortRun('A short one')
-    await bench.button('bench.notes').click()
-    return [page.getByLabel(t('bench.notesAbout')), 'runs']
-  },
   async "an experiment's name"(page, bench) {
     await bench.setUp()
     return [page.getByLabel(t('editor.name'), { exact: true }), 'draft.json']
@@ -131,7 +126,5 @@ for (const [name, open] of Object.entries(fields))
     const [field, place] = await open(page, new Workbench(page))
     await field.fill('typed just before Quit')
     await window.quit()
-    const path = join(dataFolder, place)
-    const file = place === 'runs' ? join(path, readdirSync(path)[0]!) : path
-    expect(readFileSync(file).includes('typed just before Quit')).toBe(true)
+    expect(readFileSync(join(dataFolder, place)).includes('typed just before Quit')).toBe(true)
   })

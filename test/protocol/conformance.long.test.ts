@@ -11,5 +11,5 @@ describe.each([...protocols, template])(
 
 describe.each(protocols.filter(({ faultModel }) => faultModel.repairs))(
   '$id satisfies the protocol contract while it repairs damaged disks',
-  (protocol) => stormTests(protocol, [1, 2], { faults: ['bit-rot', 'rollback', 'crash'] }),
+  (protocol) => stormTests(protocol, breadth([1], [1, 2]), { faults: ['bit-rot', 'rollback', 'crash'] }),
 )

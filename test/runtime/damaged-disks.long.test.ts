@@ -5,6 +5,7 @@ import type { FaultAction } from '../../src/core/model/fault.ts'
 import { protocols } from '../../src/core/protocol/registry.ts'
 import type { TraceEvent } from '../../src/core/trace/event.ts'
 import { databaseFile, wipeDatabase } from '../../src/drivers/live/cluster/data-folder.ts'
+import { isSoak } from '../soak.ts'
 import { LiveTrial } from './live-trial.ts'
 
 let trial: LiveTrial
@@ -42,7 +43,13 @@ async function waitForDurableWrites(): Promise<void> {
   for (let i = 0; i < 3; i++) await Promise.all([trial.acknowledged(5), next('synced')])
 }
 
-test.each(protocols.filter(({ faultModel }) => faultModel.repairs))(
+/** All protocols share the live disk, and the simulator tests each one's repairs. These two store a log and fragments. */
+const sample = ['raft', 'erasure-coded']
+const repairing = protocols.filter(
+  ({ id, faultModel }) => faultModel.repairs && (isSoak || sample.includes(id)),
+)
+
+test.each(repairing)(
   '$id repairs a real database file after bit rot, truncation, rollback, and a torn write with lost syncs',
   async (protocol) => {
     const workload = { kind: protocol.workloads[0]!, ratePerSecond: 100, keys: 8 }

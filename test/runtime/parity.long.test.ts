@@ -66,7 +66,7 @@ test('the soak run compares every protocol', () => {
 
 describe('a live run', () => {
   // live-storm.long.test.ts runs every protocol live.
-  test.for(isSoak ? safe : safe.slice(0, 3))(
+  test.for(isSoak ? safe : safe.slice(0, 2))(
     'of %s passes the guaranteed checks that its simulation passes',
     async ([id, seconds], context) => {
       const experiment = shortened(withLessContention(experimentOf(id)), seconds)
@@ -84,19 +84,22 @@ describe('a live run', () => {
     },
   )
 
-  test.for(violating)('of %s violates the checks that its simulation violates', async (id, context) => {
-    const experiment = experimentOf(id)
-    const expected = violated(simulatedVerdicts(experiment))
-    const trial = await start({ ...experiment, faults: [] }, context)
-    await trial.acknowledged(5)
-    const { sinceUs } = await trial.inject(experiment.faults[0]!)
-    await trial.first(hasEveryClientSucceeded(experiment.workload.clients, 10, sinceUs))
-    const verdicts = checkRun(experiment, await trial.finish()).verdicts
+  test.for(isSoak ? violating : violating.slice(0, 1))(
+    'of %s violates the checks that its simulation violates',
+    async (id, context) => {
+      const experiment = experimentOf(id)
+      const expected = violated(simulatedVerdicts(experiment))
+      const trial = await start({ ...experiment, faults: [] }, context)
+      await trial.acknowledged(5)
+      const { sinceUs } = await trial.inject(experiment.faults[0]!)
+      await trial.first(hasEveryClientSucceeded(experiment.workload.clients, 10, sinceUs))
+      const verdicts = checkRun(experiment, await trial.finish()).verdicts
 
-    trial.expectReplayToMatch()
-    expect(expected).not.toEqual([])
-    expect(violated(verdicts)).toEqual(expect.arrayContaining(expected))
-  })
+      trial.expectReplayToMatch()
+      expect(expected).not.toEqual([])
+      expect(violated(verdicts)).toEqual(expect.arrayContaining(expected))
+    },
+  )
 
   test('with three sites 35 ms apart commits a write in 70 ms from the leader’s site and in 140 ms from another', async (context) => {
     const trial = await start(withSites({ workload: { ...threeSites.workload, ratePerSecond: 8 } }), context)

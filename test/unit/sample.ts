@@ -1,13 +1,15 @@
 import { breadth } from '../soak.ts'
 
 /**
- * The quick tier runs a sample of the random cases and of the history corpora. The long tier runs every history and
- * more cases: its files call `enableFullSample` and then import the quick tests.
+ * The quick tier runs a sample of the random cases and of the history corpora. The long tier runs more of both:
+ * its files call `enableFullSample` and then import the quick tests.
  */
 let isFullSample = false
+let corpusBytesMax = 20_000
 
-export function enableFullSample(): void {
+export function enableFullSample(bytesMax = Infinity): void {
   isFullSample = true
+  corpusBytesMax = bytesMax
 }
 
 /** Returns how many of `count` random cases to run. The soak run tries all. */
@@ -17,5 +19,5 @@ export function sampled(count: number): number {
 
 /** Returns the size limit for corpus files. */
 export function bytesMax(): number {
-  return isFullSample ? Infinity : 20_000
+  return corpusBytesMax
 }

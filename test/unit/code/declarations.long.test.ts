@@ -92,7 +92,10 @@ describe('declared assumptions', () => {
     ]
     const experiment = validExperiment({ ...codeExperiment(code), durationSeconds: 2, faults })
     await loadCode(experiment)
-    const [first, second] = (await shrink(experiment, ['once']))!.experiment.faults
+    // A search for a shorter failure would spend its whole budget here.
+    const searchCallsMax = 2_000
+    const shrunk = await shrink(experiment, ['once'], undefined, undefined, searchCallsMax)
+    const [first, second] = shrunk!.experiment.faults
     expect(second!.atMs - first!.untilMs!).toBeGreaterThan(300)
   })
 

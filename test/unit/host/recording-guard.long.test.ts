@@ -14,7 +14,7 @@ function runWithAllFaults(
   mutant: string | null,
 ) {
   const kinds = faultKinds.filter((kind) => isFaultSupported(kind, administers))
-  return sampleRun({
+  const experiment = {
     protocol: id,
     mutant,
     nodes: nodeCount.default,
@@ -23,7 +23,9 @@ function runWithAllFaults(
     workload: { kind: workloads.at(-1), clients: 4 },
     detector: id === 'membership' ? null : { kind: 'swim' },
     supervisor: {},
-  })
+  }
+  // Blaming so many faults takes many re-runs, and its result has the same shape for every protocol.
+  return sampleRun(experiment, { skipsBlame: breadth(id !== 'raft', false) })
 }
 
 test.each(protocols)('a recording of $id passes validation', async (protocol) => {

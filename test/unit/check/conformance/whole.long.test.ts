@@ -1,6 +1,8 @@
+import { breadth } from '../../../soak.ts'
 import { enableFullSample } from '../../sample.ts'
 
-enableFullSample()
+// The ten largest histories take as long as the other thousand.
+enableFullSample(breadth(3_000_000, Infinity))
 await import('../../history/conformance.test.ts')
 await import('../isolation/conformance.test.ts')
 await import('../transactions/conformance.test.ts')
