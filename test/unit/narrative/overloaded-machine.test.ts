@@ -108,6 +108,15 @@ describe('a stall of this computer', () => {
     expect(why).toMatchObject({ cause: 'node-down', faults: ['f1'] })
   })
 
+  it('does not hide an outage whose requests were refused at once', () => {
+    const script = stall(started(), 1_000, 2_500)
+    for (let atMs = 1_000; atMs < 3_000; atMs += 50)
+      script.operation('c1', atMs, atMs + 5, 'fail', 'no leader')
+    const { service } = answers(measured(script.steady('c1', 3_000, 4_000, 10), 4_000))
+    expect(service).toMatchObject({ state: 'outage', excused: 0, period: { fromUs: 1_000_000 } })
+    expect(service.text).toMatch(/^Not for 2\.0 s\./)
+  })
+
   it('has one longest wait in the warning and the answer, rounded up, and none in the disruption', () => {
     const measures = measured(stall(stall(waiting(200), 1_000, 1_112), 1_100, 1_190), 3_000)
     const [label] = runLabels(experiment, protocolInfoOf(experiment), [], measures)

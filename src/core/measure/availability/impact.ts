@@ -1,10 +1,11 @@
 /** Finds, from the requests alone, the way in which a run's clients were served worst. */
+import { countWhile } from '../../base/count-while.ts'
 import type { ClientId } from '../../model/identity.ts'
 import type { Downtime } from '../measures.ts'
 import type { RequestCounts } from './answer.ts'
 import type { Miss, Requests } from './request-log.ts'
 import type { NotMeasurable, Service } from './service-log.ts'
-import { lengthUs, overlapping, totalUs, union, type Span } from './spans.ts'
+import { countBefore, lengthUs, overlapping, totalUs, union, type Span } from './spans.ts'
 
 export const impactKinds = ['outage', 'clients', 'reads', 'writes', 'sustained', 'scattered'] as const
 
@@ -76,9 +77,13 @@ export function impactBesideStalls(
   const misses = allMisses.filter((miss) => !isExcused({ ...miss, isAnswered: miss.state === 'slow' }))
   const excused = allMisses.length - misses.length
   if (typeof service === 'string') return { impact: null, excused }
-  const missed = union(misses)
-  const remaining = <T extends Span>(spans: readonly T[]): T[] =>
-    spans.filter((span) => overlapping(missed, span).length > 0 && !isExcused({ ...span, isAnswered: true }))
+  const countMissed = overlapCounter(misses)
+  const countAll = overlapCounter(allMisses)
+  // A long period may be mostly waits for a CPU, and still consist of requests that were refused at once.
+  const remains = (span: Span): boolean =>
+    countMissed(span) > 0 &&
+    (2 * countMissed(span) > countAll(span) || !isExcused({ ...span, isAnswered: true }))
+  const remaining = <T extends Span>(spans: readonly T[]): T[] => spans.filter(remains)
   const rest = {
     ...service,
     outages: remaining(service.outages),
@@ -86,6 +91,13 @@ export function impactBesideStalls(
     waits: new Map([...service.waits].map(([client, waits]) => [client, remaining(waits)])),
   }
   return { impact: impactOf(rest, misses, requests, deadlineUs), excused }
+}
+
+/** Returns a function that counts the spans that share some time with a period. */
+function overlapCounter(spans: readonly Span[]): (period: Span) => number {
+  const starts = Float64Array.from(spans, ({ fromUs }) => fromUs).sort()
+  const ends = Float64Array.from(spans, ({ untilUs }) => untilUs).sort()
+  return ({ fromUs, untilUs }) => countBefore(starts, untilUs) - countWhile(ends, (endUs) => endUs <= fromUs)
 }
 
 /** The misses that start-up does not account for, cut to the measured period. */
