@@ -1,7 +1,7 @@
 /** Puts each disruption's statement into words: its time, the affected requests, the cause and the ending. */
 import { isInstant } from '../fault/kinds/index.ts'
 import { shortestOutageUs } from '../measure/availability/outages.ts'
-import { lengthUs, overlapUs } from '../measure/availability/spans.ts'
+import { lengthUs, overlapUs, type Span } from '../measure/availability/spans.ts'
 import { faultsDuring } from '../measure/disruption/suspects.ts'
 import type { Measures } from '../measure/measures.ts'
 import { inferredBlame } from '../model/results/blame.ts'
@@ -52,7 +52,7 @@ export function disruptionRows(
     })
 }
 
-export function periodText(item: Disruption): CatalogueText {
+export function periodText(item: Span): CatalogueText {
   const seconds = (us: number): string => (us / 1_000_000).toFixed(lengthUs(item) < 1_000_000 ? 2 : 1)
   return textFor('disruption.time', { from: seconds(item.fromUs), until: seconds(item.untilUs) })
 }

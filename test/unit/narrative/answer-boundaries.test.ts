@@ -126,6 +126,23 @@ describe('"Why?"', () => {
   test('says that a real system had no fault, if it had none', () => {
     expect(systemServiceStatement({ ...record.measures, faults: [] }, impact).state).toBe('no-fault')
   })
+
+  describe('for a real system with faults from 1 to 2 s and from 5 to 6 s', () => {
+    const span = (from: number, until: number) => ({ fromUs: from * 1_000_000, untilUs: until * 1_000_000 })
+    const pause = { kind: 'pause', action: { kind: 'pause', target: 'n1' }, targets: ['n1'], sides: [] }
+    const faults = [span(1, 2), span(5, 6)].map((period, i) => ({ ...pause, ...period, fault: `f${i + 1}` }))
+    const measures = { ...record.measures, faults, disruptions: [span(1, 2), span(3, 4.5), span(5, 6)] }
+
+    test('names the period of an outage between them', () => {
+      const { sentences } = systemServiceStatement(measures, { ...impact, kind: 'outage', ...span(3, 4.5) })
+      expect(formatText(sentences[1], 'en')).toMatch(/^No fault was active from 3\.0 to 4\.5\ss\.$/)
+    })
+
+    test('names both, if the answer counts the requests of the whole run', () => {
+      const statement = systemServiceStatement(measures, { ...impact, kind: 'scattered', ...span(3, 4.5) })
+      expect(statement.faults).toEqual(['f1', 'f2'])
+    })
+  })
 })
 
 describe('the statement about blame', () => {

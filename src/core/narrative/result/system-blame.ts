@@ -1,18 +1,29 @@
 /** Names the faults of a real system. Nothing is known of how it works, so they are named only by their time. */
-import type { Span } from '../../measure/availability/spans.ts'
+import type { Impact } from '../../measure/availability/impact.ts'
 import { faultsDuring } from '../../measure/disruption/suspects.ts'
 import type { FaultReport, Measures } from '../../measure/measures.ts'
 import { killingFaults } from '../../model/fault.ts'
 import type { Verdict } from '../../model/verdict.ts'
-import { textFor } from '../../text/catalogue-text.ts'
+import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
+import { periodText } from '../disruption-rows.ts'
 import { faultNames } from '../fault-name.ts'
 import type { BlameStatement } from './blame-statement.ts'
 
 /** A fault may lose the writes that were acknowledged this shortly before it, and not yet replicated. */
 const replicationLagUs = 200_000
 
-export function systemServiceStatement(measures: Measures, period: Span): BlameStatement {
-  return coincidence('during', faultsDuring(measures, period), measures)
+/** Names the faults of the period that the answer about service gives, or else those of every disruption. */
+export function systemServiceStatement(measures: Measures, impact: Impact): BlameStatement {
+  const isOnePeriod = impact.kind === 'outage' || impact.kind === 'sustained' || impact.kind === 'clients'
+  const periods = isOnePeriod ? [impact] : [impact, ...measures.disruptions]
+  const active = new Set(periods.flatMap((period) => faultsDuring(measures, period)))
+  const reports = measures.faults.filter((report) => active.has(report))
+  return coincidence(
+    'during',
+    reports,
+    measures,
+    textFor('system.why.noneDuring', { period: periodText(impact) }),
+  )
 }
 
 /** A real system cannot be re-run without its faults, but the time before them is such a run. */
@@ -74,9 +85,10 @@ function coincidence(
   when: 'during' | 'after',
   reports: readonly FaultReport[],
   { faults }: Measures,
+  whenNone: CatalogueText = textFor('system.why.none'),
 ): BlameStatement {
   if (faults.length === 0) return blameless('no-fault', 'why.noFaults')
-  if (reports.length === 0) return blameless('unknown', 'why.unknown', 'system.why.none')
+  if (reports.length === 0) return { ...blameless('unknown'), sentences: [textFor('why.unknown'), whenNone] }
   return {
     state: 'inferred',
     faults: reports.map(({ fault }) => fault),
