@@ -87,6 +87,8 @@ export async function stopGroup(leader: number, tag: string, waitMsMax: number):
   const stopped = new Set<number>()
   // The search repeats, because a process may fork until it has stopped.
   for (;;) {
+    // A search blocks this thread. So the fault's other targets are signalled first, and answers are recorded in between.
+    await setTimeout(1)
     const found = [...descendantsOf(leader, tag)].filter((id) => !stopped.has(id))
     if (found.length === 0) return [...stopped]
     for (const id of found) {
