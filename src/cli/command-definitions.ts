@@ -83,11 +83,13 @@ export function addListCommands({ program, terminal, end }: CommandContext): voi
   program
     .command('protocols')
     .description('help.protocols.description')
+    .argument('[id]', 'help.protocols.id')
+    .option('--set <setting=value>', 'help.protocols.set', collect, [])
     .option('--json', 'help.common.json')
     .addOption(languageOption())
-    .action(async (options: ListFlags) => {
-      const { protocolsCommand } = await import('./run/list-commands.ts')
-      end(protocolsCommand(options, terminal))
+    .action(async (id: string | undefined, options: ListFlags & { readonly set: string[] }) => {
+      const { protocolsCommand } = await import('./run/protocols-command.ts')
+      end(await protocolsCommand({ id, ...options }, terminal))
     })
 }
 

@@ -47,7 +47,10 @@ export const helpGroups: { readonly [group: string]: { readonly [command: string
     report: { summary: 'help.report.summary', examples: ['report run.faultline -o report.html'] },
   },
   experiments: {
-    protocols: { summary: 'help.protocols.summary', examples: ['protocols'] },
+    protocols: {
+      summary: 'help.protocols.summary',
+      examples: ['protocols', 'protocols primary-backup --set nodes=5'],
+    },
     schema: { summary: 'help.schema.summary', examples: ['schema > schema.json'] },
   },
   debugging: {

@@ -78,13 +78,6 @@ test('a misplaced key, invalid syntax and an unknown argument type are found', (
   ])
 })
 
-test("the hint for a protocol's own setting belongs in that protocol's file", () => {
-  const hints = { 'setting.raft.read': 'A', 'setting.shared.retryMs': 'B' }
-  expect(messageOffences([locale('en/setting', hints)])).toEqual([
-    'resources/locales/en/setting.json: setting.raft.read belongs in raft.json',
-  ])
-})
-
 test('a missing translation, a lost argument and a lost type are found', () => {
   const files = [
     locale('en/run', { 'run.open': 'Open', 'run.left': '{n} left', 'run.why': '{reason, key}' }),

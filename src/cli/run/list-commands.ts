@@ -1,9 +1,8 @@
 import type { Preset } from '../../contract/preset.ts'
 import type { Language } from '../../core/text/language.ts'
-import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
+import { textFor } from '../../core/text/catalogue-text.ts'
 import { formatText } from '../../core/text/format.ts'
 import { readPresets } from '../../host/presets/presets.ts'
-import { describeProtocols } from '../../host/experiments/protocol-description.ts'
 import { exitCodes } from '../exit-code.ts'
 import { warnOfSkipped } from '../output/notice.ts'
 import { printJson, type Terminal } from '../output/terminal.ts'
@@ -37,42 +36,4 @@ function presetLines(
   if (comparison !== undefined)
     lines.push(labelled('story.decidingSetting', comparison.effect[language]), `faultline compare ${id}`)
   return lines
-}
-
-export function protocolsCommand({ json, language }: ListOptions, terminal: Terminal): number {
-  const protocolInfos = describeProtocols(language)
-  if (json === true) {
-    printJson(terminal, protocolInfos)
-    return exitCodes.ok
-  }
-  const format = (sentence: CatalogueText): string => formatText(sentence, language)
-  const printField = (label: CatalogueText, text = ''): void =>
-    terminal.out(`${`  ${format(label)}: ${text}`.trimEnd()}\n`)
-  for (const info of protocolInfos) {
-    const { processes, network, quorum, beyond } = info.faultModel
-    const { min, max, default: defaultCount } = info.nodeCount
-    terminal.out(`${info.id}: ${info.title}\n  ${info.summary}\n`)
-    printField(textFor('cli.paper'), info.paper)
-    printField(textFor('cli.faultModel'), `${processes}, ${network}`)
-    printField(textFor('cli.quorum'), quorum)
-    printField(textFor('runs.label.beyond'), beyond.join(', '))
-    printField(
-      textFor('cli.clusterSize'),
-      format(textFor('cli.clusterSizeRange', { min, max, defaultCount })),
-    )
-    printField(textFor('cli.workloads'), info.workloads.join(', '))
-    if (info.administers.length > 0) printField(textFor('cli.adminCommands'), info.administers.join(', '))
-    printField(textFor('cli.configuration'))
-    for (const setting of info.config) {
-      const range = setting.kind === 'number' ? ` (${setting.min}..${setting.max})` : ''
-      const choices = setting.kind === 'choice' ? ` (${setting.choices.join(', ')})` : ''
-      terminal.out(`    ${setting.name} = ${String(setting.default)}${range}${choices}\n`)
-    }
-    printField(textFor('cli.injectedBugs'))
-    for (const { name, description, caughtBy } of info.mutants)
-      terminal.out(
-        `    ${name}: ${description} (${format(textFor('cli.caughtBy', { caughtBy: caughtBy.join(', ') }))})\n`,
-      )
-  }
-  return exitCodes.ok
 }

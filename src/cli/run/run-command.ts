@@ -2,6 +2,7 @@ import type { Settings } from '../../contract/api.ts'
 import { isLivenessCheck } from '../../core/model/results/check-table.ts'
 import { localLaunch } from '../../contract/launch.ts'
 import { UserError } from '../../contract/user-error.ts'
+import { followerWarnings } from '../../core/narrative/follower-warnings.ts'
 import { sequenceLines } from '../../core/narrative/sequence/sequence-text.ts'
 import { formatText } from '../../core/text/format.ts'
 import type { Language } from '../../core/text/language.ts'
@@ -148,6 +149,8 @@ export async function runAndPrint(
     )
   if (command.source !== undefined)
     await warnOfDifferentRun({ ...command, source: command.source }, run.record, terminal)
+  const faulted = { experiment, faults: run.record.measures.faults, narratedEvents: run.summaryEvents }
+  for (const warning of followerWarnings(faulted)) warn(terminal, warning, command.language)
   const result = runResult(run, command.language)
   if (command.json === true)
     printJson(terminal, { ...result, ...(isShortened && { endedEarlyAtSeconds: durationSeconds }) })

@@ -1,4 +1,5 @@
 import { detectorDefaults } from '../detect/settings.ts'
+import { namedTargets } from '../model/fault.ts'
 import { problemAt, textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { findProtocolInfo, knownProtocolIds } from '../protocol/protocol-info-of.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
@@ -64,12 +65,12 @@ export function withExperimentDefaults(file: ExperimentFile, protocol: ProtocolI
   }
 }
 
-/** Format 2 adds power loss and the workload `lock`. */
+/** Format 2 adds power loss, the workload `lock` and the selector `backup`. */
 function experimentFormatOf({ faults = [], storm, workload, system }: ExperimentFile): Experiment['format'] {
   const kinds = [...faults.map(({ kind }) => kind), ...(storm?.kinds ?? [])]
-  return kinds.includes('power-loss') || [workload?.kind, ...(system?.workloads ?? [])].includes('lock')
-    ? 2
-    : 1
+  const hasLock = [workload?.kind, ...(system?.workloads ?? [])].includes('lock')
+  const hasBackup = faults.some((fault) => namedTargets(fault).includes('backup'))
+  return kinds.includes('power-loss') || hasLock || hasBackup ? 2 : 1
 }
 
 /** The number of nodes that the sites list; null without any. */

@@ -23,7 +23,13 @@ export function expandRandomFailures(faults: readonly Fault[], context: FailureC
     // Streams are named by start time, so that adding or removing another fault does not change these crashes.
     streams.set(fault.atMs, (streams.get(fault.atMs) ?? 0) + 1)
     const stream = `random-failures ${fault.atMs} ${streams.get(fault.atMs)}`
-    const cluster = nodeIdsOf(context).map((node) => ({ node, up: true, leads: false, epoch: 0 }))
+    const cluster = nodeIdsOf(context).map((node) => ({
+      node,
+      up: true,
+      leads: false,
+      epoch: 0,
+      isBackup: false,
+    }))
     return resolveTarget(fault.target, cluster, prng(context.seed, stream), context.sites).flatMap((node) =>
       crashesOf(node, fault, context.durationSeconds * 1000, prng(context.seed, `${stream} ${node}`)),
     )

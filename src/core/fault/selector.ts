@@ -10,10 +10,12 @@ export interface NodeStatus {
   readonly up: boolean
   readonly leads: boolean
   readonly epoch: number
+  /** Whether it holds a replica and does not lead. */
+  readonly isBackup: boolean
 }
 
 export function isSelector(target: Target): target is Selector {
-  return (selectors as readonly string[]).includes(target)
+  return selectors.includes(target)
 }
 
 /** The nodes that a target resolves to now; empty when there is none (no leader at the moment, no such node). */
@@ -37,6 +39,11 @@ export function resolveTarget(
         cluster.filter((status) => status.up && !leader(cluster).includes(status.node)),
         prng,
       )
+    case 'backup':
+      return oneOf(
+        cluster.filter((status) => status.up && status.isBackup),
+        prng,
+      )
     case 'random':
       return oneOf(cluster, prng)
     case 'minority':
@@ -52,7 +59,7 @@ export function resolveTarget(
 
 /**
  * The nodes of each group of a partition. A node joins the group of the most specific member that matches it: the leader,
- * its name, another role, its site, `all`. So `all` stands for the remaining nodes.
+ * its name, `backup`, another selector, its site, `all`. So `all` stands for the remaining nodes.
  */
 export function resolveGroups(
   groups: readonly (readonly Target[])[],
@@ -77,7 +84,7 @@ export function resolveGroups(
           cluster.map(({ node }) => node),
         ).length,
       )
-    if (member === 'random') return oneOf(free, prng)
+    if (member === 'random' || member === 'backup') return resolveTarget(member, free, prng)
     return resolveTarget(member, cluster, prng, sites).filter((node) => !placed.has(node))
   }
   const resolved = groups.map((group) => group.map((member) => ({ member, nodes: [] as NodeId[] })))
@@ -90,9 +97,10 @@ export function resolveGroups(
 
 function precedenceOf(member: Target): number {
   if (member === 'leader' || member === 'coordinator') return 0
-  if (siteNameOf(member) !== null) return 3
+  if (siteNameOf(member) !== null) return 4
   if (!isSelector(member)) return 1
-  return member === 'all' ? 4 : 2
+  if (member === 'backup') return 2
+  return member === 'all' ? 5 : 3
 }
 
 /** One entry for each node that the target will resolve to: its name if that is known, or else a selector. */

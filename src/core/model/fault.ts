@@ -5,8 +5,8 @@ import type { NodeId } from './identity.ts'
 
 /**
  * A fault's target: a node (`n3`), a site (`site:west`), or a selector that is resolved when the fault begins: `leader` and `coordinator`
- * (the node that leads in the highest epoch), `follower` and `participant` (one that does not), `random`,
- * `minority`, `majority` (that many nodes, by seed), `all`.
+ * (the node that leads in the highest epoch), `follower` and `participant` (any other running node), `backup` (a
+ * running node that holds a replica and does not lead), `random`, `minority`, `majority` (that many nodes, by seed), `all`.
  */
 export type Target = NodeId | Selector
 export type Selector =
@@ -14,21 +14,16 @@ export type Selector =
   | 'coordinator'
   | 'follower'
   | 'participant'
+  | 'backup'
   | 'random'
   | 'minority'
   | 'majority'
   | 'all'
 
-export const selectors: readonly Selector[] = [
-  'leader',
-  'coordinator',
-  'follower',
-  'participant',
-  'random',
-  'minority',
-  'majority',
-  'all',
-]
+/** The selectors whose nodes depend on the roles at that time. */
+export const roleSelectors: readonly Target[] = ['leader', 'coordinator', 'follower', 'participant', 'backup']
+
+export const selectors: readonly Target[] = [...roleSelectors, 'random', 'minority', 'majority', 'all']
 
 /**
  * A fault's links: `all` between nodes, both ways `n1-n2`, one way `n1>n2`, every link of a target (`leader`, `n3`),
@@ -98,6 +93,15 @@ export const membershipFaults: readonly FaultKind[] = ['add-member', 'add-learne
 /** Whether the fault is not healed when the workload ends. */
 export function isPermanent(action: FaultAction): boolean {
   return 'permanent' in action && action.permanent
+}
+
+/** The fault's target or links, and the members of its groups, as they are written. */
+export function namedTargets(action: FaultAction): string[] {
+  const own = 'links' in action ? action.links : action.target
+  return [
+    ...(own === undefined ? [] : [own]),
+    ...(action.kind === 'partition' ? (action.groups ?? []).flat() : []),
+  ]
 }
 
 /** The targets of these faults: node names and selectors. */

@@ -2,7 +2,7 @@
 import { unreachable } from '../base/unreachable.ts'
 import { explainDetector, isDetectorNote } from '../detect/explain.ts'
 import { findFaultKind } from '../fault/kinds/index.ts'
-import { clientLinks, selectors, type Selector } from '../model/fault.ts'
+import { clientLinks, selectors } from '../model/fault.ts'
 import type { NodeId } from '../model/identity.ts'
 import { isRepairNote, isRoleNote } from '../model/note.ts'
 import type { Note } from '../model/effect.ts'
@@ -189,5 +189,5 @@ function linkText(text: string): CatalogueText | null {
 
 /** A selector is translated. */
 function targetLabel(text: string): CatalogueText | string {
-  return selectors.includes(text as Selector) || text === clientLinks ? textFor(`fault.target.${text}`) : text
+  return selectors.includes(text) || text === clientLinks ? textFor(`fault.target.${text}`) : text
 }

@@ -13,7 +13,7 @@ import {
   type ProtocolCode,
 } from '../code/manifest.ts'
 import { literal, textFor } from '../text/catalogue-text.ts'
-import { explainCodeNote } from './code-explain.ts'
+import { explainCodeNote, roleKey } from './code-explain.ts'
 import type { ProtocolInfo } from './contract.ts'
 
 const cache = new WeakMap<ProtocolCode, ProtocolInfo>()
@@ -65,6 +65,14 @@ function createInfo(code: ProtocolCode): ProtocolInfo {
     }),
     ...(workload === 'broadcast' && recoveryMs !== null && { restMs: () => recoveryMs }),
     leaderless: !manifest.hasLeader,
+    // The roles are free text, so only these names are known to mean a replica.
+    roles: ({ nodes }) =>
+      ['follower', 'candidate', 'backup', 'replica'].map((name) => ({
+        key: roleKey(name),
+        holders: 'some',
+        nodes,
+        isBackup: true,
+      })),
     names: namesOf(manifest),
     messages: {},
     tables: { data: 'name' },

@@ -243,6 +243,23 @@ export type RoleName =
   | 'proposer'
   | 'publisher'
 
+/** A role, and the nodes that can have it in one cluster. Its explanation is `role.<id>.<name>` in role.json. */
+export interface RoleDeclaration {
+  /** The catalogue key of its name, `<id>.role.<name>`, as node views and role notes give it. */
+  readonly key: string
+  /** Other keys under which one of these nodes has this role too. */
+  readonly aliases?: readonly string[]
+  readonly nodes: readonly NodeId[]
+  /** How many of these nodes have it: `all` throughout the run, `one` at a time, or `some`. */
+  readonly holders: 'all' | 'one' | 'some'
+  /** The nodes that have it first, if that does not depend on the seed. */
+  readonly initial?: readonly NodeId[]
+  /** The group's name, if the role is declared once for each group. */
+  readonly group?: string
+  /** A node in this role holds a replica, so the selector `backup` reaches it unless it leads. */
+  readonly isBackup?: true
+}
+
 /** The capabilities of a system that runs as real processes. */
 export interface ExternalCapabilities {
   readonly faults: readonly FaultKind[]
@@ -309,6 +326,8 @@ export interface ProtocolInfo {
    * and follower.
    */
   readonly roleNames?: { readonly leader: RoleName; readonly follower: RoleName }
+  /** Every role of its nodes, also those that no node of this cluster has. Without roles, there are no backups. */
+  roles?(cluster: Cluster): readonly RoleDeclaration[]
   /** True if no node ever leads, so that a fault on `leader` has no target. */
   readonly leaderless?: boolean
   /** If each shard has a leader besides the cluster's: the role that these note, and the number of shards. */

@@ -72,6 +72,7 @@ function resultBlocks(document: ReportDocument, { page }: ReportOverview, langua
       kind: 'warning',
       text: text.charAt(0).toUpperCase() + text.slice(1),
     })),
+    ...page.warnings.map((text): Block => ({ kind: 'warning', text: formatText(text, language) })),
     answersBlock(page, language),
     chartBlock(document, page, { language, markers }),
     {

@@ -2,12 +2,15 @@ import type { Actuator } from '../fault/actuator.ts'
 import type { Network } from '../fault/network.ts'
 import type { NodeStatus } from '../fault/selector.ts'
 import type { NodeId } from '../model/identity.ts'
+import type { RoleDeclaration } from '../protocol/contract.ts'
+import { isBackupNow } from '../protocol/roles.ts'
 import type { EventQueue } from './event-queue.ts'
 import type { InFlightMessage } from './scheduled-event.ts'
 import type { SimulatedNode } from './simulated-node.ts'
 
 export interface ActuatorSetup {
   readonly nodes: ReadonlyMap<NodeId, SimulatedNode>
+  readonly roles: readonly RoleDeclaration[]
   readonly network: Network<InFlightMessage>
   readonly eventQueue: EventQueue
   /** Resets the clients' connections to a node. */
@@ -19,6 +22,7 @@ export interface ActuatorSetup {
 /** The actuator through which faults act on a simulated cluster. */
 export function simulatedActuator({
   nodes,
+  roles,
   network,
   eventQueue,
   reset,
@@ -26,7 +30,7 @@ export function simulatedActuator({
 }: ActuatorSetup): Actuator {
   const node = (id: NodeId): SimulatedNode => nodes.get(id)!
   return {
-    cluster: () => [...nodes.values()].map((simulatedNode) => new LazyStatus(simulatedNode)),
+    cluster: () => [...nodes.values()].map((simulatedNode) => new LazyStatus(simulatedNode, roles)),
     crash: (id, wipe, onLostWrites, losesSync) => {
       onLostWrites(node(id).crash(wipe, null, losesSync))
       reset(id)
@@ -54,17 +58,19 @@ export function simulatedActuator({
   }
 }
 
-/** Few faults ask who leads, and a view is expensive to build. Read `leads` and `epoch` before the node changes. */
+/** Few faults ask who leads, and a view is expensive to build. Read the role before the node changes. */
 class LazyStatus implements NodeStatus {
   readonly node: NodeId
   readonly up: boolean
   readonly #source: SimulatedNode
+  readonly #roles: readonly RoleDeclaration[]
   #view: ReturnType<SimulatedNode['view']> = null
 
-  constructor(source: SimulatedNode) {
+  constructor(source: SimulatedNode, roles: readonly RoleDeclaration[]) {
     this.node = source.id
     this.up = source.isUp
     this.#source = source
+    this.#roles = roles
   }
 
   get leads(): boolean {
@@ -73,5 +79,10 @@ class LazyStatus implements NodeStatus {
 
   get epoch(): number {
     return (this.#view ??= this.#source.view())?.epoch ?? 0
+  }
+
+  get isBackup(): boolean {
+    const view = (this.#view ??= this.#source.view())
+    return view !== null && isBackupNow(this.#roles, this.node, view)
   }
 }

@@ -172,6 +172,7 @@ export class Simulation {
       {
         ...simulatedActuator({
           nodes: this.#nodes,
+          roles: protocol.roles?.({ nodes, config }) ?? [],
           network: this.#network,
           eventQueue: this.#eventQueue,
           reset,

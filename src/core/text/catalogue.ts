@@ -12,10 +12,16 @@ type Area = ReadonlyMap<string, string>
 const noMessages: Area = new Map()
 const loaded = new Map<Language, Map<string, Area>>()
 let source: CatalogueSource = () => undefined
+const extensions: CatalogueSource[] = []
 
 export function provideCatalogue(provided: CatalogueSource): void {
   if (provided !== source) loaded.clear()
   source = provided
+}
+
+/** Adds files that a bundle loads later than the rest. */
+export function extendCatalogue(extension: CatalogueSource): void {
+  extensions.push(extension)
 }
 
 /** The source for a bundle that contains the files' texts by path. */
@@ -43,17 +49,14 @@ export function messagesIn(area: string, language: Language): Area {
   const areas = loaded.get(language) ?? new Map<string, Area>()
   const known = areas.get(area)
   if (known !== undefined) return known
-  const text = source(language, area)
+  const text = extensions.reduce((found, read) => found ?? read(language, area), source(language, area))
   if (text === undefined) return noMessages
   const messages = new Map(Object.entries(JSON.parse(text) as { [key: string]: string }))
   loaded.set(language, areas.set(area, messages))
   return messages
 }
 
-/**
- * A key starts with its area, except that `setting.raft.preVote` belongs to its protocol's. Earlier releases also stored
- * texts whose key is their English text.
- */
+/** A key starts with its area. Earlier releases also stored texts whose key is their English text. */
 export function areaOf(key: string): string {
-  return /^(?:setting\.(?!shared\.))?([a-z][\w-]*)\.\w/.exec(key)?.[1] ?? 'released'
+  return /^([a-z][\w-]*)\.\w/.exec(key)?.[1] ?? 'released'
 }

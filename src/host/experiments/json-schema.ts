@@ -7,6 +7,10 @@ import { protocolInfos } from '../../core/protocol/protocol-infos.ts'
 import type { ProtocolInfo, ConfigField } from '../../core/protocol/contract.ts'
 import { systemProtocol } from '../../core/protocol/external/system-manifest.ts'
 import { externalInfos } from '../../core/protocol/external/external-infos.ts'
+import { explainRoles, settingExplanation } from '../../core/protocol/explanations.ts'
+import { rolesIn } from '../../core/protocol/roles.ts'
+import { textFor } from '../../core/text/catalogue-text.ts'
+import { formatKey, formatText } from '../../core/text/format.ts'
 
 export const schemaKinds = ['experiment', 'lab'] as const
 export type SchemaKind = (typeof schemaKinds)[number]
@@ -35,6 +39,7 @@ function experimentSchema(): JsonSchema {
     ...shape,
     properties: {
       ...shape.properties,
+      faults: { description: selectorsDescription(), ...(shape.properties!['faults'] as JsonSchema) },
       protocol: {
         anyOf: [
           { enum: [...systems.map(({ id }) => id), systemProtocol] },
@@ -69,10 +74,21 @@ function withOptionalFields({ required: _, ...schema }: JsonSchema): JsonSchema 
 }
 
 function protocolConstraints(info: ProtocolInfo): JsonSchema {
-  const settings = Object.fromEntries(info.configFields.map((field) => [field.name, settingSchema(field)]))
+  const settings = Object.fromEntries(
+    info.configFields.map((field) => [
+      field.name,
+      { ...settingDescription(info, field), ...settingSchema(field) },
+    ]),
+  )
   const properties: JsonSchema['properties'] = {
     // The minimum does not apply to an unsafe experiment.
-    nodes: { type: 'integer', minimum: 1, maximum: info.nodeCount.max, default: info.nodeCount.default },
+    nodes: {
+      ...rolesDescription(info),
+      type: 'integer',
+      minimum: 1,
+      maximum: info.nodeCount.max,
+      default: info.nodeCount.default,
+    },
     config: { type: 'object', properties: settings, additionalProperties: false },
     mutant: { enum: [null, ...info.names.mutant] },
     workload: { type: 'object', properties: { kind: { enum: [...info.workloads] } } },
@@ -81,6 +97,28 @@ function protocolConstraints(info: ProtocolInfo): JsonSchema {
     if: { properties: { protocol: { const: info.id } }, required: ['protocol'] },
     then: { properties },
   }
+}
+
+function selectorsDescription(): string {
+  const lines = ['leader', 'follower', 'backup'].map(
+    (name) => `${name}: ${formatKey(`role.selector.${name}`, 'en')}`,
+  )
+  return [formatKey('role.selectors', 'en'), ...lines].join('\n')
+}
+
+function rolesDescription(info: ProtocolInfo): JsonSchema {
+  const nodes = info.nodeCount.default
+  const lines = explainRoles(rolesIn(info, { nodes, config: {} })).map(({ key, placement, explanation }) =>
+    textFor('role.line', { role: key, placement, explanation }),
+  )
+  if (lines.length === 0) return {}
+  const texts = [textFor('role.defaults', { nodes }), ...lines]
+  return { description: texts.map((text) => formatText(text, 'en')).join('\n') }
+}
+
+function settingDescription(info: ProtocolInfo, { name }: ConfigField): JsonSchema {
+  const explanation = settingExplanation(info, name)
+  return explanation === null ? {} : { description: formatText(explanation, 'en') }
 }
 
 function settingSchema(field: ConfigField): JsonSchema {

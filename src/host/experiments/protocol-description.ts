@@ -1,15 +1,32 @@
-/** Describes every protocol's fault model, settings and injected bugs in one language. */
+/** Describes every protocol's fault model, roles, settings and injected bugs in one language. */
 import { untoleratedFaults } from '../../core/fault/untolerated-faults.ts'
 import type { Language } from '../../core/text/language.ts'
-import type { Protocol } from '../../core/protocol/contract.ts'
+import type { Config } from '../../core/protocol/contract.ts'
+import { explainRoles, settingExplanation } from '../../core/protocol/explanations.ts'
+import { externalInfos } from '../../core/protocol/external/external-infos.ts'
+import { protocolOf } from '../../core/protocol/protocol-of.ts'
 import { protocols } from '../../core/protocol/registry.ts'
-import { formatKey } from '../../core/text/format.ts'
+import { rolesIn } from '../../core/protocol/roles.ts'
+import { formatKey, formatText } from '../../core/text/format.ts'
 
-export function describeProtocols(language: Language) {
-  return protocols.map((protocol) => describeProtocol(protocol, language))
+export type ProtocolDescription = ReturnType<typeof describeProtocol>
+
+/** The built-in protocols, and the external systems that need no adapter. */
+export const describableIds: readonly string[] = [...protocols, ...externalInfos].map(({ id }) => id)
+
+/** The built-in protocols, each with its default cluster. */
+export function describeProtocols(language: Language): ProtocolDescription[] {
+  return protocols.map(({ id, nodeCount }) =>
+    describeProtocol({ protocol: id, nodes: nodeCount.default, config: {} }, language),
+  )
 }
 
-function describeProtocol(protocol: Protocol, language: Language) {
+/** The roles are those of the given cluster. */
+export function describeProtocol(
+  cluster: { readonly protocol: string; readonly nodes: number; readonly config: Config },
+  language: Language,
+) {
+  const protocol = protocolOf(cluster)
   const { faultModel, nodeCount } = protocol
   const { processes, network, quorum } = faultModel
   const beyond = untoleratedFaults(protocol)
@@ -28,11 +45,30 @@ function describeProtocol(protocol: Protocol, language: Language) {
         failures: faultModel.toleratedFailures(nodeCount.default),
       },
       beyond,
+      isKnown: protocol.external?.hasUnknownFaultModel !== true,
     },
     nodeCount,
     workloads: protocol.workloads,
     administers: protocol.administers ?? [],
-    config: protocol.configFields,
+    cluster: { nodes: cluster.nodes, config: cluster.config },
+    roles: explainRoles(rolesIn(protocol, cluster)).map(({ key, declarations, placement, explanation }) => ({
+      name: key.slice(key.lastIndexOf('.') + 1),
+      label: formatKey(key, language),
+      holders: declarations[0]!.holders,
+      nodes: [...new Set(declarations.flatMap(({ nodes }) => nodes))],
+      initialNodes: declarations[0]!.initial ?? null,
+      isBackup: declarations[0]!.isBackup === true,
+      placement: formatText(placement, language),
+      description: formatText(explanation, language),
+    })),
+    config: protocol.configFields.map((field) => {
+      const explanation = settingExplanation(protocol, field.name)
+      return {
+        ...field,
+        label: formatKey(`${protocol.id}.config.${field.name}`, language),
+        description: explanation === null ? '' : formatText(explanation, language),
+      }
+    }),
     mutants: protocol.mutants.map(({ name, id, breaks, caughtBy, description }) => ({
       name,
       id,

@@ -374,6 +374,24 @@ describe('faultline lists', () => {
     expect(printed.out).toContain('electionTimeoutMs')
   })
 
+  test('one protocol with its roles for the given cluster, and its settings explained', async () => {
+    expect(await faultline('protocols', 'Lease-Lock', '--set', 'config.replicatedStore=true', '--json')).toBe(
+      0,
+    )
+    expect(json()).toMatchObject({
+      roles: expect.arrayContaining([
+        expect.objectContaining({ name: 'replica', nodes: ['n3'], isBackup: true }),
+      ]),
+      config: expect.arrayContaining([
+        expect.objectContaining({ name: 'ttlMs', description: expect.stringContaining('milliseconds') }),
+      ]),
+    })
+    expect(await faultline('protocols', 'primary-backup', '--language', 'zh-CN')).toBe(0)
+    expect(printed.out).toContain('视图服务：n1')
+    expect(await faultline('protocols', 'rafft')).toBe(1)
+    expect(printed.err).toContain('did you mean raft')
+  })
+
   test('labs with their experiments', async () => {
     expect(await faultline('labs', '--json')).toBe(0)
     const labs = json<{ id: string }[]>()

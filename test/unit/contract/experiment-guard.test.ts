@@ -103,7 +103,7 @@ describe('a validation error names the path, the value and the expectation for',
     [
       'a target that does not exist',
       { ...minimal, nodes: 5, faults: [{ kind: 'crash', target: 'n9', atMs: 0 }] },
-      'faults[0].target: "n9" does not exist, expected n1 to n5 or one of leader, coordinator, follower, participant, random, minority, majority, all',
+      'faults[0].target: "n9" does not exist, expected n1 to n5 or one of leader, coordinator, follower, participant, backup, random, minority, majority, all',
     ],
     [
       'a link that does not exist',

@@ -51,9 +51,9 @@ beforeEach(() => {
   calls = []
   events = []
   cluster = [
-    { node: 'n1', up: true, leads: true, epoch: 3 },
-    { node: 'n2', up: true, leads: true, epoch: 4 },
-    { node: 'n3', up: true, leads: false, epoch: 4 },
+    { node: 'n1', up: true, leads: true, epoch: 3, isBackup: false },
+    { node: 'n2', up: true, leads: true, epoch: 4, isBackup: false },
+    { node: 'n3', up: true, leads: false, epoch: 4, isBackup: true },
   ]
   director = new FaultDirector(actuator, prng(1, 'faults'), topologyOf(['n1', 'n2', 'n3'], [], {}), (event) =>
     events.push(event),

@@ -16,7 +16,7 @@ function blockedLinks(
   nodes = fiveNodes,
 ): Set<string> {
   const action = { kind: 'partition', shape: 'halves', ...partition } as FaultAction & { kind: 'partition' }
-  const cluster = nodes.map((node) => ({ node, up: true, leads: false, epoch: 0 }))
+  const cluster = nodes.map((node) => ({ node, up: true, leads: false, epoch: 0, isBackup: false }))
   const sides = chooseSides(action, targets, cluster, prng(1, 'test'), [])
   const topology = { nodes, homes: homeNodes, sites: [] }
   return new Set(scopeOf({ kind: 'partition', action, targets, sides }, topology).links)

@@ -1,6 +1,7 @@
 /** Finds a simulated twin of a live run: the same experiment, in which the same faults do the same damage. */
 import { overlapUs, type Span } from '../../measure/availability/spans.ts'
 import type { FaultReport, Measures } from '../../measure/measures.ts'
+import { namedTargets, roleSelectors } from '../../model/fault.ts'
 import { withExplicitFaults, withTargetsPinned } from '../all-faults.ts'
 import type { Experiment } from '../experiment.ts'
 import type { RunAssessment } from '../run-checker.ts'
@@ -15,7 +16,6 @@ export interface Twin {
 
 /** A fault that names a node hits the same role only if the same node leads, which can take several seeds. */
 const seedsMax = 8
-const roleSelectors: readonly unknown[] = ['leader', 'coordinator', 'follower', 'participant']
 
 /** Null if no seed gives a twin. Throws `RerunUnavailable` like any re-run. */
 export async function findTwin(
@@ -28,11 +28,9 @@ export async function findTwin(
   // Another node may lead in the simulation, so faults keep the roles at which they were aimed.
   const faults = withExplicitFaults(experiment)
     .faults.slice(0, live.faults.length)
-    .map((fault, i) => {
-      const aims = ['links' in fault && fault.links, 'target' in fault && fault.target]
-      const members = 'groups' in fault ? (fault.groups ?? []).flat() : []
-      return [...aims, ...members].some((aim) => roleSelectors.includes(aim)) ? fault : pinned.faults[i]!
-    })
+    .map((fault, i) =>
+      namedTargets(fault).some((name) => roleSelectors.includes(name)) ? fault : pinned.faults[i]!,
+    )
   let eventsLeft = options.eventsMax ?? rerunEventsMax
   for (let attempt = 0; attempt < seedsMax; attempt++) {
     const seed = attempt + 1

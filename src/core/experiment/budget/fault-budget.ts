@@ -5,9 +5,10 @@ import { isSelector } from '../../fault/selector.ts'
 import { isAfterEnd } from '../../fault/unreached-faults.ts'
 import type { FaultBudgetKind } from '../../model/results/budget.ts'
 import { clientLinks, type Target } from '../../model/fault.ts'
-import { nodeIdsOf } from '../../model/identity.ts'
+import { nodeIdsOf, type NodeId } from '../../model/identity.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { completeConfig, type ProtocolInfo, type Cluster } from '../../protocol/contract.ts'
+import { possibleBackups, rolesIn } from '../../protocol/roles.ts'
 import { reasonsOutsideModel } from './outside-model.ts'
 import { violatedConfigRule } from '../validation/config-problem.ts'
 import type { Experiment } from '../experiment.ts'
@@ -182,10 +183,8 @@ function isServedWithout(unavailable: readonly Target[], context: BudgetContext)
   if (unavailable.length >= nodes.length || faultModel.canServe !== undefined) return false
   const named = unavailable.filter((target) => !isSelector(target))
   const selectorTargets = unavailable.filter(isSelector)
-  const possible = selectorTargets.every((target) => target === 'leader')
-    ? (faultModel.mayLead?.(context) ?? nodes)
-    : nodes
-  const others = possible.filter((node) => !named.includes(node))
+  const possible = new Set(selectorTargets.flatMap((target) => candidatesFor(target, context)))
+  const others = nodes.filter((node) => possible.has(node) && !named.includes(node))
   // Nodes of one role are adjacent, so the worst case is some contiguous range.
   return nodes.every((_, first) => {
     const dead = [...named, ...[...others, ...others].slice(first, first + selectorTargets.length)]
@@ -193,6 +192,12 @@ function isServedWithout(unavailable: readonly Target[], context: BudgetContext)
       faultModel.servesWithout?.(dead, context) ?? dead.length <= faultModel.toleratedFailures(nodes.length)
     )
   })
+}
+
+function candidatesFor(selector: Target, context: BudgetContext): readonly NodeId[] {
+  const { info, planned, nodes } = context
+  if (selector === 'backup') return possibleBackups(rolesIn(info, planned))
+  return selector === 'leader' ? (info.faultModel.mayLead?.(context) ?? nodes) : nodes
 }
 
 /**

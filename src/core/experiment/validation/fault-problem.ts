@@ -4,6 +4,7 @@ import { faultKinds, kindOfFault } from '../../fault/kinds/index.ts'
 import {
   clientLinks,
   isPermanent,
+  roleSelectors,
   selectors,
   type FaultKind,
   type Fault,
@@ -14,6 +15,7 @@ import { nodeIdsOf, type Address, type NodeId } from '../../model/identity.ts'
 import { problemAt, textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { ProtocolInfo } from '../../protocol/contract.ts'
 import { systemProtocol } from '../../protocol/external/system-manifest.ts'
+import { possibleBackups, rolesIn } from '../../protocol/roles.ts'
 import { diskFaultProblem } from './disk-problem.ts'
 import type { Experiment } from '../experiment.ts'
 import { siteNameOf, targetedSite, type Site } from '../../model/settings/sites.ts'
@@ -43,8 +45,8 @@ export function faultProblem(
       'name',
       textFor('adapter.unknownAction', { name: fault.name, actions: actions.join(', ') }),
     )
-  const siteProblem = siteTargetProblem(fault, experiment.sites ?? [])
-  if (siteProblem !== null) return siteProblem
+  const absence = siteTargetProblem(fault, experiment.sites ?? []) ?? backupProblem(fault, experiment, info)
+  if (absence !== null) return absence
   if (fault.kind === 'partition') return partitionProblem(fault, nodes, experiment.unsafe === true)
   if (fault.kind === 'random-failures')
     return targetProblem(fault.target, nodes) ?? failuresProblem(fault, experiment)
@@ -53,16 +55,31 @@ export function faultProblem(
     : (targetProblem(fault.target, nodes) ?? diskFaultProblem(fault, experiment, info))
 }
 
-/** A site that a fault names must exist. */
-function siteTargetProblem(fault: Fault, sites: readonly Site[]): CatalogueText | null {
+function targetsByPath(fault: Fault): [path: string, target: string][] {
   const groups = fault.kind === 'partition' ? (fault.groups ?? []) : []
-  const named: [path: string, target: string][] = [
+  return [
     'links' in fault ? ['links', fault.links] : ['target', fault.target ?? ''],
     ...groups.flatMap((group, index) =>
       group.map((member): [string, string] => [`groups[${index}]`, member]),
     ),
   ]
-  for (const [path, target] of named) {
+}
+
+/** `backup` needs a cluster in which some node can be one. */
+function backupProblem(
+  fault: Fault,
+  experiment: Pick<Experiment, 'nodes' | 'nodeNames' | 'config'>,
+  info: ProtocolInfo,
+): CatalogueText | null {
+  const [path] = targetsByPath(fault).find(([, target]) => target === 'backup') ?? []
+  if (path === undefined || possibleBackups(rolesIn(info, experiment)).length > 0) return null
+  if (info.external !== undefined) return problemAt(path, textFor('experiment.unknownBackups'))
+  return problemAt(path, textFor('experiment.noBackups', { protocol: info.title }))
+}
+
+/** A site that a fault names must exist. */
+function siteTargetProblem(fault: Fault, sites: readonly Site[]): CatalogueText | null {
+  for (const [path, target] of targetsByPath(fault)) {
     const name = siteNameOf(target)
     if (name !== null && targetedSite(target, sites) === undefined)
       return problemAt(path, unknownSite(name, sites))
@@ -96,7 +113,7 @@ function failuresProblem(
     durationSeconds = 0,
   }: Pick<Experiment, 'nodes' | 'sites'> & { readonly durationSeconds?: number },
 ): CatalogueText | null {
-  if (['leader', 'coordinator', 'follower', 'participant'].includes(fault.target))
+  if (roleSelectors.includes(fault.target))
     return problemAt('target', textFor('experiment.randomFailuresCannotFollowRole', { target: fault.target }))
   const count = Math.round(expectedCrashes(fault, { nodes, sites, durationSeconds }))
   if (count <= expectedCrashesMax) return null
@@ -164,7 +181,7 @@ function groupsProblem(
       if (seen.has(node))
         return problemAt(`groups[${index}]`, textFor('experiment.nodeInTwoGroups', { node }))
       // Each of these stands for another node.
-      if (!['follower', 'participant', 'random', 'minority'].includes(node)) seen.add(node)
+      if (!['follower', 'participant', 'backup', 'random', 'minority'].includes(node)) seen.add(node)
     }
   }
   return null

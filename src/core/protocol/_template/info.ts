@@ -17,6 +17,10 @@ export const templateInfo: ProtocolInfo = {
     beyond: ['wipe'],
   },
   nodeCount: { min: 1, max: 5, default: 3 },
+  roles: ({ nodes }) => [
+    { key: 'template.role.owner', holders: 'all', nodes: nodes.slice(0, 1) },
+    { key: 'template.role.usher', holders: 'all', nodes: nodes.slice(1) },
+  ],
   configFields: [],
   workloads: ['register', 'kv'],
   sessions: true,

@@ -6,7 +6,7 @@ import { assert, required } from '../../base/assert.ts'
 import { accountIndex, accountNames } from '../../model/clients/bank.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { anyOf, keysOf, type NeedsOf } from '../../model/results/need.ts'
-import type { Cluster, NodeContext } from '../contract.ts'
+import type { Cluster, NodeContext, RoleDeclaration } from '../contract.ts'
 import { send } from '../effects.ts'
 import type { MessageOf } from './messages.ts'
 import type { AnyCoordinator, AnyParticipant } from './state.ts'
@@ -21,6 +21,15 @@ export function participantsOf(nodes: readonly NodeId[]): readonly NodeId[] {
     `A commit needs a coordinator and a participant; there are ${nodes.length} nodes.`,
   )
   return nodes.slice(1)
+}
+
+/** Nothing is replicated, so no node is a backup. */
+export function commitRoles(protocol: string, nodes: readonly NodeId[]): RoleDeclaration[] {
+  return [
+    { key: `${protocol}.role.coordinator`, holders: 'all', nodes: nodes.slice(0, 1) },
+    { key: `${protocol}.role.participant`, holders: 'all', nodes: nodes.slice(1) },
+    { key: `${protocol}.role.inDoubt`, holders: 'some', nodes: nodes.slice(1) },
+  ]
 }
 
 /** The participant that stores an account. */

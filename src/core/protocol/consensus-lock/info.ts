@@ -6,7 +6,14 @@ import { without } from '../../model/identity.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import { paperNamesWithin } from '../../model/display/message-names.ts'
 import { purposesWithin, type MessagePurposes } from '../../model/display/purpose.ts'
-import { settingsText, type ProtocolInfo, type Config, type ConfigField } from '../contract.ts'
+import {
+  settingsText,
+  type ProtocolInfo,
+  type Config,
+  type ConfigField,
+  type Cluster,
+  type RoleDeclaration,
+} from '../contract.ts'
 import { raftInfo } from '../raft/info.ts'
 import { lockGroupOf, resourceOf, workersOf, lockGroupName } from './membership.ts'
 import type { LockMessage } from './messages.ts'
@@ -76,6 +83,7 @@ export const consensusLockInfo: ProtocolInfo = {
   },
   nodeCount: { min: 5, max: 9, default: 6 },
   roleNames: { leader: 'lockLeader', follower: 'other' },
+  roles,
   configFields,
   strategies: [{ name: 'sessionMs', values: [400, 1000, 3000] }, { name: 'watchesLease' }],
   workloads: ['counter'],
@@ -167,4 +175,20 @@ function recoveryMs(config: Config): number {
   const roundingMs = 2 * setting('tickMs') + setting('sessionMs') / 2
   const retriesMs = (setting('lockNodes') + 2) * setting('retryMs')
   return 6 * setting('electionTimeoutMs') + setting('sessionMs') + Math.max(600, roundingMs + retriesMs)
+}
+
+function roles({ nodes, config }: Cluster): RoleDeclaration[] {
+  const service = lockGroupOf(nodes, config)
+  const { members } = service
+  return [
+    { key: 'consensus-lock.role.resource', holders: 'all', nodes: [resourceOf(nodes)] },
+    { key: 'consensus-lock.role.lockLeader', holders: 'one', nodes: members },
+    {
+      key: 'consensus-lock.role.lockReplica',
+      holders: 'some',
+      nodes: members.length > 1 ? members : [],
+      isBackup: true,
+    },
+    { key: 'consensus-lock.role.worker', holders: 'all', nodes: workersOf(nodes, service) },
+  ]
 }

@@ -92,6 +92,7 @@ export const dynamoInfo: ProtocolInfo = {
     beyond: ['wipe'],
   },
   nodeCount: { min: 3, max: nodesMax, default: 5 },
+  roles: ({ nodes }) => [{ key: 'dynamo.role.replica', holders: 'all', nodes, isBackup: true }],
   configFields,
   longLinkDefaults: (oneWayMs) => ({ timeoutMs: Math.max(60, timeoutMsFor(oneWayMs)) }),
   strategies: [

@@ -3,7 +3,7 @@ import { anyOf } from '../../model/results/need.ts'
 import { isReadOnly } from '../../model/operation.ts'
 import type { MessagePurposes } from '../../model/display/purpose.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
-import type { Config, ProtocolInfo } from '../contract.ts'
+import type { Config, ProtocolInfo, Cluster, RoleDeclaration } from '../contract.ts'
 import { explain } from './explain.ts'
 import { keyFigures } from './key-figures.ts'
 import type { ErasureMessage } from './messages.ts'
@@ -61,6 +61,7 @@ export const erasureCodedInfo: ProtocolInfo = {
     },
   },
   nodeCount: { min: 3, max: 9, default: 6 },
+  roles,
   configFields: [
     { kind: 'number', name: 'k', default: 0, min: 0, max: 9 },
     { kind: 'number', name: 'm', default: 2, min: 0, max: 8 },
@@ -115,4 +116,12 @@ function configProblem(config: Config, nodes: number): CatalogueText | null {
   if (k + m !== nodes) return textFor('erasure-coded.problem.sum', { k, m, sum: k + m, nodes })
   const max = Math.min(m, k - 1)
   return slack > max ? textFor('erasure-coded.problem.slack', { slack, max, k, m }) : null
+}
+
+function roles({ nodes, config }: Cluster): RoleDeclaration[] {
+  const { k } = settingsOf(config, nodes.length)
+  return [
+    { key: 'erasure-coded.role.data', holders: 'all', nodes: nodes.slice(0, k) },
+    { key: 'erasure-coded.role.parity', holders: 'all', nodes: nodes.slice(k) },
+  ]
 }

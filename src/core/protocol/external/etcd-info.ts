@@ -33,6 +33,11 @@ export const etcdInfo: ProtocolInfo = createExternalInfo({
     beyond: [],
   },
   nodeCount: { min: 1, max: 15, default: 3 },
+  roles: ({ nodes }) => [
+    { key: 'etcd.role.leader', holders: 'one', nodes },
+    { key: 'etcd.role.follower', holders: 'some', nodes, isBackup: true },
+    { key: 'etcd.role.waiting', holders: 'some', nodes, isBackup: true },
+  ],
   configFields: [
     { kind: 'number', name: 'heartbeatMs', default: 100, min: 5, max: 10_000 },
     { kind: 'number', name: 'electionTimeoutMs', default: 1_000, min: 25, max: 50_000 },

@@ -59,6 +59,8 @@ function createInfo(system: SystemManifest, title: string, hasActions: boolean):
     configFields: Object.entries(system.settings).map(([name, value]) => fieldOf(name, value)),
     workloads: system.workloads,
     leaderless: !system.hasRoles,
+    roles: ({ nodes }) =>
+      system.hasRoles ? [{ key: 'system.role.follower', holders: 'some', nodes, isBackup: true }] : [],
     ...(!system.hasCas && { rejectsCas: true }),
     administers: hasActions ? ['action'] : [],
     explain,

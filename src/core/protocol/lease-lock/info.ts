@@ -3,7 +3,13 @@ import { anyOf } from '../../model/results/need.ts'
 import { isReadOnly } from '../../model/operation.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import type { MessagePurposes } from '../../model/display/purpose.ts'
-import { settingsText, type ProtocolInfo, type ConfigField } from '../contract.ts'
+import {
+  settingsText,
+  type ProtocolInfo,
+  type ConfigField,
+  type Cluster,
+  type RoleDeclaration,
+} from '../contract.ts'
 import { layoutOf } from './membership.ts'
 import type { LeaseLockMessage } from './messages.ts'
 import { explain, explainRow, paraphrase } from './explain.ts'
@@ -92,6 +98,7 @@ export const leaseLockInfo: ProtocolInfo = {
   },
   nodeCount: { min: 3, max: nodesMax, default: 5 },
   roleNames: { leader: 'lockStore', follower: 'other' },
+  roles,
   configFields,
   strategies: [{ name: 'variant' }, { name: 'checksLease' }],
   workloads: ['counter'],
@@ -156,4 +163,22 @@ export const leaseLockInfo: ProtocolInfo = {
   paraphrase,
   explain,
   explainRow,
+}
+
+function roles({ nodes, config }: Cluster): RoleDeclaration[] {
+  const isReplicated = config['replicatedStore'] === true
+  const { workers } = layoutOf(nodes, isReplicated)
+  return [
+    { key: 'lease-lock.role.store', holders: 'all', nodes: nodes.slice(0, 1) },
+    { key: 'lease-lock.role.resource', holders: 'all', nodes: nodes.slice(1, 2) },
+    {
+      key: 'lease-lock.role.replica',
+      holders: 'all',
+      nodes: isReplicated ? nodes.slice(2, 3) : [],
+      isBackup: true,
+    },
+    { key: 'lease-lock.role.worker', holders: 'all', nodes: workers },
+    { key: 'lease-lock.role.waiting', holders: 'some', nodes: workers },
+    { key: 'lease-lock.role.holder', holders: 'some', nodes: workers },
+  ]
 }

@@ -68,6 +68,7 @@ export const membershipInfo: ProtocolInfo = {
     beyond: ['wipe', 'byzantine', 'clock'],
   },
   nodeCount: { min: 2, max: 100, default: 5 },
+  roles: ({ nodes }) => [{ key: 'membership.role.member', holders: 'all', nodes }],
   configFields,
   strategies: [{ name: 'detector' }],
   workloads: ['members'],

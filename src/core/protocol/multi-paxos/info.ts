@@ -2,7 +2,7 @@ import { logCard, progressMarks } from '../../model/display/node-card.ts'
 import { majorityNeed } from '../../model/results/need.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { MessagePurposes } from '../../model/display/purpose.ts'
-import type { ProtocolInfo, Config, ConfigField } from '../contract.ts'
+import type { ProtocolInfo, Config, ConfigField, Cluster, RoleDeclaration } from '../contract.ts'
 import { settingsOf, tables } from './state.ts'
 import type { PaxosMessage } from './messages.ts'
 import { explain } from './explain.ts'
@@ -61,6 +61,7 @@ export const multiPaxosInfo: ProtocolInfo = {
   },
   nodeCount: { min: 1, max: 9, default: 3 },
   roleNames: { leader: 'distinguishedProposer', follower: 'acceptor' },
+  roles,
   configFields,
   strategies: [{ name: 'reads' }, { name: 'suspectMs', values: [150, 500, 1500] }],
   workloads: ['kv', 'register', 'set', 'bank', 'list-append', 'rw-register'],
@@ -103,4 +104,12 @@ function configProblem(config: Config): CatalogueText | null {
     suspectMs: suspectUs / 1000,
     heartbeatMs: heartbeatUs / 1000,
   })
+}
+
+function roles({ nodes }: Cluster): RoleDeclaration[] {
+  return [
+    { key: 'multi-paxos.role.leader', holders: 'one', nodes },
+    { key: 'multi-paxos.role.follower', holders: 'some', nodes, isBackup: true },
+    { key: 'multi-paxos.role.candidate', holders: 'some', nodes, isBackup: true },
+  ]
 }

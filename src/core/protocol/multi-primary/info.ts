@@ -41,6 +41,7 @@ export const multiPrimaryInfo: ProtocolInfo = {
     beyond: ['wipe'],
   },
   nodeCount: { min: 2, max: nodesMax, default: 3 },
+  roles: ({ nodes }) => [{ key: 'multi-primary.role.primary', holders: 'all', nodes, isBackup: true }],
   configFields,
   strategies: [{ name: 'resolution' }, { name: 'clock' }],
   workloads: ['register', 'kv', 'counter', 'or-set', 'siblings'],

@@ -4,7 +4,7 @@ import { anyOf, majorityNeed } from '../../model/results/need.ts'
 import { without } from '../../model/identity.ts'
 import { textFor, verbatim, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { MessagePurposes } from '../../model/display/purpose.ts'
-import type { ProtocolInfo, Config, ConfigField } from '../contract.ts'
+import type { ProtocolInfo, Config, ConfigField, Cluster, RoleDeclaration } from '../contract.ts'
 import { majorityOf, rolesOf } from './membership.ts'
 import type { PaxosMessage } from './messages.ts'
 import { doublingsMax, tables } from './state.ts'
@@ -68,6 +68,7 @@ export const paxosInfo: ProtocolInfo = {
   },
   nodeCount: { min: 1, max: 9, default: 5 },
   roleNames: { leader: 'proposer', follower: 'other' },
+  roles,
   configFields,
   strategies: [{ name: 'backOff' }, { name: 'learning' }],
   workloads: ['decree'],
@@ -139,4 +140,21 @@ function card(view: NodeView): NodeCard {
       verbatim(learned === undefined ? '–' : JSON.stringify(learned[1])),
     ),
   ])
+}
+
+function roles({ nodes, config }: Cluster): RoleDeclaration[] {
+  const { proposers, acceptors, learners } = rolesOf(nodes, config)
+  return [
+    { key: 'paxos.role.isProposer', holders: 'all', nodes: proposers },
+    { key: 'paxos.role.isAcceptor', holders: 'all', nodes: acceptors, isBackup: true },
+    { key: 'paxos.role.isLearner', holders: 'all', nodes: learners },
+    { key: 'paxos.role.prepare', holders: 'some', nodes: proposers },
+    { key: 'paxos.role.accept', holders: 'some', nodes: proposers },
+    { key: 'paxos.role.waiting', holders: 'some', nodes: proposers },
+    {
+      key: 'paxos.role.is',
+      holders: 'all',
+      nodes: without(nodes, [...proposers, ...acceptors, ...learners]),
+    },
+  ]
 }

@@ -2,7 +2,7 @@ import { logCard, progressMarks } from '../../model/display/node-card.ts'
 import { majorityNeed } from '../../model/results/need.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { MessagePurposes } from '../../model/display/purpose.ts'
-import type { ProtocolInfo, Config, ConfigField } from '../contract.ts'
+import type { ProtocolInfo, Config, ConfigField, Cluster, RoleDeclaration } from '../contract.ts'
 import { faultsOf, quorumOf, settingsOf, tables } from './state.ts'
 import type { PbftMessage } from './messages.ts'
 import { explain, paperNames } from './explain.ts'
@@ -59,6 +59,7 @@ export const pbftInfo: ProtocolInfo = {
   },
   nodeCount: { min: 1, max: 13, default: 4 },
   roleNames: { leader: 'primary', follower: 'backup' },
+  roles,
   configFields,
   strategies: [{ name: 'requestMs', values: [300, 1000, 3000] }, { name: 'requests' }],
   workloads: ['register', 'kv', 'set', 'list-append', 'rw-register'],
@@ -110,4 +111,12 @@ function configProblem(config: Config, nodes: number): CatalogueText | null {
   }
   if (window < checkpointEvery) return textFor('pbft.trouble.window', { window, checkpointEvery })
   return null
+}
+
+function roles({ nodes }: Cluster): RoleDeclaration[] {
+  return [
+    { key: 'pbft.role.primary', holders: 'one', nodes, initial: nodes.slice(0, 1) },
+    { key: 'pbft.role.backup', holders: 'some', nodes, isBackup: true },
+    { key: 'pbft.role.changing', holders: 'some', nodes, isBackup: true },
+  ]
 }

@@ -11,7 +11,14 @@ import { anyOf } from '../../model/results/need.ts'
 import { textFor, verbatim, type CatalogueText } from '../../text/catalogue-text.ts'
 import { isReadOnly, isTransactional } from '../../model/operation.ts'
 import type { MessagePurposes } from '../../model/display/purpose.ts'
-import { settingsText, type ProtocolInfo, type Config, type ConfigField } from '../contract.ts'
+import {
+  settingsText,
+  type ProtocolInfo,
+  type Config,
+  type ConfigField,
+  type Cluster,
+  type RoleDeclaration,
+} from '../contract.ts'
 import { viewServiceOf } from './membership.ts'
 import { modes, tables } from './state.ts'
 import type { PrimaryBackupMessage } from './messages.ts'
@@ -97,6 +104,7 @@ export const primaryBackupInfo: ProtocolInfo = {
   },
   nodeCount: { min: 3, max: 9, default: 4 },
   roleNames: { leader: 'primary', follower: 'other' },
+  roles,
   configFields,
   strategies: [{ name: 'mode' }, { name: 'failover' }],
   workloads: ['kv', 'register', 'set', 'list-append', 'rw-register'],
@@ -176,4 +184,15 @@ function card(view: NodeView): NodeCard {
     cells: log.cells.map((cell, i) => (log.cells.length - i <= count ? { ...cell, mark } : cell)),
     status: textFor('card.status.unreplicated', { count }),
   }
+}
+
+function roles({ nodes }: Cluster): RoleDeclaration[] {
+  const servers = nodes.slice(1)
+  return [
+    { key: 'primary-backup.role.view-service', holders: 'all', nodes: nodes.slice(0, 1) },
+    { key: 'primary-backup.role.primary', holders: 'one', nodes: servers },
+    { key: 'primary-backup.role.backup', holders: 'some', nodes: servers, isBackup: true },
+    { key: 'primary-backup.role.collecting', holders: 'some', nodes: servers },
+    { key: 'primary-backup.role.idle', holders: 'some', nodes: servers },
+  ]
 }

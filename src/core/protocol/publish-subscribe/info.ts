@@ -2,7 +2,13 @@ import { logCard } from '../../model/display/node-card.ts'
 import { anyOf } from '../../model/results/need.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import type { MessagePurposes } from '../../model/display/purpose.ts'
-import { settingsText, type ProtocolInfo, type ConfigField } from '../contract.ts'
+import {
+  settingsText,
+  type ProtocolInfo,
+  type ConfigField,
+  type Cluster,
+  type RoleDeclaration,
+} from '../contract.ts'
 import { publisherOf, publishersOf } from './membership.ts'
 import type { PubSubMessage } from './messages.ts'
 import { explain } from './explain.ts'
@@ -52,6 +58,7 @@ export const publishSubscribeInfo: ProtocolInfo = {
   },
   nodeCount: { min: 2, max: 9, default: 3 },
   roleNames: { leader: 'publisher', follower: 'other' },
+  roles,
   configFields,
   strategies: [{ name: 'delivery' }, { name: 'acknowledgements', values: [0, 1, 2] }],
   workloads: ['log'],
@@ -98,4 +105,17 @@ export const publishSubscribeInfo: ProtocolInfo = {
   },
   explain,
   keyFigures,
+}
+
+function roles({ nodes, config }: Cluster): RoleDeclaration[] {
+  const publishers = publishersOf(nodes, Number(config['publishers']))
+  return [
+    { key: 'publish-subscribe.role.publisher', holders: 'all', nodes: publishers },
+    {
+      key: 'publish-subscribe.role.subscriber',
+      holders: 'all',
+      nodes: nodes.slice(publishers.length),
+      isBackup: true,
+    },
+  ]
 }

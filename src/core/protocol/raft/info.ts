@@ -1,5 +1,5 @@
 import { factRows, logCard, progressMarks } from '../../model/display/node-card.ts'
-import type { NodeId } from '../../model/identity.ts'
+import { without, type NodeId } from '../../model/identity.ts'
 import { majorityNeed, membersAfter } from '../../model/results/need.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { PaperNames } from '../../model/display/message-names.ts'
@@ -12,6 +12,7 @@ import {
   type Config,
   type ConfigField,
   type DisabledInvariants,
+  type RoleDeclaration,
 } from '../contract.ts'
 import type { RaftMessage } from './messages.ts'
 import { explain, explainRow, paraphrase } from './explain.ts'
@@ -102,6 +103,7 @@ export const raftInfo: ProtocolInfo = {
     beyond: ['wipe', 'clock'],
   },
   nodeCount: { min: 1, max: nodesMax, default: 5 },
+  roles,
   configFields,
   strategies: [{ name: 'read' }, { name: 'electionTimeoutMs', values: [150, 500, 1500] }],
   workloads: ['register', 'kv', 'set', 'bank', 'list-append', 'rw-register'],
@@ -204,4 +206,20 @@ function disabledInvariants({ config, interventions }: CheckedSettings): Disable
 
 function initialMembers({ nodes, config }: Cluster): readonly NodeId[] {
   return nodes.slice(0, Number(config['initialVoters']) || nodes.length)
+}
+
+function roles({ nodes, config }: Cluster): RoleDeclaration[] {
+  return [
+    { key: 'raft.role.leader', holders: 'one', nodes },
+    { key: 'raft.role.follower', holders: 'some', nodes, isBackup: true },
+    { key: 'raft.role.preCandidate', holders: 'some', nodes, isBackup: true },
+    { key: 'raft.role.candidate', holders: 'some', nodes, isBackup: true },
+    { key: 'raft.role.learner', holders: 'some', nodes, initial: [], isBackup: true },
+    {
+      key: 'raft.role.outside',
+      holders: 'some',
+      nodes,
+      initial: without(nodes, initialMembers({ nodes, config })),
+    },
+  ]
 }

@@ -2,16 +2,16 @@ import { transactionsCard } from '../../model/display/node-card.ts'
 import { accountIndex } from '../../model/clients/bank.ts'
 import { keysOf, majorityNeed } from '../../model/results/need.ts'
 import { tablesWithin } from '../../model/durable.ts'
-import { without } from '../../model/identity.ts'
+import { without, type NodeId } from '../../model/identity.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import { paperNamesWithin } from '../../model/display/message-names.ts'
 import { purposesWithin, type MessagePurposes } from '../../model/display/purpose.ts'
-import type { ProtocolInfo, ConfigField } from '../contract.ts'
+import type { ProtocolInfo, ConfigField, Cluster, RoleDeclaration } from '../contract.ts'
 import { raftInfo } from '../raft/info.ts'
 import { groupsOf, shardOf } from './membership.ts'
 import type { InterGroupMessage } from './messages.ts'
 import { explain } from './explain.ts'
-import { innerDisabledInvariants } from '../nested.ts'
+import { innerDisabledInvariants, type Group } from '../nested.ts'
 
 const nodesMax = 9
 
@@ -83,6 +83,7 @@ export const shardedCommitInfo: ProtocolInfo = {
   },
   nodeCount: { min: 3, max: nodesMax, default: nodesMax },
   roleNames: { leader: 'coordinator', follower: 'other' },
+  roles,
   configFields,
   strategies: [
     { name: 'groupSize', values: [1, 3, 5] },
@@ -154,4 +155,37 @@ export const shardedCommitInfo: ProtocolInfo = {
     return null
   },
   explain,
+}
+
+function roles({ nodes, config }: Cluster): RoleDeclaration[] {
+  const groups = groupsOf(nodes, config)
+  const [coordinator, ...shards] = groups as [Group, ...Group[]]
+  const replicasIn = ({ members }: Group): readonly NodeId[] => (members.length > 1 ? members : [])
+  return [
+    { key: 'sharded-commit.role.coordinator', holders: 'one', nodes: coordinator.members },
+    { key: 'sharded-commit.role.coordinatorReplica', holders: 'some', nodes: replicasIn(coordinator) },
+    ...shards.map(({ name, members }): RoleDeclaration => ({
+      key: 'sharded-commit.role.shardLeader',
+      holders: 'one',
+      nodes: members,
+      group: name,
+    })),
+    ...shards.map((shard): RoleDeclaration => ({
+      key: 'sharded-commit.role.shardReplica',
+      // A node that is in the coordinator's group too shows that role.
+      aliases: ['sharded-commit.role.coordinatorReplica'],
+      holders: 'some',
+      nodes: replicasIn(shard),
+      group: shard.name,
+      isBackup: true,
+    })),
+    {
+      key: 'sharded-commit.role.spare',
+      holders: 'all',
+      nodes: without(
+        nodes,
+        groups.flatMap(({ members }) => members),
+      ),
+    },
+  ]
 }

@@ -2,7 +2,14 @@ import { factRows, rowsCard } from '../../model/display/node-card.ts'
 import { anyOf, keysOf, membersAfter, type NeedsOf } from '../../model/results/need.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { MessagePurposes } from '../../model/display/purpose.ts'
-import { settingsText, type ProtocolInfo, type Cluster, type Config, type ConfigField } from '../contract.ts'
+import {
+  settingsText,
+  type ProtocolInfo,
+  type Cluster,
+  type Config,
+  type ConfigField,
+  type RoleDeclaration,
+} from '../contract.ts'
 import { methods, ownerIn, placementOf, rebalanced, type Method, type Placement } from './placement.ts'
 import type { ShardingMessage } from './messages.ts'
 import { tables } from './state.ts'
@@ -44,6 +51,7 @@ export const shardingInfo: ProtocolInfo = {
   },
   nodeCount: { min: 3, max: 9, default: 5 },
   roleNames: { leader: 'controller', follower: 'other' },
+  roles,
   configFields,
   strategies: [{ name: 'placement' }],
   workloads: ['kv', 'register', 'set'],
@@ -115,4 +123,16 @@ function needs({ nodes, config }: Cluster): NeedsOf {
 function configProblem(config: Config, nodes: number): CatalogueText | null {
   const owners = Number(config['initialOwners'])
   return owners < nodes ? null : textFor('sharding.problem.owners', { owners, most: nodes - 1 })
+}
+
+function roles({ nodes, config }: Cluster): RoleDeclaration[] {
+  const servers = nodes.slice(1)
+  const owners = Number(config['initialOwners']) || servers.length
+  return [
+    { key: 'sharding.role.controller', holders: 'all', nodes: nodes.slice(0, 1) },
+    { key: 'sharding.role.owner', holders: 'some', nodes: servers, initial: servers.slice(0, owners) },
+    { key: 'sharding.role.receiving', holders: 'some', nodes: servers },
+    { key: 'sharding.role.leaving', holders: 'some', nodes: servers },
+    { key: 'sharding.role.outside', holders: 'some', nodes: servers, initial: servers.slice(owners) },
+  ]
 }

@@ -2,7 +2,7 @@ import { factRows, transactionsCard, type NodeCard } from '../../model/display/n
 import type { NodeView } from '../../model/display/node-view.ts'
 import type { TableSpec } from '../../model/durable.ts'
 import { textFor } from '../../text/catalogue-text.ts'
-import { commitNeeds, coordinatorOf, ownerOf } from '../atomic-commitment/membership.ts'
+import { commitNeeds, commitRoles, coordinatorOf, ownerOf } from '../atomic-commitment/membership.ts'
 import type { MessagePurposes } from '../../model/display/purpose.ts'
 import { commitmentPaperNames, explainRow } from '../atomic-commitment/explain.ts'
 import type { ProtocolInfo, ConfigField } from '../contract.ts'
@@ -88,6 +88,7 @@ export const threePhaseCommitInfo: ProtocolInfo = {
   },
   nodeCount: { min: 3, max: 9, default: 4 },
   roleNames: { leader: 'coordinator', follower: 'participant' },
+  roles: ({ nodes }) => commitRoles('three-phase-commit', nodes),
   configFields,
   strategies: [{ name: 'termination' }, { name: 'enlist' }],
   workloads: ['bank'],

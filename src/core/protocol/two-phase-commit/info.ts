@@ -2,7 +2,7 @@ import { factRows, transactionsCard, type NodeCard } from '../../model/display/n
 import type { NodeView } from '../../model/display/node-view.ts'
 import type { TableSpec } from '../../model/durable.ts'
 import { textFor } from '../../text/catalogue-text.ts'
-import { commitNeeds, coordinatorOf } from '../atomic-commitment/membership.ts'
+import { commitNeeds, commitRoles, coordinatorOf } from '../atomic-commitment/membership.ts'
 import type { MessagePurposes } from '../../model/display/purpose.ts'
 import { commitmentPaperNames, explainRow } from '../atomic-commitment/explain.ts'
 import type { ProtocolInfo, ConfigField } from '../contract.ts'
@@ -75,6 +75,7 @@ export const twoPhaseCommitInfo: ProtocolInfo = {
   },
   nodeCount: { min: 3, max: 9, default: 4 },
   roleNames: { leader: 'coordinator', follower: 'participant' },
+  roles: ({ nodes }) => commitRoles('two-phase-commit', nodes),
   configFields,
   strategies: [{ name: 'enlist' }, { name: 'voteTimeoutMs', values: [400, 1000, 3000] }],
   workloads: ['bank'],

@@ -2,8 +2,10 @@
 import { interventionResult } from '../../narrative/intervention-text.ts'
 import { toneOf, type Verdict } from '../../model/verdict.ts'
 import { faultPeriods, type FaultPeriod } from '../../narrative/fault-periods.ts'
+import { followerWarnings } from '../../narrative/follower-warnings.ts'
 import type { RunNarrative } from '../../narrative/run-summary.ts'
 import { findProtocolInfo } from '../../protocol/protocol-info-of.ts'
+import type { CatalogueText } from '../../text/catalogue-text.ts'
 import { formatText } from '../../text/format.ts'
 import type { Language } from '../../text/language.ts'
 import { chartFaults, interventionBars } from './chart-faults.ts'
@@ -11,7 +13,11 @@ import type { ChartRun } from './chart-rows.ts'
 import type { PicturedRun } from './pictured-cluster.ts'
 
 export type ResultPage = Omit<ChartRun, keyof PicturedRun | 'result'> &
-  PicturedRun & { readonly result: RunNarrative['result']; readonly periods: readonly FaultPeriod[] }
+  PicturedRun & {
+    readonly result: RunNarrative['result']
+    readonly periods: readonly FaultPeriod[]
+    readonly warnings: readonly CatalogueText[]
+  }
 
 export function resultPage(
   run: PicturedRun & { readonly verdicts: readonly Verdict[] | null; readonly durationUs: number },
@@ -19,12 +25,8 @@ export function resultPage(
   language: Language,
 ): ResultPage {
   const { experiment, measures, events, verdicts, durationUs } = run
-  const periods = faultPeriods({
-    experiment,
-    faults: measures.faults,
-    narratedEvents: events,
-    why: result.why,
-  })
+  const faulted = { experiment, faults: measures.faults, narratedEvents: events, why: result.why }
+  const periods = faultPeriods(faulted)
   const interventions = (measures.interventions ?? []).map((item) => ({
     atUs: item.atUs,
     label: formatText(interventionResult(item, experiment.protocol), language),
@@ -33,6 +35,7 @@ export function resultPage(
     experiment,
     measures,
     periods,
+    warnings: followerWarnings(faulted),
     events,
     verdicts,
     result,

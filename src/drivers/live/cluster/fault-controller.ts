@@ -155,6 +155,7 @@ export class FaultController {
           up: nodeHandle.isUp,
           leads: shared.leads(node),
           epoch: shared.epoch(node),
+          isBackup: shared.isBackup(node),
         })),
       crash: (id, wipe, lost) => handle(id).crash(wipe, lost),
       restart: (id) => handle(id).start(),

@@ -11,7 +11,8 @@ import { isRoleNote } from '../../../core/model/note.ts'
 import { isReadOnly } from '../../../core/model/operation.ts'
 import { Gate, type NodeDriver } from '../../../core/node/gate.ts'
 import { durableView } from '../../../core/node/durable-view.ts'
-import type { NodeContext, Protocol } from '../../../core/protocol/contract.ts'
+import type { NodeContext, Protocol, RoleDeclaration } from '../../../core/protocol/contract.ts'
+import { isBackupNow } from '../../../core/protocol/roles.ts'
 import type { InFlight } from '../../../core/driver/run-snapshot.ts'
 import type { TraceEventBody } from '../../../core/trace/event.ts'
 import type { NodeDisk } from './node-disk.ts'
@@ -43,6 +44,9 @@ const consecutiveTurnsMax = 8
 /** How long lazy writes wait to be batched, in milliseconds. Under load another commit comes sooner. */
 const lazyMs = 5
 
+/** A change of membership notes no role, so a busy node also checks at this interval whether it is a backup. */
+const backupCheckUs = 100_000
+
 /**
  * Each turn steps all pending inputs and commits all resulting writes in one transaction, which gives group commit
  * under load. Invariant: a message that follows a persist is sent only after the commit has really completed, and
@@ -55,6 +59,9 @@ export class NodeLoop {
   readonly #state: unknown
   /** Holds back each output until the writes before it are durable. */
   readonly #gate: Gate
+  /** The roles in which this node can be a backup. */
+  readonly #backupRoles: readonly RoleDeclaration[]
+  #backupCheckDueUs = 0
   #adminCommands: AdminCommand[] = []
   /** Timers that an intervention fires early. */
   #timersToFire: string[] = []
@@ -78,6 +85,9 @@ export class NodeLoop {
     this.#timers = new NodeTimers(() => this.wake())
     this.#random = prng(setup.seed, `timers ${setup.context.self} ${setup.incarnation}`)
     this.#state = setup.protocol.create(setup.context, image)
+    this.#backupRoles = (setup.protocol.roles?.(setup.context) ?? []).filter(
+      ({ isBackup, nodes }) => isBackup === true && nodes.includes(setup.context.self),
+    )
     this.#gate = new Gate(this.#driver(), { written: setup.recorder.written })
   }
 
@@ -160,7 +170,21 @@ export class NodeLoop {
       this.#flush()
     } else if (this.#gate.writes.length > 0) this.#commitLater()
     recorder.end()
+    if (this.#nowUs >= this.#backupCheckDueUs) this.#publishBackupState()
     this.#timers.arm(this.#nowUs, this.#clock.rate)
+  }
+
+  /** Tells the fault director whether the selector `backup` may choose this node. */
+  #publishBackupState(): void {
+    const { protocol, context, shared, node } = this.#setup
+    const roles = this.#backupRoles
+    // A view is expensive to build, and a fixed role needs none.
+    const isFixed = roles.every(({ holders }) => holders === 'all')
+    shared.setBackup(
+      node,
+      isFixed ? roles.length > 0 : isBackupNow(roles, context.self, protocol.describe(this.#state)),
+    )
+    this.#backupCheckDueUs = isFixed ? Infinity : this.#nowUs + backupCheckUs
   }
 
   /** Blocks the thread. Incoming messages queue in the ports. */
@@ -286,7 +310,10 @@ export class NodeLoop {
         this.#timers.set(timer, this.#nowUs + this.#random.integer(fromUs, toUs)),
       cancelTimer: (timer) => this.#timers.cancel(timer),
       note: (note) => {
-        if (isRoleNote(note)) shared.setRole(node, note.leads, note.epoch)
+        if (isRoleNote(note)) {
+          shared.setRole(node, note.leads, note.epoch)
+          this.#backupCheckDueUs = 0
+        }
         recorder.record({ kind: 'noted', node: self, note })
       },
     }

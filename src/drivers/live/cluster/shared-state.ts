@@ -44,6 +44,7 @@ const word = {
   syncDelayUs: 10,
   diskError: 11,
   stepUs: 12,
+  isBackup: 13,
 } as const
 
 /**
@@ -90,6 +91,7 @@ export class SharedState {
   markUp(node: number, incarnation: number): void {
     this.#set(node, word.incarnation, incarnation)
     this.#set(node, word.leads, 0)
+    this.#set(node, word.isBackup, 0)
     this.#set(node, word.up, 1)
   }
 
@@ -127,6 +129,14 @@ export class SharedState {
 
   leads(node: number): boolean {
     return this.#get(node, word.leads) === 1
+  }
+
+  setBackup(node: number, isBackup: boolean): void {
+    this.#set(node, word.isBackup, isBackup ? 1 : 0)
+  }
+
+  isBackup(node: number): boolean {
+    return this.#get(node, word.isBackup) === 1 && !this.leads(node)
   }
 
   epoch(node: number): number {

@@ -7,11 +7,16 @@ import { useDraft } from '../../stores/experiment/draft.ts'
 import { useEditor } from '../../stores/run/editor.ts'
 import DraftChoiceField from './DraftChoiceField.vue'
 import DraftNumberField from './DraftNumberField.vue'
-import { settingHintKey } from './setting-hint.ts'
+import { settingHint } from './explanations.ts'
 import { siteConfigDefaults } from '../../../core/experiment/site-defaults.ts'
 
-/** Fields for the protocol's own settings, generated from its schema. `only` limits them to the named ones. */
-const { only } = defineProps<{ only?: readonly string[] }>()
+/** Fields for the protocol's own settings, generated from its schema. */
+const { only } = defineProps<{
+  /** Limits the fields to the named ones. */
+  only?: readonly string[]
+  /** Shows each explanation below its field, and not only as its tooltip. */
+  isExplained?: boolean
+}>()
 const draft = useDraft()
 const editor = useEditor()
 const fields = computed(() =>
@@ -32,12 +37,11 @@ function choicesOf(field: ConfigField & { kind: 'choice' }): { value: string; la
 }
 
 function hintFor(field: ConfigField): string {
-  const key = settingHintKey(editor.protocol!, field.name)
   const sentences = [
-    ...(key === null ? [] : [t(key)]),
+    settingHint(editor.protocol!, field.name),
     t('editor.settingDefault', { value: defaultText(field) }),
   ]
-  return sentences.join(t('text.sentenceSeparator'))
+  return sentences.filter((sentence) => sentence !== '').join(t('text.sentenceSeparator'))
 }
 
 function defaultText(field: ConfigField): string {
@@ -100,5 +104,20 @@ function unitOf(name: string): string {
       ]"
       @change="(value) => draft.setConfig(field.name, value === 'true')"
     />
+    <p v-if="isExplained" class="explanation small soft">{{ hintFor(field) }}</p>
   </template>
 </template>
+
+<style scoped>
+.field:has(+ .explanation) {
+  grid-template-columns: minmax(0, 1fr);
+}
+
+.field:has(+ .explanation) :deep(label) {
+  color: var(--text);
+}
+
+.explanation {
+  padding: 0 12px 10px;
+}
+</style>

@@ -3,13 +3,17 @@ import { computed, type Component } from 'vue'
 import type { FaultField } from '../../../core/fault/kinds/fault-definition.ts'
 import { kindOfFault } from '../../../core/fault/kinds/index.ts'
 import { clientLinks, type FaultAction, type PartitionShape } from '../../../core/model/fault.ts'
+import { fixedRolesOf, possibleBackups } from '../../../core/protocol/roles.ts'
+import { hasMessage } from '../../../core/text/catalogue.ts'
+import { literal } from '../../../core/text/catalogue-text.ts'
 import ChoiceField from '../../kit/ChoiceField.vue'
 import NumberField from '../../kit/NumberField.vue'
-import { t } from '../../kit/text.ts'
+import { localize, t } from '../../kit/text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useFaultText } from '../../stores/run/use-fault-text.ts'
 import DraftChoiceField from '../experiment/DraftChoiceField.vue'
 import DraftNumberField from '../experiment/DraftNumberField.vue'
+import { useRoles } from '../experiment/explanations.ts'
 import PartitionGroups from './PartitionGroups.vue'
 import { settingsOf, toDisplayNumber } from '../../../core/fault/fault-settings.ts'
 import { linkEnds, targetOf, withSetting, withShape } from '../../stores/experiment/fault-edits.ts'
@@ -32,13 +36,24 @@ const linkEndpoints = computed(() => ('links' in action ? linkEnds(action.links)
 const sites = computed(() => workbench.experiment.sites ?? [])
 const isBetweenSites = (fault: FaultAction): boolean =>
   fault.kind === 'partition' && namesSite(fault, sites.value)
+const { roles, explained } = useRoles(workbench)
 const targets = computed(() => {
-  const selectors = action.kind === 'random-failures' ? ['all'] : offeredSelectors(workbench.protocol)
+  const hasBackups = possibleBackups(roles.value).length > 0
+  const selectors =
+    action.kind === 'random-failures' ? ['all'] : offeredSelectors(workbench.protocol, hasBackups)
   return choices(
     [...selectors, ...sites.value.map(({ name }) => siteTarget(name)), ...workbench.ids],
     target.value,
-    textOf,
+    targetLabel,
   )
+})
+/** The meaning of the chosen selector, and then the nodes of each role. */
+const targetHint = computed(() => {
+  const key = `role.selector.${target.value}`
+  const lines = explained.value.map(({ key: name, placement }) =>
+    t('text.setting', { title: t(name), value: localize(placement) }),
+  )
+  return [...(hasMessage(key) ? [t(key)] : []), ...lines].join('\n')
 })
 const links = computed(() => [
   { value: 'all', label: t('faults.allLinks') },
@@ -52,6 +67,15 @@ const links = computed(() => [
     .filter(({ value }) => value !== 'all' && value !== clientLinks)
     .map(({ value, label }) => ({ value, label: t('faults.linksOf', { target: label }) })),
 ])
+
+/** A node is named with the roles that it always has and some other node does not: `n1 (view service)`. */
+function targetLabel(name: string): string {
+  const names = fixedRolesOf(roles.value, name)
+    .filter(({ nodes }) => nodes.length < workbench.ids.length)
+    .map(({ key }) => t(key))
+  if (names.length === 0) return textOf(name)
+  return t('page.nodeInRole', { node: name, role: literal(names.join(t('text.listSeparator'))) })
+}
 
 /** Always includes the current value, so that a fault that is no longer valid still shows it. */
 function choices(values: readonly string[], current: string | null, labelOf: (value: string) => string) {
@@ -126,11 +150,13 @@ function settingChoices(field: FaultField, value: string) {
   <ChoiceInput
     v-if="'links' in action"
     v-bind="bind('links', t('faults.links'), target ?? singleLink, setLinks)"
+    :hint="targetHint"
     :choices="links"
   />
   <ChoiceInput
     v-else-if="target !== null"
     v-bind="bind('target', t('faults.target'), target)"
+    :hint="targetHint"
     :choices="targets"
   />
   <template v-if="linkEndpoints !== null">
@@ -138,7 +164,7 @@ function settingChoices(field: FaultField, value: string) {
       v-for="end in ['from', 'to'] as const"
       :key="end"
       v-bind="bind(end, t(`faults.link-${end}`), linkEndpoints[end], (node) => setEnd(end, node))"
-      :choices="choices(workbench.ids, linkEndpoints[end], String)"
+      :choices="choices(workbench.ids, linkEndpoints[end], targetLabel)"
     />
     <ChoiceInput
       v-bind="bind('arrow', t('faults.direction'), linkEndpoints.arrow, (arrow) => setEnd('arrow', arrow))"

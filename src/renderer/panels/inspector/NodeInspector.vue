@@ -2,6 +2,7 @@
 /** The inspector for the selected node. */
 import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui'
 import { computed, ref } from 'vue'
+import { rolesOfNode } from '../../../core/protocol/roles.ts'
 import { localize, t } from '../../kit/text.ts'
 import { appearanceColour, nodeAppearance } from '../../stores/run/node-appearance.ts'
 import { useNodeSnapshot } from '../../stores/run/use-node-snapshot.ts'
@@ -10,6 +11,7 @@ import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useSelection } from '../../stores/run/selection.ts'
 import Icon from '../../kit/Icon.vue'
 import TermText from '../../kit/TermText.vue'
+import { roleHint, useRoles } from '../experiment/explanations.ts'
 import InspectorDatabase from './InspectorDatabase.vue'
 import InspectorLog from './InspectorLog.vue'
 import InspectorMessages from './InspectorMessages.vue'
@@ -52,6 +54,16 @@ const role = computed(() =>
     : statusOf(frame.value, { atUs: workbench.nowUs, faults: workbench.faults, events: workbench.feedEvents })
         .role,
 )
+const { roles } = useRoles(workbench)
+/** A node with several roles gets the name of each. */
+const roleText = computed(() => {
+  const held = rolesOfNode(roles.value, node.value ?? '', frame.value?.view?.role)
+  const hints = new Map(held.map((item) => [t(item.key), roleHint(item)]))
+  return [...hints]
+    .filter(([, hint]) => hint !== '')
+    .map(([title, value]) => (title === role.value ? value : t('text.setting', { title, value })))
+    .join(t('text.sentenceSeparator'))
+})
 const epoch = computed(() => {
   const epochText = frame.value?.view?.epochText ?? null
   return epochText === null || appearance.value === 'down' || appearance.value === 'paused'
@@ -78,6 +90,7 @@ const epoch = computed(() => {
       </button>
     </header>
     <NodeActions :node="node" />
+    <p v-if="roleText" class="section small soft" data-testid="role-explanation">{{ roleText }}</p>
     <p v-if="workbench.protocol?.external?.carriesMessages" class="section small soft">
       {{ aliasOf(node)?.hint }} {{ t('processes.noState') }}
     </p>

@@ -18,6 +18,7 @@ import RepeatedFaults from '../experiment/RepeatedFaults.vue'
 import SettingsFold from '../experiment/SettingsFold.vue'
 import SupervisorFields from '../experiment/SupervisorFields.vue'
 import { useLockReason } from '../experiment/use-field-state.ts'
+import RoleList from './RoleList.vue'
 
 const draft = useDraft()
 const editor = useEditor()
@@ -183,7 +184,8 @@ function onToggle({ target }: Event): void {
       <h2 class="section">
         {{ t('editor.config', { protocol: editor.protocol ? t(editor.protocol.title) : '' }) }}
       </h2>
-      <ConfigFields :only="configNames" />
+      <ConfigFields :only="configNames" is-explained />
+      <RoleList />
     </template>
   </SettingsFold>
 </template>

@@ -9,6 +9,7 @@ import { currentLanguage, t } from '../../kit/text.ts'
 import { usePreview } from '../../stores/experiment/preview.ts'
 import { useEditor } from '../../stores/run/editor.ts'
 import ResultRemedies from '../result/ResultRemedies.vue'
+import ResultWarnings from '../result/ResultWarnings.vue'
 import PreviewStatusLine from './PreviewStatusLine.vue'
 import { faultIndexOf, previewedFaults } from './schedule-bars.ts'
 import ScheduleChart from './ScheduleChart.vue'
@@ -107,6 +108,7 @@ function close(): void {
           :aria-busy="status === 'simulating' || status === 'blaming'"
         >
           <div ref="answersBox"><MarkupView v-if="answers" :markup="answers" /></div>
+          <ResultWarnings v-if="page" :warnings="page.warnings" />
           <ResultRemedies v-if="page && !isStale" :experiment="page.experiment" :result="page.result" />
         </div>
         <div class="form-room" data-no-picture>

@@ -8,7 +8,7 @@ import { useOpenComparison } from '../../stores/actions/use-open-comparison.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
 import { useEditor } from '../../stores/run/editor.ts'
 import DraftChoiceField from '../experiment/DraftChoiceField.vue'
-import { settingHintKey } from '../experiment/setting-hint.ts'
+import { settingHint } from '../experiment/explanations.ts'
 import { useLockReason } from '../experiment/use-field-state.ts'
 
 const { strategy } = defineProps<{ strategy: Strategy; isFirst: boolean }>()
@@ -21,6 +21,7 @@ const id = useId()
 const value = computed(
   () => completeConfig(editor.protocol!.configFields, editor.experiment.config)[strategy.name]!,
 )
+const hint = computed(() => settingHint(editor.protocol!, strategy.name))
 /** A number that was typed under All settings is shown after those that the protocol offers. */
 const options = computed(() => {
   const isOffered = strategy.options.some((option) => option.value === value.value)
@@ -32,10 +33,7 @@ const options = computed(() => {
     setting: option.value,
     value: String(option.value),
     label: localize(option.title),
-    meaning:
-      option.meaning === null
-        ? t(settingHintKey(editor.protocol!, strategy.name)!)
-        : localize(option.meaning),
+    meaning: option.meaning === null ? hint.value : localize(option.meaning),
   }))
 })
 const chosen = computed(() => options.value.find(({ setting }) => setting === value.value)!)
@@ -48,7 +46,7 @@ function choose(text: string): void {
 <template>
   <div v-if="isFirst" class="strategy" :title="lockReason || undefined">
     <div class="heading">
-      <h2 :id="id">{{ localize(strategy.title) }}</h2>
+      <h2 :id="id" :title="hint">{{ localize(strategy.title) }}</h2>
       <button class="all" type="button" @click="openComparison.vary(`config.${strategy.name}`)">
         {{ t('comparison.compareAll', { count: options.length }) }}
       </button>
@@ -73,6 +71,7 @@ function choose(text: string): void {
       class="headed"
       :path="`config.${strategy.name}`"
       :label="localize(strategy.title)"
+      :hint="hint"
       :value="chosen.value"
       :choices="options"
       @change="choose"

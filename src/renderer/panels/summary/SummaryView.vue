@@ -16,6 +16,7 @@ import { useWorkbench } from '../../stores/run/workbench.ts'
 import ResultChart from '../result/ResultChart.vue'
 import ResultPicture from '../result/ResultPicture.vue'
 import ResultRemedies from '../result/ResultRemedies.vue'
+import ResultWarnings from '../result/ResultWarnings.vue'
 import SequenceDiagram from './SequenceDiagram.vue'
 import SummaryDetails from './SummaryDetails.vue'
 import { usePictures } from './use-pictures.ts'
@@ -107,6 +108,7 @@ async function goTo(atUs: number): Promise<void> {
       <div v-else :aria-live="isRunning ? 'off' : 'polite'" data-testid="story-head">
         <MarkupView :markup="answers" />
       </div>
+      <ResultWarnings v-if="page" :warnings="page.warnings" />
       <ResultRemedies
         v-if="isDone && page"
         :experiment="{ ...workbench.wholeExperiment, deadlineMs: page.measures.deadlineMs }"

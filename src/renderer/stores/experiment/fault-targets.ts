@@ -13,10 +13,18 @@ export function roleName(target: string, protocol: ProtocolInfo | null): RoleNam
 }
 
 /** The selectors that make sense for the protocol, its default first. */
-export function offeredSelectors(protocol: ProtocolInfo | null): readonly [Selector, ...Selector[]] {
+export function offeredSelectors(
+  protocol: ProtocolInfo | null,
+  hasBackups = false,
+): readonly [Selector, ...Selector[]] {
   const genericSelectors = ['random', 'minority', 'majority', 'all'] as const
   if (protocol?.leaderless === true) return genericSelectors
   if (protocol?.leadsBriefly === true) return [...genericSelectors, 'leader']
-  if (protocol?.family === 'atomic-commitment') return ['coordinator', 'participant', ...genericSelectors]
-  return ['leader', 'follower', ...genericSelectors]
+  // Where `follower` is already called a backup, the list would have that name twice.
+  const backup = hasBackups && roleName('follower', protocol) !== 'backup' ? (['backup'] as const) : []
+  if (protocol?.family === 'atomic-commitment')
+    return ['coordinator', ...backup, 'participant', ...genericSelectors]
+  return protocol?.roleNames?.follower === 'other'
+    ? ['leader', ...backup, 'follower', ...genericSelectors]
+    : ['leader', 'follower', ...backup, ...genericSelectors]
 }

@@ -1,0 +1,50 @@
+/** The explanations of settings and roles. Their messages load with this module, because the first screen shows none. */
+import { computed, type ComputedRef } from 'vue'
+import type { Experiment } from '../../../core/experiment/experiment.ts'
+import type { ProtocolInfo, RoleDeclaration } from '../../../core/protocol/contract.ts'
+import {
+  explainRoles,
+  roleExplanation,
+  settingExplanation,
+  type ExplainedRole,
+} from '../../../core/protocol/explanations.ts'
+import { rolesIn } from '../../../core/protocol/roles.ts'
+import { bundledCatalogue, extendCatalogue } from '../../../core/text/catalogue.ts'
+import { localize } from '../../kit/text.ts'
+
+extendCatalogue(
+  bundledCatalogue(
+    import.meta.glob<string>('../../../../resources/locales/*/{setting,role}.json', {
+      query: '?raw',
+      import: 'default',
+      eager: true,
+    }),
+  ),
+)
+
+/** Empty for a setting of a user's protocol or system. */
+export function settingHint(info: ProtocolInfo, name: string): string {
+  const explanation = settingExplanation(info, name)
+  return explanation === null ? '' : localize(explanation)
+}
+
+/** Empty for a role of a user's protocol or system. */
+export function roleHint(role: RoleDeclaration): string {
+  const explanation = roleExplanation(role)
+  return explanation === null ? '' : localize(explanation)
+}
+
+/** The roles in a store's experiment. `explained` leaves out those that no node can have. */
+export function useRoles(store: {
+  readonly protocol: ProtocolInfo | null
+  readonly experiment: Experiment
+}): {
+  readonly roles: ComputedRef<readonly RoleDeclaration[]>
+  readonly explained: ComputedRef<readonly ExplainedRole[]>
+} {
+  const roles = computed(() => (store.protocol === null ? [] : rolesIn(store.protocol, store.experiment)))
+  return {
+    roles,
+    explained: computed(() => explainRoles(roles.value.filter(({ nodes }) => nodes.length > 0))),
+  }
+}
