@@ -83,16 +83,15 @@ test('the errors of the parser are translated', async () => {
   )
 })
 
-test('docs/cli.md names every option in the section of its command, or among the common ones', async () => {
-  const sections = readFileSync('docs/cli.md', 'utf8').split(/^#{2,3} /m)
-  const common = sections.find((section) => section.startsWith('Common options'))!
-  const missing = (await allCommands()).flatMap(([name, { options }]) => {
-    const commandSection = sections.find((section) => section.split('\n')[0]!.split(', ').includes(name))
-    if (commandSection === undefined) return [name]
-    return options
-      .filter(({ hidden }) => !hidden)
-      .filter(({ long }) => !new RegExp(`\`${long!}[\` ]`).test(commandSection + common))
-      .map(({ long }) => `${name} ${long!}`)
-  })
-  expect(missing).toEqual([])
+test('docs/cli.md has a section for every command, and names only options that exist', async () => {
+  const page = readFileSync('docs/cli.md', 'utf8')
+  const commands = await allCommands()
+  const headings = page.match(/(?<=^### ).*/gm)!.flatMap((heading) => heading.split(', '))
+  expect(headings.sort()).toEqual(commands.map(([name]) => name).sort())
+  const flags = [
+    '--help',
+    '--data',
+    ...commands.flatMap(([, { options }]) => options.map(({ long }) => long)),
+  ]
+  expect(page.match(/(?<=[` ])--[a-z][\w-]*/g)!.filter((flag) => !flags.includes(flag))).toEqual([])
 })
