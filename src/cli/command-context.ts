@@ -4,10 +4,11 @@ import { validateWith } from '../contract/guard/validate.ts'
 import { UserError } from '../contract/user-error.ts'
 import { faultBudgetKinds } from '../core/model/results/budget.ts'
 import { generatorVersions } from '../core/model/settings/generator.ts'
-import { languages } from '../core/text/language.ts'
+import { languages, type Language } from '../core/text/language.ts'
 import { problemAt, textFor } from '../core/text/catalogue-text.ts'
 import type { CampaignQueue } from '../queue/queue.ts'
 import { choiceOf, milliseconds } from './option-values.ts'
+import { warn } from './output/notice.ts'
 import type { Terminal } from './output/terminal.ts'
 
 /** The context of a command; `end` receives its exit code. */
@@ -58,9 +59,10 @@ export function validateWorkers(workers: number | undefined): number | undefined
 /** Connects to the Redis server of `--queue`. The queue module is imported on demand. */
 export async function connectQueue(
   address: string,
+  language: Language,
   terminal: Terminal,
   signal: AbortSignal | undefined,
 ): Promise<CampaignQueue> {
   const { openQueue } = await import('../queue/queue.ts')
-  return openQueue(address, (sentence) => terminal.err(`faultline: ${sentence}\n`), signal)
+  return openQueue(address, (sentence) => warn(terminal, sentence, language), signal)
 }

@@ -183,11 +183,15 @@ export function addServeCommand({ program, signal }: CommandContext): void {
     .option('--open', 'help.common.open')
     .option('--run <run>', 'help.serve.run')
     .option('--system <file>', 'help.serve.system')
-    .action(async ({ port, open, run, system }: ServeFlags) => {
+    .action(async ({ port, open, run, system, language }: ServeFlags) => {
       const runFile = run === undefined ? undefined : (await import('./run/run-source.ts')).runPath(run)
       const { serve } = await import('../server/serve.ts')
       const args = [...(port === undefined ? [] : [`--port=${port}`]), ...(open === true ? ['--open'] : [])]
-      await serve(args, signal ?? new AbortController().signal, runFile, system)
+      await serve(args, signal ?? new AbortController().signal, {
+        runFile,
+        adapter: system,
+        outputLanguage: language,
+      })
     })
 }
 
@@ -291,6 +295,7 @@ interface ReplayFlags extends ListFlags {
   readonly anyway?: boolean
 }
 interface ServeFlags {
+  readonly language: Language
   readonly system?: string
   readonly port?: number
   readonly open?: boolean

@@ -5,7 +5,7 @@ import type { CampaignBatch, CellSeed } from '../contract/campaign.ts'
 import { validateWith } from '../contract/guard/validate.ts'
 import { batchResultGuard } from '../contract/guard/batch-guard.ts'
 import { UserError } from '../contract/user-error.ts'
-import { problemAt, textFor } from '../core/text/catalogue-text.ts'
+import { problemAt, textFor, type CatalogueText } from '../core/text/catalogue-text.ts'
 import { buildId, releaseVersion } from '../platform/node/shipped.ts'
 import type { SeedPool, SeedWork } from '../host/campaigns/campaign.ts'
 import { mapOnWorkers } from '../host/campaigns/worker-pool.ts'
@@ -28,7 +28,7 @@ const pollMs = 10_000
 /** Uncollected results expire after this time. */
 const retentionSeconds = 3_600
 
-export function queuePool(link: RedisLink, notify: (sentence: string) => void): SeedPool {
+export function queuePool(link: RedisLink, notify: (sentence: CatalogueText) => void): SeedPool {
   return async (work, { signal }) => {
     const [baselines = []] = await mapOnWorkers(work.cells, work.baselines, { signal })
     const retention = { age: retentionSeconds }
@@ -56,9 +56,7 @@ export function queuePool(link: RedisLink, notify: (sentence: string) => void): 
     const begin = async (): Promise<void> => {
       await Promise.all([queue.waitUntilReady(), events.waitUntilReady(), renewPresence(link)])
       if ((await nullIfDenied(queue.getWorkersCount())) === 0)
-        notify(
-          `No worker is connected to ${link.name} yet: start campaign-worker with the same --queue on any machine.`,
-        )
+        notify(textFor('campaigns.queueWithoutWorker', { queue: link.name }))
       batches.fill()
       await batches.finished
     }

@@ -1,3 +1,4 @@
+import type { CatalogueText } from '../core/text/catalogue-text.ts'
 import type { SeedPool } from '../host/campaigns/campaign.ts'
 import { queuePool } from './queue-pool.ts'
 import { serveQueue, type WorkOptions } from './queue-worker.ts'
@@ -18,7 +19,7 @@ export interface CampaignQueue {
 /** The callback receives status messages for the user. */
 export async function openQueue(
   address: string,
-  notify: (sentence: string) => void,
+  notify: (sentence: CatalogueText) => void,
   signal?: AbortSignal,
 ): Promise<CampaignQueue> {
   const link = new RedisLink(parseRedisAddress(address, process.env.FAULTLINE_REDIS_PASSWORD), notify)

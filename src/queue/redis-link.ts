@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { isIP } from 'node:net'
 import { Redis } from 'ioredis'
 import { UserError } from '../contract/user-error.ts'
-import { problemAt, textFor } from '../core/text/catalogue-text.ts'
+import { problemAt, textFor, type CatalogueText } from '../core/text/catalogue-text.ts'
 import { startHeartbeat } from './heartbeat.ts'
 import type { RedisAddress } from './redis-address.ts'
 
@@ -19,7 +19,7 @@ export class RedisLink {
   /** A unique connection name, which identifies this client in Redis's client list. */
   readonly id = `faultline-${randomUUID()}`
   readonly client: Redis
-  readonly #notify: (sentence: string) => void
+  readonly #notify: (sentence: CatalogueText) => void
   readonly #outageMsMax: number
   /** Rejects when the server has been unreachable for too long. */
   readonly #lost: Promise<never>
@@ -36,7 +36,7 @@ export class RedisLink {
    */
   constructor(
     { name, isEncrypted, ...connection }: RedisAddress,
-    notify: (sentence: string) => void,
+    notify: (sentence: CatalogueText) => void,
     outageMsMax = 60_000,
   ) {
     this.name = name
@@ -131,7 +131,7 @@ export class RedisLink {
 
   #onUnresponsive(): void {
     if (!this.#isOpen || this.#outageTimer !== null) return
-    this.#notify(`${this.name} is not responding: retrying.`)
+    this.#notify(textFor('campaigns.queueUnresponsive', { queue: this.name }))
     this.#outageTimer = this.#failAfter(this.#outageMsMax)
   }
 
@@ -147,7 +147,7 @@ export class RedisLink {
 
   #onReady(): void {
     if (!this.#isOpen || this.#outageTimer === null) return
-    this.#notify(`${this.name} is responding again.`)
+    this.#notify(textFor('campaigns.queueResponsive', { queue: this.name }))
     clearTimeout(this.#outageTimer)
     this.#outageTimer = null
   }

@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { setTimeout } from 'node:timers/promises'
 import { setFlagsFromString } from 'node:v8'
 import { formatText } from '../core/text/format.ts'
-import { nearestLanguage } from '../core/text/language.ts'
+import { nearestLanguage, type Language } from '../core/text/language.ts'
 import { textFor } from '../core/text/catalogue-text.ts'
 import { describeFatalErrors, writeOutput } from '../platform/node/exit.ts'
 import { defaultDataFolder } from '../platform/node/folders.ts'
@@ -17,15 +17,20 @@ import { fatalErrorMessage } from './uncaught-error.ts'
 /** Closing waits for threads to end. Exiting without them loses nothing, because a run in progress is in its journal. */
 const closeMsMax = 10_000
 
-/**
- * Serves the app on loopback and prints its address, which opens `runFile` if there is one. The app can run the system
- * of `adapter`. Returns after the signal aborts; throws if it cannot start.
- */
+interface ServeOptions {
+  /** The run that the address opens. */
+  readonly runFile?: string | undefined
+  /** The adapter of the real system that the app can run. */
+  readonly adapter?: string | undefined
+  /** The language of the line with the address. Scripts read that line, so it does not follow the locale. */
+  readonly outputLanguage?: Language
+}
+
+/** Serves the app on loopback and prints its address. Returns after the signal aborts; throws if it cannot start. */
 export async function serve(
   args: readonly string[],
   signal: AbortSignal,
-  runFile?: string,
-  adapter?: string,
+  { runFile, adapter, outputLanguage = 'en' }: ServeOptions = {},
 ): Promise<void> {
   const { port, shouldOpenBrowser, dataFolder } = parseServerArguments(args)
   // The limit set in engine-flags.mjs is meant for this thread only; worker threads set their own.
@@ -47,7 +52,8 @@ export async function serve(
   if (adapter !== undefined) await host.api['system.experiment']().catch(closeAndRethrow)
   const fragment = runFile === undefined ? '' : `#run=${await host.openRun(runFile).catch(closeAndRethrow)}`
   const server = await startAppServer(host, { port, pages: rendererFolder }).catch(closeAndRethrow)
-  writeOutput(`Faultline is at ${server.address}${fragment}\n`)
+  const listening = textFor('server.listening', { address: server.address + fragment })
+  writeOutput(`${formatText(listening, outputLanguage)}\n`)
   if (shouldOpenBrowser && !signal.aborted && !(await openBrowser(server.invitation + fragment)))
     process.stderr.write(`${formatText(textFor('server.noBrowser'), language)}\n`)
   if (!signal.aborted) await once(signal, 'abort')

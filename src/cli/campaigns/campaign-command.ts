@@ -93,7 +93,7 @@ async function campaignCommand(
   if (flags.queue === undefined) return runCampaign(source, flags, { workers }, terminal, signal)
   if (workers !== undefined)
     throw new UserError(problemAt('--workers', textFor('campaigns.conflictsWithQueue')))
-  const queue = await connectQueue(flags.queue, terminal, signal)
+  const queue = await connectQueue(flags.queue, flags.language, terminal, signal)
   try {
     return await runCampaign(source, flags, { pool: queue.pool }, terminal, signal)
   } finally {

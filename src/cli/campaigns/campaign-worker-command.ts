@@ -21,7 +21,7 @@ export function addCampaignWorkerCommand({ program, terminal, signal, end }: Com
     .addOption(languageOption())
     .action(async ({ queue: address, workers, language }: WorkerFlags) => {
       const threads = validateWorkers(workers) ?? coreCount
-      const queue = await connectQueue(address, terminal, signal)
+      const queue = await connectQueue(address, language, terminal, signal)
       let runs = 0
       warn(terminal, textFor('campaigns.workerWaiting', { queue: queue.name, threads }), language)
       try {

@@ -1,5 +1,7 @@
 import { UserError } from '../../contract/user-error.ts'
-import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
+import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
+import { padToWidth, widthOf } from '../../core/text/display-width.ts'
+import { formatKey, formatText } from '../../core/text/format.ts'
 import {
   terminatedVerdict,
   MemoryLimitError,
@@ -44,7 +46,7 @@ export async function checkCommand(
 ): Promise<number> {
   validateMemory(command.opening)
   const { files, opening, model, checks, level, initial, budgetSeconds } = command
-  const line = new ProgressLine(terminal)
+  const line = new ProgressLine(terminal, command.language)
   const mapping = new MappingOutput(command, terminal)
   const progress = (update: HistoryCheckProgress): void => {
     line.show(update)
@@ -56,7 +58,7 @@ export async function checkCommand(
   let assessment: HistoryAssessment
   try {
     const history = await openHistory(
-      sourceOf(files, input),
+      sourceOf(files, input, command.language),
       { ...opening, hasOwnModel: modelFile !== null },
       options,
     )
@@ -96,10 +98,14 @@ export async function checkCommand(
 }
 
 /** Converts file arguments (paths, or `-` for standard input) to a history source. */
-export function sourceOf(files: readonly string[], input: AsyncIterable<Uint8Array>): HistoryInputSource {
+export function sourceOf(
+  files: readonly string[],
+  input: AsyncIterable<Uint8Array>,
+  language: Language,
+): HistoryInputSource {
   if (!files.includes('-')) return { kind: 'paths', paths: files }
   if (files.length > 1) throw new UserError(textFor('logFormat.cannotMergeStandardInput'))
-  return { kind: 'chunks', name: 'standard input', chunks: input, bytesTotal: null }
+  return { kind: 'chunks', name: formatKey('cli.standardInput', language), chunks: input, bytesTotal: null }
 }
 
 function validateMemory({ memoryMb }: HistoryOpenOptions): void {
@@ -110,30 +116,39 @@ function validateMemory({ memoryMb }: HistoryOpenOptions): void {
 /** Shows progress on one updating terminal line. Prints nothing to a log, because checks are usually short. */
 export class ProgressLine {
   readonly #terminal: Terminal
-  #lastText = ''
+  readonly #language: Language
+  #width = 0
 
-  constructor(terminal: Terminal) {
+  constructor(terminal: Terminal, language: Language) {
     this.#terminal = terminal
+    this.#language = language
   }
 
   show(progress: HistoryCheckProgress): void {
     if (!this.#terminal.isInteractive || progress.phase === 'judged' || progress.phase === 'refused') return
-    const line =
+    const text =
       progress.phase === 'reading'
-        ? `reading ${megabytes(progress.bytes)}${progress.bytesTotal === null ? '' : ` of ${megabytes(progress.bytesTotal)}`} MB`
-        : `checking ${progress.check} (${progress.done + 1} of ${progress.of}), ${Math.floor(progress.part * 100)} %`
-    this.#terminal.err(`\r${line.padEnd(this.#lastText.length)}`)
-    this.#lastText = line
+        ? readingText(progress.bytes, progress.bytesTotal)
+        : textFor('cli.historyCheckProgress', {
+            check: progress.check,
+            number: progress.done + 1,
+            total: progress.of,
+            percent: Math.floor(progress.part * 100),
+          })
+    const line = formatText(text, this.#language)
+    this.#terminal.err(`\r${padToWidth(line, this.#width)}`)
+    this.#width = widthOf(line)
   }
 
   end(): void {
     // A carriage return is escaped unless it begins a write.
-    if (this.#lastText !== '')
-      for (const line of [' '.repeat(this.#lastText.length), '']) this.#terminal.err(`\r${line}`)
-    this.#lastText = ''
+    if (this.#width > 0) for (const line of [' '.repeat(this.#width), '']) this.#terminal.err(`\r${line}`)
+    this.#width = 0
   }
 }
 
-function megabytes(bytes: number): string {
-  return (bytes / 1e6).toFixed(1)
+function readingText(bytes: number, bytesTotal: number | null): CatalogueText {
+  const megabytes = (bytes / 1e6).toFixed(1)
+  if (bytesTotal === null) return textFor('cli.readingProgress', { megabytes })
+  return textFor('cli.readingProgressOf', { megabytes, total: (bytesTotal / 1e6).toFixed(1) })
 }

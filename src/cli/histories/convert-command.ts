@@ -42,9 +42,9 @@ export async function convertCommand(
   const outputFormat = to ?? exportFormats.find((candidate) => out.toLowerCase().endsWith(`.${candidate}`))
   if (outputFormat === undefined)
     throw new UserError(
-      problemAt(out, textFor('file.unknownExportExtension', { formats: exportFormats.join(' or .') })),
+      problemAt(out, textFor('file.unknownExportExtension', { formats: exportFormats.join(', .') })),
     )
-  const line = new ProgressLine(terminal)
+  const line = new ProgressLine(terminal, language)
   const mapping = new MappingOutput(command, terminal)
   const progress = (update: HistoryCheckProgress): void => {
     line.show(update)
@@ -52,7 +52,7 @@ export async function convertCommand(
   }
   let history: OpenHistory | undefined
   try {
-    history = await openHistory(sourceOf(files, input), opening, { signal, progress }).finally(() =>
+    history = await openHistory(sourceOf(files, input, language), opening, { signal, progress }).finally(() =>
       line.end(),
     )
     mapping.onOpened(history.summary)

@@ -1,3 +1,5 @@
+import { textFor } from '../../core/text/catalogue-text.ts'
+import { formatText } from '../../core/text/format.ts'
 import { historyModelInfos, type Language } from '../../host/histories/history-result.ts'
 import { exitCodes } from '../exit-code.ts'
 import { printJson, type Terminal } from '../output/terminal.ts'
@@ -16,11 +18,12 @@ export function modelsCommand(
   }))
   if (json === true) printJson(terminal, models)
   else
-    for (const { id, title, operations, checks, onRequest } of models)
-      terminal.out(
-        `${id}: ${title}\n  operations: ${operations}\n  checks: ${checks
-          .map((check) => (onRequest.includes(check) ? `${check} (when asked for)` : check))
-          .join(', ')}\n`,
+    for (const { id, title, operations, checks, onRequest } of models) {
+      const names = checks.map((check) =>
+        onRequest.includes(check) ? formatText(textFor('cli.checkOnRequest', { check }), language) : check,
       )
+      const lines = textFor('cli.modelLines', { id, title, operations, checks: names.join(', ') })
+      terminal.out(`${formatText(lines, language)}\n`)
+    }
   return exitCodes.ok
 }

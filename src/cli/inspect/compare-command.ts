@@ -9,7 +9,7 @@ import { formatText } from '../../core/text/format.ts'
 import type { Language } from '../../core/text/language.ts'
 import { withComparedSettings } from '../../host/campaigns/compared-settings.ts'
 import { compareRuns, type ComparedRun } from '../../host/debug/run-comparison.ts'
-import { readPresetsFor } from '../../host/presets/presets.ts'
+import { readPresetsFor, runTitles } from '../../host/presets/presets.ts'
 import { runExperiment } from '../../host/run/run-experiment.ts'
 import { eventProgress } from '../output/event-progress.ts'
 import { exitCodes } from '../exit-code.ts'
@@ -93,8 +93,9 @@ async function printComparison(
       Object.keys(answers)
         .filter((check) => answers[check] === 'illegal')
         .join(' ') || '-'
+    const titleOf = runTitles(command.language)
     // The runs of a real system are often of one experiment.
-    const names = untested.some(Boolean) ? [first, second] : runs.map(({ name }) => name)
+    const names = untested.some(Boolean) ? [first, second] : runs.map(({ name }) => titleOf(name))
     const table = [
       [formatText(textFor('cli.run'), command.language), ...(headings ?? names)],
       ...rows,

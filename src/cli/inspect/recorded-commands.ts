@@ -1,10 +1,11 @@
-import type { Settings } from '../../contract/api.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
-import { formatText } from '../../core/text/format.ts'
+import { formatKey, formatText } from '../../core/text/format.ts'
+import type { Language } from '../../core/text/language.ts'
 import { defaultDataFolder } from '../../platform/node/folders.ts'
 import { branchesOf, type BranchNote } from '../../host/debug/branch-notes.ts'
 import { replay } from '../../host/debug/replay.ts'
+import { runTitles } from '../../host/presets/presets.ts'
 import { openRunFile, type RunFile } from '../../host/recording/run-file.ts'
 import { snapshotLines, runSnapshot } from '../../host/debug/run-snapshot.ts'
 import { versionMismatchOf } from '../../host/debug/run-version.ts'
@@ -17,7 +18,7 @@ import { escapeLine } from '../output/visible-text.ts'
 
 interface CommonOptions {
   readonly json?: boolean | undefined
-  readonly language: Settings['language']
+  readonly language: Language
   readonly signal?: AbortSignal | undefined
 }
 
@@ -87,18 +88,25 @@ export async function branchesCommand(
     if (command.json === true) printJson(terminal, { run: file.record.id, branches })
     else if (branches.length === 0)
       terminal.out(`${formatText(textFor('cli.noBranches'), command.language)}\n`)
-    else terminal.out(`${treeLines(branches, file.record.id, '').map(escapeLine).join('\n')}\n`)
+    else terminal.out(`${treeLines(branches, file.record.id, command.language).map(escapeLine).join('\n')}\n`)
     return exitCodes.ok
   })
 }
 
-function treeLines(branches: readonly BranchNote[], parentId: string, indent: string): string[] {
-  return branches
-    .filter((branch) => branch.of === parentId)
-    .flatMap(({ id, name, atUs, answer, change }) => [
-      `${indent}${atUs / 1_000_000} s  ${answer}  ${id}  ${name}: ${JSON.stringify(change)}`,
-      ...treeLines(branches, id, `${indent}  `),
-    ])
+function treeLines(branches: readonly BranchNote[], rootId: string, language: Language): string[] {
+  const titleOf = runTitles(language)
+  const lineOf = ({ id, name, atUs, answer, change }: BranchNote): string =>
+    [
+      formatText(textFor('text.seconds', { value: atUs / 1_000_000 }), language),
+      formatKey(`terminal.status.${answer}`, language),
+      id,
+      `${titleOf(name)}: ${JSON.stringify(change)}`,
+    ].join('  ')
+  const linesBelow = (parentId: string): string[] =>
+    branches
+      .filter((branch) => branch.of === parentId)
+      .flatMap((branch) => [lineOf(branch), ...linesBelow(branch.id).map((line) => `  ${line}`)])
+  return linesBelow(rootId)
 }
 
 export async function withRun<T>(run: string, work: (file: RunFile) => Promise<T>): Promise<T> {

@@ -4,6 +4,8 @@ import type { RunSummary, UnreadableRun } from '../../contract/run.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import { formatKey, formatText } from '../../core/text/format.ts'
 import type { Language } from '../../core/text/language.ts'
+import { labTitleOfRun } from '../../host/labs/labs.ts'
+import { runTitles } from '../../host/presets/presets.ts'
 import { RunLibrary } from '../../host/run-store/run-library.ts'
 import { withDiskErrors } from '../../platform/disk-problem.ts'
 import { pathExists } from '../../platform/node/files.ts'
@@ -64,10 +66,11 @@ function runJson(run: RunSummary, path: string, language: Language): object {
 function tableLines(runs: readonly RunSummary[], language: Language): string[] {
   const format = (key: string): string => formatKey(key, language)
   const headings = ['cli.runId', 'runs.recorded', 'runs.name', 'runs.protocol', 'runs.answer']
+  const titleOf = runTitles(language)
   const rows = runs.map(({ id, recordedAt, name, protocol, driver, dataText, labels = [] }) => [
     id,
     localTime(recordedAt),
-    name,
+    labTitleOfRun(name)?.[language] ?? titleOf(name),
     `${protocol} · ${format(`report.driver.${driver}`)}`,
     [dataText[language], ...labels.map(({ kind }) => format(`runs.label.${kind}`))].join(' · '),
   ])

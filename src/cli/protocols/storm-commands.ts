@@ -132,9 +132,9 @@ export async function detectionCommand(
     progress: progressLine(terminal, language, 'campaigns.batchProgress'),
   })
   if (command.json === true) printJson(terminal, rows)
-  else if (out === undefined) terminal.out(detectionTable(rows, seeds, generator))
+  else if (out === undefined) terminal.out(detectionTable(rows, seeds, generator, language))
   if (out !== undefined) {
-    writeAtomically(out, detectionTable(rows, seeds, generator))
+    writeAtomically(out, detectionTable(rows, seeds, generator, language))
     reportSaved(terminal, out, language)
   }
   const allDetected = rows.every(

@@ -25,7 +25,8 @@ export function stormLines(replay: StormReplay, language: Language): string[] {
 
 function faultLine(fault: Fault, language: Language): string {
   const seconds = (ms: number): string => (ms / 1000).toFixed(3)
-  const period = `${seconds(fault.atMs)}–${fault.untilMs === null ? '∞' : seconds(fault.untilMs)} s`
+  const value = `${seconds(fault.atMs)}–${fault.untilMs === null ? '∞' : seconds(fault.untilMs)}`
+  const period = formatText(textFor('text.seconds', { value }), language)
   const name = formatFaultTitle(fault, language)
   return `  ${period.padEnd(13)}  ${[name, ...faultSettingTexts(fault, language)].join(' · ')}`
 }

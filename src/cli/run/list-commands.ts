@@ -26,7 +26,10 @@ function presetLines(
   language: Language,
 ): string[] {
   const labelled = (key: string, text: string): string => `${formatText(textFor(key), language)}: ${text}`
-  const lines = [`${title[language]} (${labelled('cli.expected', expected)})`, story[language]]
+  const lines = [
+    `${title[language]} (${labelled('cli.expected', formatText(textFor(`terminal.status.${expected}`), language))})`,
+    story[language],
+  ]
   if (published !== undefined)
     lines.push(
       labelled(`story.published-${published.kind}`, published.account[language]),

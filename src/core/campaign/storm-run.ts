@@ -5,6 +5,7 @@
 import { experimentDefaults, type Experiment } from '../experiment/experiment.ts'
 import { runSetup } from '../experiment/run-setup.ts'
 import { experimentProblem } from '../experiment/validation/experiment-problem.ts'
+import { textFor } from '../text/catalogue-text.ts'
 import { formatText } from '../text/format.ts'
 import { shortestDefaultDeadlineMs } from '../measure/meter.ts'
 import type { Outcome } from '../model/operation.ts'
@@ -114,7 +115,11 @@ function findingOf({ check, sentence, witness: { data } }: Verdict, language: La
 }
 
 /** One line for a failure: the finding, and the command that reproduces it. */
-export function formatStormFailure(setup: StormSetup, finding: StormFinding): string {
+export function formatStormFailure(
+  setup: StormSetup,
+  finding: StormFinding,
+  language: Language = 'en',
+): string {
   const { protocol, seed, mutant, hint = {} } = setup
   const mutantFlag = mutant === null ? '' : ` --mutant ${mutant}`
   const impliedWorkload = protocol.mutants.find(({ name }) => name === mutant)?.storm?.workload
@@ -123,5 +128,13 @@ export function formatStormFailure(setup: StormSetup, finding: StormFinding): st
   const disksFlag = hint.disks === true ? ' --disks' : ''
   const strategyFlag = hint.strategy === undefined ? '' : ` --strategy ${hint.strategy}`
   const replay = `faultline storm ${protocol.id} ${seed}${mutantFlag}${workloadFlag}${disksFlag}${strategyFlag} --generator ${hint.generator ?? 1}`
-  return `${protocol.id}${mutant === null ? '' : ` ${mutant}`}, seed ${seed}: ${finding.check}: ${finding.text}\n  replay: ${replay}\n  strategy: ${stormStrategy(setup)}`
+  const failure = textFor('campaigns.scheduleFailure', {
+    subject: mutant === null ? protocol.id : `${protocol.id} ${mutant}`,
+    seed,
+    check: finding.check,
+    finding: finding.text,
+    command: replay,
+    strategy: stormStrategy(setup),
+  })
+  return formatText(failure, language)
 }

@@ -41,7 +41,7 @@ function createInfo(code: ProtocolCode): ProtocolInfo {
       network: 'asynchronous',
       toleratedFailures: (nodes) => toleratedFailures(manifest, nodes),
       recoveryMs: () => recoveryMs,
-      quorum: tolerates === 'none' ? 'every node' : 'majority of n',
+      quorum: tolerates === 'none' ? 'quorum.everyNode' : 'quorum.majority',
       beyond: ['wipe', ...codeFaults.filter((kind) => !manifest.faults.includes(kind))],
       // The fault model bounds the difference between two clocks, of which one may be fast and the other slow.
       ...(drift !== undefined && {

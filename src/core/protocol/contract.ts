@@ -150,7 +150,7 @@ export interface FaultModel {
    * protocol.
    */
   needs?(cluster: Cluster): NeedsOf
-  /** A description of the quorum, such as `majority of n` or `every participant`. */
+  /** The catalogue key that describes the quorum, such as `quorum.majority`. */
   readonly quorum: string
   /** The injected bugs under which an operation needs another number of nodes than `needs` says. */
   readonly quorumBugs?: readonly string[]

@@ -12,7 +12,7 @@ import {
 import { stormSetup, type StormSetup } from '../../core/campaign/storm.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { WorkloadId } from '../../core/model/operation.ts'
-import type { Language } from '../../core/text/language.ts'
+import { languages, type Language } from '../../core/text/language.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import type { Mutant, Protocol, StormHint } from '../../core/protocol/contract.ts'
 import { protocols } from '../../core/protocol/registry.ts'
@@ -28,6 +28,7 @@ interface ProtocolSelection extends PoolProgressOptions {
 }
 
 export interface StormCampaign extends ProtocolSelection {
+  readonly language?: Language | undefined
   readonly from: number
   readonly seeds: number
   /** The workload. By default each schedule picks a random non-transactional workload. */
@@ -59,10 +60,10 @@ interface StormTotals {
 
 /** Runs the correct protocols under random fault schedules on all cores. One result per protocol, in registry order. */
 export function stormCampaign(campaign: StormCampaign): Promise<StormTotals[]> {
-  const { workload, from, seeds, progress } = campaign
+  const { workload, from, seeds, language, progress } = campaign
   const generator = chosenGenerator(campaign) ?? defaultGenerator
   const selected = supportingWorkload(resolveProtocols(campaign.protocols), workload)
-  const work = { mutant: null, hint: { ...hintOf(campaign), generator } }
+  const work = { mutant: null, hint: { ...hintOf(campaign), generator }, language }
   const range = { firstSeed: from, lastSeed: () => from + seeds - 1, keepGoing: true }
   return withStormLanes(campaign, async (outcomesOf) => {
     const results: StormTotals[] = []
@@ -132,7 +133,9 @@ export const detectionTable = detectionMarkdown
 
 /** Whether the text is a previously written detection table, which may be overwritten. */
 export function isDetectionTable(text: string): boolean {
-  return text.startsWith(detectionMarkdown([], 0).split('\n')[0]!)
+  return languages.some((language) =>
+    text.startsWith(detectionMarkdown([], 0, undefined, language).split('\n')[0]!),
+  )
 }
 
 /** The settings, faults and results of one random fault schedule. */
@@ -187,7 +190,7 @@ export function replayStorm(
     faults,
     operations,
     fingerprint,
-    findings: findings.map((finding) => formatStormFailure(setup, finding)),
+    findings: findings.map((finding) => formatStormFailure(setup, finding, language)),
     generator: hint?.generator ?? 1,
     strategy: stormStrategy(setup),
     unknown,

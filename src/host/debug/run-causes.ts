@@ -82,7 +82,8 @@ export function causeLines(
   const info = protocolInfoOf(experiment)
   const lineOf = (item: TraceEvent): string => {
     const texts = describeEvent(item, (note, node) => info.explain(note, node), types)
-    return `${item.seq}  ${(item.timeUs / 1_000_000).toFixed(6)} s  ${texts.map((sentence) => formatText(sentence, language)).join(' · ')}`
+    const time = textFor('text.seconds', { value: (item.timeUs / 1_000_000).toFixed(6) })
+    return `${item.seq}  ${formatText(time, language)}  ${texts.map((sentence) => formatText(sentence, language)).join(' · ')}`
   }
   const section = ({ events, isCut }: RelatedEvents, headingKey: string, emptyKey: string): string[] => [
     formatKey(events.length > 0 || isCut ? headingKey : emptyKey, language),

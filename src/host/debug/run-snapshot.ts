@@ -69,21 +69,28 @@ export function snapshotLines(
   language: Language,
 ): string[] {
   const inMs = (dueUs: number): string => ((dueUs - atUs) / 1000).toFixed(1)
+  const format = (key: string, values = {}): string => formatText(textFor(key, values), language)
   return [
     ...(divergence === undefined ? [] : [formatText(divergenceNotice(divergence, 'state'), language)]),
     ...nodes.flatMap(({ node, up, paused, role, log, tables }) => [
-      [node, up ? formatKey(role ?? '', language) : 'down', ...(paused ? ['paused'] : [])].join(' '),
+      [
+        node,
+        up ? formatKey(role ?? '', language) : format('terminal.node.down'),
+        ...(paused ? [format('terminal.node.paused')] : []),
+      ].join(' '),
       ...log
         .slice(-logRowsMax)
         .map(
           ({ index, epoch, text, status }) =>
-            `  ${index} ${formatKey(epoch, language)} ${formatKey(text, language)} ${status}`,
+            `  ${index} ${formatKey(epoch, language)} ${formatKey(text, language)} ${format(`terminal.entry.${status}`)}`,
         ),
-      ...Object.entries(tables).map(([table, rows]) => `  ${table}: rows ${Object.keys(rows).length}`),
+      ...Object.entries(tables).map(
+        ([table, rows]) => `  ${format('terminal.tableRows', { table, count: Object.keys(rows).length })}`,
+      ),
     ]),
-    ...timers.map(({ node, timer, dueUs }) => `timer: ${timer} of ${node} in ${inMs(dueUs)} ms`),
-    ...underWay.map(
-      ({ seq, from, to, message }) => `in flight: ${message.type} from ${from} to ${to} (event ${seq})`,
+    ...timers.map(({ node, timer, dueUs }) => format('terminal.timer', { timer, node, ms: inMs(dueUs) })),
+    ...underWay.map(({ seq, from, to, message }) =>
+      format('terminal.inFlight', { type: message.type, from, to, seq }),
     ),
   ]
 }

@@ -39,7 +39,7 @@ export function describeProtocol(
     faultModel: {
       processes,
       network,
-      quorum,
+      quorum: formatKey(quorum, language),
       toleratedFailures: {
         nodes: nodeCount.default,
         failures: faultModel.toleratedFailures(nodeCount.default),

@@ -13,11 +13,13 @@ import {
 } from '../../core/history/provisional.ts'
 import type { ReadingReport } from '../../core/history/reading-report.ts'
 import { hasMessage } from '../../core/text/catalogue.ts'
+import { padToWidth, widthOf } from '../../core/text/display-width.ts'
 import { inAllLanguages, type Language } from '../../core/text/language.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import type { Answer, Verdict } from '../../core/model/verdict.ts'
 import { formatText, formatKey } from '../../core/text/format.ts'
 import { verdictStatement } from '../../core/narrative/verdict-text.ts'
+import { statusColumn } from '../status-column.ts'
 import type { HistoryAssessment, OpenedSummary, LocatedOperation } from './history-check.ts'
 
 export type { Language }
@@ -94,7 +96,7 @@ export function checkLines(
       // A checker may list the edges among its reasons too.
       const reasons = new Set([...witness.reasons, ...witness.cycle.map((edge) => edge.sentence)])
       return [
-        `${answer.padEnd(8)}${check}: ${sentence}`,
+        `${statusColumn(answer, language)}${check}: ${sentence}`,
         ...(answer === 'illegal' ? [`        ${statement}`] : []),
         ...(answer === 'ok'
           ? []
@@ -220,26 +222,24 @@ function operationLines(
     operation.outcome,
   ])
   const times = clock === 'us' ? ['call_us', 'return_us'] : ['call', 'return']
+  const heading = (column: string): string => formatKey(`terminal.column.${column}`, language)
   const table = [
     [
       'T',
-      ...(hasLineNumbers ? ['line'] : []),
-      'process',
-      ...(hasNodes ? ['node'] : []),
+      ...(hasLineNumbers ? [heading('line')] : []),
+      heading('process'),
+      ...(hasNodes ? [heading('node')] : []),
       'f',
-      'value',
-      'output',
-      ...times,
-      'outcome',
+      ...['value', 'output', ...times, 'outcome'].map(heading),
     ],
     ...rows,
   ]
-  const widths = table[0]!.map((_, i) => Math.max(...table.map((row) => row[i]!.length)))
+  const widths = table[0]!.map((_, i) => Math.max(...table.map((row) => widthOf(row[i]!))))
   return [
     '',
     ...table.map((row) =>
       row
-        .map((cell, i) => cell.padEnd(widths[i]!))
+        .map((cell, i) => padToWidth(cell, widths[i]!))
         .join('  ')
         .trimEnd(),
     ),

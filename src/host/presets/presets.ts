@@ -2,7 +2,8 @@
 import { joinPath, listFolder, readText } from '#platform/files.ts'
 import { validateWith } from '../../contract/guard/validate.ts'
 import { presetGuard } from '../../contract/guard/preset-guard.ts'
-import type { Preset } from '../../contract/preset.ts'
+import { findPresetByName, type Preset } from '../../contract/preset.ts'
+import type { Language } from '../../core/text/language.ts'
 import { resourcesFolder } from '#platform/shipped.ts'
 import { withComparedSettings } from '../campaigns/compared-settings.ts'
 import { validExperiment } from '../experiments/experiment-text.ts'
@@ -36,6 +37,15 @@ export function readPresetsFor(id: string, onProblem: (sentence: string) => void
     ? readPreset(joinPath(folder, name), id, () => undefined)
     : []
   return named.length > 0 ? named : readPresets(onProblem, folder)
+}
+
+let titledPresets: readonly Preset[] | undefined
+
+/** Returns a function that gives a run's name in the language: that of a preset is translated, and a user's is not. */
+export function runTitles(language: Language): (name: string) => string {
+  // A preset's experiment already has its English title as its name.
+  const presets = language === 'en' ? [] : (titledPresets ??= readPresets(() => undefined))
+  return (name) => findPresetByName(name, presets)?.title[language] ?? name
 }
 
 function readPreset(path: string, id: string, onProblem: (sentence: string) => void): Preset[] {

@@ -15,6 +15,7 @@ import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { padToWidth, widthOf, wrapToWidth } from '../../core/text/display-width.ts'
 import { formatKey, formatText } from '../../core/text/format.ts'
 import type { Language } from '../../core/text/language.ts'
+import { runTitles } from '../presets/presets.ts'
 import type { RunRecord } from '../recording/recorded-run.ts'
 
 export type ShownRun = RunRecord & { readonly periods: readonly FaultPeriod[] }
@@ -63,7 +64,7 @@ function titleLine({ experiment }: RunRecord, language: Language): string {
   const values = { protocol, driver: formatKey(`report.driver.${driver}`, language), seed, bug: bug ?? '' }
   const variant = bug !== null ? '.bug' : name === experiment.system?.name ? '.named' : ''
   const setup = formatText(textFor(`terminal.setup${variant}`, values), language)
-  return wrapToWidth(name, Math.max(20, width - widthOf(setup)), 1)[0]! + setup
+  return wrapToWidth(runTitles(language)(name), Math.max(20, width - widthOf(setup)), 1)[0]! + setup
 }
 
 function answerLines(result: Result, language: Language, isWhole: boolean): string[] {

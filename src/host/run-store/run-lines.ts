@@ -22,6 +22,7 @@ import { listedFaultsMax, summaryText } from '../../core/narrative/summary-text.
 import { checkName, verdictLabel } from '../../core/narrative/verdict-text.ts'
 import type { CheckedRun, RunRecord } from '../recording/recorded-run.ts'
 import { narrativeOfRun } from '../recording/run-narrative.ts'
+import { statusColumn } from '../status-column.ts'
 import { resultLines, type ShownRun } from './result-lines.ts'
 import { siteTable } from '../../core/report/site-figures.ts'
 
@@ -69,7 +70,7 @@ export function runLines(
   return [
     ...resultLines(run, runSummary.result, language, { hasDetails: true }),
     '',
-    ...labelLines(run, language).map((label) => `warning: ${label}`),
+    ...labelLines(run, language).map((label) => labelled('terminal.line.warning', label, language)),
     ...summary.lines,
     ...summary.disruptions.map((row) => `  ${row}`),
     ...rerunHint(run, omittedIds, language),
@@ -78,18 +79,22 @@ export function runLines(
       ? verdictsBySeverity(run).flatMap((item) => verdictLines(item, run.experiment, language))
       : groupedVerdictLines(run, language)),
     '',
-    ...figureLines(run.measures, language).filter((line) => !isProgram || !line.startsWith('consistency: ')),
+    ...figureLines(run.measures, !isProgram, language),
     ...siteLines(run.measures, language),
     ...maelstromRows(run, language).map(
       ([figure, text]) => `${figure.replace(/^./, (first) => first.toLowerCase())}: ${text}`,
     ),
-    ...faultLines(run, omittedIds, language),
+    ...faultTexts(run, omittedIds, language).map((text) => labelled('terminal.line.fault', text, language)),
     ...interventionLines(run, language),
     ...(isProgram || experiment.budget === undefined
       ? []
-      : [`budget: ${reportedBudget(run, language).text}`]),
-    ...(isProgram ? [] : [`fingerprint: ${run.fingerprint}`]),
+      : [labelled('terminal.line.budget', reportedBudget(run, language).text, language)]),
+    ...(isProgram ? [] : [labelled('terminal.line.fingerprint', run.fingerprint, language)]),
   ]
+}
+
+function labelled(key: string, text: string, language: Language): string {
+  return formatText(textFor(key, { text }), language)
 }
 
 /**
@@ -137,7 +142,7 @@ function groupedVerdictLines(run: RunRecord, language: Language): string[] {
     const tone = listedToneOf(first)
     const finding = formatText(first.sentence, language)
     if (isLivenessCheck(first.check) && first.answer !== 'illegal')
-      return `${statusOf(first)}${formatText(textFor('result.sentence', { text: verdictLabel(first, info) }), language)} ${finding}`
+      return `${statusOf(first, language)}${formatText(textFor('result.sentence', { text: verdictLabel(first, info) }), language)} ${finding}`
     if (group.length === 1 && tone !== 'ok' && tone !== 'inapplicable')
       return verdictLines(first, run.experiment, language)
     const names = group
@@ -149,36 +154,43 @@ function groupedVerdictLines(run: RunRecord, language: Language): string[] {
         formatKey('metric.comma', language),
       ),
     })
-    return [statusOf(first) + formatText(folded, language), ...(tone === 'unknown' ? [indent + finding] : [])]
+    return [
+      statusOf(first, language) + formatText(folded, language),
+      ...(tone === 'unknown' ? [indent + finding] : []),
+    ]
   })
 }
 
 function verdictLines(verdict: Verdict, experiment: ProtocolChoice, language: Language): string[] {
   const reasons = verdict.answer === 'ok' ? [] : verdict.witness.reasons
   return [...verdictTexts(verdict, experiment), ...reasons].map(
-    (item, i) => (i === 0 ? statusOf(verdict) : indent) + formatText(item, language),
+    (item, i) => (i === 0 ? statusOf(verdict, language) : indent) + formatText(item, language),
   )
 }
 
 /** `illegal` and `unknown` always determine the exit code, so an advisory liveness verdict is marked differently. */
-function statusOf(verdict: Verdict): string {
+function statusOf(verdict: Verdict, language: Language): string {
   const { check, answer, promised } = verdict
-  if (verdict.applies === false) return 'n/a'.padEnd(8)
+  if (verdict.applies === false) return statusColumn('inapplicable', language)
   const isAdvisory = isLivenessCheck(check) && promised === false && answer !== 'ok'
-  return (isAdvisory ? (answer === 'illegal' ? 'warning' : 'note') : answer).padEnd(8)
+  if (!isAdvisory) return statusColumn(answer, language)
+  return statusColumn(answer === 'illegal' ? 'warning' : 'note', language)
 }
 
-function figureLines(measures: Measures, language: Language): string[] {
-  const list = (...topics: Topic[]): string =>
-    figureList(
-      topics.flatMap((topic) => metricFigures(topic, measures)),
-      language,
-    )
+function figureLines(measures: Measures, hasConsistency: boolean, language: Language): string[] {
+  const line = (key: string, ...topics: Topic[]): string => {
+    const figures = topics.flatMap((topic) => metricFigures(topic, measures))
+    return labelled(key, figureList(figures, language), language)
+  }
   return [
-    `service: ${list('availability')}`,
-    `consistency: ${list('consistency')}`,
-    `operations: ${list('throughput')}`,
-    `performance: ${list('latency', ...(measures.maelstrom === undefined ? ['cost' as const] : []))}`,
+    line('terminal.line.service', 'availability'),
+    ...(hasConsistency ? [line('terminal.line.consistency', 'consistency')] : []),
+    line('terminal.line.operations', 'throughput'),
+    line(
+      'terminal.line.performance',
+      'latency',
+      ...(measures.maelstrom === undefined ? ['cost' as const] : []),
+    ),
   ]
 }
 
@@ -187,7 +199,8 @@ function siteLines(measures: Measures, language: Language): string[] {
   return rows.map(([name, members, ...values], index) => {
     const figures = values.map((value, i) => `${header[i + 2]!.toLowerCase()} ${value}`).join('; ')
     const hasClients = measures.sites![index]!.clients.length > 0
-    return `site: ${name}${members === '' ? '' : ` (${members})`}: ${hasClients ? figures : formatKey('site.noClients', language)}`
+    const text = `${name}${members === '' ? '' : ` (${members})`}: ${hasClients ? figures : formatKey('site.noClients', language)}`
+    return labelled('terminal.line.site', text, language)
   })
 }
 
@@ -204,7 +217,7 @@ function figureList(figures: readonly Figure[], language: Language): string {
   return [...items.values()].map(({ names, text }) => `${names.join(', ')} ${text}`).join('; ')
 }
 
-function faultLines(
+function faultTexts(
   { experiment, measures, durationUs, periods }: ShownRun,
   omittedIds: readonly string[],
   language: Language,
@@ -214,6 +227,7 @@ function faultLines(
     measures.serviceBlame,
     ...measures.disruptions.map(({ blame }) => blame),
   ]
+  const inSeconds = (value: string): string => formatText(textFor('text.seconds', { value }), language)
   const cited = new Set(blamed.flatMap((blame) => blame?.sets.flat() ?? []))
   const unlisted = periods.slice(faultLinesMax).flatMap(({ faults }) => faults).length
   return [
@@ -224,12 +238,12 @@ function faultLines(
       const times = [...new Set([fromUs, untilUs ?? durationUs])].map(secondsText).join('–')
       const ids = faults.map(({ fault }) => fault)
       const id = ids.some((fault) => cited.has(fault)) ? ` [${originalIds(ids, omittedIds).join()}]` : ''
-      return `fault: ${formatFaultLabel(title, language)}, ${times} s${remark && ` (${remark})`}${id}`
+      return `${formatFaultLabel(title, language)}, ${inSeconds(times)}${remark && ` (${remark})`}${id}`
     }),
-    ...(unlisted > 0 ? [`fault: … (+${unlisted}, --json)`] : []),
+    ...(unlisted > 0 ? [`… (+${unlisted}, --json)`] : []),
     ...unreachedFaults(experiment.faults, measures.faults).map(
       (fault) =>
-        `fault: ${formatFaultLabel(faultTitle([plannedFault(fault)]), language)}, ${secondsText(fault.atMs * 1000)} s (${formatKey('fault.unreached', language)})`,
+        `${formatFaultLabel(faultTitle([plannedFault(fault)]), language)}, ${inSeconds(secondsText(fault.atMs * 1000))} (${formatKey('fault.unreached', language)})`,
     ),
   ]
 }

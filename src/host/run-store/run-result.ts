@@ -7,7 +7,7 @@ import { injectedBugOf } from '../../core/model/intervention.ts'
 import { targetText } from '../../core/fault/target-text.ts'
 import { unreachedFaults } from '../../core/fault/unreached-faults.ts'
 import type { Language } from '../../core/text/language.ts'
-import type { CatalogueText } from '../../core/text/catalogue-text.ts'
+import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import type { Answer, Verdict } from '../../core/model/verdict.ts'
 import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
 import type { ProtocolInfo } from '../../core/protocol/contract.ts'
@@ -26,7 +26,8 @@ import { narrativeOfRun } from '../recording/run-narrative.ts'
 
 /** The fault budget line that the command line prints before a run. */
 export function budgetLine(experiment: RunRecord['experiment'], language: Language): string {
-  return `budget: ${budgetText(budgetOf(experiment), language)}`
+  const text = budgetText(budgetOf(experiment), language)
+  return formatText(textFor('terminal.line.budget', { text }), language)
 }
 
 /** The verdict that determines the exit code. */

@@ -13,7 +13,7 @@ export const templateInfo: ProtocolInfo = {
     network: 'asynchronous',
     toleratedFailures: () => 0,
     recoveryMs: () => 500,
-    quorum: 'the first node',
+    quorum: 'quorum.firstNode',
     beyond: ['wipe'],
   },
   nodeCount: { min: 1, max: 5, default: 3 },

@@ -78,7 +78,7 @@ export const consensusLockInfo: ProtocolInfo = {
         ]
         return isReadOnly(operation) ? alwaysNeeded : [...alwaysNeeded, majorityNeed(service.members, true)]
       },
-    quorum: 'a majority of the lock service',
+    quorum: 'quorum.lockService',
     beyond: ['wipe'],
   },
   nodeCount: { min: 5, max: 9, default: 6 },

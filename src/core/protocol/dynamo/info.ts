@@ -87,7 +87,7 @@ export const dynamoInfo: ProtocolInfo = {
         return [anyOf('node', nodes), { role: 'quorum', members, count }, anyOf('owner', replicas.toSorted())]
       }
     },
-    quorum: 'R and W of the N copies of a key, or of their substitutes',
+    quorum: 'quorum.readAndWrite',
     quorumBugs: ['asks-one-copy'],
     beyond: ['wipe'],
   },

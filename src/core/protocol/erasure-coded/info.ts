@@ -52,7 +52,7 @@ export const erasureCodedInfo: ProtocolInfo = {
         { role: 'quorum', members: nodes, count: isReadOnly(operation) ? k : w },
       ]
     },
-    quorum: 'any k nodes for a read; all nodes but writeSlack for a write',
+    quorum: 'quorum.fragments',
     quorumBugs: ['acknowledges-k-fragments'],
     beyond: ['wipe'],
     toleratedWipes({ nodes, config }) {

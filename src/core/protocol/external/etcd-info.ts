@@ -29,7 +29,7 @@ export const etcdInfo: ProtocolInfo = createExternalInfo({
     needs:
       ({ nodes }) =>
       () => [majorityNeed(nodes, true)],
-    quorum: 'majority of n',
+    quorum: 'quorum.majority',
     beyond: [],
   },
   nodeCount: { min: 1, max: 15, default: 3 },

@@ -40,7 +40,7 @@ export const maelstromInfo: ProtocolInfo = createExternalInfo({
     network: 'asynchronous',
     toleratedFailures: () => 0,
     recoveryMs: () => null,
-    quorum: 'unknown',
+    quorum: 'quorum.unknown',
     beyond: [],
   },
   nodeCount: { ...ranges.nodeCount, default: 5 },

@@ -52,7 +52,7 @@ function createInfo(system: SystemManifest, title: string, hasActions: boolean):
       network: 'asynchronous',
       toleratedFailures: () => 0,
       recoveryMs: () => null,
-      quorum: 'unknown',
+      quorum: 'quorum.unknown',
       beyond: [],
     },
     nodeCount: { min: 1, max: systemNodesMax, default: system.nodes },

@@ -93,7 +93,7 @@ export const leaseLockInfo: ProtocolInfo = {
           ...(isReadOnly(operation) ? [] : [stores]),
         ]
       },
-    quorum: 'the lock store and the resource',
+    quorum: 'quorum.lockStore',
     beyond: ['wipe'],
   },
   nodeCount: { min: 3, max: nodesMax, default: 5 },

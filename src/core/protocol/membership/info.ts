@@ -64,7 +64,7 @@ export const membershipInfo: ProtocolInfo = {
     needs:
       ({ nodes }) =>
       () => [anyOf('node', nodes)],
-    quorum: 'none: every node decides for itself',
+    quorum: 'quorum.none',
     beyond: ['wipe', 'byzantine', 'clock'],
   },
   nodeCount: { min: 2, max: 100, default: 5 },

@@ -54,7 +54,7 @@ export const multiPaxosInfo: ProtocolInfo = {
     needs:
       ({ nodes }) =>
       () => [majorityNeed(nodes, true)],
-    quorum: 'majority of n',
+    quorum: 'quorum.majority',
     quorumBugs: ['half-is-a-quorum'],
     repairs: true,
     beyond: ['wipe'],

@@ -37,7 +37,7 @@ export const multiPrimaryInfo: ProtocolInfo = {
     needs:
       ({ nodes }) =>
       () => [anyOf('node', nodes)],
-    quorum: 'any one node',
+    quorum: 'quorum.anyNode',
     beyond: ['wipe'],
   },
   nodeCount: { min: 2, max: nodesMax, default: 3 },

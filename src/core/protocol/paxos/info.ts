@@ -62,7 +62,7 @@ export const paxosInfo: ProtocolInfo = {
         const notified = config['learning'] === 'distinguished' ? learners.slice(0, 1) : learners
         return [anyOf('proposer', proposers), majorityNeed(acceptors), anyOf('learner', notified)]
       },
-    quorum: 'majority of the acceptors',
+    quorum: 'quorum.acceptors',
     quorumBugs: ['half-is-a-quorum', 'waits-for-all-acceptors'],
     beyond: ['wipe'],
   },

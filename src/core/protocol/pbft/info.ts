@@ -52,7 +52,7 @@ export const pbftInfo: ProtocolInfo = {
         const count = quorumOf(nodes.length, faultsOf(nodes.length, settingsOf(config).tolerated))
         return [{ ...majorityNeed(nodes, true), count }]
       },
-    quorum: '⌈(n + f + 1) / 2⌉ of n',
+    quorum: 'quorum.byzantine',
     quorumBugs: ['quorum-one-too-small'],
     repairs: true,
     beyond: ['wipe'],

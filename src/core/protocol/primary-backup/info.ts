@@ -98,7 +98,7 @@ export const primaryBackupInfo: ProtocolInfo = {
         const witnesses = config['mode'] === 'synchronous' && { witnesses: nodes }
         return [{ ...servers, leader: true, ...witnesses, ...(waits && { role: 'quorum', count }) }]
       },
-    quorum: 'the primary and the backups of its view that the mode asks for',
+    quorum: 'quorum.primaryAndBackups',
     // The view service is a single node: if it lost its disk, view numbers would restart.
     beyond: ['wipe'],
   },

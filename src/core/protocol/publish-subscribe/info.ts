@@ -53,7 +53,7 @@ export const publishSubscribeInfo: ProtocolInfo = {
         const count = 1 + (config['delivery'] === 'log' ? Number(config['acknowledgements']) : 0)
         return [anyOf('publisher', [publisher]), { role: 'quorum', members: nodes, count }]
       },
-    quorum: 'the publisher of the topic, and as many subscribers as are to acknowledge',
+    quorum: 'quorum.publisher',
     beyond: ['wipe'],
   },
   nodeCount: { min: 2, max: 9, default: 3 },

@@ -97,7 +97,7 @@ export const raftInfo: ProtocolInfo = {
     repairs: true,
     toleratesOneWayPartition: (config) => config['preVote'] === true && config['checkQuorum'] === true,
     needs: (cluster) => (_, changes) => [majorityNeed(membersAfter(initialMembers(cluster), changes), true)],
-    quorum: 'majority of n',
+    quorum: 'quorum.majority',
     quorumBugs: ['quorum-is-half'],
     // Unbounded clock error breaks lease reads, which allow only for `clockDriftPercent`.
     beyond: ['wipe', 'clock'],

@@ -78,7 +78,7 @@ export const shardedCommitInfo: ProtocolInfo = {
             .map(({ members }) => majorityNeed(members, leader)),
         ]
       },
-    quorum: 'a majority of every group that takes part',
+    quorum: 'quorum.everyGroup',
     beyond: ['wipe'],
   },
   nodeCount: { min: 3, max: nodesMax, default: nodesMax },

@@ -45,7 +45,7 @@ export const shardingInfo: ProtocolInfo = {
     // Lost migration messages are resent, at both ends.
     recoveryMs: (config) => 500 + 6 * Number(config['retryMs']),
     needs,
-    quorum: 'the owner of the key',
+    quorum: 'quorum.owner',
     // Nothing is replicated, so a wiped disk loses keys and configurations permanently.
     beyond: ['wipe'],
   },

@@ -83,7 +83,7 @@ export const threePhaseCommitInfo: ProtocolInfo = {
     // After a total failure all sites must recover (NBC-10), and until then the locks stay held.
     waits: ['three-phase-commit.trouble.recovering'],
     needs: commitNeeds,
-    quorum: 'every site that operates',
+    quorum: 'quorum.operatingSites',
     beyond: ['partition', 'pause', 'loss', 'delay', 'reorder', 'wipe', 'clock', 'byzantine'],
   },
   nodeCount: { min: 3, max: 9, default: 4 },

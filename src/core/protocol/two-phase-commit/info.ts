@@ -70,7 +70,7 @@ export const twoPhaseCommitInfo: ProtocolInfo = {
           Number(config['ackTimeoutMs']),
       ),
     needs: commitNeeds,
-    quorum: 'every participant of the transaction',
+    quorum: 'quorum.participants',
     beyond: ['wipe'],
   },
   nodeCount: { min: 3, max: 9, default: 4 },
