@@ -15,7 +15,7 @@ import {
   writeFileSync,
   writeSync,
 } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
 import { ensureFilefrag } from '../../../build/bootstrap/database-servers.mjs'
 import { prng, type Prng } from '../../../src/core/base/prng.ts'
@@ -77,17 +77,33 @@ function writeFile(path: string, style: string, random: Prng) {
 /** After a power loss, a file is at least as long as at its last sync, and each byte is the synced or the latest one. */
 async function losePower(seed: number, copies: number, ranges: UnsyncedRanges) {
   const [folder, random] = [scratchFolder(), prng(seed, 'files')]
-  const files = Object.keys(styles).flatMap((style) =>
-    Array.from({ length: copies }, (_, copy) => writeFile(join(folder, `${style} ${copy}`), style, random)),
-  )
-  const reported = await dropUnsynced(await findUnsynced(folder, [process.pid], ranges))
+  // The styles take turns, so that each has recent files.
+  const files = Array.from({ length: copies }, (_, copy) =>
+    Object.keys(styles).map((style) => writeFile(join(folder, `${style} ${copy}`), style, random)),
+  ).flat()
+  // The kernel may write blocks back at any time, so only the file system can say which are still unsynced.
+  const unsynced = new Map<string, { from: number; to: number }[]>()
+  const recordedRanges: UnsyncedRanges = async (paths) => {
+    const found = await ranges(paths)
+    for (const [index, path] of paths.entries()) unsynced.set(basename(path), found[index]!)
+    return found
+  }
+  const reported = await dropUnsynced(await findUnsynced(folder, [process.pid], recordedRanges))
   const outcomes = files.map(({ path, style, synced, written }) => {
     const after = readFileSync(path)
     const isSound =
       after.length >= synced.length &&
       after.every((byte, i) => byte === (synced[i] ?? 0) || byte === written[i])
     const dropped = written.reduce((count, byte, i) => count + Number(after[i] !== byte), 0)
-    return { style, isSound, dropped, isShorter: after.length < written.length }
+    const own = unsynced.get(basename(path))!
+    return {
+      style,
+      isSound,
+      dropped,
+      isShorter: after.length < written.length,
+      endsUnsynced: own.some(({ from, to }) => from < written.length && to >= written.length),
+      keepsUnsynced: own.some(({ from, to }) => after.subarray(from, to).some((byte) => byte !== 0)),
+    }
   })
   const stylesWhere = (holds: (outcome: (typeof outcomes)[number]) => boolean) => [
     ...new Set(outcomes.filter(holds).map(({ style }) => style)),
@@ -97,14 +113,17 @@ async function losePower(seed: number, copies: number, ranges: UnsyncedRanges) {
 
 describe.skipIf(probe.problem !== null)('a power loss', () => {
   test.each(breadth([1], [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]))(
-    'keeps every synced byte and length, and counts what it drops (seed %i)',
+    'keeps every synced byte and length, drops the others, and counts them (seed %i)',
     async (seed) => {
       const { reported, dropped, stylesWhere } = await losePower(seed, 12, rangesOf)
       expect(stylesWhere(({ isSound }) => !isSound)).toEqual([])
-      expect(stylesWhere(({ isShorter }) => isShorter)).toEqual(['appended', 'appended after a hole'])
-      expect(stylesWhere((outcome) => outcome.dropped > 0)).toEqual(
-        expect.arrayContaining(['growing', 'renamed', 'sparse']),
-      )
+      expect(stylesWhere(({ keepsUnsynced }) => keepsUnsynced)).toEqual([])
+      expect(
+        stylesWhere(
+          ({ style, isShorter, endsUnsynced }) =>
+            isShorter !== (style.startsWith('appended') && endsUnsynced),
+        ),
+      ).toEqual([])
       expect(reported).toBe(dropped)
     },
   )
