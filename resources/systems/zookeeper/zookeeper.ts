@@ -28,7 +28,8 @@ export default defineSystem({
     const { listen, settings, index, folder, all } = node
     const servers = all.map((peer) => `server.${peer.index + 1}=${node.addressOf(peer).quorum}:${node.addressOf(peer).election.port}`)
     const lines = [
-      `dataDir=${folder}`,
+      // The node's folder. Its full path could be garbled, because Java reads this file as Latin-1.
+      'dataDir=./',
       `clientPortAddress=${listen.client.host}`,
       `clientPort=${listen.client.port}`,
       'admin.enableServer=false',
@@ -53,7 +54,8 @@ export default defineSystem({
         'java', '-Xmx128m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:-UsePerfData',
         '-cp', classPath, 'org.apache.zookeeper.server.quorum.QuorumPeerMain', './zoo.cfg',
       ],
-      env: reboundPorts(node) === '' ? {} : { LD_PRELOAD: './rebind.so', REBIND: reboundPorts(node) },
+      // In the C locale, Java cannot open a file in a folder whose path is not ASCII.
+      env: { LC_ALL: 'C.UTF-8', ...(reboundPorts(node) !== '' && { LD_PRELOAD: './rebind.so', REBIND: reboundPorts(node) }) },
     },
   ],
   async connect({ listen }) {
