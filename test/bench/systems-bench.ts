@@ -52,9 +52,11 @@ export async function systemsBench(report: (figure: Figure) => void): Promise<vo
   })
 }
 
-/** Counts the runs in which each published anomaly appears, and those with its fix. */
+/** Counts the runs in which each published anomaly appears, and those with its fix. `FAULTLINE_ENGINE` chooses one engine. */
 export async function anomaliesBench(report: (figure: Figure) => void): Promise<void> {
-  const paths = await ensureEngines(['redis', 'redis-lock', 'postgres', 'mongodb', 'zookeeper'])
+  const engines = ['redis', 'redis-lock', 'postgres', 'mongodb', 'zookeeper'] as const
+  const chosen = process.env.FAULTLINE_ENGINE
+  const paths = await ensureEngines(engines.filter((engine) => chosen === undefined || engine === chosen))
   const installation = await installTarball()
   try {
     const { run } = await systemRunner(installation, paths)
@@ -69,9 +71,11 @@ export async function anomaliesBench(report: (figure: Figure) => void): Promise<
       }
       for (const [index, settings] of variants.entries()) {
         const answers = rounds.map((round) => round[index]!)
+        // A run that ends with an error shows neither the anomaly nor that the fix works.
+        const counted = index === 0 ? ['illegal'] : ['illegal', 'error']
         report({
           name: [`${systemCase.engine}: ${systemCase.name}`, ...settings].join(', '),
-          value: answers.filter((answer) => answer === 'illegal').length,
+          value: answers.filter((answer) => counted.includes(answer)).length,
           unit: `of ${runsPerCase} runs`,
           limit: index === 0 ? { is: 'above', value: runsPerCase - 2 } : { is: 'below', value: 1 },
           detail: answers.join(' '),
