@@ -51,7 +51,7 @@ export class ManualSchedule {
   onFinished(nowUs: number): void {
     this.#experiment = {
       ...withoutLivenessMonitor(withoutBudget(this.#experiment)),
-      durationSeconds: nowUs / 1_000_000,
+      durationSeconds: Math.ceil(nowUs) / 1_000_000,
     }
   }
 }

@@ -29,7 +29,7 @@ test('The menu bar follows the UI language, opens a history file and shows About
   window,
 }) => {
   window.choose(sample)
-  await window.call('pressMenu', 'File', 'Open a run, campaign or history…')
+  await window.call('pressMenu', 'File', 'Open a run, comparison or history…')
   await expect(page.getByRole('main')).toContainText('stale-read')
   await window.call('pressMenu', 'View', 'Back')
   await expect(page.getByRole('button', { name: 'See a leader die' })).toBeVisible()
@@ -85,7 +85,7 @@ test('Quitting twice during a run, while a file is being read, exits cleanly', a
   await page.getByRole('button', { name: 'See a leader die' }).click()
   await expect(page.locator('.node[data-look=leader]').first()).toBeVisible()
   window.choose(sample)
-  await window.call('pressMenu', 'File', 'Open a run, campaign or history…')
+  await window.call('pressMenu', 'File', 'Open a run, comparison or history…')
   for (let press = 0; press < 2; press++) void window.call('pressMenu', ...menuPaths('en').quit)
   await window.ended()
   expect(window.messageBoxes).toEqual([])

@@ -54,7 +54,7 @@ test('Every open-file dialog starts in the folder of the last chosen file, also 
   const choose = (folder: string): string[] => answers[folders.push(folder) - 1]!
   const window = await start(dataFolder, { choose })
   expect(await window.request('code.chooseFile')).toBe(join(first, 'a.ts'))
-  await window.program('pressMenu', 'File', 'Open a run, campaign or history…')
+  await window.program('pressMenu', 'File', 'Open a run, comparison or history…')
   await window.request('maelstrom.chooseProgram')
   await window.close()
   const restarted = await start(dataFolder, { choose })

@@ -40,7 +40,7 @@ for (const systemCase of cases.toSorted((a, b) => Number(isAlone(a)) - Number(is
     if (experiment === 'power-loss' || (experiment === 'experiment' && engine !== 'zookeeper'))
       expect(broken.result.data.lostWrites).toBeGreaterThan(0)
     // A busy machine may make a pass unknown, but never a violation.
-    const isOverloaded = fixed.labels.some((label) => label.startsWith('host overloaded'))
+    const isOverloaded = fixed.labels.some((label) => label.startsWith('computer overloaded'))
     expect(isOverloaded ? [0, 3] : [0], fixed.result.data.text).toContain(fixed.code)
     for (const { home } of [broken, fixed])
       expect(readdirSync(home).filter((entry) => entry.startsWith('faultline-'))).toEqual([])

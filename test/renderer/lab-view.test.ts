@@ -1,9 +1,11 @@
 import { config, flushPromises, type VueWrapper } from '@vue/test-utils'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import type { LabProgress } from '../../src/contract/lab.ts'
 import type { Lab, LabStep } from '../../src/core/lab/lab.ts'
+import LabExplanation from '../../src/renderer/screens/labs/LabExplanation.vue'
 import LabView from '../../src/renderer/screens/labs/LabView.vue'
 import { noteOpenStep, startingStep } from '../../src/renderer/screens/labs/open-step.ts'
+import { useLabs } from '../../src/renderer/stores/library/labs.ts'
 import { useNavigation } from '../../src/renderer/stores/ui/navigation.ts'
 import { useSettings } from '../../src/renderer/stores/ui/settings.ts'
 import { useRunControl } from '../../src/renderer/stores/actions/use-run-control.ts'
@@ -122,6 +124,23 @@ test.each([crash, programming])(
     expect(requests(host, 'labs.openStep')).toMatchObject([[{ id: 'lab' }, step.id]])
   },
 )
+
+test('an explanation whose figures a failed run lacks leads back to that run, and shows its text on request', async () => {
+  await openLab(crash)
+  const text = inBothLanguages('– % of the keys moved.')
+  const step: LabStep = { kind: 'explanation', id: 'why', about: 'crash', text, lackingRuns: ['crash'] }
+  const labs = useLabs()
+  const lab = { ...labs.opened!, steps: [crash, step, prediction] }
+  labs.summaries = [{ ...labs.summaries[0]!, progress: { passed: [], answers: {}, runs: { crash: 'run' } } }]
+  const onGo = vi.fn()
+  const page = mounted(LabExplanation, { lab, step, onGo })
+  expect(page.text()).toContain('quotes figures from step 1')
+  expect(page.text()).not.toContain('keys moved')
+  await click(page, 'button')
+  expect(onGo).toHaveBeenCalledWith(0)
+  await click(page, 'button.quiet')
+  expect(page.text()).toMatch(/A dash stands for a figure.*– % of the keys moved/)
+})
 
 test('the experiment on the stage runs only once the prediction is answered, and with the seed of its step', async () => {
   const { page, host } = await openLab(crash)

@@ -97,6 +97,8 @@ export type LabStep =
       readonly about: string
       /** The time at which the replay beside the text opens; by default the first fault. */
       readonly atMs?: number
+      /** The experiment steps whose checked runs lack a fact that the text quotes; absent if there are none. */
+      readonly lackingRuns?: readonly string[]
     })
 
 /** A question that the student answers in their own words and the teacher grades. Any answer passes. */

@@ -1,5 +1,11 @@
 /** Prepares a lab's explanations for display. */
-import { fillPlaceholders, parseFactReference, type Facts, type TextFormatter } from '../../core/lab/facts.ts'
+import {
+  fillPlaceholders,
+  parseFactReference,
+  placeholdersIn,
+  type Facts,
+  type TextFormatter,
+} from '../../core/lab/facts.ts'
 import type { Lab, LabStep, LocalizedText } from '../../core/lab/lab.ts'
 import { inAllLanguages } from '../../core/text/language.ts'
 import { formatText } from '../../core/text/format.ts'
@@ -37,8 +43,15 @@ function fillStep(step: LabStep, factsByStep: { readonly [step: string]: Facts }
     return inAllLanguages((language) => fillPlaceholders(source[language], language, context))
   }
   switch (step.kind) {
-    case 'explanation':
-      return { ...step, text: text(step.text, step.about) }
+    case 'explanation': {
+      const lacking = Object.values(step.text)
+        .flatMap(placeholdersIn)
+        .map(parseFactReference)
+        .map(([stepId, fact]) => [stepId ?? step.about, fact] as const)
+        .filter(([stepId, fact]) => factsByStep[stepId]?.[fact] === null)
+      const lackingRuns = [...new Set(lacking.map(([stepId]) => stepId))]
+      return { ...step, text: text(step.text, step.about), ...(lackingRuns.length > 0 && { lackingRuns }) }
+    }
     case 'prediction':
     case 'question': {
       const options = step.options.map((option) => {

@@ -39,6 +39,7 @@ const subtitle = computed(() => {
   const links = faults.filter(isBaseLatency).map(({ meanMs }) => t('bench.links', { count: meanMs }))
   const isUnnamedSandbox =
     workbench.mode === 'session' &&
+    navigation.runAccess !== 'guided' &&
     isOpenEnded(workbench.experiment) &&
     !name.value.toLowerCase().includes(t('bench.sandbox').toLowerCase())
   const sandbox = isUnnamedSandbox ? [t('bench.sandbox')] : []

@@ -40,6 +40,20 @@ test.each<[string, Partial<StudentPlan>, number[]]>([
   )
 })
 
+test('an explanation names the runs that lack a fact that it quotes', () => {
+  const quotes = '{moved} % of {other.keys} keys, in {missing.seconds} s'
+  const step = {
+    kind: 'explanation',
+    id: 'why',
+    about: 'run',
+    text: { en: quotes, 'zh-CN': quotes },
+  } as const
+  const shown = (moved: number | null) =>
+    withFactsFilledIn({ ...lab, steps: [step] }, { run: { moved }, other: { keys: 8, moved: null } }).steps[0]
+  expect(shown(null)).toMatchObject({ lackingRuns: ['run'] })
+  expect(shown(0)).not.toHaveProperty('lackingRuns')
+})
+
 test('the points of a prediction are hidden until its explanation is shown', async () => {
   const { progress } = await completeLab({ ...perfectPlan, clicks: [] })
   expect(progressScore(lab, stepOf(lab, 'predict', ['prediction']), progress)).toBeNull()

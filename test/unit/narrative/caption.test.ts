@@ -55,7 +55,7 @@ test('after a leader crash the caption follows the election', () => {
   ).toMatch(/^n1 is trying to become leader/)
   expect(
     captionTexts([crash], [nodeState('n1', 'leader'), nodeState('n2', 'follower'), nodeState('n3', null)])[1],
-  ).toBe('Without n3, 2 of 3 nodes are running: still a quorum.')
+  ).toBe('2 of 3 nodes are running, which is still a quorum without n3.')
 })
 
 test.each(protocols)('the caption of a fault-free $id run says that all nodes are up', (protocol) => {

@@ -52,12 +52,19 @@ export function columnAxis({ rows, shown }: Comparison, column: Column, language
     ? roundTicks(from, until, 3)
     : [until / 2].filter((tick) => measure !== 'amount' || Number.isInteger(tick))
   const ticks = [...new Set([from, ...inner, until])]
-  const unit = isShare ? 'report.percent' : measure.endsWith('Ms') ? 'text.milliseconds' : 'metric.count'
+  const [unit, factor] = unitOf(measure, until)
   const labelOf = (tick: number): string => {
-    const value = Number(((isShare ? 100 : 1) * tick).toPrecision(6))
+    const value = Number((factor * tick).toPrecision(6))
     return tick === until ? formatText(textFor(unit, { value }), language) : String(value)
   }
   return { scale: 'linear', ticks, label: labelOf }
+}
+
+/** The message for a value on an axis that ends at `until`, and the factor that converts to its unit. */
+function unitOf(measure: ComparedMeasure, until: number): readonly [key: string, factor: number] {
+  if (measureRules[measure].isShare) return ['report.percent', 100]
+  if (!measure.endsWith('Ms')) return ['metric.count', 1]
+  return until > 1000 ? ['text.seconds', 0.001] : ['text.milliseconds', 1]
 }
 
 export function isHistogram({ seeds }: Comparison): boolean {

@@ -5,6 +5,7 @@ import { formatKey } from '../../text/format.ts'
 import type { Language } from '../../text/language.ts'
 import { commonScale, layoutChart, type ChartOptions, type ChartRun } from '../result/chart.ts'
 import { chartFaults } from '../result/chart-faults.ts'
+import { isNetwork } from '../result/result-page.ts'
 
 export interface SampleCharts {
   /** By row; null for a row without a run. */
@@ -46,7 +47,7 @@ export function sampleCharts(
 
 function chartRunOf(sample: SampleRun, isBrief: boolean, language: Language): ChartRun {
   const { experiment, measures, verdicts, data } = sample
-  const periods = sample.periods.filter(({ isBackground }) => !isBrief || !isBackground)
+  const periods = sample.periods.filter((period) => (isBrief ? !period.isBackground : !isNetwork(period)))
   const faults = chartFaults(periods, false, language).map((fault, i) =>
     isBrief
       ? { ...fault, label: formatKey(`fault.kind.${periods[i]!.faults[0].kind}`, language), remark: null }

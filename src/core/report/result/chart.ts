@@ -78,6 +78,8 @@ export interface ChartLayout {
   readonly marks: readonly ViolationMark[]
   /** The drawing, with a playhead at that time. */
   draw(atUs?: number | null): Markup
+  /** The drawing's time axis alone, as wide as the whole. */
+  drawAxis(atUs?: number | null): Markup
   /** The period of a column of `frame`, and then its figures. */
   figuresIn(column: number): string[]
 }
@@ -204,6 +206,8 @@ export function layoutChart(run: ChartRun, options: ChartOptions): ChartLayout {
   const consistency = placeOf('consistency')
   // The faults come last, because their names are the longest.
   const described = [...rows.filter((row) => row !== bars), ...rows.filter((row) => row === bars)]
+  const shownTime = (atUs: number | null): number | null =>
+    atUs !== null && frame.shows({ fromUs: atUs, untilUs: atUs }) ? atUs : null
   return {
     ...size,
     frame,
@@ -215,7 +219,7 @@ export function layoutChart(run: ChartRun, options: ChartOptions): ChartLayout {
     lanes: lanes?.lanesAt(placeOf('nodes')!) ?? [],
     marks: consistency === undefined ? [] : violationMarks(run, frame, consistency),
     draw: (atUs = null) => {
-      const playheadUs = atUs !== null && frame.shows({ fromUs: atUs, untilUs: atUs }) ? atUs : null
+      const playheadUs = shownTime(atUs)
       return element(
         'svg',
         attributes,
@@ -224,6 +228,17 @@ export function layoutChart(run: ChartRun, options: ChartOptions): ChartLayout {
         hasAxis && axis(frame, bottom + 2, markers, playheadUs),
       )
     },
+    drawAxis: (atUs = null) =>
+      element(
+        'svg',
+        {
+          class: 'plotted',
+          width: size.width,
+          height: axisHeight,
+          viewBox: `0 0 ${size.width} ${axisHeight}`,
+        },
+        axis(frame, 2, markers, shownTime(atUs)),
+      ),
     figuresIn: (i) => {
       const column = frame.columns[i]!
       return [

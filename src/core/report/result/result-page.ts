@@ -53,7 +53,7 @@ export function resultPage(
 }
 
 /** A delay on all links throughout is the distance between the machines. It gets a bar only if it is blamed. */
-function isNetwork({ isBackground, isBlamed, faults: [report] }: FaultPeriod): boolean {
+export function isNetwork({ isBackground, isBlamed, faults: [report] }: FaultPeriod): boolean {
   if (!isBackground || isBlamed || !('action' in report)) return false
   return report.action.kind === 'delay' && report.action.links === 'all'
 }

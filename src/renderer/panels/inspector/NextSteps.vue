@@ -82,7 +82,7 @@ function dueText(event: PendingEvent): string {
 async function trigger({ intervention }: PendingEvent): Promise<void> {
   try {
     await session.intervene(intervention)
-    if (hasVirtualTime.value) await session.step()
+    if (hasVirtualTime.value && workbench.phase === 'paused') await session.step()
     await inFlight.refresh()
   } catch (error) {
     notices.showError(error)

@@ -35,7 +35,10 @@ const words = computed((): { heading: string; text?: string | undefined } => {
   const step = isScripted ? play.script[state.step] : undefined
   const protocol = protocolInfoOf(play.experiment)
   const moved = latest[0] === undefined ? '' : moveText(protocol, latest[0].move)
-  return { heading: step?.heading?.[language] ?? moved, text: step?.text?.[language] }
+  const heading = step?.heading?.[language]
+  const text = step?.text?.[language]
+  if (heading === undefined) return { heading: moved, text }
+  return { heading: isSideBySide ? t('play.plainCaption', { heading }) : heading, text }
 })
 const showsEffects = computed(() => !isAsking && !isSideBySide)
 

@@ -42,7 +42,7 @@ const nodes = computed(() =>
       events: workbench.feedEvents,
     })
     const epoch = aliasOf(id)?.label ?? labels.epoch(frame)
-    const colour = appearance === 'down' ? 'fault' : appearanceColour(appearance)
+    const colour = appearanceColour(appearance)
     // A long role takes the line of the epoch.
     const isLong =
       isRoomy.value && textWidth(role, { size: 13, isBold: appearance !== 'follower' }) > lanes.left - 50

@@ -331,7 +331,7 @@ function point(id: number | null): void {
 }
 
 .area :deep(.bar.paused) {
-  --tone: var(--state-paused);
+  --tone: var(--fault);
 }
 
 .area :deep(.bar.inDoubt) {

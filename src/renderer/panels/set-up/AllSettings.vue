@@ -37,7 +37,7 @@ const summary = computed(() => {
   const { durationSeconds, seed, disk = {}, supervisor } = experiment.value
   const bug = bugChoices.value.find(({ value }) => value === selectedBug.value)?.label ?? selectedBug.value
   return [
-    t('unit.seconds', { value: durationSeconds }),
+    t('unit.seconds', { value: Number(durationSeconds.toFixed(3)) }),
     t('editor.seedIs', { seed: String(seed) }),
     !isExternal.value && (selectedBug.value === '' ? t('editor.noBug') : t('editor.bugIs', { bug })),
     Object.keys(disk).length > 0 && t('disk.title'),

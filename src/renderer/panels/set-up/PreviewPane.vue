@@ -96,6 +96,7 @@ function close(): void {
     data-testid="preview"
     :data-status="status"
     :data-preview="preview.shown?.id"
+    :style="{ '--axis-bottom': `${footSize.height.value}px` }"
   >
     <div data-picture>
       <div ref="head" class="head">
@@ -149,6 +150,8 @@ function close(): void {
   overflow: hidden auto;
   padding: 0 clamp(16px, 2.5%, 32px);
   scroll-padding-bottom: 56px;
+
+  --axis-ground: var(--ground);
 }
 
 .head {

@@ -188,6 +188,7 @@ defineExpose({ focusBar })
       :run="run"
       :options="options"
       :seekable="false"
+      pins-axis
       :has-figures="!isStale && drag.pending.value === null"
     >
       <template #default="{ layout }">

@@ -66,7 +66,7 @@ const playheadUs = computed(() => (workbench.mode === 'empty' ? null : workbench
             <ExportImageItems :of="area" :name="titleOf(workbench.experiment.name)" />
           </TrackMenu>
         </template>
-        <LiveChart :options="options" />
+        <LiveChart :options="options" pins-axis />
       </TimeArea>
     </div>
     <div v-if="isShown('table') && stage.view !== 'summary'" class="table" tabindex="0">

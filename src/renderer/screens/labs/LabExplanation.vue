@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
 import { mapProse } from '../../../core/lab/formulas.ts'
 import type { Lab, LabStep } from '../../../core/lab/lab.ts'
 import { pendingSteps } from '../../../core/lab/spoilers.ts'
@@ -12,6 +12,7 @@ import LabSubmitForm from './LabSubmitForm.vue'
 
 /** The learner's expectation beside the result, the explanation, and the one-sentence takeaway. */
 const { lab, step } = defineProps<{ lab: Lab; step: LabStep & { readonly kind: 'explanation' } }>()
+defineEmits<{ go: [index: number] }>()
 const labs = useLabs()
 
 const stepIndex = computed(() => lab.steps.findIndex(({ id }) => id === step.id))
@@ -33,6 +34,12 @@ const notPassed = computed(() =>
     .map((earlierStep) => lab.steps.indexOf(earlierStep) + 1),
 )
 const isFilled = computed(() => text.value === step.text[currentLanguage.value])
+/** The index of the first step whose run failed without a figure of the text; -1 if there is none. */
+const toRepeat = computed(() =>
+  lab.steps.findIndex(({ id }) => step.lackingRuns?.includes(id) && !labs.progress.passed.includes(id)),
+)
+/** A learner who is stuck may still read the text. */
+const readsAnyway = ref(false)
 </script>
 
 <template>
@@ -40,8 +47,21 @@ const isFilled = computed(() => text.value === step.text[currentLanguage.value])
     <p class="soft note">{{ t('labs.explanationLocked', { steps: pending.join(', ') }) }}</p>
     <LabSubmitForm v-if="isLast" :lab="lab" />
   </div>
+  <div v-else-if="toRepeat !== -1 && !readsAnyway">
+    <p class="soft note">{{ t('labs.lacksFigures', { number: toRepeat + 1 }) }}</p>
+    <p class="choices note">
+      <button class="button" type="button" @click="$emit('go', toRepeat)">
+        {{ t('labs.goToStep', { number: toRepeat + 1 }) }}
+      </button>
+      <button class="button quiet" type="button" @click="readsAnyway = true">
+        {{ t('labs.readWithoutFigures') }}
+      </button>
+    </p>
+    <LabSubmitForm v-if="isLast" :lab="lab" />
+  </div>
   <div v-else>
     <p v-if="!isFilled" class="soft note">{{ t('labs.noRun') }}</p>
+    <p v-else-if="toRepeat !== -1" class="soft note">{{ t('labs.withoutFigures') }}</p>
     <p v-else-if="notPassed.length > 0" class="soft note">
       {{ t('labs.notPassed', { steps: notPassed.join(', ') }) }}
     </p>
@@ -59,5 +79,11 @@ const isFilled = computed(() => text.value === step.text[currentLanguage.value])
 <style scoped>
 .note {
   margin-bottom: 8px;
+}
+
+.choices {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 8px;
 }
 </style>

@@ -46,7 +46,7 @@ const isPending = computed(() => isScored(step) && !labs.progress.passed.include
     <LabHistory v-else-if="step.kind === 'history'" :step="step" />
     <LabProgramming v-else-if="step.kind === 'programming'" :step="step" />
     <LabFreeText v-else-if="step.kind === 'free-text'" :lab="lab.id" :step="step" />
-    <LabExplanation v-else-if="step.kind === 'explanation'" :lab="lab" :step="step" />
+    <LabExplanation v-else-if="step.kind === 'explanation'" :lab="lab" :step="step" @go="index = $event" />
     <Prose
       v-if="index === 0 && lab.systemModel"
       class="model"

@@ -74,7 +74,7 @@ async function openFile(): Promise<void> {
           type="button"
           @click="navigation.go({ view: 'lab', id: next.id })"
         >
-          {{ t('start.goOn') }}: {{ next.title[currentLanguage] }}<Icon name="next" />
+          {{ t(labs.nextLabelKey) }}: {{ next.title[currentLanguage] }}<Icon name="next" />
         </button>
       </header>
       <ProgressBackup />

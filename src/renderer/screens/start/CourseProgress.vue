@@ -32,10 +32,10 @@ const next = computed(() => labs.next)
         class="button"
         type="button"
         :data-lab="next.id"
-        :aria-label="`${t('start.goOn')}: ${next.title[currentLanguage]}`"
+        :aria-label="`${t(labs.nextLabelKey)}: ${next.title[currentLanguage]}`"
         @click="navigation.go({ view: 'lab', id: next.id })"
       >
-        {{ t('start.goOn') }}<Icon name="next" />
+        {{ t(labs.nextLabelKey) }}<Icon name="next" />
       </button>
     </template>
     <p v-else-if="labs.summaries.length > 0" class="soft">{{ t('start.allPassed') }}</p>

@@ -50,6 +50,9 @@ export const useLabs = defineStore('labs', () => {
     return inOrder.find((lab) => !isPassed(lab)) ?? null
   })
 
+  /** The label of the button that opens `next`. */
+  const nextLabelKey = computed(() => (summaries.value.some(isStarted) ? 'start.goOn' : 'labs.begin'))
+
   /** Opening a lab to look at it does not count as work. The work is not held up if the setting cannot be stored. */
   function noteWork(id: string): void {
     settings.setPreference(lastLabPreference, id).catch(() => undefined)
@@ -114,6 +117,15 @@ export const useLabs = defineStore('labs', () => {
     )
   }
 
-  const state = { summaries, next, opened, progress, lastReadable, isStageLocked, stageShowsRun }
+  const state = {
+    summaries,
+    next,
+    nextLabelKey,
+    opened,
+    progress,
+    lastReadable,
+    isStageLocked,
+    stageShowsRun,
+  }
   return { ...state, noteWork, load, open, answer, check, saveCode, testCode, reset, openFile }
 })

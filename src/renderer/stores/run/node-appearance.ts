@@ -13,7 +13,8 @@ export function nodeAppearance(frame: NodeFrame | undefined): NodeAppearance {
   return frame.view?.shape ?? 'follower'
 }
 
-/** The CSS colour token of an appearance. */
+/** The CSS colour token of an appearance. A crash and a pause have the colour of their bars in the chart. */
 export function appearanceColour(appearance: NodeAppearance): string {
+  if (appearance === 'down' || appearance === 'paused') return 'fault'
   return appearance === 'idle' || appearance === 'outside' ? 'state-down' : `state-${appearance}`
 }
