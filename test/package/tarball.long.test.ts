@@ -104,6 +104,8 @@ describe.skipIf(process.platform === 'win32')('The installed tarball', () => {
           !/^resources\/(protocols|systems|labs|lab-revisions)\//.test(path),
       ),
     ).toEqual([])
+    // The manual's pictures are shipped once, among the assets of the page.
+    expect(tarball.files.filter(({ path }) => path.startsWith('resources/pictures/'))).toEqual([])
     const packages = readdirSync(join(folder, 'node_modules')).filter((name) => !name.startsWith('.'))
     expect(packages.sort()).toEqual(['better-sqlite3', 'faultline', 'node-addon-api'])
     expect(readdirSync(join(folder, 'node_modules/.bin'))).toEqual(['faultline'])

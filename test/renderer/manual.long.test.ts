@@ -30,10 +30,10 @@ test.each(languages)('in %s, every link and help button leads to a heading of th
   expect(targets.length).toBeGreaterThan(100)
   expect(targets.filter((id) => !ids.includes(id) && !id.startsWith('https://'))).toEqual([])
   expect(new Set(ids).size).toBe(ids.length)
-  const folder = language === 'en' ? '' : `${language}/`
-  expect(new Set(allIn(html, /<img src="[^"]*\/pictures\/(.*?)\.png"/g))).toEqual(
-    new Set(['result', 'workbench', 'puzzle'].map((name) => folder + name)),
-  )
+  const pictures = globSync(`${language === 'en' ? '' : `${language}/`}*.png`, { cwd: 'resources/pictures' })
+  const shown = allIn(html, /<img src="[^"]*\/pictures\/(.*?)"/g)
+  expect(pictures.filter((path) => !shown.includes(path))).toEqual([])
+  expect(shown).toHaveLength(manual.pages.flatMap(({ markdown }) => markdown.match(/^!\[/gm) ?? []).length)
 })
 
 test('the chapters list every page once, and a file of docs/ under its first heading', () => {
@@ -68,7 +68,7 @@ test.each(languages)(
   (language) => {
     const ids = new Set(readManual(language).pages.flatMap(({ sections }) => sections.map(({ id }) => id)))
     expect(releasedIds).toContain('cli.exit-codes')
-    expect(releasedIds.filter((id) => !ids.has(id)).sort()).toEqual([...movedHeadings.keys()].sort())
+    expect(new Set(releasedIds.filter((id) => !ids.has(id)))).toEqual(new Set(movedHeadings.keys()))
     expect([...movedHeadings.values()].filter((id) => !ids.has(id))).toEqual([])
   },
 )
@@ -106,7 +106,7 @@ test('a link to a moved heading opens the page that has its content', async () =
   expect(notices).toEqual([])
 })
 
-test('in Chinese, two pages are translated, and the others say that they are in English', async () => {
+test('in Chinese, a translated page has no notice, and the others say that they are in English', async () => {
   for (const id of ['getting-started.next', 'own-protocols.next']) {
     const { text, notices } = await shown(id, 'zh-CN')
     expect(text).toContain('下一步')

@@ -36,13 +36,13 @@ export const screens: Readonly<Record<ScreenId, Screen>> = {
     component: defineAsyncComponent(loadWorkbench),
     title: 'app.workbench',
     bar: 'workbench',
-    help: 'getting-started',
+    help: 'workbench',
   },
   runs: {
     component: defineAsyncComponent(() => import('../../screens/runs/RunsView.vue')),
     title: 'app.runs',
     bar: 'results',
-    help: 'getting-started.6-export-a-report',
+    help: 'reports',
   },
   campaign: {
     component: defineAsyncComponent(() => import('../../screens/campaigns/SavedComparisons.vue')),
@@ -80,7 +80,7 @@ export const screens: Readonly<Record<ScreenId, Screen>> = {
     component: defineAsyncComponent(() => import('../../screens/puzzle/FirstPuzzleView.vue')),
     title: 'board.title',
     parent: 'start',
-    help: 'getting-started.puzzles',
+    help: 'board.puzzles',
   },
   theory: {
     component: defineAsyncComponent(() => import('../../screens/theory/TheoryView.vue')),

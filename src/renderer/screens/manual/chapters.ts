@@ -6,8 +6,11 @@ export const firstPage = 'getting-started'
 const parts = {
   guides: {
     start: [firstPage, 'install'],
-    cluster: ['broken-runs', 'comparing', 'campaigns', 'outages', 'theory'],
-    course: ['board', 'teaching', 'lab-reports', 'grading'],
+    learn: ['board', 'theory'],
+    cluster: ['workbench', 'outages', 'broken-runs'],
+    compare: ['comparing', 'campaigns'],
+    report: ['reports', 'lab-reports'],
+    course: ['teaching', 'grading'],
     protocol: ['own-protocols', 'maelstrom'],
     system: ['systems', 'histories', 'etcd'],
   },
