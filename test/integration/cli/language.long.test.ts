@@ -39,6 +39,7 @@ const files = {
 const commands = [
   'presets',
   'protocols',
+  'protocols raft',
   'models',
   'labs',
   'runs',
