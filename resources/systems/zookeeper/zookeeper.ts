@@ -1,5 +1,5 @@
 // Apache ZooKeeper. Every port is on the loopback interface, and the admin server and JMX are off.
-import { writeFileSync } from 'node:fs'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { connect } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
@@ -28,8 +28,8 @@ export default defineSystem({
     const { listen, settings, index, folder, all } = node
     const servers = all.map((peer) => `server.${peer.index + 1}=${node.addressOf(peer).quorum}:${node.addressOf(peer).election.port}`)
     const lines = [
-      // The node's folder. Its full path could be garbled, because Java reads this file as Latin-1.
-      'dataDir=./',
+      // A full path could be garbled, because Java reads this file as Latin-1.
+      'dataDir=./data',
       `clientPortAddress=${listen.client.host}`,
       `clientPort=${listen.client.port}`,
       'admin.enableServer=false',
@@ -43,7 +43,8 @@ export default defineSystem({
       `forceSync=${settings.forceSync ? 'yes' : 'no'}`,
       ...(all.length > 1 ? servers : []),
     ]
-    writeFileSync(`${folder}/myid`, `${index + 1}`)
+    mkdirSync(`${folder}/data`)
+    writeFileSync(`${folder}/data/myid`, `${index + 1}`)
     writeFileSync(`${folder}/zoo.cfg`, lines.join('\n'))
     if (reboundPorts(node) !== '') await node.exec(['cc', '-shared', '-fPIC', '-o', 'rebind.so', shim, '-ldl'])
   },
