@@ -128,7 +128,7 @@ test(
     const server = await servePage()
     const context = await browser.newContext({ serviceWorkers: 'block' })
     let requests = 0
-    await context.route('**/preview.worker.js', (route) =>
+    await context.route('**/library.worker.js', (route) =>
       requests++ === 0 ? route.abort() : route.continue(),
     )
     const page = await context.newPage()
