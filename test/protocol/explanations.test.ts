@@ -43,6 +43,7 @@ test.each([
   ['primary-backup', 5, {}, 'primary', 'one of n2–n5'],
   ['pbft', 4, {}, 'primary', 'one of n1–n4; at the start, n1'],
   ['raft', 5, { initialVoters: 3 }, 'not a member', 'any of n1–n5; at the start, n4–n5'],
+  ['paxos', 5, { proposers: 1 }, 'proposer in phase 1', 'n1, at times'],
   ['lease-lock', 5, {}, 'lock server replica', 'no node with these settings'],
   ['lease-lock', 5, { replicatedStore: true }, 'worker', 'n4–n5'],
   ['sharded-commit', 7, {}, 'shard leader', 'one of n4–n6 in s1, one of n1–n2, n7 in s2'],

@@ -42,11 +42,12 @@ export function followerWarnings({ experiment, faults, narratedEvents }: Faulted
         cluster.nodes.find((item) => item.node === node)?.role ?? declaredRole(roles, node, keepsMembers)
       if (current === null || isBackupNow(roles, node, current)) continue
       const values = { node, role: shownRoleKey(current.role) }
+      const warning = hasBackups
+        ? textFor('fault.followerMissed', values)
+        : textFor('fault.followerWithoutBackups', values)
       warnings.set(
         `${node} ${current.role}`,
-        hasBackups
-          ? textFor('fault.followerMissed', values)
-          : textFor('fault.followerWithoutBackups', values),
+        current.leads ? textFor('fault.followerLed', { node }) : warning,
       )
     }
   }

@@ -52,7 +52,7 @@ function placementOf({ holders, nodes, initial, group }: RoleDeclaration): Catal
   const isCertain = holders === 'all' || (holders === 'one' && nodes.length === 1)
   const text = isCertain
     ? textFor('text.plain', { text: nodeRanges(nodes) })
-    : textFor(`role.holders.${holders}`, { nodes: nodeRanges(nodes) })
+    : textFor(`role.holders.${nodes.length === 1 ? 'atTimes' : holders}`, { nodes: nodeRanges(nodes) })
   if (group !== undefined) return textFor('role.holders.inGroup', { nodes: text, group })
   if (initial === undefined || isCertain) return text
   return initial.length === 0

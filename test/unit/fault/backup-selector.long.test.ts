@@ -138,6 +138,25 @@ describe('the selector `follower`', () => {
     expect(simulate({ ...file, faults: [addition, ...probes('follower')] }).warnings).toEqual([])
   })
 
+  test('does not call an isolated former leader the leader', () => {
+    const isolation: Fault = {
+      kind: 'partition',
+      shape: 'isolate',
+      target: 'leader',
+      atMs: 400,
+      untilMs: null,
+    }
+    const { faults, warnings, nodesShownAs } = simulate({
+      nodes: 3,
+      config: { checkQuorum: false },
+      faults: [isolation, ...probes('follower')],
+    })
+    expect(nodesShownAs('leader')).toHaveLength(2)
+    expect(warnings).toEqual([
+      expect.stringContaining(`hit ${faults[0]!.targets[0]}, which also claimed to lead`),
+    ])
+  })
+
   test('says so if the cluster has no backups', () => {
     expect(
       simulate({ protocol: 'lease-lock', nodes: 3, faults: probes('follower') }).warnings.sort(),
