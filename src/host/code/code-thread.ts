@@ -5,5 +5,8 @@ import type { Thread } from '../../platform/thread.ts'
 const threadMemoryMb = 1_024
 
 export function startCodeThread(): Thread {
-  return startThread('code', import.meta.url, { memoryMb: threadMemoryMb })
+  const thread = startThread('code', import.meta.url, { memoryMb: threadMemoryMb })
+  // The thread may fail before its tester exists and listens.
+  const failure = new Promise<Error>((resolve) => thread.onFailure(resolve))
+  return { ...thread, onFailure: (listener) => void failure.then(listener) }
 }
