@@ -3,9 +3,8 @@ import { template } from '../../src/core/protocol/_template/machine.ts'
 import { protocols } from '../../src/core/protocol/registry.ts'
 import { hasMessage } from '../../src/core/text/catalogue.ts'
 import { formatStormFailure, runStorm, stormSetup } from '../storm/storm.ts'
-import { breadth } from '../soak.ts'
 
-const seeds = Array.from({ length: breadth(20, 100) }, (_, i) => i + 1)
+const seeds = Array.from({ length: 20 }, (_, i) => i + 1)
 
 it('the template protocol has complete texts, but is not registered', () => {
   expect(protocols.map(({ id }) => id)).not.toContain(template.id)

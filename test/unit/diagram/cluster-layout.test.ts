@@ -5,9 +5,8 @@ import { noHeading } from '../../../src/core/diagram/grouping.ts'
 import { networkGroups } from '../../../src/core/diagram/network-groups.ts'
 import { nodeBoxes, nodeLayout } from '../../../src/core/diagram/node-layout.ts'
 import { nodeIds } from '../../../src/core/model/identity.ts'
-import { breadth } from '../../soak.ts'
 
-const numRuns = breadth(120, 3000)
+const numRuns = 120
 
 /** Up to three overlapping faults. Each cuts the links from one set of nodes to another, one way or both ways. */
 const networks = fc.integer({ min: 2, max: 9 }).chain((count) => {

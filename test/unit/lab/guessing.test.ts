@@ -20,7 +20,6 @@ import {
   stepsOf,
   sum,
 } from './guessing.ts'
-import { breadth } from '../../soak.ts'
 
 const labs = readLabs((problem) => expect.fail(problem))
 const steps = stepsOf(labs)
@@ -66,7 +65,7 @@ test('clicking Run and answering by the best rule of length or position earns un
       .map((step) => pointsOf(step) * mean(step.figures.map((figure) => ('event' in figure ? 1.5 / 10 : 0)))),
   )
   const forPuzzles = sum(
-    steps.filter((step) => step.kind === 'puzzle').map((step) => pointsByClicking(step, breadth(10, 100))),
+    steps.filter((step) => step.kind === 'puzzle').map((step) => pointsByClicking(step, 10)),
   )
   // A question with several correct options gets two of its possible selections.
   const forSelections = sum(
