@@ -5,9 +5,11 @@ import type { FaultReport } from '../measure/measures.ts'
 import type { FaultAction } from '../model/fault.ts'
 import { nodeIdsOf, type NodeId } from '../model/identity.ts'
 import { siteNameOf } from '../model/settings/sites.ts'
+import type { ProtocolInfo } from '../protocol/contract.ts'
+import { roleName } from './selector-roles.ts'
 import { hasMessage } from '../text/catalogue.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
-import { formatText } from '../text/format.ts'
+import { formatKey, formatText } from '../text/format.ts'
 import type { Language } from '../text/language.ts'
 import type { TraceEvent } from '../trace/event.ts'
 import { legacyNotation, namedSites, shapeOf, sidesOf } from '../trace/injection.ts'
@@ -72,6 +74,18 @@ export function formatFaultLabel(title: CatalogueText, language: Language): stri
 export function plannedFault(action: FaultAction): RecordedFault {
   const target = 'target' in action ? (action.target ?? '') : ''
   return { kind: action.kind, action, targets: /^n\d+$/.test(target) ? [target] : [], sides: [] }
+}
+
+/** `Crash of the primary`: by its target as written, and with the protocol's name for a role. */
+export function plannedFaultLabel(
+  action: FaultAction,
+  info: ProtocolInfo | null,
+  language: Language,
+): string {
+  const planned = plannedFault(action)
+  const role = roleName('links' in action ? action.links : (action.target ?? ''), info)
+  const targets = role === null ? planned.targets : [formatKey(`faults.role-${role}`, language)]
+  return formatFaultLabel(faultTitle([{ ...planned, targets }]), language)
 }
 
 export function faultRoles(

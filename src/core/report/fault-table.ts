@@ -5,10 +5,11 @@ import { interventionResult } from '../narrative/intervention-text.ts'
 import { refusalTexts } from '../narrative/refusal-text.ts'
 import { shortestOutageUs } from '../measure/availability/outages.ts'
 import type { FaultReport } from '../measure/measures.ts'
-import { faultTitle, formatFaultLabel, plannedFault } from '../narrative/fault-name.ts'
+import { formatFaultLabel, plannedFaultLabel } from '../narrative/fault-name.ts'
 import type { FaultPeriod } from '../narrative/fault-periods.ts'
 import { describeEffects, simultaneousTargetCount } from '../narrative/narration.ts'
 import { duration } from '../protocol/key-figure.ts'
+import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { formatKey, formatText } from '../text/format.ts'
 import type { Language } from '../text/language.ts'
@@ -67,7 +68,7 @@ export function faultRowsOf(
       .slice(0, rowsMax)
       .map((fault) => [
         '',
-        formatFaultLabel(faultTitle([plannedFault(fault)]), language),
+        plannedFaultLabel(fault, protocolInfoOf(experiment), language),
         secondsText(fault.atMs * 1000),
         '–',
         never,

@@ -6,7 +6,7 @@ import { linkConditions } from '../model/settings/link-condition.ts'
 import { operationText } from '../model/display/operation-text.ts'
 import { isReadOnly } from '../model/operation.ts'
 import type { Placement } from '../model/settings/sites.ts'
-import { faultTitle, formatFaultLabel, plannedFault } from '../narrative/fault-name.ts'
+import { plannedFaultLabel } from '../narrative/fault-name.ts'
 import { completeConfig } from '../protocol/contract.ts'
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import { textFor } from '../text/catalogue-text.ts'
@@ -75,7 +75,7 @@ function settingRows({ experiment }: ReportDocument, language: Language): Table 
   const faults = new Map<string, string[]>()
   for (const fault of experiment.faults) {
     const settingsText = faultSettingTexts(fault, language).join(' · ')
-    const title = formatFaultLabel(faultTitle([plannedFault(fault)]), language)
+    const title = plannedFaultLabel(fault, protocolInfoOf(experiment), language)
     if (settingsText !== '') faults.set(`${title} ${settingsText}`, [title, settingsText])
   }
   return [

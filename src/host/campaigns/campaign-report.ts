@@ -17,7 +17,7 @@ import { campaignMetrics, siteMeasures, type CampaignMeasure } from '../../core/
 import { metricTitle } from '../../core/measure/metric-title.ts'
 import { isLivenessCheck } from '../../core/model/results/check-table.ts'
 import { injectedBugOf } from '../../core/model/intervention.ts'
-import { faultTitle, formatFaultLabel, plannedFault } from '../../core/narrative/fault-name.ts'
+import { plannedFaultLabel } from '../../core/narrative/fault-name.ts'
 import { findProtocolInfo } from '../../core/protocol/protocol-info-of.ts'
 import { renderComparisonReport } from '../../core/report/comparison/comparison-report.ts'
 import { drawnRowsMax } from '../../core/report/comparison/row-views.ts'
@@ -201,12 +201,15 @@ function setupRows(
         ]),
     ...grid.flatMap(({ path, values }) => (values.length === 1 ? change(path, values[0]!) : [])),
   ]
+  const info = findProtocolInfo(experiment)
+  // The faults and the end of a live run have their times to the microsecond.
+  const seconds = (ms: number): number => Math.round(ms) / 1000
   const listed = faults.slice(0, faultsListedMax).map((fault) => {
-    const name = formatFaultLabel(faultTitle([plannedFault(fault)]), language)
-    const from = fault.atMs / 1000
+    const name = plannedFaultLabel(fault, isVaried('protocol') ? null : info, language)
+    const from = seconds(fault.atMs)
     return fault.untilMs === null
       ? say('comparison.report.faultFrom', { name, from })
-      : say('comparison.report.faultDuring', { name, from, until: fault.untilMs / 1000 })
+      : say('comparison.report.faultDuring', { name, from, until: seconds(fault.untilMs) })
   })
   const faultTexts = [
     ...listed,
@@ -215,7 +218,6 @@ function setupRows(
       : []),
     ...(plan.swarm || plan.generator !== undefined || storm !== null ? [say('campaign.randomFaults')] : []),
   ]
-  const info = findProtocolInfo(experiment)
   const rows: readonly (readonly [string, string])[] = [
     [
       'comparison.setting.protocol',
@@ -227,7 +229,7 @@ function setupRows(
       [
         isVaried('workload.kind') ? '' : say(`workload.${workload.kind}`),
         isVaried('workload.clients') ? '' : say('comparison.value.clients', { value: workload.clients }),
-        isVaried('durationSeconds') ? '' : say('text.seconds', { value: durationSeconds }),
+        isVaried('durationSeconds') ? '' : say('text.seconds', { value: seconds(durationSeconds * 1000) }),
       ]
         .filter(Boolean)
         .join(' · '),

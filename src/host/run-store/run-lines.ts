@@ -1,4 +1,4 @@
-import { faultTitle, formatFaultLabel, plannedFault } from '../../core/narrative/fault-name.ts'
+import { formatFaultLabel, plannedFaultLabel } from '../../core/narrative/fault-name.ts'
 import { faultPeriods } from '../../core/narrative/fault-periods.ts'
 import { unreachedFaults } from '../../core/fault/unreached-faults.ts'
 import type { Measures } from '../../core/measure/measures.ts'
@@ -243,7 +243,7 @@ function faultTexts(
     ...(unlisted > 0 ? [`… (+${unlisted}, --json)`] : []),
     ...unreachedFaults(experiment.faults, measures.faults).map(
       (fault) =>
-        `${formatFaultLabel(faultTitle([plannedFault(fault)]), language)}, ${inSeconds(secondsText(fault.atMs * 1000))} (${formatKey('fault.unreached', language)})`,
+        `${plannedFaultLabel(fault, protocolInfoOf(experiment), language)}, ${inSeconds(secondsText(fault.atMs * 1000))} (${formatKey('fault.unreached', language)})`,
     ),
   ]
 }

@@ -14,7 +14,8 @@ import {
   targetOf,
   unlistedNodes,
 } from '../../stores/experiment/fault-edits.ts'
-import { isLeaderSelector, offeredSelectors } from '../../stores/experiment/fault-targets.ts'
+import { isLeaderSelector } from '../../../core/narrative/selector-roles.ts'
+import { offeredSelectors } from '../../stores/experiment/fault-targets.ts'
 import { useEditor } from '../../stores/run/editor.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import DraftChoiceField from '../experiment/DraftChoiceField.vue'

@@ -8,13 +8,12 @@ import { interventionTexts } from '../../../core/narrative/intervention-text.ts'
 import type { FaultReport } from '../../../core/measure/measures.ts'
 import { isPermanent, type Fault } from '../../../core/model/fault.ts'
 import { linkConditions } from '../../../core/model/settings/link-condition.ts'
-import { faultTitle, formatFaultLabel, plannedFault } from '../../../core/narrative/fault-name.ts'
+import { plannedFaultLabel } from '../../../core/narrative/fault-name.ts'
 import type { FaultPeriod } from '../../../core/narrative/fault-periods.ts'
 import { findProtocolInfo } from '../../../core/protocol/protocol-info-of.ts'
 import { chartFaults, interventionBars, type ChartFault } from '../../../core/report/result/chart-faults.ts'
 import { currentLanguage, localize, localizeAll, t } from '../../kit/text.ts'
 import { targetOf } from '../../stores/experiment/fault-edits.ts'
-import { roleName } from '../../stores/experiment/fault-targets.ts'
 
 /** What a preview shows of the faults. */
 export interface PreviewedFaults {
@@ -62,13 +61,8 @@ export function previewedFaults(experiment: Experiment, periods: readonly FaultP
   return { scheduled: new Map(scheduled), drawn: periods.filter(({ faults }) => !byId.has(faults[0].fault)) }
 }
 
-/** `Crash of the primary`: by its target as written, and with the protocol's name for a role. */
 export function faultLabel(fault: Fault, experiment: Experiment): string {
-  const planned = plannedFault(fault)
-  const target = targetOf(fault) ?? ''
-  const role = roleName(target, findProtocolInfo(experiment))
-  const targets = role === null ? (/^n\d+$/.test(target) ? [target] : []) : [t(`faults.role-${role}`)]
-  return formatFaultLabel(faultTitle([{ ...planned, targets }]), currentLanguage.value)
+  return plannedFaultLabel(fault, findProtocolInfo(experiment), currentLanguage.value)
 }
 
 /**

@@ -1,16 +1,6 @@
 import type { Selector } from '../../../core/model/fault.ts'
-import type { ProtocolInfo, RoleName } from '../../../core/protocol/contract.ts'
-
-export function isLeaderSelector(target: string | null): boolean {
-  return target === 'leader' || target === 'coordinator'
-}
-
-/** The protocol's own name for a role selector; null for other targets, and where the generic name is right. */
-export function roleName(target: string, protocol: ProtocolInfo | null): RoleName | null {
-  const { leader = null, follower = null } = protocol?.roleNames ?? {}
-  if (isLeaderSelector(target)) return leader
-  return target === 'follower' || target === 'participant' ? follower : null
-}
+import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
+import { roleName } from '../../../core/narrative/selector-roles.ts'
 
 /** The selectors that make sense for the protocol, its default first. */
 export function offeredSelectors(
