@@ -204,7 +204,12 @@ class Wording {
       others: this.#subject(better, { isSettingNamed: !isRest }).rows,
     }
     // The previous sentence has named the rows that are better here.
-    const isImplied = previous !== undefined && String(previous.worse) === String(better)
+    const isImplied =
+      previous !== undefined &&
+      (String(previous.worse) === String(better) ||
+        (!this.#isExclusive &&
+          String(previous.worse) === String(worse) &&
+          String(previous.better) === String(better)))
     return this.#emphasized(isImplied ? 'instead' : 'against', values, tone)
   }
 

@@ -150,7 +150,7 @@ function withoutFullStop(given: readonly Part[]): Part[] {
 
 /**
  * Joins the parts. Chinese messages put spaces around values, and such a space is removed if it falls between two
- * Chinese characters, or before an opening quotation mark.
+ * Chinese characters, also if quotation marks stand between them.
  */
 function joined(given: readonly Part[]): string {
   const parts = given.filter(({ text }) => text !== '')
@@ -165,5 +165,5 @@ function joined(given: readonly Part[]): string {
 
 function areHan(left: string, right: string): boolean {
   const opensChinese = right.startsWith('“') || (right > '\u2e7f' && /^\p{Script=Han}/u.test(right))
-  return opensChinese && /[\p{Script=Han}）]$/u.test(left.slice(-2))
+  return opensChinese && /[\p{Script=Han}）”]$/u.test(left.slice(-2))
 }

@@ -37,6 +37,16 @@ test('a measure that differs is named with both medians and its seeds, and its c
   expect(compareRows(rows).shown.service).toBe('longestOutageMs')
 })
 
+test('a second drawback of the same rows does not name the better rows again', () => {
+  const rows = [
+    rowOf(system('raft'), () => ({ longestOutageMs: 139, messagesPerOperation: 10 })),
+    rowOf(system('multi-paxos'), () => ({ longestOutageMs: 267, messagesPerOperation: 30 })),
+  ]
+  expect(textOf(rows)).toContain(
+    'against 139 ms for Raft. Multi-Paxos sends about 30 messages per request instead of 10.',
+  )
+})
+
 test('the tail of the latency is named only between rows that serve their clients alike', () => {
   const hedged = rowOf(system('raft'), () => ({ latencyP99Ms: 73 }))
   const plain = (onTimeShare: number) =>

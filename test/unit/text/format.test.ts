@@ -126,3 +126,9 @@ test.each([
     expect(formatText(textFor('why.one', { faults: fault }), 'zh-CN')).toBe(text)
   },
 )
+
+test('Chinese has no space after a quoted value', () => {
+  expect(formatText(textFor('comparison.alike', { rows: '“异步”' }), 'zh-CN')).toBe(
+    '“异步”之间没有明显差异。',
+  )
+})
