@@ -328,10 +328,10 @@ test(
       await keyboard.press('Enter')
       await expect(app.getByTestId('feed')).toBeFocused()
       await keyboard.press('ArrowDown')
-      await expect(focused).toContainText(`${leader} is down`)
+      await expect(focused).toContainText(`${leader} has crashed`)
       await keyboard.press('Enter')
       await expect(field).toBeFocused()
-      await expect(field).toContainText(`${leader} is down`)
+      await expect(field).toContainText(`${leader} has crashed`)
     }
     await keyboard.press('Tab')
     await keyboard.type('3')

@@ -70,7 +70,7 @@ test('a read of nothing is not shown like an acknowledged write', () => {
 test('a node that crashes and restarts in one move is not said to be down', () => {
   const crashed: TraceEvent = { kind: 'crashed', seq: 0, timeUs: 0, node: 'n4', incarnation: 1, lost: [] }
   const started = { kind: 'started', seq: 1, timeUs: 0, node: 'n4', incarnation: 2 } as TraceEvent
-  expect(effectLines(paxosInfo, [crashed], [])).toEqual(['n4 is down'])
+  expect(effectLines(paxosInfo, [crashed], [])).toEqual(['n4 has crashed'])
   expect(effectLines(paxosInfo, [crashed, started], [])).toEqual([
     'n4 restarts with only what is on its disk',
   ])

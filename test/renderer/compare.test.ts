@@ -118,7 +118,7 @@ test('A run and its branch share one playhead, which starts where they diverge, 
   expect(replay.endUs, 'the longer run determines the end time').toBe(12_000_000)
   await page.get('[data-testid=details]').trigger('click')
   await flushPromises()
-  expect(page.text()).toContain('The runs diverge at 4.000 s. A: the run has ended. B: n1 is down')
+  expect(page.text()).toContain('The runs diverge at 4.000 s. A: the run has ended. B: n1 has crashed')
   expect(page.text()).toContain('From 3.000 s: Crash n1')
   replay.seek(0)
   await page.find('button[aria-label="Go to the next difference"]').trigger('click')

@@ -139,7 +139,7 @@ test('An outdated caption is replaced at once during a run', async () => {
   expect(caption.text()).toMatch(/^n1 is elected leader/)
   useSession().handleFrames(running(events.slice(4, 6)))
   await flushPromises()
-  expect(caption.text()).toBe('n1 is down')
+  expect(caption.text()).toBe('n1 has crashed')
 })
 
 test('The summary of a run too long to load at once does not depend on the playhead', async () => {

@@ -153,7 +153,7 @@ describe('faultline causes', () => {
   test('lists the effects of a crash', async () => {
     const crash = readRunFile(file('run')).events.find(({ kind }) => kind === 'injected')!
     expect(await faultline('causes', file('run'), String(crash.seq))).toBe(0)
-    expect(printed.out).toMatch(/Crash injected on n1\n.*\nEffects:\n.* n1 is down\n/)
+    expect(printed.out).toMatch(/Crash injected on n1\n.*\nEffects:\n.* n1 has crashed\n/)
     expect(printed.out).toMatch(/ [A-Z]\w+ from \w+ to n1 is dropped: the receiver is down/)
     expect(printed.out).not.toContain('Message')
   })

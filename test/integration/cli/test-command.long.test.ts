@@ -103,11 +103,11 @@ test('A failure prints its counterexample, and the commands that open and repeat
   expect(code).toBe(2)
   // The smallest lost write: a write, a restart of the server, and a read.
   expect(out).toMatch(
-    /violates Linearizability[^]*→ n\d +write[^]*n1 is down[^]*completes read x → null\n\* Stale read or lost write/,
+    /violates Linearizability[^]*→ n\d +write[^]*n1 has crashed[^]*completes read x → null\n\* Stale read or lost write/,
   )
   const steps = out.match(/^[* ] +\d+ {2}/gm)!
   expect(out).toContain(`Smallest counterexample found (${steps.length} steps, `)
-  expect(out.match(/n1 is down/g)).toHaveLength(1)
+  expect(out.match(/n1 has crashed/g)).toHaveLength(1)
   expect(out.match(/→ n\d +write/g)!.length).toBeLessThanOrEqual(2)
   expect(out).toMatch(
     /Open it: faultline serve --open --run .+starter\.faultline'?\nRepeat it: faultline test .+ --seed \d+ --mutant forgets\n$/,

@@ -46,7 +46,7 @@ test('after a leader crash the caption follows the election', () => {
       [crash, stepDown],
       [nodeState('n1', 'follower'), nodeState('n2', 'follower'), nodeState('n3', null)],
     ),
-  ).toEqual(['n3 is down', 'No leader is running. Requests that need one wait.'])
+  ).toEqual(['n3 has crashed', 'No leader is running. Requests that need one wait.'])
   expect(
     captionTexts(
       [crash],
@@ -89,7 +89,7 @@ test('a crash is not announced while its node is still up', () => {
     text: 'n3',
   }
   expect(captionTexts([injected], cluster(3, 'n1'))).toEqual(['3 of 3 nodes are up', 'All nodes are up.'])
-  expect(captionTexts([injected, crash], cluster(3, 'n1', 'n3'))[0]).toBe('n3 is down')
+  expect(captionTexts([injected, crash], cluster(3, 'n1', 'n3'))[0]).toBe('n3 has crashed')
 })
 
 test('when all nodes are down, the caption names no single node', () => {
@@ -123,7 +123,7 @@ test('a transaction is in doubt only until the participant learns the decision o
   expect(latest).toContain('T1-50')
   expect(status).toMatch(/^The other nodes block/)
   expect(caption(blocked(4450, '1.51'), learned)).toEqual([
-    'n1 is down',
+    'n1 has crashed',
     'n1 is not running: requests that need it wait or fail.',
   ])
   expect(caption(blocked(4450, '1.51'), { ...crash, ...at(5000) })[1]).not.toMatch(/^The other nodes block/)
@@ -142,7 +142,7 @@ test('a crashed participant is not blamed for another’s doubt while the coordi
 test('a node that has stepped down is not described as leader', () => {
   const elected = noteAt(4200, 'n1', { ...followerNote, role: 'raft.role.leader', leads: true })
   expect(captionTexts([crash, elected], cluster(3, 'n1', 'n3'))[0]).toMatch(/^n1 is elected leader/)
-  expect(captionTexts([crash, elected, stepDown], cluster(3, '', 'n3'))[0]).toBe('n3 is down')
+  expect(captionTexts([crash, elected, stepDown], cluster(3, '', 'n3'))[0]).toBe('n3 has crashed')
 })
 
 test('a past event is shown with its time', () => {
@@ -185,8 +185,8 @@ test('a violated guarantee is shown until a later event occurs', () => {
     'n2 sent Vote before its state was on disk',
   )
   expect(captionFor(violation('R3', 4_100))).toMatch(/\(R3\) was violated at 4\.100 s$/)
-  expect(captionFor(violation('R3', 3_900))).toBe('n3 is down')
-  expect(captionFor({ ...violation('R3', 4_100), promised: false })).toBe('n3 is down')
+  expect(captionFor(violation('R3', 3_900))).toBe('n3 has crashed')
+  expect(captionFor({ ...violation('R3', 4_100), promised: false })).toBe('n3 has crashed')
 })
 
 test('a partition is described until it heals', () => {

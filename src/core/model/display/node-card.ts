@@ -96,7 +96,10 @@ export function transactionsCard({ log }: NodeView, first: readonly CardItem[] =
     .toSorted((a, b) => isOpen(a) - isOpen(b))
     .slice(first.length - cardRowsMax)
     .map((row) => ({
-      ...cardItem(verbatim(String(row.index)), verbatim(row.epoch.toLowerCase())),
+      ...cardItem(
+        verbatim(String(row.index)),
+        textFor(`card.transaction.${row.epoch.toLowerCase().replace(' ', '-')}`),
+      ),
       detail: row.text,
       mark: row.isReleased === true ? null : marks[row.status]!,
     }))

@@ -56,13 +56,12 @@ const role = computed(() =>
 )
 const { roles } = useRoles(workbench)
 /** A node with several roles gets the name of each. */
-const roleText = computed(() => {
+const roleTexts = computed(() => {
   const held = rolesOfNode(roles.value, node.value ?? '', frame.value?.view?.role)
   const hints = new Map(held.map((item) => [t(item.key), roleHint(item)]))
   return [...hints]
     .filter(([, hint]) => hint !== '')
     .map(([title, value]) => (title === role.value ? value : t('text.setting', { title, value })))
-    .join(t('text.sentenceSeparator'))
 })
 const epoch = computed(() => {
   const epochText = frame.value?.view?.epochText ?? null
@@ -90,7 +89,9 @@ const epoch = computed(() => {
       </button>
     </header>
     <NodeActions :node="node" />
-    <p v-if="roleText" class="section small soft" data-testid="role-explanation">{{ roleText }}</p>
+    <div v-if="roleTexts.length > 0" class="section small soft" data-testid="role-explanation">
+      <p v-for="text in roleTexts" :key="text">{{ text }}</p>
+    </div>
     <p v-if="workbench.protocol?.external?.carriesMessages" class="section small soft">
       {{ aliasOf(node)?.hint }} {{ t('processes.noState') }}
     </p>

@@ -30,7 +30,7 @@ export interface ClientLane {
   readonly ends: readonly RequestEnd[]
   /** The most important first, each with the time at which it starts to apply. */
   readonly labels: readonly {
-    readonly kind: 'wait' | RequestEnd['kind']
+    readonly kind: 'outage' | 'wait' | RequestEnd['kind']
     readonly atUs: number
     readonly text: CatalogueText
   }[]
@@ -65,7 +65,7 @@ export function clientLane({
   const [outage] = outages
   if (outage !== undefined) {
     const text = textFor('timeline.noAnswer', { time: (outage.fromUs / 1_000_000).toFixed(3) })
-    labels.push({ kind: 'wait', atUs: outage.fromUs, text })
+    labels.push({ kind: 'outage', atUs: outage.fromUs, text })
   } else if (late.length > 0)
     labels.push({
       kind: 'wait',

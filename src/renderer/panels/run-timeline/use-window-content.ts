@@ -163,7 +163,7 @@ export function useWindowContent(
       drawActivity(lanes.value, ticked.value),
       drawArrows(arrows.value),
       drawBars(lanes.value, bars.value, nodes),
-      drawClients(lanes.value, clients),
+      drawClients(lanes.value, clients, (measures?.requests.unanswered ?? 0) > 0),
       drawNames(messageLabels(arrows.value, lanes.value, nameOf, taken), labels),
     )
   })

@@ -137,7 +137,12 @@ export function drawNames(names: readonly MessageLabel[], timestamps: readonly T
   ]
 }
 
-export function drawClients(lanes: Lanes, { outages, overdue, ends, labels }: ClientLane): Content {
+/** As in the chart, an outage is red if the run left requests unanswered, and amber if they were only slow. */
+export function drawClients(
+  lanes: Lanes,
+  { outages, overdue, ends, labels }: ClientLane,
+  hasUnanswered: boolean,
+): Content {
   const barsOf = (client: string, spans: readonly Span[], height: number): string =>
     spans
       .flatMap((span) => visiblePart(lanes, span) ?? [])
@@ -153,10 +158,16 @@ export function drawClients(lanes: Lanes, { outages, overdue, ends, labels }: Cl
   const marksOf = (kind: RequestEnd['kind'], markAt: (point: Point) => string): string =>
     [...new Set(points.flatMap((point) => (point.kind === kind ? markAt(point) : [])))].join('')
   const line = new LabelLine(lanes.left, lanes.right)
-  const tones = { wait: 'tone-warning', answer: 'tone-good', failure: 'tone-bad', anomaly: 'tone-bad' }
+  const tones = {
+    outage: hasUnanswered ? 'tone-bad' : 'tone-warning',
+    wait: 'tone-warning',
+    answer: 'tone-good',
+    failure: 'tone-bad',
+    anomaly: 'tone-bad',
+  }
   return [
     path('shape tone-warning', [...overdue].map(([client, spans]) => barsOf(client, spans, 3)).join('')),
-    lanes.clientLanes === 1 && path('slow', barsOf('c1', outages, 8)),
+    lanes.clientLanes === 1 && path(hasUnanswered ? 'band edged tone-bad' : 'slow', barsOf('c1', outages, 8)),
     path(
       'shape tone-good',
       marksOf('answer', (point) => discAt(point, radius)),

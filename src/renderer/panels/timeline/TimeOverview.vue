@@ -81,6 +81,11 @@ const activity = computed(() => {
   opacity: 0.6;
 }
 
+/* Filled, the open line would close itself from its last point to its first. */
+.activity :deep(.line) {
+  fill: none;
+}
+
 .now {
   position: absolute;
   top: 2px;
