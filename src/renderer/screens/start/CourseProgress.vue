@@ -32,7 +32,7 @@ const next = computed(() => labs.next)
         class="button"
         type="button"
         :data-lab="next.id"
-        :aria-label="`${t(labs.nextLabelKey)}: ${next.title[currentLanguage]}`"
+        :aria-label="t('text.setting', { title: t(labs.nextLabelKey), value: next.title[currentLanguage] })"
         @click="navigation.go({ view: 'lab', id: next.id })"
       >
         {{ t(labs.nextLabelKey) }}<Icon name="next" />
