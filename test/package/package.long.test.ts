@@ -80,7 +80,9 @@ describe.runIf(isLinuxX64).each(packages)('the package for $system', ({ system, 
       desktopName: 'faultline.desktop',
     })
     expect(existsSync(join(outside, 'node_modules/better-sqlite3/prebuilds', library))).toBe(true)
-    expect(readdirSync(join(resourcesOf(system), 'resources'))).toEqual(readdirSync(join(root, 'resources')))
+    // The manual's pictures are among the page's assets.
+    const shipped = readdirSync(join(root, 'resources')).filter((name) => name !== 'pictures')
+    expect(readdirSync(join(resourcesOf(system), 'resources'))).toEqual(shipped)
     expect(readdirSync(join(unpackedFolderOf(system), 'locales')).sort()).toEqual(['en-US.pak', 'zh-CN.pak'])
   })
 

@@ -49,7 +49,7 @@ test('A run in which one site goes unserved does not claim that every client was
   const budget = budgetOf(experiment)
   const { sentence } = checkLiveness(budget, partial)
   expect(formatText(sentence, 'en')).toBe('There was no outage.')
-  expect(formatText(sentence, 'zh-CN')).toContain('所有客户端')
+  expect(formatText(sentence, 'zh-CN')).toBe('没有发生服务中断。')
 })
 
 test('Reads of keys that cannot be rebuilt are not explained by a repair', () => {
