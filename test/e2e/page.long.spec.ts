@@ -196,7 +196,7 @@ for (const problem of ['full', 'cleared'] as const) {
         await app.evaluate(async () => (await navigator.serviceWorker.ready).scope)
         await browser.send('Storage.clearDataForOrigin', { origin, storageTypes: 'all' })
       }
-      await bench.button('bench.stop').click()
+      await bench.button('bench.finish').click()
       await bench.untilSaved()
       await expect(app.getByRole('list', { name: t('app.notices') })).toContainText(t(`storage.${problem}`))
       await bench.open('app.runs')

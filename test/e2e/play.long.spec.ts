@@ -63,7 +63,7 @@ test('The palette finds a question in the other language, and a wrong answer and
   await expect(plain).not.toContainText('Leader Completeness')
   expect(await axeViolations(app)).toEqual([])
 
-  await app.getByRole('button', { name: t('play.back'), exact: true }).click()
+  await app.getByRole('button', { name: t('board.undo'), exact: true }).click()
   await app.getByRole('button', { name: /behind mine/ }).click()
   await expect(app.getByTestId('caption')).toContainText(t('play.right'))
   await app.locator('[data-rule="up-to-date"]').getByRole('switch').press('Space')

@@ -10,7 +10,7 @@ import type { ComparedMeasure } from './compared-run.ts'
 import { hasListableRows, type Comparison, type ComparisonRow } from './comparison.ts'
 import { measureRules, type Difference } from './differences.ts'
 import { roundedValue } from './measure-text.ts'
-import { rowLabel, upperInitial, type RowLabel } from './setting-label.ts'
+import { rowLabel, sharedPhrase, upperInitial, type RowLabel } from './setting-label.ts'
 
 export interface Sentence {
   readonly text: string
@@ -278,13 +278,16 @@ class Wording {
     return this.#format(key, { form, value, count })
   }
 
-  /** One value for rows that have about the same, or else their range. */
+  /** One value for rows that have about the same. Otherwise two rows get one each, in order, and more get their range. */
   #figure(measure: ComparedMeasure, selected: readonly number[], isApproximate: boolean): string {
     const values = selected.map((row) => this.#comparison.rows[row]!.typical[measure]!)
     const [min, max] = [Math.min(...values), Math.max(...values)]
-    const [from, to] = [min, max].map((value) => formatText(roundedValue(measure, value), this.#language))
+    const shown = (value: number): string => formatText(roundedValue(measure, value), this.#language)
+    const [from, to] = [shown(min), shown(max)]
     if (from !== to && (!isApproximate || max > sameFactorMax * min))
-      return this.#format('range', { from: from!, to: to! })
+      return values.length === 2
+        ? this.#format('twoValues', { first: shown(values[0]!), second: shown(values[1]!) })
+        : this.#format('range', { from, to })
     const value = roundedValue(measure, (min + max) / 2)
     return isApproximate ? this.#format('about', { value }) : formatText(value, this.#language)
   }
@@ -294,8 +297,10 @@ class Wording {
     const isNamed = selected.length === 1 || hasListableRows(rows)
     const phraseOf = ({ phrase, laterPhrase = phrase }: RowLabel, i: number): string =>
       i > 0 || isSettingNamed ? laterPhrase : phrase
+    const settings = selected.map((row) => rows[row]!.settings)
     const names = isNamed
-      ? nameList(selected.map((row, i) => phraseOf(this.#labels[row]!, i)))
+      ? (sharedPhrase(settings, this.#language) ??
+        nameList(selected.map((row, i) => phraseOf(this.#labels[row]!, i))))
       : textFor('comparison.someRows', { count: selected.length, of: rows.length })
     const isSubject = this.#labels.every((label) => label.isSubject)
     return {

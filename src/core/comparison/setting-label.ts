@@ -1,6 +1,7 @@
 /** Names the settings that a comparison varies, and their values, by their translated titles. */
 import type { Experiment } from '../experiment/experiment.ts'
 import { changesPath, changesOf, type SettingValue } from '../experiment/setting-value.ts'
+import { nameList } from '../narrative/name-list.ts'
 import { findProtocolInfo } from '../protocol/protocol-info-of.ts'
 import { optionOf } from '../protocol/strategy.ts'
 import { hasMessage } from '../text/catalogue.ts'
@@ -82,6 +83,26 @@ export function rowLabel(
   const info = findProtocolInfo(experiment)
   const name = info === null ? experiment.protocol : formatKey(info.title, language)
   return { name, gloss: '', phrase: name, isSubject: true, change: name }
+}
+
+/** The units of the settings whose long name is said once for several values. */
+const unitKeys: ReadonlyMap<string, string> = new Map([
+  ['loss', 'report.percent'],
+  ['delay', 'text.milliseconds'],
+])
+
+/** Several rows in one phrase, such as `0 % and 5 % message loss`; null if each must be named in full. */
+export function sharedPhrase(
+  rows: readonly (readonly RowSetting[])[],
+  language: Language,
+): CatalogueText | null {
+  const path = rows[0]?.[0]?.path ?? ''
+  const unitKey = unitKeys.get(path)
+  if (unitKey === undefined || rows.length < 2 || rows.some((settings) => settings.length !== 1)) return null
+  const values = rows.map(([setting]) =>
+    formatText(textFor(unitKey, { value: String(setting!.value) }), language),
+  )
+  return textFor(`comparison.values.${path}`, { values: nameList(values) })
 }
 
 function withProtocol(experiment: Experiment, protocol: string): Experiment {

@@ -1,4 +1,5 @@
 /** The caption above the cluster view. */
+import { findFaultKind } from '../fault/kinds/index.ts'
 import { checkInfoOf } from '../model/results/check-table.ts'
 import type { QuorumSpan } from '../model/results/disruption.ts'
 import type { NodeId } from '../model/identity.ts'
@@ -10,6 +11,7 @@ import type { TraceEvent } from '../trace/event.ts'
 import { shapeOf } from '../trace/injection.ts'
 import { hasMessage } from '../text/catalogue.ts'
 import { currentCaptionEvents, describesState } from './caption-events.ts'
+import { commaList } from './name-list.ts'
 import { narrate } from './narration.ts'
 import { servesWithout } from '../protocol/tolerance.ts'
 import { isolatedNodes, hasStableLeader } from './incidents.ts'
@@ -75,7 +77,8 @@ function describeLatestEvent(
 ): CatalogueText {
   const count = nodes.length
   const up = nodes.filter((node) => node.up).length
-  if (latest === undefined) return textFor('caption.running', { up, count })
+  if (latest === undefined)
+    return textFor(up === count ? 'caption.cluster' : 'caption.running', { up, count })
   if (latest.kind === 'crashed' && up === 0 && count > 1) return textFor('caption.allDown', { count })
   const text = narrate(latest, (note, node) => info.explain(note, node), info.id)[0]!
   if (describesState(latest) || nowUs - latest.timeUs <= recentUs) return text
@@ -148,6 +151,8 @@ function describeLostQuorum({
 }: Playhead): CatalogueText | null {
   const span = quorum?.findLast(({ fromUs }) => fromUs <= nowUs)
   if (span?.state !== 'lost') return null
+  // The track counts a live crash from its injection, but the cluster shows it only once the node's thread has ended.
+  if (isStopPending(nodes, narratedEvents, span.fromUs)) return null
   // The track lags behind a running playhead. Its last state holds until a node returns or a fault ends.
   const hasRecovered = narratedEvents.some(
     ({ kind, timeUs }) => timeUs > span.untilUs && ['healed', 'started', 'resumed'].includes(kind),
@@ -159,6 +164,24 @@ function describeLostQuorum({
   return isOneGroup && span.needed > 1
     ? textFor('caption.split', { connected: span.connected, needed: span.needed })
     : textFor('caption.unreachable')
+}
+
+/** Whether a crash or pause that was injected since `fromUs` has yet to stop one of its nodes. */
+function isStopPending(
+  nodes: readonly CaptionNode[],
+  events: readonly TraceEvent[],
+  fromUs: number,
+): boolean {
+  const pending = new Set<NodeId>()
+  for (const event of events) {
+    if (event.timeUs < fromUs) continue
+    if (event.kind === 'crashed' || event.kind === 'paused') pending.delete(event.node)
+    if (event.kind !== 'injected') continue
+    const definition = findFaultKind(event.faultKind)
+    if (event.faultKind === 'pause' || (definition?.keepsDown === true && definition.turns === undefined))
+      for (const node of event.targets) pending.add(node)
+  }
+  return nodes.some(({ node, up, paused }) => up && !paused && pending.has(node))
 }
 
 /** The consequence of the crashed and paused nodes under this protocol's fault model; null if there are none. */
@@ -212,7 +235,7 @@ function describeQuorum(
   if (info.family !== 'consensus' && info.family !== 'byzantine') return null
   if (unavailable.length <= info.faultModel.toleratedFailures(nodes.length) !== serves) return null
   return textFor(serves ? 'caption.quorum' : 'caption.noQuorum', {
-    nodes: unavailable.join(', '),
+    nodes: commaList(unavailable),
     up: nodes.length - unavailable.length,
     count: nodes.length,
   })
@@ -224,5 +247,5 @@ function isMembershipChange(event: TraceEvent): boolean {
 }
 
 function nodeListValues(nodes: readonly NodeId[]): CatalogueText['values'] {
-  return { nodes: nodes.join(', '), count: nodes.length }
+  return { nodes: commaList(nodes), count: nodes.length }
 }

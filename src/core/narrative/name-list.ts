@@ -5,11 +5,13 @@ import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
  */
 export function nameList(names: readonly (string | number)[]): CatalogueText | string {
   if (names.length < 2) return names.join('')
-  const first = names
-    .slice(1, -1)
-    .reduce<CatalogueText | string>(
-      (list, second) => textFor('story.list', { first: list, second }),
-      String(names[0]),
-    )
-  return textFor('story.list.last', { first, second: names.at(-1)! })
+  return textFor('story.list.last', { first: commaList(names.slice(0, -1)), second: names.at(-1)! })
+}
+
+/** Formats names as `n1, n2, n3`, with the comma that the language uses in lists. */
+export function commaList([head = '', ...rest]: readonly (string | number)[]): CatalogueText | string {
+  return rest.reduce<CatalogueText | string>(
+    (first, second) => textFor('story.list', { first, second }),
+    String(head),
+  )
 }

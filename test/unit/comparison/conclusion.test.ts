@@ -43,8 +43,23 @@ test('a second drawback of the same rows does not name the better rows again', (
     rowOf(system('multi-paxos'), () => ({ longestOutageMs: 267, messagesPerOperation: 30 })),
   ]
   expect(textOf(rows)).toContain(
-    'against 139 ms for Raft. Multi-Paxos sends about 30 messages per request instead of 10.',
+    'against 139 ms for Raft. Multi-Paxos sends about 30 messages per operation instead of 10.',
   )
+})
+
+test('two rows that are named together get their figures in the same order', () => {
+  const outage = (count: number, longestOutageMs: number) => rowOf(nodes(count), () => ({ longestOutageMs }))
+  expect(textOf([outage(3, 6300), outage(5, 5300), outage(7, 600)])).toMatch(
+    /^With 3 nodes and 5 nodes, the longest outage is 6\.3 s and 5\.3 s, against 600 ms/,
+  )
+})
+
+test('several rates of message loss name the setting once', () => {
+  const rows = [0, 5, 20].map((value) =>
+    rowOf([{ path: 'loss', value }], () => ({ latencyP50Ms: value === 20 ? 9 : 2 })),
+  )
+  expect(textOf(rows)).toContain('against 2.0 ms with 0 % and 5 % message loss.')
+  expect(textOf(rows, 'zh-CN')).toContain('消息丢失 0% 和 5%')
 })
 
 test('the tail of the latency is named only between rows that serve their clients alike', () => {

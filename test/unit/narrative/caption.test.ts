@@ -74,7 +74,7 @@ test('a lost quorum takes priority, and a leaderless protocol reports no missing
   expect(status).toBe('No quorum: 1 of 3 nodes is running, so nothing new can commit.')
   const allFollowers = [nodeState('n1', 'follower'), nodeState('n2', 'follower'), nodeState('n3', 'follower')]
   expect(captionTexts([], allFollowers, protocolInfoOf({ protocol: 'dynamo' }))).toEqual([
-    '3 of 3 nodes are up',
+    'A cluster of 3 nodes',
     'All nodes are up.',
   ])
 })
@@ -88,7 +88,7 @@ test('a crash is not announced while its node is still up', () => {
     targets: ['n3'],
     text: 'n3',
   }
-  expect(captionTexts([injected], cluster(3, 'n1'))).toEqual(['3 of 3 nodes are up', 'All nodes are up.'])
+  expect(captionTexts([injected], cluster(3, 'n1'))).toEqual(['A cluster of 3 nodes', 'All nodes are up.'])
   expect(captionTexts([injected, crash], cluster(3, 'n1', 'n3'))[0]).toBe('n3 has crashed')
 })
 
@@ -246,6 +246,24 @@ test.each([
     expect(statusAt(4.5e6)).toMatch(expected)
     expect(statusAt(6e6)).toMatch(expected)
     expect(statusAt(6e6, { ...at(5500), kind: 'started', node: 'n2', incarnation: 2 })).not.toMatch(expected)
+  },
+)
+
+test.each(['crash', 'pause'])(
+  'a live %s costs the quorum only once its node is shown as stopped',
+  (faultKind) => {
+    const injected = { ...at(4000), kind: 'injected', fault: 'f1', faultKind, targets: ['n1'], text: 'n1' }
+    const { status } = captionOf({
+      info: raft,
+      config: {},
+      nowUs: 4e6,
+      narratedEvents: [injected],
+      nodes: cluster(5, 'n1', 'n4', 'n5'),
+      verdicts: [],
+      quorum: [{ fromUs: 4e6, untilUs: 5e6, state: 'lost', connected: 2, needed: 3 }],
+    })
+    expect(formatText(status, 'en')).toBe('3 of 5 nodes are running, which is still a quorum without n4, n5.')
+    expect(formatText(status, 'zh-CN')).toContain('n4、n5')
   },
 )
 

@@ -308,6 +308,11 @@ function legend(measures: Measures | null, frame: ChartFrame, bottom: number, ha
       return frame.legendLine(y(i + 2), swatch, frame.text(`page.state.${state}`), requests[state])
     }),
     availability !== null &&
-      frame.legendLine(y(5), null, frame.text('page.availability'), `${percent(availability)} %`),
+      frame.legendLine(
+        y(5),
+        null,
+        frame.text('page.availability'),
+        frame.text('report.percent', { value: percent(availability) }),
+      ),
   )
 }

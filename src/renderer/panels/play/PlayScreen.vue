@@ -205,7 +205,7 @@ onMounted(() => show(source.start))
       </div>
       <div class="footer">
         <button class="button" type="button" :disabled="!canGoBack" @click="back">
-          <Icon name="back" />{{ t('play.back') }}
+          <Icon name="undo" />{{ t('board.undo') }}
         </button>
         <PlayProgress
           v-if="script.length > 1"

@@ -2,6 +2,7 @@
 import { groupBy } from '../../../core/base/group-by.ts'
 import { overlapping, union, type Span } from '../../../core/measure/availability/spans.ts'
 import type { ClientId } from '../../../core/model/identity.ts'
+import { commaList } from '../../../core/narrative/name-list.ts'
 import { textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
 import type { ClientRequest } from '../../../core/report/result/chart-rows.ts'
 
@@ -97,5 +98,5 @@ function clientsOf(items: readonly { readonly client: ClientId }[]): CatalogueTe
   const clients = [...new Set(items.map(({ client }) => client))]
   return clients.length > namedClientsMax
     ? textFor('timeline.clients', { count: clients.length })
-    : clients.join(', ')
+    : commaList(clients)
 }

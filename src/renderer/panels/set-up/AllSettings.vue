@@ -33,11 +33,13 @@ const {
 const experiment = computed(() => editor.experiment)
 /** Faultline cannot reach the code or the disks of real processes. */
 const isExternal = computed(() => editor.protocol?.external !== undefined)
+/** A live run ends at any microsecond. The experiment keeps that duration until the user types another. */
+const shownSeconds = computed(() => Number(experiment.value.durationSeconds.toFixed(3)))
 const summary = computed(() => {
-  const { durationSeconds, seed, disk = {}, supervisor } = experiment.value
+  const { seed, disk = {}, supervisor } = experiment.value
   const bug = bugChoices.value.find(({ value }) => value === selectedBug.value)?.label ?? selectedBug.value
   return [
-    t('unit.seconds', { value: Number(durationSeconds.toFixed(3)) }),
+    t('unit.seconds', { value: shownSeconds.value }),
     t('editor.seedIs', { seed: String(seed) }),
     !isExternal.value && (selectedBug.value === '' ? t('editor.noBug') : t('editor.bugIs', { bug })),
     Object.keys(disk).length > 0 && t('disk.title'),
@@ -92,7 +94,7 @@ function onToggle({ target }: Event): void {
     <DraftNumberField
       path="durationSeconds"
       :label="t('editor.duration')"
-      :value="experiment.durationSeconds"
+      :value="shownSeconds"
       :min="0.1"
       :max="durationSecondsMax"
       unit="s"

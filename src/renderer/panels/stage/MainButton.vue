@@ -1,7 +1,6 @@
 <script setup lang="ts">
 /** Starts the workbench's experiment live, and finishes the run in progress. */
 import { computed } from 'vue'
-import { isOpenEnded } from '../../../core/experiment/sandbox.ts'
 import { t } from '../../kit/text.ts'
 import { useRunControl } from '../../stores/actions/use-run-control.ts'
 import { useEditor } from '../../stores/run/editor.ts'
@@ -26,7 +25,7 @@ const action = computed(() => {
   const isEnabled = control.canFinish.value
   const busyKey = workbench.phase === 'starting' ? 'bench.whyStarting' : 'bench.whyStopping'
   return {
-    label: t(isOpenEnded(workbench.experiment) ? 'bench.stop' : 'bench.finish'),
+    label: t('bench.finish'),
     hint: t(isEnabled ? 'bench.finishHint' : busyKey),
     isEnabled,
     run: control.finish,

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { driverCapabilities } from '../../../core/experiment/experiment.ts'
-import { isOpenEnded } from '../../../core/experiment/sandbox.ts'
 import CompareButton from './CompareButton.vue'
 import Hint from '../../kit/Hint.vue'
 import Icon from '../../kit/Icon.vue'
@@ -108,7 +107,7 @@ async function setSpeed(event: Event): Promise<void> {
         :title="control.canFinish.value ? undefined : busyReason"
         @click="control.finish()"
       >
-        <Icon name="finish" />{{ t(isOpenEnded(workbench.experiment) ? 'bench.stop' : 'bench.finish') }}
+        <Icon name="finish" />{{ t('bench.finish') }}
       </button>
     </Hint>
     <span class="clock mono" data-testid="clock">{{ clockText(workbench.nowUs) }}</span>

@@ -89,7 +89,9 @@ function labelsOf({ labels = [] }: RunSummary): LocalizedLabel[] {
         <td class="of-availability number">
           <span v-if="run.availability === null" class="soft" :title="t('metrics.notMeasurable')">–</span>
           <template v-else
-            ><span class="mono">{{ percentText(run.availability * 100) }} %</span>
+            ><span class="mono">{{
+              t('report.percent', { value: percentText(run.availability * 100) })
+            }}</span>
             <span v-if="run.deadlineMs" class="small soft about truncate">{{
               t('metrics.deadline', { ms: run.deadlineMs })
             }}</span></template
