@@ -52,7 +52,7 @@ describe.each(faultKinds)('%s', (kind) => {
       const views = viewsOf(run, language)
       for (const [view, text] of Object.entries(views)) expect(unformattedIn(text), view).toEqual([])
       const name = formatFaultLabel(period!.title, language)
-      expect(views.verbose).toContain(`fault: ${name}, `)
+      expect(views.verbose).toContain(`${language === 'en' ? 'fault: ' : '故障：'}${name}, `)
       expect(views.markdown.replaceAll('\\', '')).toContain(`| ${name} |`)
       expect(views.html).toContain(`\n${name}\n`)
       // To fit its column, the terminal leaves out the role and shortens the rest.
