@@ -34,6 +34,8 @@ export async function releaseBench(report: (figure: Figure) => void): Promise<vo
   })
 }
 
+const passRounds = 3
+
 /** The bugs of the sample: the first of each of these protocols. Release 0.4.0 finds them all. */
 const sample = [
   ['raft', 'counts-duplicate-votes'],
@@ -86,7 +88,9 @@ export async function releaseTestBench(report: (figure: Figure) => void): Promis
     for (const name of ['raft', 'abd'])
       compare(
         `pass of the example ${name}`,
-        [testBoth([join(release, `resources/protocols/${name}.ts`)], [0])],
+        Array.from({ length: passRounds }, () =>
+          testBoth([join(release, `resources/protocols/${name}.ts`)], [0]),
+        ),
         1.3,
       )
   } finally {
