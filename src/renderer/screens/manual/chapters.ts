@@ -11,8 +11,7 @@ const parts = {
     compare: ['comparing', 'campaigns'],
     report: ['reports', 'lab-reports'],
     course: ['teaching', 'grading'],
-    protocol: ['own-protocols', 'maelstrom'],
-    system: ['systems', 'histories', 'etcd'],
+    own: ['own-protocols', 'maelstrom', 'systems', 'histories', 'etcd'],
   },
   reference: {
     experiments: ['experiments', 'sites', 'disks', 'verdicts', 'metrics', 'limits'],

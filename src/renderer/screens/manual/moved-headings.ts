@@ -23,6 +23,8 @@ export const movedHeadings: ReadonlyMap<string, string> = new Map(
     'performance.puzzles': 'labs.puzzles',
     'performance.start-up': 'performance.response-times',
     'performance.theory-pages': 'performance.response-times',
+    'contents.test-your-protocol': 'contents.test-your-own-work',
+    'contents.test-your-system': 'contents.test-your-own-work',
     'readme.an-example': 'readme.break-a-cluster',
     'readme.figures': 'performance',
     'readme.four-ways-in': 'readme.start-the-app',
