@@ -90,6 +90,7 @@ test('docs/cli.md has a section for every command, and names only options that e
   expect(headings.sort()).toEqual(commands.map(([name]) => name).sort())
   const flags = [
     '--help',
+    '--version',
     '--data',
     ...commands.flatMap(([, { options }]) => options.map(({ long }) => long)),
   ]
