@@ -11,6 +11,12 @@ import { root } from './repository.mjs'
 const forwardedSignals = ['SIGINT', 'SIGTERM', 'SIGHUP']
 const reachesChildDirectly = (signal) => signal === 'SIGINT' && process.stdin.isTTY
 
+/**
+ * Ctrl+C reaches both processes, and any thread may take the signal, so Node can report the child's failure first.
+ * Nothing shows that a signal is still on its way, so a failure is held back for this long.
+ */
+const lateSignalMs = 100
+
 let interruptSignal
 
 /**
@@ -85,8 +91,10 @@ export function runChild(
     }
     for (const signal of forwardedSignals) process.on(signal, forward)
     child.on('error', (error) => settle({ code: 127, signal: null, timedOut, error }))
-    child.on('exit', (code, signal) =>
-      settle({ code: code ?? 128 + constants.signals[signal], signal, timedOut }),
-    )
+    child.on('exit', (code, signal) => {
+      const result = { code: code ?? 128 + constants.signals[signal], signal, timedOut }
+      if (result.code === 0 || isInterrupted()) settle(result)
+      else setTimeout(settle, lateSignalMs, result)
+    })
   })
 }
