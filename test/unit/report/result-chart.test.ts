@@ -48,6 +48,8 @@ const fault = (id: number, fromMs: number, more: Partial<ChartFault> = {}): Char
 })
 
 const last: Request = [9_900, 9_990, true]
+const steady = (fromMs: number): Request[] =>
+  Array.from({ length: 20 }, (_, i) => [fromMs + 50 * i, fromMs + 50 * i + 5, true])
 
 describe('The chart of a result', () => {
   const requests: Request[] = [
@@ -77,8 +79,6 @@ describe('The chart of a result', () => {
   })
 
   test('labels the longest outage in a narrow chart, and puts no other length over it', () => {
-    const steady = (fromMs: number): Request[] =>
-      Array.from({ length: 20 }, (_, i) => [fromMs + 50 * i, fromMs + 50 * i + 5, true])
     const waits: Request[] = [
       [1_000, 1_500, true],
       [2_500, 6_500, true],
@@ -86,6 +86,21 @@ describe('The chart of a result', () => {
     const requests = [...steady(0), ...steady(1_500), ...steady(6_500), ...waits, last]
     const svg = markupText(chartOf(requests, [], { width: 320, gutter: 0 }).draw())
     expect(svg.match(/[\d.]+ s without an answer/g)).toEqual(['4.0 s without an answer'])
+  })
+
+  test.each([1, 700])('colours each outage by its own requests, of which %i are unanswered', (count) => {
+    const requests: Request[] = [
+      ...steady(0),
+      [1_000, 1_500, true],
+      ...steady(1_500),
+      ...Array.from({ length: count }, (): Request => [2_500, 4_500, false]),
+      [2_500, 6_500, true],
+      ...steady(6_500),
+      last,
+    ]
+    const svg = markupText(chartOf(requests).draw())
+    const labels = [...svg.matchAll(/tone-(\w+)[^>]*>([\d.]+) s without an answer/g)]
+    expect(labels.map(([, tone, time]) => `${time} s ${tone}`)).toEqual(['4.0 s bad', '0.5 s warning'])
   })
 
   test('gives the figures of a column: requests on time by when they were sent, the others while they waited', () => {

@@ -1,4 +1,6 @@
 /** Formats the three answers in one language. */
+import type { Span } from '../../measure/availability/spans.ts'
+import type { Measures } from '../../measure/measures.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import { formatKey, formatText } from '../../text/format.ts'
 import type { Language } from '../../text/language.ts'
@@ -60,4 +62,19 @@ export function toneOfAnswer<Q extends keyof Result>(
   if (state === 'safe' || state === 'served' || state === 'nothing') return 'good'
   if (question === 'why') return 'neutral'
   return question === 'data' || state === 'outage' || result.service.unanswered > 0 ? 'bad' : 'warning'
+}
+
+/** The colour of a period without an answer: that of the worst request that waited in it. */
+export function toneOfOutage(
+  { series: { requests, windowUs } }: Pick<Measures, 'series'>,
+  { fromUs, untilUs }: Span,
+): 'warning' | 'bad' {
+  const hasUnanswered =
+    requests.misses?.some(
+      (miss) => miss.state === 'unanswered' && miss.fromUs < untilUs && miss.untilUs >= fromUs,
+    ) ??
+    requests.unanswered
+      .slice(Math.floor(fromUs / windowUs), Math.ceil(untilUs / windowUs))
+      .some((count) => count > 0)
+  return hasUnanswered ? 'bad' : 'warning'
 }

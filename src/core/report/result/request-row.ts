@@ -4,6 +4,7 @@ import type { ListedMiss } from '../../measure/availability/request-log.ts'
 import type { Span } from '../../measure/availability/spans.ts'
 import type { Measures } from '../../measure/measures.ts'
 import { percent } from '../../protocol/key-figure.ts'
+import { toneOfOutage } from '../../narrative/result/result-text.ts'
 import { seconds } from '../../narrative/result/service-answer.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import { sumIn, type ChartFrame, type Column } from './chart-frame.ts'
@@ -223,7 +224,12 @@ const bracketsMax = 30
 
 /** Brackets over the periods without an answer, the longest labelled first, and the scale of the areas. */
 function annotations(measures: Measures, frame: ChartFrame, y: number, peak: number | null): Content {
-  const { downtimes, impact, requests, startupMs, series } = measures
+  const { downtimes, impact, startupMs, series } = measures
+  const startup = { fromUs: 0, untilUs: (startupMs ?? 0) * 1000 }
+  const startupWindows = Math.floor(startup.untilUs / series.windowUs)
+  const { slow, unanswered } = series.requests
+  const hasStartup = sumIn(slow, 0, startupWindows) + sumIn(unanswered, 0, startupWindows) > 0
+  const periods = hasStartup ? [startup, ...downtimes] : downtimes
   const line = new LabelLine(frame.left, frame.right)
   const [longest, ...shorter] = downtimes.toSorted((a, b) => b.untilUs - b.fromUs - (a.untilUs - a.fromUs))
   const timeOf = ({ fromUs, untilUs }: Span) => seconds(untilUs - fromUs)
@@ -234,7 +240,7 @@ function annotations(measures: Measures, frame: ChartFrame, y: number, peak: num
     // A label over another bracket would be read as its length. That of the longest outage is never left out.
     const isOwn = (start: number): boolean => {
       const left = Math.max(frame.left, Math.min(start, frame.right - width))
-      return downtimes.every(
+      return periods.every(
         (other) => other === span || frame.x(other.untilUs) <= left || frame.x(other.fromUs) >= left + width,
       )
     }
@@ -246,24 +252,23 @@ function annotations(measures: Measures, frame: ChartFrame, y: number, peak: num
       x !== null && label(`toned haloed tone-${tone}${tone === 'unknown' ? '' : ' strong'}`, x, y - 6, text),
     ]
   }
-  const tone = requests.unanswered > 0 ? 'bad' : 'warning'
   const { clients = [] } = impact ?? {}
-  const startup = { fromUs: 0, untilUs: (startupMs ?? 0) * 1000 }
-  const startupWindows = Math.floor(startup.untilUs / series.windowUs)
-  const { slow, unanswered } = series.requests
   const scale =
     peak === null ? '' : frame.text('page.requests.peak', { count: peak.toLocaleString(frame.language) })
   const outage = (span: Span): Content =>
-    bracket(span, tone, frame.text('page.outage', { time: timeOf(span) }))
+    bracket(span, toneOfOutage(measures, span), frame.text('page.outage', { time: timeOf(span) }))
   const main = longest && outage(longest)
   const brackets = [
     impact?.kind === 'clients' &&
       clients.length === 1 &&
-      bracket(impact, tone, frame.text('page.waited', { client: clients[0]!, time: timeOf(impact) })),
+      bracket(
+        impact,
+        toneOfOutage(measures, impact),
+        frame.text('page.waited', { client: clients[0]!, time: timeOf(impact) }),
+      ),
     main,
     shorter.slice(0, bracketsMax).map(outage),
-    sumIn(slow, 0, startupWindows) + sumIn(unanswered, 0, startupWindows) > 0 &&
-      bracket(startup, 'unknown', frame.text('page.startup')),
+    hasStartup && bracket(startup, 'unknown', frame.text('page.startup')),
   ]
   const x = scale === '' ? null : line.place(textWidth(scale, smallBold), frame.right, frame.left)
   return [

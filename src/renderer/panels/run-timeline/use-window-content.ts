@@ -6,6 +6,7 @@ import { messageName } from '../../../core/model/display/message-names.ts'
 import { purposeOf } from '../../../core/model/display/purpose.ts'
 import { hasStableLeader } from '../../../core/narrative/incidents.ts'
 import type { KeyMoment } from '../../../core/narrative/key-moments.ts'
+import { toneOfOutage } from '../../../core/narrative/result/result-text.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import { element, type Content } from '../../../core/report/result/markup.ts'
 import { nodeStates } from '../../../core/report/result/node-states.ts'
@@ -163,7 +164,7 @@ export function useWindowContent(
       drawActivity(lanes.value, ticked.value),
       drawArrows(arrows.value),
       drawBars(lanes.value, bars.value, nodes),
-      drawClients(lanes.value, clients, (measures?.requests.unanswered ?? 0) > 0),
+      drawClients(lanes.value, clients, (outage) => toneOfOutage(measures!, outage)),
       drawNames(messageLabels(arrows.value, lanes.value, nameOf, taken), labels),
     )
   })

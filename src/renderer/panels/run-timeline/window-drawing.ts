@@ -137,11 +137,10 @@ export function drawNames(names: readonly MessageLabel[], timestamps: readonly T
   ]
 }
 
-/** As in the chart, an outage is red if the run left requests unanswered, and amber if they were only slow. */
 export function drawClients(
   lanes: Lanes,
   { outages, overdue, ends, labels }: ClientLane,
-  hasUnanswered: boolean,
+  toneOf: (outage: Span) => 'warning' | 'bad',
 ): Content {
   const barsOf = (client: string, spans: readonly Span[], height: number): string =>
     spans
@@ -158,8 +157,14 @@ export function drawClients(
   const marksOf = (kind: RequestEnd['kind'], markAt: (point: Point) => string): string =>
     [...new Set(points.flatMap((point) => (point.kind === kind ? markAt(point) : [])))].join('')
   const line = new LabelLine(lanes.left, lanes.right)
+  const outageBars = (tone: 'warning' | 'bad'): string =>
+    barsOf(
+      'c1',
+      outages.filter((outage) => toneOf(outage) === tone),
+      8,
+    )
   const tones = {
-    outage: hasUnanswered ? 'tone-bad' : 'tone-warning',
+    outage: outages[0] && `tone-${toneOf(outages[0])}`,
     wait: 'tone-warning',
     answer: 'tone-good',
     failure: 'tone-bad',
@@ -167,7 +172,10 @@ export function drawClients(
   }
   return [
     path('shape tone-warning', [...overdue].map(([client, spans]) => barsOf(client, spans, 3)).join('')),
-    lanes.clientLanes === 1 && path(hasUnanswered ? 'band edged tone-bad' : 'slow', barsOf('c1', outages, 8)),
+    lanes.clientLanes === 1 && [
+      path('slow', outageBars('warning')),
+      path('band edged tone-bad', outageBars('bad')),
+    ],
     path(
       'shape tone-good',
       marksOf('answer', (point) => discAt(point, radius)),

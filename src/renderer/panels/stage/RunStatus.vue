@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** The run's answers about data and service. An outage at the playhead takes the place of the second. */
 import { computed } from 'vue'
+import { toneOfOutage } from '../../../core/narrative/result/result-text.ts'
 import { seconds, serviceAnswer } from '../../../core/narrative/result/service-answer.ts'
 import { lookOf } from '../../../core/report/result/answers.ts'
 import { localize, t } from '../../kit/text.ts'
@@ -23,11 +24,11 @@ const service = computed(() => {
   const outage = measures?.downtimes.find(
     ({ fromUs, untilUs, isOpen }) => fromUs < nowUs && nowUs < (isOpen ? endUs : untilUs),
   )
-  if (outage !== undefined) {
+  if (measures !== null && outage !== undefined) {
     const text = t('status.service.outage', {
       time: localize(seconds(Math.min(nowUs, outage.untilUs) - outage.fromUs)),
     })
-    return { icon: 'octagon', tone: 'bad', text } as const
+    return { icon: 'octagon', tone: toneOfOutage(measures, outage), text } as const
   }
   const { state, lead } = result.value.service
   if (state === 'unknown' && !isDone) return null
@@ -37,15 +38,20 @@ const service = computed(() => {
     text: t(`status.service.${isDone ? 'whole' : 'soFar'}`, { answer }),
   }
 })
-const answers = computed(() =>
-  [{ ...lookOf(result.value, 'data'), text: data.text }, service.value ?? []].flat(),
-)
+const answers = computed(() => {
+  const { state, detail } = data.answer
+  const title = state === 'unknown' && detail !== null ? localize(detail) : data.text
+  return [
+    { ...lookOf(result.value, 'data'), text: data.text, title },
+    ...(service.value === null ? [] : [{ ...service.value, title: service.value.text }]),
+  ]
+})
 </script>
 
 <template>
   <div class="status" data-testid="status">
-    <p v-for="({ icon, tone, text }, i) in answers" :key="i" :class="tone">
-      <AnswerIcon :icon="icon" :tone="tone" /><span class="truncate" :title="text">{{ text }}</span>
+    <p v-for="({ icon, tone, text, title }, i) in answers" :key="i" :class="tone">
+      <AnswerIcon :icon="icon" :tone="tone" /><span class="truncate" :title="title">{{ text }}</span>
     </p>
   </div>
 </template>
