@@ -234,7 +234,8 @@ function describeQuorum(
   }
   if (info.family !== 'consensus' && info.family !== 'byzantine') return null
   if (unavailable.length <= info.faultModel.toleratedFailures(nodes.length) !== serves) return null
-  return textFor(serves ? 'caption.quorum' : 'caption.noQuorum', {
+  const ownKey = `${info.id}.noQuorum`
+  return textFor(serves ? 'caption.quorum' : hasMessage(ownKey) ? ownKey : 'caption.noQuorum', {
     nodes: commaList(unavailable),
     up: nodes.length - unavailable.length,
     count: nodes.length,

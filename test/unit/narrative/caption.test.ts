@@ -79,6 +79,13 @@ test('a lost quorum takes priority, and a leaderless protocol reports no missing
   ])
 })
 
+test('Paxos without a quorum says which requests are still answered', () => {
+  const nodes = [nodeState('n1', 'follower'), nodeState('n2', null), nodeState('n3', null)]
+  expect(captionTexts([crash], nodes, protocolInfoOf({ protocol: 'paxos' }))[1]).toBe(
+    'No quorum: 1 of 3 nodes is running. No new value can be chosen, but a node still answers with a value that it has learned.',
+  )
+})
+
 test('a crash is not announced while its node is still up', () => {
   const injected: TraceEvent = {
     ...at(3999),
