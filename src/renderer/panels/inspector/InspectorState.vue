@@ -25,7 +25,10 @@ function formatValue(value: unknown): string {
   return workbench.protocol?.family === 'detection' ? t(value) : value
 }
 
-const hasCoordinator = computed(() => hasMessage(`${workbench.protocol?.id}.role.coordinator`))
+const leaderLabel = computed(() => {
+  const ownKey = `${workbench.protocol?.id}.leaderLabel`
+  return t(hasMessage(ownKey) ? ownKey : 'inspector.leader')
+})
 </script>
 
 <template>
@@ -34,7 +37,7 @@ const hasCoordinator = computed(() => hasMessage(`${workbench.protocol?.id}.role
     <p v-if="view.trouble" class="trouble" role="status">{{ localize(view.trouble) }}</p>
     <dl class="facts">
       <div v-if="view.leader" class="fact">
-        <dt>{{ t(hasCoordinator ? 'inspector.coordinator' : 'inspector.leader') }}</dt>
+        <dt>{{ leaderLabel }}</dt>
         <dd class="mono">{{ view.leader }}</dd>
       </div>
       <div v-if="view.progress.length > 0" class="fact">
