@@ -127,7 +127,7 @@ test('--mutant all fails if a mutant is not caught, and --strategy is named with
   const { code, out } = await run("forgets: '', harmless: ''")
   expect(code).toBe(2)
   expect(out).toContain(
-    'forgets: caught at seed 1 by Linearizability (strategy exchanges)\nharmless: NOT caught in 2 seeds\nMutants caught: 1 of 2.',
+    'forgets: caught at seed 1 by Linearizability (search strategy exchanges)\nharmless: NOT caught in 2 seeds\nMutants caught: 1 of 2.',
   )
   expect(JSON.parse((await run("harmless: ''", '--json')).out)).toEqual({
     survived: ['harmless'],
