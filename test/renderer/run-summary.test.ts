@@ -5,6 +5,7 @@ import { validateBranchChange } from '../../src/core/debug/branch/branch.ts'
 import type { WindowQuery } from '../../src/contract/run.ts'
 import { experimentDefaults, type Experiment } from '../../src/core/experiment/experiment.ts'
 import { measure } from '../../src/core/measure/measures.ts'
+import { commaList } from '../../src/core/narrative/name-list.ts'
 import { protocolInfoOf } from '../../src/core/protocol/protocol-info-of.ts'
 import { summarizeRun } from '../../src/core/narrative/run-summary.ts'
 import { workloadDefaults } from '../../src/core/workload/workload.ts'
@@ -208,7 +209,7 @@ describe('What-if suggestions', () => {
       },
     )
     expect(suggestions.map(({ question, nodes }) => [question, nodes])).toEqual([
-      ['more', 'n1, n2'],
+      ['more', commaList(['n1', 'n2'])],
       ['forEver', 'n5'],
       ['cutOff', 'n5'],
       ['wiped', 'n5'],

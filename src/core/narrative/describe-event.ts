@@ -4,6 +4,7 @@ import { operationText } from '../model/display/operation-text.ts'
 import { hasMessage } from '../text/catalogue.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
+import { commaList } from './name-list.ts'
 import { narrate, type Explain } from './narration.ts'
 
 /** Events that the feed may leave undescribed. */
@@ -50,7 +51,7 @@ function describeDetailEvent(event: DetailEvent, types: { readonly [id: number]:
       })
     case 'wrote': {
       const tables = [...new Set(event.writes.map(({ table }) => table))]
-      return textFor('trace.wrote', { node: event.node, tables: tables.join(', ') })
+      return textFor('trace.wrote', { node: event.node, tables: commaList(tables) })
     }
     case 'woke':
     case 'synced':

@@ -14,7 +14,7 @@ import type { Language } from '../text/language.ts'
 import type { TraceEvent } from '../trace/event.ts'
 import { legacyNotation, namedSites, shapeOf, sidesOf } from '../trace/injection.ts'
 import { clusterAt } from '../trace/playback.ts'
-import { nameList } from './name-list.ts'
+import { commaList, nameList } from './name-list.ts'
 import type { NarratedExperiment } from './narrated-run.ts'
 
 /** The role that a node had when a fault hit it; undefined if that does not tell it from the others. */
@@ -146,7 +146,7 @@ function linksOf(faults: readonly RecordedFault[], roleOf?: RoleOf): Phrase {
   if (first === 'all' || first === 'clients') return textFor(`fault.on.${first}`)
   if (!isLinkName(first)) return textFor('fault.on.nodes', { target: targetOf(faults, roleOf) })
   if (names.length > namedMax) return textFor('fault.on.many', { count: names.length })
-  const links = names.map((name) => name.replace('>', '→').replace('-', '↔')).join(', ')
+  const links = commaList(names.map((name) => name.replace('>', '→').replace('-', '↔')))
   return textFor('fault.on.links', { links })
 }
 

@@ -6,6 +6,7 @@ import type { HistoryOperation } from '../trace/history.ts'
 import { sum } from '../protocol/key-figure.ts'
 import type { Incident } from '../trace/incident.ts'
 import type { FaultPeriod } from './fault-periods.ts'
+import { commaList } from './name-list.ts'
 
 /** The throughput and latency in one part of a run. */
 export interface Phase {
@@ -137,6 +138,6 @@ function titleOf({ periods }: Stretch): CatalogueText {
   const nodes = [...new Set(faults.flatMap(({ targets }) => targets))]
   const isNodeOutage = periods.length === 1 && nodes.length > 0 && ['crash', 'pause'].includes(faults[0].kind)
   return isNodeOutage
-    ? textFor('story.phase.without', { nodes: nodes.join(', ') })
+    ? textFor('story.phase.without', { nodes: commaList(nodes) })
     : textFor('story.phase.during', { count: periods.length })
 }

@@ -1,5 +1,6 @@
 /** Key figures for the effect of a partition, a slow node or an unreliable network on clients. */
 import { textFor } from '../../text/catalogue-text.ts'
+import { commaList } from '../name-list.ts'
 import { availabilityDuring, latencyMsDuring, workloadEndUs } from '../summary-phases.ts'
 import { countFigure, duration, percent, sum, timeFigure, type KeyFigure } from '../../protocol/key-figure.ts'
 import type { FigureSource, MeasuredRun } from './figure-source.ts'
@@ -32,7 +33,7 @@ function slowness({ info, nodes, measures, incidents, history }: MeasuredRun): r
     leaders.length === 1 &&
     leaders[0]!.node !== slow[0]
   if (!isFollower && duringMs < 2 * beforeMs) return []
-  const values = { before: duration(beforeMs * 1000), node: slow.join(', ') }
+  const values = { before: duration(beforeMs * 1000), node: commaList(slow) }
   const figure = timeFigure(
     'slowLatencyMs',
     duringMs * 1000,

@@ -1,4 +1,5 @@
 /** Answers "Was the data safe?", and claims no more than was checked. */
+import { commaList } from '../name-list.ts'
 import { checkName } from '../verdict-text.ts'
 import {
   collections,
@@ -155,7 +156,7 @@ function doubtOf(
   const keys = keysOutsideWorkload(experiment)
   return keys.length === 0
     ? null
-    : doubt('unread', keys.length, textFor('data.unread.outside', { keys: keys.join(', ') }))
+    : doubt('unread', keys.length, textFor('data.unread.outside', { keys: commaList(keys) }))
 }
 
 function keysOutsideWorkload({ deeds = [], workload }: CheckedRun['experiment']): string[] {

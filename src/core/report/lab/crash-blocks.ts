@@ -2,6 +2,7 @@
 import { driverCapabilities, type Experiment } from '../../experiment/experiment.ts'
 import type { ExperimentStep, RestartCheck } from '../../lab/lab.ts'
 import { closestCrash, restartChecksOf } from '../../lab/restart-check.ts'
+import { commaList } from '../../narrative/name-list.ts'
 import { valueText } from '../../narrative/sequence/fields.ts'
 import { rowMeaning } from '../../protocol/contract.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
@@ -49,7 +50,7 @@ function crashBlock(
     [
       parts.say('restart.disk', { node }),
       rows.length === 0
-        ? parts.say('restart.noRows', { tables: names.join(', ') })
+        ? parts.say('restart.noRows', { tables: commaList(names) })
         : parts.say(`restart.source.${source}`, { node }),
       rows,
     ],

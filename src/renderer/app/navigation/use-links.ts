@@ -1,6 +1,7 @@
 import { computed, type ComputedRef } from 'vue'
 import { appLinkPrefix } from '../../../contract/link-prefix.ts'
 import { isRepeatable } from '../../../core/debug/branch/branch.ts'
+import { commaList } from '../../../core/narrative/name-list.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { usePresets } from '../../stores/library/presets.ts'
 import { useShowDraft } from '../../stores/actions/use-show-draft.ts'
@@ -78,7 +79,7 @@ function useCopyLink(currentLink: ComputedRef<Partial<Link>>): () => Promise<voi
     const { page, tab } = currentLink.value
     if (page?.view === 'lab') return { link: { page }, notice: t('link.copiedLab') }
     const invalid = workbench.mode === 'empty' || tab === 'setup' ? editor.invalidFields : []
-    if (invalid.length > 0) throw new Error(t('editor.correctFirst', { fields: invalid.join(', ') }))
+    if (invalid.length > 0) throw new Error(t('editor.correctFirst', { fields: commaList(invalid) }))
     const shown = tab === 'setup' ? draft.experiment : workbench.wholeExperiment
     const x = await apiClient().request('experiments.link', shown)
     if (workbench.mode === 'empty' || tab === 'setup')

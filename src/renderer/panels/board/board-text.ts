@@ -1,4 +1,5 @@
 /** The board's messages, moves and their effects in plain words. */
+import { commaList } from '../../../core/narrative/name-list.ts'
 import { checkFailure, checkName } from '../../../core/narrative/verdict-text.ts'
 import type {
   BoardRules,
@@ -151,7 +152,7 @@ export function effectLines(
   const types = hidden
     .filter((type) => events.some((event) => event.kind === 'sent' && event.message.type === type))
     .map((type) => messageName(protocol, type))
-  if (types.length > 0) lines.push(t('board.sendsHidden', { types: types.join(', ') }))
+  if (types.length > 0) lines.push(t('board.sendsHidden', { types: commaList(types) }))
   return lines.length === 0 ? [t('board.noEffect')] : [...new Set(lines)]
 }
 

@@ -4,13 +4,15 @@ import type { BranchChange } from '../../../core/debug/branch/branch.ts'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
 import type { Fault } from '../../../core/model/fault.ts'
 import { nodeIds } from '../../../core/model/identity.ts'
+import { commaList } from '../../../core/narrative/name-list.ts'
 import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
+import type { CatalogueText } from '../../../core/text/catalogue-text.ts'
 import type { Incident } from '../../../core/trace/incident.ts'
 
 /** A variation of a run: its question (`story.if-…`), and the change with its time. */
 export interface WhatIf {
   readonly question: 'oneMore' | 'more' | 'forEver' | 'cutOff' | 'apart' | 'dead' | 'wiped' | 'slow' | 'lossy'
-  readonly nodes: string
+  readonly nodes: CatalogueText | string
   readonly atUs: number
   readonly change: BranchChange
 }
@@ -41,7 +43,11 @@ export function suggestWhatIfs(
   const endMs = incidentFaults[0]?.untilMs ?? null
   const [faultyNode] = incidentFaults.length === 1 && incident?.nodes.length === 1 ? incident.nodes : []
 
-  const suggest = (question: WhatIf['question'], faults: readonly Fault[], nodes = ''): WhatIf => ({
+  const suggest = (
+    question: WhatIf['question'],
+    faults: readonly Fault[],
+    nodes: WhatIf['nodes'] = '',
+  ): WhatIf => ({
     question,
     nodes,
     atUs: atMs * 1000,
@@ -90,7 +96,7 @@ export function suggestWhatIfs(
           suggest(
             extraCrashNodes.length === 1 ? 'oneMore' : 'more',
             [...later, ...crashes],
-            extraCrashNodes.join(', '),
+            commaList(extraCrashNodes),
           ),
         ]
       : []),

@@ -4,6 +4,7 @@ import { computed } from 'vue'
 import { settingsOf } from '../../../core/fault/fault-settings.ts'
 import { faultKinds, isFaultSupported, kindOfFault } from '../../../core/fault/kinds/index.ts'
 import type { FaultAction, FaultKind } from '../../../core/model/fault.ts'
+import { commaList } from '../../../core/narrative/name-list.ts'
 import ChoiceField from '../../kit/ChoiceField.vue'
 import { localize, t } from '../../kit/text.ts'
 import { useFaultLimit } from '../../stores/actions/use-fault-limit.ts'
@@ -67,7 +68,7 @@ const warnings = computed(() => {
   const unlisted = unlistedNodes(action, ids, experiment.sites)
   const targetsLeader = isLeaderSelector(targetOf(action))
   return [
-    unlisted.length > 0 && t('schedule.unlisted', { nodes: unlisted.join(', ') }),
+    unlisted.length > 0 && t('schedule.unlisted', { nodes: commaList(unlisted) }),
     targetsLeader && protocol?.leaderless === true && t('schedule.noLeader'),
     targetsLeader && protocol?.leadsBriefly === true && t('schedule.briefLeader'),
   ].filter((warning) => warning !== false)

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { PlayComparison, PlayView } from '../../../core/lab/saved-play.ts'
+import { commaList } from '../../../core/narrative/name-list.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import { currentLanguage, localize, t } from '../../kit/text.ts'
 import { moveText, nodesThatDiffer } from '../board/board-text.ts'
@@ -17,7 +18,7 @@ const changedTitle = computed(() => {
   const switched = view.rules.filter(({ id }) => view.state.switched.includes(id))
   const numbers = switched.flatMap(({ id }) => ruleNumber(view.rules, id) ?? [])
   const names = switched.flatMap(({ isExtension, title }) => (isExtension ? localize(title) : []))
-  const values = { count: numbers.length, numbers: numbers.join(', '), names: names.join(', ') }
+  const values = { count: numbers.length, numbers: commaList(numbers), names: commaList(names) }
   if (numbers.length === 0) return t('play.withExtensions', values)
   return t(names.length === 0 ? 'play.withoutRules' : 'play.withBoth', values)
 })

@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import { singleMoves, type MadeMove } from '../../../core/lab/board.ts'
 import type { PlayView } from '../../../core/lab/saved-play.ts'
 import { messageName } from '../../../core/model/display/message-names.ts'
+import { commaList } from '../../../core/narrative/name-list.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import { localize, t } from '../../kit/text.ts'
 import { addressColour } from '../board/address-colour.ts'
@@ -48,7 +49,7 @@ function otherLines({ move, events, reasons }: MadeMove, isNamed: boolean): stri
     if (type !== undefined) return `${messageName(protocol.value, type)} ${link}`
     return move.kind === 'isolate' || move.kind === 'reconnect' ? link : []
   })
-  const losses = lost.length > 0 ? [t('play.lostMessages', { messages: lost.join(', ') })] : []
+  const losses = lost.length > 0 ? [t('play.lostMessages', { messages: commaList(lost) })] : []
   const outcomes = events.flatMap((event) =>
     event.kind === 'completed' ? t(`play.completed.${event.outcome}`, { client: event.client }) : [],
   )

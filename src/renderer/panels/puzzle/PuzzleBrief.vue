@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import type { PuzzleView } from '../../../core/lab/puzzle.ts'
 import { messageName } from '../../../core/model/display/message-names.ts'
+import { commaList } from '../../../core/narrative/name-list.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import Prose from '../../kit/Prose.vue'
 import { currentLanguage, t } from '../../kit/text.ts'
@@ -20,7 +21,7 @@ const rules = computed(() => {
   const about = (key: string, types: readonly string[]): string[] =>
     types.length === 0
       ? []
-      : [t(key, { types: types.map((type) => messageName(protocol.value, type)).join(', ') })]
+      : [t(key, { types: commaList(types.map((type) => messageName(protocol.value, type))) })]
   return [
     ...about('board.automatic', automatic),
     ...about('board.hidden', hidden),

@@ -2,6 +2,7 @@
 /** The chart of a run. Pointing at it, or the arrow keys, give the figures; a click, or Enter, goes to that moment. */
 import { useElementSize } from '@vueuse/core'
 import { computed, ref } from 'vue'
+import { commaList } from '../../../core/narrative/name-list.ts'
 import { layoutChart, type ChartOptions, type ChartRun } from '../../../core/report/result/chart.ts'
 import { MarkupView } from '../../kit/markup-view.ts'
 import { currentLanguage, t } from '../../kit/text.ts'
@@ -133,8 +134,8 @@ function onKey(event: KeyboardEvent): void {
       class="unfold"
       type="button"
       :style="boxStyle({ ...box, x: box.x - 50, width: 44 })"
-      :title="t('chart.unfold', { nodes: nodes.join(', ') })"
-      :aria-label="t('chart.unfold', { nodes: nodes.join(', ') })"
+      :title="t('chart.unfold', { nodes: commaList(nodes) })"
+      :aria-label="t('chart.unfold', { nodes: commaList(nodes) })"
       data-no-picture
       @pointerdown.stop
       @click.stop="unfold"

@@ -4,6 +4,7 @@ import { computed, ref, watch } from 'vue'
 import type { LiveStepView } from '../../../contract/lab.ts'
 import type { ExperimentStep } from '../../../core/lab/lab.ts'
 import { restartChecksOf } from '../../../core/lab/restart-check.ts'
+import { commaList } from '../../../core/narrative/name-list.ts'
 import { findProtocolInfo } from '../../../core/protocol/protocol-info-of.ts'
 import { localize, t } from '../../kit/text.ts'
 import DiskRows from '../../panels/inspector/DiskRows.vue'
@@ -18,7 +19,7 @@ const { step, crashes, initial, problem } = defineProps<{
 
 const protocol = computed(() => findProtocolInfo(step.experiment))
 const tableNames = computed(() =>
-  [...new Set(restartChecksOf(step).flatMap(({ tables }) => tables))].join(', '),
+  commaList([...new Set(restartChecksOf(step).flatMap(({ tables }) => tables))]),
 )
 const chosen = ref<number | null>(null)
 watch(

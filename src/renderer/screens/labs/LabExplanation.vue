@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import { mapProse } from '../../../core/lab/formulas.ts'
 import type { Lab, LabStep } from '../../../core/lab/lab.ts'
 import { pendingSteps } from '../../../core/lab/spoilers.ts'
+import { commaList } from '../../../core/narrative/name-list.ts'
 import { currentLanguage, t } from '../../kit/text.ts'
 import Prose from '../../kit/Prose.vue'
 import { useLabs } from '../../stores/library/labs.ts'
@@ -44,7 +45,7 @@ const readsAnyway = ref(false)
 
 <template>
   <div v-if="pending.length > 0">
-    <p class="soft note">{{ t('labs.explanationLocked', { steps: pending.join(', ') }) }}</p>
+    <p class="soft note">{{ t('labs.explanationLocked', { steps: commaList(pending) }) }}</p>
     <LabSubmitForm v-if="isLast" :lab="lab" />
   </div>
   <div v-else-if="toRepeat !== -1 && !readsAnyway">
@@ -63,7 +64,7 @@ const readsAnyway = ref(false)
     <p v-if="!isFilled" class="soft note">{{ t('labs.noRun') }}</p>
     <p v-else-if="toRepeat !== -1" class="soft note">{{ t('labs.withoutFigures') }}</p>
     <p v-else-if="notPassed.length > 0" class="soft note">
-      {{ t('labs.notPassed', { steps: notPassed.join(', ') }) }}
+      {{ t('labs.notPassed', { steps: commaList(notPassed) }) }}
     </p>
     <template v-for="earlierStep in precedingSteps" :key="earlierStep.id">
       <LabExpected

@@ -3,6 +3,7 @@
 import { computed, inject, useTemplateRef, watch } from 'vue'
 import type { ExperimentStep } from '../../../core/lab/lab.ts'
 import { restartChecksOf, restartTargetText } from '../../../core/lab/restart-check.ts'
+import { commaList } from '../../../core/narrative/name-list.ts'
 import { textFor } from '../../../core/text/catalogue-text.ts'
 import Icon from '../../kit/Icon.vue'
 import { localize, t } from '../../kit/text.ts'
@@ -90,7 +91,7 @@ const restartTasks = computed(() =>
         actions: isTaken ? [] : candidates.map(crashAction),
         waitsFor: isTaken
           ? ''
-          : localize(textFor('restart.waitsForRows', { who, tables: check.tables.join(', ') })),
+          : localize(textFor('restart.waitsForRows', { who, tables: commaList(check.tables) })),
       },
       {
         text: t('restart.task.restart'),

@@ -3,6 +3,7 @@ import { computed, type ComputedRef } from 'vue'
 import { isRepeatable } from '../../../core/debug/branch/branch.ts'
 import { withoutLivenessMonitor } from '../../../core/experiment/all-faults.ts'
 import { driverCapabilities, type Experiment } from '../../../core/experiment/experiment.ts'
+import { commaList } from '../../../core/narrative/name-list.ts'
 import { useDraft } from '../experiment/draft.ts'
 import { simulated, useEditor } from '../run/editor.ts'
 import { useLabs } from '../library/labs.ts'
@@ -144,7 +145,7 @@ function useStart(): (
     const invalid = isCurrent ? editor.invalidFields : []
     if (invalid.length > 0) {
       if (!draft.isLab) stage.show('setup')
-      return notices.showError(t('editor.correctFirst', { fields: invalid.join(', ') }))
+      return notices.showError(t('editor.correctFirst', { fields: commaList(invalid) }))
     }
     const requested = withDriver(experiment ?? editor.experiment)
     const program = requested.protocol === 'maelstrom' ? maelstrom.program : undefined

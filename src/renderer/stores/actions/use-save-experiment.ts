@@ -1,3 +1,4 @@
+import { commaList } from '../../../core/narrative/name-list.ts'
 import { saveFile } from '../../kit/file-dialog.ts'
 import { fileName } from '../../kit/file-name.ts'
 import { t } from '../../kit/text.ts'
@@ -15,7 +16,7 @@ export function useSaveExperiment(): () => void {
   return () => {
     const rejected = Object.keys(editor.rejected)
     if (rejected.length > 0)
-      return notices.showError(t('editor.correctFirst', { fields: rejected.join(', ') }))
+      return notices.showError(t('editor.correctFirst', { fields: commaList(rejected) }))
     const shown = stage.view === 'setup' ? editor.experiment : workbench.wholeExperiment
     // An experiment file needs a name.
     const experiment = { ...shown, name: shown.name || t('bench.unnamed') }

@@ -1,3 +1,4 @@
+import { commaList } from '../../../core/narrative/name-list.ts'
 import { textFor } from '../../../core/text/catalogue-text.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { localize, t } from '../../kit/text.ts'
@@ -22,7 +23,7 @@ export function useSystemTest(): () => Promise<void> {
   return async () => {
     const experiment = named(editor.experiment)
     const invalid = Object.keys(editor.rejected)
-    if (invalid.length > 0) return notices.showError(t('editor.correctFirst', { fields: invalid.join(', ') }))
+    if (invalid.length > 0) return notices.showError(t('editor.correctFirst', { fields: commaList(invalid) }))
     editor.closeRun()
     stage.show('cluster')
     await notices.attempt(async () => {
