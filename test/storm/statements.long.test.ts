@@ -18,6 +18,7 @@ test.each([
   ['a PBFT primary that orders writes although it receives nothing from replicas', 200_522, 'pbft'],
   ['a crash that only ends the waits of a disruption', 200_498, 'two-phase-commit'],
   ['requests that fail while the first answer is in flight', 200_603, 'sharded-commit'],
+  ['the failover of a shard', 200_443, 'sharded-commit'],
 ])('every statement holds about %s', async (_, seed, protocol) => {
   expect(checkStatements(await trialOf(randomExperiment(seed, protocol))).found).toEqual([])
 })

@@ -2,7 +2,7 @@
 import type { Measures } from '../../../src/core/measure/measures.ts'
 import type { Response } from '../../../src/core/model/envelope.ts'
 import type { ResultText } from '../../../src/core/narrative/result/result-text.ts'
-import type { Expect, ObservedRun } from './observed-run.ts'
+import { isLeaderNote, type Expect, type ObservedRun } from './observed-run.ts'
 import { isRounded } from './row-checks.ts'
 
 const nodeList = '(n\\d+(?:(?:, | and )n\\d+)*)'
@@ -16,7 +16,7 @@ export function checkMechanism(
 ): void {
   const nodesOf = (list: string): string => list.match(/n\d+/g)!.join()
   const takeoversOf = (node: string): number[] =>
-    run.notes('role').flatMap((note) => (note.node === node && note['leads'] === true ? note.timeUs : []))
+    run.notes('role').flatMap((note) => (note.node === node && isLeaderNote(note) ? note.timeUs : []))
   const lackedQuorum = (size: string, needed: string): boolean =>
     disruptions.some(
       ({ cause, evidence: { groups, largestGroup, ...evidence } }) =>

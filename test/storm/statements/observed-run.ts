@@ -37,6 +37,10 @@ export type Expect = (holds: boolean, kind: string, detail?: unknown) => void
 
 const decisions = ['insufficient funds', 'no such account', 'declined', 'locked', 'late']
 
+/** The leader of a shard is one too, although it does not lead the cluster. */
+export const isLeaderNote = (note: Record<string, unknown>): boolean =>
+  note['leads'] === true || /leader$/i.test(String(note['role']))
+
 export const lengthUs = ({ fromUs, untilUs }: Period): number => untilUs - fromUs
 export const overlaps = (a: Period, b: Period): boolean => a.fromUs <= b.untilUs && b.fromUs <= a.untilUs
 export const isMissed = ({ state }: Request): boolean => state !== 'onTime'

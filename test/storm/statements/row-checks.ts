@@ -1,7 +1,7 @@
 /** Tests each disruption against the trace, by the definitions in src/core/model/results/disruption.ts and docs/metrics.md. */
 import type { Measures } from '../../../src/core/measure/measures.ts'
 import type { Disruption } from '../../../src/core/model/results/disruption.ts'
-import { coveredUs, gapsIn, isAnswered, isMissed, lengthUs, overlaps } from './observed-run.ts'
+import { coveredUs, gapsIn, isAnswered, isLeaderNote, isMissed, lengthUs, overlaps } from './observed-run.ts'
 import { realEndUs } from './view-checks.ts'
 import type { Expect, Fault, ObservedRun, Period, Request } from './observed-run.ts'
 
@@ -291,8 +291,6 @@ function checkQuorum(run: ObservedRun, row: Disruption, samples: readonly number
 function checkLeadership(run: ObservedRun, row: Disruption, expect: Expect): void {
   const { nodes, leaderWas, challenger, successor, elections } = row.evidence
   const roles = run.notes('role')
-  const isLeaderNote = (note: (typeof roles)[0]): boolean =>
-    note['leads'] === true || /leader$/i.test(String(note['role']))
   const takeovers = roles.filter(isLeaderNote)
   const untilNow = { fromUs: 0, untilUs: row.fromUs + endingUs }
   for (const node of leaderWas === undefined ? [] : nodes) {
@@ -459,12 +457,7 @@ function checkEnding(run: ObservedRun, row: Disruption, all: readonly Disruption
       case 'leader':
         return run
           .notes('role')
-          .some(
-            (note) =>
-              note.node === ending.node &&
-              isAtEnd(note.timeUs) &&
-              (note['leads'] === true || /leader$/i.test(String(note['role']))),
-          )
+          .some((note) => note.node === ending.node && isAtEnd(note.timeUs) && isLeaderNote(note))
       case 'superseded':
         return all.some((other) => other !== row && Math.abs(other.fromUs - row.untilUs) <= endingUs)
       case 'timeout':
