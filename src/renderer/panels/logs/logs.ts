@@ -16,7 +16,7 @@ export const useLogs = defineStore('logs', () => {
   const session = useSession()
   const snapshots = useRunSnapshot()
   const kind = computed(() => workbench.protocol?.log ?? null)
-  const crashedViews = useCrashedViews()
+  const { views: crashedViews, isLoading } = useCrashedViews()
 
   const frames = computed<readonly NodeFrame[]>(() => {
     if (kind.value === null) return []
@@ -29,7 +29,7 @@ export const useLogs = defineStore('logs', () => {
   })
   /** The time of the nodes' states. Their replay can lag behind a moving playhead. */
   const atUs = computed(() => (workbench.isPast ? snapshots.snapshot?.atUs : undefined) ?? workbench.nowUs)
-  return { kind, frames, atUs }
+  return { kind, frames, atUs, isLoading }
 })
 
 /** A crash discards the entries that were not durable. */
@@ -42,6 +42,7 @@ function useCrashedViews() {
   const workbench = useWorkbench()
   const snapshots = useRunSnapshot()
   const views = shallowRef<ReadonlyMap<NodeId, NodeView>>(new Map())
+  const isLoading = shallowRef(false)
 
   /** The time of each crash. A wiped node has no log. */
   const crashes = computed(() =>
@@ -76,9 +77,15 @@ function useCrashedViews() {
     (requestKey) => {
       views.value = new Map()
       const id = workbench.pastRunId
-      if (id !== null && requestKey !== '') fetchViews(requestKey, id).catch(useNotices().showError)
+      isLoading.value = id !== null && requestKey !== ''
+      if (id === null || requestKey === '') return
+      void fetchViews(requestKey, id)
+        .catch(useNotices().showError)
+        .finally(() => {
+          if (requestKey === key.value) isLoading.value = false
+        })
     },
     { immediate: true },
   )
-  return views
+  return { views, isLoading }
 }

@@ -94,6 +94,7 @@ function widen(node: NodeId): void {
       '--cell': `${Math.min(28, lanes.pitchPx - 4)}px`,
     }"
     :aria-label="t('timeline.cards')"
+    :aria-busy="logs.isLoading"
   >
     <strong v-if="logs.kind === null" class="title">{{ title }}</strong>
     <button
