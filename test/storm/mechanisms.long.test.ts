@@ -19,6 +19,8 @@ const mechanisms: Record<string, RegExp> = {
   'duelling-proposers': /^Livelock: proposers without backoff/,
   'even-split': /^No quorum: the largest group had 2 nodes and needs 3\./,
   'handover-dropped': /dropped Handover messages\. No node serves a key that is moving/,
+  // The election timeout is 150 to 300 ms. The time before the removal, in which the old leader served, does not count.
+  'leader-removed': /^No leader was available, and it took [12]\d\d ms until n\d took over\./,
   'local-reads-bug': /could reach only n\d, fewer nodes than a quorum of 2(?!.*bug)/,
   'lock-outlived': /^A lease ended under its holder, .* without fencing/,
   'long-election-timeout': /^The leader n\d had stopped, .*Election timeout: 2000\sms/,

@@ -223,8 +223,8 @@ function mainCauseOf(disruption: Disruption, measures: Measures): CatalogueText 
   if (elections !== undefined) return variantText('failover.repeated', { count: elections })
   if (challenger !== undefined && cause === 'failover')
     return variantText('failover.challenged', { challenger })
-  if (leaderWas !== undefined) {
-    const loss = variantText(`${cause}.${leaderWas}`)
+  if (leaderWas !== undefined || cause === 'stuck-leader') {
+    const loss = variantText(leaderWas === undefined ? cause : `${cause}.${leaderWas}`)
     // A leader that was replaced in the end was stuck only until then.
     const { successor, leaderlessUs = 0 } = evidence
     return cause === 'stuck-leader' && successor !== undefined && !nodes.includes(successor)

@@ -289,7 +289,7 @@ function checkQuorum(run: ObservedRun, row: Disruption, samples: readonly number
 }
 
 function checkLeadership(run: ObservedRun, row: Disruption, expect: Expect): void {
-  const { nodes, leaderWas, challenger, successor, elections } = row.evidence
+  const { nodes, leaderWas, challenger, successor, leaderlessUs, elections } = row.evidence
   const roles = run.notes('role')
   const takeovers = roles.filter(isLeaderNote)
   const untilNow = { fromUs: 0, untilUs: row.fromUs + endingUs }
@@ -338,6 +338,14 @@ function checkLeadership(run: ObservedRun, row: Disruption, expect: Expect): voi
       takeovers.some(({ node, timeUs }) => node === successor && timeUs <= row.untilUs),
       'the successor did not lead',
     )
+  if (leaderlessUs !== undefined && consensusProtocols.includes(run.experiment.protocol)) {
+    const election = takeovers.findLast(({ node, timeUs }) => node === successor && timeUs <= row.untilUs)
+    const [fromUs, untilUs] = [(election?.timeUs ?? 0) - leaderlessUs, election?.timeUs ?? 0]
+    const written = run.requests.find(
+      (item) => item.outcome === 'ok' && !item.isRead && item.fromUs > fromUs && item.untilUs < untilUs,
+    )
+    expect(written === undefined, 'a write was served in the time without a leader', written)
+  }
   const within = takeovers.filter(({ timeUs }) => timeUs >= row.fromUs && timeUs <= row.untilUs)
   if (elections !== undefined) expect(elections <= within.length, 'number of elections', within.length)
   if (!consensusProtocols.includes(run.experiment.protocol) || elections !== undefined) return

@@ -48,10 +48,14 @@ function interregna(history: ClusterHistory, needs: readonly Need[]): Interregnu
   const found: Interregnum[] = []
   const led = needs.find(({ leader }) => leader !== undefined)
   if (led === undefined) return found
+  const movers = history.states.at(-1)!.changes.map(({ node }) => node)
   for (const [index, state] of history.states.entries()) {
     const { unmet } = history.service(needs, state)
     if (unmet === null || history.quorum(needs, state).unmet !== null) continue
     const need = unmet.leader === undefined ? led : unmet
+    // The needs describe one membership. Under another, the leader may be a node that leaves or has joined.
+    const leader = leaderOf({ ...need, members: [...need.members, ...movers] }, state.roles)
+    if (leader !== null && !need.members.includes(leader)) continue
     const latest = found.at(-1)
     if (latest?.last === index - 1 && latest.need === need)
       [latest.last, latest.untilUs] = [index, state.untilUs]
