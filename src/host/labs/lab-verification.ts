@@ -55,7 +55,10 @@ export function verifyExperiments(
     .map((step): StepVerification => ({
       step,
       problems: [],
-      warnings: [],
+      warnings:
+        step.perStudent && step.free.includes('seed')
+          ? [problemAt(`steps[${lab.steps.indexOf(step)}].free`, textFor('labFile.freeSeedPerStudent'))]
+          : [],
       seeds: [],
       rejected: [],
       facts: null,

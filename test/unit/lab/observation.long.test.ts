@@ -250,3 +250,16 @@ test.each([
   const reported = [...result!.problems, ...result!.warnings].map((sentence) => formatText(sentence, 'en'))
   expect(reported).toEqual([expect.stringContaining(message)])
 })
+
+test('check-file warns of a seed that is both derived from the student and free', () => {
+  const content = withObservation({})
+  const parsed = parse(content)
+  const steps = parsed.steps.map((item) =>
+    item.kind === 'experiment' ? { ...item, perStudent: true, free: ['seed'] } : item,
+  )
+  const counts = { solution: 0, wrongAttempt: 0 }
+  const [result] = verifyExperiments({ ...parsed, steps }, solutionsOf(content, parsed), counts)
+  expect(result!.warnings.map((sentence) => formatText(sentence, 'en'))).toEqual([
+    expect.stringMatching(/^steps\[0\]\.free: students may choose any seed/),
+  ])
+})
