@@ -206,7 +206,9 @@ async function keyTimeOf(stepId: string, run: string): Promise<number | null> {
 
 function prepareStage(): void {
   // The step's own run stays, with the playhead and the zoom at which the student examined it.
-  if (replay.isPreview || (replay.isOpen && workbench.experiment.name !== staged.value?.name)) replay.close()
+  // A programming step has none, and an earlier step's run would cover its editor.
+  const isOwnRun = subject.value?.kind !== 'programming' && workbench.experiment.name === staged.value?.name
+  if (replay.isPreview || (replay.isOpen && !isOwnRun)) replay.close()
   if (staged.value !== undefined) draft.load(staged.value)
 }
 
