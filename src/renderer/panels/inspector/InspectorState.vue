@@ -36,13 +36,9 @@ const leaderLabel = computed(() => {
   <template v-if="view">
     <p v-if="view.trouble" class="trouble" role="status">{{ localize(view.trouble) }}</p>
     <dl class="facts">
-      <div v-if="view.leader" class="fact">
+      <div v-if="view.leader && !workbench.protocol?.leadsBriefly" class="fact">
         <dt>{{ leaderLabel }}</dt>
         <dd class="mono">{{ view.leader }}</dd>
-      </div>
-      <div v-if="view.progress.length > 0" class="fact">
-        <dt>{{ t('inspector.progress') }}</dt>
-        <dd class="mono">{{ t('inspector.progressOf', { ...view.progress }) }}</dd>
       </div>
       <div v-for="fact in view.facts" :key="fact.label" class="fact">
         <dt>{{ t(fact.label) }}</dt>
