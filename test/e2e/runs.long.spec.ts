@@ -38,12 +38,14 @@ test(
   'A tab is exported as a self-contained SVG and as a PNG',
   { tag: '@soak' },
   async ({ app: page, dataFolder }) => {
-    await new Workbench(page).open('app.runs')
+    const bench = new Workbench(page)
+    await bench.open('app.runs')
     await importFile(page, await recordedFile('leader-dies', 1, dataFolder))
     await page.locator('tr[data-run]').getByRole('button').first().click()
     for (const view of ['cluster', 'timeline']) {
       await page.getByRole('radio', { name: t(`stage.${view}`) }).click()
       if (view === 'timeline') await expect(page.getByTestId('window')).toHaveAttribute('aria-busy', 'false')
+      else await expect(bench.node('n3')).toBeVisible()
       const bar = page.getByRole('banner')
       const svg = await downloadFromMenu(page, bar, 'runs.export', 'svg')
       expect(svg.name).toMatch(new RegExp(`-${view}\\.svg$`))
