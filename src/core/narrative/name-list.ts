@@ -9,9 +9,12 @@ export function nameList(names: readonly (string | number)[]): CatalogueText | s
 }
 
 /** Formats names as `n1, n2, n3`, with the comma that the language uses in lists. */
-export function commaList([head = '', ...rest]: readonly (string | number)[]): CatalogueText | string {
-  return rest.reduce<CatalogueText | string>(
-    (first, second) => textFor('story.list', { first, second }),
-    String(head),
-  )
+export function commaList(names: readonly (string | number)[]): CatalogueText | string {
+  if (names.length < 2) return names.join('')
+  // Halving keeps the text shallow. The formatter recurses, and a user's list can have thousands of names.
+  const half = Math.ceil(names.length / 2)
+  return textFor('story.list', {
+    first: commaList(names.slice(0, half)),
+    second: commaList(names.slice(half)),
+  })
 }
