@@ -12,7 +12,6 @@ import { clientIds, nodeIdsOf, type NodeId } from '../model/identity.ts'
 import type { LayoutHints } from '../model/display/layout-hints.ts'
 import type { MemberChange, Need } from '../model/results/need.ts'
 import type { Operation } from '../model/operation.ts'
-import { commaList } from '../narrative/name-list.ts'
 import { completeConfig, type ProtocolInfo } from '../protocol/contract.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { operationSource } from '../workload/workload.ts'
@@ -182,7 +181,7 @@ function standingWordings(standing: Standing, { groups = [] }: LayoutHints): Cat
     }
     case 'missing': {
       const role = textFor(`topology.role.${standing.role}`)
-      const nodes = commaList(standing.nodes)
+      const nodes = standing.nodes.join(', ')
       const texts =
         nodes === ''
           ? [textFor('topology.group.missingRole', { role })]
