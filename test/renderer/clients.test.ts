@@ -38,6 +38,20 @@ test('Each client row shows its last operation and its latency or waiting time',
   expect(rows).toEqual(['c1 read x → 7 12 ms', 'c2 read x waiting 0.50 s', 'c3'])
 })
 
+test('A waiting client has the colour of its request: slow if it is answered later, else unanswered', () => {
+  installApp()
+  const events = trace(
+    ...['c1', 'c2', 'c3'].map((client) => invoked(client, 100)),
+    completed('c1', 1_500, 7),
+    { ...completed('c2', 1_500, 0), outcome: 'info', value: null },
+    invoked('c2', 1_600, read, 2),
+    completed('c2', 1_900, 7, 2),
+  )
+  useSession().handleFrames(frame({ state: state({ experiment: experiment({ workload }) }), events }))
+  const places = mounted(ClientList, { places: placesOf(3) }).findAll('.place.waiting')
+  expect(places.map((place) => place.classes().includes('slow'))).toEqual([true, false, false])
+})
+
 test('A counter is not mistaken for the client of the same name', () => {
   installApp()
   const counters = experiment({ workload: { ...workload, kind: 'counter' } })

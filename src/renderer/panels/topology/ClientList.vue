@@ -45,13 +45,15 @@ const shown = useInTurn('clients', () => {
 
 /** Stands for several clients. The first idle one sends the user's operation. */
 function foldedRow(own: readonly ClientRow[]): ClientRow {
-  const waits = own.filter(({ state }) => state === 'waiting').map(({ waitUs }) => waitUs)
+  const waiting = own.filter(({ state }) => state === 'waiting')
+  const waits = waiting.map(({ waitUs }) => waitUs)
   const text = t('clients.all', { count: own.length })
   const sender = own.find(({ waitUs }) => waitUs === 0) ?? own[0]!
   if (waits.length === 0) return { ...sender, state: 'idle', text, detail: text, timing: t('clients.nobody') }
   const values = { count: waits.length, time: durationText(Math.max(...waits)) }
   const detail = t('clients.waiting', values)
-  return { ...sender, state: 'waiting', text, detail, timing: t('clients.waiting.short', values) }
+  const endsSlow = waiting.every((row) => row.endsSlow)
+  return { ...sender, state: 'waiting', endsSlow, text, detail, timing: t('clients.waiting.short', values) }
 }
 
 function reachText(client: ClientId): string {
@@ -69,7 +71,7 @@ function reachText(client: ClientId): string {
       v-for="row in shown"
       :key="row.key"
       class="place"
-      :class="[row.state, { narrow: row.isNarrow }]"
+      :class="[row.state, { slow: row.endsSlow, narrow: row.isNarrow }]"
       :style="row.style"
     >
       <OperationField :client="row.client" :example="row.example">
@@ -154,13 +156,13 @@ function reachText(client: ClientId): string {
   color: var(--ok);
 }
 
-.slow {
-  --tone: var(--unknown);
-}
-
 .waiting,
 .unanswered {
   --tone: var(--violation);
+}
+
+.slow {
+  --tone: var(--unknown);
 }
 
 :is(.waiting, .unanswered) :deep(.client) {

@@ -7,7 +7,7 @@ import { operationResultText, operationText } from '../../../core/model/display/
 import { textWidth } from '../../../core/text/text-width.ts'
 import { t } from '../../kit/text.ts'
 import { durationText } from '../../kit/time-text.ts'
-import { latestOperations, useOperations, type ClientOperation } from '../../stores/run/operations.ts'
+import { latestOperations, useOperations, type LatestOperation } from '../../stores/run/operations.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 
@@ -15,6 +15,8 @@ export interface ClientRow {
   readonly client: ClientId
   /** `waiting`: the request is pending and past its deadline. */
   readonly state: 'idle' | 'pending' | 'waiting' | 'onTime' | 'slow' | 'unanswered'
+  /** It is waiting, and the run is known to answer it later, so the charts draw its request as slow. */
+  readonly endsSlow?: boolean
   readonly text: string
   /** The complete result, which `text` may abbreviate. */
   readonly detail: string
@@ -86,15 +88,20 @@ export function useClientRows(): ComputedRef<readonly ClientRow[]> {
 }
 
 function outcomeOf(
-  { completion, operation, sinceUs }: ClientOperation,
+  { completion, laterCompletion, operation, sinceUs }: LatestOperation,
   waitUs: number,
   deadlineUs: number,
-): Pick<ClientRow, 'state' | 'text' | 'detail' | 'timing'> {
+): Pick<ClientRow, 'state' | 'endsSlow' | 'text' | 'detail' | 'timing'> {
   const request = { text: operationText(operation), detail: operationText(operation) }
-  if (completion === null)
-    return waitUs > deadlineUs
-      ? { ...request, state: 'waiting', timing: t('clients.waits', { time: durationText(waitUs) }) }
-      : { ...request, state: 'pending', timing: '' }
+  if (completion === null) {
+    if (waitUs <= deadlineUs) return { ...request, state: 'pending', timing: '' }
+    return {
+      ...request,
+      state: 'waiting',
+      endsSlow: laterCompletion !== null && isAnswer(laterCompletion),
+      timing: t('clients.waits', { time: durationText(waitUs) }),
+    }
+  }
   const { value, timeUs } = completion
   const state = requestState(isAnswer(completion), timeUs - sinceUs, deadlineUs)
   if (completion.outcome !== 'ok' && state !== 'unanswered')

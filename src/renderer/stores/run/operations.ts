@@ -95,26 +95,42 @@ export function findOperation(
   return { client, operation: invocation.operation, sinceUs: invocation.timeUs, completion }
 }
 
+export interface LatestOperation extends ClientOperation {
+  /** How a pending operation ends, if the events after that time contain its end. */
+  readonly laterCompletion: EventOf<'completed'> | null
+}
+
 /** The latest operation of each of these clients up to that time, in client order. */
 export function latestOperations(
   events: readonly TraceEvent[],
   clients: readonly ClientId[],
   untilUs: number,
-): ClientOperation[] {
-  const found = new Map<ClientId, ClientOperation>()
+): LatestOperation[] {
+  const found = new Map<ClientId, LatestOperation>()
   const completions = new Map<ClientId, EventOf<'completed'>>()
+  const laterCompletions = new Map<ClientId, EventOf<'completed'>>()
   for (let i = events.length - 1; i >= 0 && found.size < clients.length; i--) {
     const event = events[i]!
-    if (event.timeUs > untilUs || (event.kind !== 'invoked' && event.kind !== 'completed')) continue
+    if (event.kind !== 'invoked' && event.kind !== 'completed') continue
     const { client, op } = event
+    if (event.timeUs > untilUs) {
+      if (event.kind === 'completed') laterCompletions.set(client, event)
+      continue
+    }
     if (found.has(client)) continue
     if (event.kind === 'completed') {
       if (!completions.has(client)) completions.set(client, event)
       continue
     }
     const last = completions.get(client)
-    const completion = last?.op === op ? last : null
-    found.set(client, { client, operation: event.operation, sinceUs: event.timeUs, completion })
+    const next = laterCompletions.get(client)
+    found.set(client, {
+      client,
+      operation: event.operation,
+      sinceUs: event.timeUs,
+      completion: last?.op === op ? last : null,
+      laterCompletion: next?.op === op ? next : null,
+    })
   }
   return clients.flatMap((client) => found.get(client) ?? [])
 }
