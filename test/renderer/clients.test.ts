@@ -12,7 +12,7 @@ import ClientList from '../../src/renderer/panels/topology/ClientList.vue'
 import { useSession } from '../../src/renderer/stores/run/session.ts'
 import { fakeApp } from './fake-app.ts'
 import { inSetup, mounted, installApp } from './mounted.ts'
-import { experiment, frame, state, trace } from './samples.ts'
+import { experiment, frame, state, trace, verdict } from './samples.ts'
 
 const placesOf = (count: number) =>
   clientColumn(clientIds(count), { left: 0, top: 0, width: 156, height: 316 }, 'right')
@@ -78,6 +78,17 @@ test('The status names an outage at the playhead, even if no client has an overd
   const measures = { ...measure([]), downtimes }
   useSession().handleFrames(frame({ state: state({ experiment: run }), events: [], measures }))
   expect(mounted(RunStatus, {}).text()).toContain('Outage: no answer for 0.6 s')
+})
+
+test('The status of a running cluster says that it found no violation only once a check has run', async () => {
+  installApp()
+  const run = state({ experiment: experiment({ workload }) })
+  useSession().handleFrames(frame({ state: run }))
+  const status = mounted(RunStatus, {})
+  expect(status.text()).toBe('Data safe so far? Unknown, nothing has been checked')
+  useSession().handleFrames(frame({ state: run, verdicts: [verdict('linearizable', 'unknown')] }))
+  await flushPromises()
+  expect(status.text()).toBe('No violation so far; safety undecided')
 })
 
 test('A typed operation is validated and sent as the selected client, and its result is shown', async () => {

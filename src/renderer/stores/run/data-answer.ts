@@ -13,9 +13,10 @@ export const useDataAnswer = defineStore('data-answer', () => {
   })
   /** The answer is about the whole run so far, wherever the playhead is. */
   const text = computed(() => {
-    const { state, lead } = answer.value
+    const { state, lead, checks } = answer.value
     const isDone = workbench.phase === 'done'
-    if (!isDone && (state === 'safe' || state === 'unknown')) return t(`status.data.${state}`)
+    const isUnviolated = checks.length > 0 && (state === 'safe' || state === 'unknown')
+    if (!isDone && isUnviolated) return t(`status.data.${state}`)
     const key = isDone ? 'status.data.whole' : 'status.data.soFar'
     return t(key, { answer: localize(lead, { fullStop: false }) })
   })
