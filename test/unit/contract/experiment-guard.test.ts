@@ -163,7 +163,7 @@ describe('a validation error names the path, the value and the expectation for',
     [
       'a check that does not exist',
       { ...minimal, checks: ['linearizable', 'linearisable'] },
-      /^checks\[1\]: "linearisable" does not apply to raft with [a-z]+, expected one of linearizable, durable-before-send/,
+      /^checks\[1\]: "linearisable" does not apply to raft with [a-z]+, expected one of linearizable, read-your-writes, monotonic-reads, durable-before-send/,
     ],
     ['a list instead of an object', [], 'the experiment is a list, expected an object.'],
     ['a number instead of an object', 7, /^7 is not an object, expected format, name, protocol/],

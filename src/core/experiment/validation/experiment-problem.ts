@@ -1,5 +1,5 @@
 /** Validates an experiment against its protocol. */
-import { checkNames, systemChecks } from '../../check/run/check-names.ts'
+import { checkNames, sessionCheckNames, systemChecks } from '../../check/run/check-names.ts'
 import { faultKinds, isFaultSupported, kindOfFault } from '../../fault/kinds/index.ts'
 import { isWithinBudget } from '../../model/results/budget.ts'
 import type { FaultKind } from '../../model/fault.ts'
@@ -114,7 +114,7 @@ export function checksProblem(
   if (checks === null) return null
   const applicable = checkNames({
     workload: workload.kind,
-    checks,
+    checks: sessionCheckNames({ workload: workload.kind }),
     invariants: protocol.names.invariant.map((id) => ({ id })),
     copies: protocol.restMs !== undefined,
     consistency: protocol.code?.manifest.consistency,
