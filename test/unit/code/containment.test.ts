@@ -61,7 +61,10 @@ test.each([
   [{ protocol: 'raft' }, 'protocol: "raft" does not match the code, expected "custom-mine"'],
   [{ recording: 'light' }, 'recording: a light recording would hide'],
   [{ workload: { mix: { cas: 1 } } }, 'workload.mix.cas'],
-  [{ checks: ['durable-before-send'] }, 'expected one of linearizable, exception, agree'],
+  [
+    { checks: ['durable-before-send'] },
+    'expected one of linearizable, read-your-writes, monotonic-reads, exception, agree',
+  ],
 ])('An experiment with code rejects %j', async (change, message) => {
   const experiment = await experimentOf(registerSource())
   expect(() => validExperiment({ ...experiment, ...change })).toThrow(message)
