@@ -39,6 +39,8 @@ const { rangesOf } = probe as { rangesOf: UnsyncedRanges }
 
 const { O_APPEND, O_CREAT, O_DSYNC, O_RDWR } = constants
 const block = (value: number) => Buffer.alloc(65_536, value)
+/** The kernel may write a file back at any time, so a test that needs unsynced blocks takes them from this report. */
+const everything: UnsyncedRanges = async (paths) => paths.map(() => [{ from: 0, to: 2 ** 30 }])
 
 /** The ways in which programs write files. `length` is set and synced first, as a hole or `isFilled`. */
 const styles: { [name: string]: { flags?: number; length?: number; isFilled?: true; isRenamed?: true } } = {
@@ -129,7 +131,6 @@ describe.skipIf(probe.problem !== null)('a power loss', () => {
   )
 
   test('would be found unsound if the file system called synced blocks unsynced', async () => {
-    const everything: UnsyncedRanges = async (paths) => paths.map(() => [{ from: 0, to: 2 ** 30 }])
     const { stylesWhere } = await losePower(1, 1, everything)
     expect(stylesWhere(({ isSound }) => !isSound)).toEqual(
       expect.arrayContaining(['written through', 'overwritten']),
@@ -144,8 +145,8 @@ describe.skipIf(probe.problem !== null)('a power loss', () => {
     linkSync(others[0]!, join(folder, 'hard'))
     symlinkSync(others[1]!, join(folder, 'soft'))
     symlinkSync(outside, join(folder, 'linked'))
-    expect(await dropUnsynced(await findUnsynced(folder, [], rangesOf))).toBe(block(1).length)
-    await expect(findUnsynced(join(folder, 'linked'), [], rangesOf)).rejects.toMatchObject({
+    expect(await dropUnsynced(await findUnsynced(folder, [], everything))).toBe(block(1).length)
+    await expect(findUnsynced(join(folder, 'linked'), [], everything)).rejects.toMatchObject({
       sentence: { key: 'power.folderIsLink' },
     })
     expect(others.filter((path) => !readFileSync(path).equals(block(1)))).toEqual([])
@@ -153,15 +154,15 @@ describe.skipIf(probe.problem !== null)('a power loss', () => {
 
   test('leaves a file that was changed, linked or replaced after it was examined', async () => {
     const [outside, folder] = [scratchFolder(), scratchFolder()]
-    const paths = ['changed', 'linked', 'replaced'].map((name) => join(folder, name))
+    const paths = ['changed', 'linked', 'replaced', 'untouched'].map((name) => join(folder, name))
     for (const path of [...paths, join(outside, 'other')]) writeFileSync(path, block(1))
-    const found = await findUnsynced(folder, [], rangesOf)
+    const found = await findUnsynced(folder, [], everything)
     writeFileSync(paths[0]!, block(1), { flag: 'a', flush: true })
     linkSync(paths[1]!, join(outside, 'linked'))
     symlinkSync(join(outside, 'other'), join(outside, 'link'))
     move(join(outside, 'link'), paths[2]!)
-    expect([found.length, await dropUnsynced(found)]).toEqual([3, 0])
-    expect(paths.filter((path) => readFileSync(path).includes(0))).toEqual([])
+    expect([found.length, await dropUnsynced(found)]).toEqual([4, block(1).length])
+    expect(paths.filter((path) => readFileSync(path).includes(0))).toEqual([paths[3]])
   })
 
   test('drops nothing from a folder that has been synced', async () => {
