@@ -8,7 +8,7 @@ import type { ReadingReport } from '../../core/history/reading-report.ts'
 import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { UnreadableHistory, type HistoryReadOptions } from './history-file.ts'
 import type { HistoryInput } from './history-inputs.ts'
-import { repairsOf, searchMappings, type Advice } from './mapping-search.ts'
+import { repairsOf, searchMappings, takesOutcomesForClients, type Advice } from './mapping-search.ts'
 import { settle, type Read, type Settled } from './settled-reading.ts'
 
 export interface Interpretation extends Settled {
@@ -33,7 +33,9 @@ export async function interpret(
   if (ambiguity !== null) {
     const repaired = await attempt(ambiguity.readings[0]!)
     if (repaired instanceof UnreadableHistory) throw repaired.with({}, ambiguity.readings[0]!)
-    result = { ...repaired, ambiguities: [ambiguity, ...repaired.ambiguities] }
+    // The search saw only the start of the log, where every operation may have succeeded.
+    if (!takesOutcomesForClients(ambiguity.readings[0]!, repaired))
+      result = { ...repaired, ambiguities: [ambiguity, ...repaired.ambiguities] }
   }
   if (result instanceof UnreadableHistory) {
     if (advice === null) throw result

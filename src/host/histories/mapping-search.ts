@@ -5,6 +5,7 @@ import { validateRecording } from '../../core/check/history/validate-recording.t
 import { closestModel } from '../../core/check/history/model-choice.ts'
 import { anyShape } from '../../core/check/objects/operation-shape.ts'
 import { clientOf, type Ambiguity } from '../../core/history/ambiguity/ambiguity.ts'
+import { statesMixedOutcomes } from '../../core/history/ambiguity/outcome-columns.ts'
 import { columnCandidates } from '../../core/history/column-guesses.ts'
 import { counterevidence, explain, fillMin, isUnitTooSmall, timing } from '../../core/history/explanation.ts'
 import { namesDuration } from '../../core/history/field-names.ts'
@@ -87,7 +88,10 @@ export async function searchMappings(
       },
     )
     if (result === null) return
-    if (!(result instanceof UnreadableHistory)) trials.push(...trialOf(mapping, result))
+    if (!(result instanceof UnreadableHistory)) {
+      if (takesOutcomesForClients(mapping, result)) return
+      trials.push(...trialOf(mapping, result))
+    }
     for (const next of repairsOf(result, inputs.length > 1, options))
       await complete(withMapping(mapping, next), depth + 1)
   }
@@ -105,6 +109,23 @@ export async function searchMappings(
   const text =
     column === undefined ? words : textFor('logFormat.ifDuration', { options: words, column: quoted(column) })
   return { ambiguity: null, advice: { mapping, text } }
+}
+
+/**
+ * Whether the column that a mapping guesses for the process holds outcomes. Any column fits as the process while no two
+ * operations overlap, and this one would turn every failure into a success.
+ */
+export function takesOutcomesForClients(
+  { map = {} }: Mapping,
+  { history: { operations } }: Settled,
+): boolean {
+  if (!Object.values(map).includes('process')) return false
+  // The reader names the process 200 `p200`.
+  const cells = [...new Set(operations.map(clientOf))].map((name) => name.replace(/^p(?=\d+$)/, ''))
+  return (
+    statesMixedOutcomes(cells) &&
+    timing(operations.map((operation) => ({ ...operation, process: '' }))).overlaps === 0
+  )
 }
 
 /** Whether a mapping claims what the data cannot show: what an operation does, or that records do not matter. */

@@ -69,15 +69,21 @@ export function statedSuccesses(log: ParsedLog, subject: string): string[] | nul
   return !isCount && [...texts].every((text) => stated(text) === true) ? [...texts] : null
 }
 
+/** Whether the values of a column with an unknown name say that some operations succeeded, and others may not have. */
+export function statesMixedOutcomes(texts: readonly string[]): boolean {
+  const source: Source = { subject: '', role: 'unknown', cells: new Map(texts.map((text) => [text, []])) }
+  const stated = statedSuccess(source)
+  const successes = texts.filter((text) => stated(text) === true)
+  return holdsOutcomes(source) && successes.length > 0 && successes.length < texts.length
+}
+
 export function codesOf(log: ParsedLog, source: Source): Code[] {
   const { subject, role, cells } = source
   const [stated, texts] = [statedSuccess(source), [...cells.keys()]]
   // Go and C log the zero value for a read that failed.
   const hasResult = (op: OperationDraft) => op.output && log.isExplained(op, /^(?:read|dequeue|pop)$/)
   const proven = texts.filter((text) => cells.get(text)!.some(hasResult))
-  const isOutcomes =
-    role === 'outcome' ||
-    texts.some((text) => stated(text) === false || (role === 'unknown' && outcomeFromName(text) === 'ok'))
+  const isOutcomes = holdsOutcomes(source)
   if (!isOutcomes && !mayBeCodes(log, source, proven)) return []
   const isShown = (text: string): boolean => stated(text) ?? proven.includes(text)
   const isSuccess = (text: string): boolean =>
@@ -105,6 +111,14 @@ export function codesOf(log: ParsedLog, source: Source): Code[] {
     const meanings = all.filter((to) => to !== 'absent' || !log.absences.some(isAbsence))
     return { subject, text, meanings, needsRereading: open.some(({ outcome }) => outcome !== meanings[0]) }
   })
+}
+
+function holdsOutcomes(source: Source): boolean {
+  const { role, cells } = source
+  const stated = statedSuccess(source)
+  const namesOutcome = (text: string): boolean =>
+    stated(text) === false || (role === 'unknown' && outcomeFromName(text) === 'ok')
+  return role === 'outcome' || [...cells.keys()].some(namesOutcome)
 }
 
 /** Returns the test whether a value says that its operation succeeded, which gives null if it does not say. */
