@@ -90,7 +90,10 @@ export async function checkCommand(
   if (signal?.aborted === true) throw UserError.stopped()
   if (command.json === true)
     printJson(terminal, checkResult(files.join(' '), summary, assessment, command.language))
-  else terminal.out(`${checkLines(summary, assessment, command.language).map(escapeLine).join('\n')}\n`)
+  else {
+    const lines = checkLines(summary, assessment, command.language, command.saveMapping)
+    terminal.out(`${lines.map(escapeLine).join('\n')}\n`)
+  }
   for (const warning of checkWarnings(assessment.verdicts)) warn(terminal, warning, command.language)
   mapping.onChecked(assessment.verdicts)
   mapping.end()

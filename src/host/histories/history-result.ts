@@ -78,11 +78,15 @@ function verdictJson(verdict: Verdict, language: Language) {
   }
 }
 
-/** The text output: a summary of the history, each verdict with its reasons, and the counterexample. */
+/**
+ * The text output: a summary of the history, each verdict with its reasons, and the counterexample. `mappingPath` is the
+ * file to which the command saves its mapping.
+ */
 export function checkLines(
   summary: OpenedSummary | null,
   { model, verdicts, cited, agreeing = [] }: HistoryAssessment,
   language: Language,
+  mappingPath?: string,
 ): string[] {
   return [
     ...(summary === null ? [] : summaryLines(summary, model, language)),
@@ -107,7 +111,7 @@ export function checkLines(
     ...(cited.length === 0
       ? []
       : operationLines(cited.slice(0, operationsMax), cited.length, summary?.clock, language)),
-    ...(summary === null ? [] : understandingLines(summary.reading, verdicts, language)),
+    ...(summary === null ? [] : understandingLines(summary.reading, verdicts, language, mappingPath)),
   ]
 }
 
@@ -121,6 +125,7 @@ function understandingLines(
   report: ReadingReport,
   verdicts: readonly Verdict[],
   language: Language,
+  mappingPath: string | undefined,
 ): string[] {
   const say = (text: CatalogueText, indent = ''): string => indent + formatText(text, language)
   const cited = new Set(verdicts.flatMap(sourceLinesIn).map((line) => say(sourceLineText(line), '  ')))
@@ -130,12 +135,17 @@ function understandingLines(
   ])
   const ignored = ignoredColumnsText(report).map((text) => say(text, '  '))
   const hasQuestion = verdicts.some((verdict) => offeredChoices(verdict).length > 0)
-  const step = hasQuestion ? textFor('logFormat.answerStep') : textFor('logFormat.confirmStep')
+  const step = nextStep(hasQuestion, mappingPath)
   return [
     ...(cited.size === 0 ? [] : ['', say(textFor('logFormat.counterexampleLines')), ...cited]),
     ...(examples.length === 0 ? [] : ['', say(textFor('logFormat.understoodAs')), ...examples, ...ignored]),
     ...(hasQuestion || report.guessed !== undefined ? ['', say(step)] : []),
   ]
+}
+
+function nextStep(hasQuestion: boolean, path: string | undefined): CatalogueText {
+  if (path === undefined) return textFor(hasQuestion ? 'logFormat.answerStep' : 'logFormat.confirmStep')
+  return textFor(hasQuestion ? 'logFormat.answerSavedStep' : 'logFormat.confirmSavedStep', { path })
 }
 
 /** The maximum number of rows in the table of cited operations. */

@@ -99,6 +99,22 @@ test('a guess makes a verdict provisional and a strict check unknown, until its 
   expect(printed.out).toContain('"provisional": false')
 })
 
+test.each([
+  ['a guess', 'client,op,value,start_ms,end_ms\n1,put,1,0,4\n2,get,1,20,24', 'check or edit'],
+  [
+    'a question',
+    'client,op,value,code,start_ms,end_ms\n1,put,1,200,0,4\n1,put,2,409,10,14\n2,get,2,200,20,24',
+    'settle the entries with a "?" in',
+  ],
+])('the step after %s names the saved mapping, or advises saving one', async (_, content, step) => {
+  const [log, mapping] = [writeInput('log.csv', content), join(folder, 'mapping.json')]
+  await faultline('check', log)
+  expect(printed.out).toContain(`add --save-mapping FILE, ${step} that file`)
+  await faultline('check', log, '--save-mapping', mapping)
+  expect(printed.out).toContain(`${step} ${mapping}, and pass it to --mapping.`)
+  expect(printed.out).not.toContain('--save-mapping')
+})
+
 test('the mapping of a refused log is saved too', async () => {
   const log = writeInput('log.csv', 'client,op,value,early,late\n1,put,1,dawn,dusk')
   const mapping = join(folder, 'mapping.json')
