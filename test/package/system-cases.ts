@@ -30,6 +30,7 @@ export interface Outcome {
   readonly answer: 'ok' | 'illegal' | 'unknown'
   readonly labels: readonly string[]
   readonly result: { readonly data: { readonly lostWrites: number; readonly text: string } }
+  readonly faults: readonly { readonly effect: { readonly bytesDropped?: number } | null }[]
   /** The user's home and temporary folder. */
   readonly home: string
 }

@@ -33,9 +33,14 @@ const isAlone = ({ experiment }: (typeof cases)[number]): boolean => experiment 
 for (const systemCase of cases.toSorted((a, b) => Number(isAlone(a)) - Number(isAlone(b)))) {
   const { engine, name, experiment, fixes } = systemCase
   const options = { concurrent: !isSoak && !isAlone(systemCase), skip: !runnable.includes(systemCase) }
-  test(`${engine} shows ${name}, but not with ${fixes.at(-1)}`, options, async ({ expect }) => {
+  test(`${engine} shows ${name}, but not with ${fixes.at(-1)}`, options, async ({ expect, skip }) => {
     const { run } = runner
     const [broken, fixed] = await Promise.all([run(systemCase, []), run(systemCase, fixes.slice(-1))])
+    const droppedNothing = broken.faults.every(({ effect }) => effect?.bytesDropped === 0)
+    skip(
+      experiment === 'power-loss' && droppedNothing && broken.code !== 2,
+      'the kernel had written all blocks back before the power failed',
+    )
     expect(broken.code, broken.result.data.text).toBe(2)
     if (experiment === 'power-loss' || (experiment === 'experiment' && engine !== 'zookeeper'))
       expect(broken.result.data.lostWrites).toBeGreaterThan(0)

@@ -61,10 +61,21 @@ function stateOf(id: string): string {
 }
 
 /** A run that lasts until it is signalled, with a fault of that kind on n1. */
-function startRun(path: string, kind: string, env = process.env) {
-  const faults = `faults=${JSON.stringify([{ kind, target: 'n1', atMs: 100 }])}`
+function startRun(path: string, kind: string, env = process.env, untilMs?: number) {
+  const faults = `faults=${JSON.stringify([{ kind, target: 'n1', atMs: 100, untilMs }])}`
   const args = ['run', '--system', path, '--duration', '600', '--set', faults]
   return spawn(process.execPath, [...cliProgram, ...args], { stdio: 'ignore', env })
+}
+
+/**
+ * Writes a `filefrag` that passes the probe, and runs `script` for a node's file. The real one may find nothing unsynced,
+ * since the kernel can write back at any time. Returns a PATH that leads to it.
+ */
+function writeFilefrag(folder: string, script: string): string {
+  const probe = `case $3 in *probe) echo " 0: 64.. 127: 0.. 0: 0: delalloc"; exit;; esac`
+  const lines = ['#!/bin/sh', 'echo "File size of $3 is 1"', probe, script]
+  writeFileSync(join(folder, 'filefrag'), `${lines.join('\n')}\n`, { mode: 0o755 })
+  return `${folder}:${process.env.PATH}`
 }
 
 const poll = <T>(read: () => T) => expect.poll(read, { timeout: scaledTimeout(20_000) })
@@ -319,18 +330,32 @@ describe.runIf(process.platform === 'linux')('a real system', () => {
     expect(existsSync(join(out, '../ids.exited'))).toBe(true)
   })
 
+  test.runIf(canLosePower)('a node restarts without the bytes that a power loss dropped', async () => {
+    const { path, out } = writeAdapter(
+      `start: ({ folder }) => {
+        if (!existsSync(folder + '/data')) writeFileSync(folder + '/data', 'abc')
+        writeFileSync(ids, readFileSync(folder + '/data'), { flag: 'a' })
+        return [{ command: ['sleep', '600'] }]
+      }`,
+    )
+    const PATH = writeFilefrag(join(out, '..'), 'echo " 0: 0.. 3: 0.. 0: 0: delalloc"')
+    const run = startRun(path, 'power-loss', { ...process.env, PATH }, 200)
+    const seen = join(out, '../ids')
+    try {
+      await poll(() => (existsSync(seen) ? readFileSync(seen, 'utf8') : '')).toBe('abc\0\0\0')
+    } finally {
+      run.kill('SIGINT')
+    }
+    await once(run, 'exit')
+  })
+
   test.runIf(canLosePower)('Ctrl+C during a power loss leaves no process and no folder', async () => {
     const { path, out, started, left } = writeAdapter(
       `prepare: ({ folder }) => writeFileSync(folder + '/data', 'x')`,
     )
-    // This filefrag answers the probe, and then hangs.
-    const [program, hanging] = [join(out, '../filefrag'), join(out, '../hanging')]
-    const script = `case $3 in *probe) PATH=\${PATH#*:}:/usr/sbin:/sbin exec filefrag "$@";; esac; echo $$ > ${hanging}; exec sleep 600`
-    writeFileSync(program, `#!/bin/sh\n${script}\n`, { mode: 0o755 })
-    const run = startRun(path, 'power-loss', {
-      ...process.env,
-      PATH: `${join(out, '..')}:${process.env.PATH}`,
-    })
+    const hanging = join(out, '../hanging')
+    const PATH = writeFilefrag(join(out, '..'), `echo $$ > ${hanging}; exec sleep 600`)
+    const run = startRun(path, 'power-loss', { ...process.env, PATH })
     try {
       await poll(() => (existsSync(hanging) ? readFileSync(hanging, 'utf8') : '')).toMatch(/\n/)
       expect(started()[0]!.slice(0, 2).map(stateOf)).toEqual(['T', 'T'])
