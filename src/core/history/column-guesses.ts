@@ -40,7 +40,8 @@ export function columnCandidates(report: ReadingReport, isOneOfSeveral: boolean)
     choices.push([...events, ...intervalMappings(numbers, timeCount, call, end)])
   if (type !== undefined && isOneOfSeveral && call === undefined) choices.push(numbers.map(as('time')))
   if (!columnFor('f') && !columnFor('txn')) choices.push((verbs.length > 0 ? verbs : words).map(as('f')))
-  if (!columnFor('process') && !isOneOfSeveral) choices.push(having(/./).map(as('process')))
+  const hasProcess = columns.some(({ field, isAlsoProcess }) => field === 'process' || isAlsoProcess)
+  if (!hasProcess && !isOneOfSeveral) choices.push(having(/./).map(as('process')))
   const candidates = choices.length === 0 ? [] : choices.reduce(combinations)
   // A start-up line, unlike the first operation, has a name that no other record has.
   const { name, cells: [first = '', ...others] = [] } = columnFor('f') ?? type ?? {}

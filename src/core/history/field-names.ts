@@ -1,5 +1,6 @@
 /** The synonyms by which CSV columns, and the members of JSON and EDN records, are recognised as fields. */
 import {
+  jointTargets,
   layoutFields,
   timeFields,
   timeUnits,
@@ -58,12 +59,15 @@ export const mapTargets: readonly string[] = [
   'ignore',
   'members',
   'entry',
+  ...jointTargets.keys(),
 ]
 
 /** The field that a column holds: by the user's map, else by its name. */
 export function recogniseColumn(name: string, layout: RecordLayout, map: ColumnMap): ReadColumn {
   const target = mappedTarget(name, map)
   if (target === 'entry') return { name, field: 'value', unit: null, source: 'map' }
+  const joint = jointTargets.get(target ?? '')
+  if (joint !== undefined) return { name, field: joint, unit: null, source: 'map', isAlsoProcess: true }
   const { base, unit } = splitUnit(target ?? name)
   const normalized = normalizeName(target ?? name)
   const timeField = unit === null ? null : fieldNamed(normalizeName(base), layout)
@@ -155,8 +159,18 @@ export function isErrorName(name: string): boolean {
 
 /** Whether the name says that the column describes the circumstances of an operation, or its error. */
 export function isAnnotation(name: string): boolean {
-  const head = nameWords(name).findLast((word) => !/^(?:id|name|ip|addr|address|no|[nuµm]?s|\d*)$/.test(word))
-  return isErrorName(name) || annotations.has(head ?? '')
+  return isErrorName(name) || annotations.has(headWord(name))
+}
+
+/** Whether a name such as `threadName` or `who` suggests the process, although it is no synonym. */
+export function suggestsProcess(name: string): boolean {
+  const head = headWord(name)
+  return fieldNamed(head, 'operations') === 'process' || /^(?:who|caller|actor)$/.test(head)
+}
+
+/** The word that says what a column holds: `host` in `db_host_name`. */
+function headWord(name: string): string {
+  return nameWords(name).findLast((word) => !/^(?:id|name|ip|addr|address|no|[nuµm]?s|\d*)$/.test(word)) ?? ''
 }
 
 function fieldNamed(normalized: string, layout: RecordLayout): HistoryField | null {

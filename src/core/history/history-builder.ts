@@ -21,7 +21,7 @@ import {
   type TextRecord,
 } from './history-problem.ts'
 import { noteMergedKeys, unwrapEntries, unwrapKeys, type Keyed } from './independent-keys.ts'
-import { optionsText, skipMeaning, type NumberReading, type ValueMaps } from './mapping.ts'
+import { optionsText, skipMeaning, type Mapping, type NumberReading, type ValueMaps } from './mapping.ts'
 import { absentFields, mappingTemplate, findMissingField } from './missing-fields.ts'
 import { isMap, NestedFields } from './nested-fields.ts'
 import type { DraftHistory, FaultDraft, OperationDraft } from './operation-draft.ts'
@@ -53,6 +53,8 @@ export interface BuilderOptions {
   readonly order: EventOrder
   readonly map: ColumnMap
   readonly values?: ValueMaps
+  /** The user's own part of the mapping, if the rest was guessed. */
+  readonly given?: Mapping
   readonly numbers?: NumberReading
   /** The maximum difference between two clocks of the log. */
   readonly clockSkewMs?: number
@@ -263,7 +265,8 @@ export class HistoryBuilder {
       : isDeclared || exportColumns !== null
         ? 'documented'
         : null
-    const columns = new RecordFields(layout, { ...exportColumns, ...this.#options.map }, definition)
+    const map = { ...exportColumns, ...this.#options.map }
+    const columns = new RecordFields(layout, map, this.#options.given?.map ?? map, definition)
     this.#isExport = exportColumns !== null
     this.#start = location
     const { part, values = {}, clockSkewMs = 0 } = this.#options

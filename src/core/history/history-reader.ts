@@ -32,7 +32,6 @@ import {
 } from './history-problem.ts'
 import { LineSplitter } from './line-splitter.ts'
 import { eventOfLogLine } from './log-line.ts'
-import type { Mapping } from './mapping.ts'
 import type { RecordKind } from './outcome-cells.ts'
 import type { ReadColumn, ReadingReport } from './reading-report.ts'
 import { RecordSplitter } from './record-splitter.ts'
@@ -47,8 +46,6 @@ export type HistoryReaderOptions = ShapeOptions &
     readonly isSample?: boolean
     /** Whether the user's own model interprets the operations and their results. */
     readonly hasOwnModel?: boolean
-    /** The user's own part of the mapping, if the rest was guessed. */
-    readonly given?: Mapping
   }
 
 export interface HistoryReadResult {
@@ -147,8 +144,10 @@ export class HistoryReader {
       dialect: this.#table?.dialect ?? null,
       layout: columns?.layout ?? null,
       columns:
-        columns?.columns.map(({ name, field, unit, source, isTranslated }): ReadColumn =>
-          isTranslated ? { name, field: 'outcome', unit, source: 'map' } : { name, field, unit, source },
+        columns?.columns.map(({ name, field, unit, source, isTranslated, isAlsoProcess }): ReadColumn =>
+          isTranslated
+            ? { name, field: 'outcome', unit, source: 'map' }
+            : { name, field, unit, source, ...(isAlsoProcess && { isAlsoProcess }) },
         ) ?? [],
       ignored: columns?.ignored.map(({ name }) => name) ?? [],
       missing,

@@ -38,19 +38,19 @@ export function mappingCandidates(operations: Operations, columns: readonly Read
   const mappings = renamings
     .flatMap((all) => withQueue(all, operations))
     .map((all) => ({ values: { [f]: all } }))
-  const injectors = process === undefined ? [] : faultInjectors(operations)
+  const injectors = process === undefined ? [] : faultInjectors(operations, columns)
   return injectors.length === 0
     ? mappings
     : [{ values: { [process!]: mapAll(injectors, nemesis) } }, ...mappings]
 }
 
 /** Processes with operations of their own, on objects that no client uses, inject faults. */
-function faultInjectors(operations: Operations): string[] {
+function faultInjectors(operations: Operations, columns: readonly ReadColumn[]): string[] {
   const known = operations.filter(({ f }) => isKnownOperation(f) || operationInName(f) !== null)
   const clients = new Set(known.map(({ process }) => process))
   const others = operations.filter(({ process }) => !clients.has(process))
-  const object = (op: Operation): string =>
-    valueText(op.key) || cellOf(op, Object.keys(others[0]?.rest ?? {})[0] ?? '')
+  const [unread = ''] = unreadColumns(others[0], columns)
+  const object = (op: Operation): string => valueText(op.key) || cellOf(op, unread)
   const objects = new Set(known.map(object))
   const areFaults =
     objects.size < known.length &&
@@ -122,9 +122,15 @@ function statementKeys(operations: Operations, columns: readonly ReadColumn[]): 
 
 /** For a cas whose input is not `[from, to]`, returns a mapping of the ignored columns that may hold those values. */
 export function casColumnsAdvice(cas: Operation, columns: readonly ReadColumn[]): ColumnMap | null {
-  const [first, second] = Object.keys(cas.rest ?? {})
+  const [first, second] = unreadColumns(cas, columns)
   if (cas.f !== 'cas' || Array.isArray(cas.input) || first === undefined) return null
   if (cas.input !== null) return { [first]: 'expected' }
   const values = columns.flatMap(({ name, field }) => (field === 'value' ? [name] : []))
   return second === undefined ? null : { [first]: 'expected', ...mapAll([second, ...values], 'value') }
+}
+
+/** The columns whose cells an operation retains, but for its process. */
+function unreadColumns(operation: Operation | undefined, columns: readonly ReadColumn[]): string[] {
+  const process = columns.find(({ field }) => field === 'process')?.name
+  return Object.keys(operation?.rest ?? {}).filter((name) => name !== process)
 }

@@ -59,16 +59,17 @@ export function withOpenQuestion(mapping: Mapping, verdicts: readonly Verdict[])
   const all = choices.flatMap(({ entries }) => entries)
   const meaningsAt = (path: MappingEntry['path']): string[] => {
     const offered = all.filter((it) => JSON.stringify(it.path) === JSON.stringify(path))
-    // A choice that is silent about a value of an unused column takes it for no failure.
-    const unstated = meaningAt(mapping, path) ?? (isUnused(path) ? 'ok' : [])
+    // A choice that is silent about a value of an unused column, or of the process, takes it for no failure.
+    const unstated = meaningAt(mapping, path) ?? (isUnused(path) || isValueOf('process', path) ? 'ok' : [])
     return [
       ...new Set(
         [offered.length < choices.length ? unstated : [], ...offered.map((it) => it.meaning)].flat(),
       ),
     ]
   }
-  const isUnused = (path: MappingEntry['path']): boolean =>
-    path[0] === 'values' && meaningAt(mapping, ['map', path[1]]) === 'ignore'
+  const isValueOf = (target: string, path: MappingEntry['path']): boolean =>
+    path[0] === 'values' && meaningAt(mapping, ['map', path[1]]) === target
+  const isUnused = (path: MappingEntry['path']): boolean => isValueOf('ignore', path)
   const isDisputed = ({ path }: MappingEntry): boolean => meaningsAt(path).length > 1
   const marked = ({ path }: MappingEntry): MappingEntry => ({
     path,
@@ -78,5 +79,6 @@ export function withOpenQuestion(mapping: Mapping, verdicts: readonly Verdict[])
   if (open.length === 0) return mapping
   const outcomes = all.filter(({ path }) => isUnused(path))
   const kept = entriesOf(mapping).filter(({ path }) => !outcomes.some((it) => it.path[1] === path[1]))
-  return { ...mapping, ...mappingOf([...kept, ...outcomes, ...open]) }
+  const ofProcess = all.filter(({ path }) => isValueOf('process', path))
+  return { ...mapping, ...mappingOf([...kept, ...outcomes, ...ofProcess, ...open]) }
 }

@@ -31,6 +31,12 @@ export const layoutFields: { readonly [layout in RecordLayout]: readonly History
   events: ['process', ...eventFields],
 }
 
+/** The targets of a column that also serves as the process, in a log that names no client, with their fields. */
+export const jointTargets: ReadonlyMap<string, HistoryField> = new Map([
+  ['key_and_process', 'key'],
+  ['transaction_and_process', 'transaction'],
+])
+
 export const timeFields: readonly HistoryField[] = ['call', 'return', 'duration', 'time']
 
 export const timeUnits = ['ns', 'us', 'ms', 's'] as const
@@ -39,7 +45,8 @@ export type TimeUnit = (typeof timeUnits)[number]
 /**
  * The user's mapping from column (or JSON or EDN field) name to target. A target is a field (`key`), a time field with
  * a unit (`call_ms`, `return_ms`, `time_us`), `ignore`, `members` for a map whose members are columns,
- * or `entry` for values such as `{"x": 1}` that name their key. Columns that are not listed are recognised by name.
+ * `entry` for values such as `{"x": 1}` that name their key, or one of `jointTargets`. Columns that are not listed are
+ * recognised by name.
  * `input.op` is a member of a nested map. Several columns for `key` or `process` form a composite; for another field,
  * the first that is not empty counts.
  */
@@ -57,11 +64,14 @@ export interface ReadColumn {
    * The source of the field: its standard name, a synonym, or the user's map. Null if the column was not recognised.
    */
   readonly source: 'name' | 'synonym' | 'map' | null
+  /** Set if the column has one of `jointTargets`. */
+  readonly isAlsoProcess?: true
 }
 
 /** The target that a column was read as, as a `ColumnMap` spells it. */
-export function targetOf({ field, unit }: ReadColumn): string {
+export function targetOf({ field, unit, isAlsoProcess }: ReadColumn): string {
   if (field === null) return 'ignore'
+  if (isAlsoProcess) return `${field}_and_process`
   return unit === null ? field : `${field}_${unit}`
 }
 

@@ -1,7 +1,14 @@
 import type { Json } from '../base/json.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { Outcome } from '../model/operation.ts'
-import { isAnnotation, isErrorName, isGuess, recogniseColumn } from './field-names.ts'
+import {
+  isAnnotation,
+  isErrorName,
+  isGuess,
+  mappedTarget,
+  recogniseColumn,
+  suggestsProcess,
+} from './field-names.ts'
 import { HistoryParseError, parseError, quoted, type TextLocation } from './history-problem.ts'
 import { optionsText } from './mapping.ts'
 import { isFailureWord, withoutPointZero } from './outcome-names.ts'
@@ -32,6 +39,8 @@ export interface Column extends ReadColumn {
   source: ReadColumn['source']
   /** Whether the column was assigned its field only because there was no better candidate. */
   readonly isGuess: boolean
+  /** Whether the column is the process only by a guess, which its name does not support. */
+  readonly isGuessedProcess: boolean
   /** Whether the column's name says that it holds nothing that a verdict depends on. */
   readonly isIrrelevant: boolean
   /** Whether this is one of several columns for its field. */
@@ -66,16 +75,20 @@ export class RecordFields {
   /** The definition by which the records are read; null if the log has a format of its own. */
   readonly definition: Definition | null
   readonly #map: ColumnMap
+  readonly #givenMap: ColumnMap
+  #hasJointColumn = false
   readonly #columns = new Map<string, Column>()
   readonly #bound: { [field in HistoryField]?: Column | undefined } = {}
   /** The columns in the order of the last record, which the next one most likely has too. */
   readonly #lastOrder: Column[] = []
   readonly #preview: { readonly line: number; readonly members: Members }[] = []
 
-  constructor(layout: RecordLayout, map: ColumnMap, definition: Definition | null) {
+  /** `givenMap` is the user's own part of `map`. */
+  constructor(layout: RecordLayout, map: ColumnMap, givenMap: ColumnMap, definition: Definition | null) {
     this.layout = layout
     this.definition = definition
     this.#map = map
+    this.#givenMap = givenMap
   }
 
   get columns(): readonly Column[] {
@@ -138,7 +151,19 @@ export class RecordFields {
       const column = recogniseColumn(name, this.layout, this.#map)
       const isIrrelevant = isAnnotation(name) && !isErrorName(name)
       const firstCell = { line: location.line, text: null }
-      const state = { isShared: false, nonEmptyCount: 0, isRetained: false, isIrrelevant, firstCell }
+      const isGuessedProcess =
+        column.field === 'process' &&
+        mappedTarget(name, this.#givenMap) === undefined &&
+        column.source === 'map' &&
+        !suggestsProcess(name)
+      const state = {
+        isShared: false,
+        nonEmptyCount: 0,
+        isRetained: false,
+        isIrrelevant,
+        isGuessedProcess,
+        firstCell,
+      }
       const isWeak = isGuess(column, this.layout)
       if (this.#isOfOtherFormat(column, names))
         return { name, field: null, unit: null, source: null, ...state, isGuess: false }
@@ -156,6 +181,10 @@ export class RecordFields {
     for (const column of found.toSorted((a, b) => rank(b) - rank(a))) {
       const other = this.#bind(column)
       if (other !== null) conflict ??= duplicateColumnError(column, other, location, !found.includes(other))
+    }
+    for (const column of found.filter(({ isAlsoProcess }) => isAlsoProcess)) {
+      this.#bound.process ??= column
+      this.#hasJointColumn = true
     }
     const { duration, call, return: end } = this.#bound
     if (duration !== undefined && call !== undefined && end !== undefined)
@@ -207,7 +236,7 @@ export class RecordFields {
 
   pick(members: Members, location: TextLocation): Fields {
     const fields = emptyFields()
-    let isComposite = false
+    let isComposite = this.#hasJointColumn
     let position = 0
     for (const name in members) {
       let column = this.#lastOrder[position]
@@ -223,16 +252,18 @@ export class RecordFields {
       else if (field !== null) fields[field] ??= value
       else {
         if (column.nonEmptyCount++ === 0) column.firstCell = { line: location.line, text: cellText(value) }
-        if (
-          this.definition === null &&
-          column.source === null &&
-          (!column.isIrrelevant || isFailureWord(value))
-        )
-          retainCell(fields, column, value)
+        if (column.source === null) this.#retainIfRelevant(fields, column, value)
       }
     }
+    const { process } = this.#bound
+    if (process?.isGuessedProcess) this.#retainIfRelevant(fields, process, members[process.name] ?? null)
     if (isComposite) this.#compose(fields, members)
     return fields
+  }
+
+  #retainIfRelevant(fields: Fields, column: Column, value: Json): void {
+    if (this.definition === null && (!column.isIrrelevant || isFailureWord(value)))
+      retainCell(fields, column, value)
   }
 
   /**
@@ -241,8 +272,11 @@ export class RecordFields {
    */
   #compose(fields: Fields, members: Members): void {
     for (const field of ['key', 'process'] as const) {
-      if (this.#bound[field]?.isShared !== true) continue
-      const names = this.columns.flatMap((column) => (column.field === field ? [column.name] : []))
+      const isJoint = field === 'process' && this.#hasJointColumn
+      if (this.#bound[field]?.isShared !== true && !isJoint) continue
+      const isPart = (column: Column): boolean =>
+        column.field === field || (isJoint && column.isAlsoProcess === true)
+      const names = this.columns.filter(isPart).map(({ name }) => name)
       const order = Object.keys(this.#map).map((name) => name.toLowerCase())
       names.sort((a, b) => order.indexOf(a.toLowerCase()) - order.indexOf(b.toLowerCase()))
       const parts = names

@@ -13,6 +13,8 @@ interface TranslationRule {
   readonly operation: string | null
   readonly column: Column
   readonly values: ValueMap
+  /** Whether the rule reads outcomes from the column of the process, as in a log that names no client. */
+  readonly isOutcomeInProcess: boolean
 }
 
 /** Applies the value maps of a mapping to records. */
@@ -36,7 +38,7 @@ export class ValueTranslation {
    */
   apply(fields: Fields, members: Members, location: TextLocation, parseValue: (text: string) => Json): void {
     const f = valueText(fields.f)
-    for (const { subject, operation, column, values } of this.#currentRules()) {
+    for (const { subject, operation, column, values, isOutcomeInProcess } of this.#currentRules()) {
       if (operation !== null && ![f, valueText(fields.f)].some((name) => standardName(name) === operation))
         continue
       const { field } = column
@@ -49,7 +51,7 @@ export class ValueTranslation {
           : withoutPointZero(cell)
       const other = text === '' ? undefined : values[otherValues]
       const mappedValue = Object.hasOwn(values, text) ? values[text] : other
-      const holdsOutcomes = field === null || field === 'outcome'
+      const holdsOutcomes = field === null || field === 'outcome' || isOutcomeInProcess
       const meaning = holdsOutcomes ? (outcomeFromName(mappedValue ?? null) ?? mappedValue) : mappedValue
       if (meaning === undefined) {
         if (!holdsOutcomes || text === '') continue
@@ -79,10 +81,14 @@ export class ValueTranslation {
     return (this.#rules = [...this.#values]
       .flatMap(([subject, values]): TranslationRule[] => {
         const whole = this.#columns.findColumn(subject)
-        if (whole !== undefined) return [{ subject, operation: null, column: whole, values }]
+        if (whole !== undefined) {
+          const isOutcomeInProcess =
+            whole.field === 'process' && Object.values(values).some((to) => to === 'ok' || to === 'absent')
+          return [{ subject, operation: null, column: whole, values, isOutcomeInProcess }]
+        }
         const { name, operation } = scopeOf(subject)
         const column = this.#columns.findColumn(name)
-        return column === undefined ? [] : [{ subject, operation, column, values }]
+        return column === undefined ? [] : [{ subject, operation, column, values, isOutcomeInProcess: false }]
       })
       .sort((a, b) => Number(b.column.field === 'f') - Number(a.column.field === 'f')))
   }

@@ -283,7 +283,7 @@ export class HistorySession {
       const reading = await interpret(inputs, withMapping(options, mapping), (mapped) =>
         this.#read(inputs, mapped),
       )
-      const changesModel = Object.values(mapping.map ?? {}).includes('transaction')
+      const changesModel = Object.values(mapping.map ?? {}).some((to) => to.startsWith('transaction'))
       const { operations } = reading.history
       if (validateRecording(reading.history) !== null || !operations.some(({ outcome }) => outcome === 'ok'))
         return null

@@ -1,6 +1,6 @@
 /** Reads a log under the mapping that explains it best, and keeps the questions that the data leaves open. */
 import { UserError } from '../../contract/user-error.ts'
-import type { Ambiguity } from '../../core/history/ambiguity/ambiguity.ts'
+import { isAboutProcess, type Ambiguity } from '../../core/history/ambiguity/ambiguity.ts'
 import { ColumnSurvey } from '../../core/history/column-survey.ts'
 import { mappingDraft } from '../../core/history/mapping-draft.ts'
 import { optionsText, withMapping, type Mapping } from '../../core/history/mapping.ts'
@@ -8,7 +8,7 @@ import type { ReadingReport } from '../../core/history/reading-report.ts'
 import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { UnreadableHistory, type HistoryReadOptions } from './history-file.ts'
 import type { HistoryInput } from './history-inputs.ts'
-import { repairsOf, searchMappings, takesOutcomesForClients, type Advice } from './mapping-search.ts'
+import { repairsOf, searchMappings, type Advice } from './mapping-search.ts'
 import { settle, type Read, type Settled } from './settled-reading.ts'
 
 export interface Interpretation extends Settled {
@@ -33,9 +33,11 @@ export async function interpret(
   if (ambiguity !== null) {
     const repaired = await attempt(ambiguity.readings[0]!)
     if (repaired instanceof UnreadableHistory) throw repaired.with({}, ambiguity.readings[0]!)
-    // The search saw only the start of the log, where every operation may have succeeded.
-    if (!takesOutcomesForClients(ambiguity.readings[0]!, repaired))
-      result = { ...repaired, ambiguities: [ambiguity, ...repaired.ambiguities] }
+    // The process is asked about first: it is stated, and so no longer questioned, in the other readings of any question.
+    const questions = repaired.ambiguities.toSorted(
+      (a, b) => Number(isAboutProcess(b)) - Number(isAboutProcess(a)),
+    )
+    result = { ...repaired, ambiguities: [ambiguity, ...questions] }
   }
   if (result instanceof UnreadableHistory) {
     if (advice === null) throw result

@@ -4,8 +4,7 @@ import { groupBy } from '../../core/base/group-by.ts'
 import { validateRecording } from '../../core/check/history/validate-recording.ts'
 import { closestModel } from '../../core/check/history/model-choice.ts'
 import { anyShape } from '../../core/check/objects/operation-shape.ts'
-import { clientOf, type Ambiguity } from '../../core/history/ambiguity/ambiguity.ts'
-import { statesMixedOutcomes } from '../../core/history/ambiguity/outcome-columns.ts'
+import { clientOf, isAboutProcess, type Ambiguity } from '../../core/history/ambiguity/ambiguity.ts'
 import { columnCandidates } from '../../core/history/column-guesses.ts'
 import { counterevidence, explain, fillMin, isUnitTooSmall, timing } from '../../core/history/explanation.ts'
 import { namesDuration } from '../../core/history/field-names.ts'
@@ -39,6 +38,8 @@ interface Trial {
   readonly fill: number | null
   readonly isExplained: boolean
   readonly hasClients: boolean
+  /** Whether the name or the values of the column that it takes for the process say that it holds something else. */
+  readonly isProcessDisputed: boolean
   /** Whether it needs no column of results to be ignored. */
   readonly keepsResults: boolean
 }
@@ -88,10 +89,7 @@ export async function searchMappings(
       },
     )
     if (result === null) return
-    if (!(result instanceof UnreadableHistory)) {
-      if (takesOutcomesForClients(mapping, result)) return
-      trials.push(...trialOf(mapping, result))
-    }
+    if (!(result instanceof UnreadableHistory)) trials.push(...trialOf(mapping, result))
     for (const next of repairsOf(result, inputs.length > 1, options))
       await complete(withMapping(mapping, next), depth + 1)
   }
@@ -109,23 +107,6 @@ export async function searchMappings(
   const text =
     column === undefined ? words : textFor('logFormat.ifDuration', { options: words, column: quoted(column) })
   return { ambiguity: null, advice: { mapping, text } }
-}
-
-/**
- * Whether the column that a mapping guesses for the process holds outcomes. Any column fits as the process while no two
- * operations overlap, and this one would turn every failure into a success.
- */
-export function takesOutcomesForClients(
-  { map = {} }: Mapping,
-  { history: { operations } }: Settled,
-): boolean {
-  if (!Object.values(map).includes('process')) return false
-  // The reader names the process 200 `p200`.
-  const cells = [...new Set(operations.map(clientOf))].map((name) => name.replace(/^p(?=\d+$)/, ''))
-  return (
-    statesMixedOutcomes(cells) &&
-    timing(operations.map((operation) => ({ ...operation, process: '' }))).overlaps === 0
-  )
 }
 
 /** Whether a mapping claims what the data cannot show: what an operation does, or that records do not matter. */
@@ -175,6 +156,7 @@ function trialOf(mapping: Mapping, { history, fittingModels, report, ambiguities
         ({ readings, needsRereading }) =>
           needsRereading && Object.values(readings[0]!.map ?? {}).includes('ignore'),
       ),
+      isProcessDisputed: ambiguities.some((it) => isAboutProcess(it) && it.isOnlyForViolations !== true),
       hasClients: isShared && (operations.length < 12 || shares.length <= operations.length / 2),
     },
   ]
@@ -188,6 +170,7 @@ function bestOf(trials: readonly Trial[]): readonly Trial[] {
     ({ isExplained }) => isExplained,
     ({ keepsResults }) => keepsResults,
     ({ weight }, all) => weight >= 0.9 * highest(all, 'weight'),
+    ({ isProcessDisputed }) => !isProcessDisputed,
     ({ hasClients }) => hasClients,
     ({ fill }, all) => highest(all, 'fill') < fillMin || (fill ?? 0) > highest(all, 'fill') / 100,
     ({ mapping }) => !needsConfirmation(mapping),

@@ -46,7 +46,9 @@ export function checkAllReadings(first: CheckedReading, check: CheckReading): Pr
     const [assumed, ...others] = ambiguity.readings as [Mapping, ...Mapping[]]
     const own = await resolve({ verdicts, ambiguities: rest }, withMapping(settled, assumed))
     const isAll = (answer: Answer): boolean => own.every((verdict) => verdict.answer === answer)
-    if (others.length === 0 || (ambiguity.weakest === 0 && isAll('illegal')))
+    const isUnquestioned =
+      ambiguity.isOnlyForViolations === true && !own.some(({ answer }) => answer === 'illegal')
+    if (others.length === 0 || isUnquestioned || (ambiguity.weakest === 0 && isAll('illegal')))
       return own.map((verdict) => withAssumption(verdict, ambiguity))
     const results: Result[] = [{ mapping: assumed, verdicts: own }]
     for (const reading of others) {

@@ -289,3 +289,25 @@ test('a history without any successful operation is unknown', async () => {
   expect(await faultline('check', writeInput('silent.edn', unanswered))).toBe(3)
   expect(printed.out).toContain('no operation succeeded (of 1)')
 })
+
+test.each([
+  ['outcomes', 'op,value,how\nput,1,done\nput,2,lost\nget,1,done', 'ok or info', 'info'],
+  [
+    'keys',
+    'op,value,how\nput,1,x\nput,2,y\nget,2,y\nget,1,x',
+    'process or key_and_process',
+    'key_and_process',
+  ],
+])(
+  'a guessed process that may hold %s is saved as a question, whose answer is final',
+  async (_, rows, open, choice) => {
+    const timed = rows
+      .split('\n')
+      .map((row, at) => `${row},${at === 0 ? 'start_ms,end_ms' : `${at}0,${at}4`}`)
+    const [log, mapping] = [writeInput('log.csv', timed.join('\n')), join(folder, 'mapping.json')]
+    expect(await faultline('check', log, '--save-mapping', mapping)).toBe(3)
+    const answered = writeInput('answered.json', readFileSync(mapping, 'utf8').replace(`? ${open}`, choice))
+    expect(await faultline('check', log, '--mapping', answered, '--strict')).toBe(0)
+    expect(printed.out).not.toContain('provisional')
+  },
+)

@@ -82,35 +82,3 @@ test.each([
   expect((await checkLog(log(error))).answer).toBe('unknown')
   expect((await checkLog(log(success))).answer).toBe('illegal')
 })
-
-describe('a column of outcomes with an unknown name, in a log whose operations never overlap', () => {
-  // The log is linearizable if the second write failed or is unknown, and not if it succeeded.
-  const rows = (success: string, failure: string): string[] => [
-    `put,1,${success}`,
-    `put,2,${failure}`,
-    `get,1,${success}`,
-  ]
-  const lacksProcess = { answer: 'refused', text: expect.stringContaining('found no column for process') }
-
-  test.each([
-    ['ok', 'timeout'],
-    ['success', 'refused'],
-    ['200', '503'],
-  ])('is not taken for the client when it has %s and %s', async (success, failure) => {
-    const checked = await checkLog(table('op,value,how', ...rows(success, failure)))
-    expect(checked).toEqual(lacksProcess)
-    expect(checked.text).not.toContain('how=process')
-    const withClients = rows(success, failure).map((row, at) => `${row},${at % 2 === 0 ? 'ann' : 'bob'}`)
-    expect((await checkLog(table('op,value,how,who', ...withClients))).text).toContain('who=process')
-  })
-
-  test('is not taken for the client when its first failure comes after the sample', async () => {
-    const early = Array.from({ length: 8000 }, (_, at) => `${at % 2 ? 'get' : 'put'},${10 + (at >> 1)},ok`)
-    expect(await checkLog(table('op,value,how', ...early, ...rows('ok', 'timeout')))).toEqual(lacksProcess)
-  })
-
-  test('differs from a column of clients with such numbers, whose operations overlap', async () => {
-    const log = 'op,value,who,start_ms,end_ms\nput,1,200,0,9\nput,2,503,2,14\nget,2,200,20,24'
-    expect(await checkLog(log)).toEqual({ answer: 'ok', text: expect.stringContaining('who=process') })
-  })
-})

@@ -21,6 +21,12 @@ export interface Ambiguity {
   readonly weakest?: number
   /** Whether the other readings explain fewer reads than the first, so that only their definite verdicts count. */
   readonly isFirstBest?: boolean
+  /** Whether the other readings are plausible only if the first one shows a violation. */
+  readonly isOnlyForViolations?: boolean
+}
+
+export function isAboutProcess({ readings }: Ambiguity): boolean {
+  return Object.values(readings[0]!.map ?? {}).includes('process')
 }
 
 /** A log after parsing, with its operations in call order. */
@@ -47,7 +53,10 @@ export class ParsedLog {
     this.isStandard = parts[0]!.isStandard
     this.isDeclared = parts.every((part) => part.isDeclared)
     this.columns = parts.flatMap((part) => part.columns?.columns ?? [])
-    const retained = this.columns.filter(({ name, isRetained }) => isRetained && !hasValueMap(mapping, name))
+    const retained = this.columns.filter(
+      ({ name, isRetained, isGuessedProcess }) =>
+        isRetained && !isGuessedProcess && !hasValueMap(mapping, name),
+    )
     this.retained = this.isDeclared ? [] : [...new Set(retained.map(({ name }) => name))]
     this.unused = this.retained.filter((name) => !this.columnsOf('outcome', 'type').includes(name))
   }
@@ -77,6 +86,7 @@ export class ParsedLog {
   }
 }
 
+export type Cell = (operation: OperationDraft) => string
 type Property = (operation: OperationDraft) => unknown
 
 /** Whether the mapping gives meanings to a column's values, or with `operation`, to those in that operation alone. */

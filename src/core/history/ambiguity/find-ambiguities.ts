@@ -10,6 +10,7 @@ import type { OperationDraft } from '../operation-draft.ts'
 import { namesColumn } from '../value-translation.ts'
 import { cellOf, type Ambiguity, type ParsedLog } from './ambiguity.ts'
 import { codeAmbiguity, columnCodes, type Code } from './outcome-columns.ts'
+import { processColumnAmbiguity } from './process-column.ts'
 import { placeholderAmbiguity, resultColumnAmbiguity, updateResults } from './result-columns.ts'
 import { unusedColumnAmbiguity } from './unused-columns.ts'
 
@@ -45,6 +46,7 @@ export function findAmbiguities(
     () => results.flatMap((column) => placeholderAmbiguity(log, column)),
     ...log.unused.map((name) => () => unusedColumnAmbiguity(log, name, unclear((it) => it === name)[0])),
     () => (parts.length === 1 ? [parts[0]!.orderAmbiguity] : []),
+    () => processColumnAmbiguity(log),
   ]
   const found: Ambiguity[] = []
   for (const find of finders) {

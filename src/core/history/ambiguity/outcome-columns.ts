@@ -43,7 +43,8 @@ const codesMax = 6
 
 /** The codes of a column. It has none if its first cells are many and all rare, like ids and measurements. */
 export function columnCodes(log: ParsedLog, subject: string): Code[] {
-  const role = !log.unused.includes(subject) ? 'outcome' : isErrorName(subject) ? 'error' : 'unknown'
+  const isOutcomeField = log.columnsOf('outcome', 'type').includes(subject)
+  const role = isOutcomeField ? 'outcome' : isErrorName(subject) ? 'error' : 'unknown'
   const cell = (op: OperationDraft): string => cellOf(op, subject)
   const sample = log.operations.slice(0, 1000)
   const groups = [...groupBy(sample, cell)]
@@ -69,21 +70,15 @@ export function statedSuccesses(log: ParsedLog, subject: string): string[] | nul
   return !isCount && [...texts].every((text) => stated(text) === true) ? [...texts] : null
 }
 
-/** Whether the values of a column with an unknown name say that some operations succeeded, and others may not have. */
-export function statesMixedOutcomes(texts: readonly string[]): boolean {
-  const source: Source = { subject: '', role: 'unknown', cells: new Map(texts.map((text) => [text, []])) }
-  const stated = statedSuccess(source)
-  const successes = texts.filter((text) => stated(text) === true)
-  return holdsOutcomes(source) && successes.length > 0 && successes.length < texts.length
-}
-
 export function codesOf(log: ParsedLog, source: Source): Code[] {
   const { subject, role, cells } = source
   const [stated, texts] = [statedSuccess(source), [...cells.keys()]]
   // Go and C log the zero value for a read that failed.
   const hasResult = (op: OperationDraft) => op.output && log.isExplained(op, /^(?:read|dequeue|pop)$/)
   const proven = texts.filter((text) => cells.get(text)!.some(hasResult))
-  const isOutcomes = holdsOutcomes(source)
+  const isOutcomes =
+    role === 'outcome' ||
+    texts.some((text) => stated(text) === false || (role === 'unknown' && outcomeFromName(text) === 'ok'))
   if (!isOutcomes && !mayBeCodes(log, source, proven)) return []
   const isShown = (text: string): boolean => stated(text) ?? proven.includes(text)
   const isSuccess = (text: string): boolean =>
@@ -111,14 +106,6 @@ export function codesOf(log: ParsedLog, source: Source): Code[] {
     const meanings = all.filter((to) => to !== 'absent' || !log.absences.some(isAbsence))
     return { subject, text, meanings, needsRereading: open.some(({ outcome }) => outcome !== meanings[0]) }
   })
-}
-
-function holdsOutcomes(source: Source): boolean {
-  const { role, cells } = source
-  const stated = statedSuccess(source)
-  const namesOutcome = (text: string): boolean =>
-    stated(text) === false || (role === 'unknown' && outcomeFromName(text) === 'ok')
-  return role === 'outcome' || [...cells.keys()].some(namesOutcome)
 }
 
 /** Returns the test whether a value says that its operation succeeded, which gives null if it does not say. */
@@ -149,7 +136,11 @@ function statedSuccess({ subject, role, cells }: Source): (text: string) => bool
  * Codes are few and repeat, and numeric ones have 0 or nothing for success. Words are labels if each client has its own,
  * or if the log reports its failures elsewhere.
  */
-function mayBeCodes({ operations }: ParsedLog, { subject, role, cells }: Source, proven: string[]): boolean {
+function mayBeCodes(
+  { operations, columnsOf }: ParsedLog,
+  { subject, role, cells }: Source,
+  proven: string[],
+): boolean {
   if (proven.length > 1 || Number(proven[0]) > 1) return false
   const [texts, holders] = [[...cells.keys()], [...cells.values()].flat()]
   if (texts.length > codesMax && [...cells.values()].every(({ length }) => length <= holders.length / 2))
@@ -157,6 +148,7 @@ function mayBeCodes({ operations }: ParsedLog, { subject, role, cells }: Source,
   if (texts.every((text) => !Number.isNaN(Number(text))))
     return !texts.join().includes('.') && texts.some((text) => Number(text) <= 0)
   const isOfClient =
+    !columnsOf('process').includes(subject) &&
     operations.length >= evidenceMin * new Set(operations.map(clientOf)).size &&
     determines(operations, clientOf, (op) => cellOf(op, subject))
   const areWords = texts.every((text) => text !== '' && parseFlag(text) === null)

@@ -7,10 +7,16 @@ import type { Mapping } from '../mapping.ts'
 import type { OperationDraft } from '../operation-draft.ts'
 import { isStatement } from '../statement-groups.ts'
 import { valueText } from '../value-translation.ts'
-import { cellOf, clientOf, determines, mapAll, type Ambiguity, type ParsedLog } from './ambiguity.ts'
+import {
+  cellOf,
+  clientOf,
+  determines,
+  mapAll,
+  type Ambiguity,
+  type Cell,
+  type ParsedLog,
+} from './ambiguity.ts'
 import { arePreviousValues, renaming } from './result-columns.ts'
-
-type Cell = (op: OperationDraft) => string
 
 /** `outcome`: the question that the column raises as an outcome, if any. */
 export function unusedColumnAmbiguity(log: ParsedLog, name: string, outcome?: Ambiguity): Ambiguity[] {
@@ -46,7 +52,7 @@ export function unusedColumnAmbiguity(log: ParsedLog, name: string, outcome?: Am
 }
 
 /** The number of reads that a part of the key would leave unexplained; Infinity if the cells cannot be one. */
-function crossingsOf({ operations, names, columnsOf, explanation }: ParsedLog, cell: Cell): number {
+export function crossingsOf({ operations, names, columnsOf, explanation }: ParsedLog, cell: Cell): number {
   const [f, ownKey]: [Cell, Cell] = [(op) => op.f, (op) => valueText(op.key)]
   const key: Cell = (op) => `${ownKey(op)}\n${cell(op)}`
   const hasKey = columnsOf('key').length > 0
@@ -73,7 +79,7 @@ function crossingsOf({ operations, names, columnsOf, explanation }: ParsedLog, c
 }
 
 /** A record names its object before the value or a key that has its usual name, mostly right after the operation. */
-function placeOf({ columns, columnsOf, mapping }: ParsedLog, name: string) {
+export function placeOf({ columns, columnsOf, mapping }: ParsedLog, name: string) {
   const names = columns.map((column) => column.name)
   const end = columnsOf('key').find((key) => !mapping.map?.[key]) ?? columnsOf('value')[0]
   const distance = names.indexOf(name) - names.indexOf(columnsOf('f')[0]!)
@@ -81,10 +87,20 @@ function placeOf({ columns, columnsOf, mapping }: ParsedLog, name: string) {
   return { isBefore, isBetween: isBefore && (distance === 1 || distance === 2) }
 }
 
+/** Whether the log has statements, and the name of a column says that it groups them. */
+export function isNamedForTransactions(log: ParsedLog, name: string): boolean {
+  return nameWords(name).some((word) => /^(?:tx|txn|transaction|x)(?:id)?$/.test(word)) && hasStatements(log)
+}
+
+function hasStatements({ operations, names }: ParsedLog): boolean {
+  return [...names.values()].every(isStatement) && operations.some(({ key }) => key !== null)
+}
+
 /** The statements of a transaction are a few consecutive operations of one process. */
-function mayHoldTransactions({ operations, names }: ParsedLog, name: string, cell: Cell): boolean {
-  if (![...names.values()].every(isStatement) || operations.every(({ key }) => key === null)) return false
-  if (nameWords(name).some((word) => /^(?:tx|txn|transaction|x)(?:id)?$/.test(word))) return true
+function mayHoldTransactions(log: ParsedLog, name: string, cell: Cell): boolean {
+  if (isNamedForTransactions(log, name)) return true
+  if (!hasStatements(log)) return false
+  const { operations } = log
   const [current, seen] = [new Map<string, string>(), new Set<string>()]
   for (const op of operations) {
     if (cell(op) === '' || (seen.has(cell(op)) && current.get(op.process) !== cell(op))) return false

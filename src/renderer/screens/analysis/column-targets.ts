@@ -1,4 +1,5 @@
 import {
+  jointTargets,
   layoutFields,
   timeFields,
   timeUnits,
@@ -12,5 +13,11 @@ export const ignoreTarget = 'ignore'
 export function columnTargets(layout: RecordLayout): string[] {
   const withUnits = (field: HistoryField): string[] =>
     timeFields.includes(field) ? [field, ...timeUnits.map((unit) => `${field}_${unit}`)] : [field]
-  return [ignoreTarget, ...layoutFields[layout].flatMap(withUnits), 'members', 'entry']
+  return [
+    ignoreTarget,
+    ...layoutFields[layout].flatMap(withUnits),
+    'members',
+    'entry',
+    ...jointTargets.keys(),
+  ]
 }
