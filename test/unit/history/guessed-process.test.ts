@@ -154,13 +154,13 @@ describe('in random logs of a register', () => {
   test('concurrent clients get a definite verdict, even if only one of them reads', async () => {
     for (let seed = 1; seed <= 40; seed++) {
       const random = prng(seed, 'log')
-      const [isStale, hasOneReader] = [seed % 2 === 0, random.chance(0.5)]
+      const [isStale, hasOneReader, count] = [seed % 2 === 0, random.chance(0.5), random.integer(2, 3)]
       let state = 0
       // Each operation overlaps the next, and takes effect at its call.
       const rows = Array.from({ length: 60 }, (_, at) => {
-        const isRead = at % 3 === 0 ? at > 0 && at % 4 !== 0 : !hasOneReader && at > 0 && random.chance(0.5)
+        const isRead = at % count === 0 ? at > 0 : !hasOneReader && at > 0 && random.chance(0.5)
         if (!isRead) state = at + 1
-        return `${at % 3},${isRead ? 'get' : 'put'},${state},${10 * at},${10 * at + 15}`
+        return `${at % count},${isRead ? 'get' : 'put'},${state},${10 * at},${10 * at + 15}`
       })
       const last = [`1,put,100,700,710`, `0,get,${isStale ? state : 100},720,730`]
       const log = ['conn,op,value,start_ms,end_ms', ...rows, ...last].join('\n')

@@ -2,7 +2,6 @@
  * Questions a column that was guessed for the process. Any column fits as the process if the operations with one value
  * never overlap, and a log that names no client may have its outcomes, objects or transactions there.
  */
-import { groupBy } from '../../base/group-by.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import { evidenceMin, sampleSize, timing } from '../explanation.ts'
 import { isAnnotation } from '../field-names.ts'
@@ -27,23 +26,24 @@ export function processColumnAmbiguity(log: ParsedLog): Ambiguity[] {
   const [outcomes] = codeAmbiguity(codes)
   // The values themselves name a failure.
   if (outcomes?.needsRereading === true) return ask(outcomes.readings, false)
-  const asCodes = outcomes === undefined || showsClients(log, cell) ? [] : outcomes.readings.slice(1)
+  const successes = codes.filter(({ meanings }) => meanings.length === 1).map(({ text }) => text)
+  const asCodes =
+    outcomes === undefined || showsClients(log, cell, successes) ? [] : outcomes.readings.slice(1)
   // With one success among the codes, they pass whenever keys would, and a column after the value is more likely theirs.
-  const hasOneSuccess =
-    asCodes.length > 0 && codes.filter(({ meanings }) => meanings.length === 1).length === 1
-  if (hasOneSuccess && !placeOf(log, name).isBefore) return ask(asCodes, true)
+  if (asCodes.length > 0 && successes.length === 1 && !placeOf(log, name).isBefore) return ask(asCodes, true)
   // One read of a value that was written with another cell refutes a key.
   const mayHoldKeys = !isAnnotation(name) && crossingsOf(log, cell) === 0
   const asKey = { map: { [name]: 'key_and_process', ...mapAll(log.columnsOf('key'), 'key') } }
   return ask([...asCodes, ...(mayHoldKeys ? [asKey] : [])], true)
 }
 
-/** Unlike codes, of which one is the usual, clients share the updates and run at the same time. */
-function showsClients({ operations }: ParsedLog, cell: Cell): boolean {
+/** Most updates have a code of success, whereas clients may share them in any way, and run at the same time. */
+function showsClients({ operations }: ParsedLog, cell: Cell, successes: readonly string[]): boolean {
   const sample = operations.slice(0, sampleSize)
-  const updates = sample.filter((op) => !isRead(op))
-  const areShared = [...groupBy(updates, cell).values()].every(
-    ({ length }) => length <= 0.75 * updates.length,
+  const updates = sample.filter((op) => !isRead(op)).map(cell)
+  const isUsual = (text: string): boolean =>
+    updates.filter((it) => it === text).length > 0.75 * updates.length
+  return (
+    !successes.some(isUsual) && timing(sample.map((op) => ({ ...op, process: '' }))).overlaps >= evidenceMin
   )
-  return areShared && timing(sample.map((op) => ({ ...op, process: '' }))).overlaps >= evidenceMin
 }
