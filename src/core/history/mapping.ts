@@ -124,7 +124,7 @@ export function openEntryText({ path, meaning }: MappingEntry): CatalogueText {
 export function entriesText(entries: readonly MappingEntry[]): string {
   const { map = {}, values = {}, order, numbers } = mappingOf(entries)
   return [
-    ...Object.entries(map).map(([column, target]) => `${column}=${target}`),
+    ...columnsArgument(map),
     ...Object.entries(values).map(([column, meanings]) => `${column}: ${valueMapText(meanings)}`),
     ...(order === undefined ? [] : [`--order ${order}`]),
     ...(numbers === undefined ? [] : [`--numbers ${numbers}`]),
@@ -140,9 +140,8 @@ export function mappingJson({ patterns, map, values, order, numbers }: Mapping):
 
 /** The options of `faultline check` that select a mapping, quoted for a shell. */
 export function optionsText({ map = {}, values = {}, order, numbers }: Mapping): string {
-  const columns = Object.entries(map).map(([column, field]) => `${column}=${field}`)
   const mapArguments = [
-    ...(columns.length === 0 ? [] : [columns.join(',')]),
+    ...columnsArgument(map),
     ...Object.entries(values).map(
       ([column, valueMap]) => `${quoteIfNeeded(column, /[:=,"]/)}: ${valueMapText(valueMap)}`,
     ),
@@ -152,6 +151,12 @@ export function optionsText({ map = {}, values = {}, order, numbers }: Mapping):
     ...(order === undefined ? [] : [`--order ${order}`]),
     ...(numbers === undefined ? [] : [`--numbers ${numbers}`]),
   ].join(' ')
+}
+
+/** The one argument of `--map` that has all columns; none for an empty map. */
+function columnsArgument(map: ColumnMap): string[] {
+  const columns = Object.entries(map).map(([column, target]) => `${column}=${target}`)
+  return columns.length === 0 ? [] : [columns.join(',')]
 }
 
 /** Formats a value map, as in `200=ok, 503=info`. */

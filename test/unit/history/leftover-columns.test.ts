@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { parseMapOption } from '../../../src/host/histories/user-mapping.ts'
 import { parseSuggestedOptions, checkLog, inspectLog } from './check-log.ts'
 
 /** Builds a CSV table of sequential operations. */
@@ -81,4 +82,11 @@ test.each([
     )
   expect((await checkLog(log(error))).answer).toBe('unknown')
   expect((await checkLog(log(success))).answer).toBe('illegal')
+})
+
+test('the columns of one choice are spelled as one argument of --map', async () => {
+  const rows = ['1,users,7,put,a', '1,carts,7,put,b', '2,carts,7,get,b', '2,users,7,get,a']
+  const log = table('client,bucket,key,op,value', ...rows)
+  const [, choice] = /ok with (.+)/.exec((await checkLog(log)).text)!
+  expect((await checkLog(log, parseMapOption(choice!))).answer).toBe('ok')
 })
