@@ -216,7 +216,11 @@ export class RecordFields {
     if (field === null) return null
     const bound = this.#bound[field]
     if (bound === undefined) this.#bound[field] = column
-    else if ((bound.source === 'map' && column.source === 'map') || isNestedPair(bound, column))
+    else if (
+      (bound.source === 'map' && column.source === 'map') ||
+      isNestedPair(bound, column) ||
+      [bound, column].some(isJointKey)
+    )
       bound.isShared = column.isShared = true
     else {
       const loses = rank(bound) > rank(column) || column.isGuess || field === 'node'
@@ -363,6 +367,11 @@ function rank({ source, unit, isGuess: isWeak, name }: Column): number {
 function isNestedPair(a: Column, b: Column): boolean {
   const isNested = a.name.startsWith(`${b.name}.`) || b.name.startsWith(`${a.name}.`)
   return isNested && a.field !== 'key' && a.field !== 'process'
+}
+
+/** A key that serves as the process adds to a column that is the key by its name. */
+function isJointKey({ field, isAlsoProcess }: Column): boolean {
+  return field === 'key' && isAlsoProcess === true
 }
 
 /** `isLate`: the other column was bound by an earlier record, so only a mapping of both can replace it. */

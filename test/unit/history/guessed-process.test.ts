@@ -51,6 +51,16 @@ describe('a column that is guessed for the process, but may hold outcomes', () =
     await expectBothAnswers(table('op,value,how', 'put,1,ok', 'put,2,failed', 'get,2,ok'))
   })
 
+  test('leaves a pass open if a rare code is on a write that was read, unless that write began the log', async () => {
+    const pairs = Array.from({ length: 10 }, (_, at) => [
+      `put,${at + 1},landed`,
+      `get,${at + 1},landed`,
+    ]).flat()
+    const odd = ['put,99,other', 'get,99,landed']
+    await expectBothAnswers(table('op,value,how', ...pairs, ...odd))
+    expect((await checkLog(table('op,value,how', ...odd, ...pairs))).answer).toBe('ok')
+  })
+
   test('gives the verdict that holds either way', async () => {
     const log = (read: number): string =>
       table('op,value,how', 'put,1,done', 'put,2,lost', 'put,3,done', `get,${read},done`)
@@ -85,6 +95,8 @@ describe('a column that is guessed for the process, but may identify', () => {
   test('a part of the key leaves the verdict open', async () => {
     const rows = ['put,users,7,a', 'put,carts,7,b', 'get,carts,7,b', 'get,users,7,a']
     await expectBothAnswers(table('op,bucket,key,value', ...rows))
+    const twoKeys = table('op,bucket,key,value', ...rows, 'put,users,8,c', 'get,users,7,a')
+    expect((await checkLog(twoKeys, { map: { bucket: 'key_and_process' } })).answer).toBe('ok')
   })
 
   test('the object of paired events leaves the verdict open', async () => {
@@ -98,6 +110,12 @@ describe('a column that is guessed for the process, but may identify', () => {
       { type: 'ok', f, slot, value },
     ])
     await expectBothAnswers(events.map((event) => JSON.stringify(event)).join('\n'))
+  })
+
+  test('the queue leaves open the answer that is offered for a model', async () => {
+    const log = table('pipe,op,value', 'mail,enqueue,1', 'sms,enqueue,2', 'sms,dequeue,2', 'mail,dequeue,1')
+    expect((await checkLog(log, { model: 'queue' })).answer).toBe('unknown')
+    expect((await checkLog(log)).text).toContain('unknown with --model queue')
   })
 
   test('a transaction leaves the verdict open', async () => {

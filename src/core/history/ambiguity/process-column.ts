@@ -8,7 +8,7 @@ import { isAnnotation } from '../field-names.ts'
 import { quoted } from '../history-problem.ts'
 import type { Mapping } from '../mapping.ts'
 import { isRead } from '../operation-repairs.ts'
-import { cellOf, hasValueMap, mapAll, type Ambiguity, type Cell, type ParsedLog } from './ambiguity.ts'
+import { cellOf, hasValueMap, type Ambiguity, type Cell, type ParsedLog } from './ambiguity.ts'
 import { codeAmbiguity, columnCodes } from './outcome-columns.ts'
 import { crossingsOf, isNamedForTransactions, placeOf } from './unused-columns.ts'
 
@@ -29,21 +29,35 @@ export function processColumnAmbiguity(log: ParsedLog): Ambiguity[] {
   const successes = codes.filter(({ meanings }) => meanings.length === 1).map(({ text }) => text)
   const asCodes =
     outcomes === undefined || showsClients(log, cell, successes) ? [] : outcomes.readings.slice(1)
+  const isOnlyForViolations = asCodes.length === 0 || !hasRareReadOfFailure(log, cell, successes)
   // With one success among the codes, they pass whenever keys would, and a column after the value is more likely theirs.
-  if (asCodes.length > 0 && successes.length === 1 && !placeOf(log, name).isBefore) return ask(asCodes, true)
+  if (asCodes.length > 0 && successes.length === 1 && !placeOf(log, name).isBefore)
+    return ask(asCodes, isOnlyForViolations)
   // One read of a value that was written with another cell refutes a key.
   const mayHoldKeys = !isAnnotation(name) && crossingsOf(log, cell) === 0
-  const asKey = { map: { [name]: 'key_and_process', ...mapAll(log.columnsOf('key'), 'key') } }
-  return ask([...asCodes, ...(mayHoldKeys ? [asKey] : [])], true)
+  const asKey = { map: { [name]: 'key_and_process' } }
+  return ask([...asCodes, ...(mayHoldKeys ? [asKey] : [])], isOnlyForViolations)
 }
 
 /** Most updates have a code of success, whereas clients may share them in any way, and run at the same time. */
 function showsClients({ operations }: ParsedLog, cell: Cell, successes: readonly string[]): boolean {
   const sample = operations.slice(0, sampleSize)
   const updates = sample.filter((op) => !isRead(op)).map(cell)
-  const isUsual = (text: string): boolean =>
+  const isDominant = (text: string): boolean =>
     updates.filter((it) => it === text).length > 0.75 * updates.length
   return (
-    !successes.some(isUsual) && timing(sample.map((op) => ({ ...op, process: '' }))).overlaps >= evidenceMin
+    !successes.some(isDominant) &&
+    timing(sample.map((op) => ({ ...op, process: '' }))).overlaps >= evidenceMin
   )
+}
+
+/**
+ * Whether, as codes, the cells would show a few reads of a failed write among many others: the kind of bug that a log is
+ * recorded to find. Writes before the first success are rather those of a client that sets the store up.
+ */
+function hasRareReadOfFailure(log: ParsedLog, cell: Cell, successes: readonly string[]): boolean {
+  const { explained } = log.explanation()
+  const start = log.operations.find((op) => successes.includes(cell(op)))?.call ?? Infinity
+  const count = explained.filter(({ write }) => !successes.includes(cell(write)) && write.call > start).length
+  return count > 0 && count < evidenceMin && count <= explained.length / 9
 }
