@@ -41,7 +41,7 @@ export function columnCandidates(report: ReadingReport, isOneOfSeveral: boolean)
   if (type !== undefined && isOneOfSeveral && call === undefined) choices.push(numbers.map(as('time')))
   if (!columnFor('f') && !columnFor('txn')) choices.push((verbs.length > 0 ? verbs : words).map(as('f')))
   const hasProcess = columns.some(({ field, isAlsoProcess }) => field === 'process' || isAlsoProcess)
-  if (!hasProcess && !isOneOfSeveral) choices.push(having(/./).map(as('process')))
+  if (!hasProcess && !isOneOfSeveral) choices.push(processMappings(having(/./), samples))
   const candidates = choices.length === 0 ? [] : choices.reduce(combinations)
   // A start-up line, unlike the first operation, has a name that no other record has.
   const { name, cells: [first = '', ...others] = [] } = columnFor('f') ?? type ?? {}
@@ -51,6 +51,12 @@ export function columnCandidates(report: ReadingReport, isOneOfSeveral: boolean)
 
 function as(field: HistoryField, unit: string | null = null): (column: Sample) => Mapping {
   return ({ name, isFree }) => (isFree ? { map: { [name]: unit === null ? field : `${field}_${unit}` } } : {})
+}
+
+/** If no column is free, one whose values the user has mapped to outcomes may serve as the process too. */
+function processMappings(free: Sample[], all: Sample[]): Mapping[] {
+  const outcomes = all.filter(({ field, source }) => field === 'outcome' && source === 'map')
+  return (free.length > 0 ? free : outcomes).map(({ name }) => ({ map: { [name]: 'process' } }))
 }
 
 /** Returns the combinations of one mapping from each list in which no column is used twice. */

@@ -20,6 +20,7 @@ import { validateRecording } from '../../core/check/history/validate-recording.t
 import {
   entriesOf,
   mappingOf,
+  offeredReadings,
   openEntriesOf,
   openEntryText,
   optionsText,
@@ -236,20 +237,17 @@ export class HistorySession {
       return this.#check(reading, model, request, untilMs, isSettled)
     })
     const [model, ...agreeing] = models.map(({ id }) => id)
+    const answers = models.map(({ id }, index) => ({ model: id, answer: overallHistoryAnswer(all[index]!) }))
     const isChosen = request.model === 'auto' && request.modelFile === null && reading.history.model !== model
-    const questionAbout = (verdicts: readonly (readonly Verdict[])[]): ReturnType<typeof modelQuestion> =>
-      modelQuestion(
-        models.map(({ id }, index) => ({ model: id, answer: overallHistoryAnswer(verdicts[index]!) })),
-        request.checks !== null,
-      )
-    // A model is offered with the answer that naming it would give, which depends on the other readings too.
-    const offered: (readonly Verdict[])[] = []
-    if (isChosen && questionAbout(all) !== null)
-      for (const [index, { id }] of models.entries())
-        offered.push(await this.#checkAllReadings(all[index]!, { ...request, model: id }, endMs))
-    const ask = offered.length === 0 ? null : questionAbout(offered)
-    if (ask !== null)
+    const ask = isChosen ? modelQuestion(answers, request.checks !== null) : null
+    if (ask !== null) {
+      // A model's answer means nothing while it depends on the reading, so that question comes first.
+      for (const [index, { id }] of models.entries()) {
+        const verdicts = await this.#checkAllReadings(all[index]!, { ...request, model: id }, endMs)
+        if (verdicts.some((it) => offeredReadings(it).length > 0)) return { model: id, verdicts, cited: [] }
+      }
       return { model: model!, verdicts: (request.checks ?? [all[0]![0]!.check]).map(ask), cited: [] }
+    }
     const verdicts = await this.#withSourceLines(await this.#checkAllReadings(all[0]!, request, endMs))
     return {
       model: model!,

@@ -61,6 +61,21 @@ describe('a column that is guessed for the process, but may hold outcomes', () =
     expect((await checkLog(table('op,value,how', ...odd, ...pairs))).answer).toBe('ok')
   })
 
+  test.each(['op,value,how', 'how,op,value'])(
+    'offers outcomes that can be typed alone, in %s',
+    async (header) => {
+      const records = skippedWrite('done', 'lost').map((row, at) => {
+        const [op, value, how] = row.split(',')
+        const cells = { op, value: Number(value), how }
+        const members = header.split(',').map((name) => [name, cells[name as keyof typeof cells]])
+        return JSON.stringify({ ...Object.fromEntries(members), start_ms: 10 * at, end_ms: 10 * at + 4 })
+      })
+      const log = records.join('\n')
+      expect((await checkLog(log)).text).toContain('ok with how: done=ok, lost=info')
+      expect((await checkLog(log, { values: { how: { done: 'ok', lost: 'info' } } })).answer).toBe('ok')
+    },
+  )
+
   test('gives the verdict that holds either way', async () => {
     const log = (read: number): string =>
       table('op,value,how', 'put,1,done', 'put,2,lost', 'put,3,done', `get,${read},done`)
@@ -112,10 +127,21 @@ describe('a column that is guessed for the process, but may identify', () => {
     await expectBothAnswers(events.map((event) => JSON.stringify(event)).join('\n'))
   })
 
-  test('the queue leaves open the answer that is offered for a model', async () => {
+  test('the queue is asked about before the model', async () => {
     const log = table('pipe,op,value', 'mail,enqueue,1', 'sms,enqueue,2', 'sms,dequeue,2', 'mail,dequeue,1')
     expect((await checkLog(log, { model: 'queue' })).answer).toBe('unknown')
-    expect((await checkLog(log)).text).toContain('unknown with --model queue')
+    expect((await checkLog(log)).text).toContain('ok with pipe=key_and_process')
+  })
+
+  test('a transaction leaves a violation open if its many values each have few statements', async () => {
+    // Each reader sees y as it was before a writer that ran between its two reads.
+    const rows = Array.from({ length: 8 }, (_, at) => [
+      `r${at},get,x,${at || ''}`,
+      `w${at},put,x,${at + 1}`,
+      `w${at},put,y,${at + 101}`,
+      `r${at},get,y,${at === 0 ? '' : at + 100}`,
+    ])
+    await expectBothAnswers(table('batch,op,key,value', ...rows.flat()))
   })
 
   test('a transaction leaves the verdict open', async () => {

@@ -10,7 +10,7 @@ import type { Mapping } from '../mapping.ts'
 import { isRead } from '../operation-repairs.ts'
 import { cellOf, hasValueMap, type Ambiguity, type Cell, type ParsedLog } from './ambiguity.ts'
 import { codeAmbiguity, columnCodes } from './outcome-columns.ts'
-import { crossingsOf, isNamedForTransactions, placeOf } from './unused-columns.ts'
+import { crossingsOf, hasStatements, isNamedForTransactions, statementsMax } from './unused-columns.ts'
 
 export function processColumnAmbiguity(log: ParsedLog): Ambiguity[] {
   const name = log.columns.find(({ isGuessedProcess, isRetained }) => isGuessedProcess && isRetained)?.name
@@ -21,7 +21,8 @@ export function processColumnAmbiguity(log: ParsedLog): Ambiguity[] {
     const readings = [{ map: { [name]: 'process' } }, ...others]
     return others.length === 0 ? [] : [{ question, readings, needsRereading: false, isOnlyForViolations }]
   }
-  if (isNamedForTransactions(log, name)) return ask([{ map: { [name]: 'transaction_and_process' } }], false)
+  const asTransactions = { map: { [name]: 'transaction_and_process' } }
+  if (isNamedForTransactions(log, name)) return ask([asTransactions], false)
   const codes = hasValueMap(log.mapping, name) ? [] : columnCodes(log, name)
   const [outcomes] = codeAmbiguity(codes)
   // The values themselves name a failure.
@@ -30,13 +31,22 @@ export function processColumnAmbiguity(log: ParsedLog): Ambiguity[] {
   const asCodes =
     outcomes === undefined || showsClients(log, cell, successes) ? [] : outcomes.readings.slice(1)
   const isOnlyForViolations = asCodes.length === 0 || !hasRareReadOfFailure(log, cell, successes)
-  // With one success among the codes, they pass whenever keys would, and a column after the value is more likely theirs.
-  if (asCodes.length > 0 && successes.length === 1 && !placeOf(log, name).isBefore)
-    return ask(asCodes, isOnlyForViolations)
+  // With one success among the codes, they pass whenever keys would.
+  const isCovered = asCodes.length > 0 && successes.length === 1
   // One read of a value that was written with another cell refutes a key.
-  const mayHoldKeys = !isAnnotation(name) && crossingsOf(log, cell) === 0
-  const asKey = { map: { [name]: 'key_and_process' } }
-  return ask([...asCodes, ...(mayHoldKeys ? [asKey] : [])], isOnlyForViolations)
+  const mayHoldKeys = !isCovered && !isAnnotation(name) && crossingsOf(log, cell) === 0
+  const others = [
+    ...asCodes,
+    ...(mayHoldKeys ? [{ map: { [name]: 'key_and_process' } }] : []),
+    ...(hasStatements(log) && areShortLived(log, cell) ? [asTransactions] : []),
+  ]
+  return ask(others, isOnlyForViolations)
+}
+
+/** Transactions are many, and each has a few statements. Clients are few, and go on. */
+function areShortLived({ operations }: ParsedLog, cell: Cell): boolean {
+  const { size } = new Set(operations.map(cell))
+  return size >= 4 * evidenceMin && size < operations.length && operations.length <= statementsMax * size
 }
 
 /** Most updates have a code of success, whereas clients may share them in any way, and run at the same time. */

@@ -18,6 +18,9 @@ import {
 } from './ambiguity.ts'
 import { arePreviousValues, renaming } from './result-columns.ts'
 
+/** Groups with more operations than this, on average, are not taken for transactions. */
+export const statementsMax = 8
+
 /** `outcome`: the question that the column raises as an outcome, if any. */
 export function unusedColumnAmbiguity(log: ParsedLog, name: string, outcome?: Ambiguity): Ambiguity[] {
   const { operations, columnsOf } = log
@@ -79,7 +82,7 @@ export function crossingsOf({ operations, names, columnsOf, explanation }: Parse
 }
 
 /** A record names its object before the value or a key that has its usual name, mostly right after the operation. */
-export function placeOf({ columns, columnsOf, mapping }: ParsedLog, name: string) {
+function placeOf({ columns, columnsOf, mapping }: ParsedLog, name: string) {
   const names = columns.map((column) => column.name)
   const end = columnsOf('key').find((key) => !mapping.map?.[key]) ?? columnsOf('value')[0]
   const distance = names.indexOf(name) - names.indexOf(columnsOf('f')[0]!)
@@ -92,7 +95,7 @@ export function isNamedForTransactions(log: ParsedLog, name: string): boolean {
   return nameWords(name).some((word) => /^(?:tx|txn|transaction|x)(?:id)?$/.test(word)) && hasStatements(log)
 }
 
-function hasStatements({ operations, names }: ParsedLog): boolean {
+export function hasStatements({ operations, names }: ParsedLog): boolean {
   return [...names.values()].every(isStatement) && operations.some(({ key }) => key !== null)
 }
 
@@ -107,7 +110,7 @@ function mayHoldTransactions(log: ParsedLog, name: string, cell: Cell): boolean 
     current.set(op.process, cell(op))
     seen.add(cell(op))
   }
-  return seen.size > current.size || (seen.size > 1 && operations.length <= 8 * seen.size)
+  return seen.size > current.size || (seen.size > 1 && operations.length <= statementsMax * seen.size)
 }
 
 /** In a log of events without times: numbers or dates that increase within each process, but not from line to line. */
