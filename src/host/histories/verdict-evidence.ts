@@ -5,6 +5,7 @@ import { counterevidence, explain, isReadStep, stepsOf } from '../../core/histor
 import { mappedTarget } from '../../core/history/field-names.ts'
 import type { ValueMap } from '../../core/history/mapping.ts'
 import type { RecordedHistory, RecordedOperation } from '../../core/history/recorded-history.ts'
+import { valueText } from '../../core/history/value-translation.ts'
 import { undecided } from '../../core/model/results/finding.ts'
 import { noWitness, type Answer, type Verdict } from '../../core/model/verdict.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
@@ -38,7 +39,8 @@ export function withEvidence(verdict: Verdict, reading: Interpretation): Verdict
       ...undecided('incomplete-history', 'logFormat.skippedOperation', line),
       witness: noWitness,
     }
-  return verdict.answer === 'ok' ? withResultCount(verdict, reading) : unknownIfUnexplained(verdict, reading)
+  if (verdict.answer === 'ok') return withResultCount(verdict, reading)
+  return unknownIfPlaceholderWritten(verdict, reading) ?? unknownIfUnexplained(verdict, reading)
 }
 
 /** Clients of queues also say `push` and `pop`. `checkAsQueue` checks the renamed operations. */
@@ -92,6 +94,33 @@ function withResultCount(
 
 function readCount({ f, input }: RecordedOperation): number {
   return f === 'txn' ? stepsOf(input).filter(([verb]) => isReadStep(verb)).length : Number(readNames.has(f))
+}
+
+/** A mapping may have been saved from a log in which nobody wrote the value that it reads as null. */
+function unknownIfPlaceholderWritten(
+  { check, witness }: Verdict,
+  { history: { operations }, mapping, lines, parts, files }: Interpretation,
+): Verdict | null {
+  const placeholders = Object.values(mapping.values ?? {}).flatMap((meanings) =>
+    Object.keys(meanings).filter((text) => text !== '' && meanings[text] === 'null'),
+  )
+  if (placeholders.length === 0) return null
+  const cited = [...witness.operations, witness.blocked ?? -1].map((index) => operations[index])
+  const keys = new Set(
+    cited.flatMap((op) => (op?.f === 'read' && op.output === null ? [valueText(op.key)] : [])),
+  )
+  const write = operations.find(
+    ({ f, key, input, outcome }) =>
+      f === 'write' &&
+      outcome !== 'fail' &&
+      keys.has(valueText(key)) &&
+      placeholders.includes(valueText(input)),
+  )
+  if (write === undefined) return null
+  const line = textFor('history.atLine', { line: lines[write.index]! })
+  const place = parts.length === 0 ? line : problemAt(files[parts[write.index]!]!, line)
+  const values = { place, value: shortJson(write.input) }
+  return { check, ...undecided('ambiguous', 'logFormat.placeholderWritten', values), witness: noWitness }
 }
 
 /** The results are trusted where the format or the user says which column holds them. */

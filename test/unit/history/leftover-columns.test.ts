@@ -90,3 +90,13 @@ test('the columns of one choice are spelled as one argument of --map', async () 
   const [, choice] = /ok with (.+)/.exec((await checkLog(log)).text)!
   expect((await checkLog(log, parseMapOption(choice!))).answer).toBe('ok')
 })
+
+test('a read that the mapping makes null is no violation if its value was also written', async () => {
+  const mapping = { values: { 'value@get': { 0: 'null' } } }
+  const log = (written: number): string => table('client,op,value', '1,put,5', `1,put,${written}`, '2,get,0')
+  expect(await checkLog(log(0), mapping)).toEqual({
+    answer: 'unknown',
+    text: expect.stringContaining('line 3 writes'),
+  })
+  expect((await checkLog(log(6), mapping)).answer).toBe('illegal')
+})
