@@ -161,6 +161,17 @@ test('An ambiguous log offers several interpretations, editing the value map cha
   await expect(analysis.answer).toHaveAttribute('data-answer', 'ok')
 })
 
+test('A column that was guessed for the client can be confirmed as the key', async ({ app: page }) => {
+  const analysis = new AnalysisScreen(page)
+  await analysis.show()
+  const rows = ['put,x,1,0,4', 'put,y,2,10,14', 'get,y,2,20,24', 'get,x,1,30,34']
+  await analysis.drop('log.csv', ['op,slot,value,start_ms,end_ms', ...rows].join('\n'))
+  await expect(analysis.answer).toHaveAttribute('data-answer', 'unknown')
+  await page.getByTestId('reading-choices').getByRole('button', { name: 'slot=key_and_process' }).click()
+  await expect(analysis.answer).toHaveAttribute('data-answer', 'ok')
+  await expect(page.getByLabel(t('analysis.mapColumn', { name: 'slot' }))).toHaveValue('key_and_process')
+})
+
 test('Several files of text are read by a pattern as one history', async ({ app: page, dataFolder }) => {
   const analysis = new AnalysisScreen(page)
   await analysis.show()

@@ -107,6 +107,13 @@ describe('a column that is guessed for the process, but may identify', () => {
     await expectBothAnswers(table('op,slot,value', 'put,x,1', 'put,y,2', 'get,y,2', 'get,x,1'))
   })
 
+  test('the object has the counterexample that holds for clients and for keys', async () => {
+    // Only the last read is stale if the slots are keys. As clients, the first read would be stale too.
+    const rows = ['put,x,1', 'put,y,2', 'get,x,1', 'get,y,2', 'put,y,3', 'put,y,4', 'get,y,3']
+    const { answer, evidence } = await inspectLog(table('op,slot,value', ...rows))
+    expect([answer, evidence!.operations.map(({ line }) => line)]).toEqual(['illegal', [6, 7, 8]])
+  })
+
   test('a part of the key leaves the verdict open', async () => {
     const rows = ['put,users,7,a', 'put,carts,7,b', 'get,carts,7,b', 'get,users,7,a']
     await expectBothAnswers(table('op,bucket,key,value', ...rows))

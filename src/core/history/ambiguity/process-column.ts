@@ -40,7 +40,9 @@ export function processColumnAmbiguity(log: ParsedLog): Ambiguity[] {
     ...(mayHoldKeys ? [{ map: { [name]: 'key_and_process' } }] : []),
     ...(hasStatements(log) && areShortLived(log, cell) ? [asTransactions] : []),
   ]
-  return ask(others, isOnlyForViolations)
+  // A counterexample within one key also holds if the keys are clients.
+  const weakest = mayHoldKeys && asCodes.length === 0 ? { weakest: 1 } : {}
+  return ask(others, isOnlyForViolations).map((ambiguity) => ({ ...ambiguity, ...weakest }))
 }
 
 /** Transactions are many, and each has a few statements. Clients are few, and go on. */
