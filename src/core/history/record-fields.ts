@@ -57,6 +57,8 @@ export interface Column extends ReadColumn {
   firstCell: { readonly line: number; readonly text: string | null }
   /** For the column of results in a log of events: whether a read has another result under `value`, which counts. */
   isOverruled?: true
+  /** For a process that a value map gives outcomes: the values that the map lacks, each with its first line. */
+  unlistedLines?: Map<string, number>
   /** For the column of outcomes, the words in it that name one. */
   words?: { [word: string]: Outcome }
 }

@@ -51,15 +51,19 @@ export class ValueTranslation {
           : withoutPointZero(cell)
       const other = text === '' ? undefined : values[otherValues]
       const mappedValue = Object.hasOwn(values, text) ? values[text] : other
-      const holdsOutcomes = field === null || field === 'outcome' || isOutcomeInProcess
+      const holdsOutcomes = field === null || field === 'outcome'
       const meaning = holdsOutcomes ? (outcomeFromName(mappedValue ?? null) ?? mappedValue) : mappedValue
       if (meaning === undefined) {
+        // The value may be a client that the mapping leaves alone, or an outcome that it lacks.
+        if (isOutcomeInProcess && !(column.unlistedLines ??= new Map()).has(text))
+          column.unlistedLines.set(text, location.line)
         if (!holdsOutcomes || text === '') continue
         const named = outcomeFromName(text)
         if (named === undefined) throw unmappedValueError(subject, text, location)
         setMappedOutcome(fields, named)
       } else if (field === 'f') fields.f = meaning
-      else if (meaning === 'absent' && (holdsOutcomes || field === 'type')) fields.isAbsent = true
+      else if (meaning === 'absent' && (holdsOutcomes || isOutcomeInProcess || field === 'type'))
+        fields.isAbsent = true
       else if (field === 'type' && meaning !== 'info' && meaning !== 'fail') fields.type = meaning
       else if (isOutcome(meaning)) {
         setMappedOutcome(fields, meaning)

@@ -56,6 +56,10 @@ export function wholeReading(parts: readonly HistoryPart[], log: ParsedLog, give
         !isMapped(column, given)
       if (isAddition || (!isDeclared && !isEmpty && !isStated(column, given)))
         addGuess({ column: column.name, value: text, line, part })
+      for (const [value, firstLine] of column.unlistedLines ?? []) {
+        addGuess({ column: column.name, value, line: firstLine, part }, value)
+        entries.push({ path: ['values', subjectOf(column.name), value], meaning: 'ok' })
+      }
     }
     for (const kind of kinds) {
       const cells = kind.cells.flatMap(({ column, text }) => {

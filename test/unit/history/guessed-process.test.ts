@@ -95,10 +95,17 @@ describe('a column that is guessed for the process, but may hold outcomes', () =
     expect(checked).toEqual({ answer: 'ok', text: expect.stringContaining('runner=process') })
   })
 
-  test('once mapped to outcomes, takes no unlisted value for a success', async () => {
-    const mapping = { map: { how: 'process' }, values: { how: { done: 'ok', lost: 'info' } } }
-    const checked = await checkLog(table('op,value,how', ...skippedWrite('done', 'busy')), mapping)
-    expect(checked).toEqual({ answer: 'refused', text: expect.stringContaining('"busy"') })
+  test('once mapped to outcomes, reads an unlisted value as a success, and says that this is a guess', async () => {
+    const map = { op: 'f', how: 'process', start_ms: 'call_ms', end_ms: 'return_ms' }
+    const mapping = { map, values: { how: { done: 'ok', lost: 'info' } } }
+    const log = (code: string): string => table('op,value,how', 'put,1,done', `put,2,${code}`, 'get,2,done')
+    expect(await inspectLog(log('lost'), mapping)).toMatchObject({ answer: 'ok', provisional: false })
+    expect(await inspectLog(log('busy'), mapping)).toMatchObject({
+      answer: 'ok',
+      provisional: true,
+      saved: { values: { how: { busy: 'ok' } } },
+    })
+    expect((await checkLog(log('busy'), { ...mapping, isStrict: true })).text).toContain('"busy"')
   })
 })
 
