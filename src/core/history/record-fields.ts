@@ -258,18 +258,19 @@ export class RecordFields {
       else if (field !== null) fields[field] ??= value
       else {
         if (column.nonEmptyCount++ === 0) column.firstCell = { line: location.line, text: cellText(value) }
-        if (column.source === null) this.#retainIfRelevant(fields, column, value)
+        if (
+          this.definition === null &&
+          column.source === null &&
+          (!column.isIrrelevant || isFailureWord(value))
+        )
+          retainCell(fields, column, value)
       }
     }
     const { process } = this.#bound
-    if (process?.isGuessedProcess) this.#retainIfRelevant(fields, process, members[process.name] ?? null)
+    if (process?.isGuessedProcess && this.definition === null)
+      retainCell(fields, process, members[process.name] ?? null)
     if (isComposite) this.#compose(fields, members)
     return fields
-  }
-
-  #retainIfRelevant(fields: Fields, column: Column, value: Json): void {
-    if (this.definition === null && (!column.isIrrelevant || isFailureWord(value)))
-      retainCell(fields, column, value)
   }
 
   /**

@@ -35,6 +35,10 @@ describe('a column that is guessed for the process, but may hold outcomes', () =
     await expectBothAnswers(table('op,value,how', ...skippedWrite(success, failure)))
   })
 
+  test('leaves it open if its name is that of an annotation', async () => {
+    await expectBothAnswers(table('op,value,note', ...skippedWrite('done', 'lost')))
+  })
+
   test('leaves it open if the failed operation overlaps others', async () => {
     await expectBothAnswers(
       'op,value,how,start_ms,end_ms\nput,1,0,0,4\nput,2,-1,10,24\nget,1,0,20,22\nget,1,0,30,34',

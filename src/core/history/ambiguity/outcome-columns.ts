@@ -148,12 +148,13 @@ function mayBeCodes(
   if (texts.every((text) => !Number.isNaN(Number(text))))
     return !texts.join().includes('.') && texts.some((text) => Number(text) <= 0)
   const isOfClient =
-    !columnsOf('process').includes(subject) &&
     operations.length >= evidenceMin * new Set(operations.map(clientOf)).size &&
     determines(operations, clientOf, (op) => cellOf(op, subject))
   const areWords = texts.every((text) => text !== '' && parseFlag(text) === null)
+  // A column that was guessed for the process goes with the client by construction, whatever its name.
   const isLabel =
-    isOfClient || isAnnotation(subject) || (areWords && operations.some((op) => op.outcome !== 'ok'))
+    (!columnsOf('process').includes(subject) && (isOfClient || isAnnotation(subject))) ||
+    (areWords && operations.some((op) => op.outcome !== 'ok'))
   return role === 'result' || (texts.length < holders.length && !isLabel)
 }
 
