@@ -131,8 +131,22 @@ function mainFaultMoments(context: SummaryContext): KeyMoment[] {
     moments.push(untaggedMoment(impact.untilUs, textFor('story.served')))
   if (firstReaction !== undefined) moments.push(momentOf(firstReaction, info))
   if (unblocked !== undefined) moments.push(momentOf(unblocked, info))
-  if (recovered !== undefined) moments.push(momentOf(recovered, info))
+  for (const end of [lastEndInOutage(context), recovered])
+    if (end !== undefined) moments.push(momentOf(end, info))
   return moments.filter(({ atUs }) => atUs < anomalyObservedUs(context))
+}
+
+/** If several faults overlap, service can resume at the end of another fault than the one that stopped it. */
+function lastEndInOutage({ measures, incidents, narratedEvents }: SummaryContext): TraceEvent | undefined {
+  const impact = measures?.impact
+  if (impact?.kind !== 'outage' || impact.isOpen) return undefined
+  const earlier = incidents.filter(({ atUs }) => atUs <= impact.fromUs)
+  return narratedEvents.findLast(
+    (event) =>
+      event.timeUs > impact.fromUs &&
+      event.timeUs < impact.untilUs &&
+      earlier.some((incident) => isEnd(event, incident)),
+  )
 }
 
 /** The faults that together caused the largest disruption. */

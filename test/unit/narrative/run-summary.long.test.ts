@@ -57,6 +57,21 @@ describe('A run summary', () => {
     expect(summarizeRun(run).moments[0]).toMatchObject({ atUs: 1800, sentence: { key: 'caption.began' } })
   })
 
+  test('has the restart that ended an outage, although the crash of another node began it', async () => {
+    const faults = [5500, null, null].map((untilMs, i) => ({
+      kind: 'crash',
+      target: 'leader',
+      atMs: 1000 * (i + 1),
+      untilMs,
+    }))
+    const run = await simulate(shortExperiment('raft', { nodes: 5, durationSeconds: 7, faults }))
+    const { node } = run.narratedEvents.find(({ kind }) => kind === 'crashed')!
+    const restart = summarizeRun({ ...run, momentsMax: 10 }).moments.find(({ atUs }) => atUs === 5_500_000)
+    expect(restart && formatSummaryLine(restart.sentence, 'en')).toBe(
+      `${node} restarts with only what is on its disk.`,
+    )
+  })
+
   test('of a leader crash names the successor and the length of the outage', async () => {
     const summary = summarizeRun(await preset('leader-dies'))
     expect(headline(summary)).toMatch(/^Data safe\? Yes, 0 writes lost\. Served\? Not for 0\.\d s\. Why\? /)
