@@ -1,6 +1,8 @@
 import { flushPromises } from '@vue/test-utils'
 import { expect, test } from 'vitest'
 import { campaignMeasures } from '../../src/core/measure/metric-keys.ts'
+import { measure } from '../../src/core/measure/measures.ts'
+import { validExperiment } from '../../src/host/experiments/experiment-text.ts'
 import type { CampaignCell, CampaignState, ViolationGroup } from '../../src/contract/campaign.ts'
 import { protocolInfoOf } from '../../src/core/protocol/protocol-info-of.ts'
 import { compareRows } from '../../src/core/comparison/comparison.ts'
@@ -141,6 +143,42 @@ test('Compare varies the first strategy at once, shows dots as they come, and co
   expect(page.text()).toMatch(/Stopped after 18 of 20 runs\.\s*Resume/)
   expect(useComparisonExport().disabledReason('runs')).toBeNull()
 })
+
+test.each([
+  ['raft', null, 'nodes'],
+  ['raft', 'keeps-log-in-memory', 'mutant'],
+  ['dynamo', null, expect.stringMatching(/^config\./)],
+])(
+  'After a run of %s (bug: %s) that lost its quorum, Compare begins with %s',
+  async (protocol, mutant, path) => {
+    const faults = ['n1', 'n2'].map((target) => ({ kind: 'crash', target, atMs: 1000, untilMs: null }))
+    const lost = validExperiment({
+      name: 'No quorum',
+      protocol,
+      nodes: 3,
+      mutant,
+      durationSeconds: 3,
+      faults,
+    })
+    const period = { fromUs: 1e6, untilUs: 3e6 }
+    const disruptions = [{ ...period, cause: 'no-quorum' }]
+    const measures = { ...measure([]), impact: { ...period, kind: 'outage' }, disruptions }
+    let current: CampaignState | null = null
+    installApp(
+      fakeApp({
+        'campaigns.get': async () => current,
+        'campaigns.start': async (plan) => void (current = { ...state, plan }),
+        'campaigns.samples': async () => [],
+        'runs.open': async () => runDetail({ experiment: lost, measures }),
+        'runs.window': async () => ({ before: { nodes: [], faults: [] }, events: [], of: 0 }),
+      }),
+    )
+    await useReplay().open('saved')
+    mounted(SeedComparison)
+    await flushPromises()
+    expect(current).toMatchObject({ plan: { grid: [{ path }] } })
+  },
+)
 
 test('A dot opens by keyboard, an example opens at its violation, and neither starts another comparison', async () => {
   const { page, click, callsOf } = await compareTab({ ...state, isRunning: false })

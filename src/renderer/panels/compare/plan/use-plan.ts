@@ -3,11 +3,15 @@ import { computed, ref, watch, type ComputedRef } from 'vue'
 import type { CampaignPlan } from '../../../../contract/campaign.ts'
 import { offeredSettings, type OfferedSetting } from '../../../../core/comparison/varied-settings.ts'
 import { driverCapabilities, type Experiment } from '../../../../core/experiment/experiment.ts'
+import { mainDisruption } from '../../../../core/measure/disruption/suspects.ts'
+import type { Measures } from '../../../../core/measure/measures.ts'
+import type { ProtocolInfo } from '../../../../core/protocol/contract.ts'
 import { findProtocolInfo } from '../../../../core/protocol/protocol-info-of.ts'
 import { useDraft } from '../../../stores/experiment/draft.ts'
 import { useCampaigns } from '../../../stores/library/campaigns.ts'
 import { defaultSeedCount, planOf, useComparison } from '../../../stores/run/comparison.ts'
 import { useEditor } from '../../../stores/run/editor.ts'
+import { useReplay } from '../../../stores/run/replay.ts'
 import { useSession } from '../../../stores/run/session.ts'
 import { useSimulation } from '../../../stores/run/simulation.ts'
 import { useNotices } from '../../../stores/ui/notices.ts'
@@ -35,11 +39,25 @@ function offeredFor(experiment: Experiment): OfferedSetting[] {
   return info === null || info.external !== undefined ? [] : offeredSettings(experiment, info)
 }
 
+/** The first strategy, if there is one. After a consensus protocol has lost its quorum, the cluster's size matters more. */
+function firstSetting(
+  offered: readonly OfferedSetting[],
+  info: ProtocolInfo | null,
+  measures: Measures | null,
+): OfferedSetting[] {
+  const lostQuorum = measures !== null && mainDisruption(measures)?.cause === 'no-quorum'
+  const size = offered.filter(({ path }) => path === 'nodes')
+  if (lostQuorum && info?.family === 'consensus' && offered[0]?.path !== 'mutant' && size.length > 0)
+    return size
+  return offered.slice(0, 1).filter(({ group }) => group === 'strategy')
+}
+
 export function usePlan(): Planning {
   const campaigns = useCampaigns()
   const comparison = useComparison()
   const draft = useDraft()
   const editor = useEditor()
+  const replay = useReplay()
   const session = useSession()
   const simulation = useSimulation()
   const isLoaded = ref(false)
@@ -63,7 +81,7 @@ export function usePlan(): Planning {
       earlier.experiment.protocol === editor.experiment.protocol &&
       earlier.grid.every((axis) => offered.some(({ path }) => path === axis.path))
     if (!isRepeated) {
-      const first = offered.slice(0, 1).filter(({ group }) => group === 'strategy')
+      const first = firstSetting(offered, editor.protocol, replay.detail?.measures ?? null)
       return planOf(
         editor.experiment,
         first.map(({ path, values }) => ({ path, values })),
