@@ -43,6 +43,13 @@ export function languageOption(): Option {
   return new Option('--language <language>', 'help.common.language').choices(languages).default('en')
 }
 
+/** The value of `--language`, unless it is only the default. */
+export function chosenLanguageOf(command: Command): Language | undefined {
+  return command.getOptionValueSource('language') === 'default'
+    ? undefined
+    : command.opts<{ language: Language }>().language
+}
+
 export function dataOption(): Option {
   return new Option('--data <folder>', 'help.common.data').argParser((text) => {
     if (text === '') throw new UserError(textFor('cli.emptyFolderName'))

@@ -2,7 +2,7 @@
 import type { CompareFlags } from './inspect/compare-command.ts'
 import type { GeneratorVersion } from '../core/model/settings/generator.ts'
 import { generalStrategyNames } from '../core/model/settings/strategy.ts'
-import { Option } from 'commander'
+import { Option, type Command } from 'commander'
 import { driverKinds } from '../contract/guard/experiment-guard.ts'
 import { reportFormats, type ReportFormat } from '../contract/run.ts'
 import { parseSeeds, type Seeds } from '../contract/seed-range.ts'
@@ -12,6 +12,7 @@ import { systemWorkloads } from '../core/model/external/system-bounds.ts'
 import type { Language } from '../core/text/language.ts'
 import {
   budgetOption,
+  chosenLanguageOf,
   dataOption,
   deadlineOption,
   generatorOption,
@@ -185,14 +186,14 @@ export function addServeCommand({ program, signal }: CommandContext): void {
     .option('--open', 'help.common.open')
     .option('--run <run>', 'help.serve.run')
     .option('--system <file>', 'help.serve.system')
-    .action(async ({ port, open, run, system, language }: ServeFlags) => {
+    .action(async ({ port, open, run, system }: ServeFlags, command: Command) => {
       const runFile = run === undefined ? undefined : (await import('./run/run-source.ts')).runPath(run)
       const { serve } = await import('../server/serve.ts')
       const args = [...(port === undefined ? [] : [`--port=${port}`]), ...(open === true ? ['--open'] : [])]
       await serve(args, signal ?? new AbortController().signal, {
         runFile,
         adapter: system,
-        outputLanguage: language,
+        chosenLanguage: chosenLanguageOf(command),
       })
     })
 }
@@ -298,7 +299,6 @@ interface ReplayFlags extends ListFlags {
   readonly anyway?: boolean
 }
 interface ServeFlags {
-  readonly language: Language
   readonly system?: string
   readonly port?: number
   readonly open?: boolean

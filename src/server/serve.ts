@@ -22,15 +22,15 @@ interface ServeOptions {
   readonly runFile?: string | undefined
   /** The adapter of the real system that the app can run. */
   readonly adapter?: string | undefined
-  /** The language of the line with the address. Scripts read that line, so it does not follow the locale. */
-  readonly outputLanguage?: Language
+  /** Replaces the locale as the app's first language. Only this translates the line with the address, which scripts read. */
+  readonly chosenLanguage?: Language | undefined
 }
 
 /** Serves the app on loopback and prints its address. Returns after the signal aborts; throws if it cannot start. */
 export async function serve(
   args: readonly string[],
   signal: AbortSignal,
-  { runFile, adapter, outputLanguage = 'en' }: ServeOptions = {},
+  { runFile, adapter, chosenLanguage }: ServeOptions = {},
 ): Promise<void> {
   const { port, shouldOpenBrowser, dataFolder } = parseServerArguments(args)
   // The limit set in engine-flags.mjs is meant for this thread only; worker threads set their own.
@@ -38,7 +38,7 @@ export async function serve(
   keepHeapsSmall()
   describeFatalErrors(fatalErrorMessage)
 
-  const language = nearestLanguage(Intl.DateTimeFormat().resolvedOptions().locale)
+  const language = chosenLanguage ?? nearestLanguage(Intl.DateTimeFormat().resolvedOptions().locale)
   const host = await createHost({
     dataFolder: dataFolder ?? defaultDataFolder(),
     shell: 'browser',
@@ -53,7 +53,7 @@ export async function serve(
   const fragment = runFile === undefined ? '' : `#run=${await host.openRun(runFile).catch(closeAndRethrow)}`
   const server = await startAppServer(host, { port, pages: rendererFolder }).catch(closeAndRethrow)
   const listening = textFor('server.listening', { address: server.address + fragment })
-  writeOutput(`${formatText(listening, outputLanguage)}\n`)
+  writeOutput(`${formatText(listening, chosenLanguage ?? 'en')}\n`)
   if (shouldOpenBrowser && !signal.aborted && !(await openBrowser(server.invitation + fragment)))
     process.stderr.write(`${formatText(textFor('server.noBrowser'), language)}\n`)
   if (!signal.aborted) await once(signal, 'abort')

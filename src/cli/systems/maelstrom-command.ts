@@ -13,8 +13,13 @@ import {
   topologies,
 } from '../../core/model/external/maelstrom-settings.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
-import type { Language } from '../../core/text/language.ts'
-import { dataOption, languageOption, verboseOption, type CommandContext } from '../command-context.ts'
+import {
+  chosenLanguageOf,
+  dataOption,
+  languageOption,
+  verboseOption,
+  type CommandContext,
+} from '../command-context.ts'
 import type { MaelstromFlags } from './maelstrom-test.ts'
 import { warn } from '../output/notice.ts'
 import { addOptionAlias } from '../option-alias.ts'
@@ -24,7 +29,6 @@ interface ServeFlags {
   readonly store: string
   readonly port?: number
   readonly open?: boolean
-  readonly language: Language
 }
 
 /** Flags of Maelstrom and Jepsen that have no counterpart here. */
@@ -95,12 +99,15 @@ export function addMaelstromCommand({ program, terminal, signal, end }: CommandC
     .option('-p, --port <number>', 'help.common.port', numeric)
     .addOption(dataOption())
     .option('--open', 'help.common.open')
-    .action(async ({ store, port, open, language }: ServeFlags) => {
+    .action(async ({ store, port, open }: ServeFlags, command: Command) => {
       const runFile = (await import('./maelstrom-store.ts')).latestRunIn(store)
       if (runFile === null) throw new UserError(problemAt(store, textFor('maelstrom.noSavedTest')))
       const { serve } = await import('../../server/serve.ts')
       const args = [...(port === undefined ? [] : [`--port=${port}`]), ...(open === true ? ['--open'] : [])]
-      await serve(args, signal ?? new AbortController().signal, { runFile, outputLanguage: language })
+      await serve(args, signal ?? new AbortController().signal, {
+        runFile,
+        chosenLanguage: chosenLanguageOf(command),
+      })
     })
 }
 

@@ -5,8 +5,9 @@ import { createServer, type AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { serverProgram } from '../../bundle.ts'
+import { cliProgram, serverProgram } from '../../bundle.ts'
 import { scaledTimeout } from '../../patience.ts'
+import { startServer } from '../server-process.ts'
 
 let folder: string
 
@@ -92,4 +93,19 @@ test.each([
   expect(await ended).toBe(1)
   expect(printed.err).toMatch(message)
   expect(printed.err.trim().split('\n')).toHaveLength(1)
+})
+
+test.skipIf(process.platform === 'win32').each([
+  ['en_US.UTF-8', ['--language', 'zh-CN'], 'zh-CN'],
+  ['zh_CN.UTF-8', ['--language', 'en'], 'en'],
+  ['zh_CN.UTF-8', [], 'zh-CN'],
+])('in the locale %s, `serve` with %j first shows the app in %s', async (locale, flags, language) => {
+  const server = await startServer(folder, { ...process.env, LC_ALL: locale }, [
+    ...cliProgram,
+    'serve',
+    ...flags,
+  ])
+  expect(await server.ask('settings.get')).toMatchObject({ language })
+  server.child.kill('SIGTERM')
+  await once(server.child, 'close')
 })
