@@ -23,22 +23,25 @@ const shapes = computed(() => bubbles.map((bubble) => ({ ...bubble, tail: tailOf
 </script>
 
 <template>
+  <!-- All tails lie below all boxes, so that none crosses a text. -->
   <g
-    v-for="{ node, left, top, width, height, tail, name, address, addressLines, lines, colour } in shapes"
+    v-for="{ node, left, top, width, height, tail, colour } in shapes"
+    :key="node"
+    :style="{ '--tone': `var(--${colour})` }"
+  >
+    <rect class="outline" :x="left" :y="top" v-bind="{ width, height }" rx="6" />
+    <path class="outline" :d="tail" />
+    <path class="inside" :d="tail" />
+  </g>
+  <g
+    v-for="{ node, left, top, width, height, name, address, addressLines, lines, colour } in shapes"
     :key="node"
     class="bubble"
     :data-bubble="node"
     :font-size="fontPx"
     :style="{ '--tone': `var(--${colour})` }"
   >
-    <g class="outline">
-      <rect :x="left" :y="top" v-bind="{ width, height }" rx="6" />
-      <path :d="tail" />
-    </g>
-    <g class="inside">
-      <rect :x="left" :y="top" v-bind="{ width, height }" rx="6" />
-      <path :d="tail" />
-    </g>
+    <rect class="inside" :x="left" :y="top" v-bind="{ width, height }" rx="6" />
     <text :x="left + paddingPx" :y="top + linePx">
       <tspan class="name">{{ name }}</tspan>
       <tspan class="address" :dx="gapPx" :font-size="addressPx">{{ address }}</tspan>
