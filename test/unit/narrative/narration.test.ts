@@ -48,7 +48,7 @@ describe('The message catalogues', () => {
 describe('The event feed', () => {
   test('names the node and the reason', () => {
     expect(describeEvent({ kind: 'crashed', node: 'n3', incarnation: 1, lost: [7, 8] })).toBe(
-      'n3 has crashed and lost 2 unsynced writes',
+      'n3 has crashed and lost 2 unsynced disk writes',
     )
     expect(describeEvent({ kind: 'paused', node: 'n3' }, 'zh-CN')).toBe('n3 暂停')
   })
