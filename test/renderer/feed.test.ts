@@ -113,3 +113,20 @@ test('The feed keeps following when it grows during a scroll, and stops when the
   expect(await offersNewEvents(1_000, 1)).toBe(false)
   expect(await offersNewEvents(500, 2)).toBe(true)
 })
+
+test('The feed scrolls to the playhead when that moves, but not when a line is expanded', async () => {
+  installApp()
+  const events = trace(voteNote('n1'), voteNote('n1'), voteNote('n2'), voteNote('n4'))
+  useSession().handleFrames(frame({ state: state({ experiment: experiment() }), events }))
+  useSelection().pinnedUs = events.at(-1)!.timeUs
+  const page = mounted(EventFeed)
+  await flushPromises()
+  const scrollTo = vi.spyOn(page.find('[data-testid=feed]').element, 'scrollTo')
+  await page.find('[data-testid=times]').trigger('click')
+  await flushPromises()
+  expect(page.find('[data-testid=times]').attributes('aria-expanded')).toBe('true')
+  expect(scrollTo).not.toHaveBeenCalled()
+  useSelection().pinnedUs = events[2]!.timeUs
+  await flushPromises()
+  expect(scrollTo).toHaveBeenCalled()
+})

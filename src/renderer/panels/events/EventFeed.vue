@@ -67,14 +67,18 @@ function measure(line: HTMLElement | null): void {
   measured.set(line, line.dataset['index'])
   rows.value.measureElement(line)
 }
-/** The index of the last line at or before the playhead. */
+/** The number of rows that begin at or before the playhead, unless that is at the newest event. */
+const startedCount = computed(() =>
+  workbench.isPast
+    ? indexAfter(
+        folded.value.map(({ events: [first] }) => first),
+        workbench.nowUs,
+      )
+    : 0,
+)
+/** The index of the last of them among the lines. */
 const current = computed(() => {
-  if (!workbench.isPast) return -1
-  const startedCount = indexAfter(
-    folded.value.map(({ events: [first] }) => first),
-    workbench.nowUs,
-  )
-  const row = folded.value[startedCount - 1]
+  const row = folded.value[startedCount.value - 1]
   return row === undefined ? -1 : items.value.findIndex((item) => item.row === row)
 })
 
@@ -164,8 +168,9 @@ watch(
   () => workbench.isPast,
   (isPast) => (isFollowing.value = !isPast),
 )
+// Expanding a row shifts `current`, which is no reason to leave that row.
 watch(
-  [current, () => (workbench.isPast ? null : `${items.value.length} ${keyOf(items.value.at(-1))}`)],
+  [startedCount, () => (workbench.isPast ? null : `${items.value.length} ${keyOf(items.value.at(-1))}`)],
   scrollToCurrent,
 )
 // A panel that opens above the list shortens it at the bottom.
