@@ -39,7 +39,7 @@ test('A lab with a free text is taken, submitted, graded from a zip archive and 
   for (const option of ['one', 'two']) {
     await app.locator(`[data-option=${option}]`).click()
     await bench.button('labs.checkAnswer').click()
-    await expect(app.getByRole('main').getByRole('status').first()).toBeVisible()
+    await expect(app.locator('.now').getByRole('status')).toBeVisible()
   }
   await bench.button('labs.next').click()
   await app.getByRole('textbox', { name: t('step.free-text') }).fill(text)

@@ -11,6 +11,9 @@ import { installFailoverLab } from './released-lab.ts'
 import { t } from './screen-text.ts'
 import { Workbench } from './workbench.ts'
 
+/** A panel that is still loading has a status too. */
+const feedbackOf = (app: Page): Locator => app.getByRole('status').filter({ hasNotText: t('app.loading') })
+
 /** Opens a lab, answers its prediction and optional estimate (a slider fraction), and goes to the experiment step. */
 async function open(app: Page, lab: string, prediction: string, estimate?: string): Promise<Workbench> {
   const bench = new Workbench(app)
@@ -18,7 +21,7 @@ async function open(app: Page, lab: string, prediction: string, estimate?: strin
   await (coveredLabs.has(lab) ? bench.openLab(lab) : app.locator(`[data-lab=${lab}]`).click())
   await bench.button('labs.next').click()
   await app.locator(`[data-option=${prediction}]`).click()
-  await expect(app.getByRole('status')).toHaveText(t('labs.predicted'))
+  await expect(feedbackOf(app)).toHaveText(t('labs.predicted'))
   await bench.button('labs.next').click()
   if (estimate !== undefined) {
     await app.getByRole('slider', { name: t('step.estimate') }).fill(estimate)
@@ -190,10 +193,10 @@ test(
     await failObservation(bench)
     await app.locator('[data-option]:not([data-option=keeps-log-in-memory])').first().click()
     await bench.button('labs.checkAnswer').click()
-    await expect(app.getByRole('status')).not.toContainText(t('labs.right'))
+    await expect(feedbackOf(app)).not.toContainText(t('labs.right'))
     await app.locator('[data-option=keeps-log-in-memory]').click()
     await bench.button('labs.checkAnswer').click()
-    await expect(app.getByRole('status')).toContainText(t('labs.right'))
+    await expect(feedbackOf(app)).toContainText(t('labs.right'))
     await bench.button('labs.next').click()
     await expect(app.getByRole('main')).toContainText(/The injected bug: Acknowledged entries/)
   },
@@ -301,7 +304,7 @@ test(
     await keyboard.press('Tab')
     await keyboard.press('ArrowDown')
     await keyboard.press('Space')
-    await expect(app.getByRole('status')).toHaveText(t('labs.predicted'))
+    await expect(feedbackOf(app)).toHaveText(t('labs.predicted'))
 
     await next('estimate')
     await keyboard.press('Tab')
@@ -372,7 +375,7 @@ test(
     expect(fonts).toBe(1)
 
     await app.locator('[data-step=history]').nth(1).click()
-    await expect(app.getByRole('status')).toHaveText(t('labs.stepLocked', { number: 2 }))
+    await expect(feedbackOf(app)).toHaveText(t('labs.stepLocked', { number: 2 }))
     await app.getByTestId('go-to-prediction').click()
     await app.locator('[data-option]').first().click()
     await app.locator('[data-step=history]').nth(1).click()
@@ -381,10 +384,10 @@ test(
     })
     await expect(timeline).toBeVisible()
     await app.getByTestId('history-is-legal').click()
-    await expect(app.getByRole('status')).toHaveText(t('labHistory.notLegal'))
+    await expect(feedbackOf(app)).toHaveText(t('labHistory.notLegal'))
     // The stale read is the last operation of the third process.
     for (const key of ['ArrowDown', 'ArrowDown', 'ArrowDown', 'End', 'Enter']) await timeline.press(key)
-    await expect(app.getByRole('status')).toHaveText(t('labs.right'))
+    await expect(feedbackOf(app)).toHaveText(t('labs.right'))
   },
 )
 
