@@ -1,10 +1,12 @@
 import { flushPromises } from '@vue/test-utils'
 import { beforeAll, describe, expect, test, vi } from 'vitest'
 import type { TraceEvent } from '../../src/core/trace/event.ts'
+import { noEffect } from '../../src/core/trace/fault-effect.ts'
 import EventFeed from '../../src/renderer/panels/events/EventFeed.vue'
 import { feedItems, foldFeed } from '../../src/renderer/panels/events/fold-feed.ts'
 import { useSelection } from '../../src/renderer/stores/run/selection.ts'
 import { useSession } from '../../src/renderer/stores/run/session.ts'
+import { injected } from '../injected.ts'
 import { mounted, installApp } from './mounted.ts'
 import { experiment, frame, state, trace } from './samples.ts'
 
@@ -93,6 +95,26 @@ test('The feed can be narrowed to one type of event', async () => {
   expect(await shownFor('protocol')).toEqual(['n1', 'n4'])
   expect(await shownFor('faults')).toEqual([])
   expect(page.text()).toContain('No events match the filter.')
+})
+
+test("The end of a fault names its nodes, and is listed among each of those nodes' events", async () => {
+  installApp()
+  const crash = (fault: string, node: string) => ({
+    ...injected({ kind: 'crash', target: node }, [node]),
+    fault,
+  })
+  const effect = { ...noEffect, nodeDownUs: 2_000_000 }
+  const end = (fault: string) => ({ kind: 'healed', fault, faultKind: 'crash', effect }) as const
+  const events = trace(crash('f1', 'n1'), crash('f2', 'n3'), end('f2'), end('f1'))
+  useSession().handleFrames(frame({ events }))
+  const page = mounted(EventFeed)
+  const shownEnds = async (): Promise<string[]> => {
+    await flushPromises()
+    return page.findAll('li .healed .text').map((line) => line.text().split(' · ')[0]!)
+  }
+  expect(await shownEnds()).toEqual(['The crash fault ends (n3)', 'The crash fault ends (n1)'])
+  useSelection().feedNode = 'n1'
+  expect(await shownEnds()).toEqual(['The crash fault ends (n1)'])
 })
 
 test('The feed keeps following when it grows during a scroll, and stops when the user scrolls up', async () => {

@@ -10,13 +10,21 @@ import { interventionTexts } from './intervention-text.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
 import { isInert, type FaultEffect } from '../trace/fault-effect.ts'
-import { bridgeSidesOf, shapeOf, injectionTargetText } from '../trace/injection.ts'
+import { bridgeSidesOf, shapeOf, injectionEndedBy, injectionTargetText } from '../trace/injection.ts'
 
 /** A protocol's description of a note: `protocol.explain`. */
 export type Explain = (note: Note, node: NodeId) => CatalogueText | null
 
-/** The feed's text for an event: a main sentence and its details. Empty for events that the feed omits. */
-export function narrate(event: TraceEvent, explain: Explain, protocol?: string): readonly CatalogueText[] {
+/**
+ * The feed's text for an event: a main sentence and its details. Empty for events that the feed omits. The end of a
+ * fault names its targets if `faultEvents` has its start.
+ */
+export function narrate(
+  event: TraceEvent,
+  explain: Explain,
+  protocol?: string,
+  faultEvents: readonly TraceEvent[] = [],
+): readonly CatalogueText[] {
   switch (event.kind) {
     case 'started':
       return [
@@ -58,8 +66,12 @@ export function narrate(event: TraceEvent, explain: Explain, protocol?: string):
       return [describeInjection(event)]
     case 'intervened':
       return interventionTexts(event.deed, event.isVain === true, protocol)
-    case 'healed':
-      return [textFor(`fault.healed.${event.faultKind}`), ...describeEffects(event.effect)]
+    case 'healed': {
+      const injection = injectionEndedBy(event, faultEvents)
+      const end =
+        injection === undefined ? textFor(`fault.healed.${event.faultKind}`) : describeHealing(injection)
+      return [end, ...describeEffects(event.effect)]
+    }
     case 'monitored':
     case 'completed':
     case 'invoked':

@@ -1,6 +1,6 @@
 import { actionTargetText, type FaultAction, type PartitionShape } from '../model/fault.ts'
 import type { NodeId } from '../model/identity.ts'
-import type { TraceEvent } from './event.ts'
+import type { EventOf, TraceEvent } from './event.ts'
 import { siteNameOf, siteTarget } from '../model/settings/sites.ts'
 
 /** The trace's description of an injected fault. */
@@ -118,4 +118,15 @@ export function namedSites(injection: Injection): string[] {
   const target = 'links' in action ? action.links : hasTarget ? action.target : undefined
   const members = action.kind === 'partition' && action.shape === 'groups' ? (action.groups ?? []).flat() : []
   return [target ?? '', ...members].flatMap((name) => siteNameOf(name) ?? [])
+}
+
+/** The start of the fault that `end` ends, if `events` has it. */
+export function injectionEndedBy(
+  end: EventOf<'healed'>,
+  events: readonly TraceEvent[],
+): EventOf<'injected'> | undefined {
+  return events.findLast(
+    (event): event is EventOf<'injected'> =>
+      event.kind === 'injected' && event.fault === end.fault && event.seq < end.seq,
+  )
 }

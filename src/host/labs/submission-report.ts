@@ -132,9 +132,10 @@ function givenFigures(
 /** The lines of the event list at that time, which releases before 0.4.0 stored as the list shows it. */
 function eventsAt({ record, majorEvents }: RunFile, seconds: number): CatalogueText[] {
   const info = protocolInfoOf(record.experiment)
-  const near = [...majorEvents].filter(({ timeUs }) => Math.abs(timeUs / 1e6 - seconds) <= 0.0005)
+  const events = [...majorEvents]
+  const near = events.filter(({ timeUs }) => Math.abs(timeUs / 1e6 - seconds) <= 0.0005)
   const exact = near.filter(({ timeUs }) => timeUs === Math.round(seconds * 1e6))
   return (exact.length > 0 ? exact : near.filter(({ timeUs }) => shownSeconds(timeUs) === seconds)).flatMap(
-    (event) => narrate(event, (note, node) => info.explain(note, node), info.id).slice(0, 1),
+    (event) => narrate(event, (note, node) => info.explain(note, node), info.id, events).slice(0, 1),
   )
 }

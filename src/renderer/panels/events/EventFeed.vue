@@ -3,9 +3,8 @@
 import { useVirtualizer } from '@tanstack/vue-virtual'
 import { useResizeObserver } from '@vueuse/core'
 import { computed, nextTick, ref, watch } from 'vue'
-import { narrate } from '../../../core/narrative/narration.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
-import { isTargeted } from '../../../core/trace/injection.ts'
+import { injectionEndedBy, isTargeted } from '../../../core/trace/injection.ts'
 import { t } from '../../kit/text.ts'
 import { eventTypeOf, type EventType } from './event-types.ts'
 import { feedItems, foldFeed, type FeedItem } from './fold-feed.ts'
@@ -85,7 +84,7 @@ const current = computed(() => {
 function foldKeyOf(event: TraceEvent): string {
   const cached = foldKeys.get(event)
   if (cached !== undefined) return cached
-  const key = JSON.stringify(narrate(event, workbench.explain))
+  const key = JSON.stringify(workbench.lineOf(event))
   foldKeys.set(event, key)
   return key
 }
@@ -104,7 +103,8 @@ function toggle(item: FeedItem): void {
 
 function involvesNode(event: TraceEvent, node: string): boolean {
   if ('node' in event) return event.node === node
-  return event.kind === 'injected' && isTargeted(node, event)
+  const start = event.kind === 'healed' ? injectionEndedBy(event, workbench.faultEvents) : event
+  return start?.kind === 'injected' && isTargeted(node, start)
 }
 
 function seekToEvent(event: TraceEvent): void {

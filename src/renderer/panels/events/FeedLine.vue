@@ -2,7 +2,6 @@
 import { computed } from 'vue'
 import { isRoleNote } from '../../../core/model/note.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
-import { narrate } from '../../../core/narrative/narration.ts'
 import { localizeAll, t } from '../../kit/text.ts'
 import type { FeedItem } from './fold-feed.ts'
 import { secondsText } from '../../kit/time-text.ts'
@@ -19,7 +18,7 @@ const workbench = useWorkbench()
 
 /** The event that the line stands for. */
 const event = computed(() => item.repeat ?? item.row.events[0])
-const text = computed(() => localizeAll(narrate(event.value, workbench.explain, workbench.protocol?.id)))
+const text = computed(() => localizeAll(workbench.lineOf(event.value)))
 const isFolded = computed(() => item.repeat === null && item.row.events.length > 1)
 const until = computed(() => secondsText(item.row.events.at(-1)!.timeUs))
 const repeatText = computed(() => {

@@ -2,7 +2,6 @@
 import { watchThrottled } from '@vueuse/core'
 import { computed, shallowRef, type ComputedRef, type ShallowRef } from 'vue'
 import type { KeyMoment } from '../../../core/narrative/key-moments.ts'
-import { narrate } from '../../../core/narrative/narration.ts'
 import type { RunNarrative } from '../../../core/narrative/run-summary.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 import { useRunSummary } from '../../stores/run/run-summary.ts'
@@ -56,7 +55,7 @@ export function useKeyEvents(): KeyEvents {
   })
 
   function momentOf(event: TraceEvent): KeyMoment | null {
-    const [sentence] = narrate(event, workbench.explain, workbench.protocol?.id)
+    const [sentence] = workbench.lineOf(event)
     const nodes = 'node' in event ? [event.node] : event.kind === 'injected' ? event.targets : []
     return sentence === undefined ? null : { atUs: event.timeUs, sentence, tag: null, nodes }
   }

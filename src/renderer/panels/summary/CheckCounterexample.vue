@@ -3,7 +3,6 @@
 import { computed } from 'vue'
 import { listedToneOf, type Verdict } from '../../../core/model/verdict.ts'
 import { describeOutcome, endUs } from '../../../core/narrative/summary-violations.ts'
-import { narrate } from '../../../core/narrative/narration.ts'
 import { checkDefinition, verdictStatement } from '../../../core/narrative/verdict-text.ts'
 import { secondsText } from '../../kit/time-text.ts'
 import { useWitness } from '../../stores/run/use-witness.ts'
@@ -29,7 +28,7 @@ const conflictingResults = computed(() =>
 )
 /** The counterexample's events that have a description. */
 const describedEvents = computed(() =>
-  witness.value.events.filter((event) => narrate(event, workbench.explain).length > 0),
+  witness.value.events.filter((event) => workbench.lineOf(event).length > 0),
 )
 /** The check's definition. It is omitted for a check that passed, because the verdict's statement already gives it. */
 const definition = computed(() =>
@@ -73,7 +72,7 @@ const showsSteps = computed(() => selection.counterexampleRun === workbench.runI
         <li v-for="event in describedEvents" :key="event.seq">
           <button class="press-line" type="button" @click="seek(event.timeUs)">
             <span class="mono soft line-time">{{ secondsText(event.timeUs) }}</span>
-            {{ localizeAll(narrate(event, workbench.explain, workbench.protocol?.id)) }}
+            {{ localizeAll(workbench.lineOf(event)) }}
           </button>
         </li>
       </ul>

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { onKeyStroke } from '@vueuse/core'
 import { computed, onUnmounted, shallowRef, useId, useTemplateRef } from 'vue'
-import { narrate } from '../../../core/narrative/narration.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 import { localizeAll, t } from '../../kit/text.ts'
 import { secondsText } from '../../kit/time-text.ts'
@@ -25,7 +24,7 @@ const text = computed(() => {
     picked.value === null
       ? workbench.feedEvents.filter((event) => event.timeUs === timeUs.value)
       : [picked.value]
-  return localizeAll(events.flatMap((event) => narrate(event, workbench.explain, workbench.protocol?.id)))
+  return localizeAll(events.flatMap((event) => workbench.lineOf(event)))
 })
 
 function pick(event: TraceEvent): void {

@@ -12,6 +12,7 @@ import { findProtocolInfo } from '../../../core/protocol/protocol-info-of.ts'
 import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
 import { interruptedFingerprint } from '../../../core/report/document.ts'
 import { narrate, type Explain } from '../../../core/narrative/narration.ts'
+import type { CatalogueText } from '../../../core/text/catalogue-text.ts'
 import { clusterAfter, clusterAt } from '../../../core/trace/playback.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 import { injectionOf } from '../../../core/trace/injection.ts'
@@ -97,6 +98,10 @@ export const useWorkbench = defineStore('workbench', () => {
   function isNarrated(event: TraceEvent): boolean {
     return narrate(event, explain.value).length > 0
   }
+  /** The event's line in the feed. */
+  function lineOf(event: TraceEvent): readonly CatalogueText[] {
+    return narrate(event, explain.value, protocol.value?.id, recordedFaults.value)
+  }
   const replayedCluster = computed(() => {
     if (mode.value === 'replay')
       return clusterAfter(replay.feedWindow.before, replay.feedWindow.events, nowUs.value)
@@ -169,6 +174,7 @@ export const useWorkbench = defineStore('workbench', () => {
     endUs,
     feedEvents,
     faultEvents,
+    lineOf,
     nodes,
     faults,
     linkFaults: linkFaultState,
