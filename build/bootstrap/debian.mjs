@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { announce, timeSince } from './announcement.mjs'
 import { runChild } from './child.mjs'
+import { root } from './repository.mjs'
 
 const installMsMax = 10 * 60 * 1000
 
@@ -33,9 +34,13 @@ export async function ensureDebianFiles(paths, packages) {
   return missing === undefined ? { path: paths[0] } : { reason: `no ${missing}` }
 }
 
+/**
+ * Test workers install side by side, and apt-get fails while another one runs, so they take turns by locking the
+ * repository's folder. With `--close`, a service that a package starts does not inherit the lock.
+ */
 async function aptGet(args) {
   const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' }
-  const { code } = await runChild('apt-get', ['-qq', ...args], {
+  const { code } = await runChild('flock', ['--close', root, 'apt-get', '-qq', ...args], {
     env,
     stdio: ['ignore', 'ignore', 2],
     timeoutMs: installMsMax,
