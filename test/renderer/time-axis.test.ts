@@ -18,6 +18,8 @@ import { useAxisGestures } from '../../src/renderer/panels/timeline/use-axis-ges
 import { useTimeView } from '../../src/renderer/stores/run/time-view.ts'
 import { inSetup, mounted, installApp } from './mounted.ts'
 import { frame, state, trace, verdict } from './samples.ts'
+import { noEffect } from '../../src/core/trace/fault-effect.ts'
+import { injected } from '../injected.ts'
 
 const second = 1_000_000
 
@@ -162,4 +164,33 @@ test('A key event that another control has handled does not move the playhead', 
   }
   expect(await press(true)).toBe(6 * second)
   expect(await press(false)).toBe(2 * second)
+})
+
+test('Shift with an arrow key stops only at faults, interventions and violations', async () => {
+  installApp()
+  const operation = { f: 'read', key: 'x' } as const
+  const events = trace(
+    { kind: 'started', node: 'n1', incarnation: 1, atMs: 500 },
+    { ...injected({ kind: 'crash', target: 'n1' }, ['n1']), fault: 'f1', atMs: 1_000 },
+    { kind: 'crashed', node: 'n1', incarnation: 1, lost: [], atMs: 1_100 },
+    { kind: 'intervened', deed: { kind: 'fire', node: 'n2', timer: 'election' }, atMs: 2_000 },
+    { kind: 'intervened', deed: { kind: 'ask', client: 'c1', operation, byUser: true }, atMs: 2_500 },
+    { kind: 'healed', fault: 'f1', faultKind: 'crash', effect: noEffect, atMs: 4_000 },
+    { kind: 'started', node: 'n1', incarnation: 2, atMs: 5_000 },
+  )
+  const verdicts = [{ ...verdict('R1', 'illegal'), atUs: 3 * second }]
+  useSession().handleFrames(frame({ state: state({ nowUs: 6 * second }), events, verdicts }))
+  useNavigation().go({ view: 'workbench' })
+  mounted({ setup: () => (useShortcuts(), () => null) })
+  const stopsOf = async (key: string) => {
+    const stops = []
+    for (let i = 0; i < 5; i++) {
+      document.body.dispatchEvent(new KeyboardEvent('keydown', { key, shiftKey: true, bubbles: true }))
+      await flushPromises()
+      stops.push(useWorkbench().nowUs / second)
+    }
+    return stops
+  }
+  expect(await stopsOf('ArrowLeft')).toEqual([4, 3, 2, 1, 1])
+  expect(await stopsOf('ArrowRight')).toEqual([2, 3, 4, 4, 4])
 })

@@ -1,5 +1,7 @@
 /** Moves the playhead from event to event. */
+import { isOwnRequest } from '../../../core/model/intervention.ts'
 import { narrate } from '../../../core/narrative/narration.ts'
+import type { TraceEvent } from '../../../core/trace/event.ts'
 import { useWorkbench } from '../run/workbench.ts'
 import { usePlayhead } from './use-playhead.ts'
 
@@ -15,7 +17,7 @@ export function useEventNavigation(): EventNavigation {
     go(direction, majorOnly = false) {
       const violationTimes = (workbench.verdicts ?? []).flatMap(({ atUs }) => atUs ?? [])
       const timesUs = majorOnly
-        ? [...workbench.faultEvents.map(({ timeUs }) => timeUs), ...violationTimes]
+        ? [...workbench.faultEvents.filter(isMajor).map(({ timeUs }) => timeUs), ...violationTimes]
         : workbench.feedEvents.flatMap((event) =>
             narrate(event, workbench.explain).length > 0 ? event.timeUs : [],
           )
@@ -24,4 +26,10 @@ export function useEventNavigation(): EventNavigation {
       if (candidates.length > 0) void seek(next)
     },
   }
+}
+
+/** Whether a fault starts or ends. As on the charts, an intervention counts as one, unless it is the user's own request. */
+function isMajor(event: TraceEvent): boolean {
+  if (event.kind === 'intervened') return !isOwnRequest(event.deed)
+  return event.kind === 'injected' || event.kind === 'healed'
 }
