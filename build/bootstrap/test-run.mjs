@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readdirSync, renameSync } from 'node:fs'
 import { join } from 'node:path'
 import { announce, timeSince } from './announcement.mjs'
 import { build, buildWebEdition, ensureBuilt } from './app-build.mjs'
+import { stopIfInterrupted } from './child.mjs'
 import { ensureChromium } from './chromium.mjs'
 import { ensureCjkFont } from './cjk-font.mjs'
 import { missingDataNotes } from './outside-data.mjs'
@@ -28,7 +29,10 @@ export async function runStages(args, tier = 'quick') {
   const runnerArgs = args.filter((arg) => !names.includes(arg))
   const stages = testStages.filter((stage) => isSelected(stage, tier, requested))
   const results = []
-  for (const group of groupsOf(stages)) results.push(...(await runGroup(group, tier, runnerArgs)))
+  for (const group of groupsOf(stages)) {
+    results.push(...(await runGroup(group, tier, runnerArgs)))
+    stopIfInterrupted()
+  }
   const total = results.map(({ tally }) => tally).reduce(addTallies, emptyTally)
   const files = results.flatMap((result) => result.files)
   const slowFiles = tier === 'quick' && args.length === 0 ? slowQuickFiles(files) : []
