@@ -4,6 +4,7 @@ import type { WorkloadId } from '../../core/model/operation.ts'
 import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { formatText } from '../../core/text/format.ts'
 import type { Language } from '../../core/text/language.ts'
+import { unpromisedCheck } from '../../host/experiments/system-experiment.ts'
 import { runExperiment } from '../../host/run/run-experiment.ts'
 import { exitCodes } from '../exit-code.ts'
 import { withOverrides, type Experiment } from '../run/experiment-source.ts'
@@ -35,7 +36,7 @@ export async function systemCheckCommand(
   signal?: AbortSignal,
 ): Promise<number> {
   const { experiment: base, launch } = await systemRun(path, { set }, signal)
-  const { workloads, hasRoles, network } = base.system!
+  const { workloads, hasRoles, network, promises } = base.system!
   let code: number = exitCodes.ok
   let hasExcuse = false
   const print = (trial: Trial, examine: (trial: Trial) => Finding): void => {
@@ -69,7 +70,8 @@ export async function systemCheckCommand(
     if (trial === null) return exitCodes.badInput
     const settings = set.flatMap((setting) => ['--set', setting])
     const command = shellCommand(['run', '--system', path, '--workload', workload, ...settings])
-    print(trial, () => operationsFinding(workload, trial, command))
+    const unpromised = base.checks ? null : unpromisedCheck(workload, promises)
+    print(trial, () => operationsFinding(workload, trial, command, unpromised))
   }
   const target = hasRoles && base.nodes > 1 ? 'follower' : 'n1'
   const canCut = base.nodes > 1 && network !== 'none'

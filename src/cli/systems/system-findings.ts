@@ -29,10 +29,12 @@ export function isExcused({ waits }: Finding, { measures }: Trial): boolean {
   return processorWaitEvidence(waits, stalls, measures.deadlineMs * 1000) !== null
 }
 
+/** A violation of the check `unpromised` is reported, but is no failure. */
 export function operationsFinding(
   workload: WorkloadId,
   { events, verdicts }: Trial,
   command: string,
+  unpromised: string | null = null,
 ): Finding {
   const operations = operationsOf(events)
   const succeeded = operations.filter(({ outcome }) => outcome === 'ok')
@@ -45,7 +47,8 @@ export function operationsFinding(
       { workload, f: never.operation.f, reason: never.reason ?? '' },
       operations.filter(({ operation }) => operation.f === never.operation.f),
     )
-  const violated = verdicts.find(({ answer }) => answer === 'illegal')
+  const violations = verdicts.filter(({ answer }) => answer === 'illegal')
+  const violated = violations.find(({ check }) => check !== unpromised)
   if (violated !== undefined)
     return failed('adapter.check.violation', { workload, reason: violated.sentence, command })
   const undecided = verdicts.find(({ answer }) => answer === 'unknown')
@@ -54,7 +57,11 @@ export function operationsFinding(
       ...operations.filter(({ isAnswered }) => !isAnswered),
       ...waitsToSettle(events),
     ])
-  return passed('adapter.check.operations', { workload, ok: succeeded.length, count: operations.length })
+  const counts = { workload, ok: succeeded.length, count: operations.length }
+  const [allowed] = violations
+  return allowed === undefined
+    ? passed('adapter.check.operations', counts)
+    : passed('adapter.check.unpromised', { ...counts, check: allowed.check, reason: allowed.sentence })
 }
 
 export function cutFinding({ events }: Trial): Finding {

@@ -15,6 +15,8 @@ import {
 import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { driverOf } from '../run/driver-of.ts'
 
+export { unpromisedCheck } from '../../core/experiment/real-system/test-plan.ts'
+
 /** Runs the adapter's code in a process of its own, so only the user may have named `path`. */
 export function describeSystem(path: string, config: Config, signal?: AbortSignal): Promise<DescribedSystem> {
   const external = driverOf('external')

@@ -100,6 +100,17 @@ describe.runIf(process.platform === 'linux')('a real system', () => {
     expect([code, err, started()]).toEqual([1, expect.stringMatching(message), []])
   })
 
+  test.each([
+    ["['set']", [], /^ok +register: .* violated linearizable, which the adapter does not promise/],
+    ["['set', 'linearizable']", [], /^FAILED +register: a check is violated/],
+    ["['set']", ['--set', 'checks=["linearizable"]'], /^FAILED +register: a check is violated/],
+  ])('system check judges stale reads by the promises %s and the flags %j', async (promises, flags, line) => {
+    const { path } = writeAdapter(`promises: () => ${promises},
+      register: { read, write: async (_: unknown, key: string, value: number) => data.has(key) || data.set(key, value) }`)
+    const { out, err } = await faultline('system', 'check', path, ...flags)
+    expect(out, err).toMatch(line)
+  })
+
   const failures: [string, RegExp][] = [
     [
       "register: { write, read: async () => '5' }",

@@ -104,9 +104,7 @@ export function planTest(request: TestRequest): TestPlan {
  * promises, a register or transactions are used only if one applies to them.
  */
 function chooseWorkloads({ workloads, promises }: SystemManifest, chosen?: WorkloadId): TestWorkload[] {
-  const isPromised = (kind: WorkloadId): boolean =>
-    promises === null || systemChecks(kind).some((check) => promises.includes(check))
-  const useful = workloads.filter((kind) => !needsPromise(kind) || isPromised(kind))
+  const useful = workloads.filter((kind) => unpromisedCheck(kind, promises) === null)
   // Lists show whatever registers show of transactions.
   const kinds = useful.filter((kind) => kind !== 'rw-register' || !useful.includes('list-append'))
   const ordered = kinds.toSorted((a, b) => Number(b === 'set') - Number(a === 'set'))
@@ -120,9 +118,14 @@ function chooseWorkloads({ workloads, promises }: SystemManifest, chosen?: Workl
   )
 }
 
-/** Whether the usual check of the workload demands more than that no write is lost. */
-function needsPromise(kind: WorkloadId): boolean {
-  return isFreshnessCheck(systemChecks(kind)[0]!)
+/**
+ * The workload's usual check, if it demands more than that no write is lost and none of the declared promises applies to
+ * the workload. A correct system may violate it.
+ */
+export function unpromisedCheck(kind: WorkloadId, promises: SystemManifest['promises']): string | null {
+  const checks = systemChecks(kind)
+  const isPromised = promises === null || checks.some((check) => promises.includes(check))
+  return !isPromised && isFreshnessCheck(checks[0]!) ? checks[0]! : null
 }
 
 /** The workloads take turns. Returns null when the test is over. */
