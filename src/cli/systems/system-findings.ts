@@ -3,6 +3,7 @@ import { isAnswer } from '../../core/measure/availability/answer.ts'
 import { processorWaitEvidence, type Waiting } from '../../core/measure/disruption/excused-requests.ts'
 import type { Measures } from '../../core/measure/measures.ts'
 import { isReadOnly, type Operation, type WorkloadId } from '../../core/model/operation.ts'
+import { mayBeStaleRead } from '../../core/model/results/check-table.ts'
 import type { Verdict } from '../../core/model/verdict.ts'
 import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import type { TraceEvent } from '../run/run-command.ts'
@@ -29,7 +30,7 @@ export function isExcused({ waits }: Finding, { measures }: Trial): boolean {
   return processorWaitEvidence(waits, stalls, measures.deadlineMs * 1000) !== null
 }
 
-/** A violation of the check `unpromised` is reported, but is no failure. */
+/** A stale read that violates only the check `unpromised` is reported, but is no failure. */
 export function operationsFinding(
   workload: WorkloadId,
   { events, verdicts }: Trial,
@@ -47,8 +48,8 @@ export function operationsFinding(
       { workload, f: never.operation.f, reason: never.reason ?? '' },
       operations.filter(({ operation }) => operation.f === never.operation.f),
     )
-  const violations = verdicts.filter(({ answer }) => answer === 'illegal')
-  const violated = violations.find(({ check }) => check !== unpromised)
+  const violations = verdicts.filter((verdict) => verdict.answer === 'illegal')
+  const violated = violations.find(({ check, kind }) => check !== unpromised || !mayBeStaleRead(check, kind))
   if (violated !== undefined)
     return failed('adapter.check.violation', { workload, reason: violated.sentence, command })
   const undecided = verdicts.find(({ answer }) => answer === 'unknown')

@@ -1,5 +1,6 @@
 /** The built-in checks. A check's name and definition for users are in the catalogue, under its id. */
 import type { WorkloadId } from '../operation.ts'
+import type { ViolationKind } from './finding.ts'
 
 /**
  * What a check examines. `history`: the results that clients saw. `availability`: the share of requests that succeeded.
@@ -191,4 +192,12 @@ export function isLivenessCheck(check: string): boolean {
 /** Whether the check requires every read to show the writes that were acknowledged before it began. */
 export function isFreshnessCheck(check: string): boolean {
   return check === 'linearizable' || check === 'strict-serializable'
+}
+
+/** Stale reads violate a freshness check in these forms too, depending on the operations that overlap the first one. */
+const staleReadForms: readonly ViolationKind[] = ['contradiction', 'non-monotonic-read', 'overwritten-value']
+
+/** Whether a read from a lagging replica can cause a violation of this kind. */
+export function mayBeStaleRead(check: string, kind: ViolationKind): boolean {
+  return kind === 'stale-read' || (isFreshnessCheck(check) && staleReadForms.includes(kind))
 }

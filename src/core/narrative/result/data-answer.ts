@@ -7,7 +7,7 @@ import {
   lossUnits,
   type Consistency,
 } from '../../measure/consistency/consistency.ts'
-import { checkInfoOf, isFreshnessCheck } from '../../model/results/check-table.ts'
+import { checkInfoOf, isFreshnessCheck, mayBeStaleRead } from '../../model/results/check-table.ts'
 import type { ViolationKind } from '../../model/results/finding.ts'
 import type { WorkloadId } from '../../model/operation.ts'
 import { briefReason, isAbortNote } from '../../model/external/process-note.ts'
@@ -28,8 +28,6 @@ type CheckedRun = Pick<NarratedRun, 'experiment' | 'measures' | 'verdicts' | 'na
 type Statement = Pick<DataAnswer, 'state' | 'count' | 'lead' | 'detail'>
 
 const withoutData: readonly WorkloadId[] = ['members', 'broadcast', 'echo', 'unique-ids']
-/** Stale reads violate a freshness check in these forms too, depending on the operations that overlap the first one. */
-const staleReadForms: readonly ViolationKind[] = ['contradiction', 'non-monotonic-read', 'overwritten-value']
 
 /** What the checks and the final reads have shown. */
 interface Findings extends CheckedRun {
@@ -108,8 +106,7 @@ export const dataRules: readonly Rule<Findings, Statement>[] = [
     apply(found) {
       const { seen, anomaly, consistency } = found
       if (seen === null || anomaly === null || !consistency.staleReads) return null
-      const isStale =
-        anomaly === 'stale-read' || (isFreshnessCheck(seen.check) && staleReadForms.includes(anomaly))
+      const isStale = mayBeStaleRead(seen.check, anomaly)
       return isStale ? counted('wrong', 'stale', consistency.staleReads, violationText(found)) : null
     },
   },
