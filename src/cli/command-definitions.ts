@@ -67,7 +67,8 @@ export function addSystemCommand({ program, terminal, signal, end }: CommandCont
     .argument('<file>', 'help.systemCheck.file')
     .option('--set <setting=value>', 'help.systemCheck.set', collect, [])
     .addOption(languageOption())
-    .action(async (path: string, options: { readonly set: string[]; readonly language: Language }) => {
+    .action(async (path: string, _: unknown, command: Command) => {
+      const options = command.optsWithGlobals<{ readonly set: string[]; readonly language: Language }>()
       const { systemCheckCommand } = await import('./systems/system-check-command.ts')
       end(await systemCheckCommand({ path, ...options }, terminal, signal))
     })

@@ -30,6 +30,7 @@ function writeAdapter(members: string) {
     path,
     `import { existsSync, readFileSync, writeFileSync } from 'node:fs'
     const data = new Map<string, number>(), starts: unknown[] = [], ids = ${JSON.stringify(ids)}
+    let lagging = 10
     const read = async (_: unknown, key: string) => data.get(key) ?? null
     const write = async (_: unknown, key: string, value: number) => data.set(key, value)
     export default { ...{
@@ -101,15 +102,20 @@ describe.runIf(process.platform === 'linux')('a real system', () => {
   })
 
   test.each([
-    ["['set']", [], /^ok +register: .* violated linearizable, which the adapter does not promise/],
-    ["['set', 'linearizable']", [], /^FAILED +register: a check is violated/],
-    ["['set']", ['--set', 'checks=["linearizable"]'], /^FAILED +register: a check is violated/],
-  ])('system check judges stale reads by the promises %s and the flags %j', async (promises, flags, line) => {
-    const { path } = writeAdapter(`promises: () => ${promises},
-      register: { read, write: async (_: unknown, key: string, value: number) => data.has(key) || data.set(key, value) }`)
-    const { out, err } = await faultline('system', 'check', path, ...flags)
-    expect(out, err).toMatch(line)
-  })
+    ["['set']", ['--language', 'zh-CN'], 0, /^通过 +register：.*违反了 linearizable.*并未承诺/],
+    ["['set', 'linearizable']", [], 2, /^FAILED +register: a check is violated/],
+    ["['set']", ['--set', 'checks=["linearizable"]'], 2, /^FAILED +register: a check is violated/],
+  ])(
+    'system check judges stale reads by the promises %s and flags %j',
+    async (promises, flags, exit, line) => {
+      // The first ten reads of written keys lag. Later reads show that no write is lost.
+      const { path } = writeAdapter(`promises: () => ${promises}, register: { write,
+      read: async (_: unknown, key: string) =>
+        data.has(key) && lagging-- > 0 ? null : read(_, key) }`)
+      const { code, out, err } = await faultline('system', 'check', path, ...flags)
+      expect([code, out], err).toEqual([exit, expect.stringMatching(line)])
+    },
+  )
 
   const failures: [string, RegExp][] = [
     [
@@ -135,7 +141,7 @@ describe.runIf(process.platform === 'linux')('a real system', () => {
     ],
     [
       'register: { write, read: async () => missing }',
-      /n1: .*ReferenceError: missing is not defined \(adapter\.ts:10\)/,
+      /n1: .*ReferenceError: missing is not defined \(adapter\.ts:11\)/,
     ],
     ['register: { write, read: async () => process.exit(4) }', /adapter's process exited with code 4/],
     ['startTimeoutMs: 300, register: { read, write() { for (;;); } }', /adapter did not respond for 10 s/],
