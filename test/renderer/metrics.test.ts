@@ -13,7 +13,7 @@ import { useSession } from '../../src/renderer/stores/run/session.ts'
 import { useRunSummary } from '../../src/renderer/stores/run/run-summary.ts'
 import { useRequests } from '../../src/renderer/panels/timeline/use-requests.ts'
 import { fakeApp, type FakeApp } from './fake-app.ts'
-import { mounted, installApp } from './mounted.ts'
+import { inSetup, mounted, installApp } from './mounted.ts'
 import { frame, runDetail, state, trace, verdict } from './samples.ts'
 
 const second = 1_000_000
@@ -133,7 +133,7 @@ test('A request that ends beyond the visible span is not drawn as waiting', () =
     { kind: 'completed', ...request, outcome: 'ok', value: null, reason: null, atMs: 1001 },
   )
   useSession().handleFrames(frame({ events }))
-  expect(useRequests(useWorkbench, () => ({ fromUs: 0, untilUs: second })).value).toMatchObject([
-    { untilUs: 1_001_000 },
-  ])
+  expect(
+    inSetup(() => useRequests(useWorkbench, () => ({ fromUs: 0, untilUs: second }))).value,
+  ).toMatchObject([{ untilUs: 1_001_000 }])
 })

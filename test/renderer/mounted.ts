@@ -1,5 +1,5 @@
 import { mount, type VueWrapper } from '@vue/test-utils'
-import { createPinia, getActivePinia, setActivePinia } from 'pinia'
+import { createPinia, disposePinia, getActivePinia, setActivePinia } from 'pinia'
 import { TooltipProvider } from 'reka-ui'
 import { defineComponent, h, type Component } from 'vue'
 import { setApiClient } from '../../src/renderer/api/api-client.ts'
@@ -10,6 +10,8 @@ import { fakeApp, type FakeApp } from './fake-app.ts'
 
 /** Installs a fake app client and fresh stores, which can be used before anything is mounted. */
 export function installApp(app: FakeApp = fakeApp({})): FakeApp {
+  const previous = getActivePinia()
+  if (previous !== undefined) disposePinia(previous)
   sessionStorage.clear()
   setApiClient(app)
   setActivePinia(createPinia())

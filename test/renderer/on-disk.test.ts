@@ -1,5 +1,5 @@
 import { flushPromises } from '@vue/test-utils'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import type { DiskQuery } from '../../src/core/model/display/disk-table.ts'
 import { readDisks, type DiskSource } from '../../src/core/protocol/on-disk/read-disks.ts'
 import OnDisk from '../../src/renderer/panels/on-disk/OnDisk.vue'
@@ -168,4 +168,23 @@ test('a light recording asks for no disks, and says why', async () => {
   await useReplay().open('run-1')
   expect(mounted(OnDisk).text()).toContain('Record the next run in full')
   expect(app.calls.map(({ channel }) => channel)).not.toContain('runs.disks')
+})
+
+test.each([
+  ['is read when the interval ends', false, 2],
+  ['is not read once the panel is gone', true, 1],
+])('a change shortly after a read %s', async (_title, isUnmounted, readCount) => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date'] })
+  onTestFinished(() => void vi.useRealTimers())
+  const read = vi.fn(async (query: DiskQuery) => readDisks(raftDisks([raftDisk([1])], [1]), query))
+  installApp(fakeApp({ 'session.disks': read }))
+  useSession().handleFrames(frame({ nodes: [nodeFrame('n1')] }))
+  const panel = mounted(OnDisk)
+  await flushPromises()
+  useSession().handleFrames(frame({ number: 1_000, nodes: [nodeFrame('n1', { up: false, view: null })] }))
+  await flushPromises()
+  expect(read).toHaveBeenCalledTimes(1)
+  if (isUnmounted) panel.unmount()
+  await vi.runOnlyPendingTimersAsync()
+  expect(read).toHaveBeenCalledTimes(readCount)
 })

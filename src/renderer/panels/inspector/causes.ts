@@ -1,5 +1,4 @@
 /** The store for the causes and consequences of the selected message. */
-import { watchThrottled } from '@vueuse/core'
 import { defineStore } from 'pinia'
 import { computed, ref, shallowRef, watch } from 'vue'
 import type { RunCauses } from '../../../contract/run.ts'
@@ -9,6 +8,7 @@ import { latestOnly } from '../../kit/latest-only.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useSelectedMessage } from '../../stores/actions/use-message-interventions.ts'
+import { throttled } from '../../kit/scoped-timing.ts'
 
 export type MessageHighlights = ReadonlyMap<number, 'cause' | 'consequence'>
 
@@ -49,15 +49,14 @@ export const useCauses = defineStore('causes', () => {
     },
     { immediate: true },
   )
-  watchThrottled(
+  watch(
     [
       () => Math.min(workbench.elapsedUs, (mark.value?.endUs ?? Infinity) + pollSpanUs),
       () => mark.value?.fate,
     ],
-    () => {
+    throttled(pollIntervalMs, () => {
       if (request.value !== null && workbench.mode === 'session') void fetchCauses(request.value)
-    },
-    { throttle: pollIntervalMs },
+    }),
   )
 
   /** The messages that are causes or consequences of the selected message; null if unknown. */

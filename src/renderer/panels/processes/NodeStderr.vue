@@ -1,6 +1,5 @@
 <script setup lang="ts">
 /** The last lines that a node's process wrote to its standard error, up to the playhead. */
-import { watchThrottled } from '@vueuse/core'
 import { computed, ref, shallowRef, watch } from 'vue'
 import type { NodeId } from '../../../core/model/identity.ts'
 import { isStderrNote } from '../../../core/model/external/process-note.ts'
@@ -9,6 +8,7 @@ import { latestOnly } from '../../kit/latest-only.ts'
 import { t } from '../../kit/text.ts'
 import { secondsText } from '../../kit/time-text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
+import { throttled } from '../../kit/scoped-timing.ts'
 
 const { node } = defineProps<{ node: NodeId }>()
 const workbench = useWorkbench()
@@ -43,12 +43,13 @@ const fetchLines = latestOnly(async ({ id, untilUs }: { readonly id: string; rea
   }
 })
 watch(runId, () => ([fetchedLines.value, problem.value] = [[], '']))
-watchThrottled(
+watch(
   [runId, () => workbench.nowUs, () => workbench.phase],
-  ([id, nowUs, phase]) => {
+  throttled(refreshMs, () => {
+    const [id, { nowUs, phase }] = [runId.value, workbench]
     if (id !== null && phase !== 'starting') void fetchLines({ id, untilUs: Math.ceil(nowUs) })
-  },
-  { throttle: refreshMs, immediate: true },
+  }),
+  { immediate: true },
 )
 </script>
 

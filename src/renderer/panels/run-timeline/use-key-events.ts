@@ -1,6 +1,5 @@
 /** The key events of the run on the workbench, and the event that Timeline's window is about. */
-import { watchThrottled } from '@vueuse/core'
-import { computed, shallowRef, type ComputedRef, type ShallowRef } from 'vue'
+import { computed, shallowRef, watch, type ComputedRef, type ShallowRef } from 'vue'
 import type { KeyMoment } from '../../../core/narrative/key-moments.ts'
 import type { RunNarrative } from '../../../core/narrative/run-summary.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
@@ -8,6 +7,7 @@ import { useRunSummary } from '../../stores/run/run-summary.ts'
 import { useTimelineView } from '../../stores/run/timeline-view.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { keyEventsOf, openingEvent } from './key-events.ts'
+import { throttled } from '../../kit/scoped-timing.ts'
 
 export interface KeyEvents {
   readonly all: ComputedRef<readonly KeyMoment[]>
@@ -29,10 +29,13 @@ export function useKeyEvents(): KeyEvents {
   const chosen = shallowRef<KeyMoment | null>(null)
   const isDone = computed(() => workbench.phase === 'done')
   const soFar = shallowRef<{ summary: RunNarrative | null; endUs: number }>({ summary: null, endUs: 0 })
-  watchThrottled(
+  watch(
     [() => workbench.runId, () => workbench.elapsedUs, () => workbench.measures],
-    () => (soFar.value = { summary: summaries.summary, endUs: workbench.elapsedUs }),
-    { throttle: summaryIntervalMs, immediate: true },
+    throttled(
+      summaryIntervalMs,
+      () => (soFar.value = { summary: summaries.summary, endUs: workbench.elapsedUs }),
+    ),
+    { immediate: true },
   )
   const narrated = computed(() =>
     isDone.value ? { summary: summaries.summary, endUs: workbench.elapsedUs } : soFar.value,

@@ -1,5 +1,4 @@
 /** Keeps Timeline's window and the playhead together, and opens them on the event that matters. */
-import { watchThrottled } from '@vueuse/core'
 import { computed, onScopeDispose, watch, type ComputedRef } from 'vue'
 import type { MessageSample } from '../../../contract/session.ts'
 import type { KeyMoment } from '../../../core/narrative/key-moments.ts'
@@ -14,6 +13,7 @@ import { useNotices } from '../../stores/ui/notices.ts'
 import { candidacyStartUs } from './key-events.ts'
 import { hasEnoughMessages, messageWindowUs, type Motion } from './message-window.ts'
 import type { KeyEvents } from './use-key-events.ts'
+import { throttled } from '../../kit/scoped-timing.ts'
 
 export interface WindowPlacement {
   /** The window moves with the present of a run in progress. */
@@ -119,10 +119,9 @@ export function useWindowPlacement({ opening, chosen }: KeyEvents): WindowPlacem
   watch([() => replay.isPlaying, () => isFollowing.value && workbench.phase], ([isPlaying, phase]) => {
     if (isPlaying || phase === 'running' || phase === 'paused') void fit()
   })
-  watchThrottled(
+  watch(
     () => session.receivedMessages,
-    () => isFollowing.value && !isSized && !workbench.isLightRecording && fit(),
-    { throttle: retryIntervalMs },
+    throttled(retryIntervalMs, () => isFollowing.value && !isSized && !workbench.isLightRecording && fit()),
   )
   // The cards and the names of the lanes are those at the playhead, so it never leaves the window.
   watch(

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The result's chart for the run on the workbench, with Heal or Restart on the bars of active faults. */
-import { clamp, watchThrottled } from '@vueuse/core'
+import { clamp } from '@vueuse/core'
 import { computed, ref, shallowRef, watch } from 'vue'
 import type { ChartFault } from '../../../core/report/result/chart-faults.ts'
 import { resultRows } from '../../../core/report/result/chart-rows.ts'
@@ -21,6 +21,7 @@ import { useChartFaults } from './use-chart-faults.ts'
 import { useRequests } from './use-requests.ts'
 import { useWorkbenchChart } from './use-workbench-chart.ts'
 import { useStageView } from '../../stores/run/stage-views.ts'
+import { throttled } from '../../kit/scoped-timing.ts'
 
 const {
   options = {},
@@ -78,10 +79,13 @@ const latest = useInTurn('chart', () => ({
   },
 }))
 // `refThrottled` would make the measures deeply reactive.
-const throttled = shallowRef(latest.value)
-watchThrottled(latest, (next) => (throttled.value = next), { throttle: redrawIntervalMs })
+const paced = shallowRef(latest.value)
+watch(
+  latest,
+  throttled(redrawIntervalMs, () => (paced.value = latest.value)),
+)
 const isMoving = computed(() => workbench.phase === 'running' || replay.isPlaying)
-const chart = computed(() => (isMoving.value ? throttled : latest).value)
+const chart = computed(() => (isMoving.value ? paced : latest).value)
 /** At the present of a run in progress, the playhead waits for the chart. */
 const playheadUs = computed(() => {
   if (atUs !== undefined) return atUs

@@ -1,5 +1,4 @@
 /** Tracks which node each client talks to. */
-import { useThrottleFn } from '@vueuse/core'
 import { computed, shallowRef, watch, type ComputedRef, type Ref } from 'vue'
 import type { MessageMark } from '../../../contract/session.ts'
 import { clientIds, isClient } from '../../../core/model/identity.ts'
@@ -9,6 +8,7 @@ import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useClientSides } from './use-client-sides.ts'
 import type { ShownMessages } from './use-messages-in-flight.ts'
 import { nearestHomeOf } from '../../../core/model/settings/sites.ts'
+import { throttled } from '../../kit/scoped-timing.ts'
 
 export interface ClientLink {
   readonly from: string
@@ -81,17 +81,16 @@ function useRecentMessages(isStill: () => boolean): Readonly<Ref<readonly Messag
     },
   )
   // The same failure is reported for the messages in flight.
-  const refresh = useThrottleFn(
+  const refresh = throttled(
+    fetchIntervalMs,
     (id: string, nowUs: number) =>
       void fetchRecent({ id, untilUs: Math.round(nowUs) }).catch(() => undefined),
-    fetchIntervalMs,
-    true,
   )
   watch(
     [stillRunId, () => workbench.nowUs],
     ([id, nowUs], [idBefore]) => {
       if (id !== idBefore) recent.value = []
-      if (id !== null) void refresh(id, nowUs)
+      if (id !== null) refresh(id, nowUs)
     },
     { immediate: true },
   )

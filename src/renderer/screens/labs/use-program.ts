@@ -1,5 +1,4 @@
 /** The student's file in a programming step: its text, which is saved as it changes, and the test of it. */
-import { watchDebounced } from '@vueuse/core'
 import { onScopeDispose, ref, shallowRef, watch } from 'vue'
 import type { CodeProgress } from '../../../contract/code.ts'
 import type { ProgramResult } from '../../../contract/lab.ts'
@@ -9,6 +8,7 @@ import { apiClient as host } from '../../api/api-client.ts'
 import { onPageUnload } from '../../kit/page-unload.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { useLabs } from '../../stores/library/labs.ts'
+import { debounced } from '../../kit/scoped-timing.ts'
 
 /** `step` may change to another step with the same skeleton. */
 export function useProgram(lab: string, step: () => ProgrammingStep) {
@@ -54,7 +54,7 @@ export function useProgram(lab: string, step: () => ProgrammingStep) {
   }
 
   watch(source, () => (isEdited = true), { flush: 'sync' })
-  watchDebounced(source, save, { debounce: 300, maxWait: 2_000 })
+  watch(source, debounced(300, save, 2_000))
   onPageUnload(save)
   watch(
     () => step().id,

@@ -1,5 +1,4 @@
 /** The store for what the nodes' disks hold at the playhead. It reads them only while a component watches. */
-import { watchThrottled } from '@vueuse/core'
 import { defineStore } from 'pinia'
 import { computed, ref, shallowRef, watch, type ComputedRef } from 'vue'
 import { jsonDifference } from '../../../core/base/json-difference.ts'
@@ -19,6 +18,7 @@ import { useOwnRequest } from './own-request.ts'
 import { useReplay } from './replay.ts'
 import { useSession } from './session.ts'
 import { useWorkbench } from './workbench.ts'
+import { throttled } from '../../kit/scoped-timing.ts'
 
 /** The disks are read at most this often while the playhead moves. */
 const refreshMs = 200
@@ -138,7 +138,7 @@ export const useOnDisk = defineStore('on-disk', () => {
 export function useDiskWatch(): void {
   const onDisk = useOnDisk()
   watch(() => onDisk.choice, onDisk.refresh)
-  watchThrottled(() => onDisk.revision, onDisk.refresh, { throttle: refreshMs, immediate: true })
+  watch(() => onDisk.revision, throttled(refreshMs, onDisk.refresh), { immediate: true })
 }
 
 /** Changes whenever the disks at the playhead may have. Null if they cannot be read. */

@@ -27,6 +27,7 @@ import { appendReceived, type ReceivedMark } from './received-messages.ts'
 import { recentMessages } from './retention.ts'
 import { createSessionEvents } from './session-events.ts'
 import { isOpenEnded } from '../../../core/experiment/sandbox.ts'
+import { whileInScope } from '../../kit/scoped-timing.ts'
 
 const shownPhases: readonly SessionState['phase'][] = ['starting', 'running', 'paused', 'finishing']
 
@@ -75,7 +76,9 @@ export const useSession = defineStore('session', () => {
   /** The id of the run that was asked to finish. The host refuses its commands before a frame says so. */
   let finishingRunId: string | null = null
 
-  const listen = (): (() => void) => apiClient().listen('session', batched(handleFrames))
+  const receive = batched(whileInScope(handleFrames))
+  const acknowledgeLater = whileInScope(acknowledge)
+  const listen = (): (() => void) => apiClient().listen('session', receive)
 
   /** Catches up with a run that is already in progress. */
   async function load(): Promise<void> {
@@ -100,7 +103,7 @@ export const useSession = defineStore('session', () => {
     const newest = accepted.at(-1)
     if (newest === undefined) return
     // A page that is behind asks after its redraw, during which the next frame would only grow older.
-    if (isLate) setTimeout(acknowledge, 0, newest)
+    if (isLate) setTimeout(acknowledgeLater, 0, newest)
     else acknowledge(newest)
   }
 

@@ -1,9 +1,9 @@
 /** Checks the types of the editor's text whenever typing pauses. */
-import { watchDebounced } from '@vueuse/core'
 import { shallowRef, watch, type ShallowRef } from 'vue'
 import { currentLanguage, t } from '../../../kit/text.ts'
 import type { TypeProblem } from './problems.ts'
 import { useLanguageService } from './use-language-service.ts'
+import { debounced } from '../../../kit/scoped-timing.ts'
 
 export interface TypeMark {
   readonly from: number
@@ -42,7 +42,7 @@ export function useTypeCheck(text: () => string): {
     }
   }
 
-  watchDebounced(text, check, { debounce: pauseMs })
+  watch(text, debounced(pauseMs, check))
   watch(currentLanguage, check, { immediate: true })
   return {
     typeCheck,
