@@ -43,7 +43,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stages: [types lint tidy unit, protocol, integration, package, runtime, e2e desktop]
+        stages: [types lint tidy unit, protocol, integration, package, runtime, e2e]
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
@@ -83,11 +83,8 @@ jobs:
       # Its package would fetch it only at its first start, within a test's timeout.
       - run: node build/bootstrap/electron-download.mjs
       - if: runner.os == 'Linux'
-        run: |
-          sudo apt-get update && sudo apt-get install -y xvfb
-          FAULTLINE_DESKTOP=electron xvfb-run -a npm run test:long -- desktop
-      - if: runner.os != 'Linux'
-        run: FAULTLINE_DESKTOP=electron npm run test:long -- desktop
+        run: sudo apt-get update && sudo apt-get install -y xvfb openbox xdotool wmctrl xclip x11-utils
+      - run: FAULTLINE_DESKTOP=electron npm run test:long -- desktop
       - name: Keep what the failed tests saw
         if: failure()
         uses: actions/upload-artifact@v6

@@ -48,13 +48,13 @@ jobs:
       - name: Test the installed package
         if: inputs.artifact == 'deb'
         run: |
-          sudo apt-get update && sudo apt-get install -y xvfb ./dist/*.deb
-          FAULTLINE_DESKTOP=/usr/bin/faultline xvfb-run -a npm run test:long -- desktop
+          sudo apt-get update && sudo apt-get install -y xvfb openbox xdotool wmctrl xclip x11-utils ./dist/*.deb
+          FAULTLINE_DESKTOP=/usr/bin/faultline npm run test:long -- desktop
       - name: Test the AppImage
         if: inputs.artifact == 'appimage'
         run: |
-          sudo apt-get update && sudo apt-get install -y xvfb fuse3
-          FAULTLINE_DESKTOP=$(ls dist/*.AppImage) xvfb-run -a npm run test:long -- desktop
+          sudo apt-get update && sudo apt-get install -y xvfb openbox xdotool wmctrl xclip x11-utils fuse3
+          FAULTLINE_DESKTOP=$(ls dist/*.AppImage) npm run test:long -- desktop
       - name: Install for all users without a question
         if: inputs.artifact == 'setup'
         shell: pwsh

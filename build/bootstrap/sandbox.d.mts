@@ -1,1 +1,2 @@
 export function isSandboxUnavailable(): boolean
+export function areUserNamespacesRestricted(): boolean

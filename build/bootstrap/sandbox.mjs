@@ -8,6 +8,9 @@ const restrictionPath = '/proc/sys/kernel/apparmor_restrict_unprivileged_userns'
  * Node.
  */
 export function isSandboxUnavailable() {
-  const isRestricted = existsSync(restrictionPath) && readFileSync(restrictionPath, 'utf8').trim() === '1'
-  return isRestricted || process.getuid?.() === 0
+  return areUserNamespacesRestricted() || process.getuid?.() === 0
+}
+
+export function areUserNamespacesRestricted() {
+  return existsSync(restrictionPath) && readFileSync(restrictionPath, 'utf8').trim() === '1'
 }

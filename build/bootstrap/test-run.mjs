@@ -5,6 +5,7 @@ import { build, buildWebEdition, ensureBuilt } from './app-build.mjs'
 import { stopIfInterrupted } from './child.mjs'
 import { ensureChromium } from './chromium.mjs'
 import { ensureCjkFont } from './cjk-font.mjs'
+import { ensureDesktop } from './desktop-needs.mjs'
 import { missingDataNotes } from './outside-data.mjs'
 import { fromRoot, inScratch } from './repository.mjs'
 import { measureSlowdown } from './slowness.mjs'
@@ -44,9 +45,9 @@ export async function runStages(args, tier = 'quick') {
 
 /** Checks belong to the long tier, and run in any when they are named. */
 function isSelected({ name, kind, folders, onlyByName }, tier, requested) {
-  if (requested.length > 0 && !requested.includes(name)) return false
+  if ((requested.length > 0 || onlyByName) && !requested.includes(name)) return false
   if (kind !== 'check') return folders.some((folder) => hasTests(folder, tier))
-  return requested.length > 0 || (tier === 'long' && !onlyByName)
+  return requested.length > 0 || tier === 'long'
 }
 
 function groupsOf(stages) {
@@ -101,10 +102,9 @@ async function runVitest(stages, tier, runnerArgs) {
 }
 
 async function runPlaywright([{ name, config, needsWebEdition }], tier, runnerArgs) {
-  const chromium = await ensureChromium()
-  // A real desktop app brings its own Chromium, and must never pass by being skipped.
-  if (chromium.path === undefined && process.env.FAULTLINE_DESKTOP === undefined) {
-    print(`skipped: ${chromium.reason}`)
+  const { path: chromium, reason } = await (name === 'desktop' ? ensureDesktop() : ensureChromium())
+  if (reason !== undefined) {
+    print(`skipped: ${reason}`)
     return { tally: { ...emptyTally, skipped: 1 }, files: [] }
   }
   // Only the quick tier leaves the web edition out.
@@ -113,7 +113,7 @@ async function runPlaywright([{ name, config, needsWebEdition }], tier, runnerAr
   const reportPath = newReportPath(name)
   const env = {
     ...runnerEnvironment(tier),
-    FAULTLINE_CHROMIUM: chromium.path,
+    FAULTLINE_CHROMIUM: chromium,
     PLAYWRIGHT_JSON_OUTPUT_FILE: reportPath,
     // Playwright sets FORCE_COLOR for its workers, and Node warns if NO_COLOR is set as well.
     NO_COLOR: undefined,

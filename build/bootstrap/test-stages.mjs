@@ -62,9 +62,10 @@ export const testStages = [
   {
     name: 'desktop',
     kind: 'playwright',
-    title: 'the desktop app as a program',
+    title: 'the desktop app in Electron',
     folders: ['desktop'],
     config: 'test/desktop/playwright.config.ts',
+    onlyByName: true,
     needsBuild: true,
   },
   {

@@ -7,9 +7,9 @@ export default defineConfig({
   ...base,
   testDir: '.',
   outputDir: fileURLToPath(new URL('../../node_modules/.tmp/e2e/desktop', import.meta.url)),
-  // Real windows would cover each other, and Chromium stops drawing a covered one.
-  ...(process.env.FAULTLINE_DESKTOP !== undefined && { workers: 1 }),
-  grepInvert: /@soak/,
+  // Chromium stops drawing a covered window, and only on Linux has each test a screen of its own.
+  workers: process.platform === 'linux' ? 2 : 1,
+  expect: { ...base.expect, toPass: { timeout: base.expect!.timeout! } },
   projects: [{ name: 'desktop' }],
   use: { screenshot: 'only-on-failure' },
 })

@@ -5,7 +5,7 @@ import { resourcesFolder, rootFolder } from '../../src/platform/node/shipped.ts'
 import { doMainJob } from '../e2e/main-job.ts'
 import { t } from '../e2e/screen-text.ts'
 import { Workbench } from '../e2e/workbench.ts'
-import { expect, soakOnStandIn, test } from './desktop.fixture.ts'
+import { expect, test } from './desktop.fixture.ts'
 
 test('After a second start, a live cluster survives a crash by mouse and is exported as a report', async ({
   program,
@@ -18,31 +18,30 @@ test('After a second start, a live cluster survives a crash by mouse and is expo
   await quit()
 })
 
-test(
-  'A run is exported as PDF, and Quit keeps the note that is being typed',
-  soakOnStandIn,
-  async ({ program, openWindow }) => {
-    const { app, quit } = await openWindow()
-    const bench = new Workbench(app)
-    await bench.recordShortRun('A short one')
-    await bench.open('app.runs')
-    await app.locator('[data-run]').getByRole('checkbox').check()
-    await app.getByRole('button', { name: t('runs.export') }).click()
-    const saved = app.waitForEvent('download')
-    await app.getByRole('menuitem', { name: t('format.pdf') }).click()
-    expect(readFileSync(await (await saved).path(), 'latin1')).toMatch(/^%PDF/)
+test('A run is exported as PDF, and Quit keeps the note that is being typed', async ({
+  program,
+  openWindow,
+}) => {
+  const { app, quit } = await openWindow()
+  const bench = new Workbench(app)
+  await bench.recordShortRun('A short one')
+  await bench.open('app.runs')
+  await app.locator('[data-run]').getByRole('checkbox').check()
+  await app.getByRole('button', { name: t('runs.export') }).click()
+  const saved = app.waitForEvent('download')
+  await app.getByRole('menuitem', { name: t('format.pdf') }).click()
+  expect(readFileSync(await (await saved).path(), 'latin1')).toMatch(/^%PDF/)
 
-    await app.locator('[data-run]').getByRole('button').first().click()
-    await expect(bench.phase).toHaveText(t('bench.recorded'))
-    await bench.openSideTab('bench.notes')
-    await app.getByLabel(t('bench.notesAbout')).fill('typed just before Quit')
-    await quit()
-    const runs = join(program.dataFolder, 'runs')
-    expect(readFileSync(join(runs, readdirSync(runs)[0]!)).includes('typed just before Quit')).toBe(true)
-  },
-)
+  await app.locator('[data-run]').getByRole('button').first().click()
+  await expect(bench.phase).toHaveText(t('bench.recorded'))
+  await bench.openSideTab('bench.notes')
+  await app.getByLabel(t('bench.notesAbout')).fill('typed just before Quit')
+  await quit()
+  const runs = join(program.dataFolder, 'runs')
+  expect(readFileSync(join(runs, readdirSync(runs)[0]!)).includes('typed just before Quit')).toBe(true)
+})
 
-test("A lab's run is checked, and its progress is stored", soakOnStandIn, async ({ program, openWindow }) => {
+test("A lab's run is checked, and its progress is stored", async ({ program, openWindow }) => {
   const { app, quit } = await openWindow()
   const bench = new Workbench(app)
   await bench.open('app.labs')
@@ -87,21 +86,17 @@ test('An adapter runs without a usable Node.js, and its node is killed by mouse 
   await quit()
 })
 
-test(
-  'Test under faults finds a bug of a real system, and names its episode',
-  soakOnStandIn,
-  async ({ openWindow }) => {
-    const { app, quit } = await openWindow('--system', join(rootFolder, 'test/inputs/raft-store/adapter.mjs'))
-    const bench = new Workbench(app)
-    await bench.button('app.workbench').click()
-    await bench.openSideTab('editor.title')
-    await app.getByLabel(t('editor.system'), { exact: true }).first().selectOption('system')
-    await app.getByLabel('bug', { exact: true }).fill('early-ack')
-    await app.keyboard.press('Tab')
-    await bench.button('episode.button').click()
-    await bench.button('episode.notice.show').click()
-    await expect(app.getByTestId('story-head')).toContainText(/Seen in episode \d/)
-    await expect(app.getByTestId('tested')).toContainText('failover')
-    await quit()
-  },
-)
+test('Test under faults finds a bug of a real system, and names its episode', async ({ openWindow }) => {
+  const { app, quit } = await openWindow('--system', join(rootFolder, 'test/inputs/raft-store/adapter.mjs'))
+  const bench = new Workbench(app)
+  await bench.button('app.workbench').click()
+  await bench.openSideTab('editor.title')
+  await app.getByLabel(t('editor.system'), { exact: true }).first().selectOption('system')
+  await app.getByLabel('bug', { exact: true }).fill('early-ack')
+  await app.keyboard.press('Tab')
+  await bench.button('episode.button').click()
+  await bench.button('episode.notice.show').click()
+  await expect(app.getByTestId('story-head')).toContainText(/Seen in episode \d/)
+  await expect(app.getByTestId('tested')).toContainText('failover')
+  await quit()
+})

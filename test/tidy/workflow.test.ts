@@ -2,7 +2,7 @@
 import { load } from 'js-yaml'
 import { expect, test } from 'vitest'
 import { testStages, tierFilter } from '../../build/bootstrap/test-stages.mjs'
-import { fileIfAny, filesBelow, pathsBelow } from './repository.ts'
+import { fileIfAny, pathsBelow } from './repository.ts'
 
 interface Job {
   readonly needs?: string | readonly string[]
@@ -75,14 +75,10 @@ test("the release's text is completed after every other upload, also one that di
 
 test('the job of the long tier runs each of its stages once', () => {
   const hasLongFile = (folder: string): boolean => pathsBelow(`test/${folder}`).some(tierFilter('long'))
-  const stages = testStages.filter(({ onlyByName, folders }) => folders?.some(hasLongFile) ?? !onlyByName)
+  const stages = testStages.filter(
+    ({ onlyByName, folders }) => !onlyByName && (folders?.some(hasLongFile) ?? true),
+  )
   expect(jobs['long']!.strategy!.matrix.stages.flatMap((group) => group.split(' ')).sort()).toEqual(
     stages.map(({ name }) => name).sort(),
   )
-})
-
-test('the desktop specs cannot tell the stand-in from a real program, so none runs only in the workflow', () => {
-  const specs = filesBelow('test/desktop', '.spec.ts')
-  expect(specs).not.toEqual([])
-  expect(specs.filter(({ text }) => /process\.(env|platform)|isSoak|\.(skip|fixme)\b/.test(text))).toEqual([])
 })
