@@ -1,6 +1,6 @@
 /** On disk against the files themselves. The expected cells are read with plain SQL, by no code of the app. */
 import Database from 'better-sqlite3'
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { expect, onTestFinished, test } from 'vitest'
@@ -184,10 +184,10 @@ test.each(readdirSync(released).filter((name) => /^[0-9a-f]{8}$/.test(name)))(
   async (release) => {
     const folder = scratchFolder()
     const path = join(folder, 'run.faultline')
-    writeFileSync(
-      path,
-      gunzipSync(readFileSync(join(released, release, 'runs', 'raft-simulated.faultline.gz'))),
+    const runs = ['raft-simulated', 'raft-live'].map((name) =>
+      join(released, release, 'runs', `${name}.faultline.gz`),
     )
+    writeFileSync(path, gunzipSync(readFileSync(runs.find(existsSync)!)))
     const service = fileDebugService(folder)
     onTestFinished(() => service.close())
     const [table, { nodes }] = [

@@ -20,11 +20,12 @@ import {
   valuesOf,
   wordsOf,
 } from '../integration/compatibility/values.ts'
+import { breadth } from '../soak.ts'
 import { releasedFixtures } from '../unit/released-files.ts'
 
 interface Printed {
   readonly verdicts: Verdict[]
-  readonly result: { readonly service: { readonly state: string } }
+  readonly result?: { readonly service: { readonly state: string } }
 }
 
 const canLosePower = (await powerLossProblem()) === null
@@ -46,13 +47,13 @@ async function run(words: readonly string[], folder: string) {
   if (out === '') throw new Error(err)
   const printed = JSON.parse(out) as Printed
   // A machine that stalls the run withholds a pass, and says so.
-  const isWithheld = code === 3 && printed.result.service.state === 'overloaded'
+  const isWithheld = code === 3 && printed.result?.service.state === 'overloaded'
   return { code: isWithheld ? 0 : code, out, printed }
 }
 
 for (const release of releasesInFull) {
-  const { systems } = expectedIn(join(releasedFixtures, release))
-  if (systems === undefined) continue
+  const { systems = [], systemTests = [] } = expectedIn(join(releasedFixtures, release))
+  if (systems.length + systemTests.length === 0 && release !== releases[0]) continue
   describe(`release ${release}`, () => {
     const at = unpackedForSuite(join(releasedFixtures, release))
 
@@ -65,6 +66,11 @@ for (const release of releasesInFull) {
         expect({ code, verdicts: answersOf(printed.verdicts) }, out).toMatchObject(result)
       },
     )
+
+    test.for(breadth([], systemTests))('test $words has its exit code', async ({ words, code }) => {
+      const tested = await run(['test', ...words, '--json'], at())
+      expect(tested.code, tested.out).toBe(code)
+    })
 
     if (release !== releases[0]) return
     test.concurrent.for(systemCommands)(

@@ -85,6 +85,14 @@ const commands = [
   'labs grade @14b05486/hand-ins/own-board.handin --labs @14b05486/labs --seeds 1 --json',
   'test @14b05486/protocols/courier.ts --seeds 1 --workers 1 --json',
   'test @14b05486/protocols/courier.ts --seeds 20 --workers 1 --mutant tells-once --json',
+  'run @9a6ca551/experiments/no-quorum.json --driver simulated --json',
+  'report @9a6ca551/runs/steered.faultline --format json',
+  'report @9a6ca551/runs/new-decrees.faultline --format json',
+  'report @9a6ca551/systems/failover.faultline --format json',
+  'campaign --resume @9a6ca551/campaigns/finished.campaign --json',
+  'labs grade @9a6ca551/hand-ins/own-liar.handin --labs @9a6ca551/labs --seeds 1 --json',
+  'test @9a6ca551/protocols/courier.ts --seeds 1 --workers 1 --json',
+  'test @9a6ca551/protocols/courier.ts --seeds 20 --workers 1 --mutant tells-early --json',
 ]
 
 /** The campaigns that the releases stored, whose tables have different columns. */
@@ -95,6 +103,7 @@ const campaigns = [
   '001e295a/campaigns/placements',
   '79d9bcb0/campaigns/outages',
   '14b05486/campaigns/modes',
+  '9a6ca551/campaigns/finished',
 ]
 
 const csvCommands = [
@@ -197,6 +206,15 @@ async function observeHelp(
 
 async function observeRoutes(ask: Ask, folder: string, seen: Observations): Promise<void> {
   copyFileSync(join(folder, 'ok.faultline'), join(folder, 'new-data', 'runs', 'ok.faultline'))
+  const source = readFileSync(join(folder, '9a6ca551/protocols/courier.ts'), 'utf8')
+  const play = {
+    file: 'courier.ts',
+    source,
+    requirements: null,
+    board: null,
+    moves: ['request r1 n1'],
+    check: null,
+  }
   const calls: readonly (readonly [string, ...unknown[]])[] = [
     ['about.get'],
     ['settings.set', { theme: 'dark' }],
@@ -213,6 +231,7 @@ async function observeRoutes(ask: Ask, folder: string, seen: Observations): Prom
     ['runs.events', 'ok', 0, 1],
     ['runs.family', 'ok'],
     ['runs.witness', 'ok', 'linearizable'],
+    ['runs.disks', 'ok', 2_500_000, { width: 4, upTo: null, stops: [], requests: [], file: null }],
     ['runs.file', 'ok'],
     ['runs.report', 'ok', 'csv', 'en'],
     ['runs.reportFile', 'ok', 'csv', 'en'],
@@ -235,6 +254,12 @@ async function observeRoutes(ask: Ask, folder: string, seen: Observations): Prom
     ['plays.view', 'raft-voter-restarts', { step: 4, moves: [], switched: ['one-vote'], answer: null }],
     ['plays.experiment', 'raft-election', { step: 2, moves: [], switched: [], answer: null }],
     ['files.restorable'],
+    ['plays.view', 'raft-election', { step: 8, moves: [], switched: [], answer: null }, '55328c02'],
+    ['labs.open', 'byzantine-replicas', 5],
+    ['labs.figures', { id: 'acknowledged', format: 5 }, 'live', null],
+    ['code.getPlays', 'file courier.ts'],
+    ['code.replay', play],
+    ['code.view', { ...play, at: 1, next: null, before: null }],
   ]
   for (const [route, ...parameters] of calls)
     await ask(route, ...parameters).then(

@@ -3,6 +3,8 @@ import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, vi } from 'vitest'
+import type { KeptPlays } from '../../../src/contract/code-board.ts'
+import type { CodeFile } from '../../../src/contract/code.ts'
 import { canonicalJson } from '../../../src/core/base/canonical-json.ts'
 import type { Json } from '../../../src/core/base/json.ts'
 import type { DisplaySnapshot } from '../../../src/core/debug/replay/display-snapshot.ts'
@@ -28,6 +30,7 @@ export interface Expected {
       readonly branches?: object[]
       readonly sites?: readonly string[]
       readonly blame?: { readonly faults: string; readonly isByRerun: boolean }
+      readonly steering?: object
     }
   >
   readonly experiments: Record<string, 'ok' | 'illegal'>
@@ -39,8 +42,10 @@ export interface Expected {
     readonly progress: object
     readonly campaign?: object
     readonly draft?: object
-    readonly code?: object
+    readonly code?: { readonly draft: CodeFile }
     readonly teacherPoints?: object
+    /** By owner. `replays` has the end of each play on the source in `code`. */
+    readonly codePlays?: Record<string, { readonly kept: KeptPlays; readonly replays: object }>
     /** By `LAB/STEP`. */
     readonly boards?: Record<string, object>
     readonly liveSteps?: Record<string, { readonly run: string; readonly view: object }>
@@ -65,6 +70,13 @@ export interface Expected {
   readonly puzzles?: Record<string, object>
   readonly systems?: readonly { readonly words: readonly string[]; readonly result: object }[]
   readonly systemRuns?: Record<string, object>
+  readonly systemTests?: readonly { readonly words: readonly string[]; readonly code: number }[]
+  /** `files` has the type of the column `key`, by `FILE TABLE`. */
+  readonly databases?: { readonly experiment: string; readonly files: Record<string, string> }
+  /** By lab, the work that an earlier release has replaced in the data folder `replaced-work`. */
+  readonly replacedWork?: Record<string, object>
+  /** By class list, its row with the grade for `leader-dies`. */
+  readonly gradebooks?: Record<string, string>
   readonly library?: object
   readonly linkWithCode?: object
 }

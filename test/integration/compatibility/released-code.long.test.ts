@@ -9,6 +9,7 @@ import type { SubmissionGrade } from '../../../src/core/lab/submission.ts'
 import { readRunFile } from '../../../src/host/recording/run-file.ts'
 import { rootFolder } from '../../../src/platform/node/shipped.ts'
 import { faultline, faultlineJson } from '../../bundle.ts'
+import { isSoak } from '../../soak.ts'
 import { scratchFolder } from '../../unit/host/scratch-folder.ts'
 import { releasedFixtures } from '../../unit/released-files.ts'
 import { startServer } from '../server-process.ts'
@@ -28,7 +29,7 @@ describe.each(releasesInFull.filter((one) => one !== firstRelease && one !== sec
   'release %s',
   (release) => {
     const expected = expectedIn(join(releasedFixtures, release)) as Expected &
-      Required<Omit<Expected, 'puzzles' | 'systems' | 'systemRuns'>>
+      Required<Pick<Expected, 'reports' | 'interrupted' | 'grades' | 'backup' | 'library'>>
     const at = unpackedForSuite(join(releasedFixtures, release))
 
     test.each(Object.entries(expected.reports))('%s has its report', async (name, report) => {
@@ -47,7 +48,7 @@ describe.each(releasesInFull.filter((one) => one !== firstRelease && one !== sec
       },
     )
 
-    test.each(expected.protocols)(
+    test.each(expected.protocols ?? [])(
       'test $file $options has its verdict',
       async ({ file, options, code, result }) => {
         const printed = await faultline('test', at(file), ...options, '--json')
@@ -66,20 +67,43 @@ describe.each(releasesInFull.filter((one) => one !== firstRelease && one !== sec
       },
     )
 
-    if (expected.puzzles !== undefined)
-      test('a win of each built-in puzzle keeps its points', async () => {
-        const { grades } = await faultlineJson<{ grades: SubmissionGrade[] }>(
-          ...['labs', 'check', at('puzzles'), '--json'],
+    // Grading a student's Raft takes over a minute.
+    test.each(Object.entries(expected.puzzles ?? {}).filter(([lab]) => isSoak || lab !== 'write-raft'))(
+      'the unfinished work for %s keeps its points',
+      async (lab, grade) => {
+        const { grades } = await faultlineJson<{ grades: [SubmissionGrade] }>(
+          ...['labs', 'check', at('puzzles', `${lab}.handin`), '--json'],
         )
-        expect(Object.fromEntries(grades.map((grade) => [grade.lab, workOf(grade)]))).toMatchObject(
-          expected.puzzles!,
-        )
-      })
+        expect(workOf(grades[0])).toMatchObject(grade)
+      },
+    )
 
     test.each(Object.entries(expected.systemRuns ?? {}))(
       '%s has its system, faults and adapter',
       (name, experiment) => {
         expect(readRunFile(at(name)).experiment).toMatchObject(experiment)
+      },
+    )
+
+    test.each(Object.entries(expected.gradebooks ?? {}))('%s gets its grade', async (name, row) => {
+      const { code, err } = await faultline(
+        ...['labs', 'grade', at('hand-ins', 'leader-dies.handin')],
+        ...['--gradebook', at(name), '-o', at('filled.csv')],
+      )
+      expect(code, err).toBe(0)
+      expect(readFileSync(at('filled.csv'), 'utf8').split(/\r?\n/)).toContain(row)
+    })
+
+    test.each(Object.entries(expected.replacedWork ?? {}))(
+      'the replaced work for %s is restored',
+      async (lab, work) => {
+        const { ask } = await startServer(at('replaced-work'))
+        const progress = async () =>
+          (await ask<{ id: string; progress: object }[]>('labs.list')).find(({ id }) => id === lab)!.progress
+        expect(await progress()).not.toMatchObject(work)
+        for (const { name } of await ask<{ name: string }[]>('files.restorable'))
+          await ask('files.restore', name)
+        expect(await progress()).toMatchObject(work)
       },
     )
 
@@ -96,10 +120,11 @@ describe.each(releasesInFull.filter((one) => one !== firstRelease && one !== sec
       )
     })
 
-    test('the link with code runs', async () => {
-      const link = readFileSync(at('link-with-code.txt'), 'utf8').trim()
-      expect(await faultlineJson('run', link, '--json')).toMatchObject(expected.linkWithCode)
-    })
+    if (expected.linkWithCode !== undefined)
+      test('the link with code runs', async () => {
+        const link = readFileSync(at('link-with-code.txt'), 'utf8').trim()
+        expect(await faultlineJson('run', link, '--json')).toMatchObject(expected.linkWithCode!)
+      })
 
     test('the program that uses the library has its results', async () => {
       mkdirSync(at('library', 'node_modules'))

@@ -1,8 +1,10 @@
 /** The data that every release stored: runs, a data folder, experiments, submissions, labs, models, mappings, campaigns and links. */
 import { readdirSync, readFileSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
+import { DatabaseSync } from 'node:sqlite'
 import { describe, expect, test } from 'vitest'
 import type { CampaignState, SavedCampaign } from '../../../src/contract/campaign.ts'
+import type { CodeReplay } from '../../../src/contract/code-board.ts'
 import type { LiveStepView } from '../../../src/contract/lab.ts'
 import type { PuzzleView } from '../../../src/core/lab/puzzle.ts'
 import { firstRelease, secondRelease } from '../../../src/core/lab/revision.ts'
@@ -99,6 +101,44 @@ function releasedDataTests(set: string, release: string): void {
     },
   )
 
+  test.each(Object.entries(expected.runs).filter(([, { steering }]) => steering !== undefined))(
+    "%s has the user's actions, its speed and its live figures",
+    (name, { steering }) => {
+      const { experiment, measures } = readRunFile(at('runs', name))
+      expect({
+        nodes: experiment.nodes,
+        deeds: experiment.deeds ?? [],
+        decrees: experiment.workload.decrees,
+        finalReadRetries: experiment.workload.finalReadRetries,
+        slowestSpeed: measures.slowestSpeed ?? null,
+        syncs: measures.live?.syncs,
+        restarts: measures.live?.restarts,
+      }).toEqual(steering)
+    },
+  )
+
+  const { databases } = expected
+  if (databases !== undefined)
+    test("the nodes' files of a new run have the same tables and columns", async () => {
+      const { err } = await faultline(
+        'run',
+        at(databases.experiment),
+        '--keep-databases',
+        at('new-databases'),
+      )
+      for (const folder of ['databases', 'new-databases'])
+        for (const [name, type] of Object.entries(databases.files)) {
+          const [file, table] = name.split(' ') as [string, string]
+          const database = new DatabaseSync(at(folder, file), { readOnly: true })
+          const columns = database.prepare('SELECT name, type FROM pragma_table_info(?)').all(table)
+          database.close()
+          expect(columns.slice(0, 2), `${folder}/${name} ${err}`).toMatchObject([
+            { name: 'key', type },
+            { name: 'value' },
+          ])
+        }
+    })
+
   test('the data folder is served whole', () => checkServed(at('data'), expected.data, earlierDefinition))
 
   test.each(Object.entries(expected.experiments))('%s runs and is %s', async (name, answer) => {
@@ -188,7 +228,9 @@ function releasedDataTests(set: string, release: string): void {
         const parameters = new URLSearchParams(link.split('#')[1])
         const { state, isDamaged } = parsePlayState(parameters.get('state') ?? undefined)
         expect(isDamaged, link).toBe(false)
-        places[link] = placeOf(await ask<PlayView>('plays.view', parameters.get('play'), state))
+        places[link] = placeOf(
+          await ask<PlayView>('plays.view', parameters.get('play'), state, ...parameters.getAll('revision')),
+        )
       }
       expect(places).toEqual(playLinks)
     })
@@ -225,6 +267,7 @@ async function checkServed(
   expect(await ask('runs.unreadable')).toEqual([])
   for (const [id, run] of Object.entries(runs)) expect(await ask('runs.open', id), id).toMatchObject(run)
   await checkLabs(ask, data)
+  await checkCodePlays(ask, data)
   const stored = { 'draft.get': draft, 'code.getDraft': code, 'labs.teacherPoints': teacherPoints }
   for (const [route, value] of Object.entries(stored))
     if (value !== undefined) expect(await ask(route), route).toMatchObject(value)
@@ -241,6 +284,23 @@ async function checkServed(
   for (const { source, result } of comparisons) {
     await ask('campaigns.show', saved.find(({ plan }) => plan.source === source)?.id)
     expect((await ask<CampaignState>('campaigns.get')).result, source).toMatchObject(result)
+  }
+}
+
+async function checkCodePlays(
+  ask: ServerProcess['ask'],
+  { code, codePlays = {} }: Expected['data'],
+): Promise<void> {
+  for (const [owner, { kept, replays }] of Object.entries(codePlays)) {
+    expect(await ask('code.getPlays', owner)).toMatchObject({ kept, problem: null })
+    const { file, source } = code!.draft
+    const ends: Record<string, object> = {}
+    for (const { id, requirements, board, moves, found } of kept.plays) {
+      const request = { file, source, requirements, board, moves, check: found?.check ?? null }
+      const { kind, skippedCount, violation } = await ask<CodeReplay>('code.replay', request)
+      ends[id] = { kind, skippedCount, violated: violation?.check ?? null }
+    }
+    expect(ends).toEqual(replays)
   }
 }
 

@@ -1,21 +1,21 @@
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { languages } from '../../../src/core/text/language.ts'
 import { readRunFile } from '../../../src/host/recording/run-file.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
+import { releasedCopy } from '../released-fixtures.ts'
 import { unformattedIn, viewsOf } from './every-view.ts'
 
 const released = new URL('../../released/', import.meta.url)
-const releases = readdirSync(released).filter((name) => /^[\da-f]{8}$/.test(name))
+const lostWriteOf = (release: string): URL =>
+  new URL(`${release}/runs/raft-lost-write.faultline.gz`, released)
+const releases = readdirSync(released).filter((name) => existsSync(lostWriteOf(name)))
 
 test.each(releases)('a run of release %s has its faults named and its answers in every view', (release) => {
   const path = join(scratchFolder(), 'run.faultline')
-  writeFileSync(
-    path,
-    gunzipSync(readFileSync(new URL(`${release}/runs/raft-lost-write.faultline.gz`, released))),
-  )
+  writeFileSync(path, gunzipSync(readFileSync(lostWriteOf(release))))
   const run = readRunFile(path)
   for (const language of languages)
     for (const text of Object.values(viewsOf(run, language)))
@@ -26,4 +26,12 @@ test.each(releases)('a run of release %s has its faults named and its answers in
     expect(text).toMatch(/No, (at least )?\d+ writes? lost/)
     expect(text).not.toMatch(/Stopped at|Passed/)
   }
+})
+
+test('a steered live run of release 9a6ca551 is worded in every view', () => {
+  const run = readRunFile(join(releasedCopy('9a6ca551', 'runs'), 'steered.faultline'))
+  for (const language of languages)
+    for (const text of Object.values(viewsOf(run, language)))
+      expect([unformattedIn(text), text.match(/NaN|undefined/)]).toEqual([[], null])
+  expect(viewsOf(run, 'en').markdown).toMatch(/Crash of n\d/)
 })
