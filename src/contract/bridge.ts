@@ -1,9 +1,15 @@
-import type { AppApi, Channel } from './channels.ts'
+import type { AppApi } from './channels.ts'
 import type { AppStreams, StreamName } from './streams.ts'
+import type { WindowApi } from './window-channels.ts'
+
+type ClientApi = AppApi & WindowApi
 
 /** The renderer's connection to the host, independent of the transport. */
 export interface AppClient {
-  request<C extends Channel>(channel: C, ...parameters: Parameters<AppApi[C]>): ReturnType<AppApi[C]>
+  request<C extends keyof ClientApi>(
+    channel: C,
+    ...parameters: Parameters<ClientApi[C]>
+  ): ReturnType<ClientApi[C]>
   /** Subscribes to a stream and returns the function that unsubscribes. */
   listen<S extends StreamName>(stream: S, listener: (frame: AppStreams[S]) => void): () => void
 }

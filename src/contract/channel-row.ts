@@ -1,5 +1,8 @@
-/** Helpers that define the rows of the channel table in channels.ts. */
+/** The rows of the channel tables. */
 import type * as v from 'valibot'
+import { problemAt, textFor } from '../core/text/catalogue-text.ts'
+import { validateWith } from './guard/validate.ts'
+import { UserError } from './user-error.ts'
 
 /** A parameter of a channel: its name in error messages, and the guard that validates it. */
 export type Parameter<T = unknown> = readonly [name: string, guard: v.GenericSchema<unknown, T>]
@@ -37,4 +40,25 @@ export function parameter<T>(name: string, guard: v.GenericSchema<unknown, T>): 
  */
 export function shapeOf<T>(name: string, guard: v.GenericSchema): Parameter<T> {
   return [name, guard as v.GenericSchema<unknown, T>]
+}
+
+/** Validates the parameters of a request by its channel's row. */
+export function validateRow(
+  name: string,
+  { parameters: expected }: ChannelRow<unknown>,
+  input: unknown,
+): unknown[] {
+  if (!Array.isArray(input))
+    throw new UserError(problemAt(name, textFor('channel.expectedParameterList', { count: expected.length })))
+  const requiredCount = expected.findLastIndex(([, schema]) => schema.type !== 'optional') + 1
+  if (input.length < requiredCount || input.length > expected.length)
+    throw new UserError(
+      problemAt(
+        name,
+        textFor('channel.wrongParameterCount', { count: input.length, expected: expected.length }),
+      ),
+    )
+  return expected
+    .slice(0, input.length)
+    .map(([path, schema], index) => validateWith(schema, input[index], path))
 }

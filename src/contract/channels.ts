@@ -27,7 +27,7 @@ import type { RunNarrative } from '../core/narrative/run-summary.ts'
 import type { Sequence } from '../core/narrative/sequence/sequence.ts'
 import type { Picture } from '../core/report/result/pictures.ts'
 import type { RunAbout } from '../core/report/run-about.ts'
-import { problemAt, textFor, type CatalogueText } from '../core/text/catalogue-text.ts'
+import type { CatalogueText } from '../core/text/catalogue-text.ts'
 import type { TraceEvent } from '../core/trace/event.ts'
 import {
   userFileNames,
@@ -47,7 +47,7 @@ import {
 } from './campaign.ts'
 import type { RemedySearch } from '../core/comparison/remedy.ts'
 import type { SampleRun } from '../core/comparison/sample-run.ts'
-import { channel, parameter, shapeOf } from './channel-row.ts'
+import { channel, parameter, shapeOf, validateRow } from './channel-row.ts'
 import type {
   CodeBoardView,
   CodeReplay,
@@ -116,7 +116,6 @@ import { runDescriptionGuard } from './guard/run-guard.ts'
 import { settingsChangeGuard } from './guard/settings-guard.ts'
 import { freeTextIdGuard, pointsGuard } from './guard/teacher-points-guard.ts'
 import { theoryBatchGuard, theoryPointGuard } from './guard/theory-guard.ts'
-import { validateWith } from './guard/validate.ts'
 import type {
   SerializedOperation,
   HistoryModelInfo,
@@ -160,7 +159,6 @@ import {
 import type { MessageSample, SessionFrame, SessionState, TablePage, InFlight } from './session.ts'
 import type { SystemTestOutcome } from './system-test.ts'
 import type { TheoryBatch, TheoryPoint } from './theory.ts'
-import { UserError } from './user-error.ts'
 
 const experiment = shapeOf<Experiment>('', experimentGuard)
 const speed = numberWithin(speedMin, simulatedSpeedMax)
@@ -702,18 +700,5 @@ export function isChannel(name: string): name is Channel {
 
 /** Validates the parameters of a request and fills in defaults. Throws a `UserError` if they are invalid. */
 export function validateParameters(name: Channel, input: unknown): unknown[] {
-  const expected = channelTable[name].parameters
-  if (!Array.isArray(input))
-    throw new UserError(problemAt(name, textFor('channel.expectedParameterList', { count: expected.length })))
-  const requiredCount = expected.findLastIndex(([, schema]) => schema.type !== 'optional') + 1
-  if (input.length < requiredCount || input.length > expected.length)
-    throw new UserError(
-      problemAt(
-        name,
-        textFor('channel.wrongParameterCount', { count: input.length, expected: expected.length }),
-      ),
-    )
-  return expected
-    .slice(0, input.length)
-    .map(([path, schema], index) => validateWith(schema, input[index], path))
+  return validateRow(name, channelTable[name], input)
 }

@@ -142,11 +142,5 @@ export type HistoryProgress =
       readonly done: number
       readonly of: number
     }
-  /** A history was opened from the window's menu rather than by the renderer. */
-  | {
-      readonly kind: 'arrived'
-      readonly name: string
-      readonly answer: OpenedHistory | HistoryProblem
-    }
   /** No work is in progress. */
   | { readonly kind: 'idle' }

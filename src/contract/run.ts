@@ -255,10 +255,6 @@ export type LibraryProgress =
       readonly depth: number
       readonly part: null
     }
-  /** A run was opened by the operating system or the menu rather than by the renderer. */
-  | { readonly kind: 'arrived'; readonly id: string }
-  /** A campaign was opened in the same way. */
-  | { readonly kind: 'campaignArrived' }
   /** No work is in progress; the list of runs may have changed. */
   | { readonly kind: 'idle' }
 

@@ -5,6 +5,7 @@ import type { GradingProgress } from './lab.ts'
 import type { LibraryProgress } from './run.ts'
 import type { SessionFrame } from './session.ts'
 import type { TheoryProgress } from './theory.ts'
+import type { WindowEvent } from './window-channels.ts'
 
 /**
  * The reason why the web edition may be unable to save data: the browser provides no storage, it is full, or it was
@@ -25,6 +26,7 @@ const streamTable = {
   code: streamOf<CodeProgress>(),
   codeFile: streamOf<WatchedCode>(),
   storage: streamOf<StorageProblem>(),
+  window: streamOf<WindowEvent>(),
 }
 
 export type StreamName = keyof typeof streamTable

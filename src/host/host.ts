@@ -45,12 +45,8 @@ export interface Host {
   /** Validates and runs a raw request from a shell. A `UserError` says what was expected, in the user's language. */
   request(channel: string, parameters: unknown): Promise<unknown>
   listen<S extends StreamName>(stream: S, listener: (frame: AppStreams[S]) => void): () => void
-  /** Opens a history that the user chose outside the renderer, such as in the menu. */
-  openHistory(path: string): Promise<void>
-  /** Imports a run file that the user chose outside the renderer, and tells the renderer to open it. Returns its id. */
+  /** Imports a run file that the user chose outside the renderer. Returns its id. */
   openRun(path: string): Promise<string>
-  /** Opens a .campaign file that the user chose outside the renderer, and tells the renderer to show it. */
-  openCampaign(path: string): Promise<void>
   /** A run file or a generated report, for the shell to serve at its download address. */
   runFile(id: string, format: RunFileFormat): Promise<NamedFile>
   /** Completes pending saves and stops all services. Any other `request` or `runFile` call that is still pending never settles: see `Shutdown`. */
@@ -123,20 +119,11 @@ export async function createHost(options: HostOptions): Promise<Host> {
         listeners[stream].add(listener)
         return () => listeners[stream].delete(listener)
       },
-      openHistory: (path) => histories.openPath(path).catch(rethrowLocalized),
       openRun: (path) =>
         uploads
           .copy(path)
           .then((upload) => library.call('importFile', upload))
-          .then(({ id }) => {
-            notify('library')({ kind: 'arrived', id })
-            return id
-          }, rethrowLocalized),
-      openCampaign: (path) =>
-        uploads
-          .copy(path)
-          .then((upload) => campaigns.open(upload))
-          .then(() => notify('library')({ kind: 'campaignArrived' }), rethrowLocalized),
+          .then(({ id }) => id, rethrowLocalized),
       runFile: (id, format) => shutdown.guard(library.call('file', id, format)),
       async close() {
         await shutdown.begin()

@@ -1,25 +1,38 @@
-import { BrowserWindow, clipboard, dialog, Menu, nativeTheme, session, shell } from 'electron'
+import { BrowserWindow, clipboard, dialog, Menu, nativeTheme, screen, session, shell } from 'electron'
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Settings } from '../contract/api.ts'
 import { textFor } from '../core/text/catalogue-text.ts'
 import { formatKey } from '../core/text/format.ts'
+import { resourcesFolder } from '../platform/node/shipped.ts'
 import { contextMenuTemplate } from './menu.ts'
 import type { PageAddress } from './page-address.ts'
 import { guardContents, denyPermissions } from './page-guard.ts'
 import { failureOf, type StartWatch } from './start-watch.ts'
 import { windowOptions } from './window-options.ts'
+import { recall, remember } from './window-memory.ts'
+import { placeWindow, type WindowPlace } from './window-place.ts'
+import { zoom } from './zoom.ts'
 
 const preload = fileURLToPath(new URL('../preload/index.cjs', import.meta.url))
 
 /** Creates the app's guarded window, without loading its page. */
-export function createAppWindow(
-  theme: Settings['theme'],
-  page: PageAddress,
-  language: () => Settings['language'],
-): BrowserWindow {
+export function createAppWindow(page: PageAddress, language: () => Settings['language']): BrowserWindow {
   denyPermissions(session.defaultSession)
-  const isDark = theme === 'dark' || (theme === 'system' && nativeTheme.shouldUseDarkColors)
-  const window = new BrowserWindow(windowOptions(preload, isDark))
+  const workAreas = [screen.getPrimaryDisplay(), ...screen.getAllDisplays()].map(({ workArea }) => workArea)
+  const { isMaximized, ...bounds } = placeWindow(recall('place.json'), workAreas)
+  const window = new BrowserWindow({
+    ...windowOptions(preload, nativeTheme.shouldUseDarkColors),
+    ...bounds,
+    icon: join(resourcesFolder, 'icon.png'),
+  })
+  if (isMaximized) window.maximize()
+  window.on('close', () => {
+    const place: WindowPlace = { ...window.getNormalBounds(), isMaximized: window.isMaximized() }
+    remember('place.json', JSON.stringify(place))
+  })
+  // The mouse wheel with Ctrl.
+  window.webContents.on('zoom-changed', (_event, direction) => zoom(window.webContents, direction))
   const open = (url: string): void =>
     void shell.openExternal(url).catch(() => {
       if (window.isDestroyed()) return

@@ -1,76 +1,62 @@
-import { app, BrowserWindow, dialog, Menu, protocol, session, shell } from 'electron'
+import { app, nativeTheme, protocol, session, shell } from 'electron'
 import type { Settings } from '../contract/api.ts'
-import { isCampaignFile } from '../contract/campaign.ts'
-import { UserError } from '../contract/user-error.ts'
 import { textFor } from '../core/text/catalogue-text.ts'
 import { nearestLanguage } from '../core/text/language.ts'
-import { formatKey } from '../core/text/format.ts'
 import { exitProcess } from '../platform/node/exit.ts'
 import { defaultDataFolder } from '../platform/node/folders.ts'
-import { createHost, type Host } from '../host/host.ts'
+import { createHost } from '../host/host.ts'
 import { rendererFolder } from '../platform/node/shipped.ts'
-import { aboutBox } from './about.ts'
 import { startFallbackServer, useBrowser } from './browser-fallback.ts'
-import { trackDownloads } from './downloads.ts'
 import { showFailedStart } from './failed-start.ts'
 import { bindHost } from './ipc.ts'
 import { createAppWindow, loadPage } from './app-window.ts'
-import { menuTemplate } from './menu.ts'
-import { chooseFile } from './open-dialog.ts'
+import { chooseFile } from './file-dialogs.ts'
 import { pageAddress, pageScheme } from './page-address.ts'
 import { pageResponse } from './page-response.ts'
-import { printPageOptions, reportPdf } from './report-pdf.ts'
-import { isRunFile } from './run-files.ts'
 import { failureOf, type StartFailure, type StartWatch } from './start-watch.ts'
+import { printPdf, windowService } from './window-service.ts'
 
 export interface DesktopApp {
   /** Brings the window to the front. */
   readonly show: () => void
-  readonly openFile: (path: string) => void
+  readonly openFiles: (paths: readonly string[]) => void
 }
 
-/** Starts the host and its window. Settles once the page can be notified of opened files. */
+/** Starts the host and its window. */
 export async function openDesktopApp(start: StartWatch, adapter: string | undefined): Promise<DesktopApp> {
+  // Chromium would download a dictionary from Google, although no page checks spelling (electron/electron#22995).
+  session.defaultSession.setSpellCheckerLanguages([])
   const page = pageAddress(process.env.ELECTRON_RENDERER_URL, app.isPackaged)
   const hostOptions = { dataFolder: defaultDataFolder(), language: nearestLanguage(app.getLocale()), adapter }
   const host = await createHost({
     ...hostOptions,
     shell: 'window',
-    pdf: (html) => reportPdf(html, () => new BrowserWindow(printPageOptions)),
+    pdf: printPdf,
     chooseFile: (): Promise<string | null> => chooseFile(window),
     openFolder: async (path) => (await shell.openPath(path)) === '',
   })
   const settings = await host.api['settings.get']()
   let { language } = settings
-  const window = createAppWindow(settings.theme, page, () => language)
-  const completeDownloads = trackDownloads(session.defaultSession)
-  const downloads: Parameters<typeof pageResponse>[2] = {
-    runFile: (...run) => host.runFile(...run),
-    onFailure({ message: detail }) {
-      if (!window.isDestroyed())
-        void dialog.showMessageBox(window, {
-          type: 'warning',
-          message: formatKey('desktop.downloadFailed', language),
-          detail,
-        })
-    },
-  }
+  nativeTheme.themeSource = settings.theme
+  const window = createAppWindow(page, () => language)
   protocol.handle(pageScheme, async ({ url }) => {
-    const response = await pageResponse(rendererFolder, url, downloads)
+    const response = await pageResponse(rendererFolder, url)
     if (response.status === 404 && (url === page.url || url.endsWith('.js')))
       start.fail({ part: 'installation', reason: textFor('desktop.fileMissing', { url }) })
     return response
   })
-  const openFile = (path: string): void => void openFileInHost(window, host, path)
-  const showMenu = createMenuUpdater(window, openFile)
-  showMenu(language)
-  const unbind = bindHost(host, window, page, (channel, value) => {
+  const service = windowService(host, window, () => language)
+  service.updateMenu()
+  const unbind = bindHost(service, window, page, (channel, value) => {
     start.complete()
-    if (channel === 'settings.set') showMenu(({ language } = value as Settings).language)
+    if (channel !== 'settings.set' && channel !== 'settings.get') return
+    const current = value as Settings
+    language = current.language
+    if (nativeTheme.themeSource !== current.theme) nativeTheme.themeSource = current.theme
+    service.updateMenu()
   })
   let close = async (): Promise<void> => {
     unbind()
-    await completeDownloads()
     await host.close()
   }
   const onFailure = async (failure: StartFailure): Promise<void> => {
@@ -93,49 +79,13 @@ export async function openDesktopApp(start: StartWatch, adapter: string | undefi
   start.watchWindow((failure) => void onFailure(failure))
   await loadPage(window, page.url, () => language, start)
   return {
-    openFile,
+    openFiles: service.openFiles,
     show() {
       if (window.isDestroyed()) return
       if (window.isMinimized()) window.restore()
       window.show()
       window.focus()
     },
-  }
-}
-
-/** Opens a file in the host, which notifies the page. Only errors are shown here. */
-async function openFileInHost(
-  window: BrowserWindow,
-  host: Pick<Host, 'openCampaign' | 'openHistory' | 'openRun'>,
-  path: string,
-): Promise<void> {
-  try {
-    if (isCampaignFile(path)) await host.openCampaign(path)
-    else await (isRunFile(path) ? host.openRun(path) : host.openHistory(path))
-  } catch (error) {
-    // Another file replaced it, or the user has closed the window.
-    const isStopped = error instanceof UserError && error.isStopped
-    if (isStopped || window.isDestroyed() || !window.isVisible()) return
-    await dialog.showMessageBox(window, { type: 'warning', message: (error as Error).message })
-  }
-}
-
-/** Returns a function that installs the application menu in a given language. */
-function createMenuUpdater(window: BrowserWindow, openFile: (path: string) => void) {
-  const environment = { isPackaged: app.isPackaged, isMac: process.platform === 'darwin' }
-  const open = async (): Promise<void> => {
-    const path = await chooseFile(window)
-    if (path !== null) openFile(path)
-  }
-  return (language: Settings['language']): void => {
-    const actions = {
-      open: () => void open(),
-      back: () => window.webContents.navigationHistory.goBack(),
-      forward: () => window.webContents.navigationHistory.goForward(),
-      about: () => void dialog.showMessageBox(window, aboutBox(language, app.getVersion(), process.versions)),
-      documentation: () => void window.webContents.executeJavaScript("location.hash = 'screen=manual'"),
-    }
-    Menu.setApplicationMenu(Menu.buildFromTemplate(menuTemplate(language, actions, environment)))
   }
 }
 

@@ -5,7 +5,7 @@ import type { PageAddress } from './page-address.ts'
 
 /** Binds the host to the window. This is the only place that receives IPC. */
 export function bindHost(
-  host: Host,
+  host: Pick<Host, 'request' | 'listen'>,
   window: BrowserWindow,
   page: PageAddress,
   onDone: IpcServerOptions<unknown>['onDone'],
@@ -18,9 +18,11 @@ export function bindHost(
       senderFrame !== null &&
       senderFrame === window.webContents.mainFrame &&
       page.isOwn(senderFrame.url),
-    send(stream, frame) {
-      if (!window.isDestroyed() && !window.webContents.isCrashed()) window.webContents.send(stream, frame)
-    },
+    send: (stream, frame) => sendFrame(window, stream, frame),
     onDone,
   })
+}
+
+export function sendFrame(window: BrowserWindow, stream: string, frame: string): void {
+  if (!window.isDestroyed() && !window.webContents.isCrashed()) window.webContents.send(stream, frame)
 }

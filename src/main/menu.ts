@@ -1,7 +1,9 @@
 import type { ContextMenuParams, MenuItemConstructorOptions } from 'electron'
 import type { Settings } from '../contract/api.ts'
+import type { RecentRun, WindowEvent } from '../contract/window-channels.ts'
 import { formatKey } from '../core/text/format.ts'
 import { websiteUrl } from './page-guard.ts'
+import type { ZoomDirection } from './zoom.ts'
 
 /** The actions of the menu entries that are not Electron's own. */
 export interface MenuActions {
@@ -9,50 +11,104 @@ export interface MenuActions {
   readonly back: () => void
   readonly forward: () => void
   readonly about: () => void
-  readonly documentation: () => void
+  readonly zoom: (direction: ZoomDirection) => void
+  /** Passes the choice to the page. */
+  readonly tell: (event: WindowEvent) => void
 }
 
 export interface MenuEnvironment {
   readonly isPackaged: boolean
   /** On macOS the first menu is the app's, and users expect some entries in it. */
   readonly isMac: boolean
+  readonly recentRuns: readonly RecentRun[]
 }
 
 const separator: MenuItemConstructorOptions = { type: 'separator' }
 
-/** The menu bar. The app's own actions are on its screens, with their own shortcuts. */
+/** The menu bar. The page runs the commands that it shares with the palette, or says why it cannot. */
 export function menuTemplate(
   language: Settings['language'],
   actions: MenuActions,
-  { isPackaged, isMac }: MenuEnvironment,
+  { isPackaged, isMac, recentRuns }: MenuEnvironment,
 ): MenuItemConstructorOptions[] {
   const labelOf: LabelOf = (key) => formatKey(key, language)
-  const open: MenuItemConstructorOptions = {
-    label: labelOf('menu.open'),
-    accelerator: 'CmdOrCtrl+O',
-    click: actions.open,
-  }
+  const entry: EntryOf = (key, click, accelerator) => ({
+    label: labelOf(key),
+    click,
+    ...(accelerator !== undefined && { accelerator }),
+  })
+  const command = (id: string, key: string, accelerator?: string): MenuItemConstructorOptions =>
+    entry(key, () => actions.tell({ kind: 'command', id }), accelerator)
+  const menu = (
+    key: string,
+    letter: string,
+    submenu: MenuItemConstructorOptions[],
+  ): MenuItemConstructorOptions => ({
+    label: isMac ? labelOf(key) : withAccessKey(labelOf(key), letter),
+    submenu,
+  })
   const quit: MenuItemConstructorOptions = { label: labelOf('menu.quit'), role: 'quit' }
-  const about: MenuItemConstructorOptions = { label: labelOf('menu.about'), click: actions.about }
-  const documentation = { label: labelOf('menu.documentation'), click: actions.documentation }
+  const about = entry('menu.about', actions.about)
+  const settings = command('go-settings', 'app.settings', 'CmdOrCtrl+,')
+  const recent = recentRuns.map(({ id, label }) => ({
+    id,
+    // A single ampersand would mark an access key.
+    label: label.replaceAll('&', '&&'),
+    click: () => actions.tell({ kind: 'command', id: `run ${id}` }),
+  }))
+  const help = [command('go-manual', 'menu.documentation', 'F1'), command('help', 'keys.help')]
   return [
     ...(isMac
-      ? [{ label: 'Faultline', submenu: [about, separator, ...macEntries(labelOf), separator, quit] }]
+      ? [
+          {
+            label: 'Faultline',
+            submenu: [about, settings, separator, ...macEntries(labelOf), separator, quit],
+          },
+        ]
       : []),
-    { label: labelOf('menu.file'), submenu: isMac ? [open] : [open, separator, quit] },
-    { label: labelOf('menu.edit'), submenu: editEntries(labelOf) },
-    {
-      label: labelOf('menu.view'),
-      submenu: [...historyEntries(labelOf, actions, isMac), separator, ...viewEntries(labelOf, isPackaged)],
-    },
-    {
-      label: labelOf('menu.window'),
-      submenu: [
-        { label: labelOf('menu.minimize'), role: 'minimize' },
-        { label: labelOf('menu.close'), role: 'close' },
-      ],
-    },
-    { label: labelOf('menu.help'), role: 'help', submenu: isMac ? [documentation] : [documentation, about] },
+    menu('menu.file', 'F', [
+      command('newExperiment', 'editor.new', 'CmdOrCtrl+N'),
+      entry('menu.open', actions.open, 'CmdOrCtrl+O'),
+      { label: labelOf('menu.recent'), submenu: [...recent, separator, command('go-runs', 'menu.allRuns')] },
+      separator,
+      command('saveExperiment', 'command.saveExperiment', 'CmdOrCtrl+S'),
+      {
+        label: labelOf('command.export'),
+        submenu: [
+          command('export-html', 'format.html', 'CmdOrCtrl+E'),
+          command('export-pdf', 'format.pdf', 'CmdOrCtrl+P'),
+          command('export-md', 'format.md'),
+          command('export-file', 'format.file'),
+        ],
+      },
+      ...(isMac ? [] : [separator, settings, quit]),
+    ]),
+    menu('menu.edit', 'E', [
+      ...editEntries(labelOf),
+      separator,
+      entry('menu.find', () => actions.tell({ kind: 'find' }), 'CmdOrCtrl+F'),
+    ]),
+    menu('menu.view', 'V', [
+      entry('menu.palette', () => actions.tell({ kind: 'palette' }), 'CmdOrCtrl+K'),
+      ...historyEntries(labelOf, actions, isMac),
+      separator,
+      ...zoomEntries(entry, actions),
+      ...viewEntries(labelOf, isPackaged),
+    ]),
+    menu('command.run', 'R', [
+      command('sandbox', 'bench.sandbox'),
+      command('runLive', 'bench.runLive'),
+      command('simulate', 'bench.playSimulation'),
+      separator,
+      command('run', 'keys.run'),
+      command('step', 'command.step'),
+      command('finish', 'keys.finish'),
+    ]),
+    menu('menu.window', 'W', [
+      { label: labelOf('menu.minimize'), role: 'minimize' },
+      { label: labelOf('menu.close'), role: 'close' },
+    ]),
+    { ...menu('menu.help', 'H', isMac ? help : [...help, about]), role: 'help' },
   ]
 }
 
@@ -76,6 +132,30 @@ export function contextMenuTemplate(
 }
 
 type LabelOf = (key: string) => string
+type EntryOf = (key: string, click: () => void, accelerator?: string) => MenuItemConstructorOptions
+
+/** Alt with the letter opens the menu. A Chinese title shows the letter in brackets. */
+function withAccessKey(title: string, letter: string): string {
+  return title.startsWith(letter) ? `&${title}` : `${title}(&${letter})`
+}
+
+/** An entry has one shortcut, so hidden copies carry the other keys that browsers accept. */
+function zoomEntries(entry: EntryOf, { zoom }: MenuActions): MenuItemConstructorOptions[] {
+  const entries = (
+    key: string,
+    direction: ZoomDirection,
+    keys: readonly string[],
+  ): MenuItemConstructorOptions[] =>
+    keys.map((name, index) => ({
+      ...entry(key, () => zoom(direction), `CmdOrCtrl+${name}`),
+      visible: index === 0,
+    }))
+  return [
+    ...entries('menu.zoomIn', 'in', ['=', 'Plus', 'numadd']),
+    ...entries('menu.zoomOut', 'out', ['-', 'numsub']),
+    ...entries('menu.resetZoom', 'reset', ['0', 'num0']),
+  ]
+}
 
 function macEntries(labelOf: LabelOf): MenuItemConstructorOptions[] {
   return [
@@ -117,9 +197,6 @@ function viewEntries(labelOf: LabelOf, isPackaged: boolean): MenuItemConstructor
     { label: labelOf('menu.developer'), role: 'toggleDevTools' },
   ]
   return [
-    { label: labelOf('menu.zoomIn'), role: 'zoomIn' },
-    { label: labelOf('menu.zoomOut'), role: 'zoomOut' },
-    { label: labelOf('menu.resetZoom'), role: 'resetZoom' },
     { label: labelOf('menu.fullScreen'), role: 'togglefullscreen' },
     { label: labelOf('menu.reload'), role: 'reload' },
     ...(isPackaged ? [] : developer),

@@ -6,10 +6,6 @@ import type { BrowserWindowConstructorOptions } from 'electron'
  */
 export function windowOptions(preload: string, isDark: boolean): BrowserWindowConstructorOptions {
   return {
-    width: 1440,
-    height: 900,
-    minWidth: 1024,
-    minHeight: 640,
     title: 'Faultline',
     backgroundColor: isDark ? '#111418' : '#ffffff',
     webPreferences: {

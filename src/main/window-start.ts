@@ -1,6 +1,7 @@
 import { app, dialog, protocol } from 'electron'
 import { mkdirSync, mkdtempSync } from 'node:fs'
 import { join, resolve } from 'node:path'
+import { pathToFileURL } from 'node:url'
 import { UserError } from '../contract/user-error.ts'
 import { formatKey } from '../core/text/format.ts'
 import { nearestLanguage } from '../core/text/language.ts'
@@ -10,14 +11,18 @@ import { remove } from '../platform/node/files.ts'
 import { keepHeapsSmall } from '../platform/node/memory.ts'
 import { openDesktopApp } from './desktop-app.ts'
 import { showFailedStart } from './failed-start.ts'
-import type { WindowArguments } from './invocation.ts'
+import { pathOf, type WindowArguments } from './invocation.ts'
 import { pageScheme } from './page-address.ts'
-import { ownFilesOf } from './run-files.ts'
 import { reportStart } from './start-report.ts'
 import { failureOf, StartWatch } from './start-watch.ts'
 
+/** The message of a second start to the running app. */
+interface Handover {
+  readonly urls: readonly string[]
+}
+
 /** Opens the app in a window. Must be called before Electron is ready. */
-export function startWindow({ dataFolder, adapter }: WindowArguments): void {
+export function startWindow({ dataFolder, adapter, files }: WindowArguments): void {
   const start = new StartWatch()
   const fail = (error: unknown): void => void failWithoutWindow(error, start)
   try {
@@ -25,7 +30,9 @@ export function startWindow({ dataFolder, adapter }: WindowArguments): void {
   } catch (error) {
     return fail(error)
   }
-  if (!app.requestSingleInstanceLock()) {
+  // Chromium reorders the arguments of a second start, so that start names its files itself.
+  const handover: Handover = { urls: files.map((file) => pathToFileURL(pathOf(file)).href) }
+  if (!app.requestSingleInstanceLock(handover)) {
     const language = nearestLanguage(Intl.DateTimeFormat().resolvedOptions().locale)
     if (adapter !== undefined) console.error(`faultline: ${formatKey('desktop.adapterIgnored', language)}`)
     reportStart('done')
@@ -41,16 +48,16 @@ export function startWindow({ dataFolder, adapter }: WindowArguments): void {
 
   /** A file may be handed over at any time, on macOS even before Electron is ready. */
   const open = (paths: readonly string[]): void => {
-    starting.then(({ openFile }) => paths.forEach(openFile)).catch(() => undefined)
+    starting.then(({ openFiles }) => openFiles(paths)).catch(() => undefined)
   }
-  open(ownFilesOf(process.argv, process.cwd()))
+  open(files.map(pathOf))
   app.on('open-file', (event, path) => {
     event.preventDefault()
     open([path])
   })
-  app.on('second-instance', (_event, args, folder) => {
+  app.on('second-instance', (_event, _args, _folder, data) => {
     starting.then((desktopApp) => desktopApp.show()).catch(() => undefined)
-    open(ownFilesOf(args, folder))
+    open((data as Partial<Handover> | null)?.urls?.map(pathOf) ?? [])
   })
 }
 

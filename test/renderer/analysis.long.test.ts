@@ -124,17 +124,6 @@ describe('A history on the Analysis screen', () => {
     expect(useAnalysis().problem).toBeNull()
   })
 
-  test('that is opened from the desktop menu is displayed like an uploaded one', async () => {
-    const app = appWith(opened)
-    const analysis = useAnalysis()
-    let arrivals = 0
-    const stop = analysis.listen(() => arrivals++)
-    app.emit('history', { kind: 'arrived', name: 'mine.edn', answer: opened })
-    await expect.poll(() => analysis.phase).toBe('done')
-    expect([arrivals, analysis.name, analysis.operations.length]).toEqual([1, 'mine.edn', 12])
-    stop()
-  })
-
   test('that is cancelled while it is read never appears', async () => {
     appWith(opened)
     const analysis = useAnalysis()

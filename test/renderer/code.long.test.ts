@@ -160,7 +160,7 @@ test('a link with code shows it without executing it, and editing a copy preserv
   await vi.dynamicImportSettled()
   expect(useDraft().experiment).toEqual(experiment)
   expect(view.get('[aria-label="Source code of this experiment"]').text()).toBe('theirs')
-  expect(useNotices().notices.at(-1)?.action?.label).toBe('Run it')
+  expect(useNotices().notices.at(-1)?.actions[0]?.label).toBe('Run it')
   await click('Edit a copy of the code')
   expect(requestsTo('code.setDraft')).toEqual([
     [{ ...stored, source: 'theirs', earlier: [{ file: 'mine.ts', source: stored.source }] }],

@@ -301,15 +301,6 @@ describe('The library', () => {
 })
 
 describe('The draft', () => {
-  test('is unchanged by an invalid file, and reports the error', async () => {
-    installApp(fakeApp({ 'experiments.parse': () => Promise.reject(new Error('nodes: expected 1 to 9')) }))
-    const draft = useDraft()
-    draft.load(experiment({ name: 'mine' }))
-    expect(await draft.open('{')).toBe(false)
-    expect(draft.problem).toBe('nodes: expected 1 to 9')
-    expect(draft.experiment.name).toBe('mine')
-  })
-
   test('resets protocol settings when the protocol changes, but keeps seed and duration', () => {
     installApp()
     const draft = useDraft()

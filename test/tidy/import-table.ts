@@ -45,6 +45,7 @@ const rendererPackages = [
   'cytoscape',
   'd3-array',
   'dompurify',
+  'jsonc-parser',
   'katex',
   'marked',
   'pinia',

@@ -1,6 +1,7 @@
 /** Guards of values that occur only as parameters of channels. */
 import * as v from 'valibot'
 import { languages } from '../../core/text/language.ts'
+import type { FileContent } from '../api.ts'
 import { eventKinds } from './event-guard.ts'
 import { choice, flag, id, list, problem, record, describeValue, text, wholeNumber } from './field.ts'
 import { uploadChunkLengthMax } from './history-guard.ts'
@@ -10,13 +11,15 @@ export const nodeId = text(10, 1)
 export const offset = wholeNumber(0, Number.MAX_SAFE_INTEGER)
 
 export const fileName = text(300, 1)
+export const fileOfLength = (lengthMax: number): v.GenericSchema<unknown, FileContent> =>
+  record({
+    name: fileName,
+    mediaType: text(200),
+    encoding: choice(['utf8', 'base64']),
+    content: text(lengthMax),
+  })
 /** A file sent inline. Larger files are uploaded in chunks. */
-export const smallFile = record({
-  name: fileName,
-  mediaType: text(200),
-  encoding: choice(['utf8', 'base64']),
-  content: text(uploadChunkLengthMax),
-})
+export const smallFile = fileOfLength(uploadChunkLengthMax)
 const uploadedFile = record({ upload: id })
 export const importedFile = v.lazy((input) =>
   typeof input === 'object' && input !== null && 'upload' in input ? uploadedFile : smallFile,

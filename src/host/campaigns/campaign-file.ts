@@ -15,9 +15,10 @@ import { diskProblem, withDiskErrors } from '../../platform/disk-problem.ts'
 import { recordedExperiment } from '../recording/recording-guard.ts'
 import { runCountOf } from './cells.ts'
 import { storedFormats } from '../stored-formats.ts'
+import { applicationIds } from '../../contract/file-marks.ts'
 
 /** "FLTC" in ASCII. */
-const applicationId = 0x464c5443
+const applicationId = applicationIds.campaign
 /**
  * SQLite's `user_version`, which format 1 left at 0. It rises with a column's meaning or the experiment's schema. A new measure needs no new
  * format: columns are read by name, and a missing one reads as null.

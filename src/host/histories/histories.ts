@@ -97,14 +97,6 @@ export class HistoryService {
     }
   }
 
-  /** Opens a local file that the user chose outside the page, and notifies the page of the result. */
-  async openPath(path: string): Promise<void> {
-    await this.#closeCurrent()
-    const name = baseNameOf(path)
-    const result = await this.#read({ name, path, bands: [], verdicts: null, isUpload: true }, 'auto', {})
-    this.#notify({ kind: 'arrived', name, answer: result })
-  }
-
   async #read(
     file: HistoryFile,
     format: HistoryFormat,

@@ -12,8 +12,8 @@ import { normalizeName } from '../../core/lab/for-student.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import { parseJson } from '../user-json.ts'
 import type { LabProgressStore } from './lab-progress.ts'
+import { progressBackupKind as kind } from '../../contract/file-marks.ts'
 
-const kind = 'faultline-progress'
 const format = storedFormats.progressBackup
 
 /** The answers and passed steps of all labs, without their runs. Personalised labs depend on the student's name. */

@@ -33,9 +33,10 @@ import { storedMeasures } from './stored-measures.ts'
 import type { TraceStore } from './trace-store.ts'
 import type { Database } from '../../platform/database.ts'
 import { diskProblem, withDiskErrors } from '../../platform/disk-problem.ts'
+import { applicationIds } from '../../contract/file-marks.ts'
 
 /** "FLTL" in ASCII, by which Faultline and tools like file(1) recognize the format. */
-export const applicationId = 0x464c544c
+export const applicationId = applicationIds.run
 export const formatVersion = storedFormats.run
 
 /** Writes an unfinished run's file. A disk error becomes a `UserError`, and the data flushed before stays readable. */

@@ -132,7 +132,10 @@ export function streamFile(path: string): AsyncIterable<Uint8Array> {
 }
 
 /** Replaces a file atomically: a reader sees the old content or the new, never a part. */
-export function writeAtomically(path: string, content: string | Uint8Array | Iterable<string>): void {
+export function writeAtomically(
+  path: string,
+  content: string | Uint8Array | Iterable<string | Uint8Array>,
+): void {
   const temporary = prepareReplacement(path)
   try {
     const file = openSync(temporary, 'w')

@@ -4,6 +4,8 @@ import { ConfigProvider, TooltipProvider } from 'reka-ui'
 import { computed, onBeforeUnmount, onMounted, ref, watch } from 'vue'
 import { currentLanguage, t } from '../kit/text.ts'
 import CommandPalette from './CommandPalette.vue'
+import DesktopShell from './desktop/DesktopShell.vue'
+import FileDrop from './files/FileDrop.vue'
 import KeyboardHelp from './KeyboardHelp.vue'
 import NoticeList from './NoticeList.vue'
 import TitleBar from './TitleBar.vue'
@@ -17,12 +19,10 @@ import { usePlayback } from './use-playback.ts'
 import { useShortcuts } from './navigation/use-shortcuts.ts'
 import { useTheme } from './use-theme.ts'
 import { useAnalysis } from '../stores/library/analysis.ts'
-import { useOpenComparison } from '../stores/actions/use-open-comparison.ts'
 import { useDraftStorage } from '../stores/experiment/use-draft-storage.ts'
-import { useNavigation, type ScreenRoute } from '../stores/ui/navigation.ts'
+import { useNavigation } from '../stores/ui/navigation.ts'
 import { useNotices } from '../stores/ui/notices.ts'
 import { usePresets } from '../stores/library/presets.ts'
-import { useOpenRun } from '../stores/actions/use-open-run.ts'
 import { useRuns } from '../stores/library/runs.ts'
 import { useSession } from '../stores/run/session.ts'
 import { useSettings } from '../stores/ui/settings.ts'
@@ -32,11 +32,9 @@ const settings = useSettings()
 const draftStorage = useDraftStorage()
 const session = useSession()
 const analysis = useAnalysis()
-const openComparison = useOpenComparison()
 const navigation = useNavigation()
 const notices = useNotices()
 const presets = usePresets()
-const openRun = useOpenRun()
 const runs = useRuns()
 const isReady = ref(false)
 const screen = computed(() => {
@@ -68,26 +66,8 @@ useEventListener(
   },
 )
 
-function showOpenedFile(route: ScreenRoute): void {
-  address.settle()
-  navigation.go(route)
-}
-
 onMounted(async () => {
-  // The window may have been opened with a file, which the host sends as soon as the page has loaded.
-  unsubscribers = [
-    analysis.listen(() => showOpenedFile({ view: 'analysis' })),
-    runs.listen(
-      (id) => {
-        address.settle()
-        void openRun(id)
-      },
-      () => {
-        address.settle()
-        void openComparison.arrived()
-      },
-    ),
-  ]
+  unsubscribers = [analysis.listen(), runs.listen()]
   try {
     await Promise.all([settings.load(), presets.load(), session.load(), draftStorage.restore()])
     const warn = (problem: StorageProblem): void => notices.notify(t(`storage.${problem}`))
@@ -112,6 +92,8 @@ onBeforeUnmount(() => unsubscribers.forEach((unsubscribe) => unsubscribe()))
           <component :is="screen.component" v-if="isReady" :key="screen.key" v-bind="screen.props" />
           <div id="overlays" />
         </main>
+        <DesktopShell v-if="isReady && settings.isDesktopApp" @action="address.settle" />
+        <FileDrop v-if="isReady" />
         <NoticeList />
         <CommandPalette />
         <KeyboardHelp />

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { onBeforeUnmount, watch } from 'vue'
 import { t } from '../kit/text.ts'
-import { useNotices, type Notice } from '../stores/ui/notices.ts'
+import { useNotices, type Notice, type NoticeAction } from '../stores/ui/notices.ts'
 import Icon from '../kit/Icon.vue'
 
 const notices = useNotices()
@@ -25,8 +25,8 @@ watch(
 )
 onBeforeUnmount(() => timers.forEach((timer) => clearTimeout(timer)))
 
-function runAction(notice: Notice): void {
-  notice.action?.run()
+function runAction(notice: Notice, action: NoticeAction): void {
+  action.run()
   notices.dismiss(notice.id)
 }
 </script>
@@ -35,8 +35,14 @@ function runAction(notice: Notice): void {
   <ul class="notices" aria-live="polite" :aria-label="t('app.notices')">
     <li v-for="notice in notices.notices" :key="notice.id" class="notice" :class="notice.tone">
       <span class="text">{{ notice.text }}</span>
-      <button v-if="notice.action" class="button narrow" type="button" @click="runAction(notice)">
-        {{ notice.action.label }}
+      <button
+        v-for="action in notice.actions"
+        :key="action.label"
+        class="button narrow"
+        type="button"
+        @click="runAction(notice, action)"
+      >
+        {{ action.label }}
       </button>
       <button
         class="button quiet narrow"

@@ -1,5 +1,14 @@
-import type { Download, FileContent } from '../../contract/api.ts'
+import type { FileContent } from '../../contract/api.ts'
 import { checkSize, decodeText, fileBytesMax } from '../../contract/text-file.ts'
+
+export type FilePart = Pick<Blob, 'size' | 'arrayBuffer'>
+
+/** The part of `File` that the app reads. The desktop app also makes one from a path. */
+export interface ChosenFile extends FilePart {
+  readonly name: string
+  readonly webkitRelativePath?: string
+  slice(start: number, end: number): FilePart
+}
 
 /** Lets the user choose a file; null if they cancel. */
 export async function chooseFile(accept: string): Promise<File | null> {
@@ -25,28 +34,17 @@ function openFilePicker(options: Partial<HTMLInputElement>): Promise<readonly Fi
   })
 }
 
-/** Saves a file to the user's download folder. */
-export function saveFile(file: FileContent): void {
-  const url = URL.createObjectURL(new Blob([bytesOf(file)], { type: file.mediaType }))
-  const anchor = document.createElement('a')
-  anchor.href = url
-  anchor.download = file.name
-  anchor.click()
-  // The download holds its own reference once it has begun.
-  setTimeout(() => URL.revokeObjectURL(url), 10_000)
-}
-
 /** Unlike `File.text`, reads UTF-16 and refuses other encodings instead of garbling them. */
-export async function readTextFile(file: File, bytesMax: number): Promise<string> {
+export async function readTextFile(file: ChosenFile, bytesMax: number): Promise<string> {
   checkSize(file.size, bytesMax)
   return decodeText(new Uint8Array(await file.arrayBuffer()), bytesMax)
 }
 
 /** Reads a file as base64 for the host to decode. Throws if the file is too large for a request. */
-export async function readFileContent(file: File): Promise<FileContent> {
+export async function readFileContent(file: ChosenFile): Promise<FileContent> {
   checkSize(file.size, fileBytesMax.inApp)
   const content = base64Of(new Uint8Array(await file.arrayBuffer()))
-  return { name: file.name, mediaType: file.type, encoding: 'base64', content }
+  return { name: file.name, mediaType: '', encoding: 'base64', content }
 }
 
 export function base64Of(bytes: Uint8Array): string {
@@ -56,16 +54,9 @@ export function base64Of(bytes: Uint8Array): string {
   return btoa(text)
 }
 
-/** Downloads from an address of the host. The response is an attachment, so the page does not navigate. */
-export function downloadFrom({ address, name }: Download): void {
-  const anchor = document.createElement('a')
-  anchor.href = address
-  // A response from the host already has a file name, so only a blob needs one.
-  if (address.startsWith('blob:')) anchor.download = name
-  anchor.click()
-}
-
-function bytesOf(file: FileContent): BlobPart {
-  if (file.encoding === 'utf8') return file.content
-  return Uint8Array.from(atob(file.content), (character) => character.charCodeAt(0))
+export function bytesOfBase64(base64: string): Uint8Array<ArrayBuffer> {
+  const text = atob(base64)
+  const bytes = new Uint8Array(text.length)
+  for (let i = 0; i < text.length; i++) bytes[i] = text.charCodeAt(i)
+  return bytes
 }

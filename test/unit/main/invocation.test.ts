@@ -2,12 +2,12 @@ import { expect, test } from 'vitest'
 import { invocationOf } from '../../../src/main/invocation.ts'
 
 test.each([
-  ['--no-sandbox', { kind: 'window', dataFolder: null }],
-  ['a.faultline', { kind: 'window', dataFolder: null }],
-  ['--data run a.faultline', { kind: 'window', dataFolder: 'run' }],
-  ['a.faultline --data=other', { kind: 'window', dataFolder: 'other' }],
+  ['--no-sandbox', { kind: 'window', dataFolder: null, files: [] }],
+  ['a.faultline', { kind: 'window', dataFolder: null, files: ['a.faultline'] }],
+  ['--data run a.faultline', { kind: 'window', dataFolder: 'run', files: ['a.faultline'] }],
+  ['a.faultline --data=other', { kind: 'window', dataFolder: 'other', files: ['a.faultline'] }],
   ['--data', { kind: 'command', args: ['serve', '--data'] }],
-  ['--system redis.ts', { kind: 'window', dataFolder: null, adapter: 'redis.ts' }],
+  ['--system redis.ts', { kind: 'window', dataFolder: null, adapter: 'redis.ts', files: [] }],
   ['run --system redis.ts', { kind: 'command', args: ['run', '--system', 'redis.ts'] }],
   ['--version', { kind: 'command', args: ['--version'] }],
   ['--no-sandbox report a.faultline', { kind: 'command', args: ['report', 'a.faultline'] }],

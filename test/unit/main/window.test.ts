@@ -7,10 +7,10 @@ import { aboutBox } from '../../../src/main/about.ts'
 import { menuTemplate, type MenuActions } from '../../../src/main/menu.ts'
 import { pageAddress } from '../../../src/main/page-address.ts'
 import { guardContents, websiteUrl, denyPermissions } from '../../../src/main/page-guard.ts'
-import { runFileAddress } from '../../../src/contract/run.ts'
 import { pageResponse } from '../../../src/main/page-response.ts'
 import { printPageOptions, reportPdf } from '../../../src/main/report-pdf.ts'
-import { isRunFile, ownFilesOf } from '../../../src/main/run-files.ts'
+import { invocationOf, pathOf } from '../../../src/main/invocation.ts'
+import { zoom } from '../../../src/main/zoom.ts'
 import { windowOptions } from '../../../src/main/window-options.ts'
 
 describe('the window', () => {
@@ -101,27 +101,15 @@ describe('the page', () => {
       expect((await pageResponse(folder, url)).status).toBe(404)
     rmSync(folder, { recursive: true })
   })
-
-  test('serves run files as downloads', async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'faultline-page-'))
-    const path = join(folder, 'a')
-    writeFileSync(path, 'a run')
-    const host = {
-      runFile: async (id: string) => ({ path, name: `${id}.faultline` }),
-      onFailure: () => undefined,
-    }
-    const file = await pageResponse(folder, `faultline://app${runFileAddress('mine')}`, host)
-    expect(file.headers.get('content-disposition')).toBe("attachment; filename*=UTF-8''mine.faultline")
-    expect(await file.text()).toBe('a run')
-    rmSync(folder, { recursive: true })
-  })
 })
 
 describe('the menu', () => {
   const noop = (): void => undefined
-  const actions: MenuActions = { open: noop, back: noop, forward: noop, about: noop, documentation: noop }
+  const actions: MenuActions = { open: noop, back: noop, forward: noop, about: noop, zoom: noop, tell: noop }
   const menu = (language: 'en' | 'zh-CN', isPackaged: boolean, isMac: boolean): string =>
-    JSON.stringify(menuTemplate(language, actions, { isPackaged, isMac }))
+    JSON.stringify(
+      menuTemplate(language, actions, { isPackaged, isMac, recentRuns: [{ id: 'a', label: 'R&D' }] }),
+    )
 
   test.each([true, false])('has the same entries in both languages (macOS: %s)', (isMac) => {
     const [en, chinese] = [menu('en', true, isMac), menu('zh-CN', true, isMac)]
@@ -129,6 +117,13 @@ describe('the menu', () => {
     expect(withoutLabels(chinese)).toBe(withoutLabels(en))
     expect(chinese).toContain('退出')
     for (const entry of ['About Faultline', 'Documentation', 'Quit']) expect(en).toContain(entry)
+  })
+
+  test('has access keys in both languages, and shows an ampersand in the name of a run', () => {
+    expect(menu('en', true, false)).toContain('"&File"')
+    expect(menu('zh-CN', true, false)).toContain('"文件(&F)"')
+    expect(menu('zh-CN', true, true)).toContain('"文件"')
+    expect(menu('en', true, false)).toContain('"R&&D"')
   })
 
   test('has developer tools only when unpackaged', () => {
@@ -150,14 +145,25 @@ describe('the menu', () => {
   })
 })
 
-test('run and campaign files are found among the command-line arguments, as paths or file URLs', () => {
-  const args = ['/opt/faultline', '--lang=en', '--x=a.faultline', 'my run.FAULTLINE', 'notes.txt']
-  expect(
-    ownFilesOf([...args, pathToFileURL('/srv/a b.faultline').href, '/srv/50%.campaign'], '/srv/runs'),
-  ).toEqual(
-    ['/srv/runs/my run.FAULTLINE', '/srv/a b.faultline', '/srv/50%.campaign'].map((path) => resolve(path)),
-  )
-  expect(isRunFile('history.edn')).toBe(false)
+test('every operand is a file to open, as a path or a file URL, and no value of an option is', () => {
+  const files = ['my run.FAULTLINE', 'notes.txt', pathToFileURL('/srv/a b.edn').href, '/srv/50%.campaign']
+  const args = ['--lang=en', '--x=a.faultline', '--data', './data', '--system', 'store.ts', ...files]
+  expect(invocationOf(['/opt/faultline', ...args], true)).toMatchObject({ files })
+  expect(invocationOf(['electron', '--no-sandbox', '.', ...args], false)).toMatchObject({ files })
+  expect(files.map(pathOf)).toEqual(files.with(2, '/srv/a b.edn').map((path) => resolve(path)))
+})
+
+test.each([
+  [1, 'in', 1.1],
+  [0.8999999, 'in', 1],
+  [1.1000001, 'out', 1],
+  [3, 'in', 3],
+  [0.5, 'out', 0.5],
+  [2, 'reset', 1],
+] as const)('from the factor %f, zoom %s gives %f', (before, direction, after) => {
+  let factor: number = before
+  zoom({ getZoomFactor: () => factor, setZoomFactor: (next) => (factor = next) }, direction)
+  expect(factor).toBe(after)
 })
 
 describe('a report as PDF', () => {

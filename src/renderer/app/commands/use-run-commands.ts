@@ -13,6 +13,7 @@ import { useSettings } from '../../stores/ui/settings.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 import type { Command } from './command.ts'
 import { useOnWorkbench } from '../../stores/actions/use-on-workbench.ts'
+import { useSaveExperiment } from '../../stores/actions/use-save-experiment.ts'
 
 /** The commands that start, step and stop a run. */
 export function useRunCommands(): ComputedRef<readonly Command[]> {
@@ -82,6 +83,7 @@ export function useExperimentCommands(): ComputedRef<readonly Command[]> {
   const session = useSession()
   const sandbox = useSandbox()
   const newExperiment = useNewExperiment()
+  const saveExperiment = useSaveExperiment()
   const showDraft = useShowDraft()
   const settings = useSettings()
   const editMaelstrom = useMaelstromDraft()
@@ -102,6 +104,12 @@ export function useExperimentCommands(): ComputedRef<readonly Command[]> {
 
   return computed(() => [
     { id: 'newExperiment', label: t('editor.new'), run: newExperiment },
+    {
+      id: 'saveExperiment',
+      label: t('command.saveExperiment'),
+      disabledReason: draft.isLab ? t('command.whyLab') : null,
+      run: saveExperiment,
+    },
     {
       id: 'sandbox',
       label: t('bench.sandbox'),

@@ -86,7 +86,7 @@ export function useAddress(): { readonly start: () => Promise<void>; readonly se
   }
 
   async function start(): Promise<void> {
-    // The user may have navigated elsewhere, or a file may have been opened, before the host replied.
+    // The user may have navigated elsewhere before the host replied.
     if (navigation.route.view === 'start') return restore(true)
     isRestoring = false
     record()
@@ -101,7 +101,7 @@ export function useAddress(): { readonly start: () => Promise<void>; readonly se
   // Electron does not give the mouse's side buttons their meaning on every system.
   useEventListener(window, 'mouseup', (event) => {
     const step = mouseSteps[event.button]
-    if (step === undefined || settings.about?.shell !== 'window') return
+    if (step === undefined || !settings.isDesktopApp) return
     event.preventDefault()
     history.go(step)
   })

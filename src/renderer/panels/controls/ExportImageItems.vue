@@ -1,21 +1,22 @@
 <script setup lang="ts">
 import { DropdownMenuItem, DropdownMenuLabel } from 'reka-ui'
-import { saveFile } from '../../kit/file-dialog.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { elementToPng, elementToSvg } from '../../kit/element-image.ts'
 import { fileName } from '../../kit/file-name.ts'
 import { t } from '../../kit/text.ts'
+import { useSaveFile } from '../../stores/ui/use-save-file.ts'
 
 /** Menu items that save the element `of` as an image, as it is displayed. `name` is the file name without its extension. */
 const { of, name } = defineProps<{ of: HTMLElement | null; name: string }>()
 const notices = useNotices()
+const saveFile = useSaveFile()
 
 async function saveAs(format: 'png' | 'svg'): Promise<void> {
   if (of === null) return
   // A view that scrolls marks its content, so that all of it is exported.
   const root = of.querySelector<HTMLElement>('[data-picture]') ?? of
   try {
-    saveFile(
+    void saveFile(
       format === 'svg'
         ? {
             name: fileName(name, 'svg'),

@@ -1,23 +1,20 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { reasonOf } from '../../../contract/user-error.ts'
-import { fileBytesMax } from '../../../contract/text-file.ts'
-import { clockFaultWarning } from '../../../core/experiment/clock-migration.ts'
-import { ineffectiveSettings } from '../../../core/experiment/validation/ineffective-settings.ts'
 import ActionMenu, { type MenuAction } from '../../kit/ActionMenu.vue'
 import Icon from '../../kit/Icon.vue'
 import { localize, t } from '../../kit/text.ts'
-import { chooseFile, readTextFile } from '../../kit/file-dialog.ts'
-import { useNotices } from '../../stores/ui/notices.ts'
+import { chooseFile } from '../../kit/file-dialog.ts'
 import { useSession } from '../../stores/run/session.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
 import { useLockReason } from './use-field-state.ts'
 import { useNewExperiment } from '../../stores/actions/use-new-experiment.ts'
 import { useSaveExperiment } from '../../stores/actions/use-save-experiment.ts'
+import { useOpenExperiment } from '../../stores/actions/use-open-experiment.ts'
 
 const draft = useDraft()
 const session = useSession()
-const notices = useNotices()
+const openExperiment = useOpenExperiment()
 const lockReason = useLockReason()
 const newExperiment = useNewExperiment()
 const save = useSaveExperiment()
@@ -42,17 +39,7 @@ const fileActions = computed((): MenuAction[] => [
 async function open(): Promise<void> {
   const file = await chooseFile('.json,.jsonc,application/json')
   if (file === null) return
-  const text = await readTextFile(file, fileBytesMax.experiment).catch((error: unknown) => {
-    notices.showError(`${file.name}: ${localize(reasonOf(error))}`)
-    return null
-  })
-  if (text === null || !(await draft.open(text))) return
-  const warnings = [clockFaultWarning(draft.experiment) ?? [], ineffectiveSettings(draft.experiment)].flat()
-  notices.notify(
-    warnings.length === 0
-      ? t('editor.opened', { name: file.name })
-      : warnings.map((warning) => localize(warning)).join('; '),
-  )
+  await openExperiment(file).catch((error: unknown) => (draft.problem = localize(reasonOf(error))))
 }
 </script>
 

@@ -3,7 +3,6 @@
 import { computed } from 'vue'
 import { seriesText } from '../../../core/report/csv.ts'
 import { metricFigures, metricIds, type Figure } from '../../../core/report/metric-figures.ts'
-import { saveFile } from '../../kit/file-dialog.ts'
 import { fileName } from '../../kit/file-name.ts'
 import Icon from '../../kit/Icon.vue'
 import { t } from '../../kit/text.ts'
@@ -14,8 +13,10 @@ import SeriesTable from '../controls/SeriesTable.vue'
 import MetricTotals from './MetricTotals.vue'
 import RunDeadline from './RunDeadline.vue'
 import SiteTable from './SiteTable.vue'
+import { useSaveFile } from '../../stores/ui/use-save-file.ts'
 
 const workbench = useWorkbench()
+const saveFile = useSaveFile()
 const titleOf = useRunTitle()
 const settings = useSettings()
 const hasTable = computed(() => settings.getPreference('track.table', false))
@@ -32,7 +33,7 @@ const topics = computed(() => {
 function saveCsv(): void {
   if (workbench.measures === null) return
   const name = fileName(`${titleOf(workbench.experiment.name)} metrics`, 'csv')
-  saveFile({ name, mediaType: 'text/csv', encoding: 'utf8', content: seriesText(workbench.measures) })
+  void saveFile({ name, mediaType: 'text/csv', encoding: 'utf8', content: seriesText(workbench.measures) })
 }
 </script>
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useMediaQuery } from '@vueuse/core'
 import { SplitterGroup, SplitterPanel, SplitterResizeHandle } from 'reka-ui'
-import { computed, onMounted, ref } from 'vue'
+import { computed, onMounted } from 'vue'
 import { localize, t } from '../../kit/text.ts'
 import HistoryBar from './HistoryBar.vue'
 import HistoryLegend from '../../panels/history/HistoryLegend.vue'
@@ -28,8 +28,6 @@ const needsReview = computed(() => {
   return isMapped || ambiguities.length > 0 || guessed !== undefined
 })
 const panes = usePanes('analysis', [72, 28])
-/** Entering a child also fires a leave on its parent, so the drag ends when the two counts are equal. */
-const dragDepth = ref(0)
 
 onMounted(() =>
   notices.attempt(async () => {
@@ -38,30 +36,14 @@ onMounted(() =>
   }),
 )
 
-async function openFiles(files: readonly File[]): Promise<void> {
-  if (files.length > 0) await notices.attempt(() => analysis.openFiles(...files))
-}
-
 async function pickFiles(): Promise<void> {
-  await openFiles(await chooseFiles(''))
-}
-
-async function onDrop(event: DragEvent): Promise<void> {
-  dragDepth.value = 0
-  await openFiles([...(event.dataTransfer?.files ?? [])])
+  const files = await chooseFiles('')
+  if (files.length > 0) await notices.attempt(() => analysis.openFiles(...files))
 }
 </script>
 
 <template>
-  <div
-    class="analysis"
-    :class="{ over: dragDepth > 0 }"
-    data-testid="analysis"
-    @dragenter.prevent="dragDepth++"
-    @dragover.prevent
-    @dragleave="dragDepth--"
-    @drop.prevent="onDrop"
-  >
+  <div class="analysis" data-testid="analysis">
     <SplitterGroup
       v-if="analysis.opened"
       :key="String(isNarrow)"
@@ -102,16 +84,6 @@ async function onDrop(event: DragEvent): Promise<void> {
 .analysis {
   position: relative;
   height: 100%;
-}
-
-.analysis.over::after {
-  position: absolute;
-  inset: 4px;
-  z-index: 30;
-  border: 2px dashed var(--accent);
-  border-radius: 6px;
-  content: '';
-  pointer-events: none;
 }
 
 .pane {

@@ -14,12 +14,13 @@ import { ednHistory } from '../../../core/report/edn-history.ts'
 import { historyReport } from '../../../core/report/history-report.ts'
 import type { OpenedHistory } from '../../../contract/history.ts'
 import { currentLanguage, t } from '../../kit/text.ts'
-import { saveFile } from '../../kit/file-dialog.ts'
 import { useAnalysis } from '../../stores/library/analysis.ts'
 import Icon from '../../kit/Icon.vue'
+import { useSaveFile } from '../../stores/ui/use-save-file.ts'
 
 /** The menu that exports the verdicts or the history. */
 const analysis = useAnalysis()
+const saveFile = useSaveFile()
 const exportFormats = [
   { format: 'html', mediaType: 'text/html' },
   { format: 'md', mediaType: 'text/markdown' },
@@ -68,7 +69,7 @@ function exportAs({ format, mediaType }: ExportFormat): void {
   if (opened === null) return
   const baseName = opened.name.replace(/\.[^.]*$/, '')
   const name = format === 'edn' ? `${baseName}.edn` : `${baseName}-verdicts.${format}`
-  saveFile({ name, mediaType, encoding: 'utf8', content: contentOf(format, opened) })
+  void saveFile({ name, mediaType, encoding: 'utf8', content: contentOf(format, opened) })
 }
 </script>
 

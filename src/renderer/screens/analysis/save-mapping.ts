@@ -2,7 +2,7 @@ import { entriesOf, mappingJson, mappingOf, type Mapping } from '../../../core/h
 import { withOpenQuestion } from '../../../core/history/open-question.ts'
 import type { ReadingReport } from '../../../core/history/reading-report.ts'
 import type { Verdict } from '../../../core/model/verdict.ts'
-import { saveFile } from '../../kit/file-dialog.ts'
+import { useSaveFile } from '../../stores/ui/use-save-file.ts'
 
 /** Saves the whole reading as `check --save-mapping` does, with the edits that have not been applied yet. */
 export function saveMapping(
@@ -10,11 +10,12 @@ export function saveMapping(
   verdicts: readonly Verdict[],
   edited: Mapping = {},
 ): void {
+  const saveFile = useSaveFile()
   const whole = withOpenQuestion(reading.mapping ?? {}, verdicts)
   const content = mappingJson({
     ...whole,
     ...edited,
     ...mappingOf([...entriesOf(whole), ...entriesOf(edited)]),
   })
-  saveFile({ name: 'mapping.json', mediaType: 'application/json', encoding: 'utf8', content })
+  void saveFile({ name: 'mapping.json', mediaType: 'application/json', encoding: 'utf8', content })
 }

@@ -65,7 +65,7 @@ async function remove({ id, plan, runs }: SavedCampaign): Promise<void> {
   notices.notify(t('runs.deleted', { name: titleOf(plan.experiment.name) }), runs === 0 ? null : undo)
 }
 
-async function openFile(file: File | null | undefined): Promise<void> {
+async function openFile(file: File | null): Promise<void> {
   if (file) await openComparison.file(file)
 }
 
@@ -76,7 +76,7 @@ function compareWorkbench(): void {
 </script>
 
 <template>
-  <div class="page" @dragover.prevent @drop.prevent="openFile($event.dataTransfer?.files[0])">
+  <div class="page">
     <div class="page-body">
       <header class="page-head">
         <h1>{{ t('app.campaign') }}</h1>

@@ -11,12 +11,14 @@ import { fillGradebook, type FilledGradebook } from '../../../core/report/gradeb
 import { readGradebook } from '../../../core/report/gradebook/gradebook.ts'
 import { rosterOf } from '../../../core/report/gradebook/student-match.ts'
 import { currentLanguage, localize, t } from '../../kit/text.ts'
-import { chooseFile, saveFile } from '../../kit/file-dialog.ts'
+import { chooseFile } from '../../kit/file-dialog.ts'
 import { useClassResults } from './class-results.ts'
 import Icon from '../../kit/Icon.vue'
+import { useSaveFile } from '../../stores/ui/use-save-file.ts'
 
 /** Saves the class's results as CSV, or fills them into a gradebook export and lists what needs attention. */
 const results = useClassResults()
+const saveFile = useSaveFile()
 
 const column = ref('')
 const outOf = ref('')
@@ -30,8 +32,8 @@ watch(
   () => (messages.value = null),
 )
 
-function saveCsv(name: string, content: string): void {
-  saveFile({ name, mediaType: 'text/csv', encoding: 'utf8', content })
+function saveCsv(name: string, content: string): Promise<boolean> {
+  return saveFile({ name, mediaType: 'text/csv', encoding: 'utf8', content })
 }
 
 async function fill(): Promise<void> {
@@ -48,8 +50,11 @@ async function fill(): Promise<void> {
       outOf: cellNumber(outOf.value.trim()) ?? undefined,
       lab: lab.value || undefined,
     })
-    saveCsv(`${file.name.replace(/\.\w+$/, '')}-graded.csv`, forSpreadsheet(filled.text))
-    messages.value = filled
+    const isSaved = await saveCsv(
+      `${file.name.replace(/\.\w+$/, '')}-graded.csv`,
+      forSpreadsheet(filled.text),
+    )
+    messages.value = isSaved ? filled : null
   } catch (error) {
     messages.value = { problems: [problemAt(file.name, reasonOf(error))], notes: [] }
   }

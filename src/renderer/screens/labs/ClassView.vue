@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, onBeforeUnmount, ref } from 'vue'
+import { computed, onBeforeUnmount, ref, watch } from 'vue'
 import { reasonOf } from '../../../contract/user-error.ts'
 import { parseSeedBounds } from '../../../contract/seed-range.ts'
 import { seedsProblem, type SeedRange } from '../../../core/lab/program.ts'
@@ -35,12 +35,19 @@ const isRegrade = ref(false)
 const seedsError = computed(() => seeds.value.problem)
 
 async function grade(choice: Promise<readonly File[]>): Promise<void> {
-  const files = await choice
-  if (files.length > 0)
-    await results
-      .grade(files, { seeds: seeds.value.range, isRegrade: isRegrade.value })
-      .catch(notices.showError)
+  results.waiting = await choice
 }
+
+watch(
+  () => results.waiting.length > 0 && results.progress === null && seedsError.value === null,
+  (canGrade) => {
+    if (!canGrade) return
+    const files = results.waiting
+    results.waiting = []
+    results.grade(files, { seeds: seeds.value.range, isRegrade: isRegrade.value }).catch(notices.showError)
+  },
+  { immediate: true },
+)
 
 function stop(): void {
   if (results.progress !== null) results.stop().catch(notices.showError)

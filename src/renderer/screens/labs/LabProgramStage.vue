@@ -6,18 +6,20 @@ import type { ProgrammingStep } from '../../../core/lab/lab.ts'
 import { useCodeBoard } from '../../stores/code-board/use-code-board.ts'
 import { isOnBoard, problemOf } from '../../stores/run/code-outcome.ts'
 import { localize, t } from '../../kit/text.ts'
-import { chooseFile, saveFile, readTextFile } from '../../kit/file-dialog.ts'
+import { chooseFile, readTextFile } from '../../kit/file-dialog.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { useProgram } from './use-program.ts'
 import BoardEditor from '../../panels/code/BoardEditor.vue'
 import CodeOutcome from '../../panels/code/CodeOutcome.vue'
 import CodeToolbar from '../../panels/code/CodeToolbar.vue'
 import CodeBoard from '../../panels/code-board/CodeBoard.vue'
+import { useSaveFile } from '../../stores/ui/use-save-file.ts'
 
 /** The editor of a programming step and the result of its test. The board opens beside it, in place of the task. */
 const { lab, step, number } = defineProps<{ lab: string; step: ProgrammingStep; number: number }>()
 const hasBoard = defineModel<boolean>('hasBoard', { required: true })
 const notices = useNotices()
+const saveFile = useSaveFile()
 const editor = useTemplateRef('editor')
 const { source, progress, outcome, test, stop } = useProgram(lab, () => step)
 const board = useCodeBoard(() => {
@@ -55,7 +57,12 @@ function openBoard(): Promise<void> {
 }
 
 function download(): void {
-  saveFile({ name: step.skeleton.file, mediaType: 'text/plain', encoding: 'utf8', content: source.value })
+  void saveFile({
+    name: step.skeleton.file,
+    mediaType: 'text/plain',
+    encoding: 'utf8',
+    content: source.value,
+  })
 }
 
 function replace(text: string): void {

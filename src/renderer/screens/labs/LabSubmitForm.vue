@@ -5,16 +5,17 @@ import { isPersonalized } from '../../../core/lab/for-student.ts'
 import type { Lab } from '../../../core/lab/lab.ts'
 import { apiClient as host } from '../../api/api-client.ts'
 import { currentLanguage, t } from '../../kit/text.ts'
-import { saveFile } from '../../kit/file-dialog.ts'
 import { labReference } from '../../stores/library/labs.ts'
-import { printReport } from '../../stores/library/use-run-export.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { useSettings } from '../../stores/ui/settings.ts'
 import Icon from '../../kit/Icon.vue'
+import { useSaveFile, useSavePdf } from '../../stores/ui/use-save-file.ts'
 
 /** Saves the learner's work as a submission file, or as a lab report. */
 const { lab } = defineProps<{ lab: Lab }>()
 const notices = useNotices()
+const saveFile = useSaveFile()
+const savePdf = useSavePdf()
 const settings = useSettings()
 const student = ref(settings.getPreference(studentSetting, ''))
 const studentId = ref(settings.getPreference(studentIdSetting, ''))
@@ -35,7 +36,7 @@ async function rememberStudent(): Promise<[student: string, studentId: string]> 
 
 async function submit(): Promise<void> {
   await notices.attempt(async () => {
-    saveFile(await host().request('labs.handIn', labReference(lab.id), ...(await rememberStudent())))
+    await saveFile(await host().request('labs.handIn', labReference(lab.id), ...(await rememberStudent())))
   })
 }
 
@@ -46,9 +47,7 @@ async function exportReport(format: keyof typeof formats): Promise<void> {
     const reference = labReference(lab.id)
     const rest = [currentLanguage.value, ...(await rememberStudent())] as const
     if (format !== 'pdf') return saveFile(await host().request('labs.report', reference, format, ...rest))
-    const pdf = await host().request('labs.reportPdf', reference, ...rest)
-    if (pdf !== null) saveFile(pdf)
-    else printReport(await host().request('labs.report', reference, 'html', ...rest))
+    return savePdf(await host().request('labs.report', reference, 'html', ...rest))
   })
   isExporting.value = false
 }

@@ -3,7 +3,7 @@ import { computed, onMounted } from 'vue'
 import type { LabInfo } from '../../../contract/lab.ts'
 import { corePath, course, coveredLabs } from '../../../core/lab/course.ts'
 import { currentLanguage, t } from '../../kit/text.ts'
-import { base64Of, chooseFile } from '../../kit/file-dialog.ts'
+import { chooseFile, readFileContent } from '../../kit/file-dialog.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { useLabs } from '../../stores/library/labs.ts'
@@ -54,14 +54,8 @@ const numberOf = (lab: LabInfo): number => inOrder.value.indexOf(lab) + 1
 async function openFile(): Promise<void> {
   const file = await chooseFile('.json')
   if (file === null) return
-  const content = base64Of(new Uint8Array(await file.arrayBuffer()))
   await reportingErrors(async () => {
-    const { id } = await labs.openFile({
-      name: file.name,
-      mediaType: 'application/json',
-      encoding: 'base64',
-      content,
-    })
+    const { id } = await labs.openFile(await readFileContent(file))
     navigation.go({ view: 'lab', id })
   })
 }

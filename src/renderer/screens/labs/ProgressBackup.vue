@@ -1,15 +1,16 @@
 <script setup lang="ts">
 import { onMounted, ref } from 'vue'
-import { studentSetting } from '../../../contract/api.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { t } from '../../kit/text.ts'
-import { chooseFile, readFileContent, saveFile } from '../../kit/file-dialog.ts'
+import { chooseFile } from '../../kit/file-dialog.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { useSettings } from '../../stores/ui/settings.ts'
-import { useLabs } from '../../stores/library/labs.ts'
+import { useSaveFile } from '../../stores/ui/use-save-file.ts'
+import { useRestoreProgress } from '../../stores/actions/use-restore-progress.ts'
 
 /** Saves and restores course progress. In the web edition it also requests persistent storage. */
-const labs = useLabs()
+const restoreProgress = useRestoreProgress()
+const saveFile = useSaveFile()
 const notices = useNotices()
 const settings = useSettings()
 const mayBeEvicted = ref(false)
@@ -22,19 +23,12 @@ onMounted(async () => {
 })
 
 async function save(): Promise<void> {
-  saveFile(await apiClient().request('labs.exportProgress'))
+  await saveFile(await apiClient().request('labs.exportProgress'))
 }
 
 async function restore(): Promise<void> {
   const file = await chooseFile('.json')
-  if (file === null) return
-  const { student, restored, kept } = await apiClient().request(
-    'labs.importProgress',
-    await readFileContent(file),
-  )
-  if (student !== '') await settings.setPreference(studentSetting, student)
-  await labs.load()
-  notices.notify(t('storage.progressRestored', { restored: restored.length, kept: kept.length }))
+  if (file !== null) await restoreProgress(file)
 }
 </script>
 

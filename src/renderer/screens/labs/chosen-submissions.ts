@@ -10,9 +10,10 @@ import {
   type FoundSubmissions,
 } from '../../../contract/submission-file.ts'
 import { checkSize, fileBytesMax } from '../../../contract/text-file.ts'
+import type { ChosenFile, FilePart } from '../../kit/file-dialog.ts'
 
 /** A file that was chosen by itself counts as a submission, unless it is a zip archive. */
-export async function findSubmissions(chosen: readonly File[]): Promise<FoundSubmissions> {
+export async function findSubmissions(chosen: readonly ChosenFile[]): Promise<FoundSubmissions> {
   const found: FoundSubmissions = { files: [], skipped: [] }
   for (const file of chosen) {
     const path = file.webkitRelativePath || file.name
@@ -26,7 +27,7 @@ export async function findSubmissions(chosen: readonly File[]): Promise<FoundSub
   return withUploaders(found)
 }
 
-async function readBlob(file: string, blob: Blob, bytesMax: number): Promise<FoundFile> {
+async function readBlob(file: string, blob: FilePart, bytesMax: number): Promise<FoundFile> {
   try {
     checkSize(blob.size, bytesMax)
     const bytes = new Uint8Array(await blob.arrayBuffer())

@@ -14,7 +14,7 @@ import type { RejectedSubmission, SubmissionGrade } from '../../../core/lab/subm
 import { withEntry, withTeacherPoints, type FreeTextId } from '../../../core/lab/teacher-points.ts'
 import { textFor, verbatim } from '../../../core/text/catalogue-text.ts'
 import { apiClient as host } from '../../api/api-client.ts'
-import { base64Of } from '../../kit/file-dialog.ts'
+import { base64Of, type ChosenFile } from '../../kit/file-dialog.ts'
 import { sendParts } from '../../stores/library/send-file.ts'
 import { useSettings } from '../../stores/ui/settings.ts'
 import { findSubmissions } from './chosen-submissions.ts'
@@ -40,6 +40,8 @@ export const useClassResults = defineStore('class-results', () => {
     null,
   )
   const stored = shallowRef<StoredTeacherPoints>({ entries: [], problem: null })
+  /** Opened files that the screen has yet to grade, with the options that it shows. */
+  const waiting = shallowRef<readonly ChosenFile[]>([])
   let isStopped = false
   let lastUpload: Promise<unknown> = Promise.resolve()
 
@@ -52,7 +54,7 @@ export const useClassResults = defineStore('class-results', () => {
     )
   }
 
-  async function grade(chosen: readonly File[], choices: GradingChoices = {}): Promise<void> {
+  async function grade(chosen: readonly ChosenFile[], choices: GradingChoices = {}): Promise<void> {
     graded.value = []
     rejected.value = []
     isStopped = false
@@ -162,5 +164,18 @@ export const useClassResults = defineStore('class-results', () => {
     await host().request('labs.givePoints', id, points)
   }
 
-  return { grades, gradesFor, stored, rejected, skipped, labs, revisions, progress, grade, stop, givePoints }
+  return {
+    grades,
+    gradesFor,
+    stored,
+    rejected,
+    skipped,
+    labs,
+    revisions,
+    progress,
+    waiting,
+    grade,
+    stop,
+    givePoints,
+  }
 })

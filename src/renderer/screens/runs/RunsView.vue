@@ -36,7 +36,6 @@ const session = useSession()
 
 const form = useStoredForm('runs', { query: '' })
 const selectedIds = ref<readonly string[]>([])
-const isDragOver = ref(false)
 /** Fewer runs need no search field. */
 const searchMinRuns = 4
 const matchingRuns = computed(() => {
@@ -102,31 +101,19 @@ async function remove(chosen: readonly Pick<RunSummary, 'id' | 'name'>[]): Promi
   )
 }
 
-async function importFile(file: File | null | undefined): Promise<void> {
-  if (!file || runs.task !== null) return
+async function pickFile(): Promise<void> {
+  const file = await chooseFile('.faultline,.campaign')
+  if (file === null || runs.task !== null) return
   await notices.attempt(async () => {
     if (isCampaignFile(file.name)) return openComparison.file(file)
     const imported = await runs.importFile(file)
     if (imported !== null) notices.notify(t('runs.imported', { name: titleOf(imported.name) }))
   })
 }
-
-const pickFile = async (): Promise<void> => importFile(await chooseFile('.faultline,.campaign'))
-
-async function onDrop(event: DragEvent): Promise<void> {
-  isDragOver.value = false
-  await importFile(event.dataTransfer?.files[0])
-}
 </script>
 
 <template>
-  <div
-    class="page"
-    :class="{ over: isDragOver }"
-    @dragover.prevent="isDragOver = true"
-    @dragleave="isDragOver = false"
-    @drop.prevent="onDrop"
-  >
+  <div class="page">
     <div class="page-body wide">
       <header class="page-head">
         <h1>{{ t('app.runs') }}</h1>
@@ -198,10 +185,6 @@ async function onDrop(event: DragEvent): Promise<void> {
 <style scoped>
 .wide {
   max-width: 1400px;
-}
-
-.over {
-  box-shadow: inset 0 0 0 2px var(--accent);
 }
 
 .page-head {

@@ -5,10 +5,12 @@ import { fileBytesMax } from '../../../contract/text-file.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { useShowDraft } from './use-show-draft.ts'
 import { localize, t } from '../../kit/text.ts'
-import { chooseFile, saveFile, readTextFile } from '../../kit/file-dialog.ts'
+import { chooseFile, readTextFile } from '../../kit/file-dialog.ts'
 import { useNotices } from '../ui/notices.ts'
 import { useUserCode } from '../run/user-code.ts'
 import { useCodeTest } from './use-code-test.ts'
+import { useSaveFile } from '../ui/use-save-file.ts'
+import { isSourceName } from '../../kit/file-name.ts'
 
 /** Errors are shown as notices. Code that is replaced is kept among the draft's `earlier` contents. */
 export interface CodeFiles {
@@ -30,13 +32,17 @@ export interface CodeFiles {
 
 export function useCodeFiles(): CodeFiles {
   const userCode = useUserCode()
+  const saveFile = useSaveFile()
   const showDraft = useShowDraft()
   const notices = useNotices()
   const testing = useCodeTest()
   const replace = useReplaceDraft()
 
-  const importSource = ({ file, source }: CodeFile): Promise<void> =>
-    replace({ file, source, loaded: null, watched: null })
+  async function importSource({ file, source }: CodeFile): Promise<void> {
+    // The stored code must be known to be kept.
+    if (userCode.draft === null) await userCode.restore()
+    await replace({ file, source, loaded: null, watched: null })
+  }
 
   async function openEditor(example: CodeExample | undefined, isChosen: boolean): Promise<void> {
     await userCode.restore()
@@ -73,8 +79,8 @@ export function useCodeFiles(): CodeFiles {
     open,
     download({ file, source }) {
       // The name may come from a run file.
-      const name = /\.[cm]?[jt]s$/i.test(file) ? file : `${file}.ts`
-      saveFile({ name, mediaType: 'text/x-typescript', encoding: 'utf8', content: source })
+      const name = isSourceName(file) ? file : `${file}.ts`
+      void saveFile({ name, mediaType: 'text/x-typescript', encoding: 'utf8', content: source })
     },
     watch: (path) => watch(path).catch((error: Error) => error.message),
     unwatch: () => replace({ ...userCode.draft!, watched: null }),

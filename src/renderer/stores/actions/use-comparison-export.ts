@@ -1,13 +1,12 @@
 import { campaignFormats, type ComparisonFormat } from '../../../contract/campaign.ts'
 import type { FileContent } from '../../../contract/api.ts'
 import { apiClient } from '../../api/api-client.ts'
-import { saveFile } from '../../kit/file-dialog.ts'
 import { fileName } from '../../kit/file-name.ts'
 import { currentLanguage, t } from '../../kit/text.ts'
 import { useCampaigns } from '../library/campaigns.ts'
-import { printReport } from '../library/use-run-export.ts'
 import { useComparison } from '../run/comparison.ts'
 import { useNotices } from '../ui/notices.ts'
+import { useSaveFile, useSavePdf } from '../ui/use-save-file.ts'
 
 const reportFormats = ['html', 'pdf', 'md'] as const
 export const comparisonExports = [...reportFormats, ...campaignFormats] as const
@@ -28,6 +27,8 @@ function isReport(format: ComparisonExport): format is (typeof reportFormats)[nu
 /** Exports the two runs that Compare shows, or else the latest campaign. */
 export function useComparisonExport(): ComparisonExporter {
   const campaigns = useCampaigns()
+  const saveFile = useSaveFile()
+  const savePdf = useSavePdf()
   const comparison = useComparison()
   const notices = useNotices()
 
@@ -44,14 +45,9 @@ export function useComparisonExport(): ComparisonExporter {
   }
 
   async function save(format: ComparisonExport): Promise<void> {
-    if (!isReport(format)) return saveFile(await apiClient().request('campaigns.export', format))
-    if (format !== 'pdf') return saveFile(await report(format))
-    const pdf =
-      comparison.pairReport === null
-        ? await apiClient().request('campaigns.pdf', currentLanguage.value)
-        : null
-    if (pdf !== null) saveFile(pdf)
-    else printReport(await report('html'))
+    if (!isReport(format)) await saveFile(await apiClient().request('campaigns.export', format))
+    else if (format === 'pdf') await savePdf(await report('html'))
+    else await saveFile(await report(format))
   }
 
   return {

@@ -8,6 +8,7 @@ import { useReplay } from '../run/replay.ts'
 import { useStageView } from '../run/stage-views.ts'
 import { useNavigation } from '../ui/navigation.ts'
 import { useNotices } from '../ui/notices.ts'
+import type { ChosenFile } from '../../kit/file-dialog.ts'
 
 /** The ways into the Compare tab. Errors are shown as notices. */
 export interface ComparisonOpeners {
@@ -17,9 +18,7 @@ export interface ComparisonOpeners {
   readonly changes: (experiment: Experiment, set: readonly string[]) => Promise<void>
   readonly pair: (pair: RunPair) => Promise<void>
   readonly saved: (id: string) => Promise<void>
-  readonly file: (file: File) => Promise<void>
-  /** Shows the campaign that the host has read from a file. */
-  readonly arrived: () => Promise<void>
+  readonly file: (file: ChosenFile) => Promise<void>
 }
 
 /** Loaded on demand, because it validates experiments of every protocol. */
@@ -73,6 +72,5 @@ export function useOpenComparison(): ComparisonOpeners {
       }),
     saved: (id) => adopt(() => apiClient().request('campaigns.show', id)),
     file: (file) => adopt(() => campaigns.openFile(file)),
-    arrived: () => adopt(async () => undefined),
   }
 }

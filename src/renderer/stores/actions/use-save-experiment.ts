@@ -1,15 +1,16 @@
 import { commaList } from '../../../core/narrative/name-list.ts'
-import { saveFile } from '../../kit/file-dialog.ts'
 import { fileName } from '../../kit/file-name.ts'
 import { t } from '../../kit/text.ts'
 import { useEditor } from '../run/editor.ts'
 import { useStageView } from '../run/stage-views.ts'
 import { useWorkbench } from '../run/workbench.ts'
 import { useNotices } from '../ui/notices.ts'
+import { useSaveFile } from '../ui/use-save-file.ts'
 
 /** Writes the experiment that Set up shows to a file; in another tab that of the run, with everything injected by hand. */
 export function useSaveExperiment(): () => void {
   const workbench = useWorkbench()
+  const saveFile = useSaveFile()
   const editor = useEditor()
   const notices = useNotices()
   const stage = useStageView()
@@ -22,6 +23,6 @@ export function useSaveExperiment(): () => void {
     const experiment = { ...shown, name: shown.name || t('bench.unnamed') }
     const name = fileName(shown.name || 'experiment', 'json')
     const content = `${JSON.stringify(experiment, null, 2)}\n`
-    saveFile({ name, mediaType: 'application/json', encoding: 'utf8', content })
+    void saveFile({ name, mediaType: 'application/json', encoding: 'utf8', content })
   }
 }

@@ -11,7 +11,6 @@ import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import type { ConfigValue } from '../../../core/protocol/contract.ts'
 import type { ClientPolicy } from '../../../core/workload/policy/client-policy.ts'
 import type { WorkloadSettings } from '../../../core/workload/workload.ts'
-import { apiClient } from '../../api/api-client.ts'
 import { usePresets } from '../library/presets.ts'
 import { useNavigation } from '../ui/navigation.ts'
 import { useSettings } from '../ui/settings.ts'
@@ -158,17 +157,6 @@ export const useDraft = defineStore('draft', () => {
     replace({ experiment: other, rejected: {} })
   }
 
-  /** Loads an experiment file. If it is invalid, sets `problem` and leaves the draft unchanged. */
-  async function open(text: string): Promise<boolean> {
-    try {
-      load(await apiClient().request('experiments.parse', text))
-      return true
-    } catch (error) {
-      problem.value = error instanceof Error ? error.message : String(error)
-      return false
-    }
-  }
-
   const canUndo = computed(() => history.canUndo.value && !isViewing.value)
   const canRedo = computed(() => history.canRedo.value && !isViewing.value)
   function travel(isPossible: boolean, step: () => void): void {
@@ -191,6 +179,6 @@ export const useDraft = defineStore('draft', () => {
     setProtocol,
     removeEnd,
   }
-  const draftActions = { replace, view, restore, load, open, amend, undo, redo, canUndo, canRedo }
+  const draftActions = { replace, view, restore, load, amend, undo, redo, canUndo, canRedo }
   return { ...state, ...setters, ...draftActions, addFault, setFault, removeFault }
 })

@@ -17,6 +17,7 @@ import { useStoredForm } from '../../kit/use-stored-form.ts'
 import { fetchOperations } from './fetch-operations.ts'
 import { sendFiles } from './send-file.ts'
 import { useHistoryModels } from './history-models.ts'
+import type { ChosenFile } from '../../kit/file-dialog.ts'
 
 const autoModel = 'auto'
 const defaultOptions = { model: autoModel, checks: null, level: null, initial: null }
@@ -57,7 +58,7 @@ export const useAnalysis = defineStore('analysis', () => {
   /** Incremented on every open and close, so that stale responses are ignored. */
   let latestRequestId = 0
   const lastOpened = shallowRef<{ readonly name: string; readonly source: SourceLoader } | null>(null)
-  /** False for a file opened from the application menu or before a reload, because the renderer lacks its contents. */
+  /** False for a file opened before a reload, because the renderer lacks its contents. */
   const canReopen = computed(() => lastOpened.value !== null)
 
   let storedSource: HistorySource | null = null
@@ -101,20 +102,10 @@ export const useAnalysis = defineStore('analysis', () => {
     choices.value = {}
   }
 
-  /** Subscribes to history events. Calls `onOpened` when the application menu opens a history. */
-  function listen(onOpened: () => void): () => void {
-    return apiClient().listen('history', (update) => {
-      if (update.kind !== 'arrived') return void (progress.value = update)
-      onOpened()
-      clear()
-      lastOpened.value = null
-      resetOptions(null, autoModel)
-      handleOpenResult(update.answer, update.name, latestRequestId).catch(() => undefined)
-    })
-  }
+  const listen = (): (() => void) => apiClient().listen('history', (update) => (progress.value = update))
 
   /** Several files are one history. */
-  async function openFiles(...files: readonly File[]): Promise<void> {
+  async function openFiles(...files: readonly ChosenFile[]): Promise<void> {
     const title = files.map((file) => file.name).join(', ')
     if (interrupted?.source === null && interrupted.name === title) applyStored(interrupted)
     else resetOptions(null, autoModel)

@@ -3,6 +3,7 @@ import { onScopeDispose, shallowRef } from 'vue'
 import type { CampaignState } from '../../../contract/campaign.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { sendParts } from './send-file.ts'
+import type { ChosenFile } from '../../kit/file-dialog.ts'
 
 /** The host's current campaign, with its results so far. */
 export const useCampaigns = defineStore('campaigns', () => {
@@ -20,7 +21,7 @@ export const useCampaigns = defineStore('campaigns', () => {
     if (lastFrame === frameBefore || lastFrame?.id !== reply?.id) state.value = reply
   }
 
-  async function openFile(file: File): Promise<void> {
+  async function openFile(file: ChosenFile): Promise<void> {
     const upload = await sendParts(
       'runs',
       file,

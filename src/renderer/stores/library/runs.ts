@@ -8,6 +8,7 @@ import { apiClient } from '../../api/api-client.ts'
 import { sendParts } from './send-file.ts'
 import { useDeadlines } from './deadlines.ts'
 import { Cancelled } from '../ui/notices.ts'
+import type { ChosenFile } from '../../kit/file-dialog.ts'
 
 /**
  * A long-running library task. `part` is the completed fraction (0 to 1), or null if unknown. The kind `weighing` is
@@ -34,14 +35,8 @@ export const useRuns = defineStore('runs', () => {
   /** Distinguishes a cancelled import from the current one. */
   let latestImportId = 0
 
-  /** Subscribes to library events. The callbacks are for files that the operating system or the menu opens. */
-  function listen(onRun: (id: string) => void, onCampaign: () => void): () => void {
-    return apiClient().listen('library', (update) => {
-      if (update.kind === 'arrived') onRun(update.id)
-      else if (update.kind === 'campaignArrived') onCampaign()
-      else task.value = update.kind === 'idle' ? null : update
-    })
-  }
+  const listen = (): (() => void) =>
+    apiClient().listen('library', (update) => (task.value = update.kind === 'idle' ? null : update))
 
   async function load(): Promise<void> {
     const listed = await apiClient().request('runs.list')
@@ -64,7 +59,7 @@ export const useRuns = defineStore('runs', () => {
   }
 
   /** Null if the user cancelled. */
-  async function importFile(file: File): Promise<RunSummary | null> {
+  async function importFile(file: ChosenFile): Promise<RunSummary | null> {
     const importId = ++latestImportId
     const isCurrent = (): boolean => importId === latestImportId
     const onProgress = (bytes: number): void => {
@@ -105,8 +100,6 @@ export const useRuns = defineStore('runs', () => {
     apiClient().request('runs.report', id, format, language, ...deadlines.parameter(id))
   const reportFile = (id: string, format: ReportFormat, language: Language): Promise<Download> =>
     apiClient().request('runs.reportFile', id, format, language, ...deadlines.parameter(id))
-  const pdf = (id: string, language: Language): Promise<FileContent | null> =>
-    apiClient().request('runs.pdf', id, language, ...deadlines.parameter(id))
   const setNotes = (id: string, notes: string, about: RunAbout): Promise<void> =>
     apiClient().request('runs.setNotes', id, notes, about)
 
@@ -123,7 +116,6 @@ export const useRuns = defineStore('runs', () => {
     file,
     report,
     reportFile,
-    pdf,
     setNotes,
   }
 })

@@ -1,10 +1,10 @@
 import { uploadChunkBytes, type HistoryProgress, type HistorySource } from '../../../contract/history.ts'
 import { apiClient } from '../../api/api-client.ts'
-import { base64Of } from '../../kit/file-dialog.ts'
+import { base64Of, type ChosenFile } from '../../kit/file-dialog.ts'
 
 /** Uploads the files of a history to the host; stops early when `isCurrent` returns false. */
 export async function sendFiles(
-  files: readonly File[],
+  files: readonly ChosenFile[],
   isCurrent: () => boolean,
   onProgress: (progress: HistoryProgress) => void,
 ): Promise<HistorySource> {
@@ -27,7 +27,7 @@ export async function sendFiles(
  */
 export async function sendParts(
   routePrefix: 'histories' | 'runs',
-  file: File,
+  file: ChosenFile,
   isCurrent: () => boolean,
   onProgress: (bytes: number) => void,
   after?: string,

@@ -1,6 +1,11 @@
 import { defineStore } from 'pinia'
 import { shallowRef } from 'vue'
 
+export interface NoticeAction {
+  readonly label: string
+  readonly run: () => void
+}
+
 export interface Notice {
   readonly id: number
   readonly tone: 'plain' | 'problem'
@@ -8,8 +13,8 @@ export interface Notice {
   readonly isAboutAddress?: boolean
   /** It stays until the user acts on it or dismisses it. */
   readonly isLasting?: boolean
-  /** An optional action, such as undo. */
-  readonly action: { readonly label: string; readonly run: () => void } | null
+  /** Its buttons, such as Undo. */
+  readonly actions: readonly NoticeAction[]
 }
 
 /** An address that names no screen. Its notice lasts until the user goes to another screen. */
@@ -25,18 +30,18 @@ export const useNotices = defineStore('notices', () => {
   const notices = shallowRef<readonly Notice[]>([])
   let lastId = 0
 
-  function notify(text: string, action: Notice['action'] = null): void {
-    push({ id: ++lastId, tone: 'plain', text, action })
+  function notify(text: string, ...actions: readonly (NoticeAction | null)[]): void {
+    push({ id: ++lastId, tone: 'plain', text, actions: actions.filter((action) => action !== null) })
   }
 
-  function offer(text: string, action: NonNullable<Notice['action']>): void {
-    push({ id: ++lastId, tone: 'plain', text, action, isLasting: true })
+  function offer(text: string, action: NoticeAction): void {
+    push({ id: ++lastId, tone: 'plain', text, actions: [action], isLasting: true })
   }
 
   function showError(error: unknown): void {
     if (error instanceof Cancelled) return
     const text = error instanceof Error ? error.message : String(error)
-    push({ id: ++lastId, tone: 'problem', text, action: null, isAboutAddress: error instanceof AddressError })
+    push({ id: ++lastId, tone: 'problem', text, actions: [], isAboutAddress: error instanceof AddressError })
   }
 
   /** Runs the work and shows its error, if any, as a notice. Returns whether it succeeded. */

@@ -17,6 +17,7 @@ export const useSettings = defineStore('settings', () => {
   const systemIsLight = ref(false)
   /** True in the web edition, where the browser stores the data. */
   const isWebEdition = computed(() => about.value?.shell === 'page')
+  const isDesktopApp = computed(() => about.value?.shell === 'window')
   /** The drivers that are available here. */
   const drivers = computed(() => about.value?.drivers ?? allDrivers)
   const language = computed(() => settings.value.language)
@@ -64,6 +65,7 @@ export const useSettings = defineStore('settings', () => {
     about,
     settings,
     isWebEdition,
+    isDesktopApp,
     drivers,
     language,
     theme,

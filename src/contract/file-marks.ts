@@ -1,0 +1,6 @@
+/** The marks by which Faultline recognises its own files. */
+
+/** SQLite's `application_id`: "FLTL" and "FLTC". */
+export const applicationIds = { run: 0x464c544c, campaign: 0x464c5443 } as const
+
+export const progressBackupKind = 'faultline-progress'

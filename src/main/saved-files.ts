@@ -1,0 +1,64 @@
+/** Saves the page's exports, and opens them again. */
+import { UserError, reasonOf } from '../contract/user-error.ts'
+import type { Download, FileContent } from '../contract/api.ts'
+import { parseRunFileAddress } from '../contract/run.ts'
+import type { WindowApi } from '../contract/window-channels.ts'
+import { problemAt, textFor } from '../core/text/catalogue-text.ts'
+import type { Host } from '../host/host.ts'
+import { diskProblem } from '../platform/disk-problem.ts'
+import { pathExists, readChunks, writeAtomically } from '../platform/node/files.ts'
+
+export interface SavingShell extends Pick<Host, 'runFile'> {
+  choosePath(name: string): Promise<string | null>
+  /** Opens a file in the system's program for its type. Resolves to the reason of a failure, or else to ''. */
+  openInSystem(path: string): Promise<string>
+  openInApp(path: string): void
+  showInFolder(path: string): void
+}
+
+/** Only documents go to the system, which might run any other file, as Windows does with `.js`. */
+const documentName = /\.(html|pdf|md|csv|json|png|svg)$/i
+
+export function savingApi(
+  shell: SavingShell,
+): Pick<WindowApi, 'window.save' | 'window.openSaved' | 'window.showSaved'> {
+  const saved = new Set<string>()
+
+  function checkSaved(path: string): void {
+    if (!saved.has(path) || !pathExists(path))
+      throw new UserError(problemAt(path, textFor('file.noSuchFile')))
+  }
+
+  async function chunksOf(file: FileContent | Download): Promise<Iterable<Uint8Array>> {
+    if (!('address' in file)) return [Buffer.from(file.content, file.encoding)]
+    const run = parseRunFileAddress(file.address)
+    if (run === null) throw new UserError(problemAt(file.address, textFor('file.noSuchFile')))
+    return readChunks((await shell.runFile(...run)).path, 1 << 20)
+  }
+
+  return {
+    async 'window.save'(file) {
+      const chunks = await chunksOf(file)
+      const path = await shell.choosePath(file.name)
+      if (path === null) return null
+      try {
+        // The write is synchronous, so the app cannot quit in the middle of it.
+        writeAtomically(path, chunks)
+      } catch (error) {
+        throw new UserError(textFor('desktop.notSaved', { reason: reasonOf(diskProblem(error, path)) }))
+      }
+      saved.add(path)
+      return path
+    },
+    async 'window.openSaved'(path) {
+      checkSaved(path)
+      if (!documentName.test(path)) return shell.openInApp(path)
+      const reason = await shell.openInSystem(path)
+      if (reason !== '') throw new UserError(textFor('desktop.notOpened', { path, reason }))
+    },
+    async 'window.showSaved'(path) {
+      checkSaved(path)
+      shell.showInFolder(path)
+    },
+  }
+}

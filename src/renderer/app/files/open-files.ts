@@ -1,0 +1,8 @@
+import type { ChosenFile } from '../../kit/file-dialog.ts'
+
+/** The opener needs the stores of most screens, so the first screen does not wait for it. */
+export async function openFiles(files: readonly ChosenFile[]): Promise<void> {
+  if (files.length === 0) return
+  const { useFileOpener } = await import('./file-opener.ts')
+  await useFileOpener().open(files)
+}
