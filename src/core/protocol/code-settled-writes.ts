@@ -15,7 +15,7 @@ interface Write {
 
 const clockFaults: readonly string[] = ['clock', 'clock-offset', 'clock-strobe']
 
-/** Assumes one key, and that no value is written twice. */
+/** Assumes one key, and that no value is written twice. A request by hand may break both, and ends the check. */
 export class SettledWrites {
   readonly #recoveryUs: number
   readonly #pending = new Map<string, EventOf<'invoked'>>()

@@ -3,7 +3,7 @@
  * far must be able to produce its value. A register must also not return a value that has been overwritten for good.
  */
 import { SettledWrites } from './code-settled-writes.ts'
-import type { Json } from '../base/json.ts'
+import { mapKeyOf, type MapKey } from '../base/map-key.ts'
 import type { WorkloadId } from '../model/operation.ts'
 import { textFor } from '../text/catalogue-text.ts'
 import type { EventOf } from '../trace/event.ts'
@@ -11,7 +11,7 @@ import type { InvariantFold } from '../trace/invariant.ts'
 
 /** The updates of one key that have been invoked. */
 interface Updates {
-  readonly written: Set<Json>
+  readonly written: Set<MapKey>
   /** The sums of the negative and of the positive increments. */
   low: number
   high: number
@@ -23,7 +23,7 @@ export function validityFold(workload: WorkloadId, recoveryMs: number): Invarian
   const pending = new Map<string, EventOf<'invoked'>>()
   let count = 0
   function updatesOf(key: string): Updates {
-    if (!keys.has(key)) keys.set(key, { written: new Set([null]), low: 0, high: 0 })
+    if (!keys.has(key)) keys.set(key, { written: new Set([mapKeyOf(null)]), low: 0, high: 0 })
     return keys.get(key)!
   }
   return {
@@ -33,9 +33,12 @@ export function validityFold(workload: WorkloadId, recoveryMs: number): Invarian
       if (event.kind === 'invoked') {
         const { operation } = event
         pending.set(event.client, event)
-        if (operation.f === 'write') updatesOf(operation.key).written.add(operation.value)
+        if (operation.f === 'write') updatesOf(operation.key).written.add(mapKeyOf(operation.value))
+        if (operation.f === 'cas') updatesOf(operation.key).written.add(mapKeyOf(operation.to))
+        // Rounding outwards keeps the bounds exact.
         if (operation.f === 'increment')
-          updatesOf(operation.key)[operation.by < 0 ? 'low' : 'high'] += operation.by
+          updatesOf(operation.key)[operation.by < 0 ? 'low' : 'high'] +=
+            Math.sign(operation.by) * Math.ceil(Math.abs(operation.by))
       }
       if (event.kind !== 'completed' || event.outcome !== 'ok') return null
       const { client, value } = event
@@ -46,7 +49,7 @@ export function validityFold(workload: WorkloadId, recoveryMs: number): Invarian
       if (
         workload === 'counter'
           ? typeof value === 'number' && value >= low && value <= high
-          : written.has(value)
+          : written.has(mapKeyOf(value))
       )
         return null
       const values = { client, key: operation.key, value: JSON.stringify(value) }

@@ -1,5 +1,6 @@
 import type { DiskImage } from '../model/durable.ts'
 import type { NodeId } from '../model/identity.ts'
+import type { Operation } from '../model/operation.ts'
 import type { Message } from '../model/message.ts'
 import type { CatalogueText } from '../text/catalogue-text.ts'
 
@@ -11,7 +12,14 @@ export interface DurabilityRule {
   readonly rule: string
   /**
    * Null if the disk holds the state that the message depends on, otherwise a description of the missing state.
-   * `disk` is the sender's durable data at that moment.
+   * `disk` is the sender's durable data at that moment. `request` is the operation that a `Response` answers, if that is
+   * still its client's latest.
    */
-  missing(message: Message, disk: DiskImage, sender: NodeId, to: string): CatalogueText | null
+  missing(
+    message: Message,
+    disk: DiskImage,
+    sender: NodeId,
+    to: string,
+    request?: Operation,
+  ): CatalogueText | null
 }

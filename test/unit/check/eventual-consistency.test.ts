@@ -1,5 +1,6 @@
 import { describe, expect, it, test } from 'vitest'
 import type { Json } from '../../../src/core/base/json.ts'
+import { prng } from '../../../src/core/base/prng.ts'
 import { checkAgreement } from '../../../src/core/check/run/agreement.ts'
 import { CheckBudget } from '../../../src/core/check/check-budget.ts'
 import { checkConverged } from '../../../src/core/check/run/converged.ts'
@@ -418,4 +419,97 @@ test('reads are final although an update, which had no effect, fails only after 
   )
   const history = [acknowledged, { ...failed, returnUs: 100, events: [3, 9] as const }, ...reads]
   expect(checkConverged(history, new CheckBudget(1_000)).answer).toBe('ok')
+})
+
+describe('a value that is written twice', () => {
+  const ok = (operation: Operation, value: Json = null): Line => ['c1', operation, 'ok', value]
+  it.each<[string, Check, string, Line[]]>([
+    ['may be twice in a topic', checkLog, 'ok log.ok', [ok(append(1)), ok(append(1)), ok(readLog, [1, 1])]],
+    [
+      'must not be once in a topic',
+      checkLog,
+      'illegal log.too-few',
+      [ok(append(1)), ok(append(1)), ok(readLog, [1])],
+    ],
+    [
+      'must not be three times in a topic',
+      checkLog,
+      'illegal log.too-many',
+      [ok(append(1)), ok(append(1)), ok(readLog, [1, 1, 1])],
+    ],
+    [
+      'may be read before its second append',
+      checkLog,
+      'ok log.ok',
+      [ok(append(1)), ok(readLog, [1]), ok(append(1)), ok(readLog, [1, 1])],
+    ],
+    [
+      'may outlast a removal that saw one addition',
+      checkOrSet,
+      'ok or-set.ok',
+      [ok(add(1)), ['c2', add(1), 'ok'], ok(remove(1), true), ok(readSet, [1])],
+    ],
+    [
+      'must outlast a removal before its second addition',
+      checkOrSet,
+      'illegal or-set.lost',
+      [ok(add(1)), ok(remove(1), true), ok(add(1)), ok(readSet, [])],
+    ],
+    [
+      'is lost although its second addition is in doubt',
+      checkOrSet,
+      'illegal or-set.lost',
+      [ok(add(1)), ['c2', add(1), 'info'], ok(readSet, [])],
+    ],
+    [
+      'may be a sibling after its replacement',
+      checkSiblings,
+      'ok siblings.ok',
+      [ok(put(1)), ok(put(2, 1)), ok(put(1)), ok(readSiblings, versions(1, 2))],
+    ],
+    [
+      'must be a sibling if written after its replacement',
+      checkSiblings,
+      'illegal siblings.lost',
+      [ok(put(1)), ok(put(2, 1)), ok(put(1)), ok(readSiblings, versions(2))],
+    ],
+  ])('%s', (_, check, expected, lines) => expect(verdictSummary(check, ...lines)).toBe(expected))
+
+  it('leaves a final read of a topic legal exactly if it interleaves the appends of the clients', () => {
+    const interleavings = (a: number[], b: number[]): string[] =>
+      a.length === 0 || b.length === 0
+        ? [[...a, ...b].join('')]
+        : [
+            ...interleavings(a.slice(1), b).map((rest) => a[0] + rest),
+            ...interleavings(a, b.slice(1)).map((rest) => b[0] + rest),
+          ]
+    const random = prng(1, 'repeated appends')
+    const answers = new Set<string>()
+    for (let round = 0; round < 200; round++) {
+      const values = Array.from({ length: 6 }, () => random.integer(1, 3))
+      const found = random.shuffle([...values])
+      const appends = values.map((value, i): Line => [i < 3 ? 'c1' : 'c2', append(value), 'ok'])
+      const history = historyOf(...appends, ok(readLog, found)).map((item) => ({
+        ...item,
+        process: Number(item.client === 'c2'),
+      }))
+      const isLegal = interleavings(values.slice(0, 3), values.slice(3)).includes(found.join(''))
+      const { answer } = checkLog(history, new CheckBudget(1_000_000))
+      expect(answer, `${values} read as ${found}`).toBe(isLegal ? 'ok' : 'illegal')
+      answers.add(answer)
+    }
+    expect(answers.size).toBe(2)
+  })
+
+  it('leaves the order of a topic unknown if there are too many ways to match it', () => {
+    const appends = Array.from({ length: 16 }, (_, i): Line => [`c${i + 1}`, append(1), 'ok'])
+    expect(verdictSummary(checkLog, ...appends, ok(readLog, Array(16).fill(1)))).toBe('unknown log.ambiguous')
+  })
+})
+
+test('a counter with fractions is not decided, even if their sizes add up to a whole number', () => {
+  const lines = [0.1, 0.2, 0.7].map((by): Line => ['c1', increment(by), 'ok'])
+  expect(verdictSummary(checkCounter, ...lines, ['c1', read, 'ok', 0.7 + 0.2 + 0.1])).toBe(
+    'unknown counter.fraction',
+  )
 })

@@ -1,5 +1,11 @@
 /** The check of a run's bank, which uses the nodes' decisions to avoid a search. */
-import { accountIndex, accountNames, openingBalance, openingBalances } from '../../model/clients/bank.ts'
+import {
+  accountIndex,
+  accountNames,
+  isTransferable,
+  openingBalance,
+  openingBalances,
+} from '../../model/clients/bank.ts'
 import { findingOf } from '../../model/results/finding.ts'
 import { noWitness, type Verdict } from '../../model/verdict.ts'
 import { textFor } from '../../text/catalogue-text.ts'
@@ -44,7 +50,12 @@ export function checkBank(
   commits: CommitLog | null = null,
 ): Verdict {
   const search = (limit: CheckBudget): Verdict =>
-    checkRunHistory('bank', history, limit, (input) => checkBankHistory(input, openingBalances(accounts)))
+    checkRunHistory('bank', history, limit, (input) =>
+      checkBankHistory(
+        { ...input, operations: input.operations.filter(({ index }) => !isVoid(history[index]!)) },
+        openingBalances(accounts),
+      ),
+    )
   if (commits === null || validateHistory(history) !== null) return search(budget)
   const outcome = replayCommits(history, commits, accountNames(accounts), budget)
   if (outcome === 'explained') return passed(history)
@@ -113,6 +124,11 @@ function stepsOf(history: readonly HistoryOperation[], commits: CommitLog): Step
     steps.push({ kind: 'commit', seq, transfer: item as Transfer })
   }
   return steps.sort((a, b) => a.seq - b.seq)
+}
+
+/** A transfer that the bank declines has no effect, even if its client never heard so. */
+function isVoid({ operation, outcome }: HistoryOperation): boolean {
+  return outcome === 'info' && operation.f === 'transfer' && !isTransferable(operation.amount)
 }
 
 function isCompletedRead({ operation, outcome }: HistoryOperation): boolean {

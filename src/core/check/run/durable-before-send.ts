@@ -1,4 +1,5 @@
 import { textFor } from '../../text/catalogue-text.ts'
+import type { Response } from '../../model/envelope.ts'
 import { noWitness, type Verdict } from '../../model/verdict.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import type { DurabilityRule } from '../../trace/durability-rule.ts'
@@ -43,6 +44,8 @@ export class DurabilityFold {
   readonly #ruleCount: number
   readonly #disks: ReadonlyMap<string, ShadowDisk>
   readonly #byzantine = new ByzantineNodes()
+  /** Each client's latest request. */
+  readonly #requests = new Map<string, EventOf<'invoked'>>()
   #messages = 0
   #violation: Verdict | null = null
 
@@ -59,6 +62,7 @@ export class DurabilityFold {
     if (this.#ruleCount === 0) return false
     const { kind } = event
     if (kind === 'sent') this.#checkMessage(event)
+    else if (kind === 'invoked') this.#requests.set(event.client, event)
     else if (kind === 'injected') this.#byzantine.observe(event)
     else if (kind === 'wrote' || kind === 'synced' || 'node' in event)
       this.#disks.get(event.node)?.observe(event)
@@ -79,8 +83,10 @@ export class DurabilityFold {
     const disk = this.#disks.get(from)
     if (disk === undefined || this.#byzantine.has(from)) return
     this.#messages++
+    const latest = message.type === 'Response' ? this.#requests.get(to) : undefined
+    const request = latest && latest.op === (message as Response).seq ? latest.operation : undefined
     for (const rule of rules) {
-      const missing = rule.missing(message, disk.image, from, to)
+      const missing = rule.missing(message, disk.image, from, to, request)
       // Reports the last three writes that preceded the message and were not durable when it left.
       if (missing !== null) this.#violation ??= violationVerdict(event, rule, missing, disk.pending.slice(-3))
     }

@@ -15,6 +15,8 @@ export function withMissingWrite(verdict: Verdict, history: readonly HistoryOper
   if (!isMissed || !untimedChecks.includes(verdict.check)) return verdict
   const { witness } = verdict
   const write = history[witness.operations[0]!]!
+  // Of several equal appends, it is not known which one is missing.
+  if (write.operation.f === 'append' && witness.operations.length > 2) return verdict
   const read = history[witness.operations.at(-1)!]!
   const reason = textFor('check.missing-write', {
     write: operationText(write.operation),

@@ -1,3 +1,4 @@
+import { groupBy } from '../../base/group-by.ts'
 import type { Json } from '../../base/json.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import type { Verdict } from '../../model/verdict.ts'
@@ -12,6 +13,8 @@ const violationKinds = {
   unexpected: 'unwritten-value',
 } as const
 
+type Update = HistoryOperation & { readonly operation: { readonly f: 'add' | 'remove' } }
+
 /** Whether the final reads must or must not contain an element; null if both are allowed. */
 interface Expectation {
   readonly present: boolean | null
@@ -20,7 +23,8 @@ interface Expectation {
 
 /**
  * Checks every final read: it contains the acknowledged elements that were not removed, none that a removal found,
- * and none that was never added. Each element is added once.
+ * and none that was never added. A removal takes out only the additions that its node has seen, so an element that was
+ * added several times may outlast it.
  */
 export function checkOrSet(history: readonly HistoryOperation[], budget: CheckBudget): Verdict {
   return verdictOfFindings('or-set', history, budget, () => {
@@ -39,19 +43,29 @@ export function checkOrSet(history: readonly HistoryOperation[], budget: CheckBu
 }
 
 function expectationsOf(group: readonly HistoryOperation[]): Map<number, Expectation> {
-  const expectations = new Map<number, Expectation>()
-  for (const op of group) {
-    if (op.outcome === 'fail') continue
-    if (op.operation.f === 'add')
-      expectations.set(op.operation.element, { present: op.outcome === 'ok' ? true : null, operations: [op] })
-    if (op.operation.f !== 'remove') continue
-    const { element } = op.operation
-    const before = expectations.get(element) ?? { present: null, operations: [] }
-    // A removal that found nothing does not change the element's expected state.
-    const present = op.outcome === 'info' ? null : op.value === true ? false : before.present
-    expectations.set(element, { present, operations: [...before.operations, op] })
-  }
-  return expectations
+  const updates = group.filter((op): op is Update => op.outcome !== 'fail' && 'element' in op.operation)
+  const byElement = groupBy(updates, ({ operation }) => operation.element)
+  return new Map(
+    [...byElement].flatMap(([element, own]) =>
+      own.some(({ operation }) => operation.f === 'add') ? [[element, expectationOf(own)]] : [],
+    ),
+  )
+}
+
+function expectationOf(updates: readonly Update[]): Expectation {
+  const additions = updates.filter(({ operation }) => operation.f === 'add')
+  // A removal that found nothing does not change the element's expected state.
+  const removals = updates.filter(
+    ({ operation, outcome, value }) => operation.f === 'remove' && (outcome === 'info' || value === true),
+  )
+  const lasting = additions.find(
+    ({ outcome, callUs }) =>
+      outcome === 'ok' &&
+      removals.every((removal) => removal.outcome === 'ok' && removal.returnUs! <= callUs),
+  )
+  if (lasting !== undefined) return { present: true, operations: updates.slice(updates.indexOf(lasting)) }
+  const isRemoved = additions.length === 1 && removals.some(({ outcome }) => outcome === 'ok')
+  return { present: isRemoved ? false : null, operations: updates }
 }
 
 /**

@@ -18,7 +18,7 @@ type Put = HistoryOperation & { readonly operation: { readonly f: 'put' } }
 /**
  * Checks a store that keeps concurrent writes as siblings. An acknowledged write must be in every final read, unless a
  * later writer read and replaced it. A value replaced by an acknowledged write must not reappear, and no unwritten
- * value may appear. Written values must be distinct.
+ * value may appear. A value that was written several times may outlast its replacement, which need not have seen them all.
  */
 export function checkSiblings(history: readonly HistoryOperation[], budget: CheckBudget): Verdict {
   return verdictOfFindings('siblings', history, budget, () => {
@@ -42,13 +42,14 @@ function checkKey(
   group: readonly HistoryOperation[],
   finalReadSet: ReadonlySet<HistoryOperation>,
 ): HistoryFinding[] {
-  const puts = new Map<string, Put>()
+  const puts = new Map<string, Put[]>()
   /** Per written value, the writes that were meant to replace it and may have taken effect. */
   const replacedBy = new Map<string, Put[]>()
   for (const item of group) {
     if (item.operation.f !== 'put' || item.outcome === 'fail') continue
     const put = item as Put
-    puts.set(canonicalJson(put.operation.value), put)
+    const written = canonicalJson(put.operation.value)
+    puts.set(written, [...(puts.get(written) ?? []), put])
     for (const value of put.operation.over) {
       const text = canonicalJson(value)
       replacedBy.set(text, [...(replacedBy.get(text) ?? []), put])
@@ -70,7 +71,7 @@ function valuesOf({ operation, value }: HistoryOperation): string[] {
  */
 function checkRead(
   read: HistoryOperation,
-  puts: ReadonlyMap<string, Put>,
+  puts: ReadonlyMap<string, readonly Put[]>,
   replacedBy: ReadonlyMap<string, readonly Put[]>,
   surviving: ReadonlySet<string>,
 ): HistoryFinding[] {
@@ -91,17 +92,19 @@ function checkRead(
     }),
     operations: [...others, read],
   })
-  const missing = [...puts].filter(
-    ([value, put]) => put.outcome === 'ok' && !found.has(value) && !replacedBy.has(value),
-  )
-  const findings = missing.map(([value, put]) =>
-    createFinding(surviving.has(value) ? 'stale' : 'lost', value, [put]),
-  )
+  const findings: HistoryFinding[] = []
+  for (const [value, writes] of puts) {
+    if (found.has(value)) continue
+    // A write can replace only those that were invoked before it.
+    const replacedUntil = replacedBy.get(value)?.at(-1)?.index ?? -1
+    const put = writes.find(({ outcome, index }) => outcome === 'ok' && index >= replacedUntil)
+    if (put !== undefined) findings.push(createFinding(surviving.has(value) ? 'stale' : 'lost', value, [put]))
+  }
   for (const value of found) {
     const replacer = replacedBy.get(value)?.find((put) => put.outcome === 'ok')
     if (!puts.has(value)) findings.push(createFinding('unexpected', value, []))
-    else if (replacer !== undefined)
-      findings.push(createFinding('resurrected', value, [replacer, puts.get(value)!]))
+    else if (replacer !== undefined && puts.get(value)!.length === 1)
+      findings.push(createFinding('resurrected', value, [replacer, ...puts.get(value)!]))
   }
   return findings
 }

@@ -35,6 +35,12 @@ export function checkCounterHistory(
   let [acknowledged, checked] = [0, 0]
   for (const { name, operations: counterOperations } of workloadObjects(operations, 'workload.the-counter')) {
     const updates = new CounterUpdates(counterOperations, typeof initial === 'number' ? initial : 0)
+    // A sum of fractions depends on the order in which they are added.
+    const fraction = counterOperations.find((op) => op.outcome !== 'fail' && Math.abs(amountOf(op) % 1) > 0)
+    if (fraction !== undefined)
+      return unknownResult(
+        undecided('unsupported', 'counter.fraction', { amount: String(amountOf(fraction)) }),
+      )
     if (!Number.isSafeInteger(updates.sizes))
       return unknownResult(undecided('unsupported', 'counter.too-large', { sizes: updates.sizes }))
     acknowledged += updates.acknowledged

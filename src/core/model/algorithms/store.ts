@@ -2,7 +2,7 @@ import { assert } from '../../base/assert.ts'
 import { canonicalJson } from '../../base/canonical-json.ts'
 import type { Json } from '../../base/json.ts'
 import { unreachable } from '../../base/unreachable.ts'
-import { openingBalances } from '../clients/bank.ts'
+import { isTransferable, openingBalances } from '../clients/bank.ts'
 import type { Operation, Reply, TransactionStep, WorkloadId } from '../operation.ts'
 import { decided } from '../clients/rejection.ts'
 
@@ -137,6 +137,7 @@ function transfer(store: Store, { from, to, amount }: Operation & { f: 'transfer
   const target = store.values.get(to)
   if (typeof source !== 'number' || typeof target !== 'number') return decided('no such account')
   if (source < amount) return decided('insufficient funds')
+  if (!isTransferable(amount)) return decided('declined')
   store.values.set(from, source - amount)
   store.values.set(to, (store.values.get(to) as number) + amount)
   return done(null)

@@ -38,6 +38,11 @@ export function bankProblem(operation: Operation, accounts: number): string | nu
   return Number.isSafeInteger(amount) && amount > 0 ? null : 'amount is not a positive whole number'
 }
 
+/** No bank moves a negative amount or a fraction. */
+export function isTransferable(amount: number): boolean {
+  return Number.isInteger(amount) && amount >= 0
+}
+
 /** The balance changes of an operation; none for a read. */
 export function changesOf(operation: Operation): Change[] {
   if (operation.f !== 'transfer') return []

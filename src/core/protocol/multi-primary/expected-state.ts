@@ -71,6 +71,8 @@ function stampOf({ intent }: TrackedUpdate): Extract<Intent, { kind: 'write' }>[
   return (intent as Extract<Intent, { kind: 'write' }>).stamp
 }
 
+const relativeRoundingMax = 1e-12
+
 /** The difference from the expected state, or null. */
 export function difference(data: ReplicaData, { winner, sum, alive }: ExpectedState): string | null {
   if (data.kind === 'register') {
@@ -79,7 +81,9 @@ export function difference(data: ReplicaData, { winner, sum, alive }: ExpectedSt
   }
   if (data.kind === 'counter') {
     const actual = counterValue(data.counter)
-    return actual === sum ? null : `${actual}, ${sum}`
+    // Fractions are rounded differently in each order of addition.
+    const totals = [...Object.values(data.counter.plus), ...Object.values(data.counter.minus)]
+    return Math.abs(actual - sum) <= relativeRoundingMax * Math.max(0, ...totals) ? null : `${actual}, ${sum}`
   }
   const actual = Object.keys(entriesOf(data)!).sort().join(' ')
   const expected = [...alive.keys()].sort().join(' ')

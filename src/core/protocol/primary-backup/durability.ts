@@ -1,6 +1,7 @@
 import { damagedRows, damageOf } from '../../model/damage.ts'
 import { row, type DiskImage } from '../../model/durable.ts'
 import type { Response } from '../../model/envelope.ts'
+import type { Operation } from '../../model/operation.ts'
 import type { Message } from '../../model/message.ts'
 import type { DurabilityRule } from '../../trace/durability-rule.ts'
 import type { LogRecord, MessageOf, StateSnapshot, View } from './messages.ts'
@@ -35,9 +36,9 @@ export const durability: readonly DurabilityRule[] = [
     const [damaged] = damagedRows(disk)
     return damaged === undefined ? null : textFor('durable-state.row', { a: damaged.key, b: damaged.table })
   }),
-  rule('Response', 'PB-9', ({ seq, reply }: Response, disk, to) => {
-    // A successful compare-and-set is certainly a write, whereas null may also be the result of a read.
-    if (reply.kind !== 'done' || reply.value !== true) return null
+  rule('Response', 'PB-9', ({ seq, reply }: Response, disk, to, request) => {
+    // A successful compare-and-set is certainly a write. A read may return true as well.
+    if (request?.f !== 'cas' || reply.kind !== 'done' || reply.value !== true) return null
     return hasRecordOf(disk, to, seq) ? null : textFor('durable-state.recordOf', { a: `${to}/${seq}` })
   }),
 ]
@@ -45,9 +46,13 @@ export const durability: readonly DurabilityRule[] = [
 function rule<M extends Message>(
   message: M['type'],
   id: string,
-  missing: (message: M, disk: DiskImage, to: string) => CatalogueText | null,
+  missing: (message: M, disk: DiskImage, to: string, request?: Operation) => CatalogueText | null,
 ): DurabilityRule {
-  return { message, rule: id, missing: (sent, disk, _sender, to) => missing(sent as M, disk, to) }
+  return {
+    message,
+    rule: id,
+    missing: (sent, disk, _sender, to, request) => missing(sent as M, disk, to, request),
+  }
 }
 
 function viewNumber(disk: DiskImage): number {

@@ -41,10 +41,10 @@ export const durability: readonly DurabilityRule[] = [
   {
     message: 'Response',
     rule: 'SHARD-9',
-    missing(message, disk, _sender, client) {
+    missing(message, disk, _sender, client, request) {
       const { seq, reply } = message as Response
-      // A successful compare-and-set is certainly a write, whereas null may also be the result of a read.
-      if (reply.kind !== 'done' || reply.value !== true) return null
+      // A successful compare-and-set is certainly a write. A read may return true as well.
+      if (request?.f !== 'cas' || reply.kind !== 'done' || reply.value !== true) return null
       return hasOperation(disk, client, seq)
         ? null
         : textFor('durable-state.operation', { a: seq, b: client })

@@ -1,3 +1,4 @@
+import { accountIndex } from '../../model/clients/bank.ts'
 import type { TableSpec } from '../../model/durable.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import { commitNeeds, commitRoles, coordinatorOf, ownerOf } from '../atomic-commitment/membership.ts'
@@ -72,7 +73,9 @@ export const threePhaseCommitInfo: ProtocolInfo = {
     canServe: (operation, dead, { nodes, config }) => {
       if (dead.length === 0) return true
       if (operation.f !== 'transfer' || config['enlist'] === 'all') return false
-      return [operation.from, operation.to].every((account) => !dead.includes(ownerOf(account, nodes)))
+      return [operation.from, operation.to].every(
+        (account) => accountIndex(account) >= 0 && !dead.includes(ownerOf(account, nodes)),
+      )
     },
     // The termination protocol begins after the silence timeout, and needs two rounds of messages.
     recoveryMs: (config) =>
