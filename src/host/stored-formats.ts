@@ -6,7 +6,7 @@ import { measuresVersion } from '../core/measure/definitions.ts'
  * for a damaged one unless its number is higher.
  */
 export const storedFormats = {
-  run: 5,
+  run: 6,
   // Format 6 differs from 5 only in its experiments.
   campaign: Math.max(6, measuresVersion),
   lab: labFormat,

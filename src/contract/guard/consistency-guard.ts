@@ -16,6 +16,7 @@ export const consistencyGuard = record({
   lostAmount: optionalAmount,
   overwrittenWrites: v.exactOptional(amount),
   lostKeys: v.exactOptional(v.array(v.string())),
+  ownKeysAsked: v.exactOptional(v.array(v.string())),
   unreadKeys: v.exactOptional(v.array(v.string())),
   isStateLost: v.exactOptional(v.literal(true)),
   divergentKeysMax: optionalAmount,

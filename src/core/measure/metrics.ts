@@ -326,7 +326,13 @@ function consistency(
   value:
     | Exclude<
         keyof Consistency,
-        'notMeasurable' | 'overwrittenWrites' | 'lostKeys' | 'unreadKeys' | 'isStateLost' | 'mayHideLosses'
+        | 'notMeasurable'
+        | 'overwrittenWrites'
+        | 'lostKeys'
+        | 'unreadKeys'
+        | 'ownKeysAsked'
+        | 'isStateLost'
+        | 'mayHideLosses'
       >
     | ((totals: Consistency) => number | null),
 ): BasicMetric {

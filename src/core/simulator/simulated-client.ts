@@ -4,6 +4,7 @@ import { unreachable } from '../base/unreachable.ts'
 import type { ClientContract } from '../model/clients/client-contract.ts'
 import type { Response } from '../model/envelope.ts'
 import { type ClientId, type NodeId, homeOf } from '../model/identity.ts'
+import type { Operation } from '../model/operation.ts'
 import {
   createClient,
   isFinished,
@@ -141,8 +142,8 @@ export class SimulatedClient {
     if (this.client.pending === null) this.feed({ kind: 'started' })
   }
 
-  finish(postponedUs: number): void {
-    this.feed({ kind: 'finish', postponedUs, operations: this.#source.finalReads() })
+  finalReads(): Operation[] {
+    return this.#source.finalReads()
   }
 
   #execute(effect: ClientEffect): void {

@@ -25,6 +25,7 @@ import { isRecorded } from '../trace/recording.ts'
 import { isFinished, setNodes, setRate } from '../workload/client.ts'
 import { idleRatePerSecond, thinkingTime } from '../workload/client-timing.ts'
 import { createPool } from '../workload/policy/client-pool.ts'
+import { ownKeysOf, withReadsOf } from '../workload/own-keys.ts'
 import type { OperationSource } from '../workload/workload.ts'
 import { EventQueue, type QueueEntry } from './event-queue.ts'
 import { Interventions } from './interventions.ts'
@@ -53,6 +54,8 @@ export interface SimulationSetup extends RunSetup {
   readonly environment?: Environment
   /** Replaces the workload's generator for the client with that index. */
   readonly operations?: (client: number) => OperationSource
+  /** The keys of the user's own requests that the final reads cover. The default is all that they write. */
+  readonly ownKeys?: readonly string[]
   /** The clients share one `RequestSchedule`, instead of each pausing between its own operations. */
   readonly sharesSchedule?: boolean
   /**
@@ -92,6 +95,7 @@ export class Simulation {
   readonly #isFingerprinted: boolean
   readonly #hasFifoLinks: boolean
   readonly #scriptEnding: ScriptEnding | null
+  readonly #ownKeys: string[] = []
   #monitor: LivenessMonitor | null
   #seq = 0
   #lastEventUs = 0
@@ -373,6 +377,7 @@ export class Simulation {
 
   /** Applies an intervention now. */
   act(intervention: InterventionAction): void {
+    this.#ownKeys.push(...ownKeysOf(intervention))
     this.#interventions.apply(intervention)
   }
 
@@ -483,7 +488,7 @@ export class Simulation {
       clientContractOf(protocol, this.setup),
       this.#lastDelayedUs - this.#workloadEndUs,
     )
-    for (const client of this.#clients.values()) client.finish(postponedUs)
+    this.#finishClients(postponedUs)
     const limitUs =
       this.#monitor === null
         ? settleUs
@@ -496,9 +501,20 @@ export class Simulation {
   /** See `SimulationSetup.beforeFinalReads`. */
   beginFinalReads(): void {
     this.#finalReadsEndUs = this.nowUs + this.setup.settleUs
-    for (const client of this.#clients.values()) client.finish(0)
+    this.#finishClients(0)
     this.#eventQueue.after(this.setup.settleUs, { kind: 'end' })
     this.#checkClientsIdle()
+  }
+
+  #finishClients(postponedUs: number): void {
+    const clients = [...this.#clients.values()]
+    // A source that replaces the generator decides by itself what its system can read.
+    const keys = this.setup.operations === undefined ? (this.setup.ownKeys ?? this.#ownKeys) : []
+    const reads = withReadsOf(
+      keys,
+      clients.map((client) => client.finalReads()),
+    )
+    clients.forEach((client, i) => client.feed({ kind: 'finish', postponedUs, operations: reads[i]! }))
   }
 
   /** The time of the last delivery or disk sync that is due later than it could be without faults; 0 if there is none. */
@@ -582,6 +598,7 @@ export class Simulation {
 
   /** Applies the lasting effect of an intervention that preceded the snapshot. */
   #restore(intervention: InterventionAction): void {
+    this.#ownKeys.push(...ownKeysOf(intervention))
     if (intervention.kind === 'configure' && this.problemOf(intervention) === null)
       this.#configure(intervention)
     if (intervention.kind === 'addNode') this.#addNode(intervention.node)

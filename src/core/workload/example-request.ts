@@ -13,13 +13,14 @@ export interface ExampleContext {
   readonly shapes?: OperationShapes | undefined
 }
 
-/** A text that `parseOperation` accepts, on a key that the final reads cover. Empty if the workload has none. */
+/** A text that `parseOperation` accepts, on one of the workload's keys. Empty if the workload has none. */
 export function exampleRequest(
   workload: WorkloadId,
   { count, countBefore, shapes = {} }: ExampleContext,
 ): string {
   const value = 42 + count
-  // The checkers of collections and transactions need unique values, and the workload's count up from 1.
+  // The checker of transactions needs unique values, and those of collections find more with them. The
+  // workload's count up from 1.
   const unique = 1_000_001 + count
   switch (workload) {
     case 'register':

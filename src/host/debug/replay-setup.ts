@@ -6,6 +6,7 @@ import { runSetup } from '../../core/experiment/run-setup.ts'
 import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
 import type { ReplaySetup } from '../../core/debug/replay/replayer.ts'
+import type { SimulationSetup } from '../../core/simulator/simulation.ts'
 import type { RunRecord } from '../recording/recorded-run.ts'
 import { checkSimulable, signaturesOf } from '../run/driver-of.ts'
 
@@ -18,6 +19,14 @@ export function replayableExperiment({ experiment }: Pick<RunRecord, 'experiment
   const problem = experimentProblem(experiment, protocolInfoOf(experiment))
   if (problem === null) return experiment
   throw new UserError(textFor('version.cannotReplayExperiment', { problem }))
+}
+
+/** The setup that repeats a simulated run. Up to 0.6.0, the final reads left out the user's own keys. */
+export function repetitionSetup(record: Pick<RunRecord, 'experiment' | 'measures'>): SimulationSetup {
+  return {
+    ...runSetup(replayableExperiment(record)),
+    ownKeys: record.measures.consistency.ownKeysAsked ?? [],
+  }
 }
 
 /**

@@ -1,6 +1,5 @@
 /** Verifies that a recorded run is reproducible (`faultline replay`). */
 import { isRepeatable } from '../../core/debug/branch/branch.ts'
-import { runSetup } from '../../core/experiment/run-setup.ts'
 import type { Language } from '../../core/text/language.ts'
 import type { ReplayDifference } from '../../core/debug/replay/difference.ts'
 import { TraceComparison } from '../../core/debug/replay/trace-comparison.ts'
@@ -9,7 +8,7 @@ import { formatText } from '../../core/text/format.ts'
 import { yieldOrAbort } from '../../platform/event-loop.ts'
 import { interruptedFingerprint } from '../../core/report/document.ts'
 import type { RunFile } from '../recording/run-file.ts'
-import { replayableExperiment } from './replay-setup.ts'
+import { repetitionSetup } from './replay-setup.ts'
 import { replayUntil, type ReplayOptions } from './replayed-run.ts'
 import { loadCode } from '../../drivers/code/load-code.ts'
 
@@ -78,13 +77,10 @@ async function rerun(file: RunFile, options: RerunOptions): Promise<ReplayDiffer
   // An interrupted run is compared as far as it was recorded.
   const untilSeq = file.record.fingerprint === interruptedFingerprint ? length : Infinity
   let seen = 0
-  const simulation = new Simulation(
-    { ...runSetup(replayableExperiment(file.record)), fingerprinted: false },
-    (event) => {
-      if (event.seq <= untilSeq) comparison.observe(event)
-      seen = event.seq
-    },
-  )
+  const simulation = new Simulation({ ...repetitionSetup(file.record), fingerprinted: false }, (event) => {
+    if (event.seq <= untilSeq) comparison.observe(event)
+    seen = event.seq
+  })
   while (!simulation.isFinished && seen < untilSeq && comparison.difference === null) {
     for (let i = 0; i < stepsPerSlice && simulation.step(); i++);
     options.onProgress?.(seen, length)

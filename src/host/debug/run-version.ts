@@ -1,13 +1,12 @@
 /** Handles runs that were recorded by another build. */
 import { appVersion, buildId } from '#platform/shipped.ts'
 import { UserError } from '../../contract/user-error.ts'
-import { runSetup } from '../../core/experiment/run-setup.ts'
 import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import type { ReplayDifference } from '../../core/debug/replay/difference.ts'
 import { Simulation } from '../../core/simulator/simulation.ts'
 import { yieldOrAbort } from '../../platform/event-loop.ts'
 import type { RunHead, RunRecord } from '../recording/recorded-run.ts'
-import { replayableExperiment } from './replay-setup.ts'
+import { repetitionSetup } from './replay-setup.ts'
 import { loadCode } from '../../drivers/code/load-code.ts'
 
 /** Simulation steps between two checks for cancellation. */
@@ -33,7 +32,7 @@ export async function requireReproducible(record: RunRecord, signal: AbortSignal
   await loadCode(record.experiment)
   const mismatch = versionMismatchOf(record)
   if (mismatch === null) return
-  const simulation = new Simulation(runSetup(replayableExperiment(record)), () => undefined)
+  const simulation = new Simulation(repetitionSetup(record), () => undefined)
   while (!simulation.isFinished) {
     for (let i = 0; i < stepsPerSlice && simulation.step(); i++);
     await yieldOrAbort(signal)

@@ -85,7 +85,7 @@ export const experimentFields: Descriptions = {
   ask: {
     node: 'In a simulation, the client asks only this node, until a further ask names another.',
     byUser:
-      'As from Send in the app: a busy client skips its next pause, and results do not list the request.',
+      'As from Send in the app: a busy client skips its next pause, the final reads cover the keys that it writes, and results do not list the request.',
   },
   operation: {
     context: 'The context of the last read.',

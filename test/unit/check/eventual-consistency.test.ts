@@ -495,7 +495,7 @@ describe('a value that is written twice', () => {
       }))
       const isLegal = interleavings(values.slice(0, 3), values.slice(3)).includes(found.join(''))
       const { answer } = checkLog(history, new CheckBudget(1_000_000))
-      expect(answer, `${values} read as ${found}`).toBe(isLegal ? 'ok' : 'illegal')
+      expect(answer, `${values.join()} read as ${found.join()}`).toBe(isLegal ? 'ok' : 'illegal')
       answers.add(answer)
     }
     expect(answers.size).toBe(2)

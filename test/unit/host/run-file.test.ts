@@ -131,9 +131,9 @@ describe('an invalid run file is rejected with a one-line error', () => {
 
   test('when it has a newer format', () => {
     writeRunFile(path, run)
-    executeSql('PRAGMA user_version = 6')
+    executeSql('PRAGMA user_version = 7')
     expect(() => readRunFile(path)).toThrow(
-      `${path}: this run file has format 6, but this version reads formats up to 5.`,
+      `${path}: this run file has format 7, but this version reads formats up to 6.`,
     )
   })
 

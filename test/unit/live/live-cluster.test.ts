@@ -192,3 +192,16 @@ describe('a live run', () => {
     expect(immediates).not.toHaveBeenCalled()
   })
 })
+
+test("the final reads of a live run cover the key of the user's own request", async () => {
+  const { cluster, events } = await startCluster()
+  await cluster.act({ ...write, byUser: true })
+  await pass(1)
+  await cluster.finish()
+  await pass(50)
+  expect(events('invoked').map(({ operation }) => operation)).toEqual([
+    write.operation,
+    { f: 'read', key: 'k1' },
+    { f: 'read', key: 'x' },
+  ])
+})

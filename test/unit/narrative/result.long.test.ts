@@ -151,7 +151,7 @@ describe('Data', () => {
         },
       },
       'unknown',
-      /1 key not read back.* not own\./,
+      /1 key not read back.* not cover own\./,
     ],
     ['no verdicts yet', { verdicts: null }, 'unknown', /nothing has been checked/],
     [

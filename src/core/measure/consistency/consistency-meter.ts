@@ -79,6 +79,7 @@ export class ConsistencyMeter {
       return this.#clients?.invoked(event)
     }
     if (kind === 'completed') return this.#onCompleted(event)
+    if (kind === 'intervened') this.#unreadable.intervened(event)
     if (kind === 'noted') this.#unreadable.noted(event)
     if (kind === 'noted' && this.#settledUs !== null && systemNoteOf(event.note)?.kind === 'settled')
       this.#settledUs = timeUs
@@ -105,7 +106,7 @@ export class ConsistencyMeter {
     const staleReads = sumOf(this.#staleReads)
     const amounts = losses.flatMap(({ amount }) => amount ?? [])
     const convergenceUs = divergence?.convergenceUs ?? null
-    const { lostKeys, unreadKeys, isStateLost } = this.#unreadable.snapshot(workUntilUs)
+    const { lostKeys, unreadKeys, ownKeysAsked, isStateLost } = this.#unreadable.snapshot(workUntilUs)
     const mayHideLosses =
       losses.some(({ calls }) => calls.length > 0) && !listsEveryWrite(this.#workload!, { unreadKeys })
     const totals: Consistency = {
@@ -119,6 +120,7 @@ export class ConsistencyMeter {
       ...(this.#overwrittenWrites > 0 && { overwrittenWrites: this.#overwrittenWrites }),
       ...(lostKeys.length > 0 && { lostKeys }),
       ...(unreadKeys.length > 0 && { unreadKeys, ...(isStateLost && { isStateLost }) }),
+      ...(ownKeysAsked.length > 0 && { ownKeysAsked }),
       divergentKeysMax: series.divergentKeys && maxOf(series.divergentKeys),
       divergentKeysAtEnd: divergence && divergence.count,
       convergenceMs: convergenceUs === null ? null : convergenceUs / 1000,

@@ -1,8 +1,9 @@
 /** Finds the keys with an acknowledged write that could no longer be read. No check of the history sees these. */
-import { keysOf } from '../../model/results/need.ts'
+import { keysOf, writtenKeysOf } from '../../model/results/need.ts'
 import { isFragmentNote } from '../../model/note.ts'
 import { isReadOnly, type Operation } from '../../model/operation.ts'
 import type { EventOf } from '../../trace/event.ts'
+import { ownKeysOf } from '../../workload/own-keys.ts'
 
 /** The reasons with which nodes refuse a read because the value is gone. */
 const lossReasons: ReadonlySet<string | null> = new Set([
@@ -15,6 +16,8 @@ export interface Unreadable {
   readonly lostKeys: readonly string[]
   /** Keys that final reads asked for, all in vain. */
   readonly unreadKeys: readonly string[]
+  /** Keys that the user's own requests wrote, and that a final read asked for. */
+  readonly ownKeysAsked: readonly string[]
   /** Whether a primary refused to serve because it had lost its data. */
   readonly isStateLost: boolean
 }
@@ -23,6 +26,7 @@ export class UnreadableKeys {
   /** By client, which has one request in flight. */
   readonly #pending = new Map<string, EventOf<'invoked'>>()
   readonly #written = new Set<string>()
+  readonly #own = new Set<string>()
   readonly #lost = new Set<string>()
   /** The invocation of each key's latest read, and of its latest successful one. The key null stands for all keys. */
   readonly #askedUs = new Map<string | null, number>()
@@ -41,8 +45,12 @@ export class UnreadableKeys {
     const { operation, timeUs } = pending
     if (outcome === 'fail' && lossReasons.has(reason)) for (const key of keysOf(operation)) this.#lose(key)
     if (outcome !== 'ok') return
-    for (const key of writtenKeys(operation)) this.#written.add(key)
+    for (const key of writtenKeysOf(operation)) this.#written.add(key)
     for (const key of readKeys(operation)) this.#readUs.set(key, Math.max(timeUs, this.#readUs.get(key) ?? 0))
+  }
+
+  intervened({ deed }: EventOf<'intervened'>): void {
+    for (const key of ownKeysOf(deed)) this.#own.add(key)
   }
 
   noted({ note }: EventOf<'noted'>): void {
@@ -59,6 +67,7 @@ export class UnreadableKeys {
       unreadKeys: [...this.#written]
         .filter((key) => isFinal(this.#askedUs, key) && !isFinal(this.#readUs, key))
         .sort(),
+      ownKeysAsked: [...this.#own].filter((key) => isFinal(this.#askedUs, key)),
       isStateLost: this.#isStateLost,
     }
   }
@@ -71,9 +80,4 @@ export class UnreadableKeys {
 function readKeys(operation: Operation): readonly (string | null)[] {
   if (operation.f === 'read-balances') return [null]
   return isReadOnly(operation) ? keysOf(operation) : []
-}
-
-function writtenKeys(operation: Operation): readonly string[] {
-  if (operation.f === 'txn') return operation.steps.flatMap(([f, key]) => (f === 'r' ? [] : key))
-  return isReadOnly(operation) ? [] : keysOf(operation)
 }

@@ -1,6 +1,6 @@
 /** The nodes that a protocol needs in order to serve a request. Disruptions are explained from these. */
 import type { NodeId } from '../identity.ts'
-import type { Operation } from '../operation.ts'
+import { isReadOnly, type Operation } from '../operation.ts'
 
 /** The members' role in a request. `quorum`: interchangeable replicas. `node`: any node can take the request. */
 export const needRoles = [
@@ -67,4 +67,10 @@ export function keysOf(operation: Operation): readonly string[] {
   if ('key' in operation) return [operation.key]
   if (operation.f === 'transfer') return [operation.from, operation.to]
   return operation.f === 'txn' ? operation.steps.map(([, key]) => key) : []
+}
+
+/** The keys or accounts that an operation may change. */
+export function writtenKeysOf(operation: Operation): readonly string[] {
+  if (operation.f === 'txn') return operation.steps.flatMap(([f, key]) => (f === 'r' ? [] : key))
+  return isReadOnly(operation) ? [] : keysOf(operation)
 }

@@ -16,6 +16,7 @@ import { completeConfig, type ProtocolInfo } from '../../protocol/contract.ts'
 import { systemProtocol } from '../../protocol/external/system-manifest.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { textFor, verbatim, type CatalogueText } from '../../text/catalogue-text.ts'
+import { ownKeysOf } from '../../workload/own-keys.ts'
 import { unreadKeyOf } from '../../workload/unread-key.ts'
 import type { NarratedRun } from '../narrated-run.ts'
 import { anomalyOf, clientVisibleViolation, violatedChecks } from '../summary-violations.ts'
@@ -168,10 +169,11 @@ export const dataRules: readonly Rule<Findings, Statement>[] = [
       given: { measures: { consistency: { unreadKeys: ['x'] } } },
       says: 'Unknown, 1 key not read back. The final reads failed.',
     },
-    apply({ consistency: { unreadKeys = [] }, experiment }) {
+    apply(found) {
+      const { unreadKeys = [] } = found.consistency
       if (unreadKeys.length > 0)
         return counted('unknown', 'unread', unreadKeys.length, textFor('data.unread.detail'))
-      const keys = keysOutsideWorkload(experiment)
+      const keys = unaskedKeys(found)
       if (keys.length === 0) return null
       return counted(
         'unknown',
@@ -283,9 +285,13 @@ function violationText({ violated: [main], info }: Findings): CatalogueText | nu
   return main === undefined ? null : textFor('data.violated', { name: checkName(main.check, info) })
 }
 
-function keysOutsideWorkload({ deeds = [], workload }: CheckedRun['experiment']): string[] {
+/** The keys that interventions wrote, and that the final reads have left out or will leave out. */
+function unaskedKeys({ experiment: { deeds = [], workload }, consistency }: Findings): string[] {
+  const { ownKeysAsked = [], lostWrites = null } = consistency
+  const covered = lostWrites === null ? deeds.flatMap(ownKeysOf) : ownKeysAsked
   const asks = deeds.filter((intervention) => intervention.kind === 'ask')
-  return [...new Set(asks.flatMap(({ operation }) => unreadKeyOf(operation, workload) ?? []))]
+  const keys = new Set(asks.flatMap(({ operation }) => unreadKeyOf(operation, workload) ?? []))
+  return [...keys].filter((key) => !covered.includes(key))
 }
 
 function safetyOf({ experiment, info, consistency, made: held }: Findings): Statement {

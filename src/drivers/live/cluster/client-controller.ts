@@ -7,6 +7,7 @@ import { type NodeId, homeOf } from '../../../core/model/identity.ts'
 import { createClient, isFinished, setNodes, stepClient } from '../../../core/workload/client.ts'
 import type { Client, ClientEffect, ClientInput } from '../../../core/workload/client.ts'
 import { thinkingTime } from '../../../core/workload/client-timing.ts'
+import { ownKeysOf, withReadsOf } from '../../../core/workload/own-keys.ts'
 import { createPool, type ClientPool } from '../../../core/workload/policy/client-pool.ts'
 import {
   operationSource,
@@ -49,6 +50,7 @@ export class ClientController {
   readonly #handles: readonly ClientHandle[]
   /** Each client's timer deadline, by client number; Infinity if none is set. */
   readonly #dueUs: Float64Array
+  readonly #ownKeys: string[] = []
   #timer: NodeJS.Timeout | null = null
   #timerDueUs = Infinity
   #timerRate = 1
@@ -81,6 +83,7 @@ export class ClientController {
       this.#setup.recorder.record({ kind: 'intervened', deed: intervention })
       if (intervention.kind === 'ask') {
         const { client, operation, byUser } = intervention
+        this.#ownKeys.push(...ownKeysOf(intervention))
         return this.#stepClient(this.#indexOf(client), {
           kind: 'prompted',
           nowUs: this.#nowUs,
@@ -102,16 +105,11 @@ export class ClientController {
 
   finish(postponedUs: number): void {
     this.#isFinishing = true
-    this.#runTurn(() =>
-      this.#handles.forEach(({ source }, index) =>
-        this.#stepClient(index, {
-          kind: 'finish',
-          nowUs: this.#nowUs,
-          postponedUs,
-          operations: source.finalReads(),
-        }),
-      ),
-    )
+    this.#runTurn(() => {
+      const reads = this.#handles.map(({ source }) => source.finalReads())
+      for (const [index, operations] of withReadsOf(this.#ownKeys, reads).entries())
+        this.#stepClient(index, { kind: 'finish', nowUs: this.#nowUs, postponedUs, operations })
+    })
   }
 
   wake(): void {
