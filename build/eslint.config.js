@@ -19,6 +19,14 @@ export default defineConfig(
       parserOptions: { parser: typescript.parser, projectService: true, extraFileExtensions: ['.vue'] },
     },
     rules: {
+      'no-restricted-imports': [
+        'error',
+        {
+          name: '@vueuse/core',
+          importNames: ['useElementSize', 'useResizeObserver'],
+          message: 'Use kit/element-size.ts, which lets a view change the size that it watches.',
+        },
+      ],
       '@typescript-eslint/consistent-type-imports': 'error',
       '@typescript-eslint/no-unused-vars': ['error', { argsIgnorePattern: '^_', varsIgnorePattern: '^_' }],
       '@typescript-eslint/restrict-template-expressions': [

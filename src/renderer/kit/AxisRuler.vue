@@ -1,7 +1,7 @@
 <script setup lang="ts">
-import { useElementSize } from '@vueuse/core'
 import { computed, ref } from 'vue'
 import { ticksOf, tickTexts, type TimeAxis } from './time-axis.ts'
+import { useElementSize } from './element-size.ts'
 
 /** The ticks of a time axis, and a flag at the current time. */
 const {

@@ -1,9 +1,9 @@
 <script setup lang="ts">
-import { useElementSize } from '@vueuse/core'
 import { computed, useTemplateRef } from 'vue'
 import type { Move } from '../../../core/lab/board.ts'
 import type { RingPicture } from '../../../core/model/display/ring-picture.ts'
 import { readOf, ringDrawing } from '../../../core/report/lab/board-ring.ts'
+import { useElementSize } from '../../kit/element-size.ts'
 import HashRing from '../../kit/HashRing.vue'
 import { t } from '../../kit/text.ts'
 

@@ -1,8 +1,9 @@
 /** The curves from each sender's card to its waiting messages, measured from the page. */
-import { useMutationObserver, useResizeObserver } from '@vueuse/core'
+import { useMutationObserver } from '@vueuse/core'
 import { shallowRef, watchPostEffect, type Ref } from 'vue'
 import type { HeldMessage } from '../../../core/lab/board.ts'
 import { addressColour } from './address-colour.ts'
+import { useResize } from '../../kit/element-size.ts'
 
 export interface MessageLine {
   readonly id: number
@@ -40,7 +41,7 @@ export function useMessageLines(
   }
 
   watchPostEffect(measure)
-  useResizeObserver(board, measure)
+  useResize(board, measure)
   // A stack of messages was opened or closed.
   useMutationObserver(board, measure, { subtree: true, attributeFilter: ['aria-expanded'] })
   return lines

@@ -1,6 +1,6 @@
 /** The board draws as much detail as fits without scrolling. */
-import { useResizeObserver } from '@vueuse/core'
 import { computed, nextTick, ref, type Ref } from 'vue'
+import { useResize } from '../../kit/element-size.ts'
 import { latestOnly } from '../../kit/latest-only.ts'
 
 export interface Detail {
@@ -43,6 +43,6 @@ export function useDetail(root: Readonly<Ref<HTMLElement | null>>) {
     await nextTick()
   })
 
-  useResizeObserver(root, () => void fit())
+  useResize(root, () => void fit())
   return { detail: computed(() => levels[level.value]!), fit }
 }

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** The virtualized list of a run's events. */
 import { useVirtualizer } from '@tanstack/vue-virtual'
-import { useResizeObserver } from '@vueuse/core'
 import { computed, nextTick, ref, watch } from 'vue'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 import { injectionEndedBy, isTargeted } from '../../../core/trace/injection.ts'
+import { useResize } from '../../kit/element-size.ts'
 import { t } from '../../kit/text.ts'
 import { eventTypeOf, type EventType } from './event-types.ts'
 import { feedItems, foldFeed, type FeedItem } from './fold-feed.ts'
@@ -174,8 +174,8 @@ watch(
   scrollToCurrent,
 )
 // A panel that opens above the list shortens it at the bottom.
-useResizeObserver(list, ([entry]) => {
-  isHidden = entry?.contentRect.height === 0
+useResize(list, (entry) => {
+  isHidden = entry.contentRect.height === 0
   scrollToCurrent()
 })
 // Event numbers are per run, and a new run is followed even if the last one was not.

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** The files side by side, with the row of the chosen cell below them. */
-import { useResizeObserver } from '@vueuse/core'
 import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import type { DiskCell, DiskColumn, DiskTable } from '../../../core/model/display/disk-table.ts'
 import { faceOf } from '../../../core/model/display/node-face.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import { withBriefNames } from '../../../core/text/brief-name.ts'
+import { useResize } from '../../kit/element-size.ts'
 import Icon from '../../kit/Icon.vue'
 import { formatNumber, localize, t } from '../../kit/text.ts'
 import { useOnDisk } from '../../stores/run/on-disk.ts'
@@ -25,9 +25,9 @@ const { isLive, nameOf } = useFileNames()
 const sizes = { names: 8.2, entry: 5.5, margin: 0.7, titles: 2.1, rowMin: 3, rowMax: 4.8, lowRow: 2.1 }
 const box = useTemplateRef<HTMLElement>('box')
 const room = ref({ width: 38, height: 26 })
-useResizeObserver(box, ([entry]) => {
-  const em = Number.parseFloat(getComputedStyle(entry!.target).fontSize) || 13
-  const { width, height } = entry!.contentRect
+useResize(box, (entry) => {
+  const em = Number.parseFloat(getComputedStyle(entry.target).fontSize) || 13
+  const { width, height } = entry.contentRect
   if (width === 0) return
   room.value = { width: width / em, height: height / em }
   const units = (width / em - sizes.names - sizes.margin) / sizes.entry

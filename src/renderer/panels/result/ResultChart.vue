@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** The chart of a run. Pointing at it, or the arrow keys, give the figures; a click, or Enter, goes to that moment. */
-import { useElementSize } from '@vueuse/core'
 import { computed, ref } from 'vue'
 import { commaList } from '../../../core/narrative/name-list.ts'
 import { layoutChart, type ChartOptions, type ChartRun } from '../../../core/report/result/chart.ts'
+import { useElementSize } from '../../kit/element-size.ts'
 import { MarkupView } from '../../kit/markup-view.ts'
 import { currentLanguage, t } from '../../kit/text.ts'
 import { boxStyle } from './box-style.ts'

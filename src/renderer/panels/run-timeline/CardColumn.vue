@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** Each node's face at the playhead, beside its lane. A click widens the column to On disk. */
-import { useElementSize } from '@vueuse/core'
 import { computed, useTemplateRef } from 'vue'
 import type { NodeFrame } from '../../../contract/session.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import { briefFace, faceOf, type BriefFace, type FaceItem } from '../../../core/model/display/node-face.ts'
 import type { NodeView } from '../../../core/model/display/node-view.ts'
 import { withUnmatched } from '../../../core/trace/unmatched.ts'
+import { useElementSize } from '../../kit/element-size.ts'
 import Icon from '../../kit/Icon.vue'
 import { localize, t } from '../../kit/text.ts'
 import { secondsText } from '../../kit/time-text.ts'

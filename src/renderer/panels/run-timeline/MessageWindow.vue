@@ -1,6 +1,5 @@
 <script setup lang="ts">
 /** Timeline's window: a lane for the clients and for each node, the messages between them, and the nodes' cards. */
-import { useElementSize } from '@vueuse/core'
 import { computed, ref, shallowRef, useTemplateRef } from 'vue'
 import type { MessageMark } from '../../../contract/session.ts'
 import type { Point } from '../../../core/diagram/geometry.ts'
@@ -8,6 +7,7 @@ import { messageName } from '../../../core/model/display/message-names.ts'
 import type { KeyMoment } from '../../../core/narrative/key-moments.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import { element } from '../../../core/report/result/markup.ts'
+import { useElementSize } from '../../kit/element-size.ts'
 import { MarkupView } from '../../kit/markup-view.ts'
 import { localize, t } from '../../kit/text.ts'
 import { secondsText } from '../../kit/time-text.ts'

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** The Timeline tab: the chart of the whole run and, below it, a window of its messages, its disks or its figures. */
-import { useElementSize } from '@vueuse/core'
 import { computed, nextTick, useTemplateRef, watch } from 'vue'
 import { compactGutter } from '../../../core/report/result/chart.ts'
 import { moreRows, type ChartRowId } from '../../../core/report/result/chart-rows.ts'
+import { useElementSize } from '../../kit/element-size.ts'
 import Icon from '../../kit/Icon.vue'
 import { t } from '../../kit/text.ts'
 import { usePlayhead } from '../../stores/actions/use-playhead.ts'

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** The three answers and the chart of the preview, with the form of a fault between them. */
-import { useElementSize } from '@vueuse/core'
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
 import { answersMarkup, answerViews } from '../../../core/report/result/answers.ts'
 import { resultPage } from '../../../core/report/result/result-page.ts'
+import { useElementSize } from '../../kit/element-size.ts'
 import { MarkupView } from '../../kit/markup-view.ts'
 import { currentLanguage, t } from '../../kit/text.ts'
 import { usePreview } from '../../stores/experiment/preview.ts'

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** The heading above the topology, and below it a node's own reason. */
-import { useElementSize } from '@vueuse/core'
 import { computed, useTemplateRef } from 'vue'
 import { textWidth } from '../../../core/text/text-width.ts'
+import { useElementSize } from '../../kit/element-size.ts'
 import { scaled, useStageScale } from '../../kit/stage-scale.ts'
 import TermText from '../../kit/TermText.vue'
 import { t } from '../../kit/text.ts'

@@ -1,10 +1,10 @@
 <script setup lang="ts">
-import { useElementSize } from '@vueuse/core'
 import { computed, useTemplateRef } from 'vue'
 import { driverCapabilities } from '../../../core/experiment/experiment.ts'
 import { growthProblem } from '../../../core/experiment/added-nodes.ts'
 import AddNodeButton from './AddNodeButton.vue'
 import CompareButton from './CompareButton.vue'
+import { useElementSize } from '../../kit/element-size.ts'
 import Hint from '../../kit/Hint.vue'
 import Icon from '../../kit/Icon.vue'
 import AppLink from '../controls/AppLink.vue'

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** The steps that lead to a violation, as a sequence diagram in event order. Clicking a step emits its time. */
-import { useElementSize } from '@vueuse/core'
 import { computed, useTemplateRef } from 'vue'
 import { closingSections, omissionLines } from '../../../core/narrative/sequence/sequence-text.ts'
 import type { Sequence } from '../../../core/narrative/sequence/sequence.ts'
 import { layoutSequence } from '../../../core/report/sequence-layout.ts'
+import { useElementSize } from '../../kit/element-size.ts'
 import { currentLanguage, localize, t } from '../../kit/text.ts'
 import SequenceStep from './SequenceStep.vue'
 

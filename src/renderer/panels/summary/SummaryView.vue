@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** The result of a run: three answers, one chart, at most three pictures, Details, and the steps to a violation. */
-import { useElementSize } from '@vueuse/core'
 import { computed, useTemplateRef, watch } from 'vue'
 import { liveLine } from '../../../core/report/live-line.ts'
 import { testedCounts, testedText } from '../../../core/narrative/tested-text.ts'
 import { answersMarkup, answerViews } from '../../../core/report/result/answers.ts'
 import { curveRows } from '../../../core/report/result/chart-rows.ts'
 import { resultPage, showsSequence } from '../../../core/report/result/result-page.ts'
+import { useElementSize } from '../../kit/element-size.ts'
 import { MarkupView } from '../../kit/markup-view.ts'
 import { currentLanguage, localize, t } from '../../kit/text.ts'
 import { usePlayhead } from '../../stores/actions/use-playhead.ts'

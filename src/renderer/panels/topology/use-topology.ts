@@ -1,5 +1,4 @@
 /** The Cytoscape graph of the cluster. */
-import { useResizeObserver } from '@vueuse/core'
 import cytoscape, { type Core, type ElementDefinition } from 'cytoscape'
 import {
   computed,
@@ -21,6 +20,7 @@ import {
 } from '../../../core/diagram/stage-layout.ts'
 import type { LinkFaults } from '../../../core/fault/link-faults.ts'
 import { link } from '../../../core/fault/partition.ts'
+import { useResize } from '../../kit/element-size.ts'
 import { registerDrawing } from '../../kit/drawing.ts'
 import { colourOf } from '../../kit/theme-colours.ts'
 import { drawGraph } from './draw-graph.ts'
@@ -113,7 +113,7 @@ export function useTopology(
     resize()
   })
   onBeforeUnmount(() => core?.destroy())
-  useResizeObserver(container, resize)
+  useResize(container, resize)
   watch(scale, resize, { flush: 'post' })
   watch([stage, input.asideOf], () => layOut(input.isStill.value ? jumpTo : moveTo))
   watch(positions, () => core !== null && placeNodes(core, positions.value, layout.value), { flush: 'sync' })

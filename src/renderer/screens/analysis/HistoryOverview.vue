@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { onBeforeUnmount, onMounted, ref, watch } from 'vue'
+import { ref, watch } from 'vue'
+import { useResize } from '../../kit/element-size.ts'
 import AxisOverview from '../../kit/AxisOverview.vue'
 import { drawOn, type DrawingContext } from '../../kit/drawing.ts'
 import { t } from '../../kit/text.ts'
@@ -44,12 +45,7 @@ watch(
   () => drawOn(canvas.value, width.value, heightPx, draw),
   { flush: 'post' },
 )
-let observer: ResizeObserver | null = null
-onMounted(() => {
-  observer = new ResizeObserver(([entry]) => (width.value = Math.floor(entry?.contentRect.width ?? 0)))
-  if (strip.value !== null) observer.observe(strip.value)
-})
-onBeforeUnmount(() => observer?.disconnect())
+useResize(strip, (entry) => (width.value = Math.floor(entry.contentRect.width)))
 </script>
 
 <template>

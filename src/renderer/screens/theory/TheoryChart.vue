@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** The closed forms of the selected quantity, with the measured points and their intervals. */
-import { useElementSize } from '@vueuse/core'
 import { computed, useTemplateRef } from 'vue'
 import { rangeAxis } from '../../../core/report/chart-axis.ts'
 import { layoutPlot, type PlotLine } from '../../../core/report/plot.ts'
 import type { Curve } from '../../../core/theory/page.ts'
 import { unitOf, valueText } from '../../../core/theory/value-text.ts'
+import { useElementSize } from '../../kit/element-size.ts'
 import { MarkupView } from '../../kit/markup-view.ts'
 import { t } from '../../kit/text.ts'
 import { axisGrid } from './axis.ts'

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** A measure against the values of a setting: its mean, and the interval around it. */
-import { useElementSize } from '@vueuse/core'
 import { computed, useTemplateRef } from 'vue'
 import type { SettingValue } from '../../../../core/experiment/setting-value.ts'
 import type { Interval } from '../../../../core/measure/interval.ts'
 import { rangeAxis, type PlotAxis } from '../../../../core/report/chart-axis.ts'
 import { layoutPlot, type LineStyle } from '../../../../core/report/plot.ts'
 import { fitText, small } from '../../../../core/text/text-width.ts'
+import { useElementSize } from '../../../kit/element-size.ts'
 import { MarkupView } from '../../../kit/markup-view.ts'
 import ExportImageButton from '../../controls/ExportImageButton.vue'
 

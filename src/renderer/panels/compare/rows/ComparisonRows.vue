@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** A row per value, with a column each for data, service and cost, and the chart of one run. */
-import { useElementSize, useWindowSize } from '@vueuse/core'
+import { useWindowSize } from '@vueuse/core'
 import { computed, useTemplateRef } from 'vue'
 import type { Comparison } from '../../../../core/comparison/comparison.ts'
 import type { SampleRun } from '../../../../core/comparison/sample-run.ts'
@@ -8,6 +8,7 @@ import { columnViews, rowViews, type RowName } from '../../../../core/report/com
 import { sampleCharts } from '../../../../core/report/comparison/sample-charts.ts'
 import { layoutChart } from '../../../../core/report/result/chart.ts'
 import type { ChartRowId } from '../../../../core/report/result/chart-rows.ts'
+import { useElementSize } from '../../../kit/element-size.ts'
 import { MarkupView } from '../../../kit/markup-view.ts'
 import { currentLanguage, t } from '../../../kit/text.ts'
 import ResultChart from '../../result/ResultChart.vue'
