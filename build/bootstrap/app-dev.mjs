@@ -14,7 +14,9 @@ export async function dev(args) {
   const electron = await electronBinary()
   if (electron.path !== undefined) {
     const sandbox = isSandboxUnavailable() ? ['--noSandbox'] : []
-    return (await runTool('electron-vite', ['dev', '-w', ...sandbox, ...args])).code
+    // By itself, electron-vite looks only in node_modules.
+    const env = { ELECTRON_EXEC_PATH: electron.path }
+    return (await runTool('electron-vite', ['dev', '-w', ...sandbox, ...args], { env })).code
   }
   announce(`${electron.reason}. The server takes its place.`, `${electron.reason}。改为启动服务器。`)
   const entry = ['--entry', 'out/main/server.js']
