@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { delimiter, join } from 'node:path'
 import { announce } from './announcement.mjs'
-import { installDebianPackages, isRootOnDebian } from './debian.mjs'
+import { installDebianPackages } from './debian.mjs'
 import { fromRoot } from './repository.mjs'
 import { runTool } from './tool.mjs'
 
@@ -27,7 +27,8 @@ export async function ensureChromium() {
   const downloadedPath = playwrightChromium()
   if (downloadedPath !== undefined) return { path: downloadedPath }
 
-  if (isRootOnDebian()) await installDebianPackages(['chromium'])
+  // The browser needs no request: without it, `npm test` would skip the main job.
+  await installDebianPackages(['chromium'], { isRequested: true })
   const path = installedChromium()
   return path === undefined ? { reason: 'no Chromium is installed and none could be fetched' } : { path }
 }

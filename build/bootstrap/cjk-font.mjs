@@ -1,12 +1,9 @@
 import { spawnSync } from 'node:child_process'
-import { announce } from './announcement.mjs'
-import { installDebianPackages, isRootOnDebian } from './debian.mjs'
+import { installDebianPackages } from './debian.mjs'
 
-/** Installs a CJK font on a bare Debian test machine, because the Chinese screens are checked visually. */
+/** Without a CJK font, the Chinese screens show boxes. */
 export async function ensureCjkFont() {
-  if (!isRootOnDebian() || hasChineseFont()) return
-  const installed = await installDebianPackages(['fontconfig', 'fonts-noto-cjk'])
-  if (!installed) announce('no font for Chinese could be installed; the Chinese screens show boxes')
+  if (!hasChineseFont()) await installDebianPackages(['fontconfig', 'fonts-noto-cjk'])
 }
 
 function hasChineseFont() {

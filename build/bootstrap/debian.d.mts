@@ -1,2 +1,1 @@
-export function isRootOnDebian(): boolean
 export function installDebianPackages(names: readonly string[]): Promise<boolean>

@@ -5,17 +5,19 @@ import { root } from './repository.mjs'
 
 const installMsMax = 10 * 60 * 1000
 
-/**
- * Whether this looks like a bare CI machine or container, the only environment where tests may install system packages.
- */
-export function isRootOnDebian() {
-  return process.getuid?.() === 0 && existsSync('/etc/debian_version') && existsSync('/usr/bin/apt-get')
+/** Servers and system packages change the machine, so tests install them only on request. */
+export function isInstallRequested() {
+  return process.env.FAULTLINE_SYSTEM_INSTALL === '1'
 }
 
-/** Installs the packages and returns whether that succeeded. FAULTLINE_NO_SYSTEM_INSTALL=1 disables it. */
-export async function installDebianPackages(names) {
-  if (process.env.FAULTLINE_NO_SYSTEM_INSTALL === '1') {
-    announce(`not installing ${names.join(' ')}: FAULTLINE_NO_SYSTEM_INSTALL is set`)
+/**
+ * Installs the packages, as root on Debian, and returns whether that succeeded. Without a request, or with
+ * FAULTLINE_NO_SYSTEM_INSTALL=1, it only prints the command.
+ */
+export async function installDebianPackages(names, { isRequested = isInstallRequested() } = {}) {
+  if (!existsSync('/etc/debian_version')) return false
+  if (!isRequested || process.getuid() !== 0 || process.env.FAULTLINE_NO_SYSTEM_INSTALL === '1') {
+    announce(`some tests need system packages. As root, run: apt-get install ${names.join(' ')}`)
     return false
   }
   const startedAtMs = Date.now()
@@ -29,7 +31,7 @@ export async function installDebianPackages(names) {
 /** Installs the packages if a file is missing. Returns `{ path }` of the first file, or `{ reason }` if one still is. */
 export async function ensureDebianFiles(paths, packages) {
   const findMissing = () => paths.find((path) => !existsSync(path))
-  if (findMissing() !== undefined && isRootOnDebian()) await installDebianPackages(packages)
+  if (findMissing() !== undefined) await installDebianPackages(packages)
   const missing = findMissing()
   return missing === undefined ? { path: paths[0] } : { reason: `no ${missing}` }
 }

@@ -2,7 +2,7 @@ import { ensureDebianFiles } from './debian.mjs'
 import { electronBinary } from './electron-binary.mjs'
 
 const x11Programs = ['Xvfb', 'openbox', 'xdotool', 'wmctrl', 'xclip', 'xprop', 'xwininfo']
-const x11Packages = ['xvfb', 'openbox', 'xdotool', 'wmctrl', 'xclip', 'x11-utils']
+export const x11Packages = ['xvfb', 'openbox', 'xdotool', 'wmctrl', 'xclip', 'x11-utils']
 
 /** Gets what the stage `desktop` needs. Returns `{ reason }` if the stage must be skipped. */
 export async function ensureDesktop() {

@@ -1,13 +1,13 @@
 import { spawnSync } from 'node:child_process'
 import { announce, timeSince } from './announcement.mjs'
 import { runChild } from './child.mjs'
-import { installDebianPackages, isRootOnDebian } from './debian.mjs'
+import { installDebianPackages, isInstallRequested } from './debian.mjs'
 import { inScratch } from './repository.mjs'
 
 const installMsMax = 5 * 60 * 1000
 
 /**
- * A server that tests need: an installed one, Debian's package, or conda-forge's in a scratch folder, in this order.
+ * A server that tests need: an installed one, or on request Debian's package, or else conda-forge's in a scratch folder.
  * Returns `{ path }`, or `{ reason }` if there is none.
  */
 export async function ensureServerProgram({
@@ -20,9 +20,8 @@ export async function ensureServerProgram({
   const find = () => [program, ...debianPaths(), inScratch(folder, 'bin', program)].find(isRunnable)
   const existingPath = find()
   if (existingPath !== undefined) return { path: existingPath }
-  const isInstalled =
-    debianPackages.length > 0 && isRootOnDebian() && (await installDebianPackages(debianPackages))
-  if (!isInstalled) await installFromCondaForge(condaPackage, inScratch(folder))
+  const isInstalled = debianPackages.length > 0 && (await installDebianPackages(debianPackages))
+  if (!isInstalled && isInstallRequested()) await installFromCondaForge(condaPackage, inScratch(folder))
   const path = find()
   return path === undefined ? { reason: `no ${program}` } : { path }
 }

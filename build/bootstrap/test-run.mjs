@@ -107,9 +107,9 @@ async function runPlaywright([{ name, config, needsWebEdition }], tier, runnerAr
     print(`skipped: ${reason}`)
     return { tally: { ...emptyTally, skipped: 1 }, files: [] }
   }
-  // Only the quick tier leaves the web edition out.
+  // Only the quick tier leaves out the web edition and the Chinese screens.
   if (tier !== 'quick' && needsWebEdition && (await buildWebEdition()) !== 0) return failure
-  await ensureCjkFont()
+  if (tier !== 'quick') await ensureCjkFont()
   const reportPath = newReportPath(name)
   const env = {
     ...runnerEnvironment(tier),

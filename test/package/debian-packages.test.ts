@@ -1,8 +1,9 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { installDebianPackages } from '../../build/bootstrap/debian.mjs'
+import { ensureRedisServer } from '../../build/bootstrap/redis-server.mjs'
 
 /** Like the real one, this apt-get exits with 100 while another holds its lock. It records its last argument. */
 const aptGet = `#!/bin/sh
@@ -12,22 +13,43 @@ mkdir lock || exit 100
 rmdir lock
 `
 
-test.runIf(existsSync('/etc/debian_version'))(
-  'Debian packages that are requested at the same time are all installed',
-  async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'faultline-apt-'))
-    onTestFinished(() => {
-      vi.unstubAllEnvs()
-      rmSync(folder, { recursive: true })
-    })
-    writeFileSync(join(folder, 'apt-get'), aptGet, { mode: 0o755 })
-    vi.stubEnv('PATH', folder + delimiter + process.env.PATH)
-    vi.stubEnv('FAULTLINE_NO_SYSTEM_INSTALL', undefined)
+/** Acts as root, with these installers in place of the real ones. Returns a function that reads their calls. */
+function fakeInstallers(env: Record<string, string>): () => string[] {
+  const folder = mkdtempSync(join(tmpdir(), 'faultline-apt-'))
+  onTestFinished(() => {
+    vi.unstubAllEnvs()
+    vi.restoreAllMocks()
+    rmSync(folder, { recursive: true })
+  })
+  for (const name of ['apt-get', 'micromamba']) writeFileSync(join(folder, name), aptGet, { mode: 0o755 })
+  writeFileSync(join(folder, 'redis-server'), '#!/bin/sh\nexit 1\n', { mode: 0o755 })
+  writeFileSync(join(folder, 'calls'), '')
+  vi.spyOn(process as { getuid(): number }, 'getuid').mockReturnValue(0)
+  vi.stubEnv('PATH', folder + delimiter + process.env.PATH)
+  for (const name of ['FAULTLINE_SYSTEM_INSTALL', 'FAULTLINE_NO_SYSTEM_INSTALL']) vi.stubEnv(name, env[name])
+  return () => readFileSync(join(folder, 'calls'), 'utf8').split('\n').slice(0, -1)
+}
+
+describe.runIf(existsSync('/etc/debian_version'))('As root on Debian', () => {
+  test('packages that are requested at the same time are all installed', async () => {
+    const calls = fakeInstallers({ FAULTLINE_SYSTEM_INSTALL: '1' })
     const names = ['example-a', 'example-b', 'example-c']
+    expect(await Promise.all(names.map((name) => installDebianPackages([name])))).toEqual([true, true, true])
+    expect(calls()).toEqual(expect.arrayContaining(names))
+  })
 
-    const results = await Promise.all(names.map((name) => installDebianPackages([name])))
+  test('a missing server is not installed without a request', async () => {
+    const calls = fakeInstallers({})
+    vi.spyOn(console, 'error').mockReturnValue()
+    await ensureRedisServer()
+    expect(calls()).toEqual([])
+  })
 
-    expect(results).toEqual([true, true, true])
-    expect(readFileSync(join(folder, 'calls'), 'utf8').split('\n')).toEqual(expect.arrayContaining(names))
-  },
-)
+  test('a ban outranks a request, and the command is printed instead', async () => {
+    const calls = fakeInstallers({ FAULTLINE_SYSTEM_INSTALL: '1', FAULTLINE_NO_SYSTEM_INSTALL: '1' })
+    const write = vi.spyOn(console, 'error').mockReturnValue()
+    expect(await installDebianPackages(['example-a'])).toBe(false)
+    expect(calls()).toEqual([])
+    expect(write).toHaveBeenCalledWith('%s', expect.stringContaining('apt-get install example-a'))
+  })
+})

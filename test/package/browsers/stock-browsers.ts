@@ -4,7 +4,7 @@ import { existsSync, globSync, mkdtempSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { onTestFinished } from 'vitest'
-import { installDebianPackages, isRootOnDebian } from '../../../build/bootstrap/debian.mjs'
+import { installDebianPackages } from '../../../build/bootstrap/debian.mjs'
 
 /** Each function opens a URL in a browser with a fresh profile, and quits the browser when the test ends. */
 export const stockBrowsers = { Firefox: openFirefox, WebKitGTK: openWebKit }
@@ -68,7 +68,7 @@ async function openWebKit(url: URL): Promise<void> {
 }
 
 async function ensure(debianPackage: string, find: () => string | undefined): Promise<string> {
-  if (find() === undefined && isRootOnDebian()) await installDebianPackages([debianPackage])
+  if (find() === undefined) await installDebianPackages([debianPackage])
   const program = find()
   if (program === undefined) throw new Error(`This test needs the system package ${debianPackage}.`)
   return program
