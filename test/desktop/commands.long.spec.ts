@@ -39,10 +39,12 @@ test("A user's protocol is compiled to WebAssembly and runs without a display", 
   )
 })
 
-test('A history that exceeds the memory limit is unknown, and does not crash the program', async ({
-  program,
-}) => {
-  const path = join(program.dataFolder, 'oversized.jsonl')
-  writeFileSync(path, Array.from({ length: 600_000 }, (_, i) => operation(i, 'write', [i])).join(''))
-  expect(await program.command(['check', path, '--memory', '64'])).toBe(exitCodes.unknown)
-})
+test(
+  'A history that exceeds the memory limit is unknown, and does not crash the program',
+  { tag: '@slow' },
+  async ({ program }) => {
+    const path = join(program.dataFolder, 'oversized.jsonl')
+    writeFileSync(path, Array.from({ length: 600_000 }, (_, i) => operation(i, 'write', [i])).join(''))
+    expect(await program.command(['check', path, '--memory', '64'])).toBe(exitCodes.unknown)
+  },
+)

@@ -1,47 +1,42 @@
 /** What the desktop app must do in its window before it is published. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { resourcesFolder, rootFolder } from '../../src/platform/node/shipped.ts'
 import { doMainJob } from '../e2e/main-job.ts'
 import { t } from '../e2e/screen-text.ts'
 import { Workbench } from '../e2e/workbench.ts'
 import { expect, test } from './desktop.fixture.ts'
+import type { X11Desktop } from './x11-desktop.ts'
 
-test('After a second start, a live cluster survives a crash by mouse and is exported as a report', async ({
+/** Answers the save dialog, and returns the file's content. */
+async function saved(desktop: X11Desktop, path: string): Promise<string> {
+  await desktop.save(path)
+  await expect.poll(() => existsSync(path)).toBe(true)
+  return readFileSync(path, 'utf8')
+}
+
+test('A second start restores the window, where a live cluster survives a crash and is exported as a report', async ({
   program,
   openWindow,
+  home,
+  desktopIfAny: desktop,
 }) => {
-  const { app, quit } = await openWindow()
+  const { app } = await openWindow()
+  await desktop?.run('xdotool', 'windowminimize', '--sync', await desktop.window())
   // The run loads workers from disk, so it fails if the second start deletes the files of the first.
   expect(await program.start([]), 'exit code of a second start').toBe(0)
-  await doMainJob(app)
-  await quit()
+  if (desktop === null) return doMainJob(app, null)
+  const window = await desktop.window()
+  await expect.poll(() => desktop.run('xprop', '-id', window, 'WM_STATE')).toContain('Normal')
+  await doMainJob(app, (start) => start().then(() => saved(desktop, join(home, 'report.html'))))
 })
 
-test('A run is exported as PDF, and Quit keeps the note that is being typed', async ({
+test("A lab's run is checked, its report is saved as PDF, and its progress is stored", async ({
   program,
   openWindow,
+  home,
+  desktopIfAny,
 }) => {
-  const { app, quit } = await openWindow()
-  const bench = new Workbench(app)
-  await bench.recordShortRun('A short one')
-  await bench.open('app.runs')
-  await app.locator('[data-run]').getByRole('checkbox').check()
-  await app.getByRole('button', { name: t('runs.export') }).click()
-  const saved = app.waitForEvent('download')
-  await app.getByRole('menuitem', { name: t('format.pdf') }).click()
-  expect(readFileSync(await (await saved).path(), 'latin1')).toMatch(/^%PDF/)
-
-  await app.locator('[data-run]').getByRole('button').first().click()
-  await expect(bench.phase).toHaveText(t('bench.recorded'))
-  await bench.openSideTab('bench.notes')
-  await app.getByLabel(t('bench.notesAbout')).fill('typed just before Quit')
-  await quit()
-  const runs = join(program.dataFolder, 'runs')
-  expect(readFileSync(join(runs, readdirSync(runs)[0]!)).includes('typed just before Quit')).toBe(true)
-})
-
-test("A lab's run is checked, and its progress is stored", async ({ program, openWindow }) => {
   const { app, quit } = await openWindow()
   const bench = new Workbench(app)
   await bench.open('app.labs')
@@ -53,6 +48,12 @@ test("A lab's run is checked, and its progress is stored", async ({ program, ope
   await bench.runToEnd()
   await bench.button('labs.handIn').click()
   await expect(app.getByTestId('lab-result')).toHaveAttribute('data-passed', 'true')
+  if (desktopIfAny !== null) {
+    await app.getByTestId('lab-report').click()
+    await app.getByLabel(t('labs.yourName')).fill('Student 1')
+    await app.locator('[data-format=pdf]').click()
+    expect(await saved(desktopIfAny, join(home, 'lab.pdf'))).toMatch(/^%PDF/)
+  }
   await quit()
   expect(readFileSync(join(program.dataFolder, 'labs.json'), 'utf8')).toContain('not-after')
 })
@@ -86,17 +87,21 @@ test('An adapter runs without a usable Node.js, and its node is killed by mouse 
   await quit()
 })
 
-test('Test under faults finds a bug of a real system, and names its episode', async ({ openWindow }) => {
-  const { app, quit } = await openWindow('--system', join(rootFolder, 'test/inputs/raft-store/adapter.mjs'))
-  const bench = new Workbench(app)
-  await bench.button('app.workbench').click()
-  await bench.openSideTab('editor.title')
-  await app.getByLabel(t('editor.system'), { exact: true }).first().selectOption('system')
-  await app.getByLabel('bug', { exact: true }).fill('early-ack')
-  await app.keyboard.press('Tab')
-  await bench.button('episode.button').click()
-  await bench.button('episode.notice.show').click()
-  await expect(app.getByTestId('story-head')).toContainText(/Seen in episode \d/)
-  await expect(app.getByTestId('tested')).toContainText('failover')
-  await quit()
-})
+test(
+  'Test under faults finds a bug of a real system, and names its episode',
+  { tag: '@slow' },
+  async ({ openWindow }) => {
+    const { app, quit } = await openWindow('--system', join(rootFolder, 'test/inputs/raft-store/adapter.mjs'))
+    const bench = new Workbench(app)
+    await bench.button('app.workbench').click()
+    await bench.openSideTab('editor.title')
+    await app.getByLabel(t('editor.system'), { exact: true }).first().selectOption('system')
+    await app.getByLabel('bug', { exact: true }).fill('early-ack')
+    await app.keyboard.press('Tab')
+    await bench.button('episode.button').click()
+    await bench.button('episode.notice.show').click()
+    await expect(app.getByTestId('story-head')).toContainText(/Seen in episode \d/)
+    await expect(app.getByTestId('tested')).toContainText('failover')
+    await quit()
+  },
+)

@@ -99,6 +99,16 @@ export class X11Desktop {
     await this.run('wmctrl', '-ic', await this.window())
   }
 
+  /** Waits until a menu is open, moves to an entry with these keys, and chooses it. */
+  async chooseFromMenu(...keys: string[]): Promise<void> {
+    await expect(async () => {
+      const visible = await this.run('xdotool', 'search', '--onlyvisible', '--maxdepth', '1', '--name', '')
+      const types = visible.split('\n').map((id) => this.run('xprop', '-id', id, '_NET_WM_WINDOW_TYPE'))
+      expect((await Promise.all(types)).join()).toContain('MENU')
+    }, 'a menu is open').toPass(polling)
+    await this.press(...keys, 'Return')
+  }
+
   /** Waits until a dialog other than `except` has the focus, and returns its id. */
   async dialog(except?: string): Promise<string> {
     let id = ''

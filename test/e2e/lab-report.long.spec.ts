@@ -6,7 +6,7 @@ import { Workbench } from './workbench.ts'
 
 const labFile = fileURLToPath(new URL('../inputs/graded/lab.json', import.meta.url))
 
-test('The report of an unfinished lab is exported with its run, and as PDF', async ({ app, shell }) => {
+test('The report of an unfinished lab is exported with its run, and as PDF', async ({ app }) => {
   const bench = new Workbench(app)
   await bench.open('app.labs')
   const chooser = app.waitForEvent('filechooser')
@@ -31,7 +31,6 @@ test('The report of an unfinished lab is exported with its run, and as PDF', asy
   const html = await exported('html')
   expect(html).toContain('<dd>4 / 13<small>2 not shown yet</small>')
   expect(html).toContain('<svg class="plotted chart"')
-  if (shell === 'stand-in') return expect(await exported('pdf')).toMatch(/^%PDF/)
   // The browser prints from a frame, which is removed afterwards.
   const printed = app.waitForEvent('frameattached')
   await app.locator('[data-format=pdf]').click()

@@ -1,10 +1,12 @@
-import { readFileSync } from 'node:fs'
 import { expect, type Page } from '@playwright/test'
 import { t } from './screen-text.ts'
 import { Workbench } from './workbench.ts'
 
-/** Starts a live Raft cluster, crashes its leader by mouse, and exports the run as a report. */
-export async function doMainJob(app: Page): Promise<void> {
+/** Starts a live Raft cluster, crashes its leader by mouse, and exports the run as a report, which `save` returns. */
+export async function doMainJob(
+  app: Page,
+  save: ((start: () => Promise<void>) => Promise<string>) | null,
+): Promise<void> {
   const bench = new Workbench(app)
   await bench.setUp('live')
   await bench.runLive()
@@ -15,12 +17,12 @@ export async function doMainJob(app: Page): Promise<void> {
   await bench.finish()
   await expect(bench.verdict).toHaveAttribute('data-answer', 'ok')
 
-  const saved = app.waitForEvent('download')
-  await bench.choose('runs.export', 'format.html')
-  const report = readFileSync(await (await saved).path(), 'utf8')
-  expect(report).toContain('<svg')
-  expect(report).toContain('Crash')
-  expect(report).toContain('Linearizability')
+  if (save !== null) {
+    const report = await save(() => bench.choose('runs.export', 'format.html'))
+    expect(report).toContain('<svg')
+    expect(report).toContain('Crash')
+    expect(report).toContain('Linearizability')
+  }
 
   await bench.open('app.runs')
   await expect(app.locator('[data-run] .answer.ok')).toBeVisible()

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { buildId } from '../../src/platform/node/shipped.ts'
 import { readRunFile } from '../../src/host/recording/run-file.ts'
-import { HiddenWindow } from '../e2e/stand-in/hidden-window.ts'
+import { HiddenWindow } from './stand-in/hidden-window.ts'
 import { scratchFolder } from '../unit/host/scratch-folder.ts'
 
 test('The bundled app records the same build id as the sources', async () => {

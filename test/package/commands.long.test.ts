@@ -4,11 +4,11 @@ import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { rootFolder } from '../../src/platform/node/shipped.ts'
-import { HiddenWindow } from '../e2e/stand-in/hidden-window.ts'
+import { HiddenWindow } from './stand-in/hidden-window.ts'
 import { scratchFolder } from '../unit/host/scratch-folder.ts'
 
 const experiment = JSON.stringify({ name: 'Short', protocol: 'raft', durationSeconds: 1 })
-const desktop = [join(rootFolder, 'test/e2e/stand-in/main.ts'), rootFolder]
+const desktop = [join(rootFolder, 'test/package/stand-in/main.ts'), rootFolder]
 const bundle = join(rootFolder, 'out/main/cli.js')
 
 function node(cwd: string, ...args: readonly string[]) {

@@ -6,7 +6,7 @@ import { beforeEach, expect, test } from 'vitest'
 import { resourcesFolder, rootFolder } from '../../src/platform/node/shipped.ts'
 import { scratchFolder } from '../unit/host/scratch-folder.ts'
 
-const standIn = join(rootFolder, 'test/e2e/stand-in/main.ts')
+const standIn = join(rootFolder, 'test/package/stand-in/main.ts')
 const staleRead = [
   { process: 0, type: 'invoke', f: 'write', value: 1 },
   { process: 0, type: 'ok', f: 'write', value: 1 },

@@ -12,7 +12,7 @@ import { scratchFolder } from '../unit/host/scratch-folder.ts'
 
 const launcher = [process.execPath, join(rootFolder, 'build/launcher/faultline.mjs')]
 const checkout = [process.execPath, join(rootFolder, 'build/bootstrap.mjs'), 'faultline']
-const desktop = [process.execPath, join(rootFolder, 'test/e2e/stand-in/main.ts'), rootFolder]
+const desktop = [process.execPath, join(rootFolder, 'test/package/stand-in/main.ts'), rootFolder]
 const hasFullDisk = existsSync('/dev/full')
 
 /** Writes 1, then reads `value`. */

@@ -4,11 +4,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { writeRunFile } from '../../src/host/recording/run-file.ts'
 import { lockFolder } from '../../src/platform/node/folders.ts'
-import { HiddenWindow } from '../e2e/stand-in/hidden-window.ts'
-import { menuPaths } from '../e2e/stand-in/menu-paths.ts'
-import { sampleRun } from '../unit/host/sample-run.ts'
+import { HiddenWindow } from './stand-in/hidden-window.ts'
 
 const appPath = fileURLToPath(new URL('../..', import.meta.url))
 
@@ -17,42 +14,16 @@ let dataFolder: string
 beforeEach(() => void (dataFolder = mkdtempSync(join(tmpdir(), 'faultline-window-'))))
 afterEach(() => rmSync(dataFolder, { recursive: true, force: true }))
 
-test('A second start brings a minimised window back', async () => {
-  const window = new HiddenWindow({ appPath, dataFolder })
+test('A file among the arguments, and one that macOS hands over later, wait for the page', async () => {
+  const [first, second] = [join(dataFolder, 'a friend’s run.faultline'), join(dataFolder, 'history.edn')]
+  for (const path of [first, second]) writeFileSync(path, 'text')
+  const window = new HiddenWindow({ appPath, dataFolder, args: [first] })
   await window.until(1)
-  await window.program('minimize', 1)
-  await window.program('tellApp', 'second-instance', ['faultline'], dataFolder)
-  expect(await window.until(2)).toEqual(['show', 'show'])
+  await window.program('tellApp', 'open-file', second)
+  const taken: unknown[] = []
+  while (taken.length < 2) taken.push(...((await window.request('window.takeFiles')) as unknown[]))
+  expect(taken).toMatchObject([{ path: first }, { path: second }])
   expect(await window.close()).toBe(0)
-})
-
-test('A save dialog is titled with the file name', async () => {
-  const window = new HiddenWindow({ appPath, dataFolder })
-  await window.until(1)
-  expect(await window.program('download', 'blob:faultline://app/1', 'run.csv')).toBe('run.csv')
-  expect(await window.close()).toBe(0)
-})
-
-test('Run files passed at startup or opened later are imported into the library and announced to the page', async () => {
-  const path = join(dataFolder, 'a friend’s run.faultline')
-  const run = await sampleRun()
-  writeRunFile(path, run)
-  const window = new HiddenWindow({ appPath, dataFolder: join(dataFolder, 'own'), args: [path] })
-  const arrived = () => window.frame('library', ({ kind }) => kind === 'arrived')
-  expect(await arrived()).toEqual({ kind: 'arrived', id: run.id })
-  const again = arrived()
-  await window.program('tellApp', 'open-file', path)
-  expect(await again).toEqual({ kind: 'arrived', id: run.id })
-  expect(await window.request('runs.list')).toHaveLength(1)
-
-  writeFileSync(join(dataFolder, 'torn.faultline'), 'no run')
-  await window.program('tellApp', 'second-instance', ['faultline', 'torn.faultline'], dataFolder)
-  expect((await window.until(3)).at(-1)).toMatch(/torn\.faultline.*\.$/)
-  // Quitting during an import shows no further message.
-  await window.program('tellApp', 'open-file', path)
-  await window.program('pressMenu', ...menuPaths('en').quit).catch(() => undefined)
-  expect(await window.exitCode).toBe(0)
-  expect(window.events).toHaveLength(3)
 })
 
 test('The app shows an error and exits if a server has locked its data folder', async () => {

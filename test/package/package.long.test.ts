@@ -1,19 +1,18 @@
 /**
  * Tests the package's contents. electron-builder packs the built app around a stand-in for Electron's files, so that
- * every pattern of build/electron-builder.yml is applied. The result is inspected, and the packed app is started.
+ * every pattern of build/electron-builder.yml is applied. The stage `desktop` starts the real package.
  */
 import { execFile } from 'node:child_process'
-import { cpSync, existsSync, readFileSync, readdirSync, rmSync } from 'node:fs'
+import { existsSync, readFileSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
-import { extractAll, listPackage } from '@electron/asar'
+import { listPackage } from '@electron/asar'
 import { FuseV1Options, getCurrentFuseWire } from '@electron/fuses'
 import { load } from 'js-yaml'
 import { NtExecutable, NtExecutableResource, Resource } from 'resedit'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { HiddenWindow } from '../e2e/stand-in/hidden-window.ts'
 import { isSoak } from '../soak.ts'
 import { writeElectronFolder } from './electron-folder.ts'
 
@@ -42,7 +41,7 @@ async function pack(system: System): Promise<void> {
   await promisify(execFile)(process.execPath, args, { cwd: root })
 }
 
-/** The packed app is started only on Linux x64. On other systems the CI workflow builds and starts the real package. */
+/** The package is inspected only on Linux x64. On other systems the CI workflow builds and starts the real package. */
 const isLinuxX64 = process.platform === 'linux' && process.arch === 'x64'
 
 beforeAll(() => Promise.all(packages.map(({ system }) => pack(system))))
@@ -117,19 +116,9 @@ test.runIf(isLinuxX64 && isSoak)("The Windows executable has the app's icon in f
   expect(group?.icons.map(({ width }) => width)).toEqual([16, 24, 32, 48, 0])
 })
 
-test.runIf(isLinuxX64)('The packed app starts from its install folder and completes a live run', async () => {
-  // Node cannot read an asar archive as Electron does, so extract it to a folder of the same name.
-  const location = join(folder, 'installed')
-  extractAll(join(resourcesOf('linux'), 'app.asar'), join(location, 'app.asar'))
-  for (const name of ['app.asar.unpacked', 'resources'])
-    cpSync(join(resourcesOf('linux'), name), join(location, name), { recursive: true })
-
-  const window = new HiddenWindow({ appPath: join(location, 'app.asar'), dataFolder: join(folder, 'data') })
-  expect(await window.until(1)).toEqual(['show'])
-  const [{ experiment }] = (await window.request('presets.list')) as [{ experiment: object }]
-  const ended = window.frame('session', ({ state }) => ['done', 'failed'].includes(state.phase))
-  await window.request('session.start', { ...experiment, driver: 'live', faults: [], durationSeconds: 1 })
-  expect((await ended).state).toMatchObject({ phase: 'done', problem: null })
-  expect(await window.request('runs.list')).toHaveLength(1)
-  expect(await window.close()).toBe(0)
+test("The Debian package requires the two libraries that Electron links and electron-builder's list lacks", () => {
+  const { deb } = load(readFileSync(join(root, 'build/electron-builder.yml'), 'utf8')) as {
+    deb: { depends: string[] }
+  }
+  expect(deb.depends).toEqual(expect.arrayContaining(['libgbm1', 'libasound2t64 | libasound2']))
 })

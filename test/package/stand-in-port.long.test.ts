@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { portOf } from '../e2e/stand-in/line.ts'
+import { portOf } from './stand-in/line.ts'
 import { scaledTimeout } from '../patience.ts'
 import { scratchFolder } from '../unit/host/scratch-folder.ts'
 

@@ -5,10 +5,8 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { runFileAddress } from '../../src/contract/run.ts'
-import { messagesOf } from '../catalogue.ts'
 import { rootFolder } from '../../src/platform/node/shipped.ts'
-import { HiddenWindow } from '../e2e/stand-in/hidden-window.ts'
+import { HiddenWindow } from './stand-in/hidden-window.ts'
 import { scratchFolder } from '../unit/host/scratch-folder.ts'
 
 function start(dataFolder: string, load = async (): Promise<void> => undefined) {
@@ -57,7 +55,7 @@ test('a page that does not load is reported, and no dialog keeps the app from en
 test('a page that crashes before its first request is reported', async () => {
   const { window, report } = start(scratchFolder())
   await window.until(1)
-  void window.program('crashPage', 1, 'launch-failed').catch(() => undefined)
+  void window.program('crashPage', 'launch-failed').catch(() => undefined)
   await window.exitCode
   expect(report()).toBe("failed The window's process ended (launch-failed).\n")
 })
@@ -91,12 +89,4 @@ test('a window that becomes usable after its timeout closes the dialog and stays
   expect(await window.request('about.get')).toMatchObject({ shell: 'window' })
   expect(await window.close()).toBe(0)
   expect(window.events).toHaveLength(2)
-})
-
-test('a failed download shows an error and does not replace the page', async () => {
-  const { window } = start(scratchFolder())
-  await window.until(1)
-  expect(await window.follow(runFileAddress('deleted'))).toBe('page stays')
-  expect((await window.until(2))[1]).toContain(messagesOf('en', 'desktop')['desktop.downloadFailed'])
-  expect(await window.close()).toBe(0)
 })

@@ -5,33 +5,13 @@ import { serveCalls, createCaller, type Caller } from '../../../src/platform/wor
 import type { AppCalls } from './electron.ts'
 import { portOf } from './line.ts'
 
-export interface Scheme {
-  readonly scheme: string
-  readonly privileges?: { readonly standard?: boolean; readonly secure?: boolean }
-}
-
-/** The calls that the app makes to the screen. Windows are identified by number. */
+/** The calls that the app makes to the screen. */
 export interface ScreenCalls {
   readonly [name: string]: (...parameters: never[]) => unknown
-  schemes(registered: readonly Scheme[]): void
-  /** `script`: the preload script, where the window has one. */
-  open(id: number, page: { readonly script: string | null; readonly javascript: boolean }): Promise<void>
-  load(id: number, url: string): Promise<void>
-  /** Moves through the main window's history. */
-  traverse(steps: number): Promise<void>
-  /** A message to the window's page. */
-  send(id: number, channel: string, parameters: readonly unknown[]): void
-  print(id: number, options: { pageSize: string; printBackground: boolean }): Promise<Uint8Array>
-  show(id: number): void
-  /** Fires `beforeunload`. Requests that the page sends from it reach the app, but their answers never reach the page. */
-  unload(id: number): Promise<void>
-  /** Runs a script in the main window's page. */
-  execute(code: string): Promise<void>
-  destroy(id: number): Promise<void>
+  load(): Promise<void>
+  show(): void
   /** Shows a message box. Returns the label of the pressed button, or undefined if the box is dismissed. */
   say(text: string, buttons: readonly string[]): Promise<string | undefined> | string | undefined
-  /** Shows an open-file dialog that starts in this folder. */
-  choose(folder: string): { readonly filePaths: readonly string[] }
   /** Opens a URL in the system's browser, or shows a path in its file manager. */
   outside(url: string): void
 }

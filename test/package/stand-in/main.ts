@@ -10,13 +10,6 @@ import { pathToFileURL } from 'node:url'
 import type * as electron from './electron.ts'
 import { imitateSystem, joinAppCode, startChromium } from './system.ts'
 
-// With this switch and no test to provide the screen, the stand-in provides it, and starts the app as its child.
-const debuggingPort = /--remote-debugging-port=(\d+)/.exec(process.argv.join(' '))?.[1]
-if (debuggingPort !== undefined && process.send === undefined) {
-  const { runDebuggable } = await import('./debugging-port.ts')
-  process.exit(await runDebuggable(Number(debuggingPort), process.argv[2]!, process.argv.slice(3)))
-}
-
 imitateSystem(process.env.STAND_IN_SYSTEM, process.argv.slice(3))
 process.execPath = process.env.STAND_IN_EXECUTABLE ?? process.execPath
 
