@@ -41,7 +41,7 @@ test("A user's protocol is compiled to WebAssembly and runs without a display", 
 
 test(
   'A history that exceeds the memory limit is unknown, and does not crash the program',
-  { tag: '@slow' },
+  { tag: '@soak' },
   async ({ program }) => {
     const path = join(program.dataFolder, 'oversized.jsonl')
     writeFileSync(path, Array.from({ length: 600_000 }, (_, i) => operation(i, 'write', [i])).join(''))

@@ -52,7 +52,9 @@ export class DesktopProgram {
     writeFileSync(join(bin, 'node.cmd'), '@exit 1\r\n')
     const opened = join(this.#logs, 'opened.txt')
     writeFileSync(opened, '')
-    writeFileSync(join(bin, 'xdg-open'), `#!/bin/sh\nprintf '%s\\n' "$1" >> '${opened}'\n`, { mode: 0o755 })
+    // Electron opens a folder as `.`, from within it.
+    const script = `#!/bin/sh\nif [ "$1" = . ]; then pwd; else printf '%s\\n' "$1"; fi >> '${opened}'\n`
+    writeFileSync(join(bin, 'xdg-open'), script, { mode: 0o755 })
     const pathName = Object.keys(process.env).find((name) => name.toUpperCase() === 'PATH')!
     this.env = {
       ...(display === undefined ? process.env : sessionOn(display, home)),

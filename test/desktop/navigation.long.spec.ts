@@ -9,15 +9,16 @@ test('The menu bar goes back, reloads, opens the manual, and shows About in the 
   desktop,
 }) => {
   const { app } = await openWindow()
+  const verdict = /stale-read[^]*Linearizability/
   await desktop.press('ctrl+o')
   await desktop.open(join(resourcesFolder, 'histories/stale-read.edn'))
-  await expect(app.getByRole('main')).toContainText('stale-read')
+  await expect(app.getByRole('main')).toContainText(verdict)
   await desktop.press('alt+Left')
   await expect(app.getByRole('button', { name: t('start.seeLeaderDie') })).toBeVisible()
   await app.dispatchEvent('main', 'mouseup', { button: 4 })
-  await expect(app.getByRole('main')).toContainText('stale-read')
+  await expect(app.getByRole('main')).toContainText(verdict)
   await Promise.all([app.waitForEvent('load'), desktop.press('ctrl+r')])
-  await expect(app.getByRole('main')).toContainText(/stale-read[^]*Linearizability/)
+  await expect(app.getByRole('main')).toContainText(verdict)
   await desktop.press('F1')
   await expect(app.locator('main h1[data-section]')).toBeVisible()
 

@@ -89,7 +89,7 @@ test('An adapter runs without a usable Node.js, and its node is killed by mouse 
 
 test(
   'Test under faults finds a bug of a real system, and names its episode',
-  { tag: '@slow' },
+  { tag: '@soak' },
   async ({ openWindow }) => {
     const { app, quit } = await openWindow('--system', join(rootFolder, 'test/inputs/raft-store/adapter.mjs'))
     const bench = new Workbench(app)
