@@ -32,7 +32,7 @@ function drawFields(
   draw: (field: ConfigField, random: Prng) => ConfigValue,
 ): Config {
   const drawn = fields.flatMap((field): [string, ConfigValue][] =>
-    'isFault' in field || 'preferred' in field || random.chance(0.5)
+    'isFault' in field || 'weakerValues' in field || 'preferred' in field || random.chance(0.5)
       ? []
       : [[field.name, draw(field, random)]],
   )

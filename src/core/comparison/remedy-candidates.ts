@@ -183,6 +183,7 @@ function configChanges(
 function valuesNear(field: ConfigField, current: ConfigValue, nodesMax: number): readonly ConfigValue[] {
   if (field.kind === 'choice') return field.choices
   if (field.kind === 'flag') return [false, true]
+  if (field.weakerValues !== undefined) return [field.default]
   const now = Number(current)
   // The number of nodes that have a role, with 0 for all. Fewer would only keep a faulty node out of it.
   const countsMembers = field.default === 0 && field.max >= nodesMax - 1 && field.max <= smallCountMax

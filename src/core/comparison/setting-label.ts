@@ -232,6 +232,7 @@ function plainValue(path: string, value: SettingValue | object, language: Langua
   if (Array.isArray(value)) return value.join(formatKey('text.listSeparator', language))
   if (typeof value === 'string') return value
   if (typeof value !== 'number') return formatKey(value ? 'comparison.on' : 'comparison.off', language)
+  if (path.endsWith('Percent')) return formatText(textFor('report.percent', { value }), language)
   return path.endsWith('Ms') ? formatText(textFor('text.milliseconds', { value }), language) : String(value)
 }
 

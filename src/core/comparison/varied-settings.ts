@@ -175,6 +175,7 @@ export function evenCounts(nodes: number, siteCount: number): number[] {
 function valuesOf(field: ConfigField, own: ConfigValue): readonly ConfigValue[] {
   if (field.kind === 'flag') return [false, true]
   if (field.kind === 'choice') return field.choices
+  if (field.weakerValues !== undefined) return [...field.weakerValues, field.default]
   const now = Number(own)
   return [Math.floor(now / 2), Math.max(now + 1, 2 * now)].map((value) =>
     Math.min(field.max, Math.max(field.min, value)),

@@ -47,6 +47,11 @@ export type ConfigField =
        * The setting injects failures instead of tuning the protocol, so random fault schedules leave it at its default.
        */
       readonly isFault?: true
+      /**
+       * The setting only weakens the protocol, to show what its default is for. Compare offers these values beside the
+       * default, a remedy restores the default, and random settings keep it.
+       */
+      readonly weakerValues?: readonly number[]
     }
   | { readonly kind: 'flag'; readonly name: string; readonly default: boolean }
   | {

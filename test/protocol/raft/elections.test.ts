@@ -145,6 +145,21 @@ describe('Raft votes', () => {
       expect([...ticks].sort((a, b) => a - b)).toEqual([10, 11, 12, 13, 14, 15, 16, 17, 18, 19])
     })
 
+  it.each([
+    [0, [100]],
+    [3, [100, 101, 102]],
+  ])(
+    'with a spread of %i percent, election timeouts are %j percent of T',
+    (electionSpreadPercent, expected) => {
+      const cluster = new RaftCluster({ config: { electionSpreadPercent } })
+      const percents = Array.from({ length: 60 }, () => {
+        cluster.inject('n2', 'n1', heartbeatOf(1))
+        return Math.floor((100 * (cluster.timers('n1').get('election')!.dueUs - cluster.nowUs)) / electionUs)
+      })
+      expect(new Set(percents)).toEqual(new Set(expected))
+    },
+  )
+
   for (const terms of [[1], [1, 2]])
     it(`RAFT-019 RequestVote carries the last position of a log of terms ${terms.join()}`, () => {
       const term = terms.at(-1)! + 1

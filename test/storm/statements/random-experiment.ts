@@ -34,7 +34,7 @@ function drawVariation({ nodeCount, configFields, names, messages }: ProtocolInf
       field.default < 10 ? field.default + random.pick([-1, 1, 2]) : field.default * random.pick([0.5, 2, 4])
     return Math.min(field.max, Math.max(field.min, Math.round(value)))
   }
-  const changed = configFields.filter(() => random.chance(0.15))
+  const changed = configFields.filter((field) => !('weakerValues' in field) && random.chance(0.15))
   const intercept = {
     kind: 'intercept',
     atMs: random.integer(800, 2_500),

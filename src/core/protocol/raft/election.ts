@@ -50,8 +50,8 @@ export function checkTerm(node: RaftNode, from: NodeId, message: RaftMessage): b
 }
 
 export function resetElectionTimer(node: RaftNode): void {
-  const { electionUs } = node.settings
-  setTimer(node, 'election', electionUs, 2 * electionUs - 1)
+  const { electionUs, electionUsMax } = node.settings
+  setTimer(node, 'election', electionUs, electionUsMax)
 }
 
 /** The election timeout fired. A voter campaigns; other nodes keep waiting, and stop redirecting to the lost leader. */

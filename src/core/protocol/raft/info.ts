@@ -37,6 +37,7 @@ const configFields: readonly ConfigField[] = [
   { kind: 'choice', name: 'membership', default: 'single-server', choices: ['single-server', 'joint'] },
   { kind: 'number', name: 'initialVoters', default: 0, min: 0, max: nodesMax },
   { kind: 'number', name: 'appendWindow', default: 2, min: 1, max: 64 },
+  { kind: 'number', name: 'electionSpreadPercent', default: 100, min: 0, max: 100, weakerValues: [0, 3, 33] },
 ]
 
 const messages = {
@@ -94,8 +95,7 @@ export const raftInfo: ProtocolInfo = {
       const voters = nodes.slice(0, Number(config['initialVoters']) || nodes.length)
       return dead.filter((node) => voters.includes(node)).length <= Math.floor((voters.length - 1) / 2)
     },
-    // An election or two, each with a split vote. Without its no-op a new leader answers no read before the first write.
-    recoveryMs: (config) => (config['noop'] === false ? null : 200 + 4 * Number(config['electionTimeoutMs'])),
+    recoveryMs,
     convergesWhenIdle: true,
     repairs: true,
     toleratesOneWayPartition: (config) => config['preVote'] === true && config['checkQuorum'] === true,
@@ -177,6 +177,15 @@ export const raftInfo: ProtocolInfo = {
   explain,
   explainRow,
   keyFigures,
+}
+
+/**
+ * An election or two, each with a split vote. With a narrower spread of the timeouts, votes can split many times in a row.
+ * Without its no-op a new leader answers no read before the first write.
+ */
+function recoveryMs(config: Config): number | null {
+  if (config['noop'] === false || Number(config['electionSpreadPercent']) < 100) return null
+  return 200 + 4 * Number(config['electionTimeoutMs'])
 }
 
 function configProblem(config: Config, nodes: number): CatalogueText | null {

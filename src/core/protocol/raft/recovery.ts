@@ -445,9 +445,11 @@ function configurationsIn(log: readonly Entry[], base: number, applied: number):
 function settingsOf(config: Config): Settings {
   const setting = (name: string): number => Number(config[name])
   const electionUs = setting('electionTimeoutMs') * 1000
+  const spreadUs = Math.round((electionUs * setting('electionSpreadPercent')) / 100)
   return {
     heartbeatUs: setting('heartbeatMs') * 1000,
     electionUs,
+    electionUsMax: electionUs + Math.max(0, spreadUs - 1),
     preVote: config['preVote'] === true,
     checkQuorum: config['checkQuorum'] === true,
     read: config['read'] as Settings['read'],

@@ -62,6 +62,8 @@ export interface Snapshot {
 export interface Settings {
   readonly heartbeatUs: number
   readonly electionUs: number
+  /** An election timer is drawn from `electionUs` up to and including this. */
+  readonly electionUsMax: number
   readonly preVote: boolean
   readonly checkQuorum: boolean
   readonly read: 'readIndex' | 'lease' | 'log'
