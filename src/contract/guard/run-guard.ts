@@ -367,7 +367,10 @@ type KeyPaths<T> = Json extends T
       : never
 
 /** Only campaigns measure the size of messages, and store the answer about the data. */
-type SavedMeasures = Omit<Measures, 'messageBytes' | 'isDataSafe' | 'falseSuspicions' | 'detectionMsMean'>
+type SavedMeasures = Omit<
+  Measures,
+  'messageBytes' | 'isDataSafe' | 'falseSuspicions' | 'detectionMsMean' | 'failoverMs'
+>
 
 /** A key that is measured but not validated would make the saved run unreadable, so the compiler names it here. */
 type UnvalidatedKey = Exclude<KeyPaths<SavedMeasures>, KeyPaths<v.InferOutput<typeof measuresGuard>>>

@@ -44,6 +44,7 @@ export const comparedMetrics = [
   'detectionMsMean',
   'availability',
   'successRate',
+  'failoverMs',
   'answerGapMsMax',
   'latencyP50Ms',
   'latencyP99Ms',

@@ -96,10 +96,16 @@ export const differenceRules: readonly DifferenceRule[] = [
     example: [0.89, 0.9, 'availability is 89.0 % instead of 90.0 %'],
   },
   {
+    measure: 'failoverMs',
+    column: 'service',
+    gapMin: 20,
+    example: [100, 80, 'a failover takes 100 ms instead of 80 ms'],
+  },
+  {
     measure: 'answerGapMsMax',
     column: 'service',
     gapMin: 50,
-    applies: (worse) => !worse.worseIn.includes('availability'),
+    applies: ({ worseIn }) => !worseIn.includes('availability') && !worseIn.includes('failoverMs'),
     example: [250, 200, 'the longest time without an answer is 250 ms instead of 200 ms'],
   },
   {

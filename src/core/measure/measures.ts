@@ -132,6 +132,8 @@ export interface Measures {
   /** A failure detector's suspicions of nodes that were up, and its mean time to suspect a crashed one. Only in campaigns. */
   readonly falseSuspicions?: number
   readonly detectionMsMean?: number
+  /** The key figure of this name. Only campaigns store it with the measures. */
+  readonly failoverMs?: number | null
   /** The metrics that have their own fold, by key. A run of an earlier release lacks the newer ones. */
   readonly folded?: { readonly [key: string]: Reading }
   readonly consistency: Consistency

@@ -238,6 +238,7 @@ const table = {
   keysMoved: comparedMetric('keysMovedShare', 'cost', 'share'),
   falseSuspicions: comparedMetric('falseSuspicions', 'cost', 'count'),
   detectionTime: comparedMetric('detectionMsMean', 'cost', 'ms'),
+  failover: comparedMetric('failoverMs', 'availability', 'ms'),
 } as const satisfies { readonly [id: string]: Metric }
 
 export type MetricName = keyof typeof table
@@ -305,7 +306,8 @@ function comparedMetric<
     | 'messagesPerAnswer'
     | 'keysMovedShare'
     | 'falseSuspicions'
-    | 'detectionMsMean',
+    | 'detectionMsMean'
+    | 'failoverMs',
 >(campaignKey: Key, topic: Topic, unit: Unit) {
   const read = (measures: Measures): Reading => measures[campaignKey] ?? null
   return { topic, unit, campaignKey, read, isRelevant: () => false }

@@ -10,6 +10,7 @@ import { textFor, verbatim, type CatalogueText } from '../text/catalogue-text.ts
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import { completeConfig, mutantKey, type ProtocolInfo } from '../protocol/contract.ts'
 import type { KeyFigure } from '../protocol/key-figure.ts'
+import { failoverFigures } from './key-figures/failover.ts'
 import type { MeasuredRun } from './key-figures/figure-source.ts'
 import { keyFiguresOf } from './key-figures/key-figures.ts'
 import { violationOf } from './key-figures/violation.ts'
@@ -104,6 +105,14 @@ export function summarizeRun(input: NarratedRun): RunNarrative {
 /** The three answers, which need no history. */
 export function resultOf(run: Omit<NarratedRun, 'history'>): Result {
   return answersOf(run, withContext({ ...run, history: () => [] }))
+}
+
+/** The key figure `failoverMs`, which needs only the events of faults, crashes and roles. */
+export function failoverMsOf(
+  run: Omit<NarratedRun, 'history'> & Pick<MeasuredRun, 'measures'>,
+): number | null {
+  const context = withContext({ ...run, history: () => [] })
+  return failoverFigures.figures({ ...context, measures: run.measures })[0]?.value ?? null
 }
 
 function answersOf(run: Omit<NarratedRun, 'history'>, context: RunInContext): Result {

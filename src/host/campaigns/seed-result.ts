@@ -12,18 +12,24 @@ import { campaignSiteValues, campaignValues } from '../../core/measure/metric-ke
 import type { Verdict } from '../../core/model/verdict.ts'
 import { hasDetector } from '../../core/narrative/key-figures/detection.ts'
 import { dataAnswer } from '../../core/narrative/result/data-answer.ts'
+import { failoverMsOf } from '../../core/narrative/run-summary.ts'
 import { completeConfig } from '../../core/protocol/contract.ts'
 import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
+import { laneOf } from '../../core/trace/lane.ts'
 
 /** Runs and checks one seed of a campaign without keeping its trace. `baseline` defaults to the experiment's own. */
 export function seedResult(experiment: Experiment, baseline?: Baseline): SeedResult {
   const messageSizes = new MessageSizeMeter()
   const config = completeConfig(protocolInfoOf(experiment).configFields, experiment.config)
   const suspicions = hasDetector({ experiment, config }) ? new SuspicionLog() : null
+  const narratedEvents: TraceEvent[] = []
+  const workUntilUs = experiment.durationSeconds * 1_000_000
   const onEvent = (event: TraceEvent): void => {
     messageSizes.observe(event)
     suspicions?.observe(event)
+    // A takeover after the workload may be due to the healing of all faults.
+    if (event.timeUs <= workUntilUs && laneOf(event, () => false) === 'story') narratedEvents.push(event)
   }
   const { outcome, verdicts, measures } = runSeed(experiment, {
     baseline,
@@ -44,6 +50,7 @@ export function seedResult(experiment: Experiment, baseline?: Baseline): SeedRes
       ...measures,
       messageBytes: messageSizes.bytes,
       isDataSafe: data.state === 'safe',
+      failoverMs: failoverMsOf({ ...run, narratedEvents, endUs: workUntilUs }),
       ...(suspicions && detectorFigures(suspicions)),
     }),
     facts: runFacts(run.experiment, measures, data),

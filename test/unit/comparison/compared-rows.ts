@@ -27,6 +27,7 @@ export function rowOf(
       keysMovedShare: null,
       availability: 1,
       successRate: 1,
+      failoverMs: null,
       answerGapMsMax: 20,
       latencyP50Ms: 2,
       latencyP99Ms: 10,
