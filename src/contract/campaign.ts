@@ -113,7 +113,7 @@ export interface CampaignCell {
   readonly problem?: CatalogueText
   readonly runs: number
   readonly failed: number
-  /** Runs that ended during an outage caused by a fault, which `recoveryMs` cannot include; null in files of format 1. */
+  /** Runs that ended in an outage or in a fault's disruption, which `recoveryMs` cannot include; null in files of format 1. */
   readonly neverRecovered: number | null
   readonly violations: readonly ViolationGroup[]
   readonly measures: { readonly [name in CampaignMeasure]: Interval | null }

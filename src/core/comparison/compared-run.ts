@@ -31,6 +31,8 @@ export interface RunFacts {
   readonly inertFaults: number
   /** The scheduled faults and operator's commands that had no effect or were never reached, if there are any. */
   readonly ineffective?: readonly { readonly kind: string; readonly atMs: number }[]
+  /** The length of the outage in which the run ended, if it never recovered. Releases up to 0.6.0 did not store it. */
+  readonly finalOutageMs?: number
   /** Why the safety of the data was not decided. */
   readonly doubt?: CatalogueText
 }

@@ -62,6 +62,10 @@ export interface ComparisonRow extends Omit<RowInput, 'runs'> {
   } | null
   /** The runs that had a transaction in doubt, and its longest time. Null if that was not measured. */
   readonly blocked: { readonly runs: number; readonly longestMs: number } | null
+  /** The runs whose service stopped until the end, and the longest of those outages. Null if there are none. */
+  readonly stopped: { readonly runs: number; readonly longestMs: number } | null
+  /** The runs in which another node took over from a failed leader. */
+  readonly failovers: number
   readonly typical: Typical
   readonly dots: { readonly [column in Column]: readonly Dot[] }
   /** Whether, in most seeds, a fault had no effect here that had one in another row. */
@@ -144,6 +148,7 @@ function summaryOf({ runs, ...input }: RowInput): Omit<ComparisonRow, 'typical' 
   const doubted = runs.find(({ doubt }) => doubt !== undefined)
   const declared = guarantees.find((weakest) => runs.some(({ guarantee }) => guarantee === weakest)) ?? null
   const inDoubtMs = runs.flatMap(({ measures }) => measures.inDoubtMsMax ?? [])
+  const stoppedMs = runs.flatMap(({ finalOutageMs }) => finalOutageMs ?? [])
   const stale = runs.filter(({ data, measures }) => data === 'safe' && measures.staleReads).length
   const hasReads = runs.some(({ measures }) => measures.staleReads !== null)
   const limit = input.assumption ?? (stale > 0 || (hasReads && !input.checksFreshness) ? 'stale' : null)
@@ -160,6 +165,8 @@ function summaryOf({ runs, ...input }: RowInput): Omit<ComparisonRow, 'typical' 
     damage: kind && { kind, runs: worst.length, min: least, max: most, checks },
     blocked:
       inDoubtMs.length === 0 ? null : { runs: inDoubtMs.filter(Boolean).length, longestMs: max(inDoubtMs)! },
+    stopped: stoppedMs.length === 0 ? null : { runs: stoppedMs.length, longestMs: max(stoppedMs)! },
+    failovers: runs.filter(({ measures }) => measures.failoverMs !== null).length,
   }
 }
 

@@ -1,5 +1,5 @@
 /** Words the conclusion of a comparison. Every sentence is a count, a declaration, or a difference that `compareRows` found. */
-import { groups, sum } from 'd3-array'
+import { groups, max, sum } from 'd3-array'
 import type { Experiment } from '../experiment/experiment.ts'
 import { nameList } from '../narrative/name-list.ts'
 import { checkName } from '../narrative/verdict-text.ts'
@@ -16,7 +16,7 @@ import {
   type ComparisonRow,
   type RowInput,
 } from './comparison.ts'
-import type { Difference } from './differences.ts'
+import { ruleOf, type Difference } from './differences.ts'
 import { measureName, measureValue } from './measure-text.ts'
 import { RowWording, type Sentence } from './row-wording.ts'
 import { systemOf } from './setting-label.ts'
@@ -60,6 +60,14 @@ const headlineRules: readonly StatementRule[] = [
     ],
   },
   {
+    // A livelock needs bad luck too, and no number of seeds makes it hold in most of them.
+    say: (w) => (stopsAlike(w) ? [] : stopping(w)),
+    example: [
+      { finalOutageMs: 5800 },
+      'With Raft, service stops until the end in 20 of 20 runs, for up to 5.8 s.',
+    ],
+  },
+  {
     say: (w) => stated(w).flatMap((one) => difference(w, one)),
     example: [{ availability: 0.5 }, 'With Raft, availability is 50.0 % instead of 100.0 %.'],
   },
@@ -82,6 +90,13 @@ const detailRules: readonly StatementRule[] = [
     example: [
       { inDoubtMsMax: 900, both: true },
       'In both cases, a transaction is blocked in doubt in 20 of 20 runs, for up to 900 ms.',
+    ],
+  },
+  {
+    say: (w) => (stopsAlike(w) ? stopping(w) : []),
+    example: [
+      { finalOutageMs: 900, both: true },
+      'In both cases, service stops until the end in 20 of 20 runs, for up to 900 ms.',
     ],
   },
   { say: staleRuns, example: [{ staleReads: 3 }, 'With Raft, reads are stale in 20 of 20 runs.'] },
@@ -235,6 +250,25 @@ function blocking(w: RowWording): Sentence[] {
   })
 }
 
+/** Whether there are several rows, and service stops in the same share of the runs of each. */
+function stopsAlike({ active, comparison: { rows } }: RowWording): boolean {
+  const shares = active.map((row) => (rows[row]!.stopped?.runs ?? 0) / rows[row]!.runs)
+  return shares.length > 1 && new Set(shares).size === 1
+}
+
+function stopping(w: RowWording): Sentence[] {
+  const what = w.words('stopped.what')
+  const all = w.comparison.rows
+  const selected = w.where(({ stopped }) => stopped !== null)
+  const counts = byCount(selected, (row) => ({ count: all[row]!.stopped!.runs, runs: all[row]!.runs }))
+  if (counts.length > countsMax) return w.about(selected, 'damaged.rows', { what }, 'warning')
+  return counts.flatMap(({ rows, fact }) => {
+    const longestMs = max(rows, (row) => all[row]!.stopped!.longestMs)!
+    const time = measureValue('answerGapMsMax', longestMs)
+    return w.about(rows, 'blocked', { ...fact, what, time, others: 'none' }, 'warning')
+  })
+}
+
 /** Counts the stale reads of safe runs, however rare, unless a difference names them. */
 function staleRuns(w: RowWording): Sentence[] {
   const named = stated(w).flatMap(({ measure, worse }) => (measure === 'staleReads' ? worse : []))
@@ -271,13 +305,19 @@ function noDifference(w: RowWording): Sentence[] {
   const { seeds, seedsNeeded, compared } = w.comparison
   if (seeds <= 1) return w.say(seeds === 0 ? 'noRuns' : 'oneRunEach')
   if (seeds < seedsNeeded) return w.say('tooFewSeeds', { seeds, count: seedsNeeded })
-  const names = compared.map((one) => formatText(measureName(one), w.language, { initial: 'lower' }))
-  return w.say(names.length === 0 ? 'nothingCompared' : 'noDifference', { seeds, names: nameList(names) })
+  if (compared.length === 0) return w.say('nothingCompared')
+  const names = undisputed(w).map((one) => formatText(measureName(one), w.language, { initial: 'lower' }))
+  return names.length === 0 ? [] : w.say('noDifference', { seeds, names: nameList(names) })
+}
+
+/** The compared measures, without those of service if it stops more often in one row than in another. */
+function undisputed(w: RowWording): ComparedMetric[] {
+  return w.comparison.compared.filter((measure) => stopsAlike(w) || ruleOf(measure).column !== 'service')
 }
 
 /** How well the seeds support the differences, or else what a clear difference is. */
 function basis(w: RowWording): Sentence[] {
-  const { compared, seeds, seedsNeeded } = w.comparison
+  const { seeds, seedsNeeded } = w.comparison
   const [weakest] = stated(w).toSorted((a, b) => a.support.count - b.support.count)
   const support = weakest?.support
   if (support !== undefined)
@@ -285,7 +325,7 @@ function basis(w: RowWording): Sentence[] {
       ...support,
       differences: stated(w).length,
     })
-  if (w.active.length < 2 || seeds < seedsNeeded || compared.length === 0) return []
+  if (w.active.length < 2 || seeds < seedsNeeded || undisputed(w).length === 0) return []
   return w.say('clear')
 }
 

@@ -3,7 +3,9 @@ import { allFaults } from '../experiment/all-faults.ts'
 import type { Experiment } from '../experiment/experiment.ts'
 import { findFaultKind } from '../fault/kinds/index.ts'
 import { unreachedFaults } from '../fault/unreached-faults.ts'
+import { lengthUs } from '../measure/availability/spans.ts'
 import type { Measures } from '../measure/measures.ts'
+import { recoveryMsMax } from '../measure/metrics.ts'
 import type { DataAnswer } from '../narrative/result/result.ts'
 import type { RunFacts } from './compared-run.ts'
 import { guaranteeOf } from './guarantees.ts'
@@ -15,6 +17,7 @@ export function runFacts(experiment: Experiment, measures: Measures, answer: Dat
     ...inert.map(({ kind, fromUs }) => ({ kind, atMs: fromUs / 1000 })),
     ...unreachedFaults(experiment.faults, measures.faults).map(({ kind, atMs }) => ({ kind, atMs })),
   ]
+  const outage = measures.downtimes.at(-1)
   return {
     data: dataOf(answer, measures),
     amount: answer.state === 'unknown' ? 0 : answer.count,
@@ -23,8 +26,17 @@ export function runFacts(experiment: Experiment, measures: Measures, answer: Dat
     // An operator's command is no failure, and may be refused because it is not needed.
     inertFaults: inert.filter(({ kind }) => findFaultKind(kind)?.command === undefined).length,
     ...(ineffective.length > 0 && { ineffective }),
+    ...(outage?.isOpen === true && neverRecovered(measures) && { finalOutageMs: lengthUs(outage) / 1000 }),
     ...(answer.state === 'unknown' && { doubt: answer.detail ?? answer.lead }),
   }
+}
+
+/** Whether the run ended in an outage, which needs no fault, or in a fault's disruption. */
+export function neverRecovered(measures: Measures): boolean {
+  return (
+    recoveryMsMax(measures) === Infinity ||
+    measures.recoveries.some(({ interrupted, recoveryMs }) => interrupted && recoveryMs === null)
+  )
 }
 
 /** The answer about data, with the kind of damage that its count refers to. */

@@ -34,6 +34,7 @@ const factColumns = [
   'inertFaults',
   'doubt',
   'ineffective',
+  'finalOutageMs',
 ] as const satisfies (keyof RunFacts)[]
 
 /** The reasons why cells cannot be run, by the number of the cell. */
@@ -288,9 +289,12 @@ function factValue(fact: RunFacts[keyof RunFacts]): SqlValue {
 
 function factsOf(values: readonly (SqlValue | undefined)[]): Pick<SeedResult, 'facts'> {
   if (values[0] === null) return {}
-  const { doubt, ineffective, ...plain } = Object.fromEntries(factColumns.map((name, i) => [name, values[i]]))
+  const { doubt, ineffective, finalOutageMs, ...plain } = Object.fromEntries(
+    factColumns.map((name, i) => [name, values[i]]),
+  )
   const facts = {
     ...plain,
+    ...(finalOutageMs !== null && { finalOutageMs }),
     ...(typeof doubt === 'string' && { doubt: JSON.parse(doubt) as unknown }),
     ...(typeof ineffective === 'string' && { ineffective: JSON.parse(ineffective) as unknown }),
   }

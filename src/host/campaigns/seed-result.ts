@@ -1,7 +1,7 @@
 /** A campaign's unit of work: one simulated run, reduced to its verdicts and metrics. */
 import type { SeedResult, SeedViolation } from '../../contract/campaign.ts'
 import { runSeed } from '../../core/campaign/seed-runner.ts'
-import { runFacts } from '../../core/comparison/run-facts.ts'
+import { neverRecovered, runFacts } from '../../core/comparison/run-facts.ts'
 import { SuspicionLog } from '../../core/detect/suspicion-log.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { mayViolateLiveness, reportedVerdicts } from '../../core/experiment/budget/liveness.ts'
@@ -43,9 +43,7 @@ export function seedResult(experiment: Experiment, baseline?: Baseline): SeedRes
   return {
     answer: outcome.verdict,
     violations: reported.flatMap(violationOf),
-    neverRecovered: measures.recoveries.some(
-      ({ interrupted, recoveryMs }) => interrupted && recoveryMs === null,
-    ),
+    neverRecovered: neverRecovered(measures),
     measures: campaignValues({
       ...measures,
       messageBytes: messageSizes.bytes,

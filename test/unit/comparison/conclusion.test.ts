@@ -178,6 +178,23 @@ test('rare blocking leads, is denied only of a row that measures it, and gets th
   expect(textOf([rowOf(nodes(3), () => ({ inDoubtMsMax: 1 })), rowOf(nodes(5))])).not.toContain('in doubt')
 })
 
+describe('service that stops until the end', () => {
+  const stoppingIn = (size: number, count: number) =>
+    rowOf(nodes(size), (seed) => (seed <= count ? { finalOutageMs: 1000 * seed, availability: 0.2 } : {}))
+
+  test('leads, however rare, and availability is then not said to have no clear difference', () => {
+    expect(textOf([stoppingIn(3, 2), stoppingIn(5, 0)])).toMatch(
+      /^With 3 nodes, service stops until the end in 2 of 20 runs, for up to 2\.0 s\. In 20 seeds, no clear difference was found in median latency, /,
+    )
+  })
+
+  test('is a detail if it is as frequent in every row', () => {
+    expect(textOf([stoppingIn(3, 2), stoppingIn(5, 2)])).toMatch(
+      /^In 20 seeds, no clear difference was found in availability, .* In both cases, service stops until the end in 2 of 20 /,
+    )
+  })
+})
+
 describe('a difference', () => {
   test('must be large in three quarters of the seeds', () => {
     const slowIn = (count: number) => [

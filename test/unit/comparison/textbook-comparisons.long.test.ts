@@ -132,6 +132,20 @@ const lessons: readonly Lesson[] = [
     headline: /no clear difference/,
     adds: /In both cases, “Add member” at 3\.0 s had no effect in any run\./,
   },
+  {
+    name: 'timeout-spreads',
+    path: 'config.electionSpreadPercent',
+    values: [0, 3, 100],
+    headline: /^With timeout spread = 0 %, service stops until the end in .* for up to 11\.\d s\./,
+    adds: /With timeout spread = 3 %, a failover takes [\d.]+ s, against \d+ ms with timeout spread = 100 %/,
+  },
+  {
+    name: 'paxos-backoff',
+    path: 'config.backOff',
+    values: ['none', 'random'],
+    headline: /^With “Retry at once”, service stops until the end in \d+ of \d+ runs/,
+    never: /no clear difference was found in availability/,
+  },
 ]
 
 const readJson = (path: string): unknown => JSON.parse(readFileSync(new URL(path, import.meta.url), 'utf8'))
@@ -179,7 +193,7 @@ test.runIf(isSoak)(
     const { comparison } = steps.find(({ id }) => id === 'sizes')!
     const [headline] = wordsOf(campaignOf(comparison.experiment, { path: 'nodes', values: [3, 5, 7] }, 10))
     expect(headline).toMatch(
-      /^With 3 nodes, availability is .* With 7 nodes, an answer takes .* with 5 nodes\./,
+      /^With 3 nodes, service stops .* availability is .* With 7 nodes, an answer takes .* with 5 nodes\./,
     )
   },
 )

@@ -72,7 +72,8 @@ export function rowViews(comparison: Comparison, names: readonly RowName[], lang
           : { text: figureOf(row, measure), tone: isWorse ? 'warning' : null }
       const text = row.runs === 0 ? '–' : formatText(answer.text, language)
       const guarantee = column === 'data' ? guaranteeRemark(row, language) : ''
-      const remark = [guarantee, ...otherFigures(comparison, row, column, language)]
+      const stops = column === 'service' ? stopsRemark(row, language) : ''
+      const remark = [guarantee, stops, ...otherFigures(comparison, row, column, language)]
         .filter(Boolean)
         .join(' · ')
       const isToned = answer.tone === 'bad' || answer.tone === 'warning'
@@ -168,6 +169,12 @@ function guaranteeRemark({ runs, damaged, undecided, guarantee }: ComparisonRow,
   return formatKey(`comparison.cell.${guarantee === 'beyond' ? 'none' : guarantee}`, language)
 }
 
+function stopsRemark({ stopped, runs }: ComparisonRow, language: Language): string {
+  return stopped === null
+    ? ''
+    : formatText(textFor('comparison.cell.stopped', { count: stopped.runs, runs }), language)
+}
+
 /** Every figure that the conclusion names can be found in the rows. */
 function otherFigures(
   { differences, shown }: Comparison,
@@ -182,8 +189,18 @@ function otherFigures(
     .map((values) => formatText(textFor('text.setting', values), language))
 }
 
-function figureOf({ typical, blocked, runs }: ComparisonRow, measure: ComparedMeasure): CatalogueText {
+function figureOf(
+  { typical, blocked, failovers, runs }: ComparisonRow,
+  measure: ComparedMeasure,
+): CatalogueText {
   const value = typical[measure]
+  // The median leaves out the runs in which no node took over, which may be the worst.
+  if (measure === 'failoverMs' && failovers < runs)
+    return textFor('comparison.cell.failovers', {
+      time: measureValue(measure, value ?? 0),
+      count: failovers,
+      runs,
+    })
   if (value === null) return textFor('comparison.cell.unmeasured')
   if (measure !== 'inDoubtMsMax' || blocked!.runs === 0) return measureValue(measure, value)
   const time = measureValue(measure, blocked!.longestMs)
