@@ -24,6 +24,8 @@ export interface CampaignPlan {
   readonly swarm: boolean
   /** The generator of random faults. If absent, `swarm` selects generator 2. */
   readonly generator?: GeneratorVersion
+  /** Whether all cells do without compare-and-set, because one would reject it. A new campaign decides that itself. */
+  readonly omitsCas?: boolean
 }
 
 /** One setting and the values that it takes. */

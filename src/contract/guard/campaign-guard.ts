@@ -27,6 +27,7 @@ export const campaignGuard = record({
   seeds: record({ from: seed, upTo: seed }),
   swarm: flag(),
   generator: v.exactOptional(generatorGuard),
+  omitsCas: v.exactOptional(flag()),
 })
 
 /** The cells of a stored campaign that cannot be run, each with its reason. */

@@ -25,6 +25,8 @@ export interface RowInput {
   readonly problem: CatalogueText | null
   /** Whether the system rejects some of the workload's operations. */
   readonly rejectsOperations: boolean
+  /** Whether it would have, so that no row got those operations. */
+  readonly limitsWorkload?: boolean
   readonly assumption: Assumption | null
   readonly checksFreshness: boolean
   readonly runs: readonly ComparedRun[]

@@ -116,6 +116,10 @@ const detailRules: readonly StatementRule[] = [
     say: ofRows('notSeen', isUndamaged('none', 'beyond')),
     example: [{ guarantee: 'none' }, 'With Raft, no damage was found, but safe data is not guaranteed.'],
   },
+  {
+    say: ofRows('limitsWorkload', ({ limitsWorkload }) => limitsWorkload === true),
+    example: [{ limitsWorkload: true }, 'With Raft, compare-and-set would be rejected, so no run uses it.'],
+  },
 ]
 
 const warningRules: readonly StatementRule[] = [

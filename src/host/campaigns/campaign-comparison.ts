@@ -5,11 +5,11 @@ import { compareRows } from '../../core/comparison/comparison.ts'
 import { assumptionOf, checksFreshness } from '../../core/comparison/guarantees.ts'
 import { withReleasedKeys, type ReleasedComparison } from '../../core/comparison/released-keys.ts'
 import { systemOf } from '../../core/comparison/setting-label.ts'
+import { hasRejectedCas, noCasSetting } from '../../core/comparison/shared-workload.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { withChangesExpanded } from '../../core/experiment/setting-value.ts'
 import { workloadIds } from '../../core/model/operation.ts'
 import { isSafetyCheck } from '../../core/narrative/result/data-answer.ts'
-import { findProtocolInfo } from '../../core/protocol/protocol-info-of.ts'
 import type { CampaignFile, StoredSeedResult } from './campaign-file.ts'
 import { cellSettingsOf } from './cells.ts'
 
@@ -19,7 +19,8 @@ export function campaignComparison(file: CampaignFile): ReleasedComparison {
     // A setting with one value tells no row from another.
     settings: settings.filter((_, axis) => plan.grid[axis]!.values.length > 1),
     problem: file.problems.get(cell) ?? null,
-    rejectsOperations: rejectsOperations(plan, settings),
+    rejectsOperations: plan.omitsCas !== true && rejectsCas(plan, settings),
+    limitsWorkload: plan.omitsCas === true && rejectsCas(plan, settings),
     assumption: assumptionOf(systemOf(plan.experiment, settings)),
     checksFreshness: checksFreshness(withWorkload(systemOf(plan.experiment, settings), settings)),
     runs: file.seedsOf(cell).map(comparedRunOf),
@@ -40,15 +41,12 @@ function withWorkload(experiment: Experiment, settings: readonly Setting[]): Exp
   return { ...experiment, workload: { ...experiment.workload, kind: known } }
 }
 
-function rejectsOperations({ experiment }: CampaignPlan, settings: readonly Setting[]): boolean {
-  const valueOf = (path: string): unknown =>
-    withChangesExpanded(settings).find((setting) => setting.path === path)?.value
-  const protocol = valueOf('protocol')
-  const kind = withWorkload(experiment, settings).workload.kind
-  const hasCas =
-    (kind === 'register' || kind === 'kv') &&
-    (valueOf('workload.mix.cas') ?? experiment.workload.mix.cas) !== 0
-  return hasCas && typeof protocol === 'string' && findProtocolInfo({ protocol })?.rejectsCas === true
+function rejectsCas({ experiment }: CampaignPlan, settings: readonly Setting[]): boolean {
+  const system = withWorkload(systemOf(experiment, settings), settings)
+  const { workload } = system
+  const cas = withChangesExpanded(settings).find(({ path }) => path === noCasSetting.path)?.value
+  const mix = { ...workload.mix, ...(typeof cas === 'number' && { cas }) }
+  return hasRejectedCas({ ...system, workload: { ...workload, mix } })
 }
 
 /** For a run that was stored without its facts, as far as its verdicts and measures tell them. */

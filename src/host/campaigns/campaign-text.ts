@@ -9,6 +9,7 @@ import type {
 } from '../../contract/campaign.ts'
 import type { Comparison } from '../../core/comparison/comparison.ts'
 import { conclusionOf, conclusionText } from '../../core/comparison/conclusion.ts'
+import { noCasSetting } from '../../core/comparison/shared-workload.ts'
 import { changesPath, changeTexts } from '../../core/experiment/setting-value.ts'
 import type { Language } from '../../core/text/language.ts'
 import { formatText } from '../../core/text/format.ts'
@@ -81,11 +82,11 @@ function withDeadline(settings: readonly Setting[], { deadlineMs }: CampaignResu
 
 /** The arguments that reproduce that run: the same experiment, settings and seed. */
 function runArguments(
-  { source, swarm, generator }: CampaignPlan,
+  { source, swarm, generator, omitsCas }: CampaignPlan,
   settings: readonly Setting[],
   seed: number,
 ): string[] {
-  const set = settings
+  const set = [...settings, ...(omitsCas === true ? [noCasSetting] : [])]
     .flatMap((setting) =>
       setting.path === changesPath ? changeTexts(String(setting.value)) : settingText(setting),
     )

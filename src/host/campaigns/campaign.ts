@@ -22,7 +22,7 @@ import { cellsCsv, runsCsv } from './campaign-csv.ts'
 import { CampaignFile, type CellProblems } from './campaign-file.ts'
 import { campaignResult } from './campaign-result.ts'
 import { cellBaselines, type CellBaselines } from './cell-baselines.ts'
-import { cellsOf, runCountOf, seedExperiment, type Cell } from './cells.ts'
+import { cellsOf, runCountOf, seedExperiment, withSharedWorkload, type Cell } from './cells.ts'
 import { distribute, type PoolOptions } from './worker-pool.ts'
 import { seedResult } from './seed-result.ts'
 import { settingText } from './setting-text.ts'
@@ -76,14 +76,14 @@ export class Campaign {
   }
 
   /** Creates a campaign. With a `path` it is stored there and can be resumed; with null it is kept in memory only. */
-  static create(plan: CampaignPlan, path: string | null): Campaign {
-    const cells = cellsOf(plan)
+  static create(given: CampaignPlan, path: string | null): Campaign {
+    const { plan, cells } = withSharedWorkload(given)
     return new Campaign(CampaignFile.create(path, plan, buildId(), problemsOf(cells)), cells)
   }
 
   /** Replaces the campaign in the file. The old one is kept if the plan is refused or cannot be written. */
-  static replace(plan: CampaignPlan, path: string): Campaign {
-    const cells = cellsOf(plan)
+  static replace(given: CampaignPlan, path: string): Campaign {
+    const { plan, cells } = withSharedWorkload(given)
     return new Campaign(CampaignFile.replace(path, plan, buildId(), problemsOf(cells)), cells)
   }
 
@@ -96,7 +96,7 @@ export class Campaign {
   }
 
   /** The id that a campaign of this plan has in this build. */
-  static idOf(plan: CampaignPlan, versions = buildId()): string {
+  static idOf({ omitsCas: _derived, ...plan }: CampaignPlan, versions = buildId()): string {
     return hashOf(canonicalJson(JSON.parse(JSON.stringify([plan, versions])) as Json))
   }
 

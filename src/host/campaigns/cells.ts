@@ -4,6 +4,7 @@ import { campaignGuard } from '../../contract/guard/campaign-guard.ts'
 import { validateWith } from '../../contract/guard/validate.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { required } from '../../core/base/assert.ts'
+import { shouldOmitCas, withoutCas } from '../../core/comparison/shared-workload.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { changesPath, changeTexts } from '../../core/experiment/setting-value.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
@@ -50,7 +51,8 @@ export function cellSettingsOf({ grid, seeds }: CampaignPlan): Setting[][] {
 
 /** The cells of the grid. Throws a `UserError` if none of them has a valid experiment. */
 export function cellsOf(plan: CampaignPlan): Cell[] {
-  const simulated = { ...plan.experiment, driver: 'simulated' } as const
+  const experiment = plan.omitsCas === true ? withoutCas(plan.experiment) : plan.experiment
+  const simulated = { ...experiment, driver: 'simulated' } as const
   const cells = cellSettingsOf(plan).map((settings): Cell => {
     try {
       return { settings, experiment: withSettings(simulated, settings.flatMap(overridesOf)), problem: null }
@@ -63,6 +65,20 @@ export function cellsOf(plan: CampaignPlan): Cell[] {
   if (first?.problem && cells.every(({ problem }) => problem !== null))
     throw new UserError(problemInCell(first.problem, first.settings))
   return cells
+}
+
+/** The plan and the cells of a new campaign, whose systems get the operations that all of them serve. */
+export function withSharedWorkload({ omitsCas: _, ...given }: CampaignPlan): {
+  readonly plan: CampaignPlan
+  readonly cells: readonly Cell[]
+} {
+  const cells = cellsOf(given)
+  const valid = cells.filter(({ experiment }) => experiment !== null)
+  const variants = valid.map(({ experiment }) => experiment!)
+  const paths = valid.flatMap(({ settings }) => settings.flatMap(overridesOf)).map(({ path }) => path)
+  if (!shouldOmitCas(given.experiment, variants, paths)) return { plan: given, cells }
+  const plan = { ...given, omitsCas: true }
+  return { plan, cells: cellsOf(plan) }
 }
 
 /** A problem names its setting, so the cell's settings are added only if there are several. */

@@ -45,6 +45,7 @@ describe('the example of each rule', () => {
       config = {},
       problem = null,
       rejectsOperations = false,
+      limitsWorkload = false,
       assumption = null,
       checksFreshness = true,
     } = change
@@ -53,6 +54,7 @@ describe('the example of each rule', () => {
         ...rowOf(system('raft'), () => change, seeds),
         problem,
         rejectsOperations,
+        limitsWorkload,
         assumption,
         checksFreshness,
       },

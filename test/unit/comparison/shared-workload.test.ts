@@ -1,0 +1,51 @@
+import { expect, onTestFinished, test } from 'vitest'
+import type { CampaignPlan } from '../../../src/contract/campaign.ts'
+import { campaignReport } from '../../../src/host/campaigns/campaign-text.ts'
+import { Campaign } from '../../../src/host/campaigns/campaign.ts'
+import { cellsOf, validatePlan, withSharedWorkload, type Cell } from '../../../src/host/campaigns/cells.ts'
+import { parseAxis } from '../../../src/host/campaigns/setting-text.ts'
+import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
+
+const planOf = (axes: string, change = {}): CampaignPlan => ({
+  experiment: validExperiment({ name: 'Systems', protocol: 'raft', ...change }),
+  source: 'systems.json',
+  grid: axes.split(' ').map(parseAxis),
+  seeds: { from: 1, upTo: 1 },
+  swarm: false,
+})
+const weightsOf = (cells: readonly Cell[]) =>
+  cells.flatMap(({ experiment }) => experiment?.workload.mix.cas ?? [])
+
+test.each([
+  ['protocol=raft,dynamo', {}, [0, 0]],
+  ['protocol=raft,dynamo', { protocol: 'dynamo', workload: { kind: 'kv' } }, [0, 0]],
+  ['protocol=raft,dynamo', { workload: { mix: { read: 90 } } }, [0, 0]],
+  ['changes=,protocol=dynamo;config.R=1', {}, [0, 0]],
+  ['protocol=raft,multi-paxos', {}, [10, 10]],
+  ['protocol=raft,dynamo', { workload: { mix: { cas: 30 } } }, [30, 30]],
+  ['protocol=raft,dynamo', { workload: { mix: { read: 0, write: 0 } } }, [10, 10]],
+  ['protocol=raft,dynamo', { protocol: 'dynamo', workload: { kind: 'kv', mix: { cas: 10 } } }, [10, 10]],
+  ['protocol=raft,dynamo workload.mix.cas=10', {}, [10, 10]],
+  ['protocol=raft,dynamo config.preVote=false', {}, [10]],
+])('the valid cells of %s with %j give compare-and-set the weights %j', (axes, change, weights) => {
+  const { plan, cells } = withSharedWorkload({ ...planOf(axes, change), omitsCas: true })
+  expect(weightsOf(cells)).toEqual(weights)
+  expect(weightsOf(cellsOf(validatePlan(plan)))).toEqual(weights)
+})
+
+test('the plan of an earlier release keeps the workload with which it ran', () => {
+  expect(weightsOf(cellsOf(planOf('protocol=raft,dynamo')))).toEqual([10, 10])
+})
+
+test('a campaign without compare-and-set names the system that lacks it, and commands that repeat its runs', () => {
+  const plan = planOf('protocol=raft,dynamo')
+  const campaign = Campaign.create(plan, null)
+  onTestFinished(() => campaign.close())
+  expect(campaign.id).toBe(Campaign.idOf(plan))
+  expect(campaign.comparison.rows).toMatchObject([
+    { limitsWorkload: false, rejectsOperations: false },
+    { limitsWorkload: true, rejectsOperations: false },
+  ])
+  const { cells } = campaignReport(campaign, 'en', (args) => args.join(' '))
+  expect(cells[0]!.open).toContain('--set protocol=raft --set workload.mix.cas=0')
+})
