@@ -5,6 +5,7 @@ import type { ExperimentFile } from '../../src/core/experiment/experiment-file.t
 import { experimentProblem } from '../../src/core/experiment/validation/experiment-problem.ts'
 import { namesProblem } from '../../src/core/experiment/validation/name-problem.ts'
 import { runLabels } from '../../src/core/experiment/run-label.ts'
+import { protocolInfoOf } from '../../src/core/protocol/protocol-info-of.ts'
 import { protocolInfos } from '../../src/core/protocol/protocol-infos.ts'
 import { validExperiment } from '../../src/host/experiments/experiment-text.ts'
 import { withProtocol } from '../../src/renderer/stores/experiment/draft-edits.ts'
@@ -33,5 +34,21 @@ test.each(protocolInfos)(
       const kinds = changed.faults.map(({ kind }) => kind)
       expect(() => [budgetOf(changed), runLabels(changed, info, kinds)], preset.name).not.toThrow()
     }
+  },
+)
+
+test.each([
+  ['raft', 'paxos', 'new', 10],
+  ['paxos', 'paxos', undefined, 10],
+  ['raft', 'dynamo', undefined, 0],
+  ['raft', 'multi-paxos', undefined, 10],
+])(
+  'a change from %s to %s gives the decrees %s, and compare-and-set the weight %i',
+  (from, to, decrees, cas) => {
+    const { workload } = withProtocol(
+      validExperiment({ name: 'New', protocol: from }),
+      protocolInfoOf({ protocol: to }),
+    )
+    expect([workload.decrees, workload.mix.cas]).toEqual([decrees, cas])
   },
 )

@@ -33,8 +33,11 @@ const protocols = useProtocolChoices(({ workloads }) => workloads.includes(draft
 
 /** Settings of the same name mean different things to different protocols, so none is carried over. */
 function setProtocol(id: string): void {
+  const { mix } = draft.experiment.workload
   draft.set({ config: {} })
   draft.setProtocol(id)
+  // The lab prescribes the operations, even if this protocol rejects some.
+  if (draft.experiment.workload.mix.cas !== mix.cas) draft.setWorkload({ mix })
 }
 </script>
 

@@ -1,7 +1,8 @@
 import type { Draft } from '../../../contract/draft.ts'
+import { shouldOmitCas, withoutCas } from '../../../core/comparison/shared-workload.ts'
 import { configProblem } from '../../../core/experiment/validation/config-problem.ts'
 import { detectorProblem } from '../../../core/experiment/validation/detector-problem.ts'
-import { withExperimentDefaults } from '../../../core/experiment/experiment-of.ts'
+import { experimentFormatOf, withExperimentDefaults } from '../../../core/experiment/experiment-of.ts'
 import { checksProblem } from '../../../core/experiment/validation/experiment-problem.ts'
 import {
   driverCapabilities,
@@ -15,7 +16,7 @@ import { systemProtocol } from '../../../core/protocol/external/system-manifest.
 import { protocolInfos } from '../../../core/protocol/protocol-infos.ts'
 import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
 import { configWithSiteDefaults, withSiteDefaultsUpdated } from '../../../core/experiment/site-defaults.ts'
-import { isOpenEnded, withoutEnd } from '../../../core/experiment/sandbox.ts'
+import { withoutEnd } from '../../../core/experiment/sandbox.ts'
 import { withSitesResized } from '../../../core/experiment/site-edits.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 
@@ -88,19 +89,30 @@ function withOtherProtocol(experiment: Experiment, info: ProtocolInfo): Experime
     workload: info.workloads.includes(workload.kind) ? workload : { ...general, kind: info.workloads[0]! },
   }
   return {
-    ...(info === maelstromInfo ? withMaelstromClients({ ...next, nodeNames: ['n0'] }, nodes) : next),
-    ...(isOpenEnded(next) && next.workload.kind === 'decree' && { workload: asSandbox(next).workload }),
+    ...(info === maelstromInfo
+      ? withMaelstromClients({ ...next, nodeNames: ['n0'] }, nodes)
+      : withFittingRequests(next, experiment)),
     checks: checksProblem(next, info) === null ? next.checks : null,
     detector: detectorProblem({ ...next, unsafe: true }, info) === null ? (next.detector ?? null) : null,
   }
 }
 
-/** The experiment with the duration "Until I stop". Its Paxos clients open new decrees, unless the user chose otherwise. */
+/** Adapts the clients' requests to a protocol that was just chosen. */
+function withFittingRequests(after: Experiment, before: Experiment): Experiment {
+  if (after.protocol === before.protocol) return after
+  return shouldOmitCas(before, [after]) ? withoutCas(after) : withNewDecrees(after)
+}
+
+/** A decided decree is answered without a quorum, so Paxos clients open new ones, unless the user chose otherwise. */
+function withNewDecrees(experiment: Experiment): Experiment {
+  if (experiment.workload.kind !== 'decree') return experiment
+  const changed = { ...experiment, workload: { decrees: 'new', ...experiment.workload } } as const
+  return { ...changed, format: experimentFormatOf(changed) }
+}
+
+/** The experiment with the duration "Until I stop". */
 export function asSandbox(experiment: Experiment): Experiment {
-  const { workload } = experiment
-  return withoutEnd(
-    workload.kind === 'decree' ? { ...experiment, workload: { decrees: 'new', ...workload } } : experiment,
-  )
+  return withoutEnd(withNewDecrees(experiment))
 }
 
 /** The experiment with the clients that its Maelstrom workload prescribes, at the same request rate. */
