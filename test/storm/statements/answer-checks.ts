@@ -296,6 +296,8 @@ export function checkWhyAnswer(
       'why: named fault',
       why,
     )
+  if (/One slow request/.test(why.text))
+    expect(run.requests.filter(isMissed).length === 1, 'why: one slow request')
   if (/No fault was injected/.test(why.text)) expect(ids.length === 0, 'why: no fault was injected')
 
   const results = why.effects.map(({ fault, text }) => ({ fault, text: text.replace('without it: ', '') }))

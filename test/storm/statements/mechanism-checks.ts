@@ -111,6 +111,15 @@ function lostService(run: ObservedRun, measures: Measures, service: ResultText['
       ({ evidence: { clients = [], nodes } }, list, activity) =>
         areClients(list, clients) && namesIn(activity) === (/waiting for/.test(activity) ? nodes.join() : ''),
     ),
+    lostQuorum(measures),
+    [
+      /^(n\d+) was in doubt about a transaction for [\d.]+ m?s/,
+      (node) => {
+        const countBefore = (kind: string, atUs: number): number =>
+          run.notes(kind).filter((note) => note.node === node && note.timeUs < atUs).length
+        return countBefore('blocked', Infinity) > countBefore('unblocked', period.fromUs)
+      },
+    ],
     [
       /^For ([\d.]+) (m?s) there was no working leader/,
       (number, unit) => {
@@ -128,6 +137,17 @@ function lostService(run: ObservedRun, measures: Measures, service: ResultText['
         return isRounded(number, unit, coveredUs(period, spans)) && !spans.some(isWrittenIn)
       },
     ],
+  ]
+}
+
+function lostQuorum({ quorum }: Measures): Sentence {
+  const spans = quorum?.filter(({ state, needed }) => state === 'lost' && needed > 1) ?? []
+  const all = quorum?.filter(({ state }) => state === 'lost') ?? []
+  // A cluster of one node needs one.
+  const lostUs = coveredUs({ fromUs: 0, untilUs: Infinity }, spans.length > 0 ? spans : all)
+  return [
+    /^For ([\d.]+) (m?s), no group of running nodes had a quorum/,
+    (number, unit) => isRounded(number, unit, lostUs),
   ]
 }
 

@@ -5,7 +5,7 @@ import type { NarratedRun } from '../../../src/core/narrative/narrated-run.ts'
 import { dataRules } from '../../../src/core/narrative/result/data-answer.ts'
 import { damageRules } from '../../../src/core/narrative/result/data-mechanism.ts'
 import { resultText } from '../../../src/core/narrative/result/result-text.ts'
-import type { Example } from '../../../src/core/narrative/result/rule.ts'
+import { crashesOf, type Example } from '../../../src/core/narrative/result/rule.ts'
 import { servedRules } from '../../../src/core/narrative/result/service-answer.ts'
 import { serviceRules } from '../../../src/core/narrative/result/service-mechanism.ts'
 import { survivalRules } from '../../../src/core/narrative/result/survival.ts'
@@ -89,5 +89,56 @@ describe('a run whose votes time out', () => {
       rule: null,
       text: expect.stringMatching(/^Caused by the 250\sms delay/),
     })
+  })
+})
+
+describe('the answer to "Why?"', () => {
+  const whyOf = async (experiment: object, given = {}) =>
+    resultText(await resultFor({ experiment, given, says: '' }, true), 'en').why
+  const lostQuorum = /For 1\.0\ss, no group of running nodes had a quorum\./
+
+  test('states a lost quorum once, even if no request suffered or the data was damaged', async () => {
+    const experiment = { faults: crashesOf('n1', 'n2') }
+    const served = { measures: { impact: null, requests: { slow: 0, unanswered: 0 } } }
+    expect(await whyOf(experiment, served)).toMatchObject({
+      state: 'nothing',
+      text: expect.stringMatching(lostQuorum),
+    })
+    expect((await whyOf(rerunRules[0]!.example.experiment!)).text).toMatch(lostQuorum)
+    expect((await whyOf(experiment)).text.match(/quorum/g)).toHaveLength(1)
+    expect((await whyOf({ faults: crashesOf('leader') })).text).not.toContain('quorum')
+  })
+
+  test('names the only intervention, and counts several', async () => {
+    const delay = {
+      kind: 'intercept',
+      next: { type: 'Prepare', to: 'n2' },
+      how: { kind: 'delay', byMs: 900 },
+    }
+    const textWith = async (...times: number[]) =>
+      (await whyOf({ protocol: 'two-phase-commit', deeds: times.map((atMs) => ({ ...delay, atMs })) })).text
+    expect(await textWith(1000)).toContain('Intervention: the next Prepare message to n2 is delayed')
+    expect(await textWith(1000, 2000)).toContain('The run has 2 interventions.')
+  })
+
+  test('names a transaction that was already in doubt when the longest outage began', async () => {
+    const next = { type: 'Commit', to: 'n2', count: 2 }
+    const { text } = await whyOf({
+      protocol: 'two-phase-commit',
+      nodes: 4,
+      durationSeconds: 8,
+      deeds: [{ kind: 'intercept', next, how: { kind: 'drop' }, atMs: 1900 }],
+      faults: [{ kind: 'loss', links: 'n1-n2', probability: 1, atMs: 2150, untilMs: 6000 }],
+    })
+    expect(text).toMatch(/n2 was in doubt about a transaction for 4\.\d\ss\./)
+  })
+
+  test('blames no set of faults for one slow request', async () => {
+    const experiment = { faults: crashesOf('n1', 'n2') }
+    const slowly = (slow: number) => ({
+      measures: { impact: { kind: 'scattered' }, requests: { slow, unanswered: 0 } },
+    })
+    expect(await whyOf(experiment, slowly(1))).toMatchObject({ state: 'unknown', faults: [] })
+    expect((await whyOf(experiment, slowly(2))).faults).toEqual(['f1', 'f2'])
   })
 })

@@ -10,6 +10,11 @@ export const crashFigures: FigureSource = {
   figures: (run) => [...supervision(run), ...quorum(run)],
 }
 
+/** Says for how long a consensus protocol had no quorum; nothing if it always had one. */
+export function lostQuorumTexts(run: MeasuredRun): KeyFigure['sentence'][] {
+  return quorum(run).flatMap(({ name, sentence }) => (name === 'quorumLostMs' ? sentence : []))
+}
+
 function supervision({ narratedEvents }: MeasuredRun): readonly KeyFigure[] {
   const decisions = narratedEvents.filter((event) => event.kind === 'supervised')
   if (decisions.length === 0) return []

@@ -1,8 +1,10 @@
 /** Says which faults are to blame, and claims no more than the re-runs bear out. */
 import type { FaultReport } from '../../measure/measures.ts'
+import { isWorkloadChange } from '../../model/intervention.ts'
 import type { Blame } from '../../model/results/blame.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { faultName, faultRoles } from '../fault-name.ts'
+import { interventionResult } from '../intervention-text.ts'
 import type { MeasuredRun } from '../key-figures/figure-source.ts'
 import type { WhyAnswer } from './result.ts'
 
@@ -25,6 +27,8 @@ interface Context {
   readonly areSeparate?: boolean
   /** The faults that were active in the period, if the harm has one. */
   readonly active?: readonly FaultReport[]
+  /** Whether the harm is a single slow request, which any earlier fault can bring about by shifting the timing. */
+  readonly isSlight?: boolean
 }
 
 /** A fault is needed if less of the effect remains without it, and a set suffices if it has this much alone. */
@@ -37,15 +41,14 @@ export function blameStatement<R>(
   blame: Blame<R>,
   outcomeOf: (remainder: R) => Outcome,
   run: MeasuredRun,
-  { hasMechanism, areSeparate = false, active = [] }: Context,
+  { hasMechanism, areSeparate = false, active = [], isSlight = false }: Context,
 ): BlameStatement {
   const { measures } = run
   const { method, sets, without = [] } = blame
   const reports = measures.faults.filter(({ fault }) => sets.flat().includes(fault))
   const faults = reports.map(({ fault }) => fault)
   const count = faults.length
-  const interventions = measures.interventions?.length ?? 0
-  const others = interventions === 0 ? [] : [textFor('why.interventions', { count: interventions })]
+  const others = interventionSentences(run)
   if (measures.faults.length === 0)
     return { state: 'no-fault', faults: [], effects: [], sentences: [textFor('why.noFaults'), ...others] }
   if (method === 'inferred') {
@@ -68,6 +71,8 @@ export function blameStatement<R>(
   }
   if (count === 0)
     return { state: 'no-fault', faults, effects, sentences: [textFor('why.no-fault'), ...others] }
+  if (isSlight && count > 1)
+    return { state: 'unknown', faults: [], effects, sentences: [textFor('why.slight')] }
   const relation = relationOf(blame)
   const state = relation === 'together' && areSeparate ? 'several' : relation
   const remainder = without.find(({ fault }) => fault === faults[0])
@@ -81,6 +86,17 @@ export function blameStatement<R>(
   }[state]
   const names = faultList(reports, run, state === 'either' && areSingle ? 'or' : 'and')
   return { state, faults, effects, sentences: [textFor(key, { faults: names, sets: sets.length })] }
+}
+
+/** Names the only intervention that acted on the cluster, or else counts all. A name could give away a lab's secret bug. */
+function interventionSentences({
+  experiment,
+  measures: { interventions = [] },
+}: MeasuredRun): CatalogueText[] {
+  const acting = interventions.filter(({ action, matches }) => matches !== 0 && !isWorkloadChange(action))
+  if (acting.length === 1 && experiment.secret === undefined)
+    return [interventionResult(acting[0]!, experiment.protocol)]
+  return interventions.length === 0 ? [] : [textFor('why.interventions', { count: interventions.length })]
 }
 
 /** An observed mechanism needs no "Probably": the faults are then only said to have come before it. */

@@ -3,7 +3,7 @@
  * what the trace shows, or quotes the nodes. None reads the deadline.
  */
 import { answeredPeriod } from '../../measure/availability/impact.ts'
-import { overlapUs, union, type Span } from '../../measure/availability/spans.ts'
+import { lengthUs, overlapUs, union, type Span } from '../../measure/availability/spans.ts'
 import { faultsDuring, longestIn } from '../../measure/disruption/suspects.ts'
 import { isBackground } from '../../measure/recovery.ts'
 import { clientIds } from '../../model/identity.ts'
@@ -11,6 +11,7 @@ import type { Disruption } from '../../model/results/disruption.ts'
 import { topologyOf } from '../../model/settings/sites.ts'
 import { duration, sum } from '../../protocol/key-figure.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
+import { blockagesOf } from '../../trace/blockages.ts'
 import { isQuorumKnown, type MeasuredRun } from '../key-figures/figure-source.ts'
 import { periodText } from '../period-text.ts'
 import {
@@ -182,9 +183,19 @@ function statedLack(
   // The answer about service names these clients too.
   if (run.measures.impact?.longerWait && test !== isStranded)
     statements.push(...further(isStranded, strandedClientsText))
-  const inDoubt = unusualNotes(run.measures).find(({ note }) => note === 'blocked')
-  if (statements.length === 1 && inDoubt !== undefined) statements.push(quotationText(inDoubt))
+  if (statements.length === 1) statements.push(...inDoubtTexts(lost))
   return { statements, disruption: lack }
+}
+
+/** Quotes a node that came to be in doubt in the period, or else names one that already was. */
+function inDoubtTexts({ run, period }: LostService): CatalogueText[] {
+  const quotation = unusualNotes(run.measures).find(({ note }) => note === 'blocked')
+  if (quotation !== undefined) return [quotationText(quotation)]
+  if (run.info.family !== 'atomic-commitment') return []
+  // The last one ends latest.
+  const earlier = blockagesOf(run.narratedEvents, run.endUs).findLast(({ fromUs }) => fromUs < period.fromUs)
+  if (earlier === undefined || overlapUs(earlier, period) === 0) return []
+  return [textFor('why.cause.inDoubt', { node: earlier.node, time: duration(lengthUs(earlier)) })]
 }
 
 function quotations({ run }: LostService, fromUs = 0): CatalogueText[] {

@@ -11,6 +11,7 @@ import { injectedBugOf } from '../../model/intervention.ts'
 import { mutantKey } from '../../protocol/contract.ts'
 import { systemProtocol } from '../../protocol/external/system-manifest.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
+import { lostQuorumTexts } from '../key-figures/crashes.ts'
 import type { MeasuredRun } from '../key-figures/figure-source.ts'
 import { blameStatement, type BlameStatement, type Outcome } from './blame-statement.ts'
 import { damageRules } from './data-mechanism.ts'
@@ -83,7 +84,8 @@ function dataExplanation(run: MeasuredRun, data: DataAnswer): WhyAnswer {
   const statement = blameStatement(blame, outcomeOf, run, { hasMechanism: mechanism !== null })
   // An injected bug that no re-run has tested is a fact, though not a finding.
   const bug = blame.needsBug === undefined ? shownBug(run) : null
-  return answerOf(mechanism, statement, bug === null ? [] : [textFor('why.bug.untested', { name: bug })])
+  const untested = bug === null ? [] : [textFor('why.bug.untested', { name: bug })]
+  return answerOf(mechanism, statement, [...untested, ...lostQuorumTexts(run)])
 }
 
 function serviceExplanation(run: MeasuredRun, service: ServiceAnswer): WhyAnswer {
@@ -116,16 +118,23 @@ function serviceExplanation(run: MeasuredRun, service: ServiceAnswer): WhyAnswer
     hasMechanism: mechanism !== null,
     areSeparate,
     active,
+    isSlight: service.state === 'slow' && measures.requests.slow === 1,
   })
   const isStalled = statement.faults.length === 0 && measures.processorWaits !== undefined
-  const answer = answerOf(mechanism, statement, isStalled ? [textFor('why.stalled')] : [])
+  const answer = answerOf(mechanism, statement, [
+    ...(mechanism?.rule === 'no-quorum' ? [] : lostQuorumTexts(run)),
+    ...(isStalled ? [textFor('why.stalled')] : []),
+  ])
   const isKnown = disruption !== undefined && !['unexplained', 'recovery'].includes(disruption.cause)
   return { ...answer, cause: answer.cause ?? (isKnown ? disruption.cause : null) }
 }
 
 function survivalExplanation(run: MeasuredRun): WhyAnswer {
   const margin = marginOf(run)
-  const sentences = [textFor(run.measures.faults.length === 0 ? 'why.noFaults' : 'why.nothing')]
+  const lost = lostQuorumTexts(run)
+  const key =
+    lost.length > 0 ? 'why.unnoticed' : run.measures.faults.length === 0 ? 'why.noFaults' : 'why.nothing'
+  const sentences = [...lost, textFor(key)]
   const mechanism = margin && firstStatement(survivalRules, margin)
   return answerOf(mechanism, { state: 'nothing', faults: [], effects: [], sentences })
 }
