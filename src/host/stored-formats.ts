@@ -7,8 +7,8 @@ import { measuresVersion } from '../core/measure/definitions.ts'
  */
 export const storedFormats = {
   run: 6,
-  // Format 6 differs from 5 only in its experiments.
-  campaign: Math.max(6, measuresVersion),
+  // Formats 6 and 7 differ from 5 only in their plans.
+  campaign: Math.max(7, measuresVersion),
   lab: labFormat,
   progress: 3,
   progressBackup: 1,
