@@ -11,9 +11,10 @@ export function jsonOutline(source: string): ReadonlyMap<string, unknown> {
   let end = text.length
   try {
     visit(text, {
-      // Returning false skips the members of a nested value.
+      // Returning false skips the members of a nested value, up to its end, which needs a handler too.
       onObjectBegin: (_offset, _length, _line, _column, path) => path().length === 0,
       onArrayBegin: () => false,
+      onArrayEnd: () => undefined,
       onObjectProperty: (name) => void members.set((key = name), null),
       onLiteralValue: (value) => void (key !== null && members.set(key, value)),
       onObjectEnd: (offset) => void (end = offset + 1),
