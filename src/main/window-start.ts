@@ -11,6 +11,7 @@ import { remove } from '../platform/node/files.ts'
 import { keepHeapsSmall } from '../platform/node/memory.ts'
 import { openDesktopApp } from './desktop-app.ts'
 import { showFailedStart } from './failed-start.ts'
+import { applyGtkTheme } from './gtk-theme.ts'
 import { pathOf, type WindowArguments } from './invocation.ts'
 import { pageScheme } from './page-address.ts'
 import { reportStart } from './start-report.ts'
@@ -39,6 +40,7 @@ export function startWindow({ dataFolder, adapter, files }: WindowArguments): vo
     return app.quit()
   }
   keepHeapsSmall()
+  applyGtkTheme()
   protocol.registerSchemesAsPrivileged([
     { scheme: pageScheme, privileges: { standard: true, secure: true, supportFetchAPI: true } },
   ])
