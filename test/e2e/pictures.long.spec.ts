@@ -47,7 +47,7 @@ const inEnglish: Record<string, Show> = {
 const tags = { tag: ['@soak', '@node'] }
 /** The speed at which a sandbox starts, and so the speed of the moving picture. */
 const slowdown = 10
-const clusterLabels = ['onDisk.title', 'onDisk.aboutLive', 'chart.served', 'chart.upToDate']
+const clusterLabels = ['onDisk.title', 'onDisk.aboutLive', 'chart.served', 'chart.row.replicas']
 
 for (const language of languages) {
   const t = uiTexts(language)
@@ -84,7 +84,7 @@ for (const language of languages) {
     await app.setViewportSize({ width: 1280, height: 800 })
     await settle(app)
     const questions = ['page.question.data', 'page.question.service', 'page.question.why']
-    await expectLabels(app, 'summary', language, [...questions, 'chart.served', 'chart.upToDate'])
+    await expectLabels(app, 'summary', language, [...questions, 'chart.served', 'chart.row.replicas'])
     await savePicture(app, 'summary', language)
 
     await vary(app, t, 'nodes')

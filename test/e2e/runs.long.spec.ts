@@ -139,7 +139,7 @@ test('Runs can be imported, compared, replayed, exported, deleted and restored',
   await expect(curve).toHaveCount(0)
   await expect(page.getByTestId('chart-verdict')).toHaveAttribute('data-tone', 'good')
   await bench.button('chart.expand').click()
-  await expect(curve).toContainText(t('chart.upToDate'))
+  await expect(curve).toContainText(t('chart.row.replicas'))
   await bench.button('chart.moreRows').click()
   await page.getByRole('menuitemcheckbox', { name: t('tracks.table') }).click()
   await expect(page.getByRole('columnheader', { name: 'Availability' })).toBeVisible()

@@ -24,7 +24,7 @@ test("compare prints the same figures as run, and says when it overrides a run's
   })
   const { out } = await faultline('compare', a.path, b.path)
   expect(out).toMatch(/^stale reads +[1-9]/m)
-  expect(out).toMatch(/^recovery time /m)
+  expect(out).toMatch(/^availability /m)
   expect(out).toContain('Both runs are measured with a deadline of 2000 ms')
 })
 

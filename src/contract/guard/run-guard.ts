@@ -8,6 +8,7 @@ import {
   quorumStates,
 } from '../../core/model/results/disruption.ts'
 import { impactKinds } from '../../core/measure/availability/impact.ts'
+import { wrongReadKinds } from '../../core/measure/consistency/wrong-reads.ts'
 import { needRoles } from '../../core/model/results/need.ts'
 import { maelstromServices } from '../../core/model/external/maelstrom-settings.ts'
 import type { Json } from '../../core/base/json.ts'
@@ -323,10 +324,25 @@ export const measuresGuard = record({
         record({
           fromUs: amount,
           value: v.nullable(fraction),
+          clients: v.exactOptional(names),
           isAfterFault: v.exactOptional(v.literal(true)),
         }),
       ),
       settledUs: v.exactOptional(amount),
+      reads: v.exactOptional(
+        v.nullable(
+          record({
+            kind: choice(wrongReadKinds),
+            right: v.array(
+              record({ fromUs: amount, value: v.nullable(fraction), clients: v.exactOptional(names) }),
+            ),
+            count,
+            wrong: count,
+            wrongFinal: count,
+            wrongUs: v.array(amount),
+          }),
+        ),
+      ),
       upToDate: v.nullable(v.array(record({ fromUs: amount, value: v.nullable(count), behind: names }))),
     }),
   ),

@@ -16,6 +16,7 @@ export function consistencyOptions(
   const setup = replicaSetup(experiment, protocol)
   return {
     workload: workload.kind,
+    accounts: workload.accounts,
     recording,
     hasAtomicCommit: 'blocked' in notes,
     ...(protocol.id === systemProtocol && { isSystem: true }),

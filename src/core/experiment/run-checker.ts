@@ -16,6 +16,7 @@ import { topologyOf } from '../model/settings/sites.ts'
 import type { Verdict } from '../model/verdict.ts'
 import { completeConfig, type Protocol } from '../protocol/contract.ts'
 import { protocolOf } from '../protocol/protocol-of.ts'
+import { isQuorumKnown } from '../protocol/tolerance.ts'
 import type { TraceEvent } from '../trace/event.ts'
 import { historyOf, type HistoryOperation } from '../trace/history.ts'
 import type { Trace } from '../trace/trace.ts'
@@ -48,6 +49,7 @@ export function runMeterOptions(
     consistency: consistencyOptions(experiment, protocol),
     upToDate: upToDateOptions(experiment, protocol),
     isTrafficOff: (experiment.workload.ratePerSecond ?? Infinity) <= idleRatePerSecond,
+    isQuorumKnown: isQuorumKnown({ experiment, info: protocol }),
     system: systemModelOf(experiment, protocol),
     topology: topologyOf(nodeIdsOf(experiment), clientIds(experiment.workload.clients), experiment),
     ...(protocol.shardLeaders !== undefined && {

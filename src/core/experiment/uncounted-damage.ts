@@ -23,7 +23,7 @@ export function withoutFalseZeros(measures: Measures, verdicts: readonly Verdict
   const missesLoss = lostWrites === 0 && (isReported || isUnexplained || found(losses))
   const missesStaleness = staleReads === 0 && (isUnexplained || found(staleness))
   if (!missesLoss && !missesStaleness) return measures
-  const { consistency, series } = measures
+  const { consistency, series, curves } = measures
   return {
     ...measures,
     consistency: {
@@ -36,6 +36,7 @@ export function withoutFalseZeros(measures: Measures, verdicts: readonly Verdict
         ...(missesStaleness && { staleReads: 'uncounted' }),
       },
     },
+    ...(missesStaleness && curves && { curves: { ...curves, reads: null } }),
     series: {
       ...series,
       ...(missesLoss && { lostWrites: null }),

@@ -7,6 +7,7 @@ export interface LiveFigures {
   readonly syncs: number
   /** Their median duration; null without any. */
   readonly syncMs: number | null
+  /** Without those after the workload, which only prepare the final reads. */
   readonly restarts: number
   /** The median time in which a restarted node's thread started and read its database; null without a restart. */
   readonly restartMs: number | null

@@ -137,7 +137,7 @@ export interface Measures {
   /** The metrics that have their own fold, by key. A run of an earlier release lacks the newer ones. */
   readonly folded?: { readonly [key: string]: Reading }
   readonly consistency: Consistency
-  /** Omitted in campaigns and re-runs. A run that 0.5.0 stored gets them from its trace when it is shown. */
+  /** Omitted in campaigns and re-runs. A run that 0.5.0 or 0.6.0 stored gets them from its trace when it is shown. */
   readonly curves?: Curves
   readonly series: Series
 }

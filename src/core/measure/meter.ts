@@ -14,7 +14,10 @@ import { ClientGroups } from './availability/client-groups.ts'
 import { answeredPeriod, impactBesideStalls, impactOf } from './availability/impact.ts'
 import { RequestLog } from './availability/request-log.ts'
 import { ServiceLog } from './availability/service-log.ts'
+import { union } from './availability/spans.ts'
 import { ConsistencyMeter, type ConsistencyOptions } from './consistency/consistency-meter.ts'
+import { wrongReadKindOf } from './consistency/wrong-reads.ts'
+import { ReadCurveLog } from './curves/read-curve.ts'
 import { ServedCurve } from './curves/served-curve.ts'
 import { UpToDateCurve, type UpToDateOptions } from './curves/up-to-date-curve.ts'
 import { DamageCounter } from './damage-count.ts'
@@ -63,6 +66,8 @@ export interface MeterOptions extends Partial<Baseline> {
   readonly upToDate?: UpToDateOptions | null
   /** Whether the clients begin by sending only the requests that interventions ask for. */
   readonly isTrafficOff?: boolean
+  /** Default: true. False if the nodes may count a quorum otherwise than `system` says. */
+  readonly isQuorumKnown?: boolean
   /** If omitted, disruptions are explained only by causes that hold for any protocol. */
   readonly system?: SystemModel
   /** If omitted, the faults are taken to treat all clients alike. */
@@ -125,6 +130,8 @@ class RunMeter implements Meter {
   readonly #notes: NoteLog | null
   readonly #consistency: ConsistencyMeter
   readonly #served: ServedCurve | null
+  readonly #isQuorumKnown: boolean
+  readonly #reads: ReadCurveLog | null
   readonly #upToDate: UpToDateCurve | null
   readonly #sites: SiteMeter
   readonly #live = new LiveMeter()
@@ -171,13 +178,21 @@ class RunMeter implements Meter {
     const { windowUs = 100_000, workUntilUs = Infinity, linkConditionCount = 0 } = options
     const { deadlineMs = shortestDefaultDeadlineMs, startupMsMax = 0 } = options
     this.#windows = new Windows(windowUs)
-    this.#consistency = new ConsistencyMeter(options.consistency ?? {}, windowUs)
     this.#traffic = options.maelstrom === undefined ? null : new TrafficCounter(options.maelstrom)
     this.#workUntilUs = workUntilUs
     this.#deadlineMs = deadlineMs
     this.#hidesNodeMessages = options.hidesNodeMessages ?? false
     this.#isCharted = options.charted ?? true
     this.#served = this.#isCharted ? new ServedCurve(options.isTrafficOff ?? false, deadlineMs * 1000) : null
+    this.#isQuorumKnown = options.isQuorumKnown ?? true
+    const readKind = this.#isCharted ? wrongReadKindOf(options.consistency?.workload) : null
+    const reads = readKind === null ? null : new ReadCurveLog(readKind, windowUs)
+    this.#reads = reads
+    this.#consistency = new ConsistencyMeter(
+      options.consistency ?? {},
+      windowUs,
+      reads === null ? undefined : (read, nowUs) => reads.add(read, nowUs, nowUs >= this.#workUntilUs),
+    )
     this.#upToDate = this.#isCharted && options.upToDate ? new UpToDateCurve(options.upToDate) : null
     this.#interventions = new InterventionLog(options.interventions ?? [])
     const system = options.system ?? unknownSystem
@@ -214,7 +229,7 @@ class RunMeter implements Meter {
     if (kind === 'sent' || (kind === 'delivered' && this.#isCharted)) return this.#onMessage(event, kind)
     if (isTraffic) return
     if (!this.#isWorkOver) this.#upToDate?.observe(event)
-    if (kind === 'synced' || kind === 'started') this.#live.observe(event)
+    if (kind === 'synced' || (kind === 'started' && !this.#isWorkOver)) this.#live.observe(event)
     if (kind === 'wrote' || kind === 'synced') return
     this.#disruptions.observe(event, this.#isWorkOver)
     if (!this.#isWorkOver) this.#notes?.observe(event)
@@ -230,12 +245,12 @@ class RunMeter implements Meter {
         this.#windows.faultsChanged()
         this.#faults.injected(event)
         this.#groups.injected(event)
-        if (!this.#faults.isLinkCondition(event.fault)) this.#onFault(timeUs)
+        if (!this.#faults.isLinkCondition(event.fault)) this.#service.faultInjected(timeUs)
         return
       case 'intervened':
         if (event.deed.kind === 'traffic')
           this.#served?.trafficChanged(timeUs, event.deed.ratePerSecond === 0)
-        if (!isWorkloadChange(event.deed)) this.#onFault(timeUs)
+        if (!isWorkloadChange(event.deed)) this.#service.faultInjected(timeUs)
         return
       case 'administered':
         return this.#faults.commands.administered(event)
@@ -253,7 +268,6 @@ class RunMeter implements Meter {
         this.#processorWaitMs = Math.max(this.#processorWaitMs, event.waitedUs / 1000)
         return
       case 'crashed':
-        this.#served?.faultBegan(timeUs)
         if (event.node === this.#currentLeader) this.#currentLeader = null
         return this.#onClaim(event.node, false, timeUs)
       case 'wiped':
@@ -322,8 +336,11 @@ class RunMeter implements Meter {
     const shardLeaderChanges = Math.max(0, this.#shardTenures.size - (this.#shardLeaders?.count ?? 0))
     const elections = Math.max(0, this.#leaders.length - 1 - this.#renewals) + this.#repeatedEpochs
     const impact = beside?.impact ?? impactOf(service, misses, requests, deadlineUs)
+    const lost = union(
+      (disruptions.quorum ?? []).filter(({ state }) => state === 'lost' && this.#isQuorumKnown),
+    )
     const settledUs =
-      this.#served?.settledUs(service, deadlineUs, this.#nowUs, this.#service.isStarting) ?? Infinity
+      this.#served?.settledUs(service, lost, this.#nowUs, this.#service.isStarting) ?? Infinity
     const said = this.#said({ impact, startupMs: figures.startupMs, faults, interventions })
     return {
       operations: { ok, fail, info: info + this.#requests.pendingCount },
@@ -364,8 +381,9 @@ class RunMeter implements Meter {
       consistency: consistency.totals,
       ...(this.#served !== null && {
         curves: {
-          served: this.#served.steps(service, misses, this.#nowUs),
+          served: this.#served.steps(service, misses, lost, this.#nowUs),
           ...(settledUs < this.#nowUs && !this.#isWorkOver && { settledUs }),
+          reads: this.#reads?.curve(this.#finalReadsUs ?? this.#workUntilUs) ?? null,
           upToDate: this.#upToDate?.steps(this.#nowUs) ?? null,
         },
       }),
@@ -423,11 +441,6 @@ class RunMeter implements Meter {
     if (outcome !== 'ok') return
     this.#okInTime++
     if (this.#isCharted) this.#windows.acknowledged(latencyUs)
-  }
-
-  #onFault(timeUs: number): void {
-    this.#service.faultInjected(timeUs)
-    this.#served?.faultBegan(timeUs)
   }
 
   #onClaim(node: NodeId, leads: boolean, timeUs: number): void {

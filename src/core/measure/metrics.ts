@@ -62,8 +62,11 @@ type BasicMetric = Pick<Metric, 'topic' | 'unit' | 'read' | 'isRelevant'>
 const hasLostAmount = ({ consistency }: Measures): boolean => Boolean(consistency.lostAmount)
 const hasLatency = ({ latencyMs }: Measures): boolean => latencyMs !== null
 const hasRequests = ({ operations: { ok, fail, info } }: Measures): boolean => ok + fail + info > 0
-const hasReadsAndWrites = (measures: Measures): boolean =>
-  measures.readAvailability !== null && measures.writeAvailability !== null
+/** A client that waits for a write counts as served for reads, so the two figures mislead unless one kind was served. */
+const isOneKindServed = ({ impact }: Measures): boolean =>
+  impact?.kind === 'reads' || impact?.kind === 'writes'
+/** For figures that would give one interruption another length or count than the answer does. JSON and campaigns have them. */
+const unlisted = { isRelevant: (): boolean => false }
 const hasDivergence = ({ consistency }: Measures): boolean => Boolean(consistency.divergentKeysMax)
 const hasInDoubt = ({ consistency }: Measures): boolean => Boolean(consistency.inDoubtMax)
 
@@ -77,28 +80,38 @@ const table = {
   },
   readAvailability: {
     ...serviceMetric('share', ({ readAvailability }) => readAvailability),
-    isRelevant: hasReadsAndWrites,
+    isRelevant: isOneKindServed,
     jsonKey: 'readAvailability',
   },
   writeAvailability: {
     ...serviceMetric('share', ({ writeAvailability }) => writeAvailability),
-    isRelevant: hasReadsAndWrites,
+    isRelevant: isOneKindServed,
     jsonKey: 'writeAvailability',
   },
   deadline: { topic: 'availability', unit: 'ms', read: ({ deadlineMs }) => deadlineMs, isSetting: true },
   onTime: requestMetric('onTime'),
   slow: requestMetric('slow'),
   unanswered: requestMetric('unanswered'),
-  outages: { ...serviceMetric('count', ({ downtimes }) => downtimes.length), campaignKey: 'outages' },
+  outages: {
+    ...serviceMetric('count', ({ downtimes }) => downtimes.length),
+    ...unlisted,
+    campaignKey: 'outages',
+  },
   longestOutage: {
     ...serviceMetric('ms', ({ longestOutageMs }) => longestOutageMs),
+    isRelevant: ({ impact }) => impact?.kind === 'outage',
     jsonKey: 'longestOutageMs',
     campaignKey: 'longestOutageMs',
     labKey: 'longestOutageMs',
     labDefault: 0,
   },
-  disruptions: serviceMetric('count', ({ disruptions }) => disruptions.length),
-  recovery: { ...serviceMetric('ms', recoveryMsMax), jsonKey: 'recoveryMs', campaignKey: 'recoveryMs' },
+  disruptions: { ...serviceMetric('count', ({ disruptions }) => disruptions.length), ...unlisted },
+  recovery: {
+    ...serviceMetric('ms', recoveryMsMax),
+    ...unlisted,
+    jsonKey: 'recoveryMs',
+    campaignKey: 'recoveryMs',
+  },
   staleReads: {
     ...consistency('count', 'staleReads', 'staleReads'),
     isAnomaly: true,

@@ -28,23 +28,25 @@ export function withDeadline(file: RunFile, deadlineMs: number | undefined): Run
   return { ...file, record: { ...file.record, experiment, measures } }
 }
 
-const recomputedCurves = new WeakMap<RunFile, Measures['curves']>()
+const corrections = new WeakMap<RunFile, Partial<Measures>>()
 
-/** The measures to show. Those that 0.5.0 stored lack the curves, which are then computed from the trace. */
+/** The measures to show. Release 0.5.0 stored no curves, and 0.6.0 wrong ones, so those are computed from the trace. */
 export function chartedMeasures(file: RunFile): Measures {
   const { measures } = file.record
-  if (measures.curves !== undefined) return measures
-  if (!recomputedCurves.has(file)) recomputedCurves.set(file, curvesOf(file))
-  const curves = recomputedCurves.get(file)
-  return curves === undefined ? measures : { ...measures, curves }
+  if (measures.curves?.reads !== undefined) return measures
+  if (!corrections.has(file)) corrections.set(file, correctionsOf(file))
+  const { curves: _outdated, ...others } = measures
+  return { ...others, ...corrections.get(file) }
 }
 
 /** A run whose trace is partly damaged still opens, without curves. */
-function curvesOf({ record: { experiment, measures }, trace }: RunFile): Measures['curves'] {
+function correctionsOf({ record: { experiment, measures, verdicts }, trace }: RunFile): Partial<Measures> {
   try {
-    return measureRun({ ...experiment, deadlineMs: measures.deadlineMs }, trace).curves
+    const measured = measureRun({ ...experiment, deadlineMs: measures.deadlineMs }, trace)
+    const { curves, live, readAvailability, writeAvailability } = withoutFalseZeros(measured, verdicts)
+    return { readAvailability, writeAvailability, ...(curves && { curves }), ...(live && { live }) }
   } catch (error) {
-    if (error instanceof UserError) return undefined
+    if (error instanceof UserError) return {}
     throw error
   }
 }

@@ -43,7 +43,7 @@ test('a healthy run has the same summary and figures in text and JSON', async ()
   const result = resultOf(await run({}, '--deadline', '250', '--json'))
   expect(Object.keys(result.result)).toEqual(['data', 'service', 'why'])
   for (const { text } of Object.values(result.result)) expect(out).toContain(text)
-  expect(out).toMatch(/service: availability 100.0 %; .*deadline 250 ms; .*outages 0/)
+  expect(out).toMatch(/service: availability 100.0 %; .*deadline 250 ms; .*unanswered 0/)
   expect(out).toContain('stale reads 0; lost writes 0')
   expect(result).toMatchObject({
     availability: 1,

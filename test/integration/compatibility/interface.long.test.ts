@@ -39,10 +39,30 @@ const documented: Record<string, Observations> = {
   '28ac5f2d': { 'ids of labs': formerPrerequisites },
   '001e295a': { 'ids of labs': formerPrerequisites },
   '79d9bcb0': { 'ids of labs': formerPrerequisites },
+  // This optional key marked the false gaps of the curve.
+  '9a6ca551': Object.fromEntries(
+    [
+      ...[
+        '001e295a/runs/triggered',
+        '14b05486/runs/backup-target',
+        '14b05486/systems/episode',
+        '79d9bcb0/runs/blame',
+        'illegal',
+        'ok',
+      ].map((run) => `report @${run}.faultline --format json`),
+      'runs.open ["ok"]',
+    ].map((subject) => [subject, ['measures.curves.served.isAfterFault']]),
+  ),
 }
 
 /** The values that docs/compatibility.md lists as changed, or as corrected. */
 const documentedValues: Record<string, Observations> = {
+  '9a6ca551': {
+    // Idle clients no longer give the curve zeros and gaps.
+    'report @14b05486/runs/backup-target.faultline --format json': ['measures.curves.served.length: 7 -> 4'],
+    'report @14b05486/systems/episode.faultline --format json': ['measures.curves.served.length: 4 -> 3'],
+    'report @79d9bcb0/runs/blame.faultline --format json': ['measures.curves.served.length: 5 -> 4'],
+  },
   '14b05486': {
     'check @queue-drain.edn --json': [
       'exit: 3 -> 0',

@@ -148,8 +148,8 @@ function unserved(
 ): Period[] {
   const waits = traffic.waits.get(client)!
   const own = traffic.requests.filter((item) => item.client === client && item.untilUs <= run.endUs)
-  if (own.every(({ state }) => state !== 'onTime') && (waits[0]?.fromUs ?? Infinity) < run.firstFaultUs)
-    return [measured]
+  const missedUs = Math.min((waits[0]?.fromUs ?? Infinity) + run.deadlineUs, waits[0]?.gaveUpUs ?? Infinity)
+  if (own.every(({ state }) => state !== 'onTime') && missedUs < run.firstFaultUs) return [measured]
   const spans = waits.map(({ fromUs, untilUs, gaveUpUs, slowAnswerUs }) => {
     const around = stalls.filter(
       (stall) => gaveUpUs !== null && stall.fromUs <= gaveUpUs && gaveUpUs <= stall.untilUs,

@@ -22,6 +22,17 @@ describe('availability of a scripted history', () => {
     expect(measures.series.availability).toEqual([1, 1, 1, 0, 0, 0.5, 1, 1, 1, 1])
   })
 
+  it.each([
+    ['only its wait if a fault caught its only request within the deadline', 450, 1 - 0.3 / 2],
+    ['the whole run if its only request was late before the first fault', 550, 0.5],
+  ])('charges a client %s', (_, faultMs, share) => {
+    const script = new TraceScript()
+      .steady('c1', 0, 1_000, 10)
+      .operation('c2', 400, 700)
+      .fault('f1', faultMs, null)
+    expect(measureScript(script, 1_000)).toMatchObject({ availability: share, readAvailability: share })
+  })
+
   it('counts fast failures as downtime, and application errors as service', () => {
     const failingWith = (reason: string) => {
       const script = new TraceScript().steady('c1', 0, 500, 10)
@@ -128,18 +139,28 @@ describe('the curve of served clients', () => {
     ])
   })
 
-  it('counts no idle client from a fault or a new wait until the next answer on time', () => {
-    const script = () => new TraceScript().steady('c1', 0, 500, 10).steady('c2', 0, 500, 10)
-    const failover = () =>
-      script().operation('c1', 600, 850).steady('c2', 900, 1_000, 10).operation('c1', 900, 910)
-    const afterWait = [
+  it('counts an idle client as served after a fault and beside a waiting one, but not in an outage', () => {
+    const script = () =>
+      new TraceScript().steady('c1', 0, 500, 10).steady('c2', 0, 500, 10).fault('f1', 520, null)
+    expect(curveOf(script(), 1_000)).toEqual([[0, 1]])
+    const waiting = script().operation('c1', 600, null).operation('c2', 900, 910)
+    expect(measureScript(waiting, 1_000).curves!.served.slice(1)).toEqual([
+      { fromUs: 600_000, value: 0.5, clients: ['c1'] },
+    ])
+    expect(curveOf(script().operation('c1', 600, 850), 1_000)).toEqual([
+      [0, 1],
       [600, 0],
-      [850, null],
-      [910, 1],
-    ]
-    expect(curveOf(failover().fault('f1', 520, null), 1_000)).toEqual([[0, 1], [520, null], ...afterWait])
-    expect(curveOf(failover(), 1_000)).toEqual([[0, 1], ...afterWait])
-    expect(curveOf(script().fault('f1', 520, null).steady('c2', 600, 1_000, 10), 1_000)).toEqual([[0, 1]])
+      [850, 1],
+    ])
+  })
+
+  it('shows an answer on time between two failures', () => {
+    const script = new TraceScript()
+      .steady('c1', 0, 500, 10)
+      .operation('c1', 500, 700, 'info')
+      .operation('c1', 700, 710)
+      .operation('c1', 710, null)
+    expect(curveOf(script, 1_000)).toContainEqual([710, 1])
   })
 
   it('with the traffic off shows only requests whose state is known', () => {

@@ -5,7 +5,6 @@ import { checkExperiment } from '../../../src/core/experiment/check-experiment.t
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import type { Measures } from '../../../src/core/measure/measures.ts'
 import { nodeIdsOf } from '../../../src/core/model/identity.ts'
-import { linkConditions } from '../../../src/core/model/settings/link-condition.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { chartedMeasures } from '../../../src/host/recording/remeasure.ts'
@@ -47,7 +46,7 @@ function expectNaive(run: { experiment: Experiment; events: readonly TraceEvent[
       ...steps.flatMap(({ fromUs }) => [fromUs - 1, fromUs]),
     ].filter((atUs) => atUs >= 0 && atUs < endUs)
   const { served, upToDate } = measures.curves!
-  const servedAt = naiveServed(events, measures, endUs, linkConditions(experiment).length)
+  const servedAt = naiveServed(events, measures, endUs)
   expect(timesOf(served).map((atUs) => [atUs, stepAt(served, atUs)?.value ?? null])).toEqual(
     timesOf(served).map((atUs) => [atUs, servedAt(atUs)]),
   )
@@ -120,8 +119,8 @@ describe('Raft', () => {
     expectNaive(run)
     const { served } = run.measures.curves!
     expect(served.at(-1)!.value).toBe(0)
-    expect(served.filter(({ value }) => value !== null && value > 0)).toMatchObject([{ value: 1 }])
-    expect(stepAt(served, 1_000_000)!.value ?? 0).toBe(0)
+    // Answers that were in flight at the fault arrive within the links' delay.
+    expect(served.at(-1)!.fromUs).toBeLessThan(1_030_000)
     expect(Math.min(...run.upToDate.map(({ value }) => value!))).toBeGreaterThanOrEqual(3)
   })
 
@@ -181,6 +180,28 @@ test.each(isSoak ? releases : [releases[0]!, releases.at(-1)!])(
       const measures = chartedMeasures(file)
       expect(measures).toEqual({ ...file.record.measures, curves: expect.anything() })
       expectNaive({ experiment: file.record.experiment, events: [...file.trace], measures })
+    } finally {
+      file.close()
+    }
+  },
+)
+
+test.each(['commit', 'new-decrees', 'raft-live'])(
+  'the run %s of release 0.6.0 is shown with the corrected curves',
+  (name) => {
+    const file = openRunFile(join(releasedCopy('9a6ca551', 'runs'), `${name}.faultline`), 'trusting')
+    try {
+      const measures = chartedMeasures(file)
+      const servedAt = naiveServed(
+        [...file.trace],
+        measures,
+        file.record.experiment.durationSeconds * 1_000_000,
+      )
+      const timesUs = file.record.measures.curves!.served.map(({ fromUs }) => fromUs)
+      expect(timesUs.map((atUs) => stepAt(measures.curves!.served, atUs)?.value ?? null)).toEqual(
+        timesUs.map(servedAt),
+      )
+      expect(measures.curves!.reads!.count).toBeGreaterThan(0)
     } finally {
       file.close()
     }

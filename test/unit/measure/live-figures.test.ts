@@ -30,6 +30,13 @@ test('the live figures are the counts and medians of the syncs and restarts, wit
   expect(liveLine({ ...defaultCluster, driver: 'simulated' }, measures)).toBeNull()
 })
 
+test('a restart for the final reads is not counted', () => {
+  const events = [started(1, 1), started(2, 80_000)].map(
+    (body, i) => ({ ...body, seq: i + 1, timeUs: i }) as TraceEvent,
+  )
+  expect(measure(events, { workUntilUs: 1 }).live).toMatchObject({ restarts: 0, restartMs: null })
+})
+
 test('a light recording does not claim that nothing was synced', () => {
   const line = liveLine({ ...defaultCluster, recording: 'light' }, measuresOf(started(1, 1)))
   expect(formatText(line, 'en')).toBe('Live, on the wall clock: this recording omits syncs; no restart.')

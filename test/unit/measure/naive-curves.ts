@@ -1,6 +1,6 @@
 /**
  * Both curves at one instant, straight from their definitions in docs/metrics.md and the finer rules in the comments of
- * `Service`, `Doubts` and each protocol's replicas.ts. They share no code with the folds.
+ * `Service`, `ServedCurve` and each protocol's replicas.ts. They share no code with the folds.
  */
 import { distinctOwners, ringOf, ringPositionOf } from '../../../src/core/model/algorithms/hash-ring.ts'
 import type { Step } from '../../../src/core/measure/curves/steps.ts'
@@ -13,13 +13,8 @@ export function stepAt<S extends Step>(steps: readonly S[], atUs: number): S | u
   return steps.findLast(({ fromUs }) => fromUs <= atUs)
 }
 
-/** Start-up and the stalls come from the measures; availability-reference.long.test.ts recomputes those. */
-export function naiveServed(
-  events: readonly TraceEvent[],
-  measures: Measures,
-  endUs: number,
-  linkConditionCount: number,
-) {
+/** Start-up, the quorum and the stalls come from the measures; availability-reference.long.test.ts recomputes those. */
+export function naiveServed(events: readonly TraceEvent[], measures: Measures, endUs: number) {
   const startUs = 1000 * (measures.startupMs ?? Infinity)
   const requests = historyOf(events)
     .filter(({ callUs }) => callUs < endUs)
@@ -39,6 +34,8 @@ export function naiveServed(
 
   function isServed(client: string, atUs: number): boolean {
     const own = requests.filter((request) => request.client === client)
+    const ended = own.findIndex(({ untilUs, isMiss }) => untilUs === atUs && !isMiss)
+    if (ended > 0 && own[ended - 1]!.isMiss && !own[ended - 1]!.isAnswered) return true
     if (measures.stalls.some(({ fromUs, untilUs }) => fromUs <= atUs && atUs < untilUs)) return false
     const index = own.findLastIndex(({ fromUs }) => fromUs <= atUs)
     const [previous, current, next] = [own[index - 1], own[index]!, own[index + 1]]
@@ -55,29 +52,25 @@ export function naiveServed(
     return gaveUpInStall && following?.isMiss !== true
   }
 
-  const conditions = events.filter(({ kind }) => kind === 'injected').slice(0, linkConditionCount)
-  const deadlineUs = 1000 * measures.deadlineMs
-  const firstOnTimeSince = (atUs: number) =>
-    requests
-      .filter(({ isOnTime, fromUs }) => isOnTime && fromUs >= atUs)
-      .sort((a, b) => a.untilUs - b.untilUs)
-      .at(0)
-  const troublesUs = [
-    ...events
-      .filter((event) => ['injected', 'crashed'].includes(event.kind) && !conditions.includes(event))
-      .map(({ timeUs }) => timeUs),
-    ...requests
-      .filter(({ client, fromUs, isOnTime }, i) => {
-        const previous = requests.slice(0, i).findLast((request) => request.client === client)
-        return !isOnTime && fromUs >= startUs && previous?.isOnTime !== false
-      })
-      .map(({ fromUs }) => fromUs)
-      .filter((fromUs) => (firstOnTimeSince(fromUs)?.fromUs ?? Infinity) - fromUs > deadlineUs),
-  ]
-  const doubts = troublesUs
-    .map((fromUs) => ({ fromUs, untilUs: Math.min(endUs, firstOnTimeSince(fromUs)?.untilUs ?? endUs) }))
-    .filter(({ fromUs, untilUs }) => untilUs - fromUs > deadlineUs)
-  const isInDoubt = (atUs: number) => doubts.some(({ fromUs, untilUs }) => fromUs <= atUs && atUs < untilUs)
+  function isDown(atUs: number): boolean {
+    const held = (measures.quorum ?? []).filter(({ state }) => state !== 'lost')
+    if (measures.quorum === null || held.some((span) => span.fromUs <= atUs && atUs < span.untilUs))
+      return false
+    const lostUs = held.findLast(({ untilUs }) => untilUs <= atUs)?.untilUs ?? 0
+    const backUs = held.find(({ fromUs }) => fromUs > atUs)?.fromUs ?? endUs
+    const answered = requests.filter(
+      ({ isOnTime, untilUs }) => isOnTime && lostUs <= untilUs && untilUs < backUs,
+    )
+    const beforeUs = Math.max(
+      lostUs,
+      ...answered.flatMap(({ untilUs }) => (untilUs < atUs ? untilUs + 1 : [])),
+    )
+    const afterUs = Math.min(
+      backUs,
+      ...answered.flatMap(({ fromUs, untilUs }) => (untilUs >= atUs ? fromUs : [])),
+    )
+    return answered.length === 0 || (atUs < afterUs && afterUs - beforeUs > 1000 * measures.deadlineMs)
+  }
 
   return (atUs: number): number | null => {
     const change = traffic.findLast((item) => item.atUs <= atUs)
@@ -91,7 +84,7 @@ export function naiveServed(
     const clients = [...new Set(requests.filter(({ fromUs }) => fromUs <= atUs).map(({ client }) => client))]
     if (atUs < startUs || clients.length === 0) return null
     const served = clients.filter((client) => isServed(client, atUs))
-    if (isInDoubt(atUs)) return served.length < clients.length ? 0 : null
+    if (isDown(atUs)) return 0
     return served.length / clients.length
   }
 }

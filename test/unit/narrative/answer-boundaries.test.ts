@@ -194,3 +194,15 @@ test.each([
   const [data, service] = answerViews(resultOf({ ...runWith({ measures }), isRunning }), 'en', { isRunning })
   expect([data.title, service.lead.replaceAll(/\s/g, ' ')]).toEqual([question, answer])
 })
+
+test('The answer says how many of its stale reads were final reads', () => {
+  const { curves } = record.measures
+  const answersFor = (wrongFinal: number) =>
+    answersWith({
+      verdicts: [verdict('linearizable', 'illegal', 'stale-read')],
+      consistency: { staleReads: 3 },
+      measures: { curves: { ...curves, reads: { ...curves!.reads, wrong: 3, wrongFinal } } },
+    }).data.text
+  expect(answersFor(2)).toMatch(/No, 3 stale reads\. .* The count includes 2 final reads\./)
+  expect(answersFor(0)).not.toContain('final read')
+})

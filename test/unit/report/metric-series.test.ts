@@ -119,16 +119,20 @@ describe('the totals', () => {
     expect(figuresText(figures, 'zh-CN')).not.toMatch(/[a-z]{3}/)
   })
 
-  test('give no recovery time for an outage that has not ended', () => {
-    const down = {
+  test.each([
+    ['outage', ['longestOutage']],
+    ['writes', ['readAvailability', 'writeAvailability']],
+    ['clients', []],
+  ])('list beside the availability only what the answer about %s names', (kind, more) => {
+    const downtimes = [{ fromUs: second, untilUs: 2 * second, isOpen: true }]
+    const shares = { availability: 0.5, readAvailability: 0.6, writeAvailability: 0.4 }
+    const figures = metricFigures('availability', {
       ...empty,
-      availability: 0.5,
-      downtimes: [{ fromUs: second, untilUs: 2 * second, isOpen: true }],
-    }
-    expect(figuresText(metricFigures('availability', down, 'running'), 'en')).toContain(
-      'Recovery time: ongoing.',
-    )
-    expect(figuresText(metricFigures('availability', down), 'en')).toContain('Recovery time: not reached.')
+      ...shares,
+      downtimes,
+      impact: { kind } as never,
+    })
+    expect(new Set(figures.map(({ id }) => id))).toEqual(new Set(['availability', 'deadline', ...more]))
   })
 
   test('mark stale reads as an anomaly only if there are any', () => {

@@ -11,8 +11,8 @@ import { formatText } from '../../../src/core/text/format.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { TraceScript } from '../measure/trace-script.ts'
 
-/** Sent at, ended at (both in ms), and whether it was answered. */
-type Request = readonly [number, number, boolean]
+/** Sent at, ended at (both in ms), and whether it was answered. By default, each has a client of its own. */
+type Request = readonly [number, number, boolean, client?: string]
 
 function chartOf(
   requests: readonly Request[],
@@ -21,8 +21,8 @@ function chartOf(
 ) {
   const operation = { f: 'read', key: 'x' }
   const events = requests
-    .flatMap(([from, until, isAnswered], i) => {
-      const common = { client: `c${i + 1}`, process: i, op: 1, operation }
+    .flatMap(([from, until, isAnswered, client], i) => {
+      const common = { client: client ?? `c${i + 1}`, process: i, op: 1, operation }
       const outcome = isAnswered ? 'ok' : 'info'
       return [
         { ...common, kind: 'invoked', timeUs: from * 1000 },
@@ -115,7 +115,7 @@ describe('The chart of a result', () => {
     [1_000, '← 0.2 s outage'],
     [9_600, '0.2 s outage →'],
   ])('points a label that does not fit at its outage at %i ms', (fromMs, text) => {
-    const requests: Request[] = [...steady(fromMs - 1_000), [fromMs, fromMs + 200, true], last]
+    const requests: Request[] = [...steady(fromMs - 1_000), [fromMs, fromMs + 200, true, 'c1'], last]
     expect(markupText(chartOf(requests, [], { rows: curveRows }).draw())).toContain(`>${text}<`)
   })
 
@@ -264,13 +264,15 @@ describe('The two curves', () => {
   })
   const names = (count: number) => Array.from({ length: count }, (_, i) => `n${i + 1}`)
 
+  const reads = { kind: 'stale', right: [step(0, 1)], count: 90, wrong: 0, wrongFinal: 0, wrongUs: [] }
+
   function curvesOf(curves: object, options: Partial<ChartOptions> = {}, more: object = {}) {
     const empty = measure([])
     const measures = {
       ...empty,
       availability: 0.9,
       requests: { ...empty.requests, onTime: 9 },
-      curves: { served: [step(0, 1)], upToDate: [step(0, 5)], ...curves },
+      curves: { served: [step(0, 1)], reads, upToDate: [step(0, 5)], ...curves },
     }
     const run = {
       measures,
@@ -286,40 +288,69 @@ describe('The two curves', () => {
     return { chart, svg, texts, rows: chart.rows.map(({ id }) => id) }
   }
 
-  test('put the verdict before the count, name the nodes that lag, and are red only at zero', () => {
-    const lagging = curvesOf({ upToDate: [step(0, 5), step(2, 3, ['n1', 'n2']), step(6, 5)] })
+  test('are red for a wrong read, and not for nodes that lag', () => {
+    const lagging = curvesOf({ upToDate: [step(0, 5), step(2, 3, ['n1', 'n2']), step(6, 0, names(5))] })
     const from = lagging.texts.indexOf('Consistency')
     expect(lagging.texts.slice(from + 1, from + 4)).toEqual([
       'No stale read, no lost write',
-      'Nodes that are up to date',
-      '5 of 5 at the end',
+      'Clients reading fresh data',
+      '0 of 90 reads stale',
     ])
-    expect(lagging.texts).toContain('n1 and n2 are behind')
-    expect(lagging.svg).not.toMatch(/tone-bad"><path|toned[^"]*tone-bad/)
-    const lost = curvesOf({ upToDate: [step(0, 5), step(6, 0, names(5))] })
-    expect(lost.svg).toMatch(/curve tone-bad">.*?class="line" d="M800 \d+H1200"/)
-    expect(lost.texts).toContain('No node has every write')
+    expect(lagging.texts).toEqual(
+      expect.arrayContaining(['3 of 5 · n1 and n2 are behind', '0 of 5 · no node has every write']),
+    )
+    expect(lagging.svg).not.toMatch(/tone-bad|deficit/)
+    const right = [step(0, 1), step(3, 0.8), step(4, 1)]
+    const stale = curvesOf({ reads: { ...reads, right, wrong: 3, wrongFinal: 2, wrongUs: [3e6] } })
+    expect(stale.svg).toMatch(/class="deficit" d="M500 \d+h100v.*class="ring tone-bad" d="M500 /)
+    expect(stale.texts).toEqual(expect.arrayContaining(['3 of 90 reads stale', '2 wrong final reads →']))
   })
 
-  test('count many nodes that lag, and keep the axis at the number of replicas', () => {
-    const { texts, chart } = curvesOf({ upToDate: [step(0, 11, names(9))] })
-    expect(texts).toEqual(expect.arrayContaining(['20', '9 nodes are behind', '11 of 20 at the end']))
-    expect(chart.figuresIn(0).slice(1, 3)).toEqual([
-      'Clients served on time: 100 %',
-      'Nodes that are up to date: 11 of 20',
+  test('mark every violation, also one after the workload', () => {
+    const verdicts = [
+      { check: 'linearizable', answer: 'illegal', atUs: 11e6 },
+      { check: 'agreement', answer: 'illegal', atUs: 2e6 },
+    ]
+    const data = { ...(dataOf('wrong', 0, 0) as object), checks: ['linearizable'] }
+    const { svg, texts } = curvesOf({}, {}, { verdicts, result: { data } })
+    expect(texts).toContain('Linearizability violated, after the workload')
+    expect(svg).toMatch(/<title>2\.000\ss · /)
+  })
+
+  test('name the few clients that are not served, and count many nodes that lag', () => {
+    const served = [{ ...step(0, 0.6), clients: ['c1', 'c2'] }]
+    const { texts, chart } = curvesOf({ served, upToDate: [step(0, 11, names(9))] })
+    expect(texts).toEqual(
+      expect.arrayContaining(['c1 and c2 not served on time', '11 of 20 · 9 nodes are behind']),
+    )
+    expect(chart.figuresIn(0).slice(1, 4)).toEqual([
+      'Clients served on time: 60 %',
+      'Clients reading fresh data: 100 %',
+      'Nodes up to date: 11 of 20',
     ])
   })
 
-  test('leave a gap while nobody asks, give no value in it, and count requests in place of an availability that includes it', () => {
+  test('name a lost quorum, and say so if the figure of the run does not count it', () => {
+    const curves = { served: [step(0, 1), step(2, 0), step(7, 1)], upToDate: null }
+    const quorum = [{ fromUs: 2e6, untilUs: 7e6, state: 'lost' }]
+    const notesAt = (availability: number) =>
+      curvesOf({}, {}, { measures: { ...measure([]), curves, quorum, availability } }).texts.filter((text) =>
+        text.includes('quorum'),
+      )
+    expect(notesAt(0.5)).toEqual(['no quorum'])
+    expect(notesAt(1)).toEqual(['no quorum', expect.stringContaining('idle clients')])
+  })
+
+  test('are grey while nobody asks, give no value then, and keep the figure of the run', () => {
     const served = [step(0, 1), step(3, 0), step(4, null)]
-    const { svg, texts } = curvesOf({ served, upToDate: null }, { nowUs: 8e6, isCompact: true })
+    const { svg, texts } = curvesOf(
+      { served, reads: { ...reads, right: [], count: 0 } },
+      { nowUs: 8e6, isCompact: true },
+    )
     expect(/tone-served">.*?class="line" d="([^"]*)"/.exec(svg)![1]).toMatch(/^M200 \d+H500V\d+H600$/)
+    expect(svg).toMatch(/class="gap" d="M600 \d+V\d+H1000V/)
     expect(svg).not.toContain('curve-value')
-    expect(texts).toContain('no requests')
-    expect(texts.filter((text) => /\.\d %/.test(text))).toEqual([])
-    expect(curvesOf({ served }).texts).toContain('9/9 requests')
-    const afterFault = [step(0, 1), { ...step(3, null), isAfterFault: true }, step(4, 1)]
-    expect(curvesOf({ served: afterFault }).texts).toContain('90.0 % of the run')
+    expect(texts).toEqual(expect.arrayContaining(['no requests', 'no reads', '90.0 % so far']))
   })
 
   test('hatch the availability that may still change, and give no value that is about to', () => {
@@ -348,31 +379,23 @@ describe('The two curves', () => {
     expect(formatText(lead, 'en')).toBe(`Partly: 20 of ${20 + failing.length} requests on time.`)
   })
 
-  test('say at a zero that the other clients were idle, if only some were waiting', () => {
+  test('say at an outage that the other clients were idle, if only one was waiting', () => {
     const textsOf = (waiting: string[], endMs: number | null) => {
       const script = new TraceScript()
       for (const client of ['c1', 'c2', 'c3']) script.steady(client, 0, 500, 50)
       for (const client of waiting) script.operation(client, 1_000, endMs)
       script.steady('c3', 5_000, 10_000, 50)
       const measures = measure(script.trace(), { workUntilUs: 1e7 })
-      const { texts, chart } = curvesOf({}, {}, { measures })
-      const column = chart.frame.columns.findIndex(({ fromUs }) => fromUs >= 2e6)
-      return [...texts, ...chart.figuresIn(column)].filter((text) => /idle/i.test(text))
+      return curvesOf({}, {}, { measures }).texts.filter((text) => /idle/i.test(text))
     }
-    const hint = 'Idle clients count again after the next answer on time.'
-    expect(textsOf(['c1', 'c2'], null)).toEqual([
-      expect.stringContaining('c1, c2 waiting, others idle'),
-      hint,
-    ])
     expect(textsOf(['c1'], 4_900)).toEqual([
-      expect.stringMatching(/outage \(c1 waiting, others idle\)/),
-      hint,
+      expect.stringMatching(/^3\.9\ss outage \(c1 waiting, others idle\)/),
     ])
     expect(textsOf(['c1', 'c2', 'c3'], 4_900)).toEqual([])
   })
 
   test('say what up to date means, and that stale reads are allowed if no check forbids them', () => {
-    expect(curvesOf({}).texts.join()).toMatch(/for its keys.* acknowledged over 100\sms ago/)
+    expect(curvesOf({}).svg).toMatch(/acknowledged more than 100\sms ago/)
     const stale = { result: { data: dataOf('safe', 6, 0) } }
     expect(curvesOf({}, { nowUs: 8e6 }, stale).texts).toContain('Stale reads are allowed')
     const verdicts = [{ check: 'linearizable', answer: 'ok' }]
@@ -387,15 +410,15 @@ describe('The two curves', () => {
   test('end where measuring ends, with their values, and hatch the rest', () => {
     const { svg, texts } = curvesOf({}, { nowUs: 8e6, coverage: { measuredUs: 6e6, judgedUs: 4e6 } })
     expect(svg.match(/(?<=class="line" d="M200 \d+H)\d+/g)).toEqual(['800', '800'])
-    expect(svg.match(/(?<=class="unmeasured" d="M)800 \d+h200/g)).toHaveLength(2)
+    expect(svg.match(/(?<=class="unmeasured" d="M)800 \d+h200/g)).toHaveLength(3)
     expect(texts).toEqual(
       expect.arrayContaining(['5 of 5', '90.0 % so far', 'No violation so far', 'Deadline: 100 ms']),
     )
   })
 
-  test('have only the verdict without replicas, and a row of damage only if there is any', () => {
-    expect(curvesOf({}).rows).toEqual(['faults', 'availability', 'replicas'])
-    expect(curvesOf({ upToDate: null }).rows).toEqual(['faults', 'availability', 'verdict'])
+  test('have only the verdict if reads cannot be judged, and a row of damage only if there is any', () => {
+    expect(curvesOf({}).rows).toEqual(['faults', 'availability', 'reads', 'replicas'])
+    expect(curvesOf({ reads: null, upToDate: null }).rows).toEqual(['faults', 'availability', 'verdict'])
     expect(curvesOf({}, {}, { result: { data: dataOf('lost', 0, 3) } }).rows).toContain('damage')
   })
 

@@ -205,8 +205,9 @@ export class ServiceLog {
     return [...waits].map(([client, clientWaits]) => {
       // A client that missed the deadline even before the first fault, and never met it, was not served while idle either.
       const { hasMetDeadline, wasIdled } = requests.logOf(client)
-      const isNeverServed =
-        !hasMetDeadline && !wasIdled && (clientWaits[0]?.fromUs ?? Infinity) < this.#firstFaultUs
+      const { fromUs = Infinity, idleFromUs = null } = clientWaits[0] ?? {}
+      const missedUs = Math.min(fromUs + this.#limits.deadlineUs, idleFromUs ?? Infinity)
+      const isNeverServed = !hasMetDeadline && !wasIdled && missedUs < this.#firstFaultUs
       return isNeverServed ? [period] : unservedSpans(clientWaits, stalls)
     })
   }

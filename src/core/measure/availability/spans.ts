@@ -15,6 +15,19 @@ export function overlapUs(a: Span, b: Span): number {
   return Math.max(0, Math.min(a.untilUs, b.untilUs) - Math.max(a.fromUs, b.fromUs))
 }
 
+/** The span that two share. Its length is not positive if there is none. */
+export function common(a: Span, b: Span): Span {
+  return { fromUs: Math.max(a.fromUs, b.fromUs), untilUs: Math.min(a.untilUs, b.untilUs) }
+}
+
+/** The parts of `span` that none of the sorted, disjoint spans covers. */
+export function outside(spans: readonly Span[], span: Span): Span[] {
+  const within = overlapping(spans, span)
+  return [span.fromUs, ...within.map(({ untilUs }) => untilUs)]
+    .map((fromUs, i) => ({ fromUs, untilUs: within[i]?.fromUs ?? span.untilUs }))
+    .filter((part) => lengthUs(part) > 0)
+}
+
 export function totalUs(spans: readonly Span[]): number {
   return spans.reduce((sum, span) => sum + lengthUs(span), 0)
 }

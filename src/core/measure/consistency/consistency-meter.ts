@@ -1,3 +1,4 @@
+import type { ClientId } from '../../model/identity.ts'
 import type { WorkloadId } from '../../model/operation.ts'
 import { systemNoteOf } from '../../model/external/system-note.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
@@ -14,10 +15,13 @@ import { Divergence } from './divergence.ts'
 import { InDoubt } from './in-doubt.ts'
 import type { Loss } from './key-history.ts'
 import { UnreadableKeys } from './unreadable-keys.ts'
+import { resultTestOf, wrongReadKindOf, type JudgedRead, type ResultTest } from './wrong-reads.ts'
 
 /** The experiment's properties that the meter needs. A quantity whose option is absent is not measurable. */
 export interface ConsistencyOptions {
   readonly workload?: WorkloadId
+  /** The number of the bank's accounts, if it is not the default. */
+  readonly accounts?: number | undefined
   readonly recording?: Recording
   readonly replicas?: (listener: ReplicaListener) => ReplicaModel
   readonly hasAtomicCommit?: boolean
@@ -30,6 +34,10 @@ export class ConsistencyMeter {
   readonly #windowUs: number
   readonly #workload: WorkloadId | undefined
   readonly #clients: ClientAnomalies | null
+  readonly #onRead: ((read: JudgedRead, nowUs: number) => void) | undefined
+  readonly #resultTest: ResultTest | null
+  /** Each client's latest operation, if there is a `#resultTest`. */
+  readonly #invoked = new Map<ClientId, EventOf<'invoked'>>()
   readonly #divergence: Divergence | null
   readonly #inDoubt: InDoubt | null
   readonly #unreadable = new UnreadableKeys()
@@ -50,9 +58,12 @@ export class ConsistencyMeter {
   #settledUs: number | null
 
   constructor(
-    { workload, recording, replicas, hasAtomicCommit, isSystem }: ConsistencyOptions,
+    { workload, accounts, recording, replicas, hasAtomicCommit, isSystem }: ConsistencyOptions,
     windowUs: number,
+    onRead?: (read: JudgedRead, nowUs: number) => void,
   ) {
+    this.#onRead = onRead
+    this.#resultTest = onRead === undefined ? null : resultTestOf(wrongReadKindOf(workload), accounts)
     const dataType = workload === undefined ? null : (isSystem ? systemDataTypes : dataTypes)[workload]
     this.#settledUs = isSystem ? Infinity : null
     this.#windowUs = windowUs
@@ -76,6 +87,7 @@ export class ConsistencyMeter {
     this.advance(timeUs)
     if (kind === 'invoked') {
       this.#unreadable.invoked(event)
+      if (this.#resultTest !== null) this.#invoked.set(event.client, event)
       return this.#clients?.invoked(event)
     }
     if (kind === 'completed') return this.#onCompleted(event)
@@ -154,9 +166,19 @@ export class ConsistencyMeter {
 
   #onCompleted(event: EventOf<'completed'>): void {
     this.#unreadable.completed(event)
+    const { client, op, outcome, value, timeUs } = event
+    const invoked = this.#invoked.get(client)
+    if (outcome === 'ok' && invoked?.op === op) {
+      const isWrong = this.#resultTest!(invoked.operation, value)
+      if (isWrong !== null) this.#onRead?.({ client, callUs: invoked.timeUs, isWrong }, timeUs)
+    }
     const observation = this.#clients?.completed(event) ?? null
     if (observation === null) return
     this.#reads++
+    this.#onRead?.(
+      { client, callUs: observation.read.callUs, isWrong: observation.staleSinceUs !== null },
+      timeUs,
+    )
     if (observation.staleSinceUs === null) return
     const ageMs = (observation.read.callUs - observation.staleSinceUs) / 1000
     this.#staleReads[this.#window]!++

@@ -3,30 +3,39 @@ import type { ClientId } from '../../model/identity.ts'
 import { unservedSpans } from '../availability/outages.ts'
 import type { Request } from '../availability/request-log.ts'
 import type { NotMeasurable, Service } from '../availability/service-log.ts'
-import { overlapping, union, type Span } from '../availability/spans.ts'
-import { Doubts } from './doubts.ts'
+import {
+  common,
+  countBefore,
+  lengthUs,
+  outside,
+  overlapping,
+  union,
+  type Span,
+} from '../availability/spans.ts'
 import { openQuestionsUs, type PendingRequest } from './open-questions.ts'
-import { bounded, meanStep, type ServedStep } from './steps.ts'
+import { appendStep, bounded, meanStep, type ClientStep } from './steps.ts'
 
 /** If no request is in flight for longer than this, nobody is asking, whatever the workload's rate. */
-export const silenceUsMax = 3_000_000
+const silenceUsMax = 3_000_000
 /** A client may never ask again, so the curve waits no longer than this for its next request. */
 const patienceUsMax = 10_000_000
 
-/** The counts from which a step's value follows. */
-type Count = 'measured' | 'asked' | 'unserved' | 'doubts' | 'quiet' | 'onTime' | 'missed'
+/** A span in which a client asks or is unserved, or in which nobody is served. */
+type Fact = Span &
+  ({ readonly kind: 'asks' | 'unserved'; readonly client: ClientId } | { readonly kind: 'down' })
 
 /**
- * A client asks from its first request on, and `Service` says when it is served. During a doubt, only the clients that
- * wait are counted. In a quiet period, as with the traffic off, a client asks only while it has a request in flight, and
- * is served if that request is on time.
+ * `Service` says when a client is served, except that nobody is while there is neither a quorum nor an answer on time.
+ * A client asks from its first request on. In a quiet period, as with the traffic off, only the requests in flight count.
  */
 export class ServedCurve {
-  readonly #doubts: Doubts
+  readonly #deadlineUs: number
+  /** The start and the end of each request that was on time, in order of the ends. */
+  readonly #onTime = { fromUs: [] as number[], untilUs: [] as number[] }
   readonly #firstRequestsUs = new Map<ClientId, number>()
   readonly #quiet: Span[] = []
   /** The requests that were on time and in flight during a quiet period. */
-  readonly #quietRequests: Span[] = []
+  readonly #quietRequests: Request[] = []
   /** A quiet period lasts until the first request after the traffic is on again. */
   #quietFromUs: number | null
   #isTrafficOff: boolean
@@ -39,7 +48,7 @@ export class ServedCurve {
   #lastCompletedUs = 0
 
   constructor(isTrafficOff: boolean, deadlineUs: number) {
-    this.#doubts = new Doubts(deadlineUs)
+    this.#deadlineUs = deadlineUs
     this.#isTrafficOff = isTrafficOff
     this.#quietFromUs = isTrafficOff ? 0 : null
   }
@@ -49,12 +58,7 @@ export class ServedCurve {
     if (isOff) this.#quietFromUs ??= timeUs
   }
 
-  faultBegan(timeUs: number): void {
-    this.#doubts.begin('fault', timeUs)
-  }
-
   sent(client: ClientId, timeUs: number): void {
-    if (!this.#requests.missedUs.has(client)) this.#doubts.begin('request', timeUs)
     if (!this.#firstRequestsUs.has(client)) this.#firstRequestsUs.set(client, timeUs)
     if (this.#isSilentAt(timeUs)) this.#quiet.push({ fromUs: this.#lastCompletedUs, untilUs: timeUs })
     this.#inFlight++
@@ -68,7 +72,10 @@ export class ServedCurve {
     this.#requests.pending.delete(request.client)
     if (isOnTime) this.#requests.missedUs.delete(request.client)
     else this.#requests.missedUs.set(request.client, request.untilUs)
-    if (isOnTime) this.#doubts.answeredOnTime(request)
+    if (isOnTime) {
+      this.#onTime.fromUs.push(request.fromUs)
+      this.#onTime.untilUs.push(request.untilUs)
+    }
     if (isAnswered) this.#requests.lastAnswerUs = request.untilUs
     this.#inFlight--
     this.#lastCompletedUs = request.untilUs
@@ -76,55 +83,45 @@ export class ServedCurve {
     if (isOnTime && isQuiet) this.#quietRequests.push(request)
   }
 
-  /** `misses`: the requests that are known to be slow or unanswered. */
-  steps(service: Service | NotMeasurable, misses: readonly Span[], nowUs: number): ServedStep[] {
-    const changes: { readonly atUs: number; readonly count: Count; readonly by: number }[] = []
-    const add = (count: Count, fromUs: number, untilUs: number): void => {
-      if (fromUs < untilUs) changes.push({ atUs: fromUs, count, by: 1 }, { atUs: untilUs, count, by: -1 })
-    }
+  /** `misses`: the requests that are known to be slow or unanswered. `lost`: the periods without a quorum. */
+  steps(
+    service: Service | NotMeasurable,
+    misses: readonly Request[],
+    lost: readonly Span[],
+    nowUs: number,
+  ): ClientStep[] {
     const quiet = this.#quietUntil(nowUs)
-    for (const { fromUs, untilUs } of quiet) add('quiet', fromUs, untilUs)
-    for (const { fromUs, untilUs } of this.#quietRequests) add('onTime', fromUs, untilUs)
-    for (const miss of quiet.length === 0 ? [] : misses)
-      if (overlapping(quiet, miss).length > 0) add('missed', miss.fromUs, miss.untilUs)
-    if (typeof service !== 'string') {
-      add('measured', service.period.fromUs, nowUs)
-      for (const { fromUs, untilUs } of this.#doubts.spans(service.period.fromUs, nowUs))
-        add('doubts', fromUs, untilUs)
+    const busy = outside(quiet, { fromUs: 0, untilUs: nowUs })
+    const facts = lost
+      .flatMap((span) => this.#unansweredIn(span))
+      .map((span): Fact => ({ ...span, kind: 'down' }))
+    const add = (kind: 'asks' | 'unserved', client: ClientId, span: Span, periods: readonly Span[]): void => {
+      for (const period of overlapping(periods, span)) facts.push({ kind, client, ...common(span, period) })
+    }
+    for (const request of [...this.#quietRequests, ...misses]) add('asks', request.client, request, quiet)
+    for (const miss of misses) add('unserved', miss.client, miss, quiet)
+    if (typeof service !== 'string')
       for (const [client, waits] of service.waits) {
-        const firstUs = this.#firstRequestsUs.get(client)!
-        add('asked', firstUs, nowUs)
-        for (const { fromUs, untilUs } of unservedSpans(waits, service.stalls))
-          add('unserved', Math.max(firstUs, fromUs), untilUs)
+        const asking = common(service.period, { fromUs: this.#firstRequestsUs.get(client)!, untilUs: nowUs })
+        add('asks', client, asking, busy)
+        // If a wait ends with an answer on time and the next begins at once, that answer must still show.
+        const answers = waits.flatMap(({ idleFromUs, endsIdle, untilUs }) =>
+          idleFromUs === null || endsIdle ? [] : { fromUs: untilUs, untilUs: untilUs + 1 },
+        )
+        for (const span of unservedSpans(waits, service.stalls))
+          for (const part of outside(answers, common(span, asking))) add('unserved', client, part, busy)
       }
-    }
-    changes.sort((a, b) => a.atUs - b.atUs)
-    const counts = { measured: 0, asked: 0, unserved: 0, doubts: 0, quiet: 0, onTime: 0, missed: 0 }
-    const steps: ServedStep[] = []
-    for (const [i, { atUs, count, by }] of changes.entries()) {
-      if (atUs >= nowUs) break
-      counts[count] += by
-      if (changes[i + 1]?.atUs === atUs) continue
-      const value = shareOf(counts)
-      const isAfterFault = value === null && counts.quiet === 0
-      const last = steps.at(-1)
-      if (
-        last === undefined
-          ? value !== null
-          : value !== last.value || isAfterFault !== (last.isAfterFault ?? false)
-      )
-        steps.push({ fromUs: atUs, value, ...(isAfterFault && { isAfterFault }) })
-    }
-    return bounded(steps, meanStep)
+    return bounded(stepsOf(facts, nowUs), meanStep)
   }
 
   /** The time from which later events can still change the steps. `isStarting`: start-up may turn out to last longer. */
   settledUs(
     service: Service | NotMeasurable,
-    deadlineUs: number,
+    lost: readonly Span[],
     nowUs: number,
     isStarting: boolean,
   ): number {
+    const deadlineUs = this.#deadlineUs
     const measured = typeof service === 'string' ? null : service
     const startUs = measured?.period.fromUs ?? 0
     // Nobody may ask for a long time, so what came before a quiet period does not wait for the requests after it.
@@ -146,8 +143,27 @@ export class ServedCurve {
     ]
       .map((atUs) => Math.max(atUs, askedFromUs))
       .filter((atUs) => nowUs - atUs <= patienceUsMax)
-    const troubles = this.#doubts.undecidedUs(nowUs).filter((atUs) => !isInStall(atUs))
-    return Math.min(nowUs, ...inFlight, ...troubles, ...later)
+    // Without a quorum, only an answer on time can change the curve, or else the lack of one.
+    const open = lost.at(-1)?.untilUs === nowUs ? lost.at(-1)! : null
+    if (open === null) return Math.min(nowUs, ...inFlight, ...later)
+    const silentUs = Math.max(open.fromUs, this.#onTime.untilUs.at(-1) ?? 0)
+    const knownUs = Math.min(
+      nowUs,
+      ...inFlight,
+      ...later.filter((atUs) => atUs < silentUs || this.#inFlight === 0),
+    )
+    return knownUs - silentUs > deadlineUs ? knownUs : Math.min(knownUs, silentUs)
+  }
+
+  /** The parts of a period without an answer on time. A lease can serve without a quorum, so pauses within the deadline do not count. */
+  #unansweredIn(period: Span): Span[] {
+    const { fromUs, untilUs } = this.#onTime
+    const first = countBefore(untilUs, period.fromUs)
+    const answered = untilUs
+      .slice(first, countBefore(untilUs, period.untilUs))
+      .map((endUs, i) => ({ fromUs: fromUs[first + i]!, untilUs: endUs + 1 }))
+    if (answered.length === 0) return [period]
+    return outside(union(answered), period).filter((span) => lengthUs(span) > this.#deadlineUs)
   }
 
   #quietUntil(nowUs: number): Span[] {
@@ -161,9 +177,27 @@ export class ServedCurve {
   }
 }
 
-function shareOf(counts: Record<Count, number>): number | null {
-  const { measured, asked, unserved, doubts, quiet, onTime, missed } = counts
-  if (quiet > 0) return onTime + missed === 0 ? null : onTime / (onTime + missed)
-  if (doubts > 0) return unserved > 0 ? 0 : null
-  return measured === 0 || asked === 0 ? null : (asked - unserved) / asked
+/** Invariant: the facts of one kind and client are disjoint. */
+function stepsOf(facts: readonly Fact[], nowUs: number): ClientStep[] {
+  const changes = facts
+    .filter((fact) => lengthUs(fact) > 0)
+    .flatMap((fact) => [
+      { fact, atUs: fact.fromUs, begins: true },
+      { fact, atUs: fact.untilUs, begins: false },
+    ])
+    .sort((a, b) => a.atUs - b.atUs || Number(a.begins) - Number(b.begins))
+  const clients = { asks: new Set<ClientId>(), unserved: new Set<ClientId>() }
+  const { asks, unserved } = clients
+  const steps: ClientStep[] = []
+  let isDown = false
+  for (const [i, { fact, atUs, begins }] of changes.entries()) {
+    if (atUs >= nowUs) break
+    if (fact.kind === 'down') isDown = begins
+    else if (begins) clients[fact.kind].add(fact.client)
+    else clients[fact.kind].delete(fact.client)
+    if (changes[i + 1]?.atUs === atUs) continue
+    const servedCount = isDown ? 0 : asks.size - unserved.size
+    appendStep(steps, atUs, asks.size === 0 ? null : servedCount / asks.size, unserved)
+  }
+  return steps
 }

@@ -1,6 +1,7 @@
-/** The two curves of a run, as step functions. docs/metrics.md defines them. */
-import type { NodeId } from '../../model/identity.ts'
+/** The curves of a run, as step functions. docs/metrics.md defines them. */
+import { byName, type ClientId, type NodeId } from '../../model/identity.ts'
 import type { Span } from '../availability/spans.ts'
+import type { WrongReadKind } from '../consistency/wrong-reads.ts'
 
 /** A value that lasts until the next step, or to the end of the workload. Null is a gap. */
 export interface Step {
@@ -8,9 +9,27 @@ export interface Step {
   readonly value: number | null
 }
 
-export interface ServedStep extends Step {
-  /** The gap is only the time from a fault to the next request or answer, while the traffic goes on. */
+/** `value` is a share of the clients, from 0 to 1. */
+export interface ClientStep extends Step {
+  /** The clients that the share leaves out, if it is above 0 and they are at most `namedClientsMax`. */
+  readonly clients?: readonly ClientId[]
+}
+
+interface ServedStep extends ClientStep {
+  /** Only as release 0.6.0 stored it: a gap although the traffic went on. */
   readonly isAfterFault?: true
+}
+
+export interface ReadCurve {
+  readonly kind: WrongReadKind
+  /** Of the clients that have read, the share whose last read was right. */
+  readonly right: readonly ClientStep[]
+  /** All reads and the wrong ones, both with the final reads, and the wrong final reads alone. */
+  readonly count: number
+  readonly wrong: number
+  readonly wrongFinal: number
+  /** The times at which wrong reads returned during the workload; a sample if they are many. */
+  readonly wrongUs: readonly number[]
 }
 
 /** `value` is the number of nodes that are up to date, and `behind` are the other replicas. */
@@ -23,8 +42,26 @@ export interface Curves {
   readonly served: readonly ServedStep[]
   /** From this time on, `served` depends on how later requests end. Omitted if none of it does. */
   readonly settledUs?: number
+  /** Null if wrong reads cannot be counted. Release 0.6.0 did not store it. */
+  readonly reads?: ReadCurve | null
   /** Null if the run has no replicas to count. A gap at the end means that they could not be counted from then on. */
   readonly upToDate: readonly ReplicaStep[] | null
+}
+
+const namedClientsMax = 3
+
+/** Adds a step, unless it repeats the last one or would begin the curve with a gap. */
+export function appendStep(
+  steps: ClientStep[],
+  fromUs: number,
+  value: number | null,
+  others: ReadonlySet<ClientId>,
+): void {
+  const clients = value && others.size <= namedClientsMax ? [...others].sort(byName) : []
+  if (steps.at(-1)?.fromUs === fromUs) steps.pop()
+  const last = steps.at(-1)
+  if (value !== (last?.value ?? null) || clients.join() !== (last?.clients ?? []).join())
+    steps.push({ fromUs, value, ...(clients.length > 0 && { clients }) })
 }
 
 /** Whether the clients stopped asking at some time of the span. Its length is then not that of a wait. */

@@ -1,4 +1,4 @@
-/** The curve of consistency: at each time, the replicas whose disks hold every write that is old enough. */
+/** Counts, at each time, the replicas whose disks hold every write that is old enough. */
 import { damageOf } from '../../model/damage.ts'
 import type { DurableWrite } from '../../model/durable.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'

@@ -3,7 +3,8 @@ import type { NodeId } from '../../model/identity.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { totalUs } from '../../measure/availability/spans.ts'
 import { countFigure, withEvents, timeFigure, type KeyFigure } from '../../protocol/key-figure.ts'
-import { isQuorumKnown, type FigureSource, type MeasuredRun } from './figure-source.ts'
+import { isQuorumKnown } from '../../protocol/tolerance.ts'
+import type { FigureSource, MeasuredRun } from './figure-source.ts'
 
 export const crashFigures: FigureSource = {
   isAboutService: true,

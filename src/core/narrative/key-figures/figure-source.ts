@@ -1,5 +1,4 @@
 import type { Measures } from '../../measure/measures.ts'
-import { injectedBugOf } from '../../model/intervention.ts'
 import type { Cluster, ProtocolInfo } from '../../protocol/contract.ts'
 import type { KeyFigure, ProtocolFigures } from '../../protocol/key-figure.ts'
 import type { Incident } from '../../trace/incident.ts'
@@ -10,14 +9,6 @@ export interface MeasuredRun extends NarratedRun, Cluster {
   readonly info: ProtocolInfo
   readonly measures: Measures
   readonly incidents: readonly Incident[]
-}
-
-/** Whether the nodes count a quorum as the protocol declares it. An injected bug or a change of settings may alter that. */
-export function isQuorumKnown({ experiment, info }: MeasuredRun): boolean {
-  const isReconfigured = experiment.deeds?.some(
-    (item) => item.kind === 'configure' && item.config !== undefined,
-  )
-  return !isReconfigured && !info.faultModel.quorumBugs?.includes(injectedBugOf(experiment) ?? '')
 }
 
 /** The key figures of a mechanism that several protocols have. */

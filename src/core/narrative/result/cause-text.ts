@@ -1,8 +1,9 @@
 /** Words the facts that the trace shows about a disruption: a missing quorum, node or leader, and the clients' waits. */
 import type { Disruption } from '../../model/results/disruption.ts'
 import { duration } from '../../protocol/key-figure.ts'
+import { isQuorumKnown } from '../../protocol/tolerance.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
-import { isQuorumKnown, type MeasuredRun } from '../key-figures/figure-source.ts'
+import type { MeasuredRun } from '../key-figures/figure-source.ts'
 import { nameList } from '../name-list.ts'
 import { leaderWord } from '../../protocol/leader-word.ts'
 

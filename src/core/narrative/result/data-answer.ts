@@ -245,10 +245,14 @@ export function dataAnswer(run: CheckedRun): DataAnswer {
   const allowed = violated.length > 0 && violated.every(({ promised }) => promised === false)
   const anomaly = seen && anomalyOf(seen, violations)
   const findings = { ...run, info, consistency, made: safety, pending, violated, seen, anomaly }
-  const { statement } = firstStatement(dataRules, findings)!
+  const { rule, statement } = firstStatement(dataRules, findings)!
+  const detail = allowed ? allowance(run, violated[0]!) : statement.detail
+  // The count of requests leaves the final reads out.
+  const finalCount = rule === 'stale-reads' ? (run.measures?.curves?.reads?.wrongFinal ?? 0) : 0
   return {
     ...statement,
-    ...(allowed && { detail: allowance(run, violated[0]!) }),
+    detail:
+      finalCount > 0 && detail !== null ? textFor('data.stale.final', { detail, count: finalCount }) : detail,
     checks: ([violated, undecided].find(({ length }) => length > 0) ?? safety).map(({ check }) => check),
     allowed,
     lostWrites,

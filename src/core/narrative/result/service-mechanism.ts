@@ -10,9 +10,10 @@ import { clientIds } from '../../model/identity.ts'
 import type { Disruption } from '../../model/results/disruption.ts'
 import { topologyOf } from '../../model/settings/sites.ts'
 import { duration, sum } from '../../protocol/key-figure.ts'
+import { isQuorumKnown } from '../../protocol/tolerance.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { blockagesOf } from '../../trace/blockages.ts'
-import { isQuorumKnown, type MeasuredRun } from '../key-figures/figure-source.ts'
+import type { MeasuredRun } from '../key-figures/figure-source.ts'
 import { periodText } from '../period-text.ts'
 import {
   failoverText,

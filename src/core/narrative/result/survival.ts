@@ -2,8 +2,9 @@
 import { memberChangesOf } from '../../measure/disruption/cluster-states.ts'
 import { isBackground } from '../../measure/recovery.ts'
 import type { FaultReport } from '../../measure/measures.ts'
+import { isQuorumKnown } from '../../protocol/tolerance.ts'
 import { textFor } from '../../text/catalogue-text.ts'
-import { isQuorumKnown, type MeasuredRun } from '../key-figures/figure-source.ts'
+import type { MeasuredRun } from '../key-figures/figure-source.ts'
 import type { Mechanism } from './result.ts'
 import { crashesOf, type Rule } from './rule.ts'
 

@@ -1,10 +1,18 @@
 /** The chart's curve of availability, with the user's own requests below it. */
-import type { Span } from '../../measure/availability/spans.ts'
-import { countsIdleTime, hasGapIn, meanStep, type ServedStep } from '../../measure/curves/steps.ts'
+import {
+  common,
+  lengthUs,
+  outside,
+  overlapping,
+  totalUs,
+  union,
+  type Span,
+} from '../../measure/availability/spans.ts'
+import { meanStep, type ClientStep } from '../../measure/curves/steps.ts'
 import type { Measures } from '../../measure/measures.ts'
 import { operationText } from '../../model/display/operation-text.ts'
 import { isOwnRequest } from '../../model/intervention.ts'
-import { commaList } from '../../narrative/name-list.ts'
+import { commaList, nameList } from '../../narrative/name-list.ts'
 import { toneOfOutage } from '../../narrative/result/result-text.ts'
 import { seconds } from '../../narrative/result/service-answer.ts'
 import { percent } from '../../protocol/key-figure.ts'
@@ -17,6 +25,8 @@ import {
   curveHeights,
   CurvePlot,
   largeLegendHeight,
+  meanIn,
+  shareText,
   shownStretches,
   stretchesOf,
   type CurveOptions,
@@ -35,9 +45,9 @@ interface OwnRequest {
 const ownHeight = 12
 const spacerHeight = 6
 const ownLabelWidthMax = 280
+const footnoteHeight = 14
+const visibleShareMin = 0.05
 const notesMax = 30
-/** The most waiting clients that a label names. */
-const namedMax = 3
 /** The room of an outage's label, and that of `0 %` after the curve's end. */
 const edgeWidth = 110
 const zeroValueWidth = 44
@@ -50,15 +60,18 @@ export function availabilityRow(run: ChartRun, frame: ChartFrame, options: Curve
   const shown = shownStretches(curve, meanStep, frame, untilUs)
   const own = ownRequestsOf(run, frame)
   const limits = run.limits?.filter(({ row }) => row === 'availability') ?? []
-  const [above, below] = [limitHeight * limits.length, isRunning || own.length > 0 ? ownHeight : spacerHeight]
-  const percentOf = (share: number): string => frame.text('report.percent', { value: wholePercent(share) })
+  const stretches = stretchesOf(curve, untilUs)
+  const hasFootnote =
+    !isRunning && !options.isCompact && measures !== null && exceedsCurve(measures, stretches, untilUs)
+  const above = limitHeight * limits.length
+  const below = (isRunning || own.length > 0 ? ownHeight : spacerHeight) + (hasFootnote ? footnoteHeight : 0)
   const [min, preferred, max] = curveHeights(options, above + below)
   return {
     // A small legend may reach down beside the user's requests.
     heights: [options.isCompact === true ? min - below : min, preferred, max],
     guideInset: above,
     draw({ top, height }) {
-      const plot = new CurvePlot(frame, { top: top + above, height: height - above - below }, 1)
+      const plot = new CurvePlot(frame, { top: top + above, height: height - above - below })
       const isLarge = !options.isCompact && frame.left >= curveGutter && height - below >= largeLegendHeight
       // A value beside the playhead is read as that of the present.
       const last = curve.some(({ fromUs }) => untilUs <= fromUs && fromUs < options.untilUs)
@@ -68,41 +81,26 @@ export function availabilityRow(run: ChartRun, frame: ChartFrame, options: Curve
       return [
         legend(measures, frame, top, options, isLarge),
         plot.rest(run.endUs),
-        plot.grid([
-          [0.5, isLarge ? percentOf(0.5) : null],
-          [1, percentOf(1)],
-        ]),
+        plot.grid(isLarge),
         plot.line(shown, 'served'),
-        isRunning && last !== undefined && plot.head(last, 'served', percentOf(last.value ?? 0)),
-        measures && notes(measures, stretchesOf(curve, untilUs), plot, frame, untilUs),
+        isRunning && last !== undefined && plot.head(last, 'served'),
+        measures && notes(measures, stretches, plot, frame, untilUs),
         drawLimits(limits, frame, { x: (us) => frame.x(us), y: (value) => plot.y(value / 100), area }, top),
+        hasFootnote && label('soft', frame.left, top + height + 2, frame.text('chart.served.unnoticed')),
         ownMarks(own, frame, plot.bottom + 11),
       ]
     },
     figuresIn(column) {
-      const within = stretchesOf(curve, Math.min(untilUs, column.untilUs)).filter((item) =>
-        overlaps(item, column),
-      )
-      const { value } = meanStep(
-        within.map((item) => ({ ...item, fromUs: Math.max(item.fromUs, column.fromUs) })),
-        within.at(-1)?.untilUs ?? 0,
-      )
-      const isSparse = value === 0 && measures !== null && waitingAmongIdle(measures, column).length > 0
+      const value = meanIn(stretches, column)
       return [
-        ...(value === null ? [] : [frame.figure(frame.text('chart.served'), percentOf(value))]),
-        ...(isSparse ? [frame.text('chart.served.uncounted')] : []),
+        ...(value === null ? [] : [frame.figure(frame.text('chart.served'), shareText(value, frame))]),
         ...own.flatMap(({ atUs, text }) => (column.fromUs <= atUs && atUs < column.untilUs ? text : [])),
       ]
     },
   }
 }
 
-/** Rounding must hide neither a client that is not served nor one that is. */
-function wholePercent(share: number): number {
-  return share === 0 || share === 1 ? 100 * share : Math.max(1, Math.min(99, Math.round(100 * share)))
-}
-
-/** The run's availability, as everywhere. Where that would count a time without requests, the requests are counted. */
+/** The run's availability, as on every other screen. */
 function figureOf(
   measures: Measures | null,
   frame: ChartFrame,
@@ -111,11 +109,6 @@ function figureOf(
   if (measures?.curves === undefined || measures.curves.served.length === 0) return null
   const { served, settledUs = Infinity } = measures.curves
   if (isRunning && settledUs <= served[0]!.fromUs) return null
-  if (countsIdleTime(measures.curves)) {
-    const { onTime, slow, unanswered } = measures.requests
-    const count = onTime + slow + unanswered
-    return [`${onTime}/${count}`, frame.text('chart.served.requests', { count })]
-  }
   const share = shownAvailability(measures)
   if (share === null) return null
   const of = isRunning ? 'soFar' : 'run'
@@ -161,29 +154,43 @@ function legend(
   )
 }
 
-/**
- * The clients whose requests were late in the span, if there are others that were not. Idle clients do not count until an
- * answer on time shows that they would be served, so with sparse traffic one waiting client takes the curve to 0.
- */
+/** The clients whose requests were late in the span, if there are others that were not. */
 function waitingAmongIdle({ series }: Measures, span: Span): string[] {
   const { misses = [], onTimeFrom = [] } = series.requests
   const waiting = new Set(misses.flatMap((miss) => (overlaps(miss, span) ? miss.client : [])))
   const hasOthers = onTimeFrom.some(({ client }) => !waiting.has(client))
-  return hasOthers ? [...waiting].sort().sort((a, b) => a.length - b.length) : []
+  return hasOthers ? [...waiting] : []
 }
 
-/** Names the outages, the longest first, then the other zeros, and then the gaps. */
+/** The parts of the spans in which there was no quorum. */
+function withoutQuorum(spans: readonly Span[], { quorum }: Measures): Span[] {
+  const lost = union((quorum ?? []).filter(({ state }) => state === 'lost'))
+  return spans.flatMap((span) => overlapping(lost, span).map((item) => common(item, span)))
+}
+
+/** Whether the run's figure lies visibly above the curve, because few clients asked while there was no quorum. */
+function exceedsCurve(
+  measures: Measures,
+  stretches: readonly Stretch<ClientStep>[],
+  untilUs: number,
+): boolean {
+  const unnoticed = stretches.flatMap((item) => (item.value === 0 ? outside(measures.stalls, item) : []))
+  const excess = (measures.availability ?? 0) - (meanIn(stretches, { fromUs: 0, untilUs }) ?? 1)
+  return Math.min(excess, totalUs(withoutQuorum(unnoticed, measures)) / untilUs) > visibleShareMin
+}
+
+/** Names the outages, the longest first, then the other zeros, the clients that are not served, and the gaps. */
 function notes(
   measures: Measures,
-  stretches: readonly Stretch<ServedStep>[],
+  stretches: readonly Stretch<ClientStep>[],
   plot: CurvePlot,
   frame: ChartFrame,
   untilUs: number,
 ): Content {
   const { downtimes, impact, requests } = measures
   const zeros = stretches.filter((stretch) => stretch.value === 0 && frame.shows(stretch))
-  // An outage goes on while nobody asks, but the curve does not.
-  const outages = downtimes
+  // An outage goes on while nobody asks, but the curve does not. Only an answer that names an outage has any drawn.
+  const outages = (impact?.kind === 'outage' ? downtimes : [])
     .filter((outage) => frame.shows(outage))
     .flatMap((outage) => zeros.filter((zero) => overlaps(zero, outage)).map((zero) => common(zero, outage)))
   // A label beside its outage stays nearer to it than to the next, so that it cannot be read as that one's length. It
@@ -200,69 +207,67 @@ function notes(
   // The label of an outage that goes on may follow the curve's value, where nothing is drawn yet.
   const afterValueUs = frame.timeAt(frame.x(frame.knownUs) + zeroValueWidth)
   const ahead = { fromUs: afterValueUs, untilUs: frame.span.untilUs }
-  const lengthOf = ({ fromUs, untilUs: endUs }: Span): number => endUs - fromUs
   const tone = (span: Span): string => `toned strong tone-${toneOfOutage(measures, span)}`
-  const [client, ...others] = impact?.kind === 'clients' ? impact.clients : []
-  const lowestIn = (span: Span): number =>
-    Math.min(1, ...stretches.flatMap((item) => (overlaps(item, span) ? (item.value ?? 0) : [])))
-  const few = (span: Span, countMax: number): string | null => {
-    const waiting = waitingAmongIdle(measures, span)
-    const isNamed = waiting.length > 0 && waiting.length <= countMax
-    return isNamed ? frame.text('chart.served.few', { clients: commaList(waiting) }) : null
-  }
+  const longest = <S extends Span>(spans: readonly S[]): S[] =>
+    spans
+      .filter((span) => frame.shows(span))
+      .sort((a, b) => lengthUs(b) - lengthUs(a))
+      .slice(0, notesMax)
+  const widthOf = (span: Span): number => frame.x(span.untilUs) - frame.x(span.fromUs)
+  const isPartOfZero = (span: Span): boolean =>
+    zeros.some((zero) => overlaps(zero, span) && widthOf(zero) > widthOf(span) + 2)
+  const otherZeros = zeros.flatMap((zero) => outside(outages, zero))
   const start = { fromUs: 0, untilUs: stretches[0]?.fromUs ?? untilUs }
   const isStartup = requests.atStartup !== undefined
   const isIdle = stretches.length > 0 || requests.onTime + requests.slow + requests.unanswered === 0
   return [
+    // The curve can be at zero for longer than the outage, so a bracket shows what the label measures.
+    longest(outages)
+      .filter((outage) => isPartOfZero(outage))
+      .map((outage) =>
+        path(
+          `stroke tone-${toneOfOutage(measures, outage)}`,
+          steps`M${frame.x(outage.fromUs)} ${plot.bottom - 18}v-5H${frame.x(outage.untilUs)}v5`,
+        ),
+      ),
     outages
       .map((outage, i) => ({ outage, beside: surroundings(i) }))
-      .sort((a, b) => lengthOf(b.outage) - lengthOf(a.outage))
+      .sort((a, b) => lengthUs(b.outage) - lengthUs(a.outage))
       .slice(0, notesMax)
       .map(({ outage, beside }) => {
-        const text = frame.text('page.outage', { time: seconds(lengthOf(outage)) })
-        const alone = few(outage, 1)
-        const explained = alone && frame.text('chart.served.fewInOutage', { outage: text, few: alone })
-        const note = (span: Span, around: Span): Content => plot.note(tone(outage), text, span, 0, around)
+        const text = frame.text('page.outage', { time: seconds(lengthUs(outage)) })
+        const [client, ...others] = waitingAmongIdle(measures, outage)
+        const explained =
+          client !== undefined && others.length === 0
+            ? frame.text('chart.served.alone', { outage: text, client })
+            : null
+        const note = (span: Span, around: Span): Content => plot.note(tone(outage), text, span, around)
         const goesOn = outage.untilUs >= untilUs && afterValueUs < frame.span.untilUs
         return (
-          (explained === null ? null : plot.note(tone(outage), explained, outage, 0)) ??
+          (explained === null ? null : plot.note(tone(outage), explained, outage)) ??
           note(outage, beside) ??
           (goesOn && note({ ...ahead, untilUs: afterValueUs }, ahead))
         )
       }),
-    impact !== null &&
-      client !== undefined &&
-      others.length === 0 &&
-      impact.fromUs < untilUs &&
-      !hasGapIn(measures.curves, impact) &&
-      plot.note(
-        tone(impact),
-        frame.text('page.waited', { client, time: seconds(lengthOf(impact)) }),
-        impact,
-        lowestIn(impact),
-      ),
-    zeros
-      .map((zero, i) => ({ zero, beside: { ...zero, untilUs: zeros[i + 1]?.fromUs ?? untilUs } }))
-      .filter(({ zero }) => !outages.some((outage) => overlaps(outage, zero)))
-      .slice(-notesMax)
-      .map(({ zero, beside }) => {
-        const text = few(zero, namedMax)
-        return text !== null && plot.note('soft', text, zero, 0, beside)
-      }),
-    (isStartup || isIdle) &&
-      plot.note('soft', frame.text(isStartup ? 'page.startup' : 'chart.served.idle'), start, 0),
-    stretches.map(
-      (gap) =>
-        gap.value === null &&
-        gap.isAfterFault !== true &&
-        frame.shows(gap) &&
-        plot.note('soft', frame.text('chart.served.idle'), gap, 0),
+    longest(withoutQuorum(otherZeros, measures)).map((span) =>
+      plot.note('soft strong', frame.text('chart.served.noQuorum'), span),
     ),
+    longest(otherZeros).map((span) => plot.note('soft strong', frame.text('chart.served.nobody'), span)),
+    longest(stretches.filter(({ clients }) => clients !== undefined)).map(({ clients = [], ...stretch }) =>
+      plot.remark(
+        [
+          frame.text('chart.served.except', { clients: nameList(clients) }),
+          frame.text('chart.served.except.brief', { clients: commaList(clients), count: clients.length }),
+        ],
+        stretch,
+      ),
+    ),
+    plot.gap(
+      start,
+      isStartup || isIdle ? frame.text(isStartup ? 'page.startup' : 'chart.served.idle') : null,
+    ),
+    stretches.map((gap) => gap.value === null && plot.gap(gap, frame.text('chart.served.idle'))),
   ]
-}
-
-function common(a: Span, b: Span): Span {
-  return { fromUs: Math.max(a.fromUs, b.fromUs), untilUs: Math.min(a.untilUs, b.untilUs) }
 }
 
 /** In order of time. */

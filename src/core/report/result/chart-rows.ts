@@ -17,8 +17,8 @@ import type { Content } from './markup.ts'
 const seriesRows = ['throughput', 'percentiles', 'lag', 'inDoubt', 'anomalies', 'staleness'] as const
 export type SeriesRowId = (typeof seriesRows)[number]
 
-/** The first rows in Cluster, Summary, Set up and reports. `damage` is there only if there is any. */
-export const curveRows = ['faults', 'availability', 'replicas', 'damage'] as const
+/** The first rows in Cluster, Summary, Set up and reports. `damage` is there only if writes were lost. */
+export const curveRows = ['faults', 'availability', 'reads', 'damage', 'replicas'] as const
 /** The default rows, with which runs are compared. */
 export const resultRows = ['faults', 'requests', 'consistency'] as const
 /** The rows that screens offer on request. */
@@ -105,10 +105,12 @@ export function hasRow(id: ChartRowId, run: ChartRun): boolean {
     // Until the first measures arrive, the curves keep their room.
     case 'availability':
       return measures === null || measures.curves !== undefined
+    case 'reads':
+      return measures === null || Boolean(measures.curves?.reads)
     case 'replicas':
       return measures === null || Boolean(measures.curves?.upToDate)
     case 'damage':
-      return hasLostWrites(measures, run.result?.data ?? null) || Boolean(measures?.consistency.staleReads)
+      return hasLostWrites(measures, run.result?.data ?? null)
     case 'nodes':
     case 'clients':
       return experiment !== undefined

@@ -28,6 +28,7 @@ import { faultRows, isHighlighted, type FaultBar } from './fault-rows.ts'
 import { element, label, outline, path, steps, type Content, type Markup } from './markup.ts'
 import { nodeLanes, type NodeLane } from './node-lanes.ts'
 import { quorumRow } from './quorum-row.ts'
+import { readRow } from './read-row.ts'
 import { replicaRow } from './replica-row.ts'
 import { requestRow, requestStacks } from './request-row.ts'
 import { latencyRow, seriesRow, violationRateRow } from './series-rows.ts'
@@ -39,7 +40,7 @@ export type { ChartRun }
 export interface ChartOptions {
   readonly width: number
   readonly language: Language
-  /** From top to bottom. Those that the run cannot have are left out, and `verdict` stands in for `replicas`. */
+  /** From top to bottom. Those that the run cannot have are left out, and `verdict` stands in for `reads`. */
   readonly rows?: readonly ChartRowId[]
   /** The height to fill, as far as the rows can grow or shrink. */
   readonly height?: number
@@ -113,7 +114,7 @@ const tickPitch = 120
 export function layoutChart(run: ChartRun, options: ChartOptions): ChartLayout {
   const { measures, result, faults, endUs } = run
   const { language, nowUs, markers = [], hasAxis = true, rows: wanted = resultRows } = options
-  const hasCurves = wanted.some((id) => id === 'replicas' || id === 'verdict')
+  const hasCurves = wanted.some((id) => id === 'reads' || id === 'verdict')
   const { gutter = hasCurves ? curveGutter : chartGutter } = options
   const isRunning = nowUs !== undefined
   const span = options.span ?? { fromUs: 0, untilUs: Math.max(1_000, endUs) }
@@ -129,7 +130,7 @@ export function layoutChart(run: ChartRun, options: ChartOptions): ChartLayout {
     columnWidthMin: options.columnWidthMin,
   })
   const ids = [...new Set(wanted)]
-    .map((id) => (id === 'replicas' && !hasRow(id, run) ? 'verdict' : id))
+    .map((id) => (id === 'reads' && !hasRow(id, run) ? 'verdict' : id))
     .filter((id) => hasRow(id, run))
   const data = result?.data ?? null
   const faultLines = faultRows(
@@ -176,7 +177,9 @@ export function layoutChart(run: ChartRun, options: ChartOptions): ChartLayout {
       case 'availability':
         return availabilityRow(run, frame, { ...curve, isCompact: !hasCurves || options.isCompact })
       case 'replicas':
-        return replicaRow(run, verdict, frame, { ...curve, isCompact: options.isCompact })
+        return replicaRow(run, frame, curve.untilUs)
+      case 'reads':
+        return readRow(run, verdict, frame, { ...curve, isCompact: options.isCompact })
       case 'verdict':
         return verdictRow(verdict, frame)
       case 'damage':
@@ -216,6 +219,11 @@ export function layoutChart(run: ChartRun, options: ChartOptions): ChartLayout {
     const shrinks = isTight && options.isCompact === undefined && (id === 'requests' || id === 'consistency')
     return shrinks ? rowOf(id, true) : asked[i]!
   })
+  // Lost writes matter more than lag, and take its row if the chart must keep its height.
+  const overflows =
+    options.sharesFaultRow === true && sum(rows, ({ heights }) => heights[0]) > (room ?? Infinity)
+  if (overflows && ids.includes('damage') && ids.includes('replicas'))
+    return layoutChart(run, { ...options, rows: wanted.filter((id) => id !== 'replicas') })
   const places = placesOf(rows, room).map((place, i) => ({ id: ids[i]!, ...place }))
   const placeOf = (id: ChartRowId): RowPlace | undefined => places.find((place) => place.id === id)
   const bottom = Math.max(0, ...places.map(({ top, height }) => top + height))
@@ -240,7 +248,7 @@ export function layoutChart(run: ChartRun, options: ChartOptions): ChartLayout {
     role: 'img',
     'aria-label': descriptionOf(run, ids, frame, hasCurves ? verdict : null),
   }
-  const consistency = placeOf('consistency') ?? placeOf('replicas') ?? placeOf('verdict')
+  const consistency = placeOf('consistency') ?? placeOf('reads') ?? placeOf('verdict')
   // The faults come last, because their names are the longest.
   const described = [...rows.filter((row) => row !== bars), ...rows.filter((row) => row === bars)]
   // Above the curves, the playhead would strike through the names of faults.

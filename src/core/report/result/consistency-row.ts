@@ -8,7 +8,7 @@ import { formatText } from '../../text/format.ts'
 import { sumIn, type ChartFrame } from './chart-frame.ts'
 import { hasLostWrites, type ChartRow, type ChartRun, type RowPlace } from './chart-rows.ts'
 import { label, outline, path, steps, type Box, type Content } from './markup.ts'
-import { fitText, LabelLine, smallBold, textWidth } from '../../text/text-width.ts'
+import { LabelLine, smallBold, textWidth } from '../../text/text-width.ts'
 import { verdictHeight, verdictInPlot, type VerdictLine } from './verdict-line.ts'
 
 /** For each column, the lost writes that were acknowledged in it, and the stale reads that returned in it. */
@@ -35,7 +35,7 @@ const ringRadius = 3.2
 /** Both notes are red, so only space keeps them apart. */
 const noteGap = 24
 const markSize = 24
-/** A lower row of damage has one line in its legend, and no notes. */
+/** A lower row of damage has no notes. */
 const labelledHeightMin = 34
 
 export function anomaliesOf(
@@ -78,30 +78,30 @@ export function consistencyRow(
       return [
         frame.title('consistency', top + 16),
         hasLegend && legend(run, frame, top + 35),
-        anomalies.peak > 0 ? stacks(run, anomalies, frame, place, peak) : strip(run, frame, top),
+        anomalies.peak > 0
+          ? stacks(run, anomalies, frame, place, peak, totalsOf(run).stale)
+          : strip(run, frame, top),
       ]
     },
     figuresIn: (_, i) => figuresOf(anomalies, frame, i),
   }
 }
 
-/** The row below the curves, which only a run with lost writes or stale reads has. */
+/** The row below the curves, which only a run with lost writes has. Stale reads are on the curve above it. */
 export function damageRow(
   run: CheckedRun,
-  anomalies: Anomalies,
+  { lost }: Anomalies,
   frame: ChartFrame,
   isCompact: boolean,
 ): ChartRow {
-  const lineCount =
-    Number(hasLostWrites(run.measures, run.data)) + Number(Boolean(run.measures?.consistency.staleReads))
+  const anomalies = { lost, stale: lost.map(() => 0), peak: Math.max(1, ...lost) }
+  const title = frame.text('chart.damage.lost', { count: totalsOf(run).lost })
   return {
-    heights: isCompact ? [16, 38, 56] : [38, 54, 90],
+    heights: isCompact ? [16, 38, 56] : [labelledHeightMin, 54, 90],
     guideInset: labelHeight,
     draw: (place) => [
-      place.height < labelledHeightMin
-        ? shortLegend(run, frame, place.top + place.height - 3)
-        : legend(run, frame, place.top + place.height - 3 - 19 * (lineCount - 1)),
-      stacks(run, anomalies, frame, place, Math.max(1, anomalies.peak)),
+      frame.legend(label('toned strong tone-bad', 0, place.top + place.height - 3, title)),
+      stacks(run, anomalies, frame, place, anomalies.peak, 0),
     ],
     figuresIn: (_, i) => figuresOf(anomalies, frame, i),
   }
@@ -143,11 +143,12 @@ export function violationMarks(
 }
 
 function stacks(
-  { measures, data, isLog, endUs, nowUs }: CheckedRun,
+  { data, isLog, endUs, nowUs }: CheckedRun,
   { lost, stale }: Anomalies,
   frame: ChartFrame,
   { top, height: rowHeight }: RowPlace,
   peak: number,
+  staleTotal: number,
 ): Content {
   const bottom = top + rowHeight
   const hasNotes = rowHeight >= labelledHeightMin
@@ -193,7 +194,7 @@ function stacks(
     },
   )
   const isWhole = frame.span.fromUs === 0 && frame.span.untilUs >= endUs && nowUs === undefined
-  const later = isWhole ? (measures?.consistency.staleReads ?? 0) - staleCount : 0
+  const later = isWhole ? staleTotal - staleCount : 0
   const staleNote = frame.text(`page.stale.${later <= 0 ? 'here' : staleCount > 0 ? 'later' : 'onlyLater'}`, {
     count: staleCount,
     later,
@@ -211,13 +212,6 @@ function stacks(
 function totalsOf({ data, measures }: CheckedRun): { readonly lost: number; readonly stale: number } {
   const lost = hasLostWrites(measures, data) ? (data?.lostWrites ?? 0) : 0
   return { lost, stale: measures?.consistency.staleReads ?? 0 }
-}
-
-function shortLegend(run: CheckedRun, frame: ChartFrame, y: number): Content {
-  const text = Object.entries(totalsOf(run))
-    .flatMap(([kind, count]) => (count === 0 ? [] : frame.text(`chart.damage.${kind}`, { count })))
-    .join(frame.text('metric.comma'))
-  return frame.legend(label('toned strong tone-bad', 0, y, fitText(text, frame.left - 4, smallBold)))
 }
 
 function legend(run: CheckedRun, frame: ChartFrame, y: number): Content {

@@ -27,8 +27,9 @@ export function unmeasured(
     if (currentRows.includes(id) || width < 1) return null
     const text = frame.text(id === 'consistency' ? 'chart.unchecked' : 'chart.unmeasured')
     // A curve has its value after its end, and the row of consistency has its own remark at the left edge.
-    const margin = id === 'availability' || id === 'replicas' ? headWidth : 6
+    const margin = id === 'availability' || id === 'reads' ? headWidth : 6
     const hasLabel =
+      id !== 'replicas' &&
       textWidth(text, small) + 2 * margin <= width &&
       (id !== 'consistency' || x + width / 2 > (frame.left + frame.right) / 2)
     return element(

@@ -1,6 +1,6 @@
 /** What the rows of the two curves share: a step line on a fixed axis, its labels, and its value at the present. */
-import type { Span } from '../../measure/availability/spans.ts'
-import { coarsened, type Merge, type Step } from '../../measure/curves/steps.ts'
+import { common, type Span } from '../../measure/availability/spans.ts'
+import { coarsened, meanStep, type Merge, type Step } from '../../measure/curves/steps.ts'
 import { LabelLine, small, smallBold, textWidth } from '../../text/text-width.ts'
 import { overlaps, type ChartFrame } from './chart-frame.ts'
 import type { ChartRow, RowPlace } from './chart-rows.ts'
@@ -54,36 +54,50 @@ export function shownStretches<S extends Step>(
   return stretchesOf(coarsened(curve, binUs, merge), untilUs).filter((stretch) => overlaps(stretch, span))
 }
 
+/** The mean value in a span; null if there is none. */
+export function meanIn(stretches: readonly Stretch<Step>[], span: Span): number | null {
+  const within = stretches
+    .filter((item) => overlaps(item, span))
+    .map((item) => ({ ...item, ...common(item, span) }))
+  return meanStep(within, within.at(-1)?.untilUs ?? 0).value
+}
+
+/** Rounding must hide no single client, on either side of the share. */
+export function shareText(share: number, frame: ChartFrame): string {
+  const value = share === 0 || share === 1 ? 100 * share : Math.max(1, Math.min(99, Math.round(100 * share)))
+  return frame.text('report.percent', { value })
+}
+
 export class CurvePlot {
   readonly top: number
   readonly bottom: number
   readonly #frame: ChartFrame
-  readonly #max: number
   readonly #labels: LabelLine
+  readonly #remarks: LabelLine
 
-  /** `max` is the value at the top of the axis. */
-  constructor(frame: ChartFrame, { top, height }: RowPlace, max: number) {
+  constructor(frame: ChartFrame, { top, height }: RowPlace) {
     this.#frame = frame
-    this.#max = max
     this.top = top + 3
     this.bottom = top + height - 1
+    this.#remarks = new LabelLine(frame.left, frame.right)
     this.#labels = new LabelLine(frame.left + 4, frame.right)
   }
 
   y(value: number): number {
-    return this.bottom - Math.round((value / this.#max) * (this.bottom - this.top))
+    return this.bottom - Math.round(value * (this.bottom - this.top))
   }
 
-  /** Grid lines at these values, each with its text if it has one. */
-  grid(ticks: readonly (readonly [value: number, text: string | null])[]): Content {
+  grid(namesHalf: boolean): Content {
     const { left, right } = this.#frame
     const rule = (value: number): string => steps`M${left} ${this.y(value) + 0.5}H${right}`
     return [
-      path('rule', ticks.map(([value]) => rule(value)).join('')),
+      path('rule', rule(0.5) + rule(1)),
       path('axis', rule(0)),
       this.#frame.legend(
         label('soft end', left - 8, this.bottom + 2, '0'),
-        ticks.map(([value, text]) => text !== null && label('soft end', left - 8, this.y(value) + 5, text)),
+        (namesHalf ? [0.5, 1] : [1]).map((value) =>
+          label('soft end', left - 8, this.y(value) + 5, shareText(value, this.#frame)),
+        ),
       ),
     ]
   }
@@ -100,17 +114,29 @@ export class CurvePlot {
     return element('g', { class: `curve tone-${tone}` }, path('under', area), path('line', line))
   }
 
+  /** A time without a value. It is grey below a dotted line, because an empty plot would look like zero. */
+  gap(span: Span, text: string | null): Content {
+    const [from, until] = [this.#frame.x(span.fromUs), this.#frame.x(span.untilUs)]
+    if (until - from < 1) return null
+    return [
+      path('gap', steps`M${from} ${this.bottom}V${this.top}H${until}V${this.bottom}z`),
+      path('guide tone-unknown', steps`M${from} ${this.top}H${until}`),
+      text !== null && this.note('soft', text, span),
+    ]
+  }
+
   /** A dot at the end of the curve, and its value beside it or, at the edge of the plot, before it. */
-  head({ untilUs, value }: Stretch<Step>, tone: string, text: string): Content {
+  head({ untilUs, value }: Stretch<Step>, tone: string): Content {
     const frame = this.#frame
     if (value === null || untilUs > frame.span.untilUs) return null
+    const text = shareText(value, frame)
     const [x, y, width] = [frame.x(untilUs), this.y(value), textWidth(text, headFont)]
     const playheadX = frame.x(frame.knownUs)
     const after = (playheadX - x < width + 2 * headGap ? playheadX : x) + headGap
     const isAfter = after + width <= frame.right
     const start = isAfter ? after : x - headGap - width
     const baseline = isAfter ? y + 5 : y - this.top < 20 ? y + 18 : y - 7
-    this.#labels.take(start, start + width)
+    for (const line of [this.#labels, this.#remarks]) line.take(start, start + width)
     return element(
       'g',
       { class: `tone-${tone}`, 'data-testid': 'curve-value' },
@@ -120,10 +146,10 @@ export class CurvePlot {
   }
 
   /**
-   * A label for a span, clear of the line at `value`. It is left out if it has no room within the span and, with
+   * A label for a span, at the foot of the plot. It is left out if it has no room within the span and, with
    * `beside`, none in that part of the neighbouring spans, from where it points at the span.
    */
-  note(classes: string, text: string, span: Span, value: number, beside: Span = span): Content {
+  note(classes: string, text: string, span: Span, beside: Span = span): Content {
     const frame = this.#frame
     const widthOf = (words: string): number =>
       textWidth(words, classes.includes('strong') ? smallBold : small)
@@ -134,11 +160,27 @@ export class CurvePlot {
       frame.x(beside.untilUs) - until >= pointing + 4 && { words: `← ${text}`, x: until + 4 },
       from - frame.x(beside.fromUs) >= pointing + 4 && { words: `${text} →`, x: from - 4 - pointing },
     ].filter((place) => place !== false)
-    const isBelow = value === 0 || this.bottom - this.y(value) >= 24
-    const baseline = isBelow ? this.bottom - 8 : this.y(value) - 7
     for (const { words, x } of places) {
       const start = this.#labels.place(widthOf(words), x)
-      if (start !== null) return label(`${classes} middle`, start + widthOf(words) / 2, baseline, words)
+      if (start !== null)
+        return label(`${classes} middle`, start + widthOf(words) / 2, this.bottom - 8, words)
+    }
+    return null
+  }
+
+  /** The first of the wordings that fits the stretch, just above or below its line. */
+  remark(texts: readonly string[], { fromUs, untilUs, value }: Stretch<Step>): Content {
+    const [from, until, y] = [this.#frame.x(fromUs), this.#frame.x(untilUs), this.y(value ?? 0)]
+    for (const text of texts) {
+      const width = textWidth(text, small)
+      const x = width <= until - from ? this.#remarks.place(width, (from + until - width) / 2, from) : null
+      if (x !== null)
+        return label(
+          'middle',
+          x + width / 2,
+          y - this.top >= 15 ? Math.min(y - 4, this.bottom - 24) : y + 13,
+          text,
+        )
     }
     return null
   }
@@ -150,17 +192,10 @@ export class CurvePlot {
     return rest(endUs, this.#frame, area, isNamed)
   }
 
-  /** The first of the wordings that has room in a lower corner. */
-  caption(texts: readonly string[]): Content {
-    for (const text of texts) {
-      const x = this.#labels.place(textWidth(text, small), this.#frame.right, this.#frame.left)
-      if (x !== null) return label('soft haloed', x, this.bottom - 8, text)
-    }
-    return null
-  }
-
-  /** Keeps later labels away from that part of the plot. */
-  reserve(from: number, until: number): void {
-    this.#labels.take(from, until)
+  /** A text in a lower corner, if one has room. */
+  caption(classes: string, text: string): Content {
+    const width = textWidth(text, classes.includes('strong') ? smallBold : small) + 4
+    const x = this.#labels.place(width, this.#frame.right, this.#frame.left)
+    return x !== null && label(`${classes} haloed`, x, this.bottom - 8, text)
   }
 }

@@ -7,10 +7,9 @@ import { overlaps, type ChartFrame } from './chart-frame.ts'
 import type { ChartRow } from './chart-rows.ts'
 import { label, outline, path } from './markup.ts'
 
-/** The states differ in outline as well as in colour. */
 const shapes = {
   available: 'band tone-good',
-  'no-leader': 'planned tone-warning',
+  'no-leader': 'band edged tone-warning',
   partial: 'band dashed tone-warning',
   lost: 'band edged tone-bad',
 }

@@ -77,7 +77,7 @@ export function drawVerdict(
   )
 }
 
-/** The violation at its time, with its words on the side that has room for them, and the width that this takes. */
+/** The violation at its time, and the width that it takes. Its words come first if they fit, because the curve falls after it. */
 export function drawViolation(
   { atUs, text }: NonNullable<VerdictLine['violation']>,
   frame: ChartFrame,
@@ -85,7 +85,7 @@ export function drawViolation(
 ): { readonly content: Content; readonly from: number; readonly until: number } {
   const x = Math.max(frame.left, Math.min(frame.x(atUs) - 7, frame.right - 14))
   const [before, after] = [x - frame.left - 5, frame.right - x - iconWidth]
-  const isAfter = textWidth(text, smallBold) <= after || after >= before
+  const isAfter = textWidth(text, smallBold) > before && after >= before
   const shown = fitText(text, isAfter ? after : before, smallBold)
   const width = textWidth(shown, smallBold)
   return {
@@ -122,7 +122,7 @@ export function verdictInPlot(
   )
 }
 
-/** The row of consistency for a run without replicas, and for a folded chart. */
+/** The row of consistency for a run whose wrong reads cannot be counted, and for a folded chart. */
 export function verdictRow(verdict: VerdictLine | null, frame: ChartFrame): ChartRow {
   return {
     heights: [verdictHeight, verdictHeight, verdictHeight],

@@ -1,0 +1,51 @@
+/** The curve of consistency: at each time, the share of the clients that have read whose last read was right. */
+import type { ClientId } from '../../model/identity.ts'
+import type { JudgedRead, WrongReadKind } from '../consistency/wrong-reads.ts'
+import { appendStep, bounded, meanStep, type ClientStep, type ReadCurve } from './steps.ts'
+
+/** Beyond this many, the times of wrong reads are listed only once per window. */
+const exactTimesMax = 200
+
+export class ReadCurveLog {
+  readonly #kind: WrongReadKind
+  readonly #windowUs: number
+  readonly #readers = new Set<ClientId>()
+  readonly #misled = new Set<ClientId>()
+  readonly #steps: ClientStep[] = []
+  readonly #wrongUs: number[] = []
+  /** The invocations of the wrong reads that returned after the workload. */
+  readonly #lateCallsUs: number[] = []
+  #count = 0
+  #wrong = 0
+
+  constructor(kind: WrongReadKind, windowUs: number) {
+    this.#kind = kind
+    this.#windowUs = windowUs
+  }
+
+  add({ client, callUs, isWrong }: JudgedRead, nowUs: number, isWorkOver: boolean): void {
+    this.#count++
+    if (isWrong) this.#wrong++
+    if (isWrong && isWorkOver) this.#lateCallsUs.push(callUs)
+    if (isWorkOver) return
+    if (isWrong && (this.#wrongUs.length < exactTimesMax || nowUs - this.#wrongUs.at(-1)! >= this.#windowUs))
+      this.#wrongUs.push(nowUs)
+    if (this.#readers.has(client) && this.#misled.has(client) === isWrong) return
+    this.#readers.add(client)
+    if (isWrong) this.#misled.add(client)
+    else this.#misled.delete(client)
+    const { size } = this.#readers
+    appendStep(this.#steps, nowUs, (size - this.#misled.size) / size, this.#misled)
+  }
+
+  curve(finalReadsUs: number): ReadCurve {
+    return {
+      kind: this.#kind,
+      right: bounded(this.#steps, meanStep),
+      count: this.#count,
+      wrong: this.#wrong,
+      wrongFinal: this.#lateCallsUs.filter((callUs) => callUs >= finalReadsUs).length,
+      wrongUs: [...this.#wrongUs],
+    }
+  }
+}

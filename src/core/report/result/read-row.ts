@@ -1,0 +1,145 @@
+/** The chart's curve of consistency: the verdict, the clients whose last read was right, and the violations. */
+import { meanStep, type ReadCurve } from '../../measure/curves/steps.ts'
+import { nameList } from '../../narrative/name-list.ts'
+import { textWidth } from '../../text/text-width.ts'
+import { overlaps, type ChartFrame } from './chart-frame.ts'
+import type { ChartRow, ChartRun } from './chart-rows.ts'
+import { violationMarks } from './consistency-row.ts'
+import {
+  curveHeights,
+  CurvePlot,
+  largeLegendHeight,
+  meanIn,
+  shareText,
+  shownStretches,
+  stretchesOf,
+  type CurveOptions,
+} from './curve-plot.ts'
+import { iconAt } from './icons.ts'
+import { element, label, outline, path, steps, type Content } from './markup.ts'
+import { drawVerdict, drawViolation, type VerdictLine } from './verdict-line.ts'
+
+const ringRadius = 3.2
+/** The part of the legend that the axis's `0` takes. */
+const tickWidth = 22
+
+export function readRow(
+  run: ChartRun,
+  verdict: VerdictLine | null,
+  frame: ChartFrame,
+  options: CurveOptions,
+): ChartRow {
+  const { untilUs, isRunning } = options
+  const reads = run.measures?.curves?.reads ?? null
+  const curve = reads?.right ?? []
+  const shown = shownStretches(curve, meanStep, frame, untilUs)
+  const stretches = stretchesOf(curve, untilUs)
+  const unread = { fromUs: 0, untilUs: stretches[0]?.fromUs ?? untilUs }
+  const ringXs = (reads?.wrongUs ?? [])
+    .filter((atUs) => atUs <= untilUs && frame.shows({ fromUs: atUs, untilUs: atUs }))
+    .map((atUs) => Math.round(frame.x(atUs)))
+  const showsEnd = !isRunning && frame.span.untilUs >= run.endUs
+
+  function violations(plot: CurvePlot): Content {
+    const y = Math.min(plot.bottom - 24, plot.y(0.5) + 4)
+    const { violation = null } = verdict ?? {}
+    const isShown =
+      violation !== null &&
+      violation.atUs >= frame.span.fromUs &&
+      (showsEnd || violation.atUs <= frame.span.untilUs)
+    const main = isShown ? drawViolation(violation, frame, y) : null
+    const others = violationMarks(run, frame, { top: 0, height: 0 }).map((mark) => {
+      const x = Math.min(frame.x(mark.atUs) - 7, frame.right - 14)
+      if (isShown && Math.abs(frame.x(mark.atUs) - frame.x(violation.atUs)) < 14) return null
+      const isCovered = main !== null && main.from - 14 < x && x < main.until
+      return element(
+        'g',
+        {},
+        element('title', {}, mark.label),
+        iconAt('octagon', 'bad', x, y - (isCovered ? 27 : 11.5), 14),
+      )
+    })
+    return [others, main?.content]
+  }
+
+  return {
+    heights: curveHeights(options),
+    guideInset: 0,
+    draw(place) {
+      const plot = new CurvePlot(frame, place)
+      const last = shown.at(-1)
+      const deficits = shown.map(({ fromUs, untilUs: endUs, value }) => {
+        const [x, height] = [frame.x(fromUs), plot.y(value ?? 1) - plot.top]
+        return height === 0 ? '' : outline({ x, y: plot.top, width: frame.x(endUs) - x, height })
+      })
+      const rings = [...new Set(ringXs)].map(
+        (x) => steps`M${x} ${plot.bottom - ringRadius}a${ringRadius} ${ringRadius} 0 1 0 0.1 0z`,
+      )
+      return [
+        legend(reads, verdict, frame, place.top, !options.isCompact && place.height >= largeLegendHeight),
+        // The row above names this time.
+        plot.rest(run.endUs, false),
+        plot.grid(false),
+        path('deficit', deficits.join('')),
+        plot.line(shown, 'good'),
+        path('ring tone-bad', rings.join('')),
+        isRunning && last !== undefined && plot.head(last, last.value === 1 ? 'good' : 'bad'),
+        reads && [
+          showsEnd &&
+            reads.wrongFinal > 0 &&
+            plot.caption(
+              'toned strong tone-bad',
+              frame.text('chart.reads.final', { count: reads.wrongFinal }),
+            ),
+          plot.gap(unread, frame.text('chart.reads.none')),
+          curve.length > 0 && plot.caption('soft', frame.text(`chart.reads.${reads.kind}.about`)),
+        ],
+        violations(plot),
+      ]
+    },
+    figuresIn(column) {
+      const value = meanIn(stretches, column)
+      if (reads === null || value === null) return []
+      const misled = new Set(
+        stretches.flatMap((item) => (overlaps(item, column) ? (item.clients ?? []) : [])),
+      )
+      return [
+        frame.figure(frame.text(`chart.reads.${reads.kind}`), shareText(value, frame)),
+        ...(misled.size === 0 ? [] : [frame.text('chart.reads.misled', { clients: nameList([...misled]) })]),
+      ]
+    },
+  }
+}
+
+function legend(
+  reads: ReadCurve | null,
+  verdict: VerdictLine | null,
+  frame: ChartFrame,
+  top: number,
+  isLarge: boolean,
+): Content {
+  const [titleY, verdictY, figureY] = isLarge ? [14, 35, 76] : [12, 31, 49]
+  const figure = ({ kind, wrong, count }: ReadCurve): Content => {
+    const text = frame.text(`chart.reads.${kind}.count`, { wrong, count })
+    const fits = (size: number): boolean => textWidth(text, { size, isBold: true }) <= frame.left - tickWidth
+    const size = isLarge && fits(15) ? 'head' : fits(13) ? 'large strong' : 'strong'
+    return element(
+      'text',
+      {
+        class: wrong > 0 ? `${size} toned tone-bad` : size,
+        x: 0,
+        y: top + figureY,
+        'data-testid': 'chart-reads',
+      },
+      text,
+    )
+  }
+  return frame.legend(
+    label(isLarge ? 'title larger' : 'title', 0, top + titleY, frame.text('chart.row.reads')),
+    verdict && drawVerdict(verdict, 0, top + verdictY, frame.left - 2),
+    reads && [
+      isLarge && label('soft', 0, top + 55, frame.text(`chart.reads.${reads.kind}`)),
+      reads.count > 0 && figure(reads),
+    ],
+  )
+}
