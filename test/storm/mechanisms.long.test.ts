@@ -16,7 +16,7 @@ const mechanisms: Record<string, RegExp> = {
   'breaker-stays-open': /needed the owner n2, .* fails with “circuit breaker is open”/,
   'coordinator-gone': /needed the coordinator n1, which was not running\. “n\d is in doubt: .* locked”/,
   'deferred-fsync': /^Disks ignored fsync, so a crash erased writes/,
-  'duelling-proposers': /^“n\d’s ballot .* is preempted by .* \d{4} more like it/,
+  'duelling-proposers': /^Livelock: .* “n\d’s ballot .* is preempted by .* \d{4} more like it/,
   'even-split': /^No quorum: the largest group had 2 nodes and needs 3\./,
   'handover-dropped': /Caused by the order to add n5/,
   // The election timeout is 150 to 300 ms. The time before the removal, in which the old leader served, does not count.

@@ -40,9 +40,12 @@ export function checkDeadlines(trial: Trial): FalseStatement[] {
     const [first, second] = [own!, other].map(({ sentences }) =>
       sentences.filter((text) => text.includes('“')),
     )
-    const isSame = [own!.rule, other.rule].every((rule) => ['quotation', 'waiting-clients'].includes(rule))
-      ? first!.length === 0 || second!.length === 0 || first!.some((text) => second!.includes(text))
-      : other.rule === own!.rule
+    const rules = [own!.rule, other.rule]
+    // The deadline decides which preemptions fall into a disruption.
+    const isSame =
+      rules.includes('preemptions') || rules.every((rule) => ['quotation', 'waiting-clients'].includes(rule))
+        ? first!.length === 0 || second!.length === 0 || first!.some((text) => second!.includes(text))
+        : other.rule === own!.rule
     return isSamePeriod && !isSame ? { kind: 'a deadline changes the mechanism', detail: [own, other] } : []
   })
 }

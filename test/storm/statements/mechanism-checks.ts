@@ -121,6 +121,21 @@ function lostService(run: ObservedRun, measures: Measures, service: ResultText['
       },
     ],
     [
+      /^(Livelock: p|P)roposers without backoff kept preempting each other’s ballots/,
+      (start) => {
+        const timesUs = run
+          .notes('preempted')
+          .map(({ timeUs }) => timeUs)
+          .filter((atUs) => period.fromUs <= atUs && atUs <= period.untilUs)
+        const isAnsweredIn = (fromUs: number, toUs: number): boolean =>
+          run.requests.some(({ outcome, untilUs }) => outcome === 'ok' && fromUs < untilUs && untilUs < toUs)
+        return (
+          ['false', 'none'].includes(String(run.experiment.config['backOff'])) &&
+          timesUs.slice(9).some((tenthUs, i) => start === 'P' || !isAnsweredIn(timesUs[i]!, tenthUs))
+        )
+      },
+    ],
+    [
       /^For ([\d.]+) (m?s) there was no working leader/,
       (number, unit) => {
         const spans = measures.quorum!.filter(

@@ -13,6 +13,7 @@ import { rerunRules } from '../../../src/core/narrative/result/why-answer.ts'
 import { resultOf } from '../../../src/core/narrative/run-summary.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
+import { readPresets } from '../../../src/host/presets/presets.ts'
 import { withBlame } from '../../../src/host/run/run-blame.ts'
 import { unformattedIn } from '../report/every-view.ts'
 
@@ -140,5 +141,37 @@ describe('the answer to "Why?"', () => {
     })
     expect(await whyOf(experiment, slowly(1))).toMatchObject({ state: 'unknown', faults: [] })
     expect((await whyOf(experiment, slowly(2))).faults).toEqual(['f1', 'f2'])
+  })
+})
+
+const presets = readPresets((problem) => expect.fail(problem))
+const presetWhy = async (id: string, change: object = {}, isBlamed = false) => {
+  const preset = presets.find((item) => item.id === id)!
+  const experiment = { ...preset.experiment, driver: 'simulated', ...change }
+  return resultText(await resultFor({ experiment, says: '' }, isBlamed), 'en').why
+}
+
+test('fencing is the cause if it rejected the missed requests', async () => {
+  expect(await presetWhy('lease-lock-fencing', {}, true)).toMatchObject({
+    rule: 'quotation',
+    cause: 'fencedRequests',
+  })
+})
+
+describe('proposers on slow links', () => {
+  test.each(['paxos-duel', 'duelling-leaders'])('without backoff, are in a livelock: %s', async (id) => {
+    expect(await presetWhy(id)).toMatchObject({
+      cause: 'preemptions',
+      text: expect.stringMatching(
+        /^Livelock: proposers without backoff kept preempting each other’s ballots\. “/,
+      ),
+    })
+  })
+
+  test.each([
+    ['with backoff', { config: { proposers: 2, backOff: 'random' } }],
+    ['without a rival', { config: { proposers: 1, backOff: 'none' }, deadlineMs: 100 }],
+  ])('%s, are only slow', async (_, change) => {
+    expect(await presetWhy('paxos-duel', change)).toMatchObject({ cause: 'slow-network' })
   })
 })

@@ -1,6 +1,12 @@
 /** Key figures for duelling proposers, which preempt each other's ballots, and for proposals that come too late to duel. */
 import type { Note } from '../../model/effect.ts'
-import { countFigure, withEvents, notesOf, type KeyFigure } from '../../protocol/key-figure.ts'
+import {
+  countFigure,
+  withEvents,
+  notesOf,
+  type KeyFigure,
+  type NoteEvent,
+} from '../../protocol/key-figure.ts'
 import type { FigureSource, MeasuredRun } from './figure-source.ts'
 
 export const ballotFigures: FigureSource = {
@@ -13,12 +19,16 @@ export const ballotFigures: FigureSource = {
 /** Fewer preemptions than this are part of an ordinary election. */
 const duelMin = 3
 
-function duelFigures(run: MeasuredRun): readonly KeyFigure[] {
-  // Without a quorum, ballots are retried and preempted whether or not proposers duel.
+/** Leaves out the time without a quorum, in which ballots are retried and preempted whether or not proposers duel. */
+export function preemptionsOf(run: MeasuredRun): readonly NoteEvent<Note>[] {
   const lost = run.measures.quorum?.filter(({ state }) => state === 'lost') ?? []
-  const preempted = notesOf<Note>(run)('preempted').filter(
+  return notesOf<Note>(run)('preempted').filter(
     ({ timeUs }) => !lost.some(({ fromUs, untilUs }) => fromUs <= timeUs && timeUs < untilUs),
   )
+}
+
+function duelFigures(run: MeasuredRun): readonly KeyFigure[] {
+  const preempted = preemptionsOf(run)
   if (preempted.length < duelMin) return []
   const fromUs = run.incidents[0]?.atUs ?? 0
   const keyEvents = preempted.filter(({ timeUs }) => timeUs >= fromUs).slice(0, 2)

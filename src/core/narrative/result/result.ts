@@ -50,7 +50,7 @@ export interface ServiceAnswer extends Wording, Requests {
 export interface Mechanism {
   /** At least one, the most important first. */
   readonly statements: readonly CatalogueText[]
-  /** For damaged data: the name of a key figure, `injected-bug`, `unsafe-settings` or `beyond-fault-model`. */
+  /** The name of a key figure, `injected-bug`, `unsafe-settings` or `beyond-fault-model`. */
   readonly cause?: string
   /** For lost service: the disruption that the first statement describes. */
   readonly disruption?: Disruption

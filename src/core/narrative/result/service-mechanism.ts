@@ -3,7 +3,7 @@
  * what the trace shows, or quotes the nodes. None reads the deadline.
  */
 import { answeredPeriod } from '../../measure/availability/impact.ts'
-import { lengthUs, overlapUs, union, type Span } from '../../measure/availability/spans.ts'
+import { countBefore, lengthUs, overlapUs, union, type Span } from '../../measure/availability/spans.ts'
 import { faultsDuring, longestIn } from '../../measure/disruption/suspects.ts'
 import { isBackground } from '../../measure/recovery.ts'
 import { clientIds } from '../../model/identity.ts'
@@ -13,6 +13,7 @@ import { duration, sum } from '../../protocol/key-figure.ts'
 import { isQuorumKnown } from '../../protocol/tolerance.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { blockagesOf } from '../../trace/blockages.ts'
+import { preemptionsOf } from '../key-figures/ballots.ts'
 import type { MeasuredRun } from '../key-figures/figure-source.ts'
 import { periodText } from '../period-text.ts'
 import {
@@ -57,6 +58,9 @@ const isPinned: Test = ({ cause, affects, subjects, evidence: { nodes } }, run) 
 }
 const isWaiting: Test = ({ evidence }) => evidence.clients !== undefined
 
+/** This many preemptions in one disruption are a duel, and in a time without any answer a livelock. */
+const preemptionsMin = 10
+
 export const serviceRules: readonly Rule<LostService, Mechanism>[] = [
   {
     id: 'no-quorum',
@@ -99,6 +103,29 @@ export const serviceRules: readonly Rule<LostService, Mechanism>[] = [
     apply: (lost) => statedLack(lost, isPinned, pinnedClientsText),
   },
   {
+    id: 'preemptions',
+    example: {
+      experiment: {
+        protocol: 'multi-paxos',
+        config: { backOff: false, suspectMs: 40, heartbeatMs: 15 },
+        faults: [{ kind: 'delay', links: 'all', meanMs: 45, jitterMs: 5, untilMs: 2_500 }],
+      },
+      says: 'Livelock: proposers without backoff kept preempting each other’s ballots. “',
+    },
+    apply(lost) {
+      const { config, measures } = lost.run
+      if (config['backOff'] !== false && config['backOff'] !== 'none') return null
+      const timesUs = preemptionsOf(lost.run).map(({ timeUs }) => timeUs)
+      const hasDuel = ({ fromUs, untilUs }: Span): boolean =>
+        countBefore(timesUs, Math.min(untilUs, lost.period.untilUs)) -
+          countBefore(timesUs, Math.max(fromUs, lost.period.fromUs)) >=
+        preemptionsMin
+      if (!fillsHalf(lost.disruptions.filter(hasDuel), lost)) return null
+      const statement = textFor(measures.stalls.some(hasDuel) ? 'why.cause.livelock' : 'why.cause.duel')
+      return { cause: 'preemptions', statements: [statement, ...quotations(lost)] }
+    },
+  },
+  {
     id: 'no-leader',
     example: {
       experiment: { faults: [{ kind: 'delay', links: 'all', meanMs: 400, jitterMs: 0 }] },
@@ -133,7 +160,11 @@ export const serviceRules: readonly Rule<LostService, Mechanism>[] = [
       experiment: { protocol: 'two-phase-commit', faults: [{ kind: 'delay', links: 'n3', meanMs: 250 }] },
       says: '“n1 aborts T1-…: vote timeout” (at 1.… s',
     },
-    apply: (lost) => (quotations(lost).length === 0 ? null : { statements: quotations(lost) }),
+    apply(lost) {
+      const [first] = leadingNotes(lost.run.measures)
+      if (first === undefined) return null
+      return { statements: quotations(lost), ...(first.note === 'fenced' && { cause: 'fencedRequests' }) }
+    },
   },
 ]
 
