@@ -104,20 +104,33 @@ export class LabRegistry {
     return this.#inFormat(id, this.#programFormats.get(id) ?? defaultLabFormat)
   }
 
-  /** A step of one of these kinds, with its lab. A request that names no format gets a revision that has the step. */
+  /** A step of one of these kinds, with its lab. */
   step<K extends LabStep['kind']>(
     reference: LabReference,
     stepId: string,
     kinds: readonly K[],
   ): { lab: Lab; step: LabStep & { readonly kind: K } } {
-    const hasStep = ({ steps }: Lab): boolean =>
-      steps.some(({ id, kind }) => id === stepId && kinds.some((wanted) => wanted === kind))
-    let lab = this.find(reference)
-    if (typeof reference === 'string' && !hasStep(lab)) {
-      const format = labFormats.find((candidate) => hasStep(this.#inFormat(reference, candidate)))
-      if (format !== undefined) lab = this.open(reference, format)
-    }
+    const lab = this.withStep(
+      reference,
+      ({ id, kind }) => id === stepId && kinds.some((wanted) => wanted === kind),
+    )
     return { lab, step: stepOf(lab, stepId, kinds) }
+  }
+
+  /**
+   * Like `find`, but a built-in lab without work is in the newest revision of that format that has such a step. A request
+   * that names no format may get any format.
+   */
+  withStep(reference: LabReference, isWanted: (step: LabStep) => boolean): Lab {
+    const lab = this.find(reference)
+    if (lab.steps.some(isWanted) || !isShipped(lab.id) || this.#progress.revisionOf(lab.id) !== null)
+      return lab
+    const candidates = this.revisions.filter(({ id, steps }) => id === lab.id && steps.some(isWanted))
+    const formats = typeof reference === 'string' ? [lab.format, ...labFormats] : [lab.format]
+    const [found] = formats.flatMap((format) => candidates.filter((revision) => revision.format === format))
+    if (found === undefined) return lab
+    if (found.format !== lab.format) this.#programFormats.set(lab.id, found.format)
+    return forStudent(found, this.student)
   }
 
   /**

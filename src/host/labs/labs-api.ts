@@ -168,7 +168,7 @@ function progressApi(
 ): Pick<LabsApi, 'labs.openStep' | 'labs.reset' | 'labs.exportProgress' | 'labs.importProgress'> {
   return {
     'labs.openStep': async (id, stepId) => {
-      const lab = registry.find(id)
+      const lab = registry.withStep(id, (step) => step.id === stepId)
       const kinds = lab.steps.map(({ kind }) => kind)
       progress.onOpened(lab, stepOf(lab, stepId, kinds).id)
     },

@@ -225,3 +225,19 @@ test.runIf(isSoak)(
     expect(await grade('--regrade')).toEqual({ code: 2, points: 15 })
   },
 )
+
+test('of two revisions with the same format, a lab without work is in the newest that has the step', async () => {
+  const { ask } = await startServer(scratchFolder())
+  const lab = { id: 'one-machine-more', format: 4 }
+  const hashOf = async () => (await ask<Lab>('labs.open', lab)).hash
+  await expect(ask('labs.answer', { ...lab, format: 3 }, 'hand-over', 'both')).rejects.toThrow('has no step')
+  for (const reference of [lab, lab.id]) {
+    await ask('labs.openStep', reference, 'hand-over')
+    await ask('labs.answer', reference, 'hand-over', 'both')
+    expect(await hashOf()).toBe(hashesOf('14b05486')[lab.id])
+    await ask('labs.reset', lab)
+  }
+  await ask('labs.answer', lab, 'newcomer', 'before')
+  await expect(ask('labs.answer', lab, 'hand-over', 'both')).rejects.toThrow('has no step')
+  expect(await hashOf()).toBe(hashesOf('9a6ca551')[lab.id])
+})
