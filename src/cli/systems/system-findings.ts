@@ -6,6 +6,7 @@ import { isReadOnly, type Operation, type WorkloadId } from '../../core/model/op
 import { mayBeStaleRead } from '../../core/model/results/check-table.ts'
 import type { Verdict } from '../../core/model/verdict.ts'
 import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
+import { firstInvalidRead } from '../../host/experiments/system-experiment.ts'
 import type { TraceEvent } from '../run/run-command.ts'
 import { systemWarning } from './system-source.ts'
 
@@ -30,7 +31,7 @@ export function isExcused({ waits }: Finding, { measures }: Trial): boolean {
   return processorWaitEvidence(waits, stalls, measures.deadlineMs * 1000) !== null
 }
 
-/** A stale read that violates only the check `unpromised` is reported, but is no failure. */
+/** A register's stale read that violates only the check `unpromised` is reported, but is no failure. */
 export function operationsFinding(
   workload: WorkloadId,
   { events, verdicts }: Trial,
@@ -49,8 +50,12 @@ export function operationsFinding(
       operations.filter(({ operation }) => operation.f === never.operation.f),
     )
   const violations = verdicts.filter((verdict) => verdict.answer === 'illegal')
-  const violated = violations.find(({ check, kind }) => check !== unpromised || !mayBeStaleRead(check, kind))
-  if (violated !== undefined)
+  const excused = workload === 'register' ? unpromised : null
+  // A verdict names only one violation, so a stale read can hide a value that nobody wrote.
+  const violated =
+    violations.find(({ check, kind }) => check !== excused || !mayBeStaleRead(check, kind)) ??
+    (excused === null ? null : firstInvalidRead(events))
+  if (violated !== null)
     return failed('adapter.check.violation', { workload, reason: violated.sentence, command })
   const undecided = verdicts.find(({ answer }) => answer === 'unknown')
   if (undecided !== undefined)

@@ -5,8 +5,9 @@
 import { SettledWrites } from './code-settled-writes.ts'
 import { mapKeyOf, type MapKey } from '../base/map-key.ts'
 import type { WorkloadId } from '../model/operation.ts'
+import type { Violation } from '../model/verdict.ts'
 import { textFor } from '../text/catalogue-text.ts'
-import type { EventOf } from '../trace/event.ts'
+import type { EventOf, TraceEvent } from '../trace/event.ts'
 import type { InvariantFold } from '../trace/invariant.ts'
 
 /** The updates of one key that have been invoked. */
@@ -58,4 +59,14 @@ export function validityFold(workload: WorkloadId, recoveryMs: number): Invarian
     end: () => null,
     conclusion: () => ({ answer: 'ok', sentence: textFor('code.validity.ok', { count }) }),
   }
+}
+
+/** The first read of a register that no lag explains, however long. */
+export function firstInvalidRead(events: Iterable<TraceEvent>): Violation | null {
+  const fold = validityFold('register', Infinity)
+  for (const event of events) {
+    const violation = fold.observe(event)
+    if (violation !== null) return violation
+  }
+  return null
 }

@@ -16,6 +16,7 @@ import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { driverOf } from '../run/driver-of.ts'
 
 export { unpromisedCheck } from '../../core/experiment/real-system/test-plan.ts'
+export { firstInvalidRead } from '../../core/protocol/code-validity.ts'
 
 /** Runs the adapter's code in a process of its own, so only the user may have named `path`. */
 export function describeSystem(path: string, config: Config, signal?: AbortSignal): Promise<DescribedSystem> {
