@@ -74,7 +74,7 @@ export interface StrategySetting {
   readonly name: string
   /** The values to offer, if the setting is a number. */
   readonly values?: readonly number[]
-  /** The stored data or the nodes' initial state depend on it, so it cannot be changed during a run. */
+  /** The stored data or the nodes' initial state depend on it, so its control is locked during a run. */
   readonly isFixed?: true
 }
 

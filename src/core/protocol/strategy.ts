@@ -8,7 +8,7 @@ export interface Strategy {
   readonly name: string
   readonly title: CatalogueText
   readonly options: readonly StrategyOption[]
-  /** It cannot be changed during a run. */
+  /** Its control is locked during a run, and live nodes refuse a change. */
   readonly isFixed?: true
 }
 

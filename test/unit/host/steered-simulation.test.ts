@@ -4,9 +4,11 @@ import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { checkRun } from '../../../src/core/experiment/run-checker.ts'
 import { runSetup } from '../../../src/core/experiment/run-setup.ts'
 import { introductoryClusters } from '../../../src/core/experiment/sandbox.ts'
+import type { Config } from '../../../src/core/protocol/contract.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import type { EventKind, EventOf, TraceEvent } from '../../../src/core/trace/event.ts'
 import { createFingerprint } from '../../../src/core/trace/fingerprint.ts'
+import { checkIntervention } from '../../../src/drivers/check-intervention.ts'
 import { PacedSimulation } from '../../../src/drivers/simulated/paced-simulation.ts'
 import { replaySetup } from '../../../src/host/debug/replay-setup.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
@@ -113,11 +115,19 @@ test('a change of settings must fit the changes before it', () => {
   expect(() => run.act({ kind: 'configure', config: { checkQuorum: false } })).toThrow(/[Ll]ease/)
 })
 
-test('a setting that the stored data depend on cannot be changed during a run', () => {
-  const { run } = new Steered({ protocol: 'erasure-coded' })
-  expect(() => run.act({ kind: 'configure', config: { m: 1 } })).toThrow(
-    'm cannot be changed while the nodes are running',
-  )
+test.each<[string, Config]>([
+  ['membership', { detector: 'phi' }],
+  ['erasure-coded', { m: 1 }],
+  ['consensus-lock', { sessionMs: 3000 }],
+])('a fixed setting of %s can be changed in a simulation, but not in a live run', (protocol, config) => {
+  const steered = new Steered({ protocol })
+  const change = { kind: 'configure', config } as const
+  steered.advance(200)
+  steered.run.act(change)
+  steered.advance(200)
+  expect(steered.finish().deeds).toMatchObject([change])
+  const live = validExperiment({ name: 'live', protocol, driver: 'live' })
+  expect(() => checkIntervention(change, live, 0)).toThrow('cannot be changed while the nodes are running')
 })
 
 test('a switch to asynchronous replication does not violate the invariants of synchronous replication', () => {

@@ -7,12 +7,12 @@ import { strategiesOf } from '../../protocol/strategy.ts'
 import { standInAuthenticator } from '../../simulator/stand-in-authenticator.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { configAt } from '../current-settings.ts'
-import type { Experiment } from '../experiment.ts'
+import { driverCapabilities, type Experiment } from '../experiment.ts'
 import { configProblem } from './config-problem.ts'
 
 /**
  * The change must fit the settings that earlier changes have left, and must not be one that nodes read only when they
- * start. Assumes that it fits the initial settings.
+ * start. Only a simulation may change a fixed strategy. Assumes that it fits the initial settings.
  */
 export function runningConfigProblem(
   experiment: Experiment,
@@ -32,7 +32,7 @@ export function runningConfigProblem(
     ({ name, isFixed }) => isFixed && name in change && change[name] !== config[name],
   )
   const names =
-    fixed.length > 0
+    fixed.length > 0 && !driverCapabilities[experiment.driver].hasVirtualTime
       ? fixed.map(({ name }) => name)
       : startupOnlyChanges(protocol, contexts, { config: change })
   return names.length === 0 ? null : textFor('run.startupOnly', { settings: names.join(', ') })
