@@ -27,6 +27,8 @@ export interface SessionState extends PaceState {
    */
   readonly phase: 'starting' | 'running' | 'paused' | 'finishing' | 'judging' | 'done' | 'failed'
   readonly problem: string | null
+  /** Why the host ended the run early. */
+  readonly warning?: CatalogueText
   readonly databases?: Databases
   readonly nowUs: number
   readonly activeFaults: readonly ActiveFault[]

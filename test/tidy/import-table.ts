@@ -299,7 +299,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
     packages: ['@jitl/quickjs-wasmfile-release-sync', 'acorn', 'quickjs-emscripten-core', 'sucrase'],
   },
   'drivers/live/cluster': {
-    zones: [...core, 'platform'],
+    zones: [...core, 'platform', 'platform/node'],
     dynamic: ['drivers/code'],
     node: true,
     packages: ['better-sqlite3'],

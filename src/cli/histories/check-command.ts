@@ -4,7 +4,7 @@ import { padToWidth, widthOf } from '../../core/text/display-width.ts'
 import { formatKey, formatText } from '../../core/text/format.ts'
 import {
   terminatedVerdict,
-  MemoryLimitError,
+  isMemoryError,
   openHistory,
   unmappedAssessment,
   type HistoryAssessment,
@@ -75,7 +75,7 @@ export async function checkCommand(
   } catch (error) {
     if (opening.isStrict === true && mapping.unmapped.length > 0)
       assessment = unmappedAssessment(command, mapping.unmapped)
-    else if (error instanceof MemoryLimitError) {
+    else if (isMemoryError(error)) {
       // A history that exceeds the memory limit gets an unknown verdict, because the file itself may be valid.
       const verdicts = (checks ?? ['read']).map((check) => terminatedVerdict(check, 'memory'))
       assessment = { model, verdicts, cited: [] }

@@ -1,10 +1,10 @@
 import { startThread } from '#platform/threads.ts'
 import type { Launch } from '../../contract/launch.ts'
+import { UserError } from '../../contract/user-error.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { Driver, DriverEnd, DriverFrame, DriverListener, StartOptions } from '../driver.ts'
 import type { SimulateCalls, SimulateWorkerData } from './simulate.worker.ts'
 import { createCaller, type Port } from '../../platform/worker-call.ts'
-import { StalledError } from '../../platform/watchdog.ts'
 
 type DriverNotification =
   | { readonly kind: 'frame'; readonly frame: DriverFrame }
@@ -30,7 +30,7 @@ export function startSimulated(
   })
   thread.onFailure((error) => {
     abandon(error)
-    const cause = error instanceof StalledError ? '' : ' because of an internal error'
+    const cause = error instanceof UserError ? '' : ' because of an internal error'
     if (!isStopped) listener.onFailure(`The simulation stopped${cause}: ${error.message}`)
   })
   return {

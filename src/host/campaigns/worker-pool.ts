@@ -5,9 +5,11 @@ import type { SeedResult } from '../../contract/campaign.ts'
 import { UserError } from '../../contract/user-error.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { problemAt } from '../../core/text/catalogue-text.ts'
+import { OverBudget } from '../../platform/thread.ts'
 import { StalledError } from '../../platform/watchdog.ts'
-import { createCaller, type Caller } from '../../platform/worker-call.ts'
+import type { Caller } from '../../platform/worker-call.ts'
 import type { CampaignCalls } from './campaign.worker.ts'
+import { RepeatingCaller } from './repeating-caller.ts'
 
 export interface PoolOptions {
   readonly signal?: AbortSignal | undefined
@@ -75,16 +77,16 @@ function stalledSeed({ code }: Experiment, stalled: StalledError): SeedResult {
 }
 
 function startCampaignThread(signal: AbortSignal | undefined): CampaignWorker {
-  const thread = startThread('campaign', import.meta.url)
-  const { call, abandon } = createCaller<CampaignCalls>(thread)
-  const stop = (): void => abandon(UserError.stopped())
-  thread.onFailure(abandon)
+  const caller = new RepeatingCaller<CampaignCalls>((options) =>
+    startThread('campaign', import.meta.url, options),
+  )
+  const stop = (): void => caller.abandon(UserError.stopped())
   signal?.addEventListener('abort', stop)
   const terminate = (): Promise<void> => {
     signal?.removeEventListener('abort', stop)
-    return thread.end()
+    return caller.end(UserError.stopped())
   }
-  return { call, terminate }
+  return { call: caller.call, terminate }
 }
 
 type Work<P, R> = (call: Caller<CampaignCalls>, task: P) => Promise<R>
@@ -107,6 +109,7 @@ export async function distribute<P, R>(
 ): Promise<void> {
   const remaining = tasks[Symbol.iterator]()
   const threads: ReturnType<typeof startWorker>[] = []
+  const endThreads = () => Promise.all(threads.splice(0).map(({ terminate }) => terminate()))
   let isOver = false
   const runLane = async (_: unknown, lane: number): Promise<void> => {
     try {
@@ -115,14 +118,22 @@ export async function distribute<P, R>(
         const { call } = (threads[lane % workers] ??= takeWorker(signal))
         onResult(await work(call, next.value), next.value)
       }
+    } catch (error) {
+      isOver = true
+      // Otherwise each task that waits for memory would fail in its turn.
+      if (error instanceof OverBudget) await endThreads()
+      throw error
     } finally {
       isOver = true
     }
   }
   // No thread keeps working after the caller has been notified of a failure.
   const outcomes = await Promise.allSettled(Array.from({ length: workers * depth }, runLane))
-  await Promise.all(threads.map(({ terminate }) => terminate()))
-  for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason
+  await endThreads()
+  const errors = outcomes.flatMap((outcome) =>
+    outcome.status === 'rejected' ? [outcome.reason as Error] : [],
+  )
+  if (errors.length > 0) throw errors.find((error) => error instanceof OverBudget) ?? errors[0]!
 }
 
 /** Like `distribute`, but for a few tasks: returns all results together, in the order of the tasks. */

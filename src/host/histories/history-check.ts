@@ -20,7 +20,7 @@ import type { HistorySessionSetup } from './history-session.ts'
 import type { ExportResult, ExportRequest } from './history-export.ts'
 import type { HistoryReadOptions, ReadProgress } from './history-file.ts'
 import { createCaller } from '../../platform/worker-call.ts'
-import { OutOfMemory } from '../../platform/thread.ts'
+import { OutOfMemory, OverBudget } from '../../platform/thread.ts'
 
 export { eventOrders } from '../../core/history/event-pairing.ts'
 export const historyFormatNames: readonly HistoryFormat[] = historyFormats
@@ -171,10 +171,15 @@ export interface OpenHistory {
 }
 
 /** The thread ran out of the memory allowed. */
-export class MemoryLimitError extends UserError {
+class MemoryLimitError extends UserError {
   constructor(memoryMb: number) {
     super(memoryText(memoryMb))
   }
+}
+
+/** Whether the history exceeded its own memory limit, or the budget of the process. */
+export function isMemoryError(error: unknown): boolean {
+  return error instanceof MemoryLimitError || error instanceof OverBudget
 }
 
 /** The thread's message when it reaches the limit. */
@@ -332,7 +337,7 @@ async function runChecks(
   try {
     return await thread.call('runChecks', request)
   } catch (error) {
-    if (!(error instanceof MemoryLimitError)) throw error
+    if (!isMemoryError(error)) throw error
     return {
       model,
       verdicts: [...done, ...missingVerdicts(request, model, runningCheck, done, limitReached)],

@@ -1,5 +1,5 @@
 /** One open history, on its own thread: parses it, checks it on request, and serves its operations. */
-import { usedMemoryBytes } from '#platform/memory.ts'
+import { memoryGuard } from '#platform/memory.ts'
 import { suggestKey } from '../../contract/guard/nearest-key.ts'
 import { UserError } from '../../contract/user-error.ts'
 import type { Json } from '../../core/base/json.ts'
@@ -91,6 +91,7 @@ interface Source {
 
 export class HistorySession {
   readonly #setup: HistorySessionSetup
+  readonly #exceedsMemory: (estimatedBytes: number) => boolean
   readonly #notify: (progress: HistoryCheckProgress) => void
   #name = ''
   /** Estimated size of the history, for engines that do not report their heap. */
@@ -101,6 +102,7 @@ export class HistorySession {
 
   constructor(setup: HistorySessionSetup, notify: (progress: HistoryCheckProgress) => void) {
     this.#setup = setup
+    this.#exceedsMemory = memoryGuard(memoryFractionMax * setup.memoryMb)
     this.#notify = notify
   }
 
@@ -513,10 +515,7 @@ export class HistorySession {
     const nowMs = performance.now()
     if (nowMs - this.#lastMemoryCheckMs < pollIntervalMs) return false
     this.#lastMemoryCheckMs = nowMs
-    return (
-      (usedMemoryBytes() ?? this.#historyBytes + searchBytes) >
-      memoryFractionMax * this.#setup.memoryMb * 1_048_576
-    )
+    return this.#exceedsMemory(this.#historyBytes + searchBytes)
   }
 
   #isCancelled(): boolean {

@@ -5,6 +5,7 @@ import type { Lab } from '../../core/lab/lab.ts'
 import type { SubmissionGrade } from '../../core/lab/submission.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
 import { throwIfAborted } from '../../platform/event-loop.ts'
+import { OverBudget } from '../../platform/thread.ts'
 import { StalledError } from '../../platform/watchdog.ts'
 import { createCaller, type Caller } from '../../platform/worker-call.ts'
 import type { GraderCalls, GraderNotification } from './grader.worker.ts'
@@ -104,5 +105,5 @@ export class GraderPool {
 
 /** Whether the error is the grader's own answer, which another attempt would repeat. */
 function isRefusal(error: unknown): error is UserError {
-  return error instanceof UserError && !(error instanceof StalledError)
+  return error instanceof UserError && !(error instanceof StalledError || error instanceof OverBudget)
 }

@@ -11,6 +11,7 @@ import type { CheckerCalls } from './checker.worker.ts'
 import type { RunHead } from './recorded-run.ts'
 import { runFileExtension } from './unfinished-runs.ts'
 import type { CheckerNotice, RunRecorderSetup } from './run-recorder.ts'
+import { OverBudget } from '../../platform/thread.ts'
 import { createCaller, type Caller, type Port } from '../../platform/worker-call.ts'
 
 export interface Recorder {
@@ -37,11 +38,11 @@ export function startRecorder(
   const { call, abandon } = createCaller<CheckerCalls>(thread)
   thread.on('message', (message) => {
     const notice = message as CheckerNotice
-    if (['measured', 'judged', 'progress', 'failed'].includes(notice.kind)) onNotice(notice)
+    if (['measured', 'judged', 'progress', 'full', 'failed'].includes(notice.kind)) onNotice(notice)
   })
   thread.onFailure((error) => {
     abandon(error)
-    onNotice({ kind: 'failed', problem: error.message })
+    onNotice({ kind: 'failed', problem: error.message, isOverBudget: error instanceof OverBudget })
   })
   async function close(): Promise<void> {
     abandon(new UserError(textFor('run.closed')))

@@ -1,5 +1,6 @@
 /** Feeds a workbench run through the pipeline, and reports intermediate verdicts. */
 import { joinPath } from '#platform/files.ts'
+import { memoryBudgetMb, memoryGuard } from '#platform/memory.ts'
 import { nextMessage } from '#platform/threads.ts'
 import type { RunSummary } from '../../contract/run.ts'
 import { withAnotherNode } from '../../core/experiment/added-nodes.ts'
@@ -35,7 +36,9 @@ export type CheckerNotice =
    * `isChecked`: the verdicts cover as much as the measures.
    */
   | { readonly kind: 'progress'; readonly pendingUs: number | null; readonly isChecked: boolean }
-  | { readonly kind: 'failed'; readonly problem: string }
+  /** The run must end now, or checking it would exceed the memory budget. Sent once. */
+  | { readonly kind: 'full' }
+  | { readonly kind: 'failed'; readonly problem: string; readonly isOverBudget?: boolean }
 
 const flushMs = 1_000
 /** Metrics are updated more often than verdicts. An event is measured no sooner than this after its arrival. */
@@ -48,6 +51,8 @@ const idleToWorkRatio = 3
 const measureIdleMsMax = 1_000
 /** The maximum number of unchecked events kept in memory. A longer backlog is read back from the file. */
 const backlogMax = 100_000
+/** The fraction of the memory budget that a run may fill. The rest is for its driver, and for checking and saving it. */
+const budgetFractionMax = 0.4
 
 /**
  * Feeds the pipeline of a workbench run, on a thread of its own: appends events to the run file at once, updates metrics and
@@ -80,6 +85,8 @@ export class RunRecorder {
   #metricsTimer: ReturnType<typeof setTimeout>
   #checkTimer: ReturnType<typeof setTimeout>
   #checkedLength = 0
+  readonly #exceedsMemory = memoryGuard(budgetFractionMax * memoryBudgetMb)
+  #isFull = false
 
   constructor(setup: RunRecorderSetup, notify: (notice: CheckerNotice) => void) {
     const { head, journals, tracePort } = setup
@@ -224,6 +231,10 @@ export class RunRecorder {
     const { length } = this.#checker
     this.#feedChecker(this.#settled)
     if (this.#checker.length > length) this.#notify({ kind: 'measured', measures: this.#checker.measures })
+    if (!this.#isFull && this.#exceedsMemory()) {
+      this.#isFull = true
+      this.#notify({ kind: 'full' })
+    }
     const idleMs = Math.min(measureIdleMsMax, idleToWorkRatio * (performance.now() - startedMs))
     this.#notifyProgress()
     if (idleMs <= measureIntervalMs) this.#scheduleUpdate()

@@ -227,7 +227,12 @@ export class Session {
 
   #onCheckerNotice(notice: CheckerNotice): void {
     if (this.#isOver) return
-    if (notice.kind === 'failed') return this.#onFailure(notice.problem)
+    if (notice.kind === 'full') return this.#onMemoryFull()
+    if (notice.kind === 'failed') {
+      if (notice.isOverBudget === true && this.#state.phase !== 'done')
+        this.#updateState({ warning: textFor('run.stoppedForMemory') })
+      return this.#onFailure(notice.problem)
+    }
     if (notice.kind === 'progress') {
       this.#measuredUs = Math.max(this.#measuredUs, notice.pendingUs ?? this.#tracedUs)
       if (notice.isChecked) this.#checkedUs = this.#measuredUs
@@ -240,6 +245,13 @@ export class Session {
     this.#checkedUs = Math.max(this.#checkedUs, notice.judgedUs)
     this.#measuredUs = Math.max(this.#measuredUs, notice.judgedUs)
     if (this.#state.phase === 'judging') this.#updateState({})
+  }
+
+  #onMemoryFull(): void {
+    if (!['starting', 'running', 'paused'].includes(this.#state.phase)) return
+    this.#updateState({ warning: textFor('run.endedForMemory') })
+    // A driver that fails reports that itself.
+    this.#driver.finish().catch(() => undefined)
   }
 
   async #onEnd(end: DriverEnd): Promise<void> {
@@ -263,7 +275,8 @@ export class Session {
   }
 
   #onFailure(problem: string): void {
-    if (this.#isOver || this.#state.phase === 'failed') return
+    // The threads outlive the run, and their end does not undo a saved one.
+    if (this.#isOver || this.#state.phase === 'failed' || this.#state.phase === 'done') return
     this.#updateState({ phase: 'failed', problem })
     this.#setSaved(false)
     // Files that a failed stop leaves on disk are removed before the next run.

@@ -4,24 +4,24 @@ import { runInNewContext } from 'node:vm'
 
 /** The fraction of the heap that live objects may fill. The rest is left for checking and saving the trace. */
 const liveFractionMax = 0.5
-/** A full collection is forced only after the heap has grown by this fraction since the last collection. */
-const growthFraction = 0.05
+/** A full collection is forced only after the heap has grown by this fraction of the limit since the last one. */
+const growthFraction = 0.1
 
-/**
- * Returns a function that reports whether live objects fill so much of the heap that a run must end. Cheap while
- * the heap is small.
- */
+/** Returns a function that reports whether live objects fill so much of the heap that a run must end. */
 export function heapGuard(): () => boolean {
-  const limit = oldGenerationBytesMax()
-  let nextCheck = liveFractionMax * limit
+  return liveSizeGuard(liveFractionMax * oldGenerationBytesMax(), () => getHeapStatistics().used_heap_size)
+}
+
+/** Returns a function that reports whether `usedBytes` exceeds the limit without garbage. Cheap while it is small. */
+export function liveSizeGuard(bytesMax: number, usedBytes: () => number): () => boolean {
+  let nextCheck = bytesMax
   return () => {
-    if (getHeapStatistics().used_heap_size < nextCheck) return false
-    // Collect garbage first, so that only live objects count against the limit.
+    if (usedBytes() < nextCheck) return false
     setFlagsFromString('--expose-gc')
     ;(runInNewContext('gc') as () => void)()
-    const live = getHeapStatistics().used_heap_size
-    nextCheck = Math.max(liveFractionMax * limit, live + growthFraction * limit)
-    return live > liveFractionMax * limit
+    const live = usedBytes()
+    nextCheck = live > bytesMax ? bytesMax : Math.max(bytesMax, live + growthFraction * bytesMax)
+    return live > bytesMax
   }
 }
 

@@ -4,14 +4,15 @@ import {
   MessageChannel,
   parentPort,
   receiveMessageOnPort,
-  Worker,
   workerData,
   type MessagePort,
+  type WorkerOptions,
 } from 'node:worker_threads'
 import { required } from '../../core/base/assert.ts'
 import { OutOfMemory, type Thread, type ThreadOptions } from '../thread.ts'
 import type { Port } from '../worker-call.ts'
 import { provideLocales } from './locales.ts'
+import { budgetedWorker, countThatFits } from './memory-budget.ts'
 import { workerEntry } from './worker-entry.ts'
 import { pollsMax, StalledError } from '../watchdog.ts'
 import { newCallCounter, pollCalls } from './watchdog.ts'
@@ -24,9 +25,9 @@ const youngMbMax = 48
 
 /** Starts the worker `<name>.worker.ts` in the folder of the calling module, whose URL is `from`. */
 export function startThread(name: string, from: string, options: ThreadOptions = {}): Thread {
-  const { data, ports = [], memoryMb } = options
+  const { data, ports = [], memoryMb, isIdle } = options
   const callCounter = newCallCounter()
-  const worker = new Worker(workerEntry(name, from), {
+  const workerOptions: WorkerOptions = {
     workerData: { data, callCounter },
     transferList: ports as MessagePort[],
     execArgv: [],
@@ -35,7 +36,8 @@ export function startThread(name: string, from: string, options: ThreadOptions =
       // Our own recursion is bounded, but the engine's (JSON, sorting) needs as much stack as on the main thread.
       ...(memoryMb === undefined ? {} : { maxOldGenerationSizeMb: memoryMb, stackSizeMb: 4 }),
     },
-  })
+  }
+  const worker = budgetedWorker(workerEntry(name, from), workerOptions, isIdle)
   const stopPolling = pollCalls(callCounter, pollsMax, () => {
     void worker.terminate()
     worker.emit('error', new StalledError())
@@ -48,6 +50,7 @@ export function startThread(name: string, from: string, options: ThreadOptions =
       worker.on('error', (error: Error & { code?: string }) =>
         listener(error.code === 'ERR_WORKER_OUT_OF_MEMORY' ? new OutOfMemory(error.message) : error),
       ),
+    countThatFits: () => countThatFits(worker),
     async end() {
       await worker.terminate()
     },

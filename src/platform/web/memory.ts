@@ -6,7 +6,10 @@ export function threadMemoryLimitMb(): number {
   return Math.min(2048, Math.max(512, deviceMemory * 512))
 }
 
-/** Null: browsers do not expose the heap size to workers, so the caller must estimate it. */
-export function usedMemoryBytes(): number | null {
-  return null
+/** A page cannot measure its workers, so it has no budget for them. */
+export const memoryBudgetMb = Infinity
+
+/** Browsers do not expose the heap size to workers, so the caller must estimate it. */
+export function memoryGuard(limitMb: number): (estimatedBytes?: number) => boolean {
+  return (estimatedBytes = 0) => estimatedBytes > limitMb * 2 ** 20
 }

@@ -5,11 +5,12 @@ import { beforeAll, expect, test, vi } from 'vitest'
 import { HistorySession } from '../../../src/host/histories/history-session.ts'
 import { checkDefaults, openDefaults } from '../../../src/host/histories/history-check.ts'
 import * as memory from '../../../src/platform/node/memory.ts'
+import { memoryGuard } from '../../../src/platform/web/memory.ts'
 import { scratchFolder } from './scratch-folder.ts'
 
 // `vi.mock` would miss the modules that earlier files have loaded in this worker.
 beforeAll(() => {
-  const spy = vi.spyOn(memory, 'usedMemoryBytes').mockReturnValue(null)
+  const spy = vi.spyOn(memory, 'memoryGuard').mockImplementation(memoryGuard)
   return () => spy.mockRestore()
 })
 

@@ -1,5 +1,6 @@
 /** Starts the worker threads of a live cluster. */
-import { Worker, type Transferable } from 'node:worker_threads'
+import type { Transferable, Worker } from 'node:worker_threads'
+import { budgetedWorker } from '../../../platform/node/memory-budget.ts'
 import { workerFile, type WorkerName } from './worker-file.ts'
 
 /** The owner's handle on a thread of the cluster. */
@@ -18,7 +19,7 @@ const youngMbMax = 12
 
 export function newWorker(name: WorkerName, data: unknown): Worker {
   const resourceLimits = { maxYoungGenerationSizeMb: youngMbMax }
-  return new Worker(workerFile(name), { workerData: data, execArgv: [], name, resourceLimits })
+  return budgetedWorker(workerFile(name), { workerData: data, execArgv: [], name, resourceLimits })
 }
 
 /** Starts a thread. `onReport` receives all its reports except `ready`; `onError` receives an uncaught error. */

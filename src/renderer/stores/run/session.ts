@@ -20,7 +20,7 @@ import type {
 } from '../../../contract/session.ts'
 import { systemProtocol } from '../../../core/protocol/external/system-manifest.ts'
 import { apiClient } from '../../api/api-client.ts'
-import { t } from '../../kit/text.ts'
+import { localize, t } from '../../kit/text.ts'
 import { useNotices } from '../ui/notices.ts'
 import { batched } from './frame-batch.ts'
 import { appendReceived, type ReceivedMark } from './received-messages.ts'
@@ -131,6 +131,9 @@ export const useSession = defineStore('session', () => {
   }
 
   function show(reported: SessionState): void {
+    const { warning } = reported
+    if (warning !== undefined && warning.key !== state.value?.warning?.key)
+      useNotices().showError(localize(warning))
     const isOutdated = reported.runId === finishingRunId && isUnderway(reported)
     state.value = isOutdated ? { ...reported, phase: 'finishing' } : reported
   }
