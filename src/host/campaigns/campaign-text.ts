@@ -9,7 +9,7 @@ import type {
 } from '../../contract/campaign.ts'
 import type { Comparison } from '../../core/comparison/comparison.ts'
 import { conclusionOf, conclusionText } from '../../core/comparison/conclusion.ts'
-import { noCasSetting } from '../../core/comparison/shared-workload.ts'
+import { noCasSetting } from '../../core/experiment/shared-workload.ts'
 import { changesPath, changeTexts } from '../../core/experiment/setting-value.ts'
 import type { Language } from '../../core/text/language.ts'
 import { formatText } from '../../core/text/format.ts'

@@ -1,5 +1,5 @@
 import type { Draft } from '../../../contract/draft.ts'
-import { shouldOmitCas, withoutCas } from '../../../core/comparison/shared-workload.ts'
+import { shouldOmitCas, withoutCas } from '../../../core/experiment/shared-workload.ts'
 import { configProblem } from '../../../core/experiment/validation/config-problem.ts'
 import { detectorProblem } from '../../../core/experiment/validation/detector-problem.ts'
 import { experimentFormatOf, withExperimentDefaults } from '../../../core/experiment/experiment-of.ts'

@@ -1,5 +1,5 @@
 /** Keeps the default workload from charging a system for an operation that it does not offer. */
-import type { Experiment } from '../experiment/experiment.ts'
+import type { Experiment } from './experiment.ts'
 import { findProtocolInfo } from '../protocol/protocol-info-of.ts'
 import { workloadDefaults } from '../workload/workload.ts'
 
