@@ -206,6 +206,7 @@ function notes(
   }
   // The label of an outage that goes on may follow the curve's value, where nothing is drawn yet.
   const afterValueUs = frame.timeAt(frame.x(frame.knownUs) + zeroValueWidth)
+  const openUntilUs = downtimes.find(({ isOpen }) => isOpen)?.untilUs ?? Infinity
   const ahead = { fromUs: afterValueUs, untilUs: frame.span.untilUs }
   const tone = (span: Span): string => `toned strong tone-${toneOfOutage(measures, span)}`
   const longest = <S extends Span>(spans: readonly S[]): S[] =>
@@ -242,7 +243,7 @@ function notes(
             ? frame.text('chart.served.alone', { outage: text, client })
             : null
         const note = (span: Span, around: Span): Content => plot.note(tone(outage), text, span, around)
-        const goesOn = outage.untilUs >= untilUs && afterValueUs < frame.span.untilUs
+        const goesOn = outage.untilUs >= Math.min(untilUs, openUntilUs) && afterValueUs < frame.span.untilUs
         return (
           (explained === null ? null : plot.note(tone(outage), explained, outage)) ??
           note(outage, beside) ??

@@ -171,16 +171,14 @@ export class CurvePlot {
   /** The first of the wordings that fits the stretch, just above or below its line. */
   remark(texts: readonly string[], { fromUs, untilUs, value }: Stretch<Step>): Content {
     const [from, until, y] = [this.#frame.x(fromUs), this.#frame.x(untilUs), this.y(value ?? 0)]
+    const baseline = y - this.top >= 15 ? Math.min(y - 4, this.bottom - 24) : y + 13
+    // In a low plot, it shares its room with the notes.
+    const line = baseline > this.bottom - 24 ? this.#labels : this.#remarks
     for (const text of texts) {
       const width = textWidth(text, small)
-      const x = width <= until - from ? this.#remarks.place(width, (from + until - width) / 2, from) : null
-      if (x !== null)
-        return label(
-          'middle',
-          x + width / 2,
-          y - this.top >= 15 ? Math.min(y - 4, this.bottom - 24) : y + 13,
-          text,
-        )
+      const x =
+        width <= until - from ? line.place(width, (from + until - width) / 2, from, until - width) : null
+      if (x !== null) return label('middle', x + width / 2, baseline, text)
     }
     return null
   }

@@ -8,6 +8,7 @@ import { violationMarks } from './consistency-row.ts'
 import {
   curveHeights,
   CurvePlot,
+  headWidth,
   largeLegendHeight,
   meanIn,
   shareText,
@@ -40,7 +41,8 @@ export function readRow(
     .map((atUs) => Math.round(frame.x(atUs)))
   const showsEnd = !isRunning && frame.span.untilUs >= run.endUs
 
-  function violations(plot: CurvePlot): Content {
+  /** `until` is the right end of the main one's words. */
+  function violations(plot: CurvePlot): { readonly content: Content; readonly until: number } {
     const y = Math.min(plot.bottom - 24, plot.y(0.5) + 4)
     const { violation = null } = verdict ?? {}
     const isShown =
@@ -59,7 +61,7 @@ export function readRow(
         iconAt('octagon', 'bad', x, y - (isCovered ? 27 : 11.5), 14),
       )
     })
-    return [others, main?.content]
+    return { content: [others, main?.content], until: main?.until ?? 0 }
   }
 
   return {
@@ -68,6 +70,8 @@ export function readRow(
     draw(place) {
       const plot = new CurvePlot(frame, place)
       const last = shown.at(-1)
+      const marked = violations(plot)
+      const hasHead = isRunning && marked.until < Math.min(frame.x(untilUs) + 8, frame.right - 2 * headWidth)
       const deficits = shown.map(({ fromUs, untilUs: endUs, value }) => {
         const [x, height] = [frame.x(fromUs), plot.y(value ?? 1) - plot.top]
         return height === 0 ? '' : outline({ x, y: plot.top, width: frame.x(endUs) - x, height })
@@ -83,7 +87,7 @@ export function readRow(
         path('deficit', deficits.join('')),
         plot.line(shown, 'good'),
         path('ring tone-bad', rings.join('')),
-        isRunning && last !== undefined && plot.head(last, last.value === 1 ? 'good' : 'bad'),
+        hasHead && last !== undefined && plot.head(last, last.value === 1 ? 'good' : 'bad'),
         reads && [
           showsEnd &&
             reads.wrongFinal > 0 &&
@@ -94,7 +98,7 @@ export function readRow(
           plot.gap(unread, frame.text('chart.reads.none')),
           curve.length > 0 && plot.caption('soft', frame.text(`chart.reads.${reads.kind}.about`)),
         ],
-        violations(plot),
+        marked.content,
       ]
     },
     figuresIn(column) {

@@ -50,7 +50,7 @@ export function replicaRow(run: ChartRun, frame: ChartFrame, untilUs: number): C
             outline({
               x: frame.x(span.fromUs),
               y: top,
-              width: frame.x(span.untilUs) - frame.x(span.fromUs),
+              width: Math.max(1, frame.x(span.untilUs) - frame.x(span.fromUs) - 1),
               height,
             }),
           )
