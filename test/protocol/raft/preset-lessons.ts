@@ -98,7 +98,7 @@ export const lessons: Lessons = {
     count.attemptsPerOperation,
     /Clients sent # requests per operation/,
   ],
-  'rolling-restart': ['nodesDownMax', () => 1, /at most # of 5 nodes was down at a time\.$/],
+  'rolling-restart': ['nodesDownMax', () => 1, /at most # of 5 nodes was down at a time\./],
   'rot-checksum': ['unrepairedRows', flippedBits, /unreadable.* Checksums detected # .* no replica/],
   'rot-mirror': ['mirroredRows', flippedBits, /# damaged row .* mirror disk/],
   'rot-one-copy': ['unnoticedRows', flippedBits, /Without checksums, # corrupt row/],

@@ -17,6 +17,7 @@ import { toneOfOutage } from '../../narrative/result/result-text.ts'
 import { seconds } from '../../narrative/result/service-answer.ts'
 import { percent } from '../../protocol/key-figure.ts'
 import { textFor } from '../../text/catalogue-text.ts'
+import { formatText } from '../../text/format.ts'
 import { fitText, smallBold, textWidth } from '../../text/text-width.ts'
 import { overlaps, type ChartFrame } from './chart-frame.ts'
 import type { ChartRow, ChartRun } from './chart-rows.ts'
@@ -247,7 +248,8 @@ function notes(
         return (
           (explained === null ? null : plot.note(tone(outage), explained, outage)) ??
           note(outage, beside) ??
-          (goesOn && note({ ...ahead, untilUs: afterValueUs }, ahead))
+          (goesOn ? note({ ...ahead, untilUs: afterValueUs }, ahead) : null) ??
+          plot.note(tone(outage), formatText(seconds(lengthUs(outage)), frame.language), outage)
         )
       }),
     longest(withoutQuorum(otherZeros, measures)).map((span) =>

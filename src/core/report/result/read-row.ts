@@ -95,7 +95,10 @@ export function readRow(
               'toned strong tone-bad',
               frame.text('chart.reads.final', { count: reads.wrongFinal }),
             ),
-          plot.gap(unread, frame.text('chart.reads.none')),
+          plot.gap(
+            unread,
+            frame.text(curve.length === 0 && reads.count > 0 ? 'chart.reads.onlyFinal' : 'chart.reads.none'),
+          ),
           curve.length > 0 && plot.caption('soft', frame.text(`chart.reads.${reads.kind}.about`)),
         ],
         marked.content,
