@@ -1,5 +1,5 @@
 /** Opens the files of the earlier releases, without running or grading them. The soak run compares all their answers. */
-import { globSync, readFileSync } from 'node:fs'
+import { existsSync, globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { currentLabId, releases } from '../../../src/core/lab/revision.ts'
@@ -29,8 +29,11 @@ describe.each(releases.slice(1))('release %s', (release) => {
     const { settings, progress, draft, code, teacherPoints } = openUserFiles(folder, 'en')
     const { data } = expected
     expect(settings.get()).toMatchObject(data.settings)
+    // Only the running app credits a live step that was interrupted.
+    const isInterrupted = ({ runs = {} }: { runs?: Record<string, string> }): boolean =>
+      Object.values(runs).some((run) => existsSync(at('data', 'journals', `${run}.faultline`)))
     for (const [lab, done] of Object.entries(data.progress))
-      expect(progress.of(currentLabId(lab)), lab).toMatchObject(done)
+      if (!isInterrupted(done)) expect(progress.of(currentLabId(lab)), lab).toMatchObject(done)
     expect(draft.get()).toMatchObject(data.draft ?? { problem: null })
     expect(code.get()).toMatchObject(data.code ?? { problem: null })
     expect(teacherPoints.read()).toMatchObject(data.teacherPoints ?? { problem: null })
