@@ -3,13 +3,11 @@ import { mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { UserError } from '../../contract/user-error.ts'
-import { shouldOmitCas, withoutCas } from '../../core/experiment/shared-workload.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
 import { remove } from '../../platform/node/files.ts'
 import { formatText } from '../../core/text/format.ts'
 import type { Language } from '../../core/text/language.ts'
-import { withComparedSettings } from '../../host/campaigns/compared-settings.ts'
-import { overrideOf } from '../../host/campaigns/setting-text.ts'
+import { comparedPair } from '../../host/campaigns/compared-settings.ts'
 import { compareRuns, type ComparedRun } from '../../host/debug/run-comparison.ts'
 import { readPresetsFor, runTitles } from '../../host/presets/presets.ts'
 import { runExperiment } from '../../host/run/run-experiment.ts'
@@ -61,11 +59,8 @@ async function compareSettings(command: CompareCommand, terminal: Terminal): Pro
   const preset = presets.find(({ id }) => id === source.toLowerCase())
   const settings = set.length > 0 ? set : [preset?.comparison?.setting ?? []].flat()
   if (settings.length === 0) throw incomplete
-  const pair = [experiment, withComparedSettings(experiment, settings)]
-  const changed = settings.map((text) => overrideOf(text).path)
-  const omitsCas = shouldOmitCas(experiment, pair, changed)
+  const { experiments, omitsCas } = comparedPair(experiment, settings)
   if (omitsCas) warn(terminal, textFor('cli.compareOmitsCas'), command.language)
-  const experiments = omitsCas ? pair.map(withoutCas) : pair
   const folder = mkdtempSync(join(tmpdir(), 'faultline-compare-'))
   try {
     const paths = [join(folder, 'a.faultline'), join(folder, 'b.faultline')] as const

@@ -1,4 +1,5 @@
 import type { Experiment } from '../../core/experiment/experiment.ts'
+import { shouldOmitCas, withoutCas } from '../../core/experiment/shared-workload.ts'
 import { overrideOf } from './setting-text.ts'
 import { withSettings } from './setting.ts'
 
@@ -6,4 +7,15 @@ import { withSettings } from './setting.ts'
 export function withComparedSettings(experiment: Experiment, settings: readonly string[]): Experiment {
   const changed = withSettings(experiment, settings.map(overrideOf))
   return { ...changed, name: `${experiment.name} (${settings.join(', ')})` }
+}
+
+/** The experiment without and with the settings. Both get the operations that both serve. */
+export function comparedPair(
+  experiment: Experiment,
+  settings: readonly string[],
+): { readonly experiments: readonly Experiment[]; readonly omitsCas: boolean } {
+  const pair = [experiment, withComparedSettings(experiment, settings)]
+  const paths = settings.map((text) => overrideOf(text).path)
+  const omitsCas = shouldOmitCas(experiment, pair, paths)
+  return { experiments: omitsCas ? pair.map(withoutCas) : pair, omitsCas }
 }

@@ -3,6 +3,7 @@ import type { CampaignPlan } from '../../../src/contract/campaign.ts'
 import { campaignReport } from '../../../src/host/campaigns/campaign-text.ts'
 import { Campaign } from '../../../src/host/campaigns/campaign.ts'
 import { cellsOf, validatePlan, withSharedWorkload, type Cell } from '../../../src/host/campaigns/cells.ts'
+import { comparedPair } from '../../../src/host/campaigns/compared-settings.ts'
 import { parseAxis } from '../../../src/host/campaigns/setting-text.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 
@@ -48,4 +49,12 @@ test('a campaign without compare-and-set names the system that lacks it, and com
   ])
   const { cells } = campaignReport(campaign, 'en', (args) => args.join(' '))
   expect(cells[0]!.open).toContain('--set protocol=raft --set workload.mix.cas=0')
+})
+
+test.each([
+  ['protocol=dynamo', 0],
+  ['protocol=multi-paxos', 10],
+])('both runs of a pair with %s give compare-and-set the weight %i', (setting, weight) => {
+  const { experiments } = comparedPair(planOf(setting).experiment, [setting])
+  expect(experiments.map(({ workload }) => workload.mix.cas)).toEqual([weight, weight])
 })
