@@ -131,7 +131,7 @@ export interface DriverOptions {
 /** Receives the events of a headless run, in order. An exception ends the run. */
 export interface RunSink {
   take(events: readonly TraceEvent[]): void
-  /** Called with the shortened experiment when the run ends early, before any event at or after that time. */
+  /** Called if the experiment has gained faults, or was shortened. An early end comes before any event at or after it. */
   shorten(experiment: Experiment): void
 }
 

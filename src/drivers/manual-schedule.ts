@@ -7,11 +7,14 @@ import type { Intervention } from '../core/model/intervention.ts'
 import type { Fault } from '../core/model/fault.ts'
 import type { NodeId } from '../core/model/identity.ts'
 import { protocolInfoOf } from '../core/protocol/protocol-info-of.ts'
+import type { EventOf } from '../core/trace/event.ts'
 
 /** Records manual actions in the run's experiment, so that rerunning it repeats them. */
 export class ManualSchedule {
   #experiment: Experiment
   readonly #byId = new Map<string, Fault>()
+  /** The lasting faults that another program has caused. */
+  readonly #outside = new Set<string>()
 
   constructor(experiment: Experiment) {
     this.#experiment = experiment
@@ -39,10 +42,25 @@ export class ManualSchedule {
       this.#experiment = withExplicitFaults(this.#experiment)
     }
     // No time passes in a pause, but a fault must end after its start.
-    const healed = { ...fault, untilMs: Math.max(nowUs, Math.round(fault.atMs * 1000) + 1) / 1000 }
+    const untilMs = Math.max(nowUs, Math.round(fault.atMs * 1000) + 1) / 1000
+    // A lock stalls the disk only until it ends.
+    const stall = this.#outside.has(id) &&
+      fault.kind === 'slow-disk' && { delayMs: Math.min(fault.delayMs, Math.ceil(untilMs - fault.atMs)) }
+    const healed = { ...fault, ...stall, untilMs }
     this.#byId.set(id, healed)
     const faults = this.#experiment.faults.with(indexOfFault(this.#experiment.faults, fault), healed)
     this.#experiment = { ...this.#experiment, faults }
+  }
+
+  /** Records the faults that another program has caused, which only the trace reports. */
+  observe(event: EventOf<'injected' | 'healed'>): void {
+    const { fault: id, timeUs } = event
+    if (event.kind === 'healed') {
+      if (this.#outside.has(id)) this.onHealed(id, this.#byId.get(id)!, timeUs)
+    } else if (event.outside !== undefined && 'action' in event) {
+      this.onInjected(id, { ...event.action, atMs: timeUs / 1000, untilMs: null })
+      if (kindOfFault(event.action.kind).isInstant !== true) this.#outside.add(id)
+    }
   }
 
   onIntervention(intervention: Intervention): void {

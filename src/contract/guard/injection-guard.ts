@@ -1,7 +1,7 @@
 import * as v from 'valibot'
-import type { Injection } from '../../core/trace/injection.ts'
+import { outsideChanges, type Injection } from '../../core/trace/injection.ts'
 import { faultActionGuard } from './fault-guard.ts'
-import { isObject, list, record, selectVariant, text } from './field.ts'
+import { choice, isObject, list, record, selectVariant, text } from './field.ts'
 
 type Guard<E extends v.ObjectEntries> = v.GenericSchema<
   unknown,
@@ -20,6 +20,7 @@ export function injectionRecord<const E extends v.ObjectEntries>(entries: E): Gu
     targets: nodes,
     action: faultActionGuard,
     sides: list(nodes, 1_000),
+    outside: v.exactOptional(choice(outsideChanges)),
     text: v.exactOptional(text(10_000)),
   })
   const legacy = record({ ...entries, targets: nodes, text: text(10_000) })

@@ -58,7 +58,17 @@ export class DiskLayer {
 
   /** Whether a scan of the disk would find damage. */
   get isDamaged(): boolean {
-    return this.#undamaged !== null || this.#pendingDamage().length > 0
+    return this.isChanged || this.#pendingDamage().length > 0
+  }
+
+  /** Whether the medium has been damaged since the last scan. Latent damage has not reached it yet. */
+  get isChanged(): boolean {
+    return this.#undamaged !== null
+  }
+
+  /** Reports that something else has changed the medium, which should hold these rows. */
+  onChanged(durable: Rows): void {
+    this.#undamaged = { durable, mirror: durable }
   }
 
   /** Updates the fault state. A disk that stops ignoring syncs flushes its cache. */

@@ -5,6 +5,7 @@ import { Supervision, type RestartPlan } from '../recovery/supervision.ts'
 import type { SupervisorSettings } from '../recovery/supervisor.ts'
 import type { TraceEventBody } from '../trace/event.ts'
 import { noEffect, type FaultEffect } from '../trace/fault-effect.ts'
+import type { OutsideChange } from '../trace/injection.ts'
 import type { Actuator } from './actuator.ts'
 import { byzantineCountsOf } from './byzantine.ts'
 import { kindOfFault } from './kinds/index.ts'
@@ -53,8 +54,8 @@ export class FaultDirector {
   }
 
   /** Injects a fault now and returns its id. A fault without a target does nothing and is later flagged as inert. */
-  inject(fault: Fault, nowUs: number): string {
-    const id = `f${++this.#count}`
+  inject(fault: Fault, nowUs: number, outside?: OutsideChange): string {
+    const id = this.nextId()
     const cluster = this.#actuator.cluster()
     const selector =
       'target' in fault && fault.target !== undefined ? fault.target : 'links' in fault ? fault.links : null
@@ -66,7 +67,15 @@ export class FaultDirector {
     const active = this.#activate(id, { fault, sinceUs: nowUs, targets, sides }, rule)
     // The events give the fault's start and end, which may differ from the schedule if it is healed manually.
     const { atMs: _, untilMs: __, ...action } = fault
-    this.#emit({ kind: 'injected', fault: id, faultKind: fault.kind, targets, action, sides })
+    this.#emit({
+      kind: 'injected',
+      fault: id,
+      faultKind: fault.kind,
+      targets,
+      action,
+      sides,
+      ...(outside && { outside }),
+    })
     if (rule !== null) this.#actuator.addRule(id, rule)
     const kind = kindOfFault(fault.kind)
     const context = this.#createContext(cluster)
@@ -76,6 +85,11 @@ export class FaultDirector {
     }
     this.#scheduleTurn(id, active)
     return id
+  }
+
+  /** Takes the id of the next fault. */
+  nextId(): string {
+    return `f${++this.#count}`
   }
 
   /** Advances a fault that affects its targets in turn: releases the current node or moves to the next. */

@@ -12,7 +12,7 @@ import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { formatKey, formatText } from '../text/format.ts'
 import type { Language } from '../text/language.ts'
 import type { TraceEvent } from '../trace/event.ts'
-import { legacyNotation, namedSites, shapeOf, sidesOf } from '../trace/injection.ts'
+import { legacyNotation, namedSites, shapeOf, sidesOf, type Injection } from '../trace/injection.ts'
 import { clusterAt } from '../trace/playback.ts'
 import { commaList, nameList } from './name-list.ts'
 import type { NarratedExperiment } from './narrated-run.ts'
@@ -35,7 +35,7 @@ export function faultName(report: FaultReport, all: readonly FaultReport[], role
   const hasNamesake = all.some(
     (other) =>
       other.fault !== report.fault &&
-      other.kind === report.kind &&
+      (other.outside ?? other.kind) === (report.outside ?? report.kind) &&
       JSON.stringify(faultTitle([other])) === plain,
   )
   const time = textFor('story.seconds', { value: (report.fromUs / 1_000_000).toFixed(1) })
@@ -53,6 +53,7 @@ export function faultNames(reports: readonly FaultReport[], all: readonly FaultR
 /** The name without an article: `crash of n5 (leader)`. Several faults must differ only in their nodes or links. */
 export function faultTitle(faults: readonly RecordedFault[], roleOf?: RoleOf): CatalogueText {
   const fault = faults[0]!
+  if (fault.outside !== undefined) return outsideText('name', faults)
   const action = 'action' in fault ? fault.action : null
   const targetType = findFaultKind(fault.kind)?.targetType
   if (targetType === 'sides') return partitionTitle(fault, roleOf)
@@ -63,6 +64,15 @@ export function faultTitle(faults: readonly RecordedFault[], roleOf?: RoleOf): C
     ...(action?.kind === 'action' && { name: action.name }),
   })
   return action === null ? name : withSetting(name, action)
+}
+
+/** Words about the files to which another program has done the same thing. */
+export function outsideText(form: 'name' | 'statement', faults: readonly Injection[]): CatalogueText {
+  const files = [...new Set(faults.flatMap(({ targets }) => targets))].map((node) => `${node}.db`)
+  return textFor(`fault.outside.${form}.${faults[0]!.outside!}`, {
+    files: nameList(files),
+    count: files.length,
+  })
 }
 
 /** A title as the label of a bar, a row or a button. */

@@ -195,12 +195,12 @@ function inertRemark({ inert, refusals }: FaultReport): CatalogueText | null {
 /** Everything but the fault's nodes or link; null if it has a period of its own. */
 function settingsOf(report: FaultReport): string | null {
   if (!('action' in report) || namedSites(report).length > 0) return null
-  const { action, targets, inert } = report
+  const { action, targets, inert, outside } = report
   if ('links' in action)
     return isLinkName(action.links) ? JSON.stringify([{ ...action, links: '' }, inert]) : null
   const kind = findFaultKind(action.kind)!
   const isOnNodes = kind.targetType === 'nodes' && kind.command === undefined && kind.turns === undefined
-  return isOnNodes && targets.length > 0 ? JSON.stringify([{ ...action, target: '' }, inert]) : null
+  return isOnNodes && targets.length > 0 ? JSON.stringify([{ ...action, target: '' }, inert, outside]) : null
 }
 
 /** A few milliseconds between two crashes can matter, so only faults of links may be apart. */

@@ -28,12 +28,17 @@ export function currentKeyEvents(
 
 /** The protocol's routine takes the heading this long after a key event that has left nothing broken. */
 const settledUs = 300_000
+/** What another program did to a file keeps the heading this long, since its consequences follow at once. */
+const outsideChangeUs = 2_000_000
 
 /** The latest key event or, in a calm cluster, the protocol's latest note. `keyEvents` are the current ones. */
 export function headingEvent(
   keyEvents: readonly TraceEvent[],
   narratedEvents: readonly TraceEvent[],
 ): TraceEvent | null {
+  const sinceUs = (narratedEvents.at(-1)?.timeUs ?? 0) - outsideChangeUs
+  const change = narratedEvents.findLast((event) => event.timeUs < sinceUs || 'outside' in event)
+  if (change !== undefined && change.timeUs >= sinceUs) return change
   const key = keyEvents.at(-1) ?? null
   if (key !== null && isTrouble(key)) return key
   const note = narratedEvents.findLast((event) => event.kind === 'noted' && subjectOf(event) === null)

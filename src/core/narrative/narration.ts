@@ -6,6 +6,7 @@ import { clientLinks, selectors } from '../model/fault.ts'
 import type { NodeId } from '../model/identity.ts'
 import { isRepairNote, isRoleNote } from '../model/note.ts'
 import type { Note } from '../model/effect.ts'
+import { outsideText } from './fault-name.ts'
 import { interventionTexts } from './intervention-text.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
@@ -148,6 +149,7 @@ function describeNote({ note, node }: EventOf<'noted'>, explain: Explain): reado
 
 function describeInjection(event: EventOf<'injected'>): CatalogueText {
   const { fault, faultKind, targets } = event
+  if (event.outside !== undefined) return outsideText('statement', [event])
   if (targets.length === 0 && findFaultKind(faultKind)?.targetType === 'nodes')
     return textFor('fault.nobody', { fault })
   const text = injectionTargetText(faultKind, event)
@@ -173,6 +175,8 @@ function describeInjection(event: EventOf<'injected'>): CatalogueText {
 /** The end of a fault, with the links or nodes that only its injection records. */
 export function describeHealing(injection: EventOf<'injected'>): CatalogueText {
   const { faultKind, targets } = injection
+  if (injection.outside === 'locked' && faultKind === 'slow-disk')
+    return textFor('fault.outside.waitEnded', { node: targets.join(' ') })
   const healed = textFor(`fault.healed.${faultKind}`)
   const text = injectionTargetText(faultKind, injection)
   if (isLinkFault(faultKind)) {

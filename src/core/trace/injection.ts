@@ -3,10 +3,16 @@ import type { NodeId } from '../model/identity.ts'
 import type { EventOf, TraceEvent } from './event.ts'
 import { siteNameOf, siteTarget } from '../model/settings/sites.ts'
 
+/** What another program can do to a live node's file. */
+export const outsideChanges = ['deleted', 'edited', 'locked'] as const
+export type OutsideChange = (typeof outsideChanges)[number]
+
 /** The trace's description of an injected fault. */
 export type Injection = {
   /** The nodes to which its selector resolved. */
   readonly targets: readonly NodeId[]
+  /** Set if the fault stands for what another program did to the target's file. */
+  readonly outside?: OutsideChange
 } & (
   | {
       /** The fault as scheduled, without its times. */
@@ -20,9 +26,9 @@ export type Injection = {
 
 /** Extracts a fault's description, without its id and times, from an event or a report. */
 export function injectionOf(recorded: Injection): Injection {
-  const { targets } = recorded
+  const { targets, outside } = recorded
   return 'action' in recorded
-    ? { targets, action: recorded.action, sides: recorded.sides }
+    ? { targets, action: recorded.action, sides: recorded.sides, ...(outside && { outside }) }
     : { targets, text: recorded.text }
 }
 

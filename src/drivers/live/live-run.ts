@@ -28,6 +28,8 @@ interface LiveOptions {
   readonly speed?: number | undefined
   /** The run is on the screen. */
   readonly isWatched?: boolean
+  /** The user can reach the folder. The screen always leads to it. */
+  readonly isFolderShown?: boolean
 }
 
 /**
@@ -68,7 +70,7 @@ export class LiveRun {
 
   static async start(
     experiment: Experiment,
-    { path, pagesMax, speed, isWatched = false }: LiveOptions,
+    { path, pagesMax, speed, isWatched = false, isFolderShown = isWatched }: LiveOptions,
     trace: TraceSink,
     listener: DriverListener,
   ): Promise<LiveRun> {
@@ -77,6 +79,7 @@ export class LiveRun {
       dataFolder: path,
       speed,
       isWatched,
+      isFolderShown,
       ...(pagesMax === undefined ? {} : { diskPagesMax: pagesMax }),
     })
     const run = new LiveRun(cluster, experiment, trace, listener)
@@ -184,6 +187,7 @@ export class LiveRun {
     this.#sampler.add(event)
     observeDiskActivity(this.#diskActivity, event)
     if (mayChangeLeader(event)) this.#clusterState = clusterAfter(this.#clusterState, [event])
+    if (event.kind === 'injected' || event.kind === 'healed') this.#schedule.observe(event)
     if (event.kind === 'injected') {
       this.#faultStarts.set(event.fault, { timeUs: event.timeUs, leader: this.#leader() })
       this.#recordInjection(event.fault)

@@ -28,6 +28,7 @@ export async function runLive(
   if (databasesFolder !== undefined) prepareEmptyFolder(databasesFolder)
   const { path, remove } =
     databasesFolder === undefined ? temporaryFolder() : { path: databasesFolder, remove: () => undefined }
+  const isFolderShown = databasesFolder !== undefined
   const sentences = new Set<string>()
   const stoppedNodes = new Set<NodeId>()
   const service = new PostCrashServiceTracker()
@@ -57,7 +58,7 @@ export async function runLive(
         },
         end: () => undefined,
       }
-      starting = LiveRun.start(experiment, { path, pagesMax: diskPagesMax, speed }, trace, {
+      starting = LiveRun.start(experiment, { path, pagesMax: diskPagesMax, speed, isFolderShown }, trace, {
         onFrame({ nowUs, pace, problems }) {
           sleptUs = pace.sleptUs ?? 0
           for (const { node, sentence } of problems) {
@@ -78,8 +79,12 @@ export async function runLive(
     const isShortened = end.experiment.durationSeconds < experiment.durationSeconds
     // Threads read the clock separately, so an event that was passed on may be stamped just after the reported end.
     const durationSeconds = Math.max(end.experiment.durationSeconds, (lastForwardedUs + 1) / 1_000_000)
-    const actual = isShortened ? { ...experiment, durationSeconds } : experiment
-    if (isShortened) sink.shorten(actual)
+    const hasOutsideFaults = end.experiment.faults.length > experiment.faults.length
+    const whole = hasOutsideFaults
+      ? { ...end.experiment, durationSeconds: experiment.durationSeconds }
+      : experiment
+    const actual = isShortened ? { ...whole, durationSeconds } : whole
+    if (actual !== experiment) sink.shorten(actual)
     for (const events of held) sink.take(events)
     if (sleptUs > 0) onSlept?.(sleptUs)
     if (sentences.size > 0)

@@ -19,6 +19,7 @@ import { LiveCluster } from '../../../src/drivers/live/cluster/live-cluster.ts'
 import type { LiveFrame } from '../../../src/drivers/live/cluster/live-frame.ts'
 import type { LiveSetup } from '../../../src/drivers/live/cluster/live-setup.ts'
 import { NodeDisk } from '../../../src/drivers/live/cluster/node-disk.ts'
+import { NodeLoop } from '../../../src/drivers/live/cluster/node-loop.ts'
 import { NodeThread } from '../../../src/drivers/live/cluster/node-thread.ts'
 import * as processorWait from '../../../src/drivers/live/cluster/processor-wait.ts'
 import { SharedState } from '../../../src/drivers/live/cluster/shared-state.ts'
@@ -91,7 +92,7 @@ async function settle(): Promise<void> {
   for (let turn = 0; turn < turnsPerMs; turn++) await nextTurn()
 }
 
-function replaceThreads(protocol: Protocol): void {
+export function replaceThreads(protocol: Protocol): void {
   vi.useFakeTimers({ now: 0, toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'Date'] })
   // Each reading takes a nanosecond, because the trace is ordered by time.
   let readings = 0
@@ -133,8 +134,17 @@ function startThread(
   const ports: MessagePort[] = []
   const worker = new EventEmitter()
   let isTerminated = false
+  const loops: NodeLoop[] = []
+  const run = (command: never): void => {
+    const starts = vi.spyOn(NodeLoop.prototype, 'start')
+    thread.onCommand(command)
+    loops.push(...(starts.mock.contexts as NodeLoop[]))
+    starts.mockRestore()
+  }
   const exited = once(worker, 'terminate').then(async () => {
     isTerminated = true
+    // A real thread's timers end with it.
+    for (const loop of loops) loop.wake = () => undefined
     for (const port of ports) port.close()
     await settle()
     disk?.close()
@@ -150,7 +160,7 @@ function startThread(
     exited,
     post(command: never, transferred: readonly MessagePort[] = []): void {
       ports.push(...transferred)
-      queueMicrotask(() => isTerminated || thread.onCommand(command))
+      queueMicrotask(() => isTerminated || run(command))
     },
   }
 }

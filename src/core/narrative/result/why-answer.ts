@@ -11,6 +11,8 @@ import { injectedBugOf } from '../../model/intervention.ts'
 import { mutantKey } from '../../protocol/contract.ts'
 import { systemProtocol } from '../../protocol/external/system-manifest.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
+import { outsideChanges } from '../../trace/injection.ts'
+import { outsideText } from '../fault-name.ts'
 import { lostQuorumTexts } from '../key-figures/crashes.ts'
 import type { MeasuredRun } from '../key-figures/figure-source.ts'
 import { blameStatement, type BlameStatement, type Outcome } from './blame-statement.ts'
@@ -48,11 +50,18 @@ export const rerunRules: readonly Rule<{ run: MeasuredRun; blame: Blame<unknown>
 ]
 
 /** `run` is null if it has not been measured. */
-export function whyAnswer(
-  run: MeasuredRun | null,
-  { data, service }: Pick<Result, 'data' | 'service'>,
-): WhyAnswer {
+export function whyAnswer(run: MeasuredRun | null, answers: Pick<Result, 'data' | 'service'>): WhyAnswer {
   if (run === null) return plainAnswer('unknown', 'why.unknown')
+  const answer = explanation(run, answers)
+  // The user may not know that these were faults, so they are stated whether or not they are blamed.
+  const facts = outsideChanges.flatMap((change) => {
+    const faults = run.measures.faults.filter(({ outside }) => outside === change)
+    return faults.length === 0 ? [] : textFor('why.sentence', { text: outsideText('statement', faults) })
+  })
+  return { ...answer, detail: joined(answer.detail === null ? facts : [answer.detail, ...facts]) }
+}
+
+function explanation(run: MeasuredRun, { data, service }: Pick<Result, 'data' | 'service'>): WhyAnswer {
   const { experiment, measures, verdicts } = run
   const isRealSystem = experiment.protocol === systemProtocol
   const episode = episodeStatement(measures, verdicts ?? [])
@@ -81,7 +90,10 @@ function dataExplanation(run: MeasuredRun, data: DataAnswer): WhyAnswer {
   const isTested = blame.method === 'rerun' || blame.twinSeed !== undefined
   const damage = { run, data, blamed: isTested ? blame.sets.flat() : null }
   const mechanism = firstStatement(rerunRules, { run, blame }) ?? firstStatement(damageRules, damage)
-  const statement = blameStatement(blame, outcomeOf, run, { hasMechanism: mechanism !== null })
+  const deletions = run.measures.faults.filter(({ outside }) => outside === 'deleted')
+  const isAllDeleted = run.nodes.every((node) => deletions.some(({ targets }) => targets.includes(node)))
+  const named = !isTested && isAllDeleted ? { ...blame, sets: [deletions.map(({ fault }) => fault)] } : blame
+  const statement = blameStatement(named, outcomeOf, run, { hasMechanism: mechanism !== null })
   // An injected bug that no re-run has tested is a fact, though not a finding.
   const bug = blame.needsBug === undefined ? shownBug(run) : null
   const untested = bug === null ? [] : [textFor('why.bug.untested', { name: bug })]
@@ -154,15 +166,19 @@ function answerOf(
   const [lead, ...rest] = [...(mechanism?.statement.statements ?? []), ...sentences, ...notes].map((text) =>
     textFor('why.sentence', { text }),
   )
-  const detail =
-    rest.length === 0 ? null : rest.reduce((first, second) => textFor('why.sentences', { first, second }))
   return {
     ...blame,
     rule: mechanism?.rule ?? null,
     cause: mechanism?.statement.cause ?? null,
     lead: lead!,
-    detail,
+    detail: joined(rest),
   }
+}
+
+function joined(sentences: readonly CatalogueText[]): CatalogueText | null {
+  return sentences.length === 0
+    ? null
+    : sentences.reduce((first, second) => textFor('why.sentences', { first, second }))
 }
 
 function plainAnswer(state: WhyAnswer['state'], ...keys: readonly string[]): WhyAnswer {

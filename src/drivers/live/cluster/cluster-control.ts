@@ -14,6 +14,8 @@ import { ClusterDisks } from './cluster-disks.ts'
 import { databaseFile, prepareFolder } from './data-folder.ts'
 import { DatabaseMedium } from './database-medium.ts'
 import { readTable, readTables, type TablePage, type TableSummary } from './database-reader.ts'
+import { DurableRows } from './durable-rows.ts'
+import { FileWatch } from './file-watch.ts'
 import { InterventionController } from './intervention-controller.ts'
 import { allocateRing } from './event-ring.ts'
 import { ThreadMesh } from './thread-mesh.ts'
@@ -38,6 +40,8 @@ import { postponementUs } from '../../../core/model/clients/client-contract.ts'
 const frameIntervalMs = 50
 /** A slowed run sends only one in this many frames while nothing happens, because frames are most of its CPU time. */
 const quietFrameStride = 4
+/** The nodes take turns in having their rows compared, one in this many frames. */
+const framesPerComparison = 5
 const nodeRingBytes = 2 ** 21
 const clientRingBytes = 2 ** 22
 
@@ -75,6 +79,7 @@ export class ClusterControl implements Calls {
   #problems: NodeProblem[] = []
   /** The number of frames in a row without events. */
   #quietFrames = 0
+  #filePolls = 0
   #phase: LiveFrame['phase'] = 'running'
   #ending: Promise<void> | null = null
 
@@ -171,6 +176,7 @@ export class ClusterControl implements Calls {
     this.#frameTimer = setInterval(() => {
       this.#sendFrame()
       this.#pace.onFrame(this.#merger.isQuiescent)
+      if (this.#phase === 'running') this.#pollFiles()
     }, frameIntervalMs)
   }
 
@@ -215,6 +221,7 @@ export class ClusterControl implements Calls {
     this.#phase = 'finishing'
     this.#pace.pauseWhen(null)
     this.resume()
+    for (const handle of this.#handles) handle.pollFile(true)
     const workloadUs = this.#clock.nowUs()
     this.#endAlarm.cancelAll()
     this.#alarms.cancelAll()
@@ -300,6 +307,11 @@ export class ClusterControl implements Calls {
     this.#report({ kind: 'ended' })
   }
 
+  #pollFiles(): void {
+    const turn = ++this.#filePolls % (framesPerComparison * this.#handles.length)
+    this.#handles.forEach((handle, node) => handle.pollFile(turn === node * framesPerComparison))
+  }
+
   #sendFrame(): void {
     const events = this.#merger.take(this.#phase === 'ended', this.#shared.halt.isPaused)
     const { speed, isPaused } = this.#shared.halt
@@ -342,11 +354,34 @@ export class ClusterControl implements Calls {
   }
 
   #createNodeHandle(node: number, gate: Promise<void>): NodeHandle {
-    const { dataFolder, diskPagesMax, protocol, config, workload, mutant, tables } = this.#data
+    const {
+      dataFolder,
+      diskPagesMax,
+      protocol,
+      config,
+      workload,
+      mutant,
+      tables,
+      recording,
+      isFolderShown = false,
+    } = this.#data
     const id = this.#addressBook.nodeOf(node)
     const common = this.#threadData(nodeRingBytes)
-    const source = this.#merger.addSource(common.ring)
+    const durable = isFolderShown && recording === 'full' ? new DurableRows() : null
+    const source = this.#merger.addSource(common.ring, (lines) => durable?.observe(lines))
     const file = databaseFile(dataFolder, id)
+    const disk = new DiskLayer(new DatabaseMedium(dataFolder, id, tables), protectionOf(this.#data), id)
+    const watch = isFolderShown
+      ? new FileWatch({
+          file,
+          tables,
+          disk,
+          durable,
+          pull: () => this.#merger.pullSource(source),
+          onDeleted: () => void this.#faults.onFileDeleted(id),
+          onEdited: (damage) => this.#faults.outside.onEdited(id, damage),
+        })
+      : null
     const nodeSetup = {
       node,
       file,
@@ -362,7 +397,9 @@ export class ClusterControl implements Calls {
       node,
       id,
       dataFolder,
-      disk: new DiskLayer(new DatabaseMedium(dataFolder, id, tables), protectionOf(this.#data), id),
+      disk,
+      watch,
+      onLock: (state) => this.#faults.outside.onLock(id, state),
       gate,
       shared: this.#shared,
       data: { ...common, ...nodeSetup },

@@ -28,7 +28,8 @@ export function prepareFolder(folder: string, nodes: readonly NodeId[]): void {
     )
 }
 
-/** Deletes a node's database, for a disk wipe. */
+/** Deletes a node's database, for a disk wipe. The folder is created again if another program has deleted it. */
 export function wipeDatabase(folder: string, node: NodeId): void {
+  mkdirSync(folder, { recursive: true })
   for (const suffix of ['', '-wal', '-shm']) remove(databaseFile(folder, node) + suffix)
 }

@@ -12,6 +12,7 @@ import type { TraceEventBody } from '../../../core/trace/event.ts'
 import type { AddressBook } from './address-book.ts'
 import type { LiveFault } from './live-frame.ts'
 import type { NodeHandle } from './node-handle.ts'
+import { OutsideFaults } from './outside-faults.ts'
 import type { RunAlarms } from './run-alarm.ts'
 import type { RunClock } from './run-clock.ts'
 import type { SharedState } from './shared-state.ts'
@@ -34,6 +35,7 @@ export interface FaultControllerSetup {
 
 /** Handles both scheduled and manual faults. */
 export class FaultController {
+  readonly outside: OutsideFaults
   readonly #setup: FaultControllerSetup
   readonly #director: FaultDirector
   /** Callbacks for removed network rules whose message counts the switch thread has not reported yet. */
@@ -50,6 +52,11 @@ export class FaultController {
       emit,
       this.#supervisor(),
     )
+    this.outside = new OutsideFaults({
+      nextId: () => this.#director.nextId(),
+      nowUs: () => this.#nowUs,
+      emit,
+    })
   }
 
   get active(): LiveFault[] {
@@ -71,6 +78,19 @@ export class FaultController {
     const id = this.#director.inject(fault, this.#nowUs)
     if (fault.untilMs !== null) this.#setup.alarms.at(fault.untilMs * 1000, () => void this.heal(id))
     return id
+  }
+
+  /** Wipes a node whose file another program has deleted. It restarts at once, unless another fault keeps it down. */
+  async onFileDeleted(target: NodeId): Promise<void> {
+    const sinceUs = this.#nowUs
+    const id = this.#director.inject(
+      { kind: 'wipe', target, atMs: sinceUs / 1000, untilMs: null },
+      sinceUs,
+      'deleted',
+    )
+    await this.#waitUntilSettled([target])
+    // No time passes in a pause, but a wipe without any downtime would count as having had no effect.
+    this.#director.heal(id, Math.max(this.#nowUs, sinceUs + 1))
   }
 
   /** Heals a fault. Waits for its crashes to complete first, because the lost writes are known only then. */

@@ -10,6 +10,8 @@ export interface LiveSetup extends RunSetup {
   readonly speed?: number | undefined
   /** The nodes report their timers and reasons, for the screen. */
   readonly isWatched?: boolean
+  /** The user can reach the folder, so the deletion or editing of a file is looked for, and recorded as a fault. */
+  readonly isFolderShown?: boolean
   /** URL of a module that exports the protocol as `protocol`, for one that is not in the registry. */
   readonly protocolModule?: string
 }

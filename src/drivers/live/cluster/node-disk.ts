@@ -32,6 +32,9 @@ const commitsPerSizeCheck = 16
  */
 const putsPerStatement = 8
 
+/** A commit waits for another program's lock in several attempts, so that the wait can be reported while it lasts. */
+export const lockWait = { attemptMs: 100, attempts: 50 }
+
 type Put = Extract<DurableWrite, { kind: 'put' }>
 
 interface TableStatements {
@@ -89,6 +92,7 @@ export class NodeDisk {
     this.#setVersion = database.prepare(`INSERT OR REPLACE INTO ${metaTable} VALUES ('version', ?)`)
     this.#walDescriptor = openSync(`${file}-wal`, 'a')
     this.#preallocateWal()
+    database.pragma(`busy_timeout = ${lockWait.attemptMs}`)
   }
 
   /** Loads all rows, in key order. A row with a wrong checksum is loaded as a corruption marker. */
@@ -200,10 +204,10 @@ export function storedRows(database: Database.Database, table: string): Iterable
     .iterate(table)
 }
 
-/** Whether the error reports a corrupt page, a file that is not a database, or a missing table. */
+/** Whether the error reports a corrupt page, a file that is not a database, or a missing table or column. */
 export function isCorruptionError(error: unknown): boolean {
   if (!isSqliteError(error)) return false
-  return /^SQLITE_(CORRUPT|NOTADB)/.test(error.code) || error.message.startsWith('no such table')
+  return /^SQLITE_(CORRUPT|NOTADB)/.test(error.code) || /^no such (table|column)/.test(error.message)
 }
 
 /** Covers the row's location too, so that a misplaced row is detected. */

@@ -16,6 +16,8 @@ import type { TraceEventBody } from '../../../core/trace/event.ts'
 import { databaseFile, wipeDatabase } from './data-folder.ts'
 import { readDurableVersion } from './database-reader.ts'
 import { isLockError, lockedSentence } from './disk-failure.ts'
+import type { FileWatch } from './file-watch.ts'
+import type { LockState } from './outside-faults.ts'
 import type { SharedState } from './shared-state.ts'
 import type { NodeCommand, NodeReport, NodeThreadData } from './thread-message.ts'
 import { startThread, type Thread } from './thread.ts'
@@ -25,6 +27,9 @@ export interface NodeHandleSetup {
   readonly id: NodeId
   readonly dataFolder: string
   readonly disk: DiskLayer
+  /** Null if no other program is expected to touch the node's file. */
+  readonly watch: FileWatch | null
+  readonly onLock: (state: LockState) => void
   readonly shared: SharedState
   /** The initial data of every incarnation, without its number and write version. */
   readonly data: Omit<NodeThreadData, 'incarnation' | 'written'>
@@ -67,6 +72,7 @@ export class NodeHandle {
   /** The number of the latest start or kill command. A superseded start is skipped. */
   #commandSequence = 0
   #queue: Promise<void> = Promise.resolve()
+  #queuedCount = 0
   /** Null while the node has the run's initial settings. */
   #settings: NodeSettings | null = null
   view: NodeView | null = null
@@ -114,6 +120,7 @@ export class NodeHandle {
       if (!wipe) return
       wipeDatabase(dataFolder, this.id)
       disk.reset()
+      this.#setup.watch?.onRewritten()
       this.#durableVersion = this.#written
       emit({ kind: 'wiped', node: this.id })
     })
@@ -140,6 +147,11 @@ export class NodeHandle {
     this.#enqueue(async () =>
       this.#current === null ? disk.applyDamage(damage) : disk.addLatentDamage(damage),
     )
+  }
+
+  /** Looks for changes that another program has made to the file, unless this handle is working on it. */
+  pollFile(readsRows: boolean): void {
+    if (this.#queuedCount === 0) this.#setup.watch?.poll(readsRows)
   }
 
   /** True if the disk is damaged and the node has stopped in order to run crash recovery. */
@@ -213,7 +225,9 @@ export class NodeHandle {
   }
 
   async #begin(sequence: number): Promise<void> {
-    const { data, join, emit, shared, node, gate, disk } = this.#setup
+    const { data, join, emit, shared, node, gate, disk, watch, onLock } = this.#setup
+    // A deletion is recorded as a wipe, which supersedes this start.
+    if (sequence === this.#commandSequence) watch?.beforeStart()
     if (sequence === this.#commandSequence && disk.isDamaged) await this.#checkDisk()
     if (sequence !== this.#commandSequence) return
     if (disk.faultState.failsReads) return this.#refuseToStart(null)
@@ -232,9 +246,15 @@ export class NodeHandle {
     const tookUs = Math.round(1000 * (performance.now() - fromMs))
     this.#setLoaded()
     await gate
+    if (sequence === this.#commandSequence && watch?.onLoaded() === false) {
+      await thread.worker.terminate()
+      await this.#reap(null)
+      return this.#begin(sequence)
+    }
     if (sequence !== this.#commandSequence) return
     if (current.startFailure !== null) return this.#refuseToStart(current.startFailure.row)
     current.hasStarted = true
+    onLock('free')
     this.view = null
     this.activity = undefined
     this.#timers = []
@@ -244,10 +264,11 @@ export class NodeHandle {
   }
 
   async #checkDisk(): Promise<void> {
-    const { disk, data, emit } = this.#setup
+    const { disk, data, emit, watch } = this.#setup
     // Imported lazily: this thread needs the protocols for nothing else and starts faster without them.
     const { threadProtocol } = await import('./thread-protocol.ts')
     const findings = disk.open(await threadProtocol(data.protocol))
+    if (!disk.isChanged) watch?.onRewritten()
     if (findings !== null) emit({ kind: 'damaged', node: this.id, ...findings })
   }
 
@@ -259,30 +280,33 @@ export class NodeHandle {
 
   /** Waits for the thread to exit and reads which writes were durable. Returns the number of lost writes. */
   async #reap(reason: string | null): Promise<number> {
-    const { leave, emit, dataFolder } = this.#setup
+    const { leave, emit, dataFolder, watch, onLock } = this.#setup
     const current = this.#current
     if (current === null) return 0
     await current.thread.exited
     this.#current = null
     if (!current.hasStarted) return 0
     this.#written = Math.max(this.#written, leave())
-    const durableVersion = Math.max(
-      this.#durableVersion,
-      readDurableVersion(databaseFile(dataFolder, this.id)),
-    )
+    const stored = Math.max(this.#durableVersion, readDurableVersion(databaseFile(dataFolder, this.id)))
+    const durableVersion = watch?.onCrashed(stored, this.#written) ?? stored
     const lost = Array.from({ length: this.#written - durableVersion }, (_, i) => durableVersion + 1 + i)
     this.#durableVersion = this.#written
     const reasonField = reason === null ? {} : { reason }
     emit({ kind: 'crashed', node: this.id, incarnation: current.incarnation, lost, ...reasonField })
+    if (reason !== diskStopReasons.locked) onLock('free')
     return lost.length
   }
 
   #enqueue(work: () => Promise<void>): void {
-    this.#queue = this.#queue.then(work).catch((error: Error) => {
-      // A fault that cannot reach a locked file is left out, and the run goes on.
-      if (!isLockError(error)) throw error
-      this.#setup.onProblem(lockedSentence(this.id))
-    })
+    this.#queuedCount++
+    this.#queue = this.#queue
+      .then(work)
+      .finally(() => this.#queuedCount--)
+      .catch((error: Error) => {
+        // A fault that cannot reach a locked file is left out, and the run goes on.
+        if (!isLockError(error)) throw error
+        this.#setup.onProblem(lockedSentence(this.id))
+      })
     this.#queue.catch(() => undefined)
   }
 
@@ -298,9 +322,13 @@ export class NodeHandle {
         return this.#setup.onHeld(report.moment)
       case 'refused':
         this.#current.startFailure = report
-        if (report.isLocked === true) this.#setup.onProblem(lockedSentence(this.id))
-        return
+        if (report.isLocked !== true) return
+        this.#setup.onLock('stopped')
+        return this.#setup.onProblem(lockedSentence(this.id))
+      case 'lock':
+        return this.#setup.onLock(report.state)
       case 'failed':
+        if (report.reason === diskStopReasons.locked) this.#setup.onLock('stopped')
         this.#failStop(report.sentence, report.reason)
         // The fault ended while this report was in flight, and found no node to restart.
         if (report.isInjected && this.#setup.shared.diskError(this.#setup.node) === null) this.start()

@@ -20,7 +20,8 @@ import { isBackupNow } from '../../../core/protocol/roles.ts'
 import { activityOf } from '../../../core/protocol/watched.ts'
 import type { InFlight } from '../../../core/driver/run-snapshot.ts'
 import type { TraceEventBody } from '../../../core/trace/event.ts'
-import type { NodeDisk } from './node-disk.ts'
+import { isLockError } from './disk-failure.ts'
+import { lockWait, type NodeDisk } from './node-disk.ts'
 import { NodeTimers } from './node-timers.ts'
 import type { Recorder } from './recorder.ts'
 import type { DelayKind, SharedState } from './shared-state.ts'
@@ -39,6 +40,8 @@ export interface NodeLoopSetup {
   readonly wires: Wires
   /** Called when a commit failed and the node has stopped. */
   readonly fail: (error: Error) => void
+  /** Called when a commit begins to wait for another program's lock, and when it has got the lock. */
+  readonly onLock?: (state: 'waiting' | 'free') => void
   /** Called before a pause blocks the thread, which then answers no request for its view. */
   readonly beforePause: () => void
   /** Called when the node has held the run: at the key moment with that id, or (null) for a step. */
@@ -444,7 +447,7 @@ export class NodeLoop {
 
   /** Commits all pending writes in one transaction. False if this incarnation has ended. */
   #commit(): boolean {
-    const { disk, recorder, shared, node, incarnation, context } = this.#setup
+    const { recorder, shared, node, incarnation, context } = this.#setup
     this.#isCommitDue = false
     if (this.#lazyTimer !== null) clearTimeout(this.#lazyTimer)
     this.#lazyTimer = null
@@ -455,7 +458,7 @@ export class NodeLoop {
       if (code !== null)
         throw Object.assign(new Error('the disk rejected the write'), { code, isInjected: true })
       const fromMs = performance.now()
-      if (!disk.commit(this.#gate.writes, this.#gate.written)) return false
+      if (!this.#commitWhenUnlocked()) return false
       tookUs = Math.round(1000 * (performance.now() - fromMs))
       this.#waitInjectedDelay('syncDelayUs')
     } catch (error) {
@@ -467,6 +470,24 @@ export class NodeLoop {
     this.#refreshSharedState()
     recorder.record({ kind: 'synced', node: context.self, upTo: this.#gate.written, tookUs })
     return true
+  }
+
+  #commitWhenUnlocked(): boolean {
+    const { disk, recorder, onLock } = this.#setup
+    for (let attempt = 1; ; attempt++)
+      try {
+        if (!disk.commit(this.#gate.writes, this.#gate.written)) return false
+        if (attempt === 1) return true
+        recorder.begin()
+        onLock?.('free')
+        return true
+      } catch (error) {
+        if (!isLockError(error) || attempt === lockWait.attempts) throw error
+        if (attempt > 1) continue
+        // The thread counts as idle meanwhile, so that it does not hold back the other threads' events.
+        recorder.end()
+        onLock?.('waiting')
+      }
   }
 
   #stop(): void {

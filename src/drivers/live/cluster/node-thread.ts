@@ -124,7 +124,8 @@ export class NodeThread {
     this.#wires = wires
     const setup = { protocol, context, node, incarnation, seed, disk, shared, recorder, wires, fail }
     const onHeld = (moment: string | null): void => this.#report({ kind: 'held', moment })
-    const loop = new NodeLoop({ ...setup, beforePause: () => this.#reportView(), onHeld }, image)
+    const onLock = (state: 'waiting' | 'free'): void => this.#report({ kind: 'lock', state })
+    const loop = new NodeLoop({ ...setup, beforePause: () => this.#reportView(), onHeld, onLock }, image)
     this.#loop = loop
     loop.start(this.#settings !== null)
     watchProcessor(

@@ -103,6 +103,8 @@ export type NodeReport =
     }
   /** The node has held the run: at the key moment with that id, or (null) for a step. */
   | { readonly kind: 'held'; readonly moment: string | null }
+  /** A commit waits for another program's lock, or no longer does. */
+  | { readonly kind: 'lock'; readonly state: 'waiting' | 'free' }
   /** The node cannot read that row and does not start. `isLocked`: another program keeps it out of its file. */
   | { readonly kind: 'refused'; readonly row: Row | null; readonly isLocked?: true }
 

@@ -13,6 +13,7 @@ interface Source {
   /** False between two incarnations of a node, when no events can come. */
   isOpen: boolean
   written: number
+  onLines?: ((lines: readonly string[]) => void) | undefined
 }
 
 /** An event enters the trace once no thread can report an older one. */
@@ -41,9 +42,9 @@ export class TraceMerger {
     return this.#completeUs
   }
 
-  /** Adds a thread's ring and returns its number. */
-  addSource(memory: SharedArrayBuffer): number {
-    this.#newSource(new EventRingReader(memory))
+  /** Adds a thread's ring and returns its number. `onLines` sees the thread's events before they are merged. */
+  addSource(memory: SharedArrayBuffer, onLines?: Source['onLines']): number {
+    this.#newSource(new EventRingReader(memory)).onLines = onLines
     return this.#sources.length - 1
   }
 
@@ -51,6 +52,12 @@ export class TraceMerger {
     const source = this.#source(number)
     source.reader.reset()
     source.isOpen = true
+  }
+
+  /** Reads a thread's latest events now. */
+  pullSource(number: number): void {
+    const source = this.#source(number)
+    if (source.isOpen) this.#pull(source)
   }
 
   /** Drains the ring of a thread that has exited. Returns the version of its last recorded write. */
@@ -124,6 +131,7 @@ export class TraceMerger {
   #pull(source: Source): void {
     for (const block of source.reader.read()) {
       source.blocks.push(block)
+      source.onLines?.(block.lines)
       source.written = Math.max(source.written, block.written)
     }
   }

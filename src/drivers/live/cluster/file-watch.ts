@@ -1,0 +1,107 @@
+/** Finds out whether another program has deleted or edited a node's file. */
+import { existsSync } from 'node:fs'
+import type { DiskLayer } from '../../../core/disk/disk-layer.ts'
+import type { StoredRow } from '../../../core/disk/medium.ts'
+import type { TableSpec } from '../../../core/model/durable.ts'
+import { readSnapshot } from './database-reader.ts'
+import type { DurableRows } from './durable-rows.ts'
+import { checksumOf } from './node-disk.ts'
+
+/** The disk fault that is closest to an edit. Checksums show bit rot, but only the ledger shows a missing or foreign row. */
+export type EditDamage =
+  | { readonly kind: 'bit-rot'; readonly table: string; readonly found: 'later' }
+  | { readonly kind: 'truncation'; readonly share: number }
+
+export interface FileWatchSetup {
+  readonly file: string
+  readonly tables: TableSpec
+  readonly disk: DiskLayer
+  /** Null in a light recording, which has no writes. Only a deletion is noticed then. */
+  readonly durable: DurableRows | null
+  /** Passes the node's latest events to `durable`. */
+  readonly pull: () => void
+  readonly onDeleted: () => void
+  readonly onEdited: (damage: EditDamage) => void
+}
+
+/** Reading a larger file would hold up the control thread, so it is compared only when its node starts. */
+const polledRowsMax = 2_000
+
+export class FileWatch {
+  readonly #setup: FileWatchSetup
+  #shouldExist = false
+  /** An edit has been reported, and the node has not read its file since. */
+  #isEdited = false
+
+  constructor(setup: FileWatchSetup) {
+    this.#setup = setup
+  }
+
+  /** Called when Faultline itself has wiped or rewritten the file. */
+  onRewritten(): void {
+    const { file, tables, durable } = this.#setup
+    const snapshot = readSnapshot(file, tables)
+    this.#shouldExist = existsSync(file)
+    this.#isEdited = snapshot === null
+    if (snapshot !== null) durable?.replace(snapshot.rows)
+  }
+
+  /** Returns the version of the last durable write, which is not `stored` if the file is no longer the node's own. */
+  onCrashed(stored: number, written: number): number {
+    const { file, durable } = this.#setup
+    const version = Math.min(written, Math.max(stored, durable?.synced ?? (existsSync(file) ? 0 : written)))
+    durable?.onCrashed(version)
+    return version
+  }
+
+  /** Looks for a deletion and, with `readsRows`, for an edit. The node may be running. */
+  poll(readsRows: boolean): void {
+    const { durable } = this.#setup
+    durable?.advance(durable.synced)
+    this.#check(readsRows && durable !== null && durable.count <= polledRowsMax)
+  }
+
+  /** Hands an edited file to the disk layer, which then treats it like any damaged disk. */
+  beforeStart(): void {
+    const { disk, durable } = this.#setup
+    this.poll(true)
+    if (this.#isEdited && durable !== null) disk.onChanged(durable.rows())
+  }
+
+  /** Called when a starting node has read its file. False if it may have read an edit that the disk layer has not seen. */
+  onLoaded(): boolean {
+    const wasEdited = this.#isEdited
+    this.#shouldExist = true
+    this.#check(true)
+    return wasEdited || !this.#isEdited
+  }
+
+  #check(readsRows: boolean): void {
+    const { file, tables, disk, durable, pull, onDeleted, onEdited } = this.#setup
+    const isCompared = readsRows && durable !== null && !this.#isEdited && !disk.isChanged
+    const snapshot = isCompared ? readSnapshot(file, tables) : null
+    // This comes after the reading, so that a deletion in between is not taken for an edit.
+    if (this.#shouldExist && !existsSync(file)) {
+      this.#shouldExist = false
+      return onDeleted()
+    }
+    if (snapshot === null || durable === null) return
+    // A node records its writes before it commits them, so the events now reach as far as the snapshot.
+    pull()
+    durable.advance(snapshot.version)
+    const damage = damageOf(snapshot.rows, durable)
+    if (damage === null) return
+    this.#isEdited = true
+    onEdited(damage)
+  }
+}
+
+function damageOf(rows: readonly StoredRow[], durable: DurableRows): EditDamage | null {
+  const isCorrupt = (row: StoredRow): boolean => checksumOf(row, row.text) !== row.sum
+  const changed = rows.filter((row) => durable.textOf(row) !== row.text || isCorrupt(row))
+  const missingCount = durable.count - rows.filter((row) => durable.textOf(row) !== undefined).length
+  if (missingCount === 0 && changed.every(isCorrupt))
+    return changed.length === 0 ? null : { kind: 'bit-rot', table: changed[0]!.table, found: 'later' }
+  const percent = Math.ceil((100 * (missingCount + changed.length)) / (missingCount + rows.length))
+  return { kind: 'truncation', share: percent / 100 }
+}
