@@ -25,7 +25,9 @@ test.each(cases)(
       ).toEqual([])
       if (!guaranteed.some(({ check }) => isFreshnessCheck(check))) continue
       const { staleReads, lostWrites } = measures.consistency
-      expect([staleReads ?? 0, lostWrites ?? 0], `seed ${seed}`).toEqual([0, 0])
+      expect([staleReads ?? 0, lostWrites ?? 0, measures.curves?.reads?.wrong ?? 0], `seed ${seed}`).toEqual([
+        0, 0, 0,
+      ])
     }
   },
 )

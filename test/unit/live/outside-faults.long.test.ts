@@ -5,6 +5,7 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import { currentKeyEvents, headingEvent } from '../../../src/core/narrative/heading-events.ts'
 import { resultOf } from '../../../src/core/narrative/run-summary.ts'
 import { protocolOf } from '../../../src/core/protocol/protocol-of.ts'
+import { protocols } from '../../../src/core/protocol/registry.ts'
 import { formatText } from '../../../src/core/text/format.ts'
 import { databaseFile, wipeDatabase } from '../../../src/drivers/live/cluster/data-folder.ts'
 import { FileWatch } from '../../../src/drivers/live/cluster/file-watch.ts'
@@ -15,6 +16,7 @@ import { RunPipeline } from '../../../src/host/recording/run-pipeline.ts'
 import { readRunFile, writeRunFile } from '../../../src/host/recording/run-file.ts'
 import { newRunHead } from '../../../src/host/run/run-experiment.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
+import { everyNth } from '../../soak.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
 import { pass, replaceThreads } from './one-thread-cluster.ts'
 
@@ -152,3 +154,16 @@ test("neither a reader nor Faultline's own disk faults count as changes from out
   expect(events.filter(({ kind }) => kind === 'damaged').length).toBeGreaterThan(1)
   expect(added).toEqual([])
 })
+
+test.each(everyNth(8, protocols))(
+  'the untouched files of $id cause no fault, also after a crash',
+  async ({ id, nodeCount }) => {
+    const settings = {
+      protocol: id,
+      nodes: nodeCount.default,
+      workload: {},
+      faults: [{ ...crash, target: 'all' }],
+    }
+    expect((await touchedRun(settings, () => undefined)).added).toEqual([])
+  },
+)
