@@ -1,5 +1,6 @@
 import * as v from 'valibot'
-import { outsideChanges, type Injection } from '../../core/trace/injection.ts'
+import { outsideChanges } from '../../core/model/fault.ts'
+import type { Injection } from '../../core/trace/injection.ts'
 import { faultActionGuard } from './fault-guard.ts'
 import { choice, isObject, list, record, selectVariant, text } from './field.ts'
 

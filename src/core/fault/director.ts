@@ -1,11 +1,16 @@
 import type { Prng } from '../base/prng.ts'
-import { isPermanent, type Fault, type FaultAction, type FaultKind } from '../model/fault.ts'
+import {
+  type OutsideChange,
+  isPermanent,
+  type Fault,
+  type FaultAction,
+  type FaultKind,
+} from '../model/fault.ts'
 import type { NodeId } from '../model/identity.ts'
 import { Supervision, type RestartPlan } from '../recovery/supervision.ts'
 import type { SupervisorSettings } from '../recovery/supervisor.ts'
 import type { TraceEventBody } from '../trace/event.ts'
 import { noEffect, type FaultEffect } from '../trace/fault-effect.ts'
-import type { OutsideChange } from '../trace/injection.ts'
 import type { Actuator } from './actuator.ts'
 import { byzantineCountsOf } from './byzantine.ts'
 import { kindOfFault } from './kinds/index.ts'

@@ -113,3 +113,7 @@ export function targetsOf(faults: readonly Fault[]): NodeId[] {
 export function actionTargetText(name: string, target: string): string {
   return `“${name}” ${target}`
 }
+
+/** What another program can do to a live node's file. */
+export const outsideChanges = ['deleted', 'edited', 'locked'] as const
+export type OutsideChange = (typeof outsideChanges)[number]

@@ -3,6 +3,7 @@ import type { Json } from '../base/json.ts'
 import { nodeIdsOf, without, type Address, type ClientId, type NamedNodes, type NodeId } from './identity.ts'
 import type { AdminCommand } from './input.ts'
 import type { Operation } from './operation.ts'
+import { writtenKeysOf } from './results/need.ts'
 
 /** An intervention's action on a message. Delays count from its delivery time, or from now if it is held. */
 export type Handling =
@@ -80,6 +81,11 @@ export function isOwnRequest<A extends InterventionAction>(
   action: A,
 ): action is A & { readonly kind: 'ask' } {
   return action.kind === 'ask' && action.byUser === true
+}
+
+/** The keys that an intervention writes, if it is the user's own request. A script reads back what it chooses to. */
+export function ownKeysOf(intervention: InterventionAction): readonly string[] {
+  return isOwnRequest(intervention) ? writtenKeysOf(intervention.operation) : []
 }
 
 /** Whether it changes only what the clients request, and leaves the nodes and the network alone. */

@@ -13,7 +13,12 @@ import type { Request, Response } from '../model/envelope.ts'
 import type { Message } from '../model/message.ts'
 import type { DiskImage } from '../model/durable.ts'
 import type { Effect, Note } from '../model/effect.ts'
-import { initialNodesOf, interventionsBefore, type InterventionAction } from '../model/intervention.ts'
+import {
+  ownKeysOf,
+  initialNodesOf,
+  interventionsBefore,
+  type InterventionAction,
+} from '../model/intervention.ts'
 import type { Fault } from '../model/fault.ts'
 import { withNode, type NodeSettings } from '../protocol/settings-change.ts'
 import { FaultDirector, type SupervisorSetup } from '../fault/director.ts'
@@ -25,7 +30,7 @@ import { isRecorded } from '../trace/recording.ts'
 import { isFinished, setNodes, setRate } from '../workload/client.ts'
 import { idleRatePerSecond, thinkingTime } from '../workload/client-timing.ts'
 import { createPool } from '../workload/policy/client-pool.ts'
-import { ownKeysOf, withReadsOf } from '../workload/own-keys.ts'
+import { withReadsOf } from '../workload/own-keys.ts'
 import type { OperationSource } from '../workload/workload.ts'
 import { EventQueue, type QueueEntry } from './event-queue.ts'
 import { Interventions } from './interventions.ts'

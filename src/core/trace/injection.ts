@@ -1,11 +1,12 @@
-import { actionTargetText, type FaultAction, type PartitionShape } from '../model/fault.ts'
+import {
+  actionTargetText,
+  type FaultAction,
+  type OutsideChange,
+  type PartitionShape,
+} from '../model/fault.ts'
 import type { NodeId } from '../model/identity.ts'
 import type { EventOf, TraceEvent } from './event.ts'
 import { siteNameOf, siteTarget } from '../model/settings/sites.ts'
-
-/** What another program can do to a live node's file. */
-export const outsideChanges = ['deleted', 'edited', 'locked'] as const
-export type OutsideChange = (typeof outsideChanges)[number]
 
 /** The trace's description of an injected fault. */
 export type Injection = {

@@ -1,12 +1,6 @@
 /** The final reads of the keys that only the user's own requests have written. */
-import { isOwnRequest, type InterventionAction } from '../model/intervention.ts'
 import { isReadOnly, type Operation } from '../model/operation.ts'
-import { keysOf, writtenKeysOf } from '../model/results/need.ts'
-
-/** The keys that an intervention writes, if it is the user's own request. A script reads back what it chooses to. */
-export function ownKeysOf(intervention: InterventionAction): readonly string[] {
-  return isOwnRequest(intervention) ? writtenKeysOf(intervention.operation) : []
-}
+import { keysOf } from '../model/results/need.ts'
 
 /** Extends each client's final reads by the keys that no client would read, with reads of the same kind. */
 export function withReadsOf(keys: Iterable<string>, finalReads: readonly Operation[][]): Operation[][] {

@@ -1,9 +1,9 @@
 /** Finds the keys with an acknowledged write that could no longer be read. No check of the history sees these. */
 import { keysOf, writtenKeysOf } from '../../model/results/need.ts'
+import { ownKeysOf } from '../../model/intervention.ts'
 import { isFragmentNote } from '../../model/note.ts'
 import { isReadOnly, type Operation } from '../../model/operation.ts'
 import type { EventOf } from '../../trace/event.ts'
-import { ownKeysOf } from '../../workload/own-keys.ts'
 
 /** The reasons with which nodes refuse a read because the value is gone. */
 const lossReasons: ReadonlySet<string | null> = new Set([

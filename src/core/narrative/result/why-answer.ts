@@ -8,10 +8,10 @@ import {
   type ServiceRemainder,
 } from '../../model/results/blame.ts'
 import { injectedBugOf } from '../../model/intervention.ts'
+import { outsideChanges } from '../../model/fault.ts'
 import { mutantKey } from '../../protocol/contract.ts'
 import { systemProtocol } from '../../protocol/external/system-manifest.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
-import { outsideChanges } from '../../trace/injection.ts'
 import { outsideText } from '../fault-name.ts'
 import { lostQuorumTexts } from '../key-figures/crashes.ts'
 import type { MeasuredRun } from '../key-figures/figure-source.ts'

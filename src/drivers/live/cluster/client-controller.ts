@@ -2,12 +2,13 @@
 import { prng, type Prng } from '../../../core/base/prng.ts'
 import { unreachable } from '../../../core/base/unreachable.ts'
 import type { Request, Response } from '../../../core/model/envelope.ts'
+import { ownKeysOf } from '../../../core/model/intervention.ts'
 import type { ClientContract } from '../../../core/model/clients/client-contract.ts'
 import { type NodeId, homeOf } from '../../../core/model/identity.ts'
 import { createClient, isFinished, setNodes, stepClient } from '../../../core/workload/client.ts'
 import type { Client, ClientEffect, ClientInput } from '../../../core/workload/client.ts'
 import { thinkingTime } from '../../../core/workload/client-timing.ts'
-import { ownKeysOf, withReadsOf } from '../../../core/workload/own-keys.ts'
+import { withReadsOf } from '../../../core/workload/own-keys.ts'
 import { createPool, type ClientPool } from '../../../core/workload/policy/client-pool.ts'
 import {
   operationSource,

@@ -1,9 +1,8 @@
 /** Records what another program has done to the nodes' files. These faults have happened already, so nothing is injected. */
-import type { FaultAction } from '../../../core/model/fault.ts'
+import type { FaultAction, OutsideChange } from '../../../core/model/fault.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import type { TraceEventBody } from '../../../core/trace/event.ts'
 import { noEffect } from '../../../core/trace/fault-effect.ts'
-import type { OutsideChange } from '../../../core/trace/injection.ts'
 import type { EditDamage } from './file-watch.ts'
 import { lockWait } from './node-disk.ts'
 
