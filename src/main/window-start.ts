@@ -83,6 +83,8 @@ async function failWithoutWindow(error: unknown, start: StartWatch): Promise<voi
   // Until then, Linux shows no dialog.
   await app.whenReady()
   const failure = failureOf(error instanceof UserError ? 'dataFolder' : 'installation', error)
+  // GTK's answer reaches the code only with the next task. Without a window, that can be 30 s away.
+  setInterval(() => undefined, 100)
   // The messages themselves may be what is missing.
   await showFailedStart(failure, start, nearestLanguage(app.getLocale())).catch(() =>
     dialog.showErrorBox('Faultline', String(error)),
