@@ -27,20 +27,21 @@ export async function chooseSavePath(
     title: formatKey('desktop.saveAs', language),
     defaultPath: join(lastFolder(), basename(name)),
     filters: [{ name: `*${extension}`, extensions: [extension.slice(1) || '*'] }],
-    properties: ['createDirectory', 'showOverwriteConfirmation'],
+    properties: ['createDirectory'],
   })
   if (canceled) return null
   remember('last-folder.txt', dirname(typed))
-  if (typed.toLowerCase().endsWith(extension.toLowerCase())) return typed
-  const path = typed + extension
-  if (!pathExists(path)) return path
-  // The dialog has asked only about the name as it was typed.
+  const path = typed.toLowerCase().endsWith(extension.toLowerCase()) ? typed : typed + extension
+  // The dialog asks only about the name as it was typed. GTK's never does, even with `showOverwriteConfirmation`.
+  const isConfirmed = path === typed && process.platform !== 'linux'
+  if (isConfirmed || !pathExists(path)) return path
   const { response } = await dialog.showMessageBox(window, {
     type: 'question',
-    title: formatKey('desktop.replace', language),
+    title: formatKey('desktop.saveAs', language),
     message: formatText(textFor('desktop.replaceQuestion', { name: basename(path) }), language),
     detail: dirname(path),
     buttons: [formatKey('desktop.cancel', language), formatKey('desktop.replace', language)],
+    normalizeAccessKeys: true,
     defaultId: 0,
     cancelId: 0,
   })
