@@ -1,4 +1,4 @@
-import { app, nativeTheme, protocol, session, shell } from 'electron'
+import { app, nativeTheme, protocol, session } from 'electron'
 import type { Settings } from '../contract/api.ts'
 import { textFor } from '../core/text/catalogue-text.ts'
 import { nearestLanguage } from '../core/text/language.ts'
@@ -15,6 +15,7 @@ import { pageAddress, pageScheme } from './page-address.ts'
 import { pageResponse } from './page-response.ts'
 import { failureOf, type StartFailure, type StartWatch } from './start-watch.ts'
 import { printPdf, windowService } from './window-service.ts'
+import { openInSystem } from './system-open.ts'
 
 export interface DesktopApp {
   /** Brings the window to the front. */
@@ -33,7 +34,7 @@ export async function openDesktopApp(start: StartWatch, adapter: string | undefi
     shell: 'window',
     pdf: printPdf,
     chooseFile: (): Promise<string | null> => chooseFile(window),
-    openFolder: async (path) => (await shell.openPath(path)) === '',
+    openFolder: async (path) => (await openInSystem(path)) === '',
   })
   const settings = await host.api['settings.get']()
   let { language } = settings

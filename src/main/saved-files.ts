@@ -13,7 +13,7 @@ export interface SavingShell extends Pick<Host, 'runFile'> {
   /** Opens a file in the system's program for its type. Resolves to the reason of a failure, or else to ''. */
   openInSystem(path: string): Promise<string>
   openInApp(path: string): void
-  showInFolder(path: string): void
+  showInFolder(path: string): Promise<string>
 }
 
 /** Only documents go to the system, which might run any other file, as Windows does with `.js`. */
@@ -53,12 +53,15 @@ export function savingApi(
     async 'window.openSaved'(path) {
       checkSaved(path)
       if (!documentName.test(path)) return shell.openInApp(path)
-      const reason = await shell.openInSystem(path)
-      if (reason !== '') throw new UserError(textFor('desktop.notOpened', { path, reason }))
+      checkOpened(path, await shell.openInSystem(path))
     },
     async 'window.showSaved'(path) {
       checkSaved(path)
-      shell.showInFolder(path)
+      checkOpened(path, await shell.showInFolder(path))
     },
   }
+}
+
+function checkOpened(path: string, reason: string): void {
+  if (reason !== '') throw new UserError(textFor('desktop.notOpened', { path, reason }))
 }

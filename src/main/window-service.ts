@@ -1,5 +1,5 @@
 /** Adds to the host what only a window has: file dialogs, the menu, and files from the system. */
-import { app, BrowserWindow, dialog, Menu, shell } from 'electron'
+import { app, BrowserWindow, dialog, Menu } from 'electron'
 import type { FileContent } from '../contract/api.ts'
 import { ipcStreamOf } from '../contract/bridge.ts'
 import { validateRow } from '../contract/channel-row.ts'
@@ -22,6 +22,7 @@ import { menuTemplate, type MenuActions } from './menu.ts'
 import { printPageOptions, reportPdf } from './report-pdf.ts'
 import { savingApi } from './saved-files.ts'
 import { zoom } from './zoom.ts'
+import { openInSystem, showInFolder } from './system-open.ts'
 
 export interface WindowService extends Pick<Host, 'request' | 'listen'> {
   readonly openFiles: (paths: readonly string[]) => void
@@ -64,9 +65,9 @@ export function windowService(host: Host, window: BrowserWindow, language: () =>
     ...savingApi({
       runFile: (...run) => host.runFile(...run),
       choosePath: (name) => chooseSavePath(window, name, language()),
-      openInSystem: (path) => shell.openPath(path),
+      openInSystem,
       openInApp: (path) => openFiles([path]),
-      showInFolder: (path) => shell.showItemInFolder(path),
+      showInFolder,
     }),
     'window.pdf': printPdf,
     'window.takeFiles': async () => arrived.take(language()),

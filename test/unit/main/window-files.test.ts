@@ -16,7 +16,7 @@ function saving() {
     choosePath: async (name: string) => join(folder, name),
     openInSystem: vi.fn(async (_path: string) => ''),
     openInApp: vi.fn<(path: string) => void>(),
-    showInFolder: vi.fn<(path: string) => void>(),
+    showInFolder: async () => '',
   }
   return { shell, api: savingApi(shell) }
 }
