@@ -1,8 +1,8 @@
 import { ensureDebianFiles } from './debian.mjs'
 import { electronBinary } from './electron-binary.mjs'
 
-const x11Programs = ['Xvfb', 'openbox', 'xdotool', 'wmctrl', 'xclip', 'xprop', 'xwininfo']
-export const x11Packages = ['xvfb', 'openbox', 'xdotool', 'wmctrl', 'xclip', 'x11-utils']
+const x11Programs = ['Xvfb', 'openbox', 'xdotool', 'wmctrl', 'xclip', 'xprop', 'xwininfo', 'xwd']
+export const x11Packages = ['xvfb', 'openbox', 'xdotool', 'wmctrl', 'xclip', 'x11-utils', 'x11-apps']
 
 /** Gets what the stage `desktop` needs. Returns `{ reason }` if the stage must be skipped. */
 export async function ensureDesktop() {
