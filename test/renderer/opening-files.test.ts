@@ -71,7 +71,9 @@ test('every command of the desktop menu is one of the palette', () => {
   installApp()
   const ids: string[] = []
   const noop = () => undefined
-  const tell: MenuActions['tell'] = (event) => void (event.kind === 'command' && ids.push(event.id))
+  const tell: MenuActions['tell'] = (event) => {
+    if (event.kind === 'command') ids.push(event.id)
+  }
   const actions = { open: noop, back: noop, forward: noop, about: noop, zoom: noop, tell }
   type Item = { click?: () => void; submenu?: Item[] }
   const clickAll = (item: Item): void => (item.submenu ? item.submenu.forEach(clickAll) : item.click?.())

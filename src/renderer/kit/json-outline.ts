@@ -16,7 +16,9 @@ export function jsonOutline(source: string): ReadonlyMap<string, unknown> {
       onArrayBegin: () => false,
       onArrayEnd: () => undefined,
       onObjectProperty: (name) => void members.set((key = name), null),
-      onLiteralValue: (value) => void (key !== null && members.set(key, value)),
+      onLiteralValue(value) {
+        if (key !== null) members.set(key, value)
+      },
       onObjectEnd: (offset) => void (end = offset + 1),
     })
   } catch (error) {

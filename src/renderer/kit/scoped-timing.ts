@@ -1,6 +1,6 @@
 /** Delayed calls that end with the calling component or store. VueUse's own still make their trailing call after that. */
 import { useDebounceFn, useThrottleFn } from '@vueuse/core'
-import { onScopeDispose } from 'vue'
+import { onScopeDispose, type MaybeRefOrGetter } from 'vue'
 
 type Callback<A extends unknown[]> = (...parameters: A) => void
 
@@ -15,7 +15,7 @@ export function whileInScope<A extends unknown[]>(callback: (...parameters: A) =
 
 /** Calls at once, and then at most once per interval. The last call is never left out. */
 export function throttled<A extends unknown[]>(
-  intervalMs: number,
+  intervalMs: MaybeRefOrGetter<number>,
   callback: (...parameters: A) => unknown,
 ): Callback<A> {
   const call = useThrottleFn(whileInScope(callback), intervalMs, true)

@@ -32,7 +32,7 @@ describe.each(releases.slice(1))('release %s', (release) => {
     // Only the running app credits a live step that was interrupted.
     const isInterrupted = ({ runs = {} }: { runs?: Record<string, string> }): boolean =>
       Object.values(runs).some((run) => existsSync(at('data', 'journals', `${run}.faultline`)))
-    for (const [lab, done] of Object.entries(data.progress))
+    for (const [lab, done] of Object.entries<object>(data.progress))
       if (!isInterrupted(done)) expect(progress.of(currentLabId(lab)), lab).toMatchObject(done)
     expect(draft.get()).toMatchObject(data.draft ?? { problem: null })
     expect(code.get()).toMatchObject(data.code ?? { problem: null })

@@ -76,7 +76,7 @@ export const useSession = defineStore('session', () => {
   /** The id of the run that was asked to finish. The host refuses its commands before a frame says so. */
   let finishingRunId: string | null = null
 
-  const receive = batched(whileInScope(handleFrames))
+  const receive = batched(whileInScope<SessionFrame[]>(handleFrames))
   const acknowledgeLater = whileInScope(acknowledge)
   const listen = (): (() => void) => apiClient().listen('session', receive)
 
