@@ -329,6 +329,7 @@ export const measuresGuard = record({
         }),
       ),
       settledUs: v.exactOptional(amount),
+      noQuorum: v.exactOptional(v.array(record({ fromUs: amount, untilUs: amount }))),
       reads: v.exactOptional(
         v.nullable(
           record({
@@ -339,6 +340,7 @@ export const measuresGuard = record({
             count,
             wrong: count,
             wrongFinal: count,
+            staleCas: v.exactOptional(count),
             wrongUs: v.array(amount),
           }),
         ),

@@ -19,6 +19,7 @@ import { ConsistencyMeter, type ConsistencyOptions } from './consistency/consist
 import { wrongReadKindOf } from './consistency/wrong-reads.ts'
 import { ReadCurveLog } from './curves/read-curve.ts'
 import { ServedCurve } from './curves/served-curve.ts'
+import { withinGaps } from './curves/steps.ts'
 import { UpToDateCurve, type UpToDateOptions } from './curves/up-to-date-curve.ts'
 import { DamageCounter } from './damage-count.ts'
 import { DisruptionLog } from './disruption/disruption-log.ts'
@@ -301,7 +302,7 @@ class RunMeter implements Meter {
     const figures = availabilityFigures(service)
     const sites = this.#sites.snapshot(service)
     const interventions = this.#interventions.reports(this.#workUntilUs)
-    const disruptions = this.#disruptions.figures(
+    const { idleQuorum, ...disruptions } = this.#disruptions.figures(
       service,
       this.#faults.suspects(),
       this.#interventions.interferences(),
@@ -337,10 +338,12 @@ class RunMeter implements Meter {
     const elections = Math.max(0, this.#leaders.length - 1 - this.#renewals) + this.#repeatedEpochs
     const impact = beside?.impact ?? impactOf(service, misses, requests, deadlineUs)
     const lost = union(
-      (disruptions.quorum ?? []).filter(({ state }) => state === 'lost' && this.#isQuorumKnown),
+      (disruptions.quorum ?? idleQuorum ?? []).filter(({ state }) => state === 'lost' && this.#isQuorumKnown),
     )
     const settledUs =
       this.#served?.settledUs(service, lost, this.#nowUs, this.#service.isStarting) ?? Infinity
+    const served = this.#served?.steps(service, misses, lost, this.#nowUs) ?? []
+    const noQuorum = withinGaps(lost, served)
     const said = this.#said({ impact, startupMs: figures.startupMs, faults, interventions })
     return {
       operations: { ok, fail, info: info + this.#requests.pendingCount },
@@ -381,7 +384,8 @@ class RunMeter implements Meter {
       consistency: consistency.totals,
       ...(this.#served !== null && {
         curves: {
-          served: this.#served.steps(service, misses, lost, this.#nowUs),
+          served,
+          ...(noQuorum.length > 0 && { noQuorum }),
           ...(settledUs < this.#nowUs && !this.#isWorkOver && { settledUs }),
           reads: this.#reads?.curve(this.#finalReadsUs ?? this.#workUntilUs) ?? null,
           upToDate: this.#upToDate?.steps(this.#nowUs) ?? null,

@@ -143,6 +143,16 @@ describe('Raft', () => {
     ])
   })
 
+  test.each([0, 700])('has a lost quorum in the gap if the traffic is off from %i ms', (atMs) => {
+    const deeds = [{ kind: 'traffic', ratePerSecond: 0, atMs }]
+    const crashOf = (target: string) =>
+      simulate('raft', [{ kind: 'crash', target, ...period }], { format: 3, deeds }).measures
+    const { curves, quorum } = crashOf('majority')
+    expect(curves!.noQuorum).toEqual([{ fromUs: 1_000_000, untilUs: expect.closeTo(1_800_000, -5) }])
+    expect(quorum === null).toBe(atMs === 0)
+    expect(crashOf('n1').curves!.noQuorum).toBeUndefined()
+  })
+
   test('counts an added node from the time at which it is a member', () => {
     const deeds = [{ kind: 'addNode', node: 'n4', atMs: 1_000 }]
     const { upToDate } = simulate('raft', [], { format: 3, nodes: 4, config: { initialVoters: 3 }, deeds })

@@ -56,6 +56,21 @@ test.each([
   },
 )
 
+test.each([
+  ['fresh', 1, undefined, []],
+  ['stale', null, 1, [3_000]],
+])('a %s compare-and-set is not counted among the reads', (_, from, staleCas, wrongUs) => {
+  const { curves, consistency } = measuresOf(
+    'register',
+    ['c1', write, null],
+    ['c1', read, 1],
+    ['c2', { f: 'cas', key: 'x', from, to: 2 }, true],
+  )
+  expect(curves!.reads).toMatchObject({ count: 1, wrong: 0, wrongUs })
+  expect(curves!.reads!.staleCas).toBe(staleCas)
+  expect(consistency).toMatchObject({ reads: 2, staleReads: staleCas ?? 0 })
+})
+
 test('the curve has no value without reads', () => {
   expect(measuresOf('register', ['c1', write, null]).curves!.reads).toMatchObject({ right: [], count: 0 })
 })

@@ -341,6 +341,29 @@ describe('The two curves', () => {
     expect(notesAt(1)).toEqual(['no quorum', expect.stringContaining('idle clients')])
   })
 
+  test('name a lost quorum in a gap, which stays a gap', () => {
+    const notesOf = (noQuorum: object[]) =>
+      curvesOf({ served: [step(0, 1), step(1, null)], noQuorum }).texts.filter((text) =>
+        text.startsWith('no '),
+      )
+    expect(notesOf([{ fromUs: 3e6, untilUs: 7e6 }])).toEqual(['no requests', 'no quorum'])
+    expect(notesOf([])).toEqual(['no requests'])
+  })
+
+  test('count stale compare-and-sets apart from the reads', () => {
+    expect(curvesOf({ reads: { ...reads, wrong: 3, staleCas: 2 } }).texts).toContain(
+      '3 reads and 2 cas stale',
+    )
+  })
+
+  test.each([
+    [0.1, false],
+    [0.8, true],
+  ])('have a caption only where the curve, at %f, does not reach it', (value, isShown) => {
+    const { texts } = curvesOf({ reads: { ...reads, right: [step(0, 1), step(1, value)] } })
+    expect(texts.includes('Clients whose last read was not stale')).toBe(isShown)
+  })
+
   test('are grey while nobody asks, give no value then, and keep the figure of the run', () => {
     const served = [step(0, 1), step(3, 0), step(4, null)]
     const { svg, texts } = curvesOf(

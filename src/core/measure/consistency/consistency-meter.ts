@@ -36,7 +36,7 @@ export class ConsistencyMeter {
   readonly #clients: ClientAnomalies | null
   readonly #onRead: ((read: JudgedRead, nowUs: number) => void) | undefined
   readonly #resultTest: ResultTest | null
-  /** Each client's latest operation, if there is a `#resultTest`. */
+  /** Each client's latest operation, if there is an `#onRead`. */
   readonly #invoked = new Map<ClientId, EventOf<'invoked'>>()
   readonly #divergence: Divergence | null
   readonly #inDoubt: InDoubt | null
@@ -87,7 +87,7 @@ export class ConsistencyMeter {
     this.advance(timeUs)
     if (kind === 'invoked') {
       this.#unreadable.invoked(event)
-      if (this.#resultTest !== null) this.#invoked.set(event.client, event)
+      if (this.#onRead !== undefined) this.#invoked.set(event.client, event)
       return this.#clients?.invoked(event)
     }
     if (kind === 'completed') return this.#onCompleted(event)
@@ -168,15 +168,16 @@ export class ConsistencyMeter {
     this.#unreadable.completed(event)
     const { client, op, outcome, value, timeUs } = event
     const invoked = this.#invoked.get(client)
-    if (outcome === 'ok' && invoked?.op === op) {
-      const isWrong = this.#resultTest!(invoked.operation, value)
+    if (this.#resultTest !== null && outcome === 'ok' && invoked?.op === op) {
+      const isWrong = this.#resultTest(invoked.operation, value)
       if (isWrong !== null) this.#onRead?.({ client, callUs: invoked.timeUs, isWrong }, timeUs)
     }
     const observation = this.#clients?.completed(event) ?? null
     if (observation === null) return
     this.#reads++
+    const isCas = invoked?.operation.f === 'cas'
     this.#onRead?.(
-      { client, callUs: observation.read.callUs, isWrong: observation.staleSinceUs !== null },
+      { client, callUs: observation.read.callUs, isWrong: observation.staleSinceUs !== null, isCas },
       timeUs,
     )
     if (observation.staleSinceUs === null) return

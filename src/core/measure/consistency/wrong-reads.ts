@@ -14,6 +14,8 @@ export interface JudgedRead {
   readonly client: ClientId
   readonly callUs: number
   readonly isWrong: boolean
+  /** Whether it is a successful compare-and-set, which has seen the value that it replaced. */
+  readonly isCas?: boolean
 }
 
 /** Whether the result of a successful operation is wrong; null if it has read nothing. Called in order of completion. */

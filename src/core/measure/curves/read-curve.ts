@@ -17,15 +17,17 @@ export class ReadCurveLog {
   readonly #lateCallsUs: number[] = []
   #count = 0
   #wrong = 0
+  #staleCas = 0
 
   constructor(kind: WrongReadKind, windowUs: number) {
     this.#kind = kind
     this.#windowUs = windowUs
   }
 
-  add({ client, callUs, isWrong }: JudgedRead, nowUs: number, isWorkOver: boolean): void {
-    this.#count++
-    if (isWrong) this.#wrong++
+  add({ client, callUs, isWrong, isCas = false }: JudgedRead, nowUs: number, isWorkOver: boolean): void {
+    if (!isCas) this.#count++
+    if (isWrong && isCas) this.#staleCas++
+    else if (isWrong) this.#wrong++
     if (isWrong && isWorkOver) this.#lateCallsUs.push(callUs)
     if (isWorkOver) return
     if (isWrong && (this.#wrongUs.length < exactTimesMax || nowUs - this.#wrongUs.at(-1)! >= this.#windowUs))
@@ -45,6 +47,7 @@ export class ReadCurveLog {
       count: this.#count,
       wrong: this.#wrong,
       wrongFinal: this.#lateCallsUs.filter((callUs) => callUs >= finalReadsUs).length,
+      ...(this.#staleCas > 0 && { staleCas: this.#staleCas }),
       wrongUs: [...this.#wrongUs],
     }
   }

@@ -1,6 +1,6 @@
 /** The curves of a run, as step functions. docs/metrics.md defines them. */
 import { byName, type ClientId, type NodeId } from '../../model/identity.ts'
-import type { Span } from '../availability/spans.ts'
+import { common, overlapping, type Span } from '../availability/spans.ts'
 import type { WrongReadKind } from '../consistency/wrong-reads.ts'
 
 /** A value that lasts until the next step, or to the end of the workload. Null is a gap. */
@@ -28,6 +28,8 @@ export interface ReadCurve {
   readonly count: number
   readonly wrong: number
   readonly wrongFinal: number
+  /** The compare-and-sets that succeeded on a stale value, if any. With `wrong`, they add up to `staleReads`. */
+  readonly staleCas?: number
   /** The times at which wrong reads returned during the workload; a sample if they are many. */
   readonly wrongUs: readonly number[]
 }
@@ -42,6 +44,8 @@ export interface Curves {
   readonly served: readonly ServedStep[]
   /** From this time on, `served` depends on how later requests end. Omitted if none of it does. */
   readonly settledUs?: number
+  /** The times without a quorum in the gaps of `served`, if any. */
+  readonly noQuorum?: readonly Span[]
   /** Null if wrong reads cannot be counted. Release 0.6.0 did not store it. */
   readonly reads?: ReadCurve | null
   /** Null if the run has no replicas to count. A gap at the end means that they could not be counted from then on. */
@@ -49,6 +53,14 @@ export interface Curves {
 }
 
 const namedClientsMax = 3
+
+/** The parts of the spans, which are disjoint and in order, in which the curve has no value. */
+export function withinGaps(spans: readonly Span[], steps: readonly Step[]): Span[] {
+  return [{ fromUs: 0, value: null }, ...steps].flatMap(({ fromUs, value }, i) => {
+    const gap = { fromUs, untilUs: steps[i]?.fromUs ?? Infinity }
+    return value === null ? overlapping(spans, gap).map((span) => common(span, gap)) : []
+  })
+}
 
 /** Adds a step, unless it repeats the last one or would begin the curve with a gap. */
 export function appendStep(

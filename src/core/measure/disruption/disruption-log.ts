@@ -39,6 +39,7 @@ export class DisruptionLog {
   readonly #requests: ClientRequests
   readonly #events: TraceEvent[] = []
   readonly #sample: Operation[] = []
+  readonly #finalReads: Operation[] = []
   readonly #processorWaits: Span[] = []
   #longestWaitUs = 0
 
@@ -60,20 +61,25 @@ export class DisruptionLog {
       this.#longestWaitUs = Math.max(this.#longestWaitUs, event.waitedUs)
       return addProcessorWait(this.#processorWaits, event)
     }
+    if (isWorkOver && kind === 'invoked' && this.#finalReads.length < sampleSize)
+      this.#finalReads.push(event.operation)
     if (isWorkOver) return kind === 'completed' ? this.#requests.completedLate(event) : undefined
     this.#requests.observe(event)
     if (kind === 'invoked' && this.#sample.length < sampleSize) this.#sample.push(event.operation)
     else if (changesState(event, this.#model.hasLeader)) this.#events.push(event)
   }
 
-  /** `faults` are the candidate causes. Blame is inferred: it goes to the faults on which a statement rests. */
+  /**
+   * `faults` are the candidate causes. Blame is inferred: it goes to the faults on which a statement rests.
+   * If the workload had no request, `idleQuorum` tracks the quorum that the final reads need.
+   */
   figures(
     service: Service | NotMeasurable,
     faults: readonly FaultReport[],
     interferences: readonly Interference[],
     endUs: number,
     admitted: readonly string[],
-  ): Pick<Measures, 'disruptions' | 'quorum'> {
+  ): Pick<Measures, 'disruptions' | 'quorum'> & { readonly idleQuorum?: Measures['quorum'] } {
     const misses = typeof service === 'string' ? [] : this.#requests.missesIn(service.period)
     if (misses.length === 0 && !this.#tracksQuorum) return { disruptions: [], quorum: null }
     const events = this.#events
@@ -91,6 +97,10 @@ export class DisruptionLog {
       deadlineUs,
       endUs,
     })
+    if (this.#sample.length === 0) {
+      const idleQuorum = quorumTrack(new ClusterHistory(states, model, this.#finalReads))
+      return { disruptions: [], quorum: null, idleQuorum }
+    }
     const history = new ClusterHistory(states, model, this.#sample)
     const quorum = this.#tracksQuorum ? quorumTrack(history) : null
     if (typeof service === 'string' || misses.length === 0) return { disruptions: [], quorum }

@@ -220,6 +220,7 @@ function notes(
     zeros.some((zero) => overlaps(zero, span) && widthOf(zero) > widthOf(span) + 2)
   const otherZeros = zeros.flatMap((zero) => outside(outages, zero))
   const start = { fromUs: 0, untilUs: stretches[0]?.fromUs ?? untilUs }
+  const gaps = stretches.filter(({ value }) => value === null)
   const isStartup = requests.atStartup !== undefined
   const isIdle = stretches.length > 0 || requests.onTime + requests.slow + requests.unanswered === 0
   return [
@@ -269,7 +270,10 @@ function notes(
       start,
       isStartup || isIdle ? frame.text(isStartup ? 'page.startup' : 'chart.served.idle') : null,
     ),
-    stretches.map((gap) => gap.value === null && plot.gap(gap, frame.text('chart.served.idle'))),
+    gaps.map((gap) => plot.gap(gap, frame.text('chart.served.idle'))),
+    longest(measures.curves?.noQuorum ?? []).map((span) =>
+      plot.period(common(span, { fromUs: 0, untilUs }), frame.text('chart.served.noQuorum')),
+    ),
   ]
 }
 

@@ -26,6 +26,7 @@ export const curveGutter = 200
 const stepWidthMin = 3
 const headFont = { size: 15, isBold: true }
 const headGap = 10
+const captionHeight = 21
 /** The room that the value at the present may take after the curve's end. */
 export const headWidth = 80
 
@@ -125,6 +126,16 @@ export class CurvePlot {
     ]
   }
 
+  /** Names a part of a gap, if it has room. Its ends are upright marks, because a level line would look like a value. */
+  period(span: Span, text: string): Content {
+    const [from, until] = [this.#frame.x(span.fromUs), this.#frame.x(span.untilUs)]
+    if (until - from < textWidth(text, smallBold) + 6) return null
+    return [
+      path('stroke tone-unknown', steps`M${from} ${this.top + 4}v14M${until} ${this.top + 4}v14`),
+      label('soft strong middle', (from + until) / 2, this.top + 15, text),
+    ]
+  }
+
   /** A dot at the end of the curve, and its value beside it or, at the edge of the plot, before it. */
   head({ untilUs, value }: Stretch<Step>, tone: string): Content {
     const frame = this.#frame
@@ -190,8 +201,11 @@ export class CurvePlot {
     return rest(endUs, this.#frame, area, isNamed)
   }
 
-  /** A text in a lower corner, if one has room. */
-  caption(classes: string, text: string): Content {
+  /** A text in a lower corner, if one has room below the curve. */
+  caption(classes: string, text: string, curve: readonly Stretch<Step>[] = []): Content {
+    for (const { fromUs, untilUs, value } of curve)
+      if (this.y(value ?? 1) > this.bottom - captionHeight)
+        this.#labels.take(this.#frame.x(fromUs), this.#frame.x(untilUs))
     const width = textWidth(text, classes.includes('strong') ? smallBold : small) + 4
     const x = this.#labels.place(width, this.#frame.right, this.#frame.left)
     return x !== null && label(`${classes} haloed`, x, this.bottom - 8, text)

@@ -99,7 +99,7 @@ export function readRow(
             unread,
             frame.text(curve.length === 0 && reads.count > 0 ? 'chart.reads.onlyFinal' : 'chart.reads.none'),
           ),
-          curve.length > 0 && plot.caption('soft', frame.text(`chart.reads.${reads.kind}.about`)),
+          curve.length > 0 && plot.caption('soft', frame.text(`chart.reads.${reads.kind}.about`), shown),
         ],
         marked.content,
       ]
@@ -126,14 +126,18 @@ function legend(
   isLarge: boolean,
 ): Content {
   const [titleY, verdictY, figureY] = isLarge ? [14, 35, 76] : [12, 31, 49]
-  const figure = ({ kind, wrong, count }: ReadCurve): Content => {
-    const text = frame.text(`chart.reads.${kind}.count`, { wrong, count })
+  const figure = ({ kind, wrong, count, staleCas = 0 }: ReadCurve): Content => {
+    if (count + staleCas === 0) return null
+    const text =
+      staleCas > 0
+        ? frame.text('chart.reads.stale.withCas', { wrong, count: staleCas })
+        : frame.text(`chart.reads.${kind}.count`, { wrong, count })
     const fits = (size: number): boolean => textWidth(text, { size, isBold: true }) <= frame.left - tickWidth
     const size = isLarge && fits(15) ? 'head' : fits(13) ? 'large strong' : 'strong'
     return element(
       'text',
       {
-        class: wrong > 0 ? `${size} toned tone-bad` : size,
+        class: wrong + staleCas > 0 ? `${size} toned tone-bad` : size,
         x: 0,
         y: top + figureY,
         'data-testid': 'chart-reads',
@@ -144,9 +148,6 @@ function legend(
   return frame.legend(
     label(isLarge ? 'title larger' : 'title', 0, top + titleY, frame.text('chart.row.reads')),
     verdict && drawVerdict(verdict, 0, top + verdictY, frame.left - 2),
-    reads && [
-      isLarge && label('soft', 0, top + 55, frame.text(`chart.reads.${reads.kind}`)),
-      reads.count > 0 && figure(reads),
-    ],
+    reads && [isLarge && label('soft', 0, top + 55, frame.text(`chart.reads.${reads.kind}`)), figure(reads)],
   )
 }
