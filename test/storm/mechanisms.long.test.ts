@@ -12,7 +12,8 @@ const names = readdirSync(folder).map((file) => file.replace('.json', ''))
 const mechanisms: Record<string, RegExp> = {
   'add-before-remove': /^No quorum: it needs 3 nodes, and only 2 were available/,
   'arbiter-down': /^Caused by the crash of n1 \(view service\) and the crash of n2 \(backup\) together/,
-  'breaker-outlasts-coordinator': /s, (all 5|at least 4) clients were held back by an open circuit breaker/,
+  'breaker-outlasts-coordinator':
+    /s, (all 5|at least 4) clients spent time held back by an open circuit breaker/,
   'breaker-stays-open': /needed the owner n2, .* fails with “circuit breaker is open”/,
   'coordinator-gone': /needed the coordinator n1, which was not running\. “n\d is in doubt: .* locked”/,
   'deferred-fsync': /^Disks ignored fsync, so a crash erased writes/,
@@ -31,7 +32,8 @@ const mechanisms: Record<string, RegExp> = {
   'one-power-loss': /^Disks ignored fsync/,
   'paused-past-the-lease': /^A holder wrote after its lease had expired/,
   'primary-returns-empty': /^The primary n\d had stopped, and it took \d+ ms until n\d took over\. Caused/,
-  'queued-heartbeats': /^The leader n\d had been cut off, .* were waiting for n\d, which had been cut off/,
+  'queued-heartbeats':
+    /^The leader n\d had been cut off, .* spent time waiting for n\d, which had been cut off/,
   'rebalance-and-crash': /needed the owner n2, which was not running/,
   'shard-loses-majority': /^No quorum among n4, n5 and n6: it needs 2 nodes, and only 1 was available/,
   'slow-backup-hedged': /^No fault disrupted service/,

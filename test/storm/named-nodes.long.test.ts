@@ -19,7 +19,7 @@ test.each(
         workload: { ...register, clients: 1 },
         faults: [{ kind: 'partition', shape: 'isolate', target: 'leader', clients: 'home', ...during }],
       },
-      /c1 could reach only .*, and not the primary n\d\. .* c1 was waiting for n\d/,
+      /c1 could reach only .*, and not the primary n\d\. .* c1 spent time waiting for n\d/,
     ],
     [
       'a mute leader has all its links',

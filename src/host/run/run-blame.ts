@@ -20,13 +20,22 @@ export async function withBlame<Run extends RunAssessment & { readonly experimen
   const answerOf = (assessment: RunAssessment) =>
     dataAnswer({ ...assessment, experiment, narratedEvents: [] })
   const own = answerOf(run)
-  const states = own.state === 'lost' ? ['lost'] : ['lost', 'wrong']
+  const violationIn = ({ verdicts }: RunAssessment) =>
+    verdicts.find(({ check, answer }) => check === own.checks[0] && answer === 'illegal')
+  /** Whether the check that the answer names is violated, and in the way that the answer states. */
+  const showsViolation = (assessment: RunAssessment): boolean => {
+    const violation = violationIn(assessment)
+    if (violation === undefined) return false
+    if (own.lead.key === 'data.stale') return (assessment.measures.consistency.staleReads ?? 0) > 0
+    return violation.kind === violationIn(run)?.kind
+  }
   const measures = await blameByRerun(experiment, run, {
     isRepeatable: driverCapabilities[experiment.driver].isDeterministic && !isResumed,
     damageOf(assessment) {
       const { state, count, lead } = answerOf(assessment)
+      const isShown = own.state === 'lost' ? state === 'lost' : showsViolation(assessment)
       // Only counts of the same thing can be compared.
-      return states.includes(state) ? Math.max(1, lead.key === own.lead.key ? count : own.count) : 0
+      return isShown ? Math.max(1, lead.key === own.lead.key ? count : own.count) : 0
     },
     hasSameDamage(assessment) {
       const { state, lead, checks } = answerOf(assessment)

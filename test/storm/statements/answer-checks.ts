@@ -263,7 +263,8 @@ function missedWrites(run: ObservedRun): {
 /** A re-run with only some of the faults, and its answer about the data. */
 export type Rerun = (faults: readonly string[]) => {
   readonly run: ObservedRun
-  readonly isViolated: () => boolean
+  /** The kind of the check's violation, if it has one. */
+  readonly violationOf: (check: string) => string | undefined
   readonly isDamaged: () => boolean
 }
 
@@ -280,7 +281,11 @@ export function checkWhyAnswer(
   const expectOfState = (holds: boolean): void => expect(holds, `why: ${why.state}`, why)
   const isDisrupted = ({ run: other }: ReturnType<Rerun>): boolean => other.requests.some(isMissed)
   const reproduces = (faults: readonly string[]): boolean =>
-    isAboutData ? rerun(faults).isDamaged() : isDisrupted(rerun(faults))
+    data.state === 'wrong'
+      ? rerun(faults).violationOf(data.checks[0]!) !== undefined
+      : isAboutData
+        ? rerun(faults).isDamaged()
+        : isDisrupted(rerun(faults))
   expectOfState(named.length === why.faults.length)
   if (why.state === 'nothing') expectOfState(!isAboutData && service.state === 'served')
   if (why.state === 'no-fault') expectOfState(reproduces([]))
@@ -302,7 +307,7 @@ export function checkWhyAnswer(
 
   const results = why.effects.map(({ fault, text }) => ({ fault, text: text.replace('without it: ', '') }))
   for (const { fault, text } of results) {
-    const { run: other, isViolated, isDamaged } = rerun(ids.filter((id) => id !== fault))
+    const { run: other, violationOf, isDamaged } = rerun(ids.filter((id) => id !== fault))
     const missed = other.requests.filter(isMissed)
     const outages = other.certainOutages.filter(({ fromUs }) => fromUs >= measures.startupMs! * 1000)
     const canLast = (number: string, unit: string): boolean =>
@@ -336,7 +341,10 @@ export function checkWhyAnswer(
           /(\d+) instead of (\d+)/,
           (part, total) => Number(total) === data.count && Number(part) < data.count && isDamaged(),
         ],
-        [/no check fails/, () => !isViolated()],
+        [
+          /violation not found/,
+          () => violationOf(data.checks[0]!) !== rerun(ids).violationOf(data.checks[0]!),
+        ],
       ],
       'without a fault',
       (holds, kind, detail) => expect(holds, kind, { fault, detail }),

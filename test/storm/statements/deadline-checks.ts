@@ -19,7 +19,7 @@ export function mechanismsByDeadline({ recording }: Trial) {
     if (why.rule === null || why.state === 'nothing') return []
     const sentences = mechanismOf(why).map((text) =>
       text
-        .replace(/^From .*? s, | \(at .*/, '')
+        .replace(/^Between .*? s, | \(at .*/, '')
         .replaceAll(/[\d.]+( m?s)?/g, '')
         .toLowerCase(),
     )

@@ -11,7 +11,7 @@ const leader = '(?:leader|primary|coordinator|controller|publisher)'
 const nodeList = String.raw`(n\d+(?:(?:, | and )n\d+)*)`
 const clientList = String.raw`(c\d+(?:(?:, | and )c\d+)*|(?:[Aa]t least|[Aa]ll) \d+ clients)`
 /** The period with which a sentence may begin. */
-const dated = String.raw`(?:From ([\d.]+) to ([\d.]+) s, )?`
+const dated = String.raw`(?:Between ([\d.]+) and ([\d.]+) s, )?`
 
 const namesIn = (list: string): string => list.match(/[nc]\d+/g)?.join() ?? ''
 const takeoversOf = (run: ObservedRun, node: string): number[] =>
@@ -107,7 +107,7 @@ function lostService(run: ObservedRun, measures: Measures, service: ResultText['
         (next === undefined || (successor === next && isRounded(number, unit, leaderlessUs!))),
     ),
     about(
-      `${clientList} w(?:as|ere) ((?:waiting for|backing off|held back).*)`,
+      `${clientList} spent time ((?:waiting for|backing off|held back).*)`,
       ({ evidence: { clients = [], nodes } }, list, activity) =>
         areClients(list, clients) && namesIn(activity) === (/waiting for/.test(activity) ? nodes.join() : ''),
     ),
@@ -159,7 +159,7 @@ function lostQuorum({ quorum }: Measures): Sentence {
   const spans = quorum?.filter(({ state, needed }) => state === 'lost' && needed > 1) ?? []
   const all = quorum?.filter(({ state }) => state === 'lost') ?? []
   // A cluster of one node needs one.
-  const lostUs = coveredUs({ fromUs: 0, untilUs: Infinity }, spans.length > 0 ? spans : all)
+  const lostUs = coveredUs({ fromUs: 0, untilUs: all.at(-1)?.untilUs ?? 0 }, spans.length > 0 ? spans : all)
   return [
     /^For ([\d.]+) (m?s), no group of running nodes had a quorum/,
     (number, unit) => isRounded(number, unit, lostUs),

@@ -206,7 +206,9 @@ function rerunOf({ experiment, faults, deadlineUs }: ObservedRun): Rerun {
         (lostWrites ?? 0) + (overwrittenWrites ?? 0) + lostKeys.length + unreadKeys.length > 0
       )
     }
-    return { run: observe(changed, trace, deadlineUs / 1000), isViolated, isDamaged }
+    const violationOf = (id: string): string | undefined =>
+      check().verdicts.find((verdict) => verdict.check === id && verdict.answer === 'illegal')?.kind
+    return { run: observe(changed, trace, deadlineUs / 1000), violationOf, isDamaged }
   }
   return (ids) => known.get(ids.join()) ?? known.set(ids.join(), rerun(ids)).get(ids.join())!
 }

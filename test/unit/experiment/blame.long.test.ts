@@ -430,3 +430,60 @@ describe('a row names only', () => {
     expect(disruptions.map(({ evidence }) => evidence.challenger)).not.toContain('n2')
   })
 })
+
+describe('what the answer may claim', () => {
+  const period = { atMs: 2_000, untilMs: 4_000 }
+
+  it('counts a re-run only if it shows the stated violation', async () => {
+    const groups = [
+      ['n1', 'n2'],
+      ['n3', 'n4', 'n5'],
+    ]
+    const partition = { kind: 'partition', shape: 'groups', groups, clients: 'home', ...period }
+    const change = {
+      protocol: 'paxos',
+      mutant: 'half-is-a-quorum',
+      nodes: 5,
+      seed: 47,
+      durationSeconds: 6,
+      workload: { targeting: 'home' },
+    }
+    const violated = checkExperiment(raft([], change)).verdicts.filter(({ answer }) => answer === 'illegal')
+    expect(violated.map(({ check }) => check)).toEqual(['P6', 'P7'])
+    expect((await run(raft([partition], change))).why).toMatchObject({
+      state: 'one',
+      faults: ['f1'],
+      effects: [{ text: 'without it: violation not found' }],
+    })
+    // Here the answer states P6, which needs no fault.
+    expect((await run(raft([crash('n1', 5_000, 5_100)], change))).why.state).toBe('no-fault')
+  })
+
+  it('does not say that every client waited throughout the union of their waits', async () => {
+    const change = {
+      protocol: 'multi-paxos',
+      seed: 48,
+      durationSeconds: 6,
+      workload: { mix: { read: 0, write: 1, cas: 0 } },
+    }
+    const { why } = await run(raft([{ kind: 'pause', target: 'leader', ...period }], change))
+    expect(why.text).toMatch(/Between 2\.13 and 2\.76\ss, all 5 clients spent time waiting for n2/)
+  })
+
+  it('states a lost quorum although no request was sent', async () => {
+    const idle = { deeds: [{ kind: 'traffic', ratePerSecond: 0, atMs: 0 }] }
+    expect((await run(raft([crash('majority', 1_000)], idle))).why.text).toMatch(
+      /^For 2\.0\ss, no group of running nodes had a quorum\. Service could not be measured\.$/,
+    )
+    expect((await run(raft([crash('n1', 1_000)], idle))).why.text).not.toContain('quorum')
+  })
+
+  it('states the time without a quorum unless the outage covers it', async () => {
+    const whyAt = async (ratePerSecond: number): Promise<string> => {
+      const change = { nodes: 5, seed: 43, durationSeconds: 6, workload: { ratePerSecond } }
+      return (await run(raft([crash('majority', 2_000, 4_000)], change))).why.text
+    }
+    expect(await whyAt(2)).toMatch(/^No quorum: .* For 2\.0\ss, no group of running nodes had a quorum/)
+    expect(await whyAt(50)).toMatch(/^No quorum: (?!.*no group)/)
+  })
+})

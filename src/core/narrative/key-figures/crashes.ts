@@ -33,7 +33,12 @@ function supervision({ narratedEvents }: MeasuredRun): readonly KeyFigure[] {
 
 function quorum(run: MeasuredRun): readonly KeyFigure[] {
   const { info, nodes, incidents, narratedEvents, measures } = run
-  if (info.family !== 'consensus' || measures.quorum === null || !isQuorumKnown(run)) return []
+  if (info.family !== 'consensus' || !isQuorumKnown(run)) return []
+  if (measures.quorum === null) {
+    // A run without requests has no track. Where nobody leads, the curves may mean a missing proposer instead.
+    const idleUs = measures.leaders.length > 0 ? totalUs(measures.curves?.noQuorum ?? []) : 0
+    return idleUs > 0 ? [timeFigure('quorumLostMs', idleUs, 'figure.quorum.lost')] : []
+  }
   const lost = measures.quorum.filter(({ state }) => state === 'lost')
   // The track also shows a single needed node that is missing, such as the only proposer.
   const lostUs = totalUs(lost.filter(({ needed }) => needed > 1 || nodes.length === 1))

@@ -67,12 +67,11 @@ export function pinnedClientsText(item: Disruption, run: MeasuredRun): Catalogue
   return textFor('why.cause.home', { ...values, nodes: nameList(item.evidence.nodes), state })
 }
 
-/** What clients did while the cluster could have served them. */
+/** What clients did while the cluster could have served them, each for some part of the disruption. */
 export function waitingClientsText(item: Disruption, run: MeasuredRun): CatalogueText {
   const { clients = [], activities = [], nodes, unreachability = 'mixed' } = item.evidence
   const state = unreachability === 'stopped' ? stoppedState(item, run) : unreachability
   return textFor('why.cause.waiting', {
-    count: clients.length,
     clients: clientsText(clients, run),
     activity: activities
       .map((activity) => textFor(`why.activity.${activity}`, { nodes: nameList(nodes), state }))

@@ -199,7 +199,7 @@ function statedLack(
   )
   if (!fillsHalf([lack, ...related], lost, outageUnderOtherFaults(lost, lack))) return null
   const dated = (item: Disruption, statement: CatalogueText): CatalogueText =>
-    textFor('why.dated', { statement, period: periodText(item) })
+    textFor('why.dated', { statement, ...periodText(item).values })
   const further = (kind: Test, wording: typeof textOf): CatalogueText[] => {
     const item = longestIn(
       related.filter((other) => kind(other, run)),

@@ -1,5 +1,6 @@
 /** Answers "Why?" about the data or, if that was not damaged, about the service: first the mechanism, then the faults. */
 import { answeredPeriod } from '../../measure/availability/impact.ts'
+import { overlapUs, totalUs } from '../../measure/availability/spans.ts'
 import { dataSuspects, faultsDuring, mainDisruption } from '../../measure/disruption/suspects.ts'
 import {
   inferredBlame,
@@ -10,6 +11,7 @@ import {
 import { injectedBugOf } from '../../model/intervention.ts'
 import { outsideChanges } from '../../model/fault.ts'
 import { mutantKey } from '../../protocol/contract.ts'
+import { sum } from '../../protocol/key-figure.ts'
 import { systemProtocol } from '../../protocol/external/system-manifest.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { outsideText } from '../fault-name.ts'
@@ -51,7 +53,7 @@ export const rerunRules: readonly Rule<{ run: MeasuredRun; blame: Blame<unknown>
 
 /** `run` is null if it has not been measured. */
 export function whyAnswer(run: MeasuredRun | null, answers: Pick<Result, 'data' | 'service'>): WhyAnswer {
-  if (run === null) return plainAnswer('unknown', 'why.unknown')
+  if (run === null) return unknownAnswer([textFor('why.unknown')])
   const answer = explanation(run, answers)
   // The user may not know that these were faults, so they are stated whether or not they are blamed.
   const facts = outsideChanges.flatMap((change) => {
@@ -72,9 +74,12 @@ function explanation(run: MeasuredRun, { data, service }: Pick<Result, 'data' | 
     return answerOf(null, systemDataStatement(measures, data.state, violatedUs))
   }
   const diedUs = verdicts?.find(({ kind }) => kind === 'node-died')?.atUs
-  if (diedUs !== undefined) return answerOf(null, systemDeathStatement(measures, diedUs))
-  if (service.state === 'overloaded') return plainAnswer('unknown', 'why.unknown', 'why.overloaded')
-  if (service.state === 'unknown') return plainAnswer('unknown', 'why.unknown', 'why.unmeasured')
+  if (diedUs !== undefined)
+    return answerOf(null, systemDeathStatement(measures, diedUs), lostQuorumTexts(run))
+  if (service.state === 'overloaded')
+    return unknownAnswer([textFor('why.unknown'), textFor('why.overloaded'), ...lostQuorumTexts(run)])
+  if (service.state === 'unknown')
+    return unknownAnswer([lostQuorumTexts(run)[0] ?? textFor('why.unknown'), textFor('why.unmeasured')])
   if (service.state === 'served') return survivalExplanation(run)
   return isRealSystem && measures.impact !== null
     ? answerOf(null, systemServiceStatement(measures, measures.impact))
@@ -134,11 +139,19 @@ function serviceExplanation(run: MeasuredRun, service: ServiceAnswer): WhyAnswer
   })
   const isStalled = statement.faults.length === 0 && measures.processorWaits !== undefined
   const answer = answerOf(mechanism, statement, [
-    ...(mechanism?.rule === 'no-quorum' ? [] : lostQuorumTexts(run)),
+    ...(mechanism?.rule === 'no-quorum' && isOutage && coversLostQuorum(service, run)
+      ? []
+      : lostQuorumTexts(run)),
     ...(isStalled ? [textFor('why.stalled')] : []),
   ])
   const isKnown = disruption !== undefined && !['unexplained', 'recovery'].includes(disruption.cause)
   return { ...answer, cause: answer.cause ?? (isKnown ? disruption.cause : null) }
+}
+
+/** Whether the stated period has nine tenths of the time without a quorum. It begins only when a client asks. */
+function coversLostQuorum({ period }: ServiceAnswer, { measures }: MeasuredRun): boolean {
+  const lost = measures.quorum?.filter(({ state }) => state === 'lost') ?? []
+  return period !== null && sum(lost.map((span) => overlapUs(span, period))) >= 0.9 * totalUs(lost)
 }
 
 function survivalExplanation(run: MeasuredRun): WhyAnswer {
@@ -181,6 +194,6 @@ function joined(sentences: readonly CatalogueText[]): CatalogueText | null {
     : sentences.reduce((first, second) => textFor('why.sentences', { first, second }))
 }
 
-function plainAnswer(state: WhyAnswer['state'], ...keys: readonly string[]): WhyAnswer {
-  return answerOf(null, { state, faults: [], effects: [], sentences: keys.map((key) => textFor(key)) })
+function unknownAnswer(sentences: readonly CatalogueText[]): WhyAnswer {
+  return answerOf(null, { state: 'unknown', faults: [], effects: [], sentences })
 }
