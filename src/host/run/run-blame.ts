@@ -3,6 +3,7 @@ import { yieldToEventLoop } from '#platform/threads.ts'
 import { blameByRerun } from '../../core/experiment/blame/blame-by-rerun.ts'
 import { driverCapabilities, type Experiment } from '../../core/experiment/experiment.ts'
 import type { RunAssessment } from '../../core/experiment/run-checker.ts'
+import { mayBeStaleRead } from '../../core/model/results/check-table.ts'
 import { dataAnswer } from '../../core/narrative/result/data-answer.ts'
 
 export interface RunBlameOptions {
@@ -22,12 +23,15 @@ export async function withBlame<Run extends RunAssessment & { readonly experimen
   const own = answerOf(run)
   const violationIn = ({ verdicts }: RunAssessment) =>
     verdicts.find(({ check, answer }) => check === own.checks[0] && answer === 'illegal')
+  const stated = violationIn(run)
+  const isAboutStaleReads =
+    stated?.answer === 'illegal' && own.count === own.staleReads && mayBeStaleRead(stated.check, stated.kind)
   /** Whether the check that the answer names is violated, and in the way that the answer states. */
   const showsViolation = (assessment: RunAssessment): boolean => {
     const violation = violationIn(assessment)
     if (violation === undefined) return false
-    if (own.lead.key === 'data.stale') return (assessment.measures.consistency.staleReads ?? 0) > 0
-    return violation.kind === violationIn(run)?.kind
+    if (isAboutStaleReads) return (assessment.measures.consistency.staleReads ?? 0) > 0
+    return violation.kind === stated?.kind
   }
   const measures = await blameByRerun(experiment, run, {
     isRepeatable: driverCapabilities[experiment.driver].isDeterministic && !isResumed,
