@@ -3,7 +3,7 @@
  * test, and stubs are reset after each file.
  */
 import { config, disableAutoUnmount, enableAutoUnmount } from '@vue/test-utils'
-import { disposePinia, getActivePinia } from 'pinia'
+import { createPinia, disposePinia, getActivePinia, setActivePinia } from 'pinia'
 import { afterAll, afterEach, vi } from 'vitest'
 import { currentLanguage } from '../../src/renderer/kit/text.ts'
 
@@ -19,9 +19,12 @@ afterAll(() => {
 })
 
 // Hooks run in reverse order, so components are unmounted before the page is emptied.
-afterEach(() => {
+afterEach(async () => {
+  // An action that awaits a module would otherwise go on in the next test, and make its own stores the active ones.
+  await vi.dynamicImportSettled()
   const pinia = getActivePinia()
   if (pinia !== undefined) disposePinia(pinia)
+  setActivePinia(createPinia())
   document.body.replaceChildren()
   currentLanguage.value = 'en'
 })

@@ -236,9 +236,9 @@ test('opening the editor makes saved code the system, and Undo restores the prev
   await inSetup(useCodeFiles).openEditor()
   expect(useDraft().experiment.protocol).toBe('custom-mine')
   expect(view.text()).not.toContain('The experiment uses')
-  const { text, action } = useNotices().notices.at(-1)!
+  const { text, actions } = useNotices().notices.at(-1)!
   expect(text).toContain('The experiment now runs mine.ts.')
-  action!.run()
+  actions[0]!.run()
   await flushPromises()
   expect(useDraft().experiment.protocol).toBe('two-phase-commit')
 })

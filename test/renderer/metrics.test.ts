@@ -49,7 +49,7 @@ function showRun(phase: SessionState['phase']): FakeApp {
         Promise.resolve(
           summarizeRun({ ...runDetail({ measures }), narratedEvents: [], endUs: 0, history: () => [] }),
         ),
-      'runs.pdf': () => Promise.resolve(null),
+      'runs.report': async () => ({ name: 'a.html', mediaType: '', encoding: 'utf8', content: '' }),
     }),
   )
   useSession().handleFrames(
@@ -81,16 +81,19 @@ describe('The deadline', () => {
     const head = mounted(RunFigures)
     const exported = (): Promise<unknown> =>
       useRuns()
-        .pdf('run-1', 'en')
+        .report('run-1', 'html', 'en')
         .then(() => app.calls.at(-1)!.parameters)
     await head.get('input').setValue('0')
     expect(head.get('[role=alert]').text()).toMatch(/1 .* 3600000/)
     expect(app.calls).toEqual([])
     await head.get('input').setValue('900')
     await flushPromises()
-    expect([useWorkbench().measures?.availability, await exported()]).toEqual([1, ['run-1', 'en', 900]])
+    expect([useWorkbench().measures?.availability, await exported()]).toEqual([
+      1,
+      ['run-1', 'html', 'en', 900],
+    ])
     await head.get('.deadline button').trigger('click')
-    expect([useWorkbench().measures?.availability, await exported()]).toEqual([0.9, ['run-1', 'en']])
+    expect([useWorkbench().measures?.availability, await exported()]).toEqual([0.9, ['run-1', 'html', 'en']])
   })
 
   test('applies to the summary too', async () => {

@@ -128,7 +128,7 @@ test.each([
 })
 
 test.each([
-  ['pdf', 'runs.pdf'],
+  ['pdf', 'runs.report'],
   ['markdown', 'runs.reportFile'],
   ['shrink', 'runs.shrink'],
   ['point of no return', 'runs.turningPoints'],

@@ -30,7 +30,7 @@ test.each(['runs.open', '__proto__', 'ELECTRON_BROWSER_REQUIRE'])(
 
 test('the bridge rejects an unknown stream', () => {
   const bridge = createAppBridge(fakeIpcRenderer())
-  expect(() => bridge.listen('window', () => undefined)).toThrow('There is no stream window.')
+  expect(() => bridge.listen('unknown', () => undefined)).toThrow('There is no stream unknown.')
 })
 
 test('a listener receives frames without the IPC event until it unsubscribes', () => {
