@@ -37,6 +37,7 @@ import { NoteLog, type NoteText, type Said } from './note-log.ts'
 import { recoveriesOf } from './recovery.ts'
 import { Windows } from './windows.ts'
 import { SiteMeter } from './site-measures.ts'
+import { lacksQuorum } from './disruption/quorum-track.ts'
 
 /** No default deadline is shorter: below it, a live run would measure the machine's scheduling. */
 export const shortestDefaultDeadlineMs = 100
@@ -337,13 +338,12 @@ class RunMeter implements Meter {
     const shardLeaderChanges = Math.max(0, this.#shardTenures.size - (this.#shardLeaders?.count ?? 0))
     const elections = Math.max(0, this.#leaders.length - 1 - this.#renewals) + this.#repeatedEpochs
     const impact = beside?.impact ?? impactOf(service, misses, requests, deadlineUs)
-    const lost = union(
-      (disruptions.quorum ?? idleQuorum ?? []).filter(({ state }) => state === 'lost' && this.#isQuorumKnown),
-    )
+    const track = this.#isQuorumKnown ? (disruptions.quorum ?? idleQuorum ?? []) : []
+    const lost = union(track.filter(({ state }) => state === 'lost'))
     const settledUs =
       this.#served?.settledUs(service, lost, this.#nowUs, this.#service.isStarting) ?? Infinity
     const served = this.#served?.steps(service, misses, lost, this.#nowUs) ?? []
-    const noQuorum = withinGaps(lost, served)
+    const noQuorum = withinGaps(union(track.filter(lacksQuorum)), served)
     const said = this.#said({ impact, startupMs: figures.startupMs, faults, interventions })
     return {
       operations: { ok, fail, info: info + this.#requests.pendingCount },

@@ -153,6 +153,14 @@ describe('Raft', () => {
     expect(crashOf('n1').curves!.noQuorum).toBeUndefined()
   })
 
+  test('takes a missing majority of Paxos for a lost quorum, but not a missing proposer', () => {
+    const idle = { format: 3, deeds: [{ kind: 'traffic', ratePerSecond: 0, atMs: 0 }] }
+    const noQuorumAfter = (target: string, config: object) =>
+      simulate('paxos', [{ kind: 'crash', target, ...period }], { ...idle, config }).measures.curves!.noQuorum
+    expect(noQuorumAfter('majority', {})).toHaveLength(1)
+    expect(noQuorumAfter('n1', { proposers: 1 })).toBeUndefined()
+  })
+
   test('counts an added node from the time at which it is a member', () => {
     const deeds = [{ kind: 'addNode', node: 'n4', atMs: 1_000 }]
     const { upToDate } = simulate('raft', [], { format: 3, nodes: 4, config: { initialVoters: 3 }, deeds })

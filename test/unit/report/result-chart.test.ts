@@ -332,7 +332,7 @@ describe('The two curves', () => {
 
   test('name a lost quorum, and say so if the figure of the run does not count it', () => {
     const curves = { served: [step(0, 1), step(2, 0), step(7, 1)], upToDate: null }
-    const quorum = [{ fromUs: 2e6, untilUs: 7e6, state: 'lost' }]
+    const quorum = [{ fromUs: 2e6, untilUs: 7e6, state: 'lost', needed: 2 }]
     const notesAt = (availability: number) =>
       curvesOf({}, {}, { measures: { ...measure([]), curves, quorum, availability } }).texts.filter((text) =>
         text.includes('quorum'),

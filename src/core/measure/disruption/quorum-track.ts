@@ -64,3 +64,8 @@ function marginOf(
   const spare = ({ connected, needed }: Margin): number => connected - needed
   return margins.reduce((least, item) => (spare(item) < spare(least) ? item : least))
 }
+
+/** Whether the span may be called "no quorum". The track is also lost without one needed node, such as the only proposer. */
+export function lacksQuorum({ state, needed }: QuorumSpan): boolean {
+  return state === 'lost' && needed > 1
+}

@@ -35,8 +35,8 @@ function quorum(run: MeasuredRun): readonly KeyFigure[] {
   const { info, nodes, incidents, narratedEvents, measures } = run
   if (info.family !== 'consensus' || !isQuorumKnown(run)) return []
   if (measures.quorum === null) {
-    // A run without requests has no track. Where nobody leads, the curves may mean a missing proposer instead.
-    const idleUs = measures.leaders.length > 0 ? totalUs(measures.curves?.noQuorum ?? []) : 0
+    // A run without requests has no track.
+    const idleUs = totalUs(measures.curves?.noQuorum ?? [])
     return idleUs > 0 ? [timeFigure('quorumLostMs', idleUs, 'figure.quorum.lost')] : []
   }
   const lost = measures.quorum.filter(({ state }) => state === 'lost')

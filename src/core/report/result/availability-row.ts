@@ -36,6 +36,7 @@ import {
 import { element, label, path, steps, type Content } from './markup.ts'
 import { shownAvailability } from './request-row.ts'
 import { drawLimits, limitHeight } from './series-rows.ts'
+import { lacksQuorum } from '../../measure/disruption/quorum-track.ts'
 
 interface OwnRequest {
   readonly atUs: number
@@ -163,8 +164,8 @@ function waitingAmongIdle({ series }: Measures, span: Span): string[] {
   return hasOthers ? [...waiting] : []
 }
 
-/** The parts of the spans in which there was no quorum. */
-function withoutQuorum(spans: readonly Span[], { quorum }: Measures): Span[] {
+/** The parts of the spans in which the quorum's track is lost. */
+function withoutQuorum(spans: readonly Span[], quorum: Measures['quorum']): Span[] {
   const lost = union((quorum ?? []).filter(({ state }) => state === 'lost'))
   return spans.flatMap((span) => overlapping(lost, span).map((item) => common(item, span)))
 }
@@ -177,7 +178,7 @@ function exceedsCurve(
 ): boolean {
   const unnoticed = stretches.flatMap((item) => (item.value === 0 ? outside(measures.stalls, item) : []))
   const excess = (measures.availability ?? 0) - (meanIn(stretches, { fromUs: 0, untilUs }) ?? 1)
-  return Math.min(excess, totalUs(withoutQuorum(unnoticed, measures)) / untilUs) > visibleShareMin
+  return Math.min(excess, totalUs(withoutQuorum(unnoticed, measures.quorum)) / untilUs) > visibleShareMin
 }
 
 /** Names the outages, the longest first, then the other zeros, the clients that are not served, and the gaps. */
@@ -253,7 +254,7 @@ function notes(
           plot.note(tone(outage), formatText(seconds(lengthUs(outage)), frame.language), outage)
         )
       }),
-    longest(withoutQuorum(otherZeros, measures)).map((span) =>
+    longest(withoutQuorum(otherZeros, measures.quorum?.filter(lacksQuorum) ?? null)).map((span) =>
       plot.note('soft strong', frame.text('chart.served.noQuorum'), span),
     ),
     longest(otherZeros).map((span) => plot.note('soft strong', frame.text('chart.served.nobody'), span)),
