@@ -9,6 +9,8 @@ import FileDrop from './files/FileDrop.vue'
 import KeyboardHelp from './KeyboardHelp.vue'
 import NoticeList from './NoticeList.vue'
 import TitleBar from './TitleBar.vue'
+import ReadFailure from '../kit/ReadFailure.vue'
+import { useFailedReads } from '../stores/host/failed-reads.ts'
 import type { StorageProblem } from '../../contract/streams.ts'
 import { apiClient } from '../api/api-client.ts'
 import { useAddress } from './navigation/use-address.ts'
@@ -34,6 +36,7 @@ const session = useSession()
 const analysis = useAnalysis()
 const navigation = useNavigation()
 const notices = useNotices()
+const failedReads = useFailedReads()
 const presets = usePresets()
 const runs = useRuns()
 const isReady = ref(false)
@@ -88,6 +91,7 @@ onBeforeUnmount(() => unsubscribers.forEach((unsubscribe) => unsubscribe()))
     <TooltipProvider :delay-duration="400" :skip-delay-duration="200">
       <div class="app stack">
         <TitleBar />
+        <ReadFailure :error="failedReads.unplaced" />
         <main class="fill" :aria-label="t('app.main')">
           <component :is="screen.component" v-if="isReady" :key="screen.key" v-bind="screen.props" />
           <div id="overlays" />

@@ -1,0 +1,38 @@
+<script setup lang="ts">
+/** Shows a query's error, if it has one, in the place of its data. */
+import { watch } from 'vue'
+import type { ReadError } from './read-error.ts'
+import { t } from './text.ts'
+
+const { error } = defineProps<{ error: ReadError | null }>()
+watch(
+  () => error?.places,
+  (places, _, onCleanup) => {
+    if (places === undefined) return
+    places.value++
+    onCleanup(() => places.value--)
+  },
+  { immediate: true },
+)
+</script>
+
+<template>
+  <p v-if="error !== null" class="read-failure" role="alert">
+    <span>{{ t('app.readFailed', { reason: error.message }) }}</span>
+    <button class="button narrow" type="button" @click="error.retry()">{{ t('app.tryAgain') }}</button>
+  </p>
+</template>
+
+<style scoped>
+.read-failure {
+  display: flex;
+  flex: none;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 4px 8px;
+  padding: 6px 12px;
+  border-left: 3px solid var(--violation);
+  background: var(--raised);
+  overflow-wrap: anywhere;
+}
+</style>
