@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { chromium, type CDPSession, type Page } from '@playwright/test'
-import { defaultCluster, sandboxOf } from '../../src/core/experiment/sandbox.ts'
+import { textbookCluster, sandboxOf } from '../../src/core/experiment/sandbox.ts'
 import config from '../playwright.config.ts'
 import { numberText, type Figure } from './figure.ts'
 import type { HostMemory } from './heap-probe.ts'
@@ -23,7 +23,7 @@ export async function sandboxBench(report: (figure: Figure) => void): Promise<vo
     await page.goto(address.href)
     await page.getByRole('banner').getByRole('button', { name: 'Workbench', exact: true }).click()
     await page.getByRole('radio', { name: 'Cluster', exact: true }).click()
-    await callApi(address, 'session.start', [sandboxOf({ ...defaultCluster, name: 'Sandbox' })])
+    await callApi(address, 'session.start', [sandboxOf({ ...textbookCluster('raft'), name: 'Sandbox' })])
     const devTools = await page.context().newCDPSession(page)
     const early = await memoryAt(earlyMinutes, page, devTools, app)
     const late = await memoryAt(lateMinutes, page, devTools, app)

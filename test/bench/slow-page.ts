@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import type { SessionFrame } from '../../src/contract/session.ts'
-import { sandboxOf, defaultCluster } from '../../src/core/experiment/sandbox.ts'
+import { sandboxOf, textbookCluster } from '../../src/core/experiment/sandbox.ts'
 import type { Figure } from './figure.ts'
 import { callApi } from './lab-process.ts'
 
@@ -17,7 +17,7 @@ export async function measureSlowPage(
   report: (figure: Figure) => void,
 ): Promise<void> {
   await callApi(address, 'session.start', [
-    { ...sandboxOf(defaultCluster), name: 'Slow page', driver: 'live' },
+    { ...sandboxOf(textbookCluster('raft')), name: 'Slow page', driver: 'live' },
   ])
   await page.locator('[data-testid=phase][data-phase=running]').waitFor({ state: 'attached' })
   await page.getByRole('radio', { name: 'Cluster', exact: true }).click()

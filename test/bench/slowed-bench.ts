@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { defaultCluster, sandboxOf } from '../../src/core/experiment/sandbox.ts'
+import { textbookCluster, sandboxOf } from '../../src/core/experiment/sandbox.ts'
 import { isRoleNote } from '../../src/core/model/note.ts'
 import { sandboxSpeed } from '../../src/core/model/settings/speed.ts'
 import { createHost } from '../../src/host/host.ts'
@@ -10,7 +10,7 @@ import { runExperiment } from '../../src/host/run/run-experiment.ts'
 import { frameWith } from '../runtime/frame-with.ts'
 import { numberText, type Figure } from './figure.ts'
 
-const sandbox = sandboxOf({ ...defaultCluster, name: 'Sandbox' })
+const sandbox = sandboxOf({ ...textbookCluster('raft'), name: 'Sandbox' })
 const [warmUpMs, measuredMs] = [4_000, 10_000]
 const [busyProcesses, runs] = [8, 10]
 

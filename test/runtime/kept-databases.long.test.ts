@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import Database from 'better-sqlite3'
 import { expect, test } from 'vitest'
 import type { SessionFrame } from '../../src/contract/session.ts'
-import { defaultCluster, sandboxOf } from '../../src/core/experiment/sandbox.ts'
+import { textbookCluster, sandboxOf } from '../../src/core/experiment/sandbox.ts'
 import { createHost } from '../../src/host/host.ts'
 import { isSoak } from '../soak.ts'
 import { scratchFolder } from '../unit/host/scratch-folder.ts'
@@ -28,7 +28,9 @@ test("a sandbox's databases can be read in the data folder, during the run and a
     const answered = frameWith(({ events }) =>
       events.some((event) => 'outcome' in event && event.outcome === 'ok'),
     )
-    const state = await host.api['session.start'](sandboxOf({ ...defaultCluster, name: 'Sandbox', nodes: 1 }))
+    const state = await host.api['session.start'](
+      sandboxOf({ ...textbookCluster('raft'), name: 'Sandbox', nodes: 1 }),
+    )
     expect(state.databases).toEqual({ folder: join(dataFolder, 'sandbox'), isKept: true })
     await answered
     entries = loggedEntries(file)

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import type { SessionFrame } from '../../src/contract/session.ts'
-import { introductoryClusters, sandboxOf } from '../../src/core/experiment/sandbox.ts'
+import { textbookCluster, sandboxOf } from '../../src/core/experiment/sandbox.ts'
 import type { InterventionAction } from '../../src/core/model/intervention.ts'
 import { labelLines } from '../../src/core/report/table.ts'
 import type { TraceEvent } from '../../src/core/trace/event.ts'
@@ -29,8 +29,8 @@ afterEach(async () => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-const sandbox = (protocol: keyof typeof introductoryClusters) => ({
-  ...sandboxOf(introductoryClusters[protocol]),
+const sandbox = (protocol: string) => ({
+  ...sandboxOf(textbookCluster(protocol)),
   name: 'steered',
 })
 const act = (intervention: InterventionAction): Promise<unknown> =>

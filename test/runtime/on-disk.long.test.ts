@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { expect, onTestFinished, test } from 'vitest'
-import { introductoryClusters, sandboxOf } from '../../src/core/experiment/sandbox.ts'
+import { textbookCluster, sandboxOf } from '../../src/core/experiment/sandbox.ts'
 import type { DiskTable } from '../../src/core/model/display/disk-table.ts'
 import type { TraceEvent } from '../../src/core/trace/event.ts'
 import { FileReader } from '../../src/drivers/live/cluster/file-reader.ts'
@@ -104,7 +104,7 @@ test.each(Object.keys(references))(
     host.listen('session', (frame) => events.push(...frame.events))
     const until = (matches) => frameWith(host, () => events.some(matches))
     const { databases } = await host.api['session.start']({
-      ...sandboxOf(introductoryClusters[protocol]),
+      ...sandboxOf(textbookCluster(protocol)),
       name: 'files',
     })
     await until(({ kind, outcome }) => kind === 'completed' && outcome === 'ok')

@@ -1,46 +1,30 @@
 import { experimentDefaults, type Experiment } from './experiment.ts'
 import { linkConditions } from '../model/settings/link-condition.ts'
 import { durationSecondsMax } from '../model/settings/run-length.ts'
-import { workloadDefaults } from '../workload/workload.ts'
+import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
+import { withExperimentDefaults } from './experiment-of.ts'
 
-/** The cluster of the default sandbox. Its links are slow enough for messages to be seen in flight. */
-export const defaultCluster: Experiment = {
-  ...experimentDefaults,
-  name: '',
-  protocol: 'raft',
-  config: { heartbeatMs: 100, electionTimeoutMs: 300 },
-  nodes: 5,
-  workload: { ...workloadDefaults, clients: 4, ratePerSecond: 8 },
-  faults: [{ kind: 'delay', links: 'all', meanMs: 20, jitterMs: 10, atMs: 0, untilMs: null }],
-}
+/** Light enough that requests seldom overlap. It has no compare-and-set, which mostly fails and which some systems refuse. */
+const sandboxTraffic = { clients: 3, ratePerSecond: 6, mix: { read: 40, write: 60, cas: 0 } } as const
 
-/** The protocols that a course begins with, each as a cluster to break. */
-export const introductoryClusters = {
-  raft: defaultCluster,
-  paxos: {
-    ...defaultCluster,
-    format: 3,
-    protocol: 'paxos',
-    config: { retryMs: 300, backOffMs: 100 },
-    workload: { ...defaultCluster.workload, kind: 'decree', decrees: 'new' },
-  },
-  // Most of the time some participant has voted and awaits the decision, so a crash of the coordinator leaves it in doubt.
-  'two-phase-commit': {
-    ...defaultCluster,
-    protocol: 'two-phase-commit',
-    config: {},
-    nodes: 4,
-    workload: {
-      ...defaultCluster.workload,
-      kind: 'bank',
-      ratePerSecond: 20,
-      keys: 6,
-      mix: { read: 0, write: 100, cas: 0 },
+/** With this seed, every client begins with a write, and a read soon follows. */
+const sandboxSeed = 148
+
+/** The cluster that a built-in protocol declares, on links that are slow enough for messages to be seen in flight. */
+export function textbookCluster(protocol: string): Experiment {
+  const info = protocolInfoOf({ protocol })
+  return withExperimentDefaults(
+    {
+      name: '',
+      protocol,
+      seed: sandboxSeed,
+      ...info.sandbox,
+      workload: { ...sandboxTraffic, ...info.sandbox?.workload },
+      faults: [{ kind: 'delay', links: 'all', meanMs: 20, jitterMs: 5, atMs: 0, untilMs: null }],
     },
-    faults: [{ kind: 'delay', links: 'all', meanMs: 30, jitterMs: 10, atMs: 0, untilMs: null }],
-  },
-} as const satisfies Record<string, Experiment>
-export type IntroductoryProtocol = keyof typeof introductoryClusters
+    info,
+  )
+}
 
 const sandboxFinalReadRetries = 5
 

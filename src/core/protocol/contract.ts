@@ -17,7 +17,7 @@ import type { NoteTable } from '../model/note.ts'
 import type { MessagePurposes } from '../model/display/purpose.ts'
 import type { NodeFace } from '../model/display/node-face.ts'
 import type { LogKind, NodeView } from '../model/display/node-view.ts'
-import type { Operation, WorkloadId } from '../model/operation.ts'
+import type { DecreeChoice, Operation, WorkloadId } from '../model/operation.ts'
 import type { Specification } from '../model/clients/specification.ts'
 import type { GeneralStrategyName } from '../model/settings/strategy.ts'
 import { literal, type CatalogueText } from '../text/catalogue-text.ts'
@@ -293,6 +293,24 @@ export interface ExternalCapabilities {
   readonly hasUnknownFaultModel?: true
 }
 
+/** The cluster that shows a protocol's idea. experiment/sandbox.ts has the links and the defaults. */
+export interface SandboxDeclaration {
+  readonly nodes: number
+  /** The textbook's variant, with timeouts that suit links of 20 ms. */
+  readonly config?: Config
+  readonly workload?: {
+    readonly kind?: WorkloadId
+    readonly clients?: number
+    readonly ratePerSecond?: number
+    readonly keys?: number
+    readonly accounts?: number
+    readonly decrees?: DecreeChoice
+    readonly mix?: { readonly read: number; readonly write: number; readonly cas: number }
+    readonly targeting?: 'any' | 'home'
+    readonly policy?: { readonly timeoutMs: number; readonly giveUpMs: number }
+  }
+}
+
 /** The ways in which a Byzantine node can falsify a message; see `Protocol.falsify`. */
 export type FalsificationKind = 'equivocate' | 'lie' | 'corrupt'
 
@@ -315,6 +333,8 @@ export interface ProtocolInfo {
   /** The source of a user's protocol. The texts of such a protocol are not in the catalogue. */
   readonly code?: ProtocolCode
   readonly nodeCount: { readonly min: number; readonly max: number; readonly default: number }
+  /** The cluster that Home starts. Every built-in protocol has one. */
+  readonly sandbox?: SandboxDeclaration
   readonly configFields: readonly ConfigField[]
   /** The settings to offer before all others, the more telling one first. */
   readonly strategies?: readonly [StrategySetting, StrategySetting?]

@@ -1,19 +1,9 @@
-import { withExperimentDefaults } from '../../../src/core/experiment/experiment-of.ts'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { RunChecker, type RunAssessment } from '../../../src/core/experiment/run-checker.ts'
 import { runSetup } from '../../../src/core/experiment/run-setup.ts'
-import { introductoryClusters, withoutEnd } from '../../../src/core/experiment/sandbox.ts'
+import { withoutEnd } from '../../../src/core/experiment/sandbox.ts'
 import { dataAnswer } from '../../../src/core/narrative/result/data-answer.ts'
-import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
-
-/** The cluster that Home starts for a protocol, or else its defaults in Set up. */
-export function clusterOf(protocol: string): Experiment {
-  return (
-    Object.values(introductoryClusters).find((cluster) => cluster.protocol === protocol) ??
-    withExperimentDefaults({ name: '', protocol }, protocolInfoOf({ protocol }))
-  )
-}
 
 /** Simulates a sandbox that is finished after `seconds`. `soFar` is its answer just before that, and `final` after. */
 export function sandboxRun(cluster: Experiment, seconds: number) {
@@ -28,5 +18,11 @@ export function sandboxRun(cluster: Experiment, seconds: number) {
     if (event.timeUs >= seconds * 1_000_000) soFar ??= answerOf(checker.assessment({ isUnfinished: true }))
     checker.observe(event)
   }).run()
-  return { soFar: soFar!, final: answerOf(checker.assessment()), history: checker.history }
+  const assessment = checker.assessment()
+  return {
+    soFar: soFar!,
+    final: answerOf(assessment),
+    measures: assessment.measures,
+    history: checker.history,
+  }
 }

@@ -1,13 +1,13 @@
 /** Every sandbox answers "Was the data safe?" under every fault of a node's menu, while it runs and at its end. */
 import { describe, expect, test } from 'vitest'
 import { diskFaults } from '../../../src/core/fault/kinds/index.ts'
-import { introductoryClusters } from '../../../src/core/experiment/sandbox.ts'
+import { textbookCluster } from '../../../src/core/experiment/sandbox.ts'
 import { byzantineBehaviours, type FaultAction } from '../../../src/core/model/fault.ts'
 import { protocolInfos } from '../../../src/core/protocol/protocol-infos.ts'
 import { formatText } from '../../../src/core/text/format.ts'
 import { defaultAction } from '../../../src/renderer/stores/experiment/fault-edits.ts'
 import { isSoak } from '../../soak.ts'
-import { clusterOf, sandboxRun } from './sandbox-run.ts'
+import { sandboxRun } from './sandbox-run.ts'
 
 const [faultSeconds, heldSeconds] = [2, 60]
 
@@ -45,8 +45,8 @@ const unreadable: Record<string, string[]> = {
 }
 
 describe.each(protocolInfos.filter(({ id }) => isSoak || id in sample))('The sandbox of $id', (info) => {
-  const cluster = clusterOf(info.id)
-  const targets = info.id in introductoryClusters ? ['n1', 'n2'] : ['n1']
+  const cluster = textbookCluster(info.id)
+  const targets = ['raft', 'paxos', 'two-phase-commit'].includes(info.id) ? ['n1', 'n2'] : ['n1']
   const menu = targets.flatMap((target) => menuOf(target, info.administers ?? []))
   test.each(menu.filter(([name]) => isSoak || sample[info.id].includes(name)))(
     'has a decided verdict after a minute with: %s',

@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest'
 import type { SessionState } from '../../../src/contract/session.ts'
-import { defaultCluster, isOpenEnded, sandboxOf } from '../../../src/core/experiment/sandbox.ts'
+import { textbookCluster, isOpenEnded, sandboxOf } from '../../../src/core/experiment/sandbox.ts'
 import { createHost, type Host } from '../../../src/host/host.ts'
 import { isSoak } from '../../soak.ts'
 import { scratchFolder } from './scratch-folder.ts'
 
 /** One nearly idle node, so that simulating an hour is cheap. */
 const sandbox = sandboxOf({
-  ...defaultCluster,
+  ...textbookCluster('raft'),
   name: 'Sandbox',
   driver: 'simulated',
   nodes: 1,
   config: { heartbeatMs: 1_000, electionTimeoutMs: 2_000 },
-  workload: { ...defaultCluster.workload, clients: 1, ratePerSecond: 1 },
+  workload: { ...textbookCluster('raft').workload, clients: 1, ratePerSecond: 1 },
 })
 
 function waitForState(host: Host, predicate: (state: SessionState) => boolean): Promise<SessionState> {

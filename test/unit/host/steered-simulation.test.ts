@@ -3,7 +3,7 @@ import { Replayer } from '../../../src/core/debug/replay/replayer.ts'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { checkRun } from '../../../src/core/experiment/run-checker.ts'
 import { runSetup } from '../../../src/core/experiment/run-setup.ts'
-import { introductoryClusters } from '../../../src/core/experiment/sandbox.ts'
+import { textbookCluster } from '../../../src/core/experiment/sandbox.ts'
 import type { Config } from '../../../src/core/protocol/contract.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import type { EventKind, EventOf, TraceEvent } from '../../../src/core/trace/event.ts'
@@ -51,7 +51,7 @@ class Steered {
   }
 }
 
-const { raft } = introductoryClusters
+const raft = textbookCluster('raft')
 const write = { f: 'write', key: 'x', value: 4242 } as const
 
 test('a slowed simulation passes its start-up in real time', () => {
@@ -71,7 +71,7 @@ test('each step of a simulation ends with one delivery or timeout', () => {
 })
 
 test('a coordinator that crashes when its decision is on disk leaves its participants in doubt', () => {
-  const steered = new Steered(introductoryClusters['two-phase-commit'])
+  const steered = new Steered(textbookCluster('two-phase-commit'))
   steered.run.pauseWhen('decisionOnDisk')
   steered.advance(2_000)
   expect(steered.run.frame()).toMatchObject({ phase: 'paused', pace: { pausedAt: { node: 'n1' } } })
@@ -101,7 +101,7 @@ test('with the traffic off, clients send only the requests of the user, which ar
   steered.run.act({ kind: 'traffic', ratePerSecond: 20 })
   const onUs = steered.run.frame().nowUs
   steered.advance(500)
-  expect(new Set(steered.all('invoked', onUs).map(({ client }) => client)).size).toBe(4)
+  expect(new Set(steered.all('invoked', onUs).map(({ client }) => client)).size).toBe(raft.workload.clients)
   const experiment = steered.finish()
   const { measures } = checkRun(experiment, steered.trace)
   expect(experiment.format).toBe(3)
@@ -111,7 +111,7 @@ test('with the traffic off, clients send only the requests of the user, which ar
 
 test('a change of settings must fit the changes before it', () => {
   const { run } = new Steered(raft)
-  run.act({ kind: 'configure', config: { read: 'lease' } })
+  run.act({ kind: 'configure', config: { read: 'lease', checkQuorum: true } })
   expect(() => run.act({ kind: 'configure', config: { checkQuorum: false } })).toThrow(/[Ll]ease/)
 })
 

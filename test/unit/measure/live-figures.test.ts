@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { defaultCluster } from '../../../src/core/experiment/sandbox.ts'
+import { textbookCluster } from '../../../src/core/experiment/sandbox.ts'
 import { measure } from '../../../src/core/measure/measures.ts'
 import { liveLine } from '../../../src/core/report/live-line.ts'
 import { formatText } from '../../../src/core/text/format.ts'
@@ -24,10 +24,10 @@ test('the live figures are the counts and medians of the syncs and restarts, wit
     started(2, 80_000),
   )
   expect(measures.live).toEqual({ syncs: 3, syncMs: 0.3, restarts: 1, restartMs: 80 })
-  expect(formatText(liveLine(defaultCluster, measures), 'en')).toBe(
+  expect(formatText(liveLine(textbookCluster('raft'), measures), 'en')).toBe(
     'Live, on the wall clock: 3 syncs to disk, median 0.30 ms; the restart took 80 ms.',
   )
-  expect(liveLine({ ...defaultCluster, driver: 'simulated' }, measures)).toBeNull()
+  expect(liveLine({ ...textbookCluster('raft'), driver: 'simulated' }, measures)).toBeNull()
 })
 
 test('a restart for the final reads is not counted', () => {
@@ -38,7 +38,7 @@ test('a restart for the final reads is not counted', () => {
 })
 
 test('a light recording does not claim that nothing was synced', () => {
-  const line = liveLine({ ...defaultCluster, recording: 'light' }, measuresOf(started(1, 1)))
+  const line = liveLine({ ...textbookCluster('raft'), recording: 'light' }, measuresOf(started(1, 1)))
   expect(formatText(line, 'en')).toBe('Live, on the wall clock: this recording omits syncs; no restart.')
 })
 

@@ -9,7 +9,8 @@ import { formatText } from '../../../src/core/text/format.ts'
 import { idleRatePerSecond } from '../../../src/core/workload/client-timing.ts'
 import { replay } from '../../../src/host/debug/replay.ts'
 import { openRunFile, readExperiment, writeRunFile } from '../../../src/host/recording/run-file.ts'
-import { clusterOf, sandboxRun } from '../experiment/sandbox-run.ts'
+import { textbookCluster } from '../../../src/core/experiment/sandbox.ts'
+import { sandboxRun } from '../experiment/sandbox-run.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
 import { runExperiment } from '../host/traced-run.ts'
 
@@ -17,7 +18,7 @@ const storedRun = 'test/inputs/compatibility/own-key-0.6.0.faultline'
 
 /** A cluster without traffic, to which the user sends these requests. */
 function typing(protocol: string, kind: WorkloadId, ...texts: string[]): Experiment {
-  const cluster = clusterOf(protocol)
+  const cluster = textbookCluster(protocol)
   const deeds = texts.map(
     (text) =>
       ({

@@ -19,6 +19,7 @@ export const templateInfo: ProtocolInfo = {
     beyond: ['wipe'],
   },
   nodeCount: { min: 1, max: 5, default: 3 },
+  sandbox: { nodes: 3 },
   roles: ({ nodes }) => [
     { key: 'template.role.owner', holders: 'all', nodes: nodes.slice(0, 1) },
     { key: 'template.role.redirector', holders: 'all', nodes: nodes.slice(1) },

@@ -82,6 +82,12 @@ export const consensusLockInfo: ProtocolInfo = {
     beyond: ['wipe'],
   },
   nodeCount: { min: 5, max: 9, default: 6 },
+  // Two workers contend for one lock.
+  sandbox: {
+    nodes: 6,
+    config: { sessionMs: 1500, tickMs: 250, retryMs: 250, heartbeatMs: 150, electionTimeoutMs: 400 },
+    workload: { clients: 2, ratePerSecond: 3, keys: 1, policy: { timeoutMs: 1500, giveUpMs: 3000 } },
+  },
   roleNames: { leader: 'lockLeader', follower: 'other' },
   roles,
   configFields,

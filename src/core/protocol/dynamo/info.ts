@@ -92,6 +92,12 @@ export const dynamoInfo: ProtocolInfo = {
     beyond: ['wipe'],
   },
   nodeCount: { min: 3, max: nodesMax, default: 5 },
+  // More nodes than N, so that keys have different replicas and both sides of a partition can take writes.
+  sandbox: {
+    nodes: 5,
+    config: { timeoutMs: 100, handoffMs: 300, antiEntropy: false },
+    workload: { kind: 'kv' },
+  },
   roles: ({ nodes }) => [{ key: 'dynamo.role.replica', holders: 'all', nodes, isBackup: true }],
   configFields,
   longLinkDefaults: (oneWayMs) => ({ timeoutMs: Math.max(60, timeoutMsFor(oneWayMs)) }),

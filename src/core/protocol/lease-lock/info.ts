@@ -96,6 +96,12 @@ export const leaseLockInfo: ProtocolInfo = {
     beyond: ['wipe'],
   },
   nodeCount: { min: 3, max: nodesMax, default: 5 },
+  // Two workers contend for one lock.
+  sandbox: {
+    nodes: 4,
+    config: { variant: 'fencing', ttlMs: 600, workMs: 50, pollMs: 100, giveUpMs: 1400 },
+    workload: { clients: 2, ratePerSecond: 3, keys: 1, policy: { timeoutMs: 1500, giveUpMs: 3000 } },
+  },
   roleNames: { leader: 'lockStore', follower: 'other' },
   roles,
   configFields,

@@ -61,6 +61,7 @@ export const multiPaxosInfo: ProtocolInfo = {
     beyond: ['wipe'],
   },
   nodeCount: { min: 1, max: 9, default: 3 },
+  sandbox: { nodes: 3, config: { heartbeatMs: 100, suspectMs: 400 }, workload: { kind: 'register' } },
   roleNames: { leader: 'distinguishedProposer', follower: 'acceptor' },
   roles,
   configFields,

@@ -65,6 +65,12 @@ export const paxosInfo: ProtocolInfo = {
     beyond: ['wipe'],
   },
   nodeCount: { min: 1, max: 9, default: 5 },
+  // Two proposers, which also learn, and three acceptors. A decided decree needs no quorum, so each request opens one.
+  sandbox: {
+    nodes: 5,
+    config: { proposers: 2, acceptors: 3, learners: 2, retryMs: 300, backOffMs: 100, catchUpMs: 2000 },
+    workload: { clients: 2, ratePerSecond: 4, decrees: 'new' },
+  },
   roleNames: { leader: 'proposer', follower: 'other' },
   roles,
   configFields,

@@ -58,6 +58,8 @@ export const pbftInfo: ProtocolInfo = {
     beyond: ['wipe'],
   },
   nodeCount: { min: 1, max: 13, default: 4 },
+  // 3f + 1 replicas for f = 1.
+  sandbox: { nodes: 4, config: { statusMs: 300 }, workload: { clients: 2, ratePerSecond: 4 } },
   roleNames: { leader: 'primary', follower: 'backup' },
   roles,
   configFields,

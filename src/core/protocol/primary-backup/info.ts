@@ -97,6 +97,11 @@ export const primaryBackupInfo: ProtocolInfo = {
     beyond: ['wipe'],
   },
   nodeCount: { min: 3, max: 9, default: 4 },
+  sandbox: {
+    nodes: 4,
+    config: { pingMs: 150, checkMs: 450, heartbeatMs: 150 },
+    workload: { kind: 'register' },
+  },
   roleNames: { leader: 'primary', follower: 'other' },
   roles,
   configFields,

@@ -57,6 +57,12 @@ export const publishSubscribeInfo: ProtocolInfo = {
     beyond: ['wipe'],
   },
   nodeCount: { min: 2, max: 9, default: 3 },
+  // A read of a log has a tenth of its weight, so a third of the requests are reads.
+  sandbox: {
+    nodes: 3,
+    config: { resendMs: 200, renewMs: 1000 },
+    workload: { keys: 1, mix: { read: 100, write: 20, cas: 0 } },
+  },
   roleNames: { leader: 'publisher', follower: 'other' },
   roles,
   configFields,

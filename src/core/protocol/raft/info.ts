@@ -106,6 +106,11 @@ export const raftInfo: ProtocolInfo = {
     beyond: ['wipe', 'clock'],
   },
   nodeCount: { min: 1, max: nodesMax, default: 5 },
+  // The paper's Raft. The no-op stays on, or a new leader's reads would wait for a write.
+  sandbox: {
+    nodes: 5,
+    config: { heartbeatMs: 100, electionTimeoutMs: 400, preVote: false, checkQuorum: false },
+  },
   roles,
   configFields,
   strategies: [{ name: 'read' }, { name: 'electionTimeoutMs', values: [150, 500, 1500] }],

@@ -82,6 +82,18 @@ export const shardedCommitInfo: ProtocolInfo = {
     beyond: ['wipe'],
   },
   nodeCount: { min: 3, max: nodesMax, default: nodesMax },
+  // Each shard holds one account, so every transfer spans both.
+  sandbox: {
+    nodes: 9,
+    config: {
+      heartbeatMs: 150,
+      electionTimeoutMs: 400,
+      voteTimeoutMs: 1500,
+      retryMs: 300,
+      inquiryTimeoutMs: 1000,
+    },
+    workload: { clients: 1, ratePerSecond: 3, accounts: 2, policy: { timeoutMs: 1000, giveUpMs: 4000 } },
+  },
   roleNames: { leader: 'coordinator', follower: 'other' },
   roles,
   configFields,

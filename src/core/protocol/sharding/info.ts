@@ -51,6 +51,8 @@ export const shardingInfo: ProtocolInfo = {
     beyond: ['wipe'],
   },
   nodeCount: { min: 3, max: 9, default: 5 },
+  // Each of the three owners holds a key.
+  sandbox: { nodes: 4, config: { retryMs: 500 }, workload: { keys: 4 } },
   roleNames: { leader: 'controller', follower: 'other' },
   roles,
   configFields,

@@ -90,6 +90,8 @@ export const threePhaseCommitInfo: ProtocolInfo = {
     beyond: ['partition', 'pause', 'loss', 'delay', 'reorder', 'wipe', 'clock', 'byzantine'],
   },
   nodeCount: { min: 3, max: 9, default: 4 },
+  // Each participant holds one account, so every transfer spans two nodes.
+  sandbox: { nodes: 4, workload: { clients: 2, ratePerSecond: 4, accounts: 3 } },
   roleNames: { leader: 'coordinator', follower: 'participant' },
   roles: ({ nodes }) => commitRoles('three-phase-commit', nodes),
   configFields,

@@ -72,6 +72,8 @@ export const twoPhaseCommitInfo: ProtocolInfo = {
     beyond: ['wipe'],
   },
   nodeCount: { min: 3, max: 9, default: 4 },
+  // Each participant holds one account, so every transfer spans two nodes.
+  sandbox: { nodes: 4, workload: { clients: 2, accounts: 3 } },
   roleNames: { leader: 'coordinator', follower: 'participant' },
   roles: ({ nodes }) => commitRoles('two-phase-commit', nodes),
   configFields,

@@ -1,6 +1,5 @@
 <script setup lang="ts">
 /** Raft, Paxos and two-phase commit, each with the way to its first walkthrough and to a cluster of it. */
-import type { IntroductoryProtocol } from '../../../core/experiment/sandbox.ts'
 import Icon from '../../kit/Icon.vue'
 import { t } from '../../kit/text.ts'
 import { useSandbox } from '../../stores/actions/use-sandbox.ts'
@@ -12,7 +11,7 @@ const navigation = useNavigation()
 const settings = useSettings()
 const sandbox = useSandbox()
 
-const firstPlays: Readonly<Record<IntroductoryProtocol, string>> = {
+const firstPlays: Readonly<Record<string, string>> = {
   raft: 'raft-election',
   paxos: 'paxos-choose',
   'two-phase-commit': '2pc-commit',

@@ -6,17 +6,13 @@ import { useNotices } from '../ui/notices.ts'
 import { useSettings } from '../ui/settings.ts'
 import { useWorkbench } from '../run/workbench.ts'
 import { useEditor } from '../run/editor.ts'
-import {
-  introductoryClusters,
-  sandboxOf,
-  type IntroductoryProtocol,
-} from '../../../core/experiment/sandbox.ts'
+import { sandboxOf, textbookCluster } from '../../../core/experiment/sandbox.ts'
 import { useStageView } from '../run/stage-views.ts'
 import { sandboxName } from '../experiment/sandbox-name.ts'
 
 export interface Sandbox {
   /** Starts a sandbox, by default of Raft, and opens the workbench. */
-  readonly start: (protocol?: IntroductoryProtocol) => Promise<void>
+  readonly start: (protocol?: string) => Promise<void>
   /** Starts the cluster of the shown run as a sandbox. */
   readonly keepRunning: () => Promise<void>
 }
@@ -44,11 +40,10 @@ export function useSandbox(): Sandbox {
   }
 
   return {
-    start: (protocol = 'raft') =>
-      run({
-        ...introductoryClusters[protocol],
-        name: sandboxName(introductoryClusters[protocol], currentLanguage.value),
-      }),
+    start(protocol = 'raft') {
+      const cluster = textbookCluster(protocol)
+      return run({ ...cluster, name: sandboxName(cluster, currentLanguage.value) })
+    },
     keepRunning: () => run(workbench.wholeExperiment),
   }
 }
