@@ -14,6 +14,7 @@ const laterBundles: { readonly [name: string]: readonly string[] } = {
   'lab-steps': ['labStep'],
   nodes: ['says', 'heading', 'reason', 'rule', 'choice', 'fact', 'meaning', 'lie', 'ring'],
   'on-disk': ['onDisk'],
+  requests: ['request'],
   'theory-pages': ['theoryPage'],
 }
 

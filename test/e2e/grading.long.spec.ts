@@ -67,7 +67,7 @@ test('A lab with a free text is taken, submitted, graded from a zip archive and 
   await expect(row).toContainText('6 of 13 points, 5 pending')
   await expect(app.getByRole('alert')).toContainText('class.zip/b/graded.handin: this file is truncated')
   await expect(app.getByText(text)).toBeVisible()
-  await app.getByRole('spinbutton').fill('4.5')
+  await app.getByPlaceholder(t('grading.pending')).fill('4.5')
   await app.getByRole('textbox', { name: t('grading.column') }).fill('Homework 1')
   await app.getByRole('textbox', { name: t('grading.outOf') }).fill('26')
   expect(String(await downloaded(() => choose('grading.fillGradebook', gradebook)))).toBe(rows('21'))

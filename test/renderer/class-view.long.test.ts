@@ -1,5 +1,5 @@
 import { flushPromises, type VueWrapper } from '@vue/test-utils'
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import type { AppApi } from '../../src/contract/channels.ts'
 import { uploadChunkBytes } from '../../src/contract/history.ts'
 import type { Lab } from '../../src/core/lab/lab.ts'
@@ -74,9 +74,7 @@ async function mountGraded(
 }
 
 async function enter(page: VueWrapper, points: string): Promise<void> {
-  const field = page.find<HTMLInputElement>('input[type=number]')
-  // happy-dom checks the step with a floating-point remainder, which rejects 2.5 for 0.01.
-  vi.spyOn(field.element, 'reportValidity').mockReturnValue(true)
+  const field = page.find<HTMLInputElement>('.give input')
   await field.setValue(points)
   await flushPromises()
 }
@@ -86,7 +84,7 @@ async function storedPoints(): Promise<TeacherPoints[]> {
   const page = await mountGraded(submission({}), [], async (answer, points) => {
     stored.push({ ...answer, points: points! })
   })
-  await enter(page, '2.5')
+  await enter(page, '２。５')
   return stored
 }
 

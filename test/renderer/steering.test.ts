@@ -50,11 +50,20 @@ test('Send refuses nonsense at the field, sends as the selected client, and show
     await flushPromises()
   }
   expect(form.get('input').element.value).toBe('write x 42')
+  await form.get('input').trigger('focus')
+  expect(form.findAll('li .mono').map((line) => line.text())).toEqual([
+    'write KEY VALUE',
+    'read KEY',
+    'cas KEY OLD NEW',
+  ])
   await submit('wirte x 5')
-  expect(form.get('[role=alert]').text()).toBe('Not a valid operation for this workload. Example: write x 42')
+  expect(form.get('[role=alert]').text()).toBe(
+    'This cluster does not take “wirte”. It takes: write, read, cas.',
+  )
   expect(form.get('input').element.value).toBe('wirte x 5')
   await list.findAll('.client')[1]!.trigger('click')
-  await submit('write x 5')
+  await submit('x=5')
+  expect(form.find('li').exists()).toBe(false)
   const deed = {
     kind: 'ask',
     client: 'c2',

@@ -1,9 +1,9 @@
 /** Random requests as a user types them, with keys of their own and values that repeat. */
 import { prng, type Prng } from '../../src/core/base/prng.ts'
 import type { Experiment } from '../../src/core/experiment/experiment.ts'
-import { parseOperation } from '../../src/core/model/display/operation-text.ts'
 import type { Intervention } from '../../src/core/model/intervention.ts'
-import type { WorkloadId } from '../../src/core/model/operation.ts'
+import type { Operation, WorkloadId } from '../../src/core/model/operation.ts'
+import { typedOperation } from '../unit/workload/typed-operation.ts'
 
 const ownKeys = ['y', 'apple', '苹果', '7', 'a/b', 'a.b:c', 'constructor', '__proto__']
 const ownValues = [
@@ -33,11 +33,17 @@ export function withOwnRequests(experiment: Experiment, count: number): Experime
   const requests = Array.from({ length: count }, (): Intervention => ({
     kind: 'ask',
     client: `c${random.integer(1, workload.clients)}`,
-    operation: parseOperation(random.pick(texts()), workload.kind)!,
+    operation: operationOf(random.pick(texts()), workload.kind),
     byUser: true,
     atMs: random.integer(0, durationSeconds * 1000 - 1),
   }))
   return { ...experiment, format: 3, deeds: [...deeds, ...requests].sort((a, b) => a.atMs - b.atMs) }
+}
+
+/** Send refuses an unknown account or a fraction, but an experiment file may have them. */
+function operationOf(text: string, workload: WorkloadId): Operation {
+  const [f, from = '', to = '', amount] = text.split(' ')
+  return f === 'transfer' ? { f, from, to, amount: Number(amount) } : typedOperation(text, workload)!
 }
 
 function typedRequests(workload: WorkloadId, random: Prng): () => string[] {

@@ -1,12 +1,12 @@
 import * as v from 'valibot'
 import type { Json } from '../../core/base/json.ts'
-import type { Operation, TransactionStep } from '../../core/model/operation.ts'
+import { keyLengthMax, type Operation, type TransactionStep } from '../../core/model/operation.ts'
 import { list, mapOf, problem, record, describeValue, text } from './field.ts'
 
 /** Parsed JSON needs no further validation. */
 const json = v.unknown() as v.GenericSchema<unknown, Json>
 
-const key = text(1_000)
+const key = text(keyLengthMax)
 /** One micro-operation of a transaction. Null stands for an unwritten key, so null cannot be written. */
 const step = v.custom<TransactionStep>(
   (value) =>

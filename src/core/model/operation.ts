@@ -112,6 +112,31 @@ export const workloadIds: readonly WorkloadId[] = [
   'members',
 ]
 
+/** The operations of each workload. */
+export const workloadOperations: { readonly [workload in WorkloadId]: readonly Operation['f'][] } = {
+  register: ['read', 'write', 'cas'],
+  kv: ['read', 'write', 'cas'],
+  set: ['add', 'read-set'],
+  lock: ['add', 'read-set'],
+  bank: ['transfer', 'read-balances'],
+  'list-append': ['txn'],
+  'rw-register': ['txn'],
+  counter: ['increment', 'read'],
+  'or-set': ['add', 'remove', 'read-set'],
+  log: ['append', 'read-log'],
+  siblings: ['put', 'read-siblings'],
+  decree: ['propose'],
+  members: ['read-members'],
+  broadcast: ['broadcast'],
+  custom: ['call'],
+  echo: ['echo'],
+  'unique-ids': ['generate'],
+  // Polls are not allowed, because a poll from offsets other than the client's own would look like skipped messages.
+  kafka: ['send'],
+}
+
+export const keyLengthMax = 1_000
+
 /** Whether the workload consists of multi-step transactions. */
 export function isTransactional(workload: WorkloadId): boolean {
   return workload === 'list-append' || workload === 'rw-register'

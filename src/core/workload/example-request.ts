@@ -13,7 +13,7 @@ export interface ExampleContext {
   readonly shapes?: OperationShapes | undefined
 }
 
-/** A text that `parseOperation` accepts, on one of the workload's keys. Empty if the workload has none. */
+/** A text that `readRequest` accepts, on one of the workload's keys. Empty if the workload has none. */
 export function exampleRequest(
   workload: WorkloadId,
   { count, countBefore, shapes = {} }: ExampleContext,

@@ -1,8 +1,7 @@
 <script setup lang="ts">
 import { useTimeoutFn } from '@vueuse/core'
 import { computed, ref, useId, watch } from 'vue'
-import { parseNumberField } from './number-text.ts'
-import { t } from './text.ts'
+import { boundsText, parseNumberField } from './number-text.ts'
 
 /** A number within bounds. Other text is marked and emitted as `reject`, never as `change`. */
 const props = defineProps<{
@@ -10,7 +9,7 @@ const props = defineProps<{
   value: number | null
   min: number
   max: number
-  unit?: string
+  unit?: string | undefined
   optional?: boolean
   disabled?: boolean
   whole?: boolean
@@ -37,11 +36,7 @@ watch(
 )
 
 const number = computed(() => parseNumberField(text.value, props))
-const problem = computed(() => {
-  const { min, max, whole, error } = props
-  if (number.value !== undefined) return error ?? ''
-  return t(whole ? 'editor.wholeRange' : 'editor.range', { min, max })
-})
+const problem = computed(() => (number.value === undefined ? boundsText(props) : (props.error ?? '')))
 
 const pauseMs = 500
 const pause = useTimeoutFn(onChange, pauseMs, { immediate: false })

@@ -5,12 +5,13 @@ import { testSeeds } from '../../../src/core/campaign/code-test.ts'
 import { withEngine } from '../../../src/core/code/engine.ts'
 import { checkExperiment } from '../../../src/core/experiment/check-experiment.ts'
 import { codeExperiment } from '../../../src/core/experiment/code-experiment.ts'
-import { operationText, parseOperation } from '../../../src/core/model/display/operation-text.ts'
+import { operationText } from '../../../src/core/model/display/operation-text.ts'
 import { sequenceOf } from '../../../src/core/narrative/sequence/sequence-of.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { breadth } from '../../soak.ts'
 import { enginesOf, loadProtocolCode, testProtocol } from './sources.ts'
+import { typedOperation } from '../workload/typed-operation.ts'
 
 const source = readFileSync(new URL('../../inputs/lock-server.ts', import.meta.url), 'utf8')
 const lineOf = (text: string): number => source.split('\n').findIndex((line) => line.includes(text)) + 1
@@ -105,7 +106,7 @@ test.each([
 
 test('a typed or stored request must be a declared operation', async () => {
   const code = await loadProtocolCode(source)
-  const parse = (text: string) => parseOperation(text, 'custom', code.manifest.operations)
+  const parse = (text: string) => typedOperation(text, 'custom', code.manifest.operations)
   const lock = { f: 'call', name: 'lock', args: { name: 'a b' } } as const
   expect(parse(operationText(lock))).toEqual(lock)
   expect(parse('holders')).toEqual({ f: 'call', name: 'holders', args: {}, readOnly: true })

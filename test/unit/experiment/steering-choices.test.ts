@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { interventionProblem } from '../../../src/core/experiment/validation/intervention-problem.ts'
-import { parseOperation } from '../../../src/core/model/display/operation-text.ts'
 import { template } from '../../../src/core/protocol/_template/machine.ts'
 import { protocols } from '../../../src/core/protocol/registry.ts'
 import { hasMessage } from '../../../src/core/text/catalogue.ts'
 import { exampleRequest } from '../../../src/core/workload/example-request.ts'
 import { unreadKeyOf } from '../../../src/core/workload/unread-key.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
+import { typedOperation } from '../workload/typed-operation.ts'
 
 test.each([...protocols, template])(
   'the key moments of $id have a text, and name its own notes and tables',
@@ -28,7 +28,7 @@ test.each(protocols)(
     const experiment = validExperiment({ name: 'example', protocol: protocol.id })
     for (const kind of protocol.workloads) {
       const workload = { ...experiment.workload, kind }
-      const operation = parseOperation(exampleRequest(kind, { count: 0, countBefore: 0 }), kind)!
+      const operation = typedOperation(exampleRequest(kind, { count: 0, countBefore: 0 }), kind)!
       expect(
         interventionProblem({ kind: 'ask', client: 'c1', operation }, { ...experiment, workload }, protocol),
       ).toBeNull()
@@ -47,5 +47,5 @@ test.each([
   'transfer a1 a2 10 20',
   '<b>',
 ])('the request "%s" is refused, and no word of it is dropped', (text) =>
-  expect(parseOperation(text, 'kv')).toBeNull(),
+  expect(typedOperation(text, 'kv')).toBeNull(),
 )

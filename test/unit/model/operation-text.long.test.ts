@@ -1,10 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Operation, WorkloadId } from '../../../src/core/model/operation.ts'
-import {
-  requestCells,
-  parseOperation,
-  operationText,
-} from '../../../src/core/model/display/operation-text.ts'
+import { requestCells, operationText } from '../../../src/core/model/display/operation-text.ts'
+import { typedOperation } from '../workload/typed-operation.ts'
 
 describe('An operation typed as text', () => {
   const operations: readonly [WorkloadId, Operation][] = [
@@ -24,12 +21,12 @@ describe('An operation typed as text', () => {
 
   test.each(operations)('round-trips through formatting and parsing: %s %o', (workload, operation) => {
     const text = operationText(operation).replace(' null', '')
-    expect(parseOperation(text, workload)).toEqual(operation)
+    expect(typedOperation(text, workload)).toEqual(operation)
   })
 
   test.each(['', 'write', 'write x', 'read', 'cas x 1', 'add s blue', 'transfer a1 a2', 'drop table'])(
     'is rejected when incomplete or invalid: "%s"',
-    (text) => expect(parseOperation(text, 'kv')).toBeNull(),
+    (text) => expect(typedOperation(text, 'kv')).toBeNull(),
   )
 })
 

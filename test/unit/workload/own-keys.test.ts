@@ -1,7 +1,6 @@
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
-import { parseOperation } from '../../../src/core/model/display/operation-text.ts'
 import type { WorkloadId } from '../../../src/core/model/operation.ts'
 import { dataAnswer } from '../../../src/core/narrative/result/data-answer.ts'
 import { validityFold } from '../../../src/core/protocol/code-validity.ts'
@@ -13,6 +12,7 @@ import { textbookCluster } from '../../../src/core/experiment/sandbox.ts'
 import { sandboxRun } from '../experiment/sandbox-run.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
 import { runExperiment } from '../host/traced-run.ts'
+import { typedOperation } from './typed-operation.ts'
 
 const storedRun = 'test/inputs/compatibility/own-key-0.6.0.faultline'
 
@@ -24,7 +24,7 @@ function typing(protocol: string, kind: WorkloadId, ...texts: string[]): Experim
       ({
         kind: 'ask',
         client: 'c1',
-        operation: parseOperation(text, kind)!,
+        operation: typedOperation(text, kind)!,
         byUser: true,
         atMs: 700,
       }) as const,
@@ -80,7 +80,7 @@ test.each([
 ])("after %s in a user's protocol, the validity of a read of %j is %s", (text, value, isValid) => {
   const fold = validityFold('register', 1_000)
   const common = { process: 0, op: 1, seq: 1, timeUs: 0 }
-  fold.observe({ ...common, kind: 'invoked', client: 'c1', operation: parseOperation(text, 'register')! })
+  fold.observe({ ...common, kind: 'invoked', client: 'c1', operation: typedOperation(text, 'register')! })
   fold.observe({ ...common, kind: 'invoked', client: 'c2', operation: { f: 'read', key: 'y' } })
   const violation = fold.observe({
     ...common,

@@ -2,7 +2,7 @@
 import { unreachable } from '../../base/unreachable.ts'
 import type { InterventionAction, MessagePattern } from '../../model/intervention.ts'
 import { clientIds, nodeIdsOf, type Address } from '../../model/identity.ts'
-import type { Operation, WorkloadId } from '../../model/operation.ts'
+import { workloadOperations, type Operation, type WorkloadId } from '../../model/operation.ts'
 import { problemAt, textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { ProtocolInfo } from '../../protocol/contract.ts'
 import { growthProblem } from '../added-nodes.ts'
@@ -11,29 +11,6 @@ import { driverCapabilities, type Experiment } from '../experiment.ts'
 import { externalInterventionProblem } from './external-problem.ts'
 import { formatNodeRange } from './fault-problem.ts'
 import { nameProblem } from './name-problem.ts'
-
-/** The operations of each workload. */
-const workloadOperations: { readonly [workload in WorkloadId]: readonly Operation['f'][] } = {
-  register: ['read', 'write', 'cas'],
-  kv: ['read', 'write', 'cas'],
-  set: ['add', 'read-set'],
-  lock: ['add', 'read-set'],
-  bank: ['transfer', 'read-balances'],
-  'list-append': ['txn'],
-  'rw-register': ['txn'],
-  counter: ['increment', 'read'],
-  'or-set': ['add', 'remove', 'read-set'],
-  log: ['append', 'read-log'],
-  siblings: ['put', 'read-siblings'],
-  decree: ['propose'],
-  members: ['read-members'],
-  broadcast: ['broadcast'],
-  custom: ['call'],
-  echo: ['echo'],
-  'unique-ids': ['generate'],
-  // Polls are not allowed, because a poll from offsets other than the client's own would look like skipped messages.
-  kafka: ['send'],
-}
 
 /** The first problem, such as `node: "n9" does not exist, …`, or null. Assumes the right shape. */
 export function interventionProblem(

@@ -47,6 +47,7 @@ watchEffect(
     :value="value"
     :min="min"
     :max="max"
+    :unit="unit"
     :whole="whole ?? false"
     :optional="optional ?? false"
     :rejected="editor.rejected[path] ?? null"

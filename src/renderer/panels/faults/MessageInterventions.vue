@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import type { Handling } from '../../../core/model/intervention.ts'
+import { validateNumberInput } from '../../kit/number-text.ts'
 import { t } from '../../kit/text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useMessageInterventions } from '../../stores/actions/use-message-interventions.ts'
@@ -28,6 +29,7 @@ const quickActions = computed<readonly { readonly labelKey: string; readonly han
 const isUnedited = computed(() => Object.keys(edited.value).length === 0)
 const isOpen = ref(false)
 const delayMs = ref(100)
+const delayText = ref(String(delayMs.value))
 /** Only numbers and booleans can be edited, not lists or nested messages. */
 const editable = computed(() => {
   const fields = controls.mark.value?.says ?? {}
@@ -49,7 +51,14 @@ const note = computed(() => {
 
 function edit(name: string, event: Event): void {
   const field = event.target as HTMLInputElement
-  edited.value = { ...edited.value, [name]: field.type === 'checkbox' ? field.checked : Number(field.value) }
+  const value =
+    field.type === 'checkbox' ? field.checked : validateNumberInput(field, { min: -1e15, max: 1e15 })
+  if (value !== undefined && value !== null) edited.value = { ...edited.value, [name]: value }
+}
+
+function setDelay({ target }: Event): void {
+  delayMs.value =
+    validateNumberInput(target as HTMLInputElement, { min: 1, max: 60_000, unit: 'ms' }) ?? delayMs.value
 }
 </script>
 
@@ -77,12 +86,10 @@ function edit(name: string, event: Event): void {
         <label class="name" for="message-delay">{{ t('message.delayBy') }}</label>
         <input
           id="message-delay"
-          v-model.number="delayMs"
+          v-model="delayText"
           class="value mono"
-          type="number"
-          min="1"
-          max="60000"
-          required
+          inputmode="decimal"
+          @change="setDelay"
         />
         <button class="button" type="submit" :disabled="!controls.canAct.value">
           {{ t('message.delay') }}
@@ -102,8 +109,8 @@ function edit(name: string, event: Event): void {
             v-else
             :id="`message-${name}`"
             class="value mono"
-            type="number"
-            :value="value"
+            inputmode="decimal"
+            :value="edited[name] ?? value"
             @change="edit(name, $event)"
           />
         </div>

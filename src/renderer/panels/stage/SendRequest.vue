@@ -1,11 +1,13 @@
 <script setup lang="ts">
 /** Sends the user's own request as the selected client, or else as an idle one. */
-import { computed, ref, shallowRef, watch } from 'vue'
-import { parseOperation } from '../../../core/model/display/operation-text.ts'
+import { onClickOutside } from '@vueuse/core'
+import { computed, ref, shallowRef, useId, useTemplateRef, watch } from 'vue'
 import { clientIds, type ClientId } from '../../../core/model/identity.ts'
 import { exampleRequest } from '../../../core/workload/example-request.ts'
 import { senderAmong } from '../../../core/workload/request-sender.ts'
-import { t } from '../../kit/text.ts'
+import type { RequestContext } from '../../../core/workload/typed/forms.ts'
+import { readRequest } from '../../../core/workload/typed/read-request.ts'
+import { localize, t } from '../../kit/text.ts'
 import { useFaults } from '../../stores/actions/use-faults.ts'
 import { useInjectionDisabledReason } from '../../stores/actions/use-injection-disabled-reason.ts'
 import { useOwnRequest } from '../../stores/run/own-request.ts'
@@ -14,6 +16,8 @@ import { useWorkbench } from '../../stores/run/workbench.ts'
 import { Cancelled } from '../../stores/ui/notices.ts'
 import { useClientSides } from '../topology/use-client-sides.ts'
 import ControlNote from './ControlNote.vue'
+import RequestHelp from './RequestHelp.vue'
+import './request-messages.ts'
 import { useRequestHeading } from './use-request-heading.ts'
 
 /** `tellsResponse`: no heading on the screen follows the request. */
@@ -28,12 +32,16 @@ const sides = useClientSides()
 const purpose = computed(() =>
   selection.client === null ? t('clients.askIdle') : t('clients.ask', { client: selection.client }),
 )
-const shapes = computed(() => workbench.experiment.code?.manifest.operations)
+const context = computed((): RequestContext => ({
+  ...workbench.experiment.workload,
+  shapes: workbench.experiment.code?.manifest.operations,
+  rejectsCas: workbench.protocol?.rejectsCas,
+}))
 const example = computed(() =>
   exampleRequest(workbench.experiment.workload.kind, {
     count: own.all.length,
     countBefore: own.all.filter(({ atMs }) => atMs * 1000 < workbench.nowUs - 10).length,
-    shapes: shapes.value,
+    shapes: context.value.shapes,
   }),
 )
 /** Null while the field holds the example. */
@@ -41,6 +49,11 @@ const typed = ref<string | null>(null)
 const text = computed({ get: () => typed.value ?? example.value, set: (next) => void (typed.value = next) })
 const problem = ref('')
 watch(typed, () => (problem.value = ''), { flush: 'sync' })
+/** The help closes when a request is sent, because it would cover the effect. */
+const isHelpOpen = ref(false)
+const helpId = useId()
+const form = useTemplateRef<HTMLElement>('form')
+onClickOutside(form, closeHelp)
 
 const dismissedUs = shallowRef<number | null>(null)
 const request = useRequestHeading()
@@ -62,13 +75,18 @@ function idleClient(): ClientId {
   )
 }
 
+function closeHelp(): void {
+  isHelpOpen.value = false
+  problem.value = ''
+}
+
 async function send(): Promise<void> {
-  const operation = parseOperation(text.value, workbench.experiment.workload.kind, shapes.value)
-  problem.value =
-    disabledReason.value ?? (operation === null ? t('clients.wrong', { text: example.value }) : '')
-  if (operation === null || problem.value !== '') return
+  const reading = readRequest(text.value, context.value)
+  problem.value = disabledReason.value ?? ('problem' in reading ? localize(reading.problem) : '')
+  if ('problem' in reading || problem.value !== '') return
+  closeHelp()
   try {
-    await sendOperation(selection.client ?? idleClient(), operation)
+    await sendOperation(selection.client ?? idleClient(), reading.operation)
     typed.value = null
     dismissedUs.value = null
   } catch (error) {
@@ -78,20 +96,27 @@ async function send(): Promise<void> {
 </script>
 
 <template>
-  <form v-if="example !== ''" class="send" @submit.prevent="send">
-    <input
-      v-model="text"
-      autocomplete="off"
-      spellcheck="false"
-      :aria-label="purpose"
-      :title="purpose"
-      :aria-invalid="problem !== ''"
-    />
+  <form v-if="example !== ''" ref="form" class="send" @keydown.escape="closeHelp" @submit.prevent="send">
+    <div class="request">
+      <input
+        v-model="text"
+        autocomplete="off"
+        spellcheck="false"
+        :aria-label="purpose"
+        :title="purpose"
+        :aria-invalid="problem !== ''"
+        :aria-describedby="isHelpOpen || problem !== '' ? helpId : undefined"
+        @focus="isHelpOpen = true"
+        @click="isHelpOpen = true"
+        @input="isHelpOpen = true"
+        @blur="isHelpOpen = false"
+      />
+      <RequestHelp v-if="isHelpOpen || problem !== ''" :id="helpId" :context="context" :problem="problem" />
+    </div>
     <button class="button" type="submit" :title="workbench.isPast ? t('clients.branches') : purpose">
       {{ t('clients.send') }}
     </button>
-    <ControlNote v-if="problem !== ''" is-problem @close="problem = ''">{{ problem }}</ControlNote>
-    <ControlNote v-else-if="response !== ''" @close="dismissedUs = request!.sinceUs">
+    <ControlNote v-if="problem === '' && response !== ''" @close="dismissedUs = request!.sinceUs">
       {{ response }}
     </ControlNote>
   </form>
@@ -106,13 +131,19 @@ async function send(): Promise<void> {
   max-width: 250px;
 }
 
-.send > input {
+.request {
+  position: relative;
+  display: flex;
+  flex: 1;
+}
+
+.request > input {
   flex: 1;
   width: 0;
   font-family: var(--mono-family);
 }
 
-.send > input:not([aria-invalid='true']) {
+.request > input:not([aria-invalid='true']) {
   border-color: var(--own-request);
 }
 </style>

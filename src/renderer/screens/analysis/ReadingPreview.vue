@@ -11,6 +11,7 @@ import {
   type Mapping,
   type ValueMap,
 } from '../../../core/history/mapping.ts'
+import { boundsText, parseNumberField, validateNumberInput } from '../../kit/number-text.ts'
 import { localize, t } from '../../kit/text.ts'
 import { chooseFile, readTextFile } from '../../kit/file-dialog.ts'
 import { targetOf, type ReadColumn, type ReadingReport } from '../../../core/history/reading-report.ts'
@@ -29,7 +30,8 @@ const edits = reactive(new Map<string, string>())
 const valueMapInputs = reactive(new Map<string, string>())
 const lenient = ref(analysis.choices.lenient ?? false)
 const order = ref(analysis.choices.order ?? 'auto')
-const clockSkewMs = ref<number | ''>(analysis.choices.clockSkewMs ?? 0)
+const clockSkewMs = ref(String(analysis.choices.clockSkewMs ?? 0))
+const skewBounds = { min: 0, max: 86_400_000, unit: 'ms', optional: true }
 /** One pattern per line. */
 const patterns = ref(analysis.choices.patterns?.join('\n') ?? '')
 const mappingBytesMax = 1_000_000
@@ -116,9 +118,12 @@ function editedMapping(): Mapping {
 }
 
 async function readWith(mapping: Mapping): Promise<void> {
+  const skewMs = parseNumberField(clockSkewMs.value, skewBounds)
+  if (skewMs === undefined)
+    throw new Error(t('text.at', { place: t('analysis.clockSkew'), problem: boundsText(skewBounds) }))
   patterns.value = mapping.patterns?.join('\n') ?? ''
   order.value = mapping.order ?? 'auto'
-  analysis.choices = { ...mapping, lenient: lenient.value, clockSkewMs: Number(clockSkewMs.value) }
+  analysis.choices = { ...mapping, lenient: lenient.value, clockSkewMs: skewMs ?? 0 }
   await analysis.reopen()
 }
 
@@ -221,7 +226,12 @@ async function load(): Promise<void> {
       </label>
       <label class="choice">
         {{ t('analysis.clockSkew')
-        }}<input v-model="clockSkewMs" class="skew" type="number" min="0" step="any" />
+        }}<input
+          v-model="clockSkewMs"
+          class="skew"
+          inputmode="decimal"
+          @change="validateNumberInput($event.target as HTMLInputElement, skewBounds)"
+        />
       </label>
       <label class="choice"><input v-model="lenient" type="checkbox" />{{ t('analysis.lenient') }}</label>
     </div>

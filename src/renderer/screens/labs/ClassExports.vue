@@ -6,7 +6,7 @@ import { checkSize, fileBytesMax } from '../../../contract/text-file.ts'
 import { titleOf } from '../../../core/lab/lab-names.ts'
 import { problemAt } from '../../../core/text/catalogue-text.ts'
 import { classCsv } from '../../../core/report/class-csv.ts'
-import { cellNumber } from '../../../core/report/gradebook/csv-document.ts'
+import { readNumber } from '../../../core/model/settings/typed-number.ts'
 import { fillGradebook, type FilledGradebook } from '../../../core/report/gradebook/fill-gradebook.ts'
 import { readGradebook } from '../../../core/report/gradebook/gradebook.ts'
 import { rosterOf } from '../../../core/report/gradebook/student-match.ts'
@@ -23,7 +23,7 @@ const saveFile = useSaveFile()
 const column = ref('')
 const outOf = ref('')
 const lab = ref('')
-const isOutOfValid = computed(() => outOf.value.trim() === '' || (cellNumber(outOf.value.trim()) ?? 0) > 0)
+const isOutOfValid = computed(() => outOf.value.trim() === '' || (readNumber(outOf.value) ?? 0) > 0)
 
 const messages = shallowRef<Omit<FilledGradebook, 'text'> | null>(null)
 // The messages describe a file that was saved with the previous points.
@@ -47,7 +47,7 @@ async function fill(): Promise<void> {
     const grades = results.gradesFor(rosterOf(gradebook))
     const filled = fillGradebook({ ...gradebook, wasGbk }, grades, results.revisions, currentLanguage.value, {
       column: column.value.trim() || undefined,
-      outOf: cellNumber(outOf.value.trim()) ?? undefined,
+      outOf: readNumber(outOf.value) ?? undefined,
       lab: lab.value || undefined,
     })
     const isSaved = await saveCsv(

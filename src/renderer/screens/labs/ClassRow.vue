@@ -11,6 +11,7 @@ import {
 } from '../../../core/lab/submission.ts'
 import { freeTextId, pointsForSameText } from '../../../core/lab/teacher-points.ts'
 import { uploaderLabel } from '../../../core/lab/uploader.ts'
+import { validateNumberInput } from '../../kit/number-text.ts'
 import { currentLanguage, localize, t } from '../../kit/text.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { useClassResults } from './class-results.ts'
@@ -43,9 +44,10 @@ function earlierPoints(step: GradedStep): string {
 
 function awardPoints(step: GradedStep, { target }: Event): void {
   const field = target as HTMLInputElement
-  if (!field.reportValidity()) return void (field.value = step.pointsPending > 0 ? '' : String(step.points))
+  const points = validateNumberInput(field, { min: 0, max: step.pointsMax, optional: true })
+  if (points === undefined) return void (field.value = step.pointsPending > 0 ? '' : String(step.points))
   results
-    .givePoints(freeTextId(grade, step), field.value === '' ? null : field.valueAsNumber)
+    .givePoints(freeTextId(grade, step), points)
     .catch((error: Error) => notices.showError(t('grading.notStored', { reason: error.message })))
 }
 </script>
@@ -86,10 +88,8 @@ function awardPoints(step: GradedStep, { target }: Event): void {
         <label v-if="step.pointsMax > 0" class="give">
           {{ t('grading.givePoints', { max: step.pointsMax }) }}
           <input
-            type="number"
-            min="0"
-            step="0.01"
-            :max="step.pointsMax"
+            type="text"
+            inputmode="decimal"
             :placeholder="t('grading.pending')"
             :value="step.pointsPending > 0 ? '' : step.points"
             @change="awardPoints(step, $event)"

@@ -34,7 +34,7 @@ function choose(value: number | null): void {
 
 /** The field reports a change only when it is left, but the button's label must follow the typing. */
 function onTyped({ target }: Event): void {
-  const value = parseNumberField((target as HTMLInputElement).value, bounds)
+  const value = parseNumberField((target as HTMLInputElement).value, { ...bounds, unit: unit.value })
   if (value !== undefined) choose(value)
 }
 

@@ -16,7 +16,9 @@ const notices = useNotices()
 
 const lastAnswer = computed(() => labs.progress.answers[step.id]?.last ?? null)
 const typed = ref(String(lastAnswer.value ?? ''))
-const number = computed(() => parseNumberField(typed.value, { min: -1e12, max: 1e12 }))
+const number = computed(() =>
+  parseNumberField(typed.value, { min: -1e12, max: 1e12, unit: step.unit?.[currentLanguage.value] }),
+)
 const isInvalid = computed(() => number.value === undefined && typed.value !== '')
 const isRight = computed(() => isKey(step, lastAnswer.value))
 

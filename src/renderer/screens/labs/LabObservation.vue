@@ -18,7 +18,12 @@ const notices = useNotices()
 const lastAnswer = computed(() => labs.progress.answers[step.id]?.last)
 const saved = computed(() => (lastAnswer.value === undefined ? null : numbersOf(step, lastAnswer.value)))
 const typed = ref(step.figures.map((_figure, index) => String(saved.value?.[index] ?? '')))
-const numbers = computed(() => typed.value.map((text) => parseNumberField(text, { min: -1e12, max: 1e12 })))
+const numbers = computed(() =>
+  step.figures.map((figure, index) => {
+    const unit = 'unit' in figure ? figure.unit?.[currentLanguage.value] : undefined
+    return parseNumberField(typed.value[index] ?? '', { min: -1e12, max: 1e12, unit })
+  }),
+)
 const answer = computed(() =>
   numbers.value.every((number) => typeof number === 'number') ? answerOf(numbers.value) : null,
 )
