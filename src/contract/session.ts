@@ -110,6 +110,9 @@ export interface MessageMark {
   readonly says: MessageFields
   /** The message in its sender's words, if its protocol has them. A recording gives them only on request. */
   readonly words?: CatalogueText
+  /** With the words: the decree, transaction or lock that they are about, and whether they belong to a periodic poll. */
+  readonly subject?: string
+  readonly isHousekeeping?: true
   readonly sentUs: number
   /** The time of its delivery or loss. For a message in flight, its due time in the simulator and null in a live run. */
   readonly endUs: number | null

@@ -7,7 +7,7 @@ import type { CatalogueText } from '../core/text/catalogue-text.ts'
 import type { EventOf } from '../core/trace/event.ts'
 
 /** The part of a protocol that puts its messages into words. */
-export type Speaker = Pick<ProtocolInfo, 'messages' | 'paraphrase' | 'subjectOf'>
+export type Speaker = Pick<ProtocolInfo, 'messages' | 'paraphrase' | 'subjectOf' | 'isHousekeeping'>
 
 /** Summarises a message for display. `says` holds its main fields and `fate` its outcome so far. */
 export function messageMark(
@@ -18,17 +18,23 @@ export function messageMark(
   const { id, seq, from, to, message, timeUs } = sent
   const mark = { id, seq, from, to, type: message.type, says: fieldsOf(message), sentUs: timeUs, endUs, fate }
   const words = speaker === null ? null : wordsOf(speaker, sent)
-  return words === null ? mark : { ...mark, words }
+  return words === null ? mark : { ...mark, ...words }
 }
 
 /** Null for a message that is not the protocol's own, or that a fault has put out of shape. */
-function wordsOf(speaker: Speaker, { from, to, message }: EventOf<'sent'>): CatalogueText | null {
+function wordsOf(
+  speaker: Speaker,
+  { from, to, message }: EventOf<'sent'>,
+): Pick<MessageMark, 'words' | 'subject' | 'isHousekeeping'> | null {
   if (isClient(from) || isClient(to) || !Object.hasOwn(speaker.messages, message.type)) return null
   try {
     const words = speaker.paraphrase?.(message) ?? null
     if (words === null || !isWhole(words)) return null
     const subject = speaker.subjectOf?.(message)
-    return typeof subject === 'string' ? aboutSubject(subject, words) : words
+    return {
+      ...(typeof subject === 'string' ? { words: aboutSubject(subject, words), subject } : { words }),
+      ...(speaker.isHousekeeping?.(message) === true && { isHousekeeping: true }),
+    }
   } catch {
     return null
   }

@@ -26,7 +26,7 @@ import type { FinalCheck, Invariant } from '../trace/invariant.ts'
 import type { ReplicaListener, ReplicaModel } from '../trace/replica-model.ts'
 import type { StoredWrites, WriteListener } from '../trace/stored-writes.ts'
 import type { ProtocolCode } from '../code/manifest.ts'
-import type { Guide, Say } from './guide.ts'
+import type { Guide, RuleDefinition, Say } from './guide.ts'
 import type { ProtocolFigures } from './key-figure.ts'
 import type { DiskLayout } from './on-disk/layout.ts'
 import type { KeyMoment } from './key-moment.ts'
@@ -394,6 +394,8 @@ export interface ProtocolInfo {
    * the catalogue: `raft.invariant.R1`, `raft.mutant.quorum-is-half` and `raft.mutant.quorum-is-half.title`.
    */
   readonly names: { readonly invariant: readonly string[]; readonly mutant: readonly string[] }
+  /** The rules of its guide, in teaching order. Their words are under `rule.<protocol>.<id>`. */
+  readonly rules?: readonly RuleDefinition[]
   /**
    * The purpose of each message type, which determines its style. Client messages are implied. The legend lists
    * them in this order.
@@ -427,6 +429,8 @@ export interface ProtocolInfo {
   paraphrase?(message: Message): CatalogueText | null
   /** The decree, transaction, lock or group that a message is about, if its paraphrase does not say. A bubble begins with it. */
   subjectOf?(message: Message): string | null
+  /** Whether a message belongs to a periodic poll. Like a heartbeat, it then gets no bubble. */
+  isHousekeeping?(message: Message): boolean
   /** A row of a node's disk in plain words, or null. Call it through `rowMeaning`, because a row may be corrupt. */
   explainRow?(row: TableRow): CatalogueText | null
 }

@@ -18,8 +18,6 @@ export type Say<Id extends string = string> = (reason: Id, operands?: Operands) 
 export interface Guide<S = unknown, Id extends string = string> {
   /** Its reasons are worded under `reason.<area>`, and its choices under `choice.<area>`. */
   readonly area: string
-  /** In teaching order. Their words are under `rule.<protocol>.<id>`. */
-  readonly rules: readonly RuleDefinition[]
   /** Every reason that the handlers report, with the rules that it follows from. */
   readonly reasons: { readonly [id in Id]: readonly string[] }
   /** Answers to automatic polls. The board leaves them out of a move that has other reasons. */
@@ -58,6 +56,8 @@ export interface RuleDefinition {
   readonly cites: readonly string[]
   readonly change?: RuleChange
   readonly isExtension?: true
+  /** It depends on time passing by itself, so the board does not list it. */
+  readonly needsClock?: true
   /** False for a variant of the protocol that has no such rule. By default every variant has it. */
   readonly appliesTo?: (variant: Variant) => boolean
 }
@@ -97,16 +97,20 @@ export interface Pictured {
   readonly facts: readonly Fact[]
 }
 
-export function rulesOf({ id: protocol, guide }: Protocol): Rule[] {
-  return (guide?.rules ?? []).map(({ id, cites, change = null, isExtension = false }) => ({
+export function rulesOf({ id, rules = [] }: Protocol): Rule[] {
+  return rules.flatMap((rule) => (rule.needsClock ? [] : wordedRule(id, rule)))
+}
+
+export function wordedRule(protocol: string, { id, cites, change, isExtension }: RuleDefinition): Rule {
+  return {
     id,
     title: textFor(`rule.${protocol}.${id}.title`),
     text: textFor(`rule.${protocol}.${id}.text`),
     cites,
-    isExtension,
-    change,
-    changeText: change === null ? null : textFor(`rule.${protocol}.${id}.switched`),
-  }))
+    isExtension: isExtension ?? false,
+    change: change ?? null,
+    changeText: change === undefined ? null : textFor(`rule.${protocol}.${id}.switched`),
+  }
 }
 
 /** The first decision among a move's reasons that a learner could have taken; null if there is none. */
@@ -149,7 +153,7 @@ export function switched(protocol: Protocol, { mutant, config }: Variant, ids: r
 export function listedRules(protocol: Protocol, board: Variant, switchedIds: readonly string[]): Rule[] {
   const { mutant, config } = switched(protocol, board, switchedIds)
   const variant = { mutant, config: completeConfig(protocol.configFields, config) }
-  const absent = protocol.guide?.rules.filter(({ appliesTo }) => appliesTo?.(variant) === false) ?? []
+  const absent = protocol.rules?.filter(({ appliesTo }) => appliesTo?.(variant) === false) ?? []
   return rulesOf(protocol).filter(
     ({ id }) => switchedIds.includes(id) || !absent.some((rule) => rule.id === id),
   )

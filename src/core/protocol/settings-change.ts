@@ -3,6 +3,7 @@ import { emptyDisk } from '../model/durable.ts'
 import type { NodeId } from '../model/identity.ts'
 import type { Config, NodeContext, Protocol, ProtocolInfo } from './contract.ts'
 import { memoryOf, restoreMemory } from './memory.ts'
+import { keepWatch } from './watched.ts'
 
 /** The parts of a node's context that can change during a run. */
 export type NodeSettings = Pick<NodeContext, 'config' | 'mutant' | 'nodes'>
@@ -12,6 +13,7 @@ export function reconfigured(protocol: Protocol, context: NodeContext, state: un
   const fresh = protocol.create(context, emptyDisk(protocol.tables))
   const restored = restoreMemory(memoryOf(state), fresh)
   protocol.setNodes?.(restored, context.nodes)
+  keepWatch(state, restored)
   return restored
 }
 

@@ -2,6 +2,7 @@
  * Listens to nodes whose run is on the screen: live, in the simulator and in replay. It only reads their inputs and
  * effects, so a watched run has the same trace.
  */
+import type { Reason } from '../model/display/guide.ts'
 import type { NodeActivity, RankedReason, RunningTimer } from '../model/display/node-activity.ts'
 import { faceOf } from '../model/display/node-face.ts'
 import type { NodeView } from '../model/display/node-view.ts'
@@ -12,10 +13,10 @@ import type { Input } from '../model/input.ts'
 import type { Message } from '../model/message.ts'
 import { isRoleNote } from '../model/note.ts'
 import type { ClockSetting } from '../model/settings/clock-setting.ts'
-import type { CatalogueText } from '../text/catalogue-text.ts'
 import { reasonOf } from './commentary.ts'
 import type { Protocol } from './contract.ts'
 import type { Guide, Say } from './guide.ts'
+import { HandledRequests, type WatchedStep } from './handled-requests.ts'
 
 /** The record of one node's state. Times are on the node's own clock. */
 interface Watch {
@@ -24,9 +25,10 @@ interface Watch {
   readonly showsNextTimer: boolean
   readonly spansUs: Map<string, number>
   readonly reasons: Map<RankedReason['rank'], RankedReason>
+  readonly requests: HandledRequests
   isListening: boolean
   /** The weightiest reason of the current step so far. */
-  said: { readonly weight: number; readonly text: CatalogueText } | null
+  said: { readonly weight: number; readonly reason: Reason } | null
 }
 
 const watches = new WeakMap<object, Watch>()
@@ -44,6 +46,7 @@ export function watched(protocol: Protocol, fromUs: () => number = () => 0): Pro
         showsNextTimer: protocol.code !== undefined,
         spansUs: new Map(),
         reasons: new Map(),
+        requests: new HandledRequests(),
         isListening: false,
         said: null,
       }
@@ -51,7 +54,7 @@ export function watched(protocol: Protocol, fromUs: () => number = () => 0): Pro
         const weight = weights.get(id) ?? 0
         // The operands may be parts of the state, so they are worded before the step goes on.
         if (watch.isListening && weight > (watch.said?.weight ?? -1))
-          watch.said = { weight, text: reasonOf(guide!, context, id, operands).text }
+          watch.said = { weight, reason: reasonOf(guide!, context, id, operands) }
       }
       const state = protocol.create(guide === undefined ? context : { ...context, say }, disk)
       watches.set(state as object, watch)
@@ -65,6 +68,12 @@ export function watched(protocol: Protocol, fromUs: () => number = () => 0): Pro
       return effects
     },
   }
+}
+
+/** A node whose settings change gets a new state, but keeps its timers and its past. */
+export function keepWatch(before: unknown, after: unknown): void {
+  const [old, fresh] = [watches.get(before as object), watches.get(after as object)]
+  if (old !== undefined && fresh !== undefined) Object.assign(fresh, old)
 }
 
 /** A decision that a learner could take outweighs another use of a rule, and that outweighs housekeeping. */
@@ -84,15 +93,48 @@ function record(protocol: Protocol, watch: Watch, input: Input, effects: readonl
     if (effect.kind === 'setTimer') watch.spansUs.set(effect.timer, effect.toUs)
     else if (effect.kind === 'cancelTimer') watch.spansUs.delete(effect.timer)
     else if (effect.kind === 'note' && isRoleNote(effect.note)) watch.reasons.clear()
-  if (watch.said === null) return
-  const { weight, text } = watch.said
+  if (!watch.isListening || protocol.guide === undefined) return
+  const subject = subjectOfStep(protocol, input, effects)
+  const reason = rankedReason(protocol, watch, { input, effects, subject })
+  if (reason !== null) watch.reasons.set(reason.rank, reason)
+  watch.requests.observe({ input, effects, subject, reason })
+  watch.said = null
+}
+
+/** The subject of the message that it received, or else of the first that it sent. */
+function subjectOfStep(protocol: Protocol, input: Input, effects: readonly Effect[]): string | null {
+  if (protocol.subjectOf === undefined) return null
+  const message =
+    input.kind === 'received' ? input.message : effects.find((effect) => effect.kind === 'send')?.message
+  try {
+    return (message && protocol.subjectOf(message)) ?? null
+  } catch {
+    // A fault has put the message out of shape.
+    return null
+  }
+}
+
+function rankedReason(
+  protocol: Protocol,
+  watch: Watch,
+  { input, effects, subject }: Omit<WatchedStep, 'reason'>,
+): RankedReason | null {
+  if (watch.said === null) return null
+  const { weight, reason } = watch.said
+  const [rule] = reason.rules
   const rank = isKeyStep(protocol, watch.self, input, effects)
     ? 'key'
     : weight === 0 || isHeartbeatStep(protocol, input, effects)
       ? 'routine'
       : 'ordinary'
-  watch.reasons.set(rank, { rank, atUs: input.nowUs, text })
-  watch.said = null
+  return {
+    rank,
+    atUs: input.nowUs,
+    text: reason.text,
+    ...(rule !== undefined && { rule }),
+    ...(subject !== null && { subject }),
+    ...(input.kind === 'fired' && { isTimeout: true }),
+  }
 }
 
 function isKeyStep(protocol: Protocol, self: NodeId, input: Input, effects: readonly Effect[]): boolean {
@@ -133,6 +175,8 @@ export function activityOf(
     return { name, dueUs: runUs(dueUs), spanUs: Math.round(spanUs / clock.rate) }
   }
   const name = watch.showsNextTimer ? [...timers].sort(([, a], [, b]) => a - b)[0]?.[0] : faceOf(view).timer
-  const reasons = [...watch.reasons.values()].map((reason) => ({ ...reason, atUs: runUs(reason.atUs) }))
-  return { activity: { timer: typeof name === 'string' ? timerOf(name) : null, reasons } }
+  const timed = (reason: RankedReason): RankedReason => ({ ...reason, atUs: runUs(reason.atUs) })
+  const reasons = [...watch.reasons.values()].map(timed)
+  const requests = watch.requests.latest.map((one) => ({ ...one, reason: one.reason && timed(one.reason) }))
+  return { activity: { timer: typeof name === 'string' ? timerOf(name) : null, reasons, requests } }
 }

@@ -5,12 +5,11 @@ import { textFor } from '../../text/catalogue-text.ts'
 import { namesText, type Guide } from '../guide.ts'
 import { valuesText } from './explain.ts'
 import { isReplicaOf } from './preference-list.ts'
-import { questions, reasons, rules, type DynamoReason } from './reasons.ts'
+import { questions, reasons, type DynamoReason } from './reasons.ts'
 import { versionsAt, type DynamoNode } from './state.ts'
 
 export const guide: Guide<DynamoNode, DynamoReason> = {
   area: 'dynamo',
-  rules,
   reasons,
   rewordedBy: {},
   questions,

@@ -17,6 +17,7 @@ import { explain, paraphrase } from './explain.ts'
 import { keyFigures } from './key-figures.ts'
 import { timeoutMsFor } from '../../model/settings/sites.ts'
 import { lateMessageMs } from '../../model/clients/client-contract.ts'
+import { rules } from './reasons.ts'
 
 const nodesMax = 9
 
@@ -122,6 +123,7 @@ export const dynamoInfo: ProtocolInfo = {
     2 * Number(config['handoffMs']) +
     (config['antiEntropy'] === true ? (nodesMax - 1) * Number(config['antiEntropyMs']) : 0),
   guarantees,
+  rules,
   names: {
     invariant: ['D1', 'D2', 'D3', 'D4', 'D6', 'D-Dot', 'D-Repair'],
     mutant: [
@@ -157,6 +159,7 @@ export const dynamoInfo: ProtocolInfo = {
     return write > replicas ? textFor('dynamo.problem.write', { write, copies: replicas }) : null
   },
   paraphrase,
+  isHousekeeping: ({ type }) => type === 'Tree' || type === 'Leaves',
   explain,
   keyFigures,
 }

@@ -4,12 +4,11 @@ import { textFor } from '../../text/catalogue-text.ts'
 import type { Guide } from '../guide.ts'
 import { hasExpired, workerOf } from './face.ts'
 import type { Owner } from './messages.ts'
-import { questions, reasons, rewordedBy, rules, type LockReason } from './reasons.ts'
+import { questions, reasons, rewordedBy, type LockReason } from './reasons.ts'
 import type { LeaseLockNode, Store } from './state.ts'
 
 export const guide: Guide<LeaseLockNode, LockReason> = {
   area: 'lock',
-  rules,
   reasons,
   rewordedBy,
   questions,

@@ -12,6 +12,7 @@ import {
 import { layoutOf } from './membership.ts'
 import type { LeaseLockMessage } from './messages.ts'
 import { explain, explainRow, paraphrase, subjectOf } from './explain.ts'
+import { rules } from './reasons.ts'
 
 const nodesMax = 9
 /**
@@ -116,6 +117,7 @@ export const leaseLockInfo: ProtocolInfo = {
   // Two stores can issue the same token, which fencing cannot detect.
   guarantees: (config) =>
     config['variant'] === 'fencing' && config['replicatedStore'] !== true ? ['counter'] : [],
+  rules,
   names: {
     invariant: ['L1', 'L2', 'L3', 'L4', 'L5'],
     mutant: [

@@ -5,12 +5,11 @@ import type { Fact } from '../../model/display/guide.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import { namesText, type Guide } from '../guide.ts'
-import { questions, reasons, rewordedBy, rules, type MembershipReason } from './reasons.ts'
+import { questions, reasons, rewordedBy, type MembershipReason } from './reasons.ts'
 import type { MembershipNode } from './state.ts'
 
 export const guide: Guide<MembershipNode, MembershipReason> = {
   area: 'membership',
-  rules,
   reasons,
   rewordedBy,
   questions,

@@ -7,6 +7,7 @@ import type { MembershipMessage } from './messages.ts'
 import { explain, headline } from './explain.ts'
 import { paraphrase } from './paraphrase.ts'
 import { detectorTimers } from '../../detect/settings.ts'
+import { rules } from './reasons.ts'
 
 /** The quiet period after the last fault, in which opinions must become accurate (MEM-9). */
 const restMs = 2_500
@@ -85,6 +86,7 @@ export const membershipInfo: ProtocolInfo = {
     if (detector !== 'swim' || oneWayMs <= 10) return {}
     return { probeTimeoutMs: Math.ceil(3 * oneWayMs), intervalMs: Math.ceil(10 * oneWayMs) }
   },
+  rules,
   names: {
     invariant: ['F1', 'F2', 'F3', 'F4', 'F5'],
     mutant: [

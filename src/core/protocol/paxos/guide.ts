@@ -7,12 +7,11 @@ import type { NodeId } from '../../model/identity.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import type { Guide, Observer } from '../guide.ts'
 import { majorityOf } from './membership.ts'
-import { questions, reasons, rewordedBy, rules, type PaxosReason } from './reasons.ts'
+import { questions, reasons, rewordedBy, type PaxosReason } from './reasons.ts'
 import type { PaxosNode } from './state.ts'
 
 export const guide: Guide<PaxosNode, PaxosReason> = {
   area: 'paxos',
-  rules,
   reasons,
   rewordedBy,
   questions,

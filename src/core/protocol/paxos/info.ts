@@ -7,6 +7,7 @@ import { majorityOf, rolesOf } from './membership.ts'
 import type { PaxosMessage } from './messages.ts'
 import { doublingsMax, tables } from './state.ts'
 import { explain, explainRow, headline, paraphrase, subjectOf } from './explain.ts'
+import { rules } from './reasons.ts'
 
 const configFields: readonly ConfigField[] = [
   { kind: 'number', name: 'proposers', default: 0, min: 0, max: 9 },
@@ -84,6 +85,7 @@ export const paxosInfo: ProtocolInfo = {
   workloads: ['decree'],
   sessions: true,
   leadsBriefly: true,
+  rules,
   names: {
     invariant: ['P1', 'P2', 'P3', 'P4', 'P5', 'P6', 'P7', 'P8', 'P9'],
     mutant: [
@@ -111,6 +113,10 @@ export const paxosInfo: ProtocolInfo = {
   configProblem,
   paraphrase,
   subjectOf,
+  isHousekeeping(sent) {
+    const message = sent as PaxosMessage
+    return message.type === 'Pull' || (message.type === 'Chosen' && message.upTo !== null)
+  },
   explain,
   headline,
   explainRow,

@@ -7,12 +7,11 @@ import { lies } from './lies.ts'
 import type { PrePrepare, RequestOrNull } from './messages.ts'
 import { rulesOf } from './mutants.ts'
 import { ordersText, requestText } from './paraphrase.ts'
-import { questions, reasons, rewordedBy, rules, type PbftReason } from './reasons.ts'
+import { questions, reasons, rewordedBy, type PbftReason } from './reasons.ts'
 import type { PbftState } from './state.ts'
 
 export const guide: Guide<PbftState, PbftReason> = {
   area: 'pbft',
-  rules,
   reasons,
   rewordedBy,
   questions,

@@ -6,6 +6,7 @@ import { faultsOf, quorumOf, settingsOf, tables } from './state.ts'
 import type { PbftMessage } from './messages.ts'
 import { explain, paperNames } from './explain.ts'
 import { paraphrase } from './paraphrase.ts'
+import { rules } from './reasons.ts'
 
 const configFields: readonly ConfigField[] = [
   { kind: 'number', name: 'tolerated', default: 0, min: 0, max: 4 },
@@ -72,6 +73,7 @@ export const pbftInfo: ProtocolInfo = {
   ],
   workloads: ['register', 'kv', 'set', 'list-append', 'rw-register'],
   sessions: true,
+  rules,
   names: {
     invariant: ['B1', 'B2', 'B3', 'B4', 'B5', 'B6', 'B7', 'B8', 'B9', 'B10', 'B11'],
     mutant: [

@@ -2,12 +2,11 @@
 import type { Fact } from '../../model/display/guide.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import type { Guide } from '../guide.ts'
-import { questions, reasons, rewordedBy, rules, type BackupReason } from './reasons.ts'
+import { questions, reasons, rewordedBy, type BackupReason } from './reasons.ts'
 import type { PrimaryBackupState } from './state.ts'
 
 export const guide: Guide<PrimaryBackupState, BackupReason> = {
   area: 'backup',
-  rules,
   reasons,
   rewordedBy,
   questions,

@@ -18,6 +18,7 @@ import { modes, tables } from './state.ts'
 import type { PrimaryBackupMessage } from './messages.ts'
 import { explain, explainRow, paraphrase } from './explain.ts'
 import { keyFigures } from './key-figures.ts'
+import { rules } from './reasons.ts'
 
 const configFields: readonly ConfigField[] = [
   { kind: 'choice', name: 'mode', default: 'synchronous', choices: modes },
@@ -115,6 +116,7 @@ export const primaryBackupInfo: ProtocolInfo = {
   workloads: ['kv', 'register', 'set', 'list-append', 'rw-register'],
   sessions: true,
   administers: ['promote'],
+  rules,
   names: {
     invariant: ['PB1', 'PB2', 'PB3', 'PB4', 'PB5', 'PB6', 'PB-Repair'],
     mutant: [

@@ -6,12 +6,11 @@ import type { NodeId } from '../../model/identity.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { namesText, type Guide } from '../guide.ts'
 import { publisherOf } from './membership.ts'
-import { questions, reasons, rewordedBy, rules, type PubSubReason } from './reasons.ts'
+import { questions, reasons, rewordedBy, type PubSubReason } from './reasons.ts'
 import type { PubSubNode } from './state.ts'
 
 export const guide: Guide<PubSubNode, PubSubReason> = {
   area: 'pubSub',
-  rules,
   reasons,
   rewordedBy,
   questions,

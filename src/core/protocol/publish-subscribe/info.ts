@@ -13,6 +13,7 @@ import type { PubSubMessage } from './messages.ts'
 import { explain } from './explain.ts'
 import { paraphrase } from './paraphrase.ts'
 import { keyFigures } from './key-figures.ts'
+import { rules } from './reasons.ts'
 
 const configFields: readonly ConfigField[] = [
   { kind: 'choice', name: 'delivery', default: 'log', choices: ['fire-and-forget', 'log'] },
@@ -77,6 +78,7 @@ export const publishSubscribeInfo: ProtocolInfo = {
   // A client's timeout, then a few rounds of offers and fetches.
   restMs: (config) => 1_000 + 10 * Number(config['resendMs']),
   guarantees: (config) => (config['delivery'] === 'log' ? ['log', 'converged'] : []),
+  rules,
   names: {
     invariant: ['S1', 'S2', 'S3', 'S4'],
     mutant: [

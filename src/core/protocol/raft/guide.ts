@@ -6,12 +6,11 @@ import type { Guide, Observer } from '../guide.ts'
 import { entryText } from './explain.ts'
 import { configurationOf } from './membership.ts'
 import { correctRules } from './mutants.ts'
-import { questions, reasons, rewordedBy, rules, type RaftReason } from './reasons.ts'
+import { questions, reasons, rewordedBy, type RaftReason } from './reasons.ts'
 import { entryAt, isSameEntry, type Entry, type RaftNode } from './state.ts'
 
 export const guide: Guide<RaftNode, RaftReason> = {
   area: 'raft',
-  rules,
   reasons,
   rewordedBy,
   questions,

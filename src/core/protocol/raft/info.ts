@@ -17,6 +17,7 @@ import { leaderElected } from '../key-moment.ts'
 import type { RaftMessage } from './messages.ts'
 import { explain, explainRow, paraphrase } from './explain.ts'
 import { keyFigures } from './key-figures.ts'
+import { rules } from './reasons.ts'
 
 // For the protocols that embed Raft.
 export { paraphrase as paraphraseRaft }
@@ -124,6 +125,7 @@ export const raftInfo: ProtocolInfo = {
   sessions: true,
   fixedMembers: (cluster) => ({ initialVoters: initialMembers(cluster).length }),
   administers: ['transferLeadership', 'addMember', 'addLearner', 'removeMember', 'snapshot'],
+  rules,
   names: {
     invariant: [
       'R1',

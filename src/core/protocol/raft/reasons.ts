@@ -15,6 +15,13 @@ export const rules: readonly RuleDefinition[] = [
   { id: 'confirm-read', cites: ['RAFT-16'], change: { mutant: 'answers-reads-locally' } },
   { id: 'no-op', cites: ['RAFT-9'], isExtension: true, change: { config: { noop: true } } },
   { id: 'pre-vote', cites: ['RAFT-12'], isExtension: true, change: { config: { preVote: true } } },
+  {
+    id: 'check-quorum',
+    cites: ['RAFT-12'],
+    isExtension: true,
+    needsClock: true,
+    change: { config: { checkQuorum: true } },
+  },
 ]
 
 export const reasons = {

@@ -1,12 +1,11 @@
 /** Consistent hashing on the board. */
 import type { Guide } from '../guide.ts'
-import { questions, reasons, rules, type ShardingReason } from './reasons.ts'
+import { questions, reasons, type ShardingReason } from './reasons.ts'
 import { RingObserver } from './ring-observer.ts'
 import type { ShardingState } from './state.ts'
 
 export const guide: Guide<ShardingState, ShardingReason> = {
   area: 'sharding',
-  rules,
   reasons,
   routine: ['nothingNewer'],
   rewordedBy: { 'old-owner-keeps-serving': ['stopsServing'], 'deletes-before-stored': ['keepsCopy'] },

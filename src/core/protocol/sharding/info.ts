@@ -16,6 +16,7 @@ import { tables } from './state.ts'
 import { explain, explainRow } from './explain.ts'
 import { paraphrase } from './paraphrase.ts'
 import { keyFigures } from './key-figures.ts'
+import { rules } from './reasons.ts'
 
 const configFields: readonly ConfigField[] = [
   { kind: 'choice', name: 'placement', default: 'ring', choices: methods },
@@ -69,6 +70,7 @@ export const shardingInfo: ProtocolInfo = {
     initialOwners: Number(config['initialOwners']) || nodes.length - 1,
   }),
   administers: ['addMember', 'removeMember'],
+  rules,
   names: {
     invariant: ['H1', 'H2', 'H3', 'H4'],
     mutant: [

@@ -5,12 +5,11 @@ import { commitOperandText, createCommitObserver } from '../atomic-commitment/gu
 import type { Guide } from '../guide.ts'
 import { statesText } from './explain.ts'
 import type { SiteState } from './messages.ts'
-import { questions, reasons, rewordedBy, rules, type ThreePhaseReason } from './reasons.ts'
+import { questions, reasons, rewordedBy, type ThreePhaseReason } from './reasons.ts'
 import type { ThreePhaseState } from './state.ts'
 
 export const guide: Guide<ThreePhaseState, ThreePhaseReason> = {
   area: 'commit',
-  rules,
   reasons,
   rewordedBy,
   questions,

@@ -7,6 +7,7 @@ import { commitmentPaperNames, explainRow, subjectOf } from '../atomic-commitmen
 import type { ProtocolInfo, ConfigField } from '../contract.ts'
 import type { ThreePhaseMessage } from './messages.ts'
 import { explain, paraphrase } from './explain.ts'
+import { rules } from './reasons.ts'
 
 const configFields: readonly ConfigField[] = [
   { kind: 'choice', name: 'termination', default: 'skeen', choices: ['skeen', 'majority'] },
@@ -104,6 +105,7 @@ export const threePhaseCommitInfo: ProtocolInfo = {
   ],
   workloads: ['bank'],
   sessions: false,
+  rules,
   names: {
     invariant: ['AC1', 'AC2', 'AC3', 'AC4', 'T-Iso', 'T-Conserve', '3N2', '3N3', '3N4'],
     mutant: [

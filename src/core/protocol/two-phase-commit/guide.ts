@@ -3,12 +3,11 @@ import type { Fact } from '../../model/display/guide.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import { commitOperandText, createCommitObserver } from '../atomic-commitment/guide.ts'
 import { namesText, type Guide } from '../guide.ts'
-import { questions, reasons, rewordedBy, rules, type TwoPhaseReason } from './reasons.ts'
+import { questions, reasons, rewordedBy, type TwoPhaseReason } from './reasons.ts'
 import type { TwoPhaseState } from './state.ts'
 
 export const guide: Guide<TwoPhaseState, TwoPhaseReason> = {
   area: 'commit',
-  rules,
   reasons,
   rewordedBy,
   questions,

@@ -6,6 +6,7 @@ import { commitmentPaperNames, explainRow, subjectOf } from '../atomic-commitmen
 import type { ProtocolInfo, ConfigField } from '../contract.ts'
 import type { TwoPhaseMessage } from './messages.ts'
 import { explain, paraphrase } from './explain.ts'
+import { rules } from './reasons.ts'
 
 const configFields: readonly ConfigField[] = [
   { kind: 'number', name: 'voteTimeoutMs', default: 400, min: 5, max: 10_000 },
@@ -86,6 +87,7 @@ export const twoPhaseCommitInfo: ProtocolInfo = {
   ],
   workloads: ['bank'],
   sessions: false,
+  rules,
   names: {
     invariant: ['AC1', 'AC2', 'AC3', 'AC4', 'T-Iso', 'T-Conserve', 'T-Presume'],
     mutant: [

@@ -1,0 +1,115 @@
+/** A protocol's rules as a run has switched them, and the interventions that switch them. */
+import type { Rule, RuleChange } from '../model/display/guide.ts'
+import { interventionsBefore, type InterventionAction } from '../model/intervention.ts'
+import {
+  completeConfig,
+  mutantKey,
+  type ConfigField,
+  type ConfigValue,
+  type ProtocolInfo,
+} from '../protocol/contract.ts'
+import { wordedRule, type Variant } from '../protocol/guide.ts'
+import { textFor } from '../text/catalogue-text.ts'
+import type { Experiment } from './experiment.ts'
+
+export type SettingsChange = InterventionAction & { readonly kind: 'configure' }
+
+export interface RuleSwitch extends Rule {
+  /** `bug`: an injected bug that no listed rule stands for. */
+  readonly kind: 'rule' | 'extension' | 'bug'
+  /** From 1; null unless it is a rule. */
+  readonly number: number | null
+  /** Whether its change is in effect: a rule is then off, and an extension or a bug is on. */
+  readonly isSwitched: boolean
+  /** When it last changed; null if it is as the run began. */
+  readonly sinceMs: number | null
+  /** It was restored because another one was switched: a run has one injected bug at a time. */
+  readonly isDisplaced: boolean
+  /** The intervention that flips it; null if it has no switch. */
+  readonly flip: SettingsChange | null
+}
+
+type SwitchedRun = Pick<Experiment, 'config' | 'mutant' | 'deeds'>
+type TimedVariant = Variant & { readonly atMs: number }
+
+/** After the run's interventions before that time. A protocol without rules lists all its injected bugs. */
+export function ruleSwitches(info: ProtocolInfo, run: SwitchedRun, atMs = Infinity): RuleSwitch[] {
+  const history = variantsOf(info, run, atMs)
+  const current = history.at(-1)!
+  // A bug hides no rule, so that the numbers stay the same.
+  const rules = (info.rules ?? [])
+    .filter(
+      ({ appliesTo, change }) =>
+        appliesTo?.({ ...current, mutant: null }) !== false || isInEffect(change ?? null, current),
+    )
+    .map((rule) => wordedRule(info.id, rule))
+  const bugs = info.names.mutant
+    .filter((bug) => rules.length === 0 || history.some(({ mutant }) => mutant === bug))
+    .filter((mutant) => !rules.some(({ change }) => isInEffect(change, { mutant, config: {} })))
+    .map((mutant) => bugAsRule(info, mutant))
+  const numbered = rules.filter(({ isExtension }) => !isExtension)
+  return [...rules, ...bugs].map((rule): RuleSwitch => {
+    const { change } = rule
+    const isSwitched = isInEffect(change, current)
+    const before = history.findLastIndex((variant) => isInEffect(change, variant) !== isSwitched)
+    const since = before < 0 ? null : history[before + 1]!
+    const isBug = change !== null && 'mutant' in change
+    return {
+      ...rule,
+      kind: bugs.includes(rule) ? 'bug' : rule.isExtension ? 'extension' : 'rule',
+      number: numbered.indexOf(rule) + 1 || null,
+      isSwitched,
+      sinceMs: since?.atMs ?? null,
+      isDisplaced: isBug && !isSwitched && since === current && current.mutant !== null,
+      flip: change && {
+        kind: 'configure',
+        ...(isSwitched ? reverseOf(change, history[before], info) : change),
+      },
+    }
+  })
+}
+
+function variantsOf({ configFields }: ProtocolInfo, run: SwitchedRun, atMs: number): TimedVariant[] {
+  const history = [{ mutant: run.mutant, config: completeConfig(configFields, run.config), atMs: 0 }]
+  for (const change of interventionsBefore(run.deeds ?? [], atMs)) {
+    if (change.kind !== 'configure') continue
+    const last = history.at(-1)!
+    const { mutant = last.mutant, config } = change
+    history.push({ mutant, config: { ...last.config, ...config }, atMs: change.atMs })
+  }
+  return history
+}
+
+function isInEffect(change: RuleChange | null, { mutant, config }: Variant): boolean {
+  if (change === null) return false
+  if ('mutant' in change) return change.mutant === mutant
+  return Object.entries(change.config).every(([name, value]) => config[name] === value)
+}
+
+/** Settings return to their values `before` the change, if the run did not begin with it. */
+function reverseOf(
+  change: RuleChange,
+  before: Variant | undefined,
+  { configFields }: ProtocolInfo,
+): Omit<SettingsChange, 'kind'> {
+  if ('mutant' in change) return { mutant: null }
+  const values = configFields
+    .filter(({ name }) => name in change.config)
+    .map(
+      (field) =>
+        [field.name, before?.config[field.name] ?? otherValue(field, change.config[field.name]!)] as const,
+    )
+  return { config: Object.fromEntries(values) }
+}
+
+function otherValue(field: ConfigField, value: ConfigValue): ConfigValue {
+  if (field.default !== value) return field.default
+  if (field.kind === 'flag') return !field.default
+  return field.kind === 'number' ? field.min : field.choices.find((choice) => choice !== value)!
+}
+
+function bugAsRule(info: ProtocolInfo, mutant: string): Rule {
+  const key = mutantKey(info, mutant)
+  const words = { title: textFor(`${key}.title`), text: textFor(key), changeText: null }
+  return { id: mutant, ...words, cites: [], isExtension: false, change: { mutant } }
+}
