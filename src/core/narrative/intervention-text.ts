@@ -39,6 +39,10 @@ function actionText(intervention: InterventionAction, protocol: string | undefin
     case 'configure':
       return textFor('deed.configure', { settings: changesText(intervention, protocol) })
     case 'ask':
+      if (intervention.byUser === true && intervention.node !== undefined) {
+        const { client, operation, node } = intervention
+        return textFor('deed.ownRequest.to', { client, operation: operationText(operation), node })
+      }
       return textFor(intervention.byUser === true ? 'deed.ownRequest' : 'deed.ask', {
         client: intervention.client,
         operation: operationText(intervention.operation),

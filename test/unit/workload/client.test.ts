@@ -243,3 +243,32 @@ describe('a client', () => {
     expect(sentRequests(fire(0))).toEqual(['n1#1', 'n2#1', 'n3#1'])
   })
 })
+
+describe('the user’s request to a chosen node', () => {
+  const send = (node?: string): ClientEffect[] =>
+    stepClient(client, { kind: 'prompted', nowUs: 0, operation: { f: 'read', key: 'x' }, node, byUser: true })
+
+  test('waits for the workload’s operation, and keeps its node', () => {
+    fire(0)
+    expect(send('n3')).toEqual([])
+    expect(sentRequests(reply({ kind: 'done', value: null }, 50))).toEqual(['n3#2'])
+  })
+
+  test('follows no redirect, and the workload goes on at the home node', () => {
+    send('n3')
+    const next = reply({ kind: 'redirected', to: 'n2', reason: 'not the leader' }, 50, 'n3')
+    expect([completions(next), sentRequests(next)]).toEqual([['0 fail'], ['n1#2']])
+  })
+
+  test('is given up after giveUpMs', () => {
+    expect(send('n3').at(-1)).toEqual({ kind: 'setTimer', fromUs: 300, toUs: 300 })
+    expect(completions(fire(300))).toEqual(['0 info'])
+  })
+
+  test('makes way for the user’s next request, unlike one to any node', () => {
+    send('n3')
+    const next = send()
+    expect([completions(next), sentRequests(next)]).toEqual([['0 info'], ['n1#2']])
+    expect(send('n2')).toEqual([])
+  })
+})

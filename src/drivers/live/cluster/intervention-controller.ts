@@ -46,7 +46,7 @@ export class InterventionController {
 
   /**
    * Applies an intervention. Returns it in a repeatable form, or a string (without a full stop) that says why it had no
-   * effect. If the run is paused, nodes and clients apply it when the run resumes.
+   * effect. If the run is paused, nodes apply it when the run resumes.
    */
   async act(
     intervention: InterventionAction,
