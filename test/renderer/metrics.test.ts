@@ -116,10 +116,7 @@ describe('The deadline', () => {
   test('of two compared runs is the longer one', async () => {
     showRun('done')
     const runs = [200, 800].map((deadlineMs) => runDetail({ measures: { ...measures, deadlineMs } }))
-    const shared = useSharedDeadline(
-      () => runs,
-      () => expect.unreachable(),
-    )
+    const shared = inSetup(() => useSharedDeadline(() => runs))
     await flushPromises()
     expect(shared.details.value.map((run) => [run.measures.deadlineMs, run.measures.availability])).toEqual([
       [800, 1],

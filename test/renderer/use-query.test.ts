@@ -92,8 +92,26 @@ test.each([0, 1])('an overdue read is reported until a response comes, after %i 
   expect([data.value, error.value]).toEqual(['a0', null])
 })
 
+test('the interval delays the next request about the same subject only', async () => {
+  const { sent, show, end } = playheadQuery({ intervalMs: 300 })
+  await end(0)
+  await show({ atUs: 1 })
+  expect(sent).toEqual(['a0'])
+  vi.advanceTimersByTime(300)
+  await show({ run: 'b' })
+  expect(sent).toEqual(['a0', 'a1', 'b1'])
+})
+
+test('a failed read that is withdrawn and wanted again is sent again, without its old error', async () => {
+  const { error, sent, show, end } = playheadQuery()
+  await end(0, 'Refused.')
+  await show({ atUs: null })
+  await show({ atUs: 0 })
+  expect([error.value, sent]).toEqual([null, ['a0', 'a0']])
+})
+
 test('a query ends with its scope', async () => {
-  const { scope, sent, show, end } = playheadQuery()
+  const { scope, sent, show, end } = playheadQuery({ intervalMs: 300 })
   await show({ atUs: 1 })
   scope.stop()
   await end(0, 'Refused.')

@@ -34,5 +34,16 @@ watch(
   border-left: 3px solid var(--violation);
   background: var(--raised);
   overflow-wrap: anywhere;
+
+  /* A run that ends can refuse a read just before its last frame withdraws that read. */
+  animation: withheld 300ms step-end;
+}
+
+@keyframes withheld {
+  from {
+    height: 0;
+    padding: 0;
+    visibility: hidden;
+  }
 }
 </style>

@@ -1,12 +1,14 @@
 <script setup lang="ts">
 /** The adapter of a real system. It cannot be typed: the user chooses it in a dialog or on the command line. */
-import { computed, onMounted } from 'vue'
+import { computed } from 'vue'
 import { t } from '../../kit/text.ts'
 import { useSystemTest } from '../../stores/actions/use-system-test.ts'
 import { useAdapter } from '../../stores/experiment/adapter.ts'
 import { useEditor } from '../../stores/run/editor.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { useSettings } from '../../stores/ui/settings.ts'
+import { useQuery } from '../../stores/host/use-query.ts'
+import ReadFailure from '../../kit/ReadFailure.vue'
 
 const adapter = useAdapter()
 const editor = useEditor()
@@ -18,14 +20,14 @@ const hint = computed(() => {
   if (adapter.path !== null) return 'system.adapterWarning'
   return hasDialog.value ? 'system.chooseAdapter' : 'system.serveAdapter'
 })
-
-onMounted(() => adapter.refresh().catch(notices.showError))
+const { error } = useQuery(adapter.refresh, () => [])
 </script>
 
 <template>
   <div v-if="editor.lock === null" class="section small" data-testid="adapter">
     <code v-if="adapter.path !== null" class="mono">{{ adapter.path }}</code>
-    <p class="soft">{{ t(hint) }}</p>
+    <ReadFailure v-if="error" :error="error" />
+    <p v-else class="soft">{{ t(hint) }}</p>
     <button v-if="hasDialog" class="button" type="button" @click="adapter.choose().catch(notices.showError)">
       {{ t('processes.choose') }}
     </button>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The program of a Maelstrom test and its arguments: typed, chosen as a file, or one of the samples. */
-import { computed, onMounted, shallowRef, useTemplateRef, watchPostEffect } from 'vue'
+import { computed, useTemplateRef, watchPostEffect } from 'vue'
 import { launchText } from '../../../contract/launch.ts'
 import type { MaelstromSample } from '../../../contract/maelstrom.ts'
 import { maelstromSettings } from '../../../core/model/external/maelstrom-settings.ts'
@@ -12,6 +12,8 @@ import { useSettings } from '../../stores/ui/settings.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
 import { useMaelstromProgram } from '../../stores/experiment/maelstrom-program.ts'
 import { useEditor } from '../../stores/run/editor.ts'
+import { useQuery } from '../../stores/host/use-query.ts'
+import ReadFailure from '../../kit/ReadFailure.vue'
 
 const maelstrom = useMaelstromProgram()
 const draft = useDraft()
@@ -19,21 +21,15 @@ const editor = useEditor()
 const binField = useTemplateRef('bin')
 const settings = useSettings()
 const notices = useNotices()
-const samples = shallowRef<readonly MaelstromSample[]>([])
+const { data: samples, error } = useQuery('maelstrom.samples', () => [])
 const bugArgument = '--bug'
-
-onMounted(() =>
-  apiClient()
-    .request('maelstrom.samples')
-    .then((all) => (samples.value = all), notices.showError),
-)
 
 const nameOf = ({ workload, language }: MaelstromSample): string => `${workload} (${language})`
 const command = computed(() => launchText([maelstrom.program.bin, ...maelstrom.program.args]))
 const workload = computed(() => maelstromSettings(editor.experiment)?.workload)
 /** A sample sets the workload, which is possible only in the draft. */
 const availableSamples = computed(() =>
-  samples.value.filter((candidate) => editor.lock === null || candidate.workload === workload.value),
+  (samples.value ?? []).filter((candidate) => editor.lock === null || candidate.workload === workload.value),
 )
 const choices = computed(() => [
   { value: '', label: t('processes.ownProgram') },
@@ -111,6 +107,7 @@ async function chooseFile(): Promise<void> {
       :choices="choices"
       @change="chooseSample"
     />
+    <ReadFailure :error="error" />
     <div v-if="sample !== undefined" class="field">
       <span />
       <label class="beside"><input v-model="hasBug" type="checkbox" />{{ t('processes.bug') }}</label>

@@ -1,14 +1,12 @@
 <script setup lang="ts">
-import { computed, shallowRef, watch } from 'vue'
-import type { MessageMark } from '../../../contract/session.ts'
-import { apiClient } from '../../api/api-client.ts'
-import { latestOnly } from '../../kit/latest-only.ts'
+import { computed } from 'vue'
 import { secondsText } from '../../kit/time-text.ts'
 import { t } from '../../kit/text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
-import { useNotices } from '../../stores/ui/notices.ts'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useSession } from '../../stores/run/session.ts'
+import { useQuery } from '../../stores/host/use-query.ts'
+import ReadFailure from '../../kit/ReadFailure.vue'
 
 /** The messages to and from the node: a sample of the newest, or all of them when the playhead is in the past. */
 const { node } = defineProps<{ node: string }>()
@@ -21,24 +19,17 @@ const isRecorded = computed(
   () => workbench.mode === 'replay' || (workbench.isPast && !workbench.isLightRecording),
 )
 /** The messages up to the playhead, newest first. */
-const recorded = shallowRef<readonly MessageMark[]>([])
-const fetchMessages = latestOnly(
-  async ({ id, untilUs }: { readonly id: string; readonly untilUs: number }) => {
-    const query = { fromUs: 0, untilUs, node, countMax: shownMax }
-    recorded.value = (await apiClient().request('runs.messages', id, query)).sample
-  },
-)
-watch(
-  () => [isRecorded.value, workbench.runId, workbench.nowUs, node] as const,
-  ([shouldFetch, id, nowUs]) => {
-    if (shouldFetch && id !== null)
-      fetchMessages({ id, untilUs: Math.round(nowUs) }).catch(useNotices().showError)
-  },
-  { immediate: true },
+const { data: recorded, error } = useQuery(
+  'runs.messages',
+  () =>
+    isRecorded.value && workbench.runId !== null
+      ? [workbench.runId, { fromUs: 0, untilUs: Math.round(workbench.nowUs), node, countMax: shownMax }]
+      : null,
+  { subject: () => [workbench.runId, node] },
 )
 const marks = computed(() =>
   isRecorded.value
-    ? recorded.value
+    ? (recorded.value?.sample ?? [])
     : session.receivedMessages
         .filter((mark) => (mark.from === node || mark.to === node) && mark.sentUs <= workbench.nowUs)
         .slice(-shownMax)
@@ -47,7 +38,8 @@ const marks = computed(() =>
 </script>
 
 <template>
-  <p v-if="marks.length === 0" class="empty">{{ t('inspector.noMessages') }}</p>
+  <ReadFailure v-if="error" :error="error" />
+  <p v-else-if="marks.length === 0" class="empty">{{ t('inspector.noMessages') }}</p>
   <table v-else class="grid-table mono">
     <thead>
       <tr>

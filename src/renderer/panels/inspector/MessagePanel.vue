@@ -17,11 +17,10 @@ import MessageMark from '../topology/MessageMark.vue'
 import NextSteps from './NextSteps.vue'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useMessageLabels } from '../../stores/run/use-message-labels.ts'
-import {
-  useMessageInterventions,
-  useSyncSelectedMessage,
-} from '../../stores/actions/use-message-interventions.ts'
+import { useMessageInterventions } from '../../stores/actions/use-message-interventions.ts'
 import { usePlayhead } from '../../stores/actions/use-playhead.ts'
+import ReadFailure from '../../kit/ReadFailure.vue'
+import { useSyncSelectedMessage } from '../../stores/run/use-sync-selected-message.ts'
 
 /** The selected message: its content, status, causes and consequences. */
 const workbench = useWorkbench()
@@ -83,8 +82,7 @@ const unavailableReason = computed(() => {
   if (workbench.protocol?.external !== undefined) return t('processes.noCauses')
   if (causes.result?.divergence !== undefined)
     return localize(divergenceNotice(causes.result.divergence, 'causes'))
-  if (causes.result !== null) return ''
-  if (causes.problem !== '') return causes.problem
+  if (causes.result !== null || causes.error !== null) return ''
   if (causes.request !== null) return t('message.stepping')
   return t('message.light')
 })
@@ -154,6 +152,7 @@ const unavailableReason = computed(() => {
         </template>
       </dl>
       <p v-if="unavailableReason !== ''" class="soft small unknown">{{ unavailableReason }}</p>
+      <ReadFailure :error="causes.error" />
       <MessageInterventions />
       <NextSteps />
     </div>

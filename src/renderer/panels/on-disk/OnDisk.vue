@@ -17,6 +17,7 @@ import FileTables from './FileTables.vue'
 import ShowFiles from './ShowFiles.vue'
 import { useAnsweredTable } from './use-answered-table.ts'
 import { useFileNames } from './use-file-names.ts'
+import ReadFailure from '../../kit/ReadFailure.vue'
 
 const workbench = useWorkbench()
 const onDisk = useOnDisk()
@@ -64,7 +65,7 @@ watch(
     ref="root"
     class="on-disk"
     :aria-label="t('onDisk.title')"
-    :aria-busy="onDisk.isStale && onDisk.problem === ''"
+    :aria-busy="onDisk.isStale && onDisk.error === null"
     data-testid="on-disk"
   >
     <header class="head">
@@ -94,7 +95,7 @@ watch(
       <p>{{ t(`onDisk.${absence}`) }}</p>
       <div class="faces"><MarkupView v-for="(markup, i) in faces" :key="i" :markup="markup" /></div>
     </div>
-    <p v-else-if="onDisk.problem !== ''" class="instead" role="status">{{ onDisk.problem }}</p>
+    <ReadFailure v-else-if="onDisk.error" :error="onDisk.error" />
     <FileTables v-else-if="listing" :listing="listing" />
     <DiskGrid v-else-if="table" :table="table" />
     <LoadingNote v-else />

@@ -1,61 +1,46 @@
 <script setup lang="ts">
 /** The last lines that a node's process wrote to its standard error, up to the playhead. */
-import { computed, ref, shallowRef, watch } from 'vue'
+import { computed } from 'vue'
 import type { NodeId } from '../../../core/model/identity.ts'
 import { isStderrNote } from '../../../core/model/external/process-note.ts'
-import { apiClient } from '../../api/api-client.ts'
-import { latestOnly } from '../../kit/latest-only.ts'
 import { t } from '../../kit/text.ts'
 import { secondsText } from '../../kit/time-text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
-import { throttled } from '../../kit/scoped-timing.ts'
+import { useQuery } from '../../stores/host/use-query.ts'
+import ReadFailure from '../../kit/ReadFailure.vue'
 
 const { node } = defineProps<{ node: NodeId }>()
 const workbench = useWorkbench()
 
 const shownMax = 200
 const refreshMs = 300
-const fetchedLines = shallowRef<readonly { seq: number; timeUs: number; line: string }[]>([])
-const problem = ref('')
-const lines = computed(() => fetchedLines.value.filter(({ timeUs }) => timeUs <= workbench.nowUs))
 /** A failed run has no recording. */
 const runId = computed(() =>
   workbench.isLightRecording || workbench.phase === 'failed' ? null : workbench.runId,
 )
 
-const fetchLines = latestOnly(async ({ id, untilUs }: { readonly id: string; readonly untilUs: number }) => {
-  try {
+const { data, error } = useQuery(
+  'runs.window',
+  () => {
+    if (runId.value === null || workbench.phase === 'starting') return null
+    const untilUs = Math.ceil(workbench.nowUs)
     const query = { fromUs: 0, untilUs, nearUs: untilUs, countMax: shownMax, node }
-    const { events } = await apiClient().request('runs.window', id, {
-      ...query,
-      lanes: ['details'],
-      kinds: ['noted'],
-    })
-    if (runId.value !== id) return
-    problem.value = ''
-    fetchedLines.value = events.flatMap((event) =>
-      event.kind === 'noted' && isStderrNote(event.note)
-        ? { seq: event.seq, timeUs: event.timeUs, line: event.note.line }
-        : [],
-    )
-  } catch (error) {
-    if (runId.value === id) problem.value = error instanceof Error ? error.message : String(error)
-  }
-})
-watch(runId, () => ([fetchedLines.value, problem.value] = [[], '']))
-watch(
-  [runId, () => workbench.nowUs, () => workbench.phase],
-  throttled(refreshMs, () => {
-    const [id, { nowUs, phase }] = [runId.value, workbench]
-    if (id !== null && phase !== 'starting') void fetchLines({ id, untilUs: Math.ceil(nowUs) })
-  }),
-  { immediate: true },
+    return [runId.value, { ...query, lanes: ['details'], kinds: ['noted'] }] as const
+  },
+  { subject: () => [runId.value, node], revision: () => workbench.phase, intervalMs: refreshMs },
+)
+const lines = computed(() =>
+  (data.value?.events ?? []).flatMap((event) =>
+    event.kind === 'noted' && isStderrNote(event.note) && event.timeUs <= workbench.nowUs
+      ? { seq: event.seq, timeUs: event.timeUs, line: event.note.line }
+      : [],
+  ),
 )
 </script>
 
 <template>
   <p v-if="workbench.isLightRecording" class="empty">{{ t('processes.stderrLight') }}</p>
-  <p v-else-if="problem !== ''" class="empty" role="status">{{ problem }}</p>
+  <ReadFailure v-else-if="error" :error="error" />
   <p v-else-if="lines.length === 0" class="empty">{{ t('processes.stderrNone') }}</p>
   <div v-else class="stderr">
     <p class="section small soft">{{ t('processes.stderrAbout', { count: shownMax }) }}</p>

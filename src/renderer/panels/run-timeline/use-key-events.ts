@@ -46,7 +46,7 @@ export function useKeyEvents(): KeyEvents {
   })
   const opening = computed(() => {
     const { summary } = narrated.value
-    if (isDone.value && !summaries.isStored) return undefined
+    if (summaries.pending) return undefined
     return summary === null
       ? null
       : openingEvent(

@@ -1,20 +1,18 @@
 /** Loads the messages of the visible time span. */
-import { computed, shallowRef, watch, type ComputedRef } from 'vue'
+import { computed, type ComputedRef } from 'vue'
 import type { MessageSample } from '../../../contract/session.ts'
 import { apiClient } from '../../api/api-client.ts'
-import { latestOnly } from '../../kit/latest-only.ts'
-import { useNotices } from '../../stores/ui/notices.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { receivedWithin } from '../../stores/run/received-messages.ts'
 import { useSession } from '../../stores/run/session.ts'
 import type { Span } from '../../stores/run/time-view.ts'
 import { useTimelineView } from '../../stores/run/timeline-view.ts'
+import { useQuery } from '../../stores/host/use-query.ts'
 
 /** More lines than this are unreadable. */
 const shownMax = 4_000
 
 interface LoadedMessages extends MessageSample, Span {
-  readonly runId: string
   readonly hasTimestamps: boolean
 }
 
@@ -28,15 +26,12 @@ export function useSpanMessages(wantsTimestamps: () => boolean): ComputedRef<Spa
   const view = useTimelineView()
   const workbench = useWorkbench()
   const session = useSession()
-  const loaded = shallowRef<LoadedMessages | null>(null)
   const runId = computed(() => {
     const isWritten = workbench.phase === 'done' || view.span.untilUs < workbench.elapsedUs
     return workbench.mode === 'replay' || (isWritten && !workbench.isLightRecording) ? workbench.runId : null
   })
 
-  const fetchMessages = latestOnly(async ({ id, span }: { readonly id: string; readonly span: Span }) => {
-    const timestamps = wantsTimestamps()
-    if (coversSpan(loaded.value, id, span) && (loaded.value!.hasTimestamps || !timestamps)) return
+  async function read(id: string, span: Span, timestamps: boolean): Promise<LoadedMessages> {
     // Fetch a margin on both sides, for panning.
     const marginUs = Math.round((span.untilUs - span.fromUs) / 4)
     const fromUs = Math.max(0, Math.round(span.fromUs) - marginUs)
@@ -44,32 +39,28 @@ export function useSpanMessages(wantsTimestamps: () => boolean): ComputedRef<Spa
     const query = { fromUs, untilUs, node: null, countMax: shownMax, timestamps }
     const writtenUs = workbench.phase === 'done' ? untilUs : Math.min(untilUs, workbench.elapsedUs)
     const found = await apiClient().request('runs.messages', id, query)
-    if (runId.value === id)
-      loaded.value = { ...found, fromUs, untilUs: writtenUs, runId: id, hasTimestamps: timestamps }
-  })
-  watch(
-    [runId, () => view.span, wantsTimestamps],
-    ([id, span]) => {
-      if (id !== null) fetchMessages({ id, span }).catch(useNotices().showError)
+    return { ...found, fromUs, untilUs: writtenUs, hasTimestamps: timestamps }
+  }
+  const { data: loaded } = useQuery(
+    read,
+    () => (runId.value === null ? null : [runId.value, view.span, wantsTimestamps()]),
+    {
+      subject: () => workbench.runId,
+      covers: (messages) => coversSpan(messages, view.span) && (messages.hasTimestamps || !wantsTimestamps()),
     },
-    { immediate: true },
   )
   return computed(() => {
     if (runId.value === null)
       return { ...receivedWithin(session.receivedMessages, view.span, shownMax), isLoaded: true }
-    if (loaded.value?.runId !== runId.value) return { sample: [], of: 0, isLoaded: false }
+    if (loaded.value === undefined) return { sample: [], of: 0, isLoaded: false }
     const { fromUs, untilUs } = view.span
-    const isLoaded = coversSpan(loaded.value, runId.value, {
-      fromUs,
-      untilUs: Math.min(untilUs, workbench.elapsedUs),
-    })
+    const isLoaded = coversSpan(loaded.value, { fromUs, untilUs: Math.min(untilUs, workbench.elapsedUs) })
     return { ...loaded.value, isLoaded }
   })
 }
 
 /** A complete result covers every span inside it. A sample does not, because zooming in reveals more. */
-function coversSpan(loaded: LoadedMessages | null, id: string, { fromUs, untilUs }: Span): boolean {
-  if (loaded === null || loaded.runId !== id) return false
+function coversSpan(loaded: LoadedMessages, { fromUs, untilUs }: Span): boolean {
   const isWithin = loaded.fromUs <= fromUs && loaded.untilUs >= untilUs
   const isClose = untilUs - fromUs > (loaded.untilUs - loaded.fromUs) / 2
   return isWithin && (loaded.of <= loaded.sample.length || isClose)

@@ -75,7 +75,7 @@ export function useWindowContent(
   const protocol = computed(() => protocolInfoOf(workbench.experiment))
 
   const history = computed(() => {
-    const events = savedEvents.value ?? workbench.feedEvents
+    const events = savedEvents.data.value ?? workbench.feedEvents
     return {
       states: nodeStates(workbench.ids, events, hasStableLeader(protocol.value)),
       notes: roleNotesOf(workbench.ids, events),

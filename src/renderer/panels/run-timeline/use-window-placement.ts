@@ -1,19 +1,16 @@
 /** Keeps Timeline's window and the playhead together, and opens them on the event that matters. */
-import { computed, onScopeDispose, watch, type ComputedRef } from 'vue'
-import type { MessageSample } from '../../../contract/session.ts'
+import { computed, shallowRef, watch, type ComputedRef } from 'vue'
 import type { KeyMoment } from '../../../core/narrative/key-moments.ts'
-import { apiClient } from '../../api/api-client.ts'
 import { usePlayhead } from '../../stores/actions/use-playhead.ts'
-import { receivedWithin } from '../../stores/run/received-messages.ts'
 import { useReplay } from '../../stores/run/replay.ts'
 import { useSession } from '../../stores/run/session.ts'
 import { useTimelineView } from '../../stores/run/timeline-view.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
-import { useNotices } from '../../stores/ui/notices.ts'
 import { candidacyStartUs } from './key-events.ts'
-import { hasEnoughMessages, messageWindowUs, type Motion } from './message-window.ts'
 import type { KeyEvents } from './use-key-events.ts'
 import { throttled } from '../../kit/scoped-timing.ts'
+import { useQuery } from '../../stores/host/use-query.ts'
+import { useWindowMeasure } from './use-window-measure.ts'
 
 export interface WindowPlacement {
   /** The window moves with the present of a run in progress. */
@@ -24,9 +21,6 @@ export interface WindowPlacement {
 
 /** Places in the window, as fractions of its length. `buildUp` is the room before an election for its candidacy. */
 const fractions = { event: 0.45, buildUp: 0.4, now: 0.9, playing: 0.1 }
-const sampleMax = 2_000
-/** The distances from the playhead within which to search for messages, nearest first. */
-const searchRadiiUs = [500_000, 30_000_000]
 /** For a run without recorded messages. */
 const defaultLengthUs = 1_000_000
 const retryIntervalMs = 1_000
@@ -36,44 +30,34 @@ export function useWindowPlacement({ opening, chosen }: KeyEvents): WindowPlacem
   const session = useSession()
   const replay = useReplay()
   const view = useTimelineView()
-  const notices = useNotices()
   const seek = usePlayhead()
   const isFollowing = computed(() => session.isActive && !workbench.isPast)
-  /** Counts the attempts to size the window, of which only the latest may take effect. */
-  let attempts = 0
-  onScopeDispose(() => attempts++)
-  /** A run that has just started has too few messages to size the window by. */
-  let isSized = true
-
-  async function messagesNear(id: string, atUs: number, radiusUs: number): Promise<MessageSample> {
-    const span = { fromUs: Math.max(0, atUs - radiusUs), untilUs: atUs + radiusUs }
-    if (isFollowing.value) return receivedWithin(session.receivedMessages, span, sampleMax)
-    if (workbench.isLightRecording || workbench.phase === 'failed') return { sample: [], of: 0 }
-    return apiClient().request('runs.messages', id, { ...span, node: null, countMax: sampleMax })
-  }
+  const measure = useWindowMeasure(isFollowing)
+  /** The run, the time and the motion for which the window was last asked to be sized. */
+  const asked = shallowRef<Parameters<typeof measure> | null>(null)
+  watch(
+    () => workbench.runId,
+    () => (asked.value = null),
+    { flush: 'sync' },
+  )
+  const size = useQuery(measure, () => asked.value, { onData: ({ lengthUs }) => place(lengthUs) })
+  watch(size.error, (error) => error !== null && place(null))
 
   async function fit(): Promise<void> {
-    const [attempt, id, atUs] = [++attempts, workbench.runId, Math.round(workbench.nowUs)]
-    if (id === null) return
+    if (workbench.runId === null) return
     const isMoving = isFollowing.value ? workbench.phase !== 'paused' : replay.isPlaying
-    const motion: Motion = isMoving ? 'moving' : 'still'
-    let lengthUs: number | null = null
-    try {
-      for (const radiusUs of searchRadiiUs) {
-        const { sample, of: total } = await messagesNear(id, atUs, radiusUs)
-        lengthUs = messageWindowUs(sample, atUs, motion, total / sample.length)
-        isSized = hasEnoughMessages(sample, motion)
-        if (isSized) break
-      }
-    } catch (error) {
-      notices.showError(error)
-    }
-    if (attempt !== attempts || id !== workbench.runId) return
+    asked.value = [workbench.runId, Math.round(workbench.nowUs), isMoving ? 'moving' : 'still']
+    await size.retry()
+  }
+
+  function place(lengthUs: number | null): void {
+    const [id, atUs, motion] = asked.value!
     const buildUpUs = (atUs - candidacyStartUs(workbench.feedEvents, atUs)) / fractions.buildUp
     // A window that moves with the clock cannot be read if it is shorter.
-    const length = isMoving
-      ? Math.max(lengthUs ?? 0, defaultLengthUs)
-      : Math.max(lengthUs ?? defaultLengthUs, buildUpUs)
+    const length =
+      motion === 'moving'
+        ? Math.max(lengthUs ?? 0, defaultLengthUs)
+        : Math.max(lengthUs ?? defaultLengthUs, buildUpUs)
     view.place(workbench.nowUs, isFollowing.value ? fractions.now : fractions.event, length)
     view.placedRunId = id
   }
@@ -121,7 +105,10 @@ export function useWindowPlacement({ opening, chosen }: KeyEvents): WindowPlacem
   })
   watch(
     () => session.receivedMessages,
-    throttled(retryIntervalMs, () => isFollowing.value && !isSized && !workbench.isLightRecording && fit()),
+    throttled(
+      retryIntervalMs,
+      () => isFollowing.value && size.data.value?.isProvisional && !workbench.isLightRecording && fit(),
+    ),
   )
   // The cards and the names of the lanes are those at the playhead, so it never leaves the window.
   watch(

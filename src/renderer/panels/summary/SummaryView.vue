@@ -22,16 +22,29 @@ import ResultWarnings from '../result/ResultWarnings.vue'
 import { useStepView } from '../timeline/use-workbench-chart.ts'
 import SequenceDiagram from './SequenceDiagram.vue'
 import SummaryDetails from './SummaryDetails.vue'
-import { usePictures } from './use-pictures.ts'
-import { useSequence } from './use-sequence.ts'
+import { useSelection } from '../../stores/run/selection.ts'
+import { useDeadlines } from '../../stores/library/deadlines.ts'
+import { verdictState } from '../../kit/verdict-state.ts'
+import { useQuery } from '../../stores/host/use-query.ts'
+import ReadFailure from '../../kit/ReadFailure.vue'
 
 const workbench = useWorkbench()
 const summaryStore = useRunSummary()
 const stage = useStageView()
 const seek = usePlayhead()
-const { violation, sequence, isFetching } = useSequence()
+const selection = useSelection()
+const deadlines = useDeadlines()
 const isDone = computed(() => workbench.phase === 'done')
-const savedEvents = useClusterEvents(() => (isDone.value ? workbench.runId : null))
+const savedId = computed(() => (isDone.value ? workbench.runId : null))
+/** The violation of the selected check, or else of the one that decides the run. */
+const violation = computed(() => {
+  const shown = selection.check ?? verdictState(workbench.verdicts, workbench.phase).check
+  return workbench.verdicts?.find(({ answer, check }) => answer === 'illegal' && check === shown)
+})
+const sequence = useQuery('runs.sequence', () =>
+  savedId.value === null || violation.value === undefined ? null : [savedId.value, violation.value.check],
+)
+const savedEvents = useClusterEvents(() => savedId.value)
 const { width } = useElementSize(useTemplateRef<HTMLElement>('content'))
 const { height: pageHeight } = useElementSize(useTemplateRef<HTMLElement>('root'), { width: 0, height: 660 })
 
@@ -60,7 +73,13 @@ const wholePage = computed(() => {
   const { experiment, measures, verdicts } = workbench
   if (measures === null || summaryStore.summary === null) return null
   const durationUs = isRunning.value ? workbench.endUs : workbench.elapsedUs
-  const run = { experiment, measures, verdicts, durationUs, events: savedEvents.value ?? summaryStore.events }
+  const run = {
+    experiment,
+    measures,
+    verdicts,
+    durationUs,
+    events: savedEvents.data.value ?? summaryStore.events,
+  }
   return resultPage(run, summaryStore.summary, currentLanguage.value)
 })
 const stepView = useStepView()
@@ -68,16 +87,20 @@ const stepView = useStepView()
 const narrowed = computed(() => wholePage.value && stepView()?.narrowed(wholePage.value))
 const page = computed(() => narrowed.value?.page ?? wholePage.value)
 const wantsSequence = computed(() => stage.showsCounterexample || showsSequence(workbench.verdicts))
-const shownSequence = computed(() => (wantsSequence.value ? sequence.value : null))
-const fetchedPictures = usePictures()
-const pictures = computed(() => (stage.showsCounterexample ? [] : (fetchedPictures.value ?? [])))
+const shownSequence = computed(() => (wantsSequence.value ? (sequence.data.value ?? null) : null))
+const fetchedPictures = useQuery(
+  'runs.pictures',
+  () => (savedId.value === null ? null : [savedId.value, ...deadlines.parameter(savedId.value)]),
+  // A lab's hidden bug (`secret`) may be revealed while its run is open.
+  { revision: () => workbench.experiment.secret },
+)
+const pictures = computed(() => (stage.showsCounterexample ? [] : (fetchedPictures.data.value ?? [])))
 const isLoading = computed(
   () =>
-    isDone.value &&
-    (!summaryStore.isStored ||
-      savedEvents.value === null ||
-      fetchedPictures.value === null ||
-      (wantsSequence.value && isFetching.value)),
+    summaryStore.pending ||
+    savedEvents.pending.value ||
+    fetchedPictures.pending.value ||
+    (wantsSequence.value && sequence.pending.value),
 )
 /** The chart's height depends only on the page's, so that nothing moves when the pictures arrive. */
 const chartShare = 0.56
@@ -117,6 +140,7 @@ async function goTo(atUs: number): Promise<void> {
   <div ref="root" class="summary" data-testid="result" :aria-busy="isLoading">
     <div ref="content" class="content" data-picture>
       <p v-if="workbench.stop" class="stopped" data-testid="stopped">{{ localize(workbench.stop) }}</p>
+      <ReadFailure :error="summaryStore.error" />
       <p v-if="!answers" class="empty">{{ t('page.empty') }}</p>
       <div v-else-if="answers.length > 0" :aria-live="isRunning ? 'off' : 'polite'" data-testid="story-head">
         <MarkupView :markup="answersMarkup(answers, width)" />
@@ -140,6 +164,7 @@ async function goTo(atUs: number): Promise<void> {
         pins-axis
         @seek="goTo"
       />
+      <ReadFailure :error="fetchedPictures.error.value" />
       <ol v-if="pictures.length > 0" class="pictures" :aria-label="t('page.pictures')">
         <li v-for="(picture, i) in pictures" :key="i">
           <ResultPicture

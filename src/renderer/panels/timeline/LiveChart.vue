@@ -69,7 +69,7 @@ const latest = useInTurn('chart', () => ({
   run: {
     ...run.value,
     faults: faults.value,
-    ...(hasLanes.value && { events: savedEvents.value ?? workbench.feedEvents }),
+    ...(hasLanes.value && { events: savedEvents.data.value ?? workbench.feedEvents }),
     ...(hasClients.value && { requests: requests.value }),
   },
   options: {

@@ -1,15 +1,14 @@
 /** Loads the client requests of the visible time span. */
 import { refThrottled } from '@vueuse/core'
-import { computed, shallowRef, watch, type ComputedRef } from 'vue'
-import type { EventWindow, WindowQuery } from '../../../contract/run.ts'
+import { computed, type ComputedRef } from 'vue'
+import type { WindowQuery } from '../../../contract/run.ts'
 import type { ClientRequest } from '../../../core/report/result/chart-rows.ts'
-import { apiClient } from '../../api/api-client.ts'
 import { indexAfter } from '../../kit/index-after.ts'
-import { latestOnly } from '../../kit/latest-only.ts'
 import { requestsOf } from './requests.ts'
 import { useSession } from '../../stores/run/session.ts'
 import type { Span } from '../../stores/run/time-view.ts'
 import type { TimelineRun } from '../../stores/run/timeline-run.ts'
+import { useQuery } from '../../stores/host/use-query.ts'
 
 /** More bars than this are unreadable and slow to draw. */
 const eventsMax = 6_000
@@ -27,34 +26,27 @@ export function useRequests(
     run().phase === 'done' || (span()?.fromUs ?? Infinity) <= session.expired.untilUs ? run().runId : null
   /** A request that overlaps the span may start or end this far outside it. */
   const marginUs = (): number => run().experiment.workload.policy.giveUpMs * 1000
-  const recorded = shallowRef<(EventWindow & { readonly id: string }) | null>(null)
-  const fetchWindow = latestOnly(async ({ id, fromUs, untilUs }: Span & { readonly id: string }) => {
+  function parameters(): [string, WindowQuery] | null {
+    const [id, shown] = [recordedId(), span()]
+    if (id === null || shown === null) return null
     const query: WindowQuery = {
-      fromUs: Math.max(0, Math.floor(fromUs - marginUs())),
-      untilUs: Math.ceil(untilUs + marginUs()),
+      fromUs: Math.max(0, Math.floor(shown.fromUs - marginUs())),
+      untilUs: Math.ceil(shown.untilUs + marginUs()),
       countMax: eventsMax,
       nearUs: null,
       lanes: ['operations'],
       kinds: null,
       node: null,
     }
-    const found = await apiClient().request('runs.window', id, query)
-    if (recordedId() === id) recorded.value = { ...found, id }
-  })
-  watch(
-    [recordedId, span],
-    // A run that was deleted meanwhile keeps the requests already loaded.
-    ([id, shown]) => {
-      if (id !== null && shown !== null) fetchWindow({ ...shown, id }).catch(() => undefined)
-    },
-    { immediate: true },
-  )
+    return [id, query]
+  }
+  const { data: recorded } = useQuery('runs.window', parameters, { subject: recordedId })
   const throttledOperations = refThrottled(
     computed(() => session.operations),
     updateIntervalMs,
   )
   return computed(() => {
-    if (recorded.value?.id === recordedId())
+    if (recorded.value !== undefined)
       return recorded.value.of > recorded.value.events.length ? null : requestsOf(recorded.value.events)
     const shown = span()
     if (shown === null || run().runId !== session.state?.runId) return []

@@ -1,12 +1,10 @@
 /** The messages in flight in the shown run, whether it is running, playing back or paused. */
-import { computed, shallowRef, watch, type ComputedRef } from 'vue'
+import { computed, type ComputedRef } from 'vue'
 import type { MessageMark, MessageSample } from '../../../contract/session.ts'
-import { apiClient } from '../../api/api-client.ts'
-import { latestOnly } from '../../kit/latest-only.ts'
-import { useNotices } from '../../stores/ui/notices.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useReplay } from '../../stores/run/replay.ts'
 import { useSession } from '../../stores/run/session.ts'
+import { useQuery } from '../../stores/host/use-query.ts'
 
 export interface ShownMessages {
   /** Sent since the previous frame. */
@@ -27,21 +25,15 @@ export function useMessagesInFlight(): ShownMessages {
   const session = useSession()
   const replay = useReplay()
   const isReplay = computed(() => workbench.mode === 'replay')
-  const recorded = shallowRef<readonly MessageMark[]>([])
-
-  const fetchMessages = latestOnly(async ({ id, atUs }: { readonly id: string; readonly atUs: number }) => {
-    const query = { fromUs: atUs, untilUs: atUs, node: null, countMax: frozenMax, words: true }
-    const { sample } = await apiClient().request('runs.messages', id, query)
-    // The run was replaced or resumed during the request.
-    if (workbench.runId === id && !replay.isPlaying) recorded.value = sample
-  })
-  watch(
-    () => [replay.isPlaying ? null : workbench.pastRunId, workbench.nowUs] as const,
-    ([id, nowUs], before) => {
-      if (id !== before?.[0]) recorded.value = []
-      if (id !== null) fetchMessages({ id, atUs: Math.round(nowUs) }).catch(useNotices().showError)
+  const stillRunId = computed(() => (replay.isPlaying ? null : workbench.pastRunId))
+  const { data: recorded } = useQuery(
+    'runs.messages',
+    () => {
+      if (stillRunId.value === null) return null
+      const atUs = Math.round(workbench.nowUs)
+      return [stillRunId.value, { fromUs: atUs, untilUs: atUs, node: null, countMax: frozenMax, words: true }]
     },
-    { immediate: true },
+    { subject: () => stillRunId.value },
   )
 
   // A paused run still sends frames, which must not keep the page redrawing.
@@ -58,7 +50,7 @@ export function useMessagesInFlight(): ShownMessages {
       return session.receivedMessages.filter(
         ({ sentUs, endUs }) => sentUs <= pastUs && (endUs === null || endUs > pastUs),
       )
-    if (workbench.isPast) return replay.isPlaying ? null : recorded.value
+    if (workbench.isPast) return replay.isPlaying ? null : (recorded.value?.sample ?? [])
     if (workbench.phase !== 'paused') return session.isActive ? null : []
     return session.receivedMessages.filter(({ fate }) => fate === null)
   }

@@ -29,7 +29,7 @@ export function useShownNodes(): {
       !workbench.isLightRecording &&
       !replay.isPlaying &&
       !snapshots.isCurrent &&
-      snapshots.problem === '',
+      snapshots.error === null,
   )
   const nodes = computed(() => {
     if (snapshots.snapshot === null) return workbench.nodes

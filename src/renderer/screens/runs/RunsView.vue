@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import type { RunSummary } from '../../../contract/run.ts'
 import Icon from '../../kit/Icon.vue'
 import { currentLanguage, t } from '../../kit/text.ts'
@@ -58,13 +58,11 @@ const selected = computed(() => runs.runs.filter(({ id }) => selectedIds.value.i
 const only = computed(() => (selected.value.length === 1 ? selected.value[0] : undefined))
 const canCompare = computed(() => selected.value.length === 2)
 
-onMounted(() => notices.attempt(runs.load))
+void runs.load()
 // A run that ends while the list is on the screen appears in it.
 watch(
   () => session.state?.phase,
-  (phase) => {
-    if (phase === 'done') void notices.attempt(runs.load)
-  },
+  (phase) => phase === 'done' && runs.load(),
 )
 
 function toggleSelected(id: string): void {

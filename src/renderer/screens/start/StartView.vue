@@ -1,23 +1,16 @@
 <script setup lang="ts">
-import { onMounted } from 'vue'
 import CourseProgress from './CourseProgress.vue'
 import RecentRuns from './RecentRuns.vue'
 import { useLabs } from '../../stores/library/labs.ts'
 import { useRuns } from '../../stores/library/runs.ts'
-import { useNotices } from '../../stores/ui/notices.ts'
 import StartHero from './StartHero.vue'
 import ProtocolCards from './ProtocolCards.vue'
 import PresetTopics from './PresetTopics.vue'
+import { useQuery } from '../../stores/host/use-query.ts'
 
 /** The start screen: the featured preset, three protocols, the presets by topic, lab progress and recent runs. */
-const labs = useLabs()
-const runs = useRuns()
-const notices = useNotices()
-
-onMounted(async () => {
-  const results = await Promise.allSettled([labs.load(), runs.load()])
-  for (const result of results) if (result.status === 'rejected') notices.showError(result.reason)
-})
+useQuery(useLabs().load, () => [])
+void useRuns().load()
 </script>
 
 <template>

@@ -1,5 +1,5 @@
 /** Interventions on the selected message. */
-import { computed, watch, type ComputedRef } from 'vue'
+import { computed, type ComputedRef } from 'vue'
 import type { MessageMark } from '../../../contract/session.ts'
 import type { Handling, MessagePattern } from '../../../core/model/intervention.ts'
 import { apiClient } from '../../api/api-client.ts'
@@ -154,37 +154,4 @@ function identifyMessage(
   if (!same.some((other) => other.id === id)) return id
   const skip = same.filter((other) => other.id < id).length
   return { type, from, to, ...(skip === 0 ? {} : { skip }) }
-}
-
-/**
- * Reselects the same message when the shown run changes. A branch and its parent share the message, each with its own
- * outcome.
- */
-export function useSyncSelectedMessage(): void {
-  const workbench = useWorkbench()
-  const selection = useSelection()
-  watch(
-    () => workbench.runId,
-    async (id) => {
-      const { message } = selection
-      if (message === null) return
-      // A saved run was closed or a new run has started: the message belongs to neither.
-      if (id === null || workbench.mode !== 'replay') {
-        selection.message = null
-        return
-      }
-      const query = { fromUs: message.sentUs, untilUs: message.sentUs, node: null, countMax: 1_000 }
-      const { sample } = await apiClient().request('runs.messages', id, query)
-      const { seq, from, to, type, sentUs } = message
-      const same = sample.find(
-        (other) =>
-          other.seq === seq &&
-          other.from === from &&
-          other.to === to &&
-          other.type === type &&
-          other.sentUs === sentUs,
-      )
-      if (selection.message === message) selection.message = same ?? null
-    },
-  )
 }

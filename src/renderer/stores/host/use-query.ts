@@ -36,6 +36,8 @@ export interface QueryOptions<T> {
   readonly covers?: (data: T) => boolean
   /** Called with each response that is not dropped. */
   readonly onData?: (data: T, before: T | undefined) => void
+  /** The least time between two requests about one subject, except for `retry`. */
+  readonly intervalMs?: number
   /** For a search or a simulation, which is never overdue. */
   readonly isLong?: boolean
 }
@@ -52,6 +54,8 @@ interface Slot<T> {
   problem: string | null
   /** The key of the last request that ended. */
   endedKey: string | null
+  /** The interval since the last request has not passed. */
+  isResting?: boolean
   request: { readonly isOverdue: boolean } | null
 }
 
@@ -60,7 +64,7 @@ export function useQuery<C extends Channel>(
   parameters: () => Readonly<Parameters<AppApi[C]>> | null,
   options?: QueryOptions<Response<C>>,
 ): Query<Response<C>>
-/** For data that takes several requests. `read` returns it and changes nothing. */
+/** For data that takes several requests. Only what `read` returns is dropped if it is late, not what it stores. */
 export function useQuery<P extends readonly unknown[], T>(
   read: (...parameters: P) => Promise<T>,
   parameters: () => NoInfer<P> | null,
@@ -69,7 +73,7 @@ export function useQuery<P extends readonly unknown[], T>(
 export function useQuery<P extends readonly unknown[], T>(
   source: Channel | ((...parameters: P) => Promise<T>),
   parameters: () => readonly unknown[] | null,
-  { subject, revision, covers, onData, isLong = false }: QueryOptions<T> = {},
+  { subject, revision, covers, onData, intervalMs, isLong = false }: QueryOptions<T> = {},
 ): Query<T> {
   const isDisposed = ref(false)
   const retries = ref(0)
@@ -84,6 +88,7 @@ export function useQuery<P extends readonly unknown[], T>(
     shallowReactive<Slot<T>>({ subject: subjectKey.value, problem: null, endedKey: null, request: null }),
   )
   let timer: ReturnType<typeof setTimeout> | undefined
+  let restTimer: typeof timer
 
   async function read(sent: readonly unknown[]): Promise<T> {
     if (typeof source !== 'string') return source(...(sent as P))
@@ -92,13 +97,16 @@ export function useQuery<P extends readonly unknown[], T>(
 
   async function send(): Promise<void> {
     const [own, sentKey] = [slot.value, key.value]
-    if (sentKey === null || sentKey === own.endedKey || own.request !== null) return
+    // The failure of a read that is no longer wanted, as at the end of a run, says nothing about the next one.
+    if (sentKey === null && own.problem !== null) own.problem = own.endedKey = null
+    if (sentKey === null || sentKey === own.endedKey || own.request !== null || own.isResting) return
     const before = own.data
     if (before !== undefined && covers?.(before) === true)
       return void Object.assign(own, { endedKey: sentKey, problem: null })
     const request = (own.request = shallowReactive<{ isOverdue: boolean }>({ isOverdue: false }))
     clearTimeout(timer)
     if (!isLong) timer = setTimeout(() => (request.isOverdue = true), overdueMs)
+    if (intervalMs !== undefined) rest(own)
     const outcome = await read(values.value!).then(
       (data) => ({ data, problem: null }),
       (cause: unknown) => ({ problem: cause instanceof Error ? cause.message : String(cause) }),
@@ -110,9 +118,18 @@ export function useQuery<P extends readonly unknown[], T>(
     void send()
   }
 
+  function rest(own: Slot<T>): void {
+    own.isResting = true
+    clearTimeout(restTimer)
+    restTimer = setTimeout(() => {
+      own.isResting = false
+      void send()
+    }, intervalMs)
+  }
+
   async function retry(): Promise<void> {
     if (isOverdue.value) slot.value.request = null
-    slot.value.problem = null
+    Object.assign(slot.value, { problem: null, isResting: false })
     retries.value++
     void send()
     await until(pending).toBe(false)
@@ -134,6 +151,7 @@ export function useQuery<P extends readonly unknown[], T>(
     errors.delete(error)
     isDisposed.value = true
     clearTimeout(timer)
+    clearTimeout(restTimer)
   })
   return { data: computed(() => slot.value.data), error, pending, retry }
 }

@@ -1,5 +1,5 @@
 import { defineStore } from 'pinia'
-import { shallowRef } from 'vue'
+import { computed, shallowRef } from 'vue'
 import type { Language } from '../../../core/text/language.ts'
 import type { RunAbout } from '../../../core/report/run-about.ts'
 import type { Download, FileContent } from '../../../contract/api.ts'
@@ -9,6 +9,7 @@ import { sendParts } from './send-file.ts'
 import { useDeadlines } from './deadlines.ts'
 import { Cancelled } from '../ui/notices.ts'
 import type { ChosenFile } from '../../kit/file-dialog.ts'
+import { useQuery } from '../host/use-query.ts'
 
 /**
  * A long-running library task. `part` is the completed fraction (0 to 1), or null if unknown. The kind `weighing` is
@@ -27,7 +28,7 @@ interface LibraryTask {
 export const useRuns = defineStore('runs', () => {
   const runs = shallowRef<readonly RunSummary[]>([])
   const unreadable = shallowRef<readonly UnreadableRun[]>([])
-  const isLoaded = shallowRef(false)
+  const isWanted = shallowRef(false)
   const task = shallowRef<LibraryTask | null>(null)
   /** The run that was deleted last, unless it has been restored. */
   const removedId = shallowRef<string | null>(null)
@@ -38,11 +39,15 @@ export const useRuns = defineStore('runs', () => {
   const listen = (): (() => void) =>
     apiClient().listen('library', (update) => (task.value = update.kind === 'idle' ? null : update))
 
-  async function load(): Promise<void> {
-    const listed = await apiClient().request('runs.list')
-    runs.value = [...listed].sort((a, b) => b.recordedAt.localeCompare(a.recordedAt))
-    isLoaded.value = true
-    unreadable.value = await apiClient().request('runs.unreadable')
+  const listing = useQuery(readLibrary, () => (isWanted.value ? [] : null), {
+    onData: (found) => ([runs.value, unreadable.value] = found),
+  })
+  const isLoaded = computed(() => listing.data.value !== undefined)
+
+  /** Never rejects: a failure is shown like that of any query. */
+  function load(): Promise<void> {
+    isWanted.value = true
+    return listing.retry()
   }
 
   async function remove(id: string): Promise<void> {
@@ -50,6 +55,8 @@ export const useRuns = defineStore('runs', () => {
     removedId.value = id
     runs.value = runs.value.filter((run) => run.id !== id)
     unreadable.value = unreadable.value.filter((run) => run.id !== id)
+    // A list that is on its way may still have the run.
+    if (listing.pending.value) void load()
   }
 
   async function restore(id: string): Promise<void> {
@@ -119,3 +126,9 @@ export const useRuns = defineStore('runs', () => {
     setNotes,
   }
 })
+
+async function readLibrary(): Promise<[readonly RunSummary[], readonly UnreadableRun[]]> {
+  const listed = await apiClient().request('runs.list')
+  const newestFirst = listed.toSorted((a, b) => b.recordedAt.localeCompare(a.recordedAt))
+  return [newestFirst, await apiClient().request('runs.unreadable')]
+}

@@ -1,31 +1,20 @@
 import { defineStore } from 'pinia'
-import { computed, shallowRef, watch } from 'vue'
+import { computed } from 'vue'
 import type { RunFamily } from '../../../contract/run.ts'
-import { apiClient } from '../../api/api-client.ts'
-import { latestOnly } from '../../kit/latest-only.ts'
 import { useReplay } from './replay.ts'
+import { useQuery } from '../host/use-query.ts'
 
 /**
  * The branch tree that the workbench's recorded run belongs to; null if no run is open or the tree has not loaded yet.
  */
 export const useBranchTree = defineStore('branch-tree', () => {
   const replay = useReplay()
-  const tree = shallowRef<RunFamily | null>(null)
-  const fetchTree = latestOnly(async (id: string) => {
-    const found = await apiClient().request('runs.family', id)
-    if (replay.detail?.summary.id === id) tree.value = found
+  const { data } = useQuery('runs.family', () => replay.detail && [replay.detail.summary.id])
+  // The tree stays while another of its runs is opened.
+  const tree = computed((before: RunFamily | null = null) => {
+    const members = before === null ? [] : [before.root, ...before.branches]
+    return data.value ?? (members.some(({ id }) => id === replay.detail?.summary.id) ? before : null)
   })
-  watch(
-    () => replay.detail?.summary.id,
-    (id) => {
-      const current = tree.value
-      const containsRun = current?.root.id === id || current?.branches.some((branch) => branch.id === id)
-      if (containsRun !== true) tree.value = null
-      // A run whose branches cannot be loaded is shown without them.
-      if (id !== undefined) fetchTree(id).catch(() => undefined)
-    },
-    { immediate: true },
-  )
   /** The runs to compare by default: the shown run and its parent, or else its latest branch. */
   const pair = computed(() => {
     const id = replay.detail?.summary.id

@@ -12,13 +12,15 @@ import type {
 } from '../../../core/model/display/disk-table.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import { apiClient } from '../../api/api-client.ts'
-import { latestOnly } from '../../kit/latest-only.ts'
 import { useOperations } from './operations.ts'
 import { useOwnRequest } from './own-request.ts'
 import { useReplay } from './replay.ts'
 import { useSession } from './session.ts'
 import { useWorkbench } from './workbench.ts'
 import { throttled } from '../../kit/scoped-timing.ts'
+import { useDemand } from '../host/use-demand.ts'
+import { stable } from '../../kit/stable.ts'
+import { useQuery } from '../host/use-query.ts'
 
 /** The disks are read at most this often while the playhead moves. */
 const refreshMs = 200
@@ -28,8 +30,6 @@ const togetherMs = 1
 export const useOnDisk = defineStore('on-disk', () => {
   const workbench = useWorkbench()
   const replay = useReplay()
-  const table = shallowRef<DiskTable | null>(null)
-  const problem = ref('')
   /** The room for columns; see `DiskQuery`. */
   const width = ref(5)
   const upTo = ref<Subject | null>(null)
@@ -38,8 +38,6 @@ export const useOnDisk = defineStore('on-disk', () => {
   const requests = useIssuedRequests()
   const requestsKey = computed(() => requests.value.map(({ client, seq }) => `${client} ${seq}`).join())
   const revision = useRevision()
-  /** The past time of the table; null if it is of the present. */
-  const tableUs = ref<number | null>(null)
   const playheadUs = computed(() => (workbench.isPast ? Math.round(workbench.nowUs) : null))
   /** Whether the playhead has jumped since the table was read. In a playback the table follows at its own pace. */
   const isStale = computed(
@@ -47,12 +45,29 @@ export const useOnDisk = defineStore('on-disk', () => {
       table.value !== null &&
       revision.value !== null &&
       !replay.isPlaying &&
-      tableUs.value !== playheadUs.value,
+      data.value?.atUs !== playheadUs.value,
   )
-  let lastKey = ''
+  const { isWanted, want } = useDemand()
+  /** The revision and the choice at the last refresh. */
+  const asked = ref<string | null>(null)
+  const { data, error } = useQuery(
+    read,
+    () => (isWanted.value && revision.value !== null && asked.value !== null ? [] : null),
+    {
+      subject: () => workbench.runId,
+      revision: () => asked.value,
+      onData({ answer }) {
+        // The user has passed over one disagreement, and not over the next.
+        if (!answer.hasDisagreement && !stops.value.includes('disagreement'))
+          stops.value = [...stops.value, 'disagreement']
+      },
+    },
+  )
+  const table = stable(() => data.value?.answer ?? null)
 
-  const read = latestOnly(async () => {
-    const { runId, pastRunId, nowUs } = workbench
+  /** `atUs` is the past time of the table, or null if it is of the present. */
+  async function read(): Promise<{ readonly answer: DiskTable; readonly atUs: number | null }> {
+    const { pastRunId, nowUs } = workbench
     const atUs = playheadUs.value
     const found = table.value?.own ?? []
     const subjectOf = ({ client, seq }: Omit<OwnRequest, 'subject'>): Subject | null =>
@@ -64,34 +79,17 @@ export const useOnDisk = defineStore('on-disk', () => {
       requests: requests.value.map((request) => ({ ...request, subject: subjectOf(request) })),
       file: file.value,
     }
-    try {
-      const answer = await (pastRunId === null
-        ? apiClient().request('session.disks', query)
-        : apiClient().request('runs.disks', pastRunId, Math.round(nowUs), query))
-      if (workbench.runId === runId) show(answer, atUs)
-    } catch (error) {
-      if (workbench.runId === runId && workbench.pastRunId === pastRunId && revision.value !== null)
-        problem.value = (error as Error).message
-    }
-  })
-
-  function show(answer: DiskTable, atUs: number | null): void {
-    tableUs.value = atUs
-    problem.value = ''
-    if (JSON.stringify(answer) !== JSON.stringify(table.value)) table.value = answer
-    // The user has passed over one disagreement, and not over the next.
-    if (!answer.hasDisagreement && !stops.value.includes('disagreement'))
-      stops.value = [...stops.value, 'disagreement']
+    const answer = await (pastRunId === null
+      ? apiClient().request('session.disks', query)
+      : apiClient().request('runs.disks', pastRunId, Math.round(nowUs), query))
+    return { answer, atUs }
   }
 
   const choice = computed(() =>
     JSON.stringify([width.value, upTo.value, stops.value, file.value, requestsKey.value]),
   )
   function refresh(): void {
-    const key = `${revision.value} ${choice.value}`
-    if (revision.value === null || key === lastKey) return
-    lastKey = key
-    void read(null)
+    asked.value = revision.value && `${revision.value} ${choice.value}`
   }
 
   /** Lets the columns stop at the user's request and at a disagreement again. */
@@ -110,16 +108,11 @@ export const useOnDisk = defineStore('on-disk', () => {
   }
 
   watch(requestsKey, reset)
-  // The end of a run can refuse the last read, and no later one would clear that.
-  watch([() => revision.value === null, () => workbench.pastRunId], () => (problem.value = ''), {
-    flush: 'sync',
-  })
   watch(
     () => workbench.runId,
     () => {
       reset()
-      table.value = file.value = null
-      problem.value = lastKey = ''
+      asked.value = file.value = null
     },
     { flush: 'sync' },
   )
@@ -130,13 +123,14 @@ export const useOnDisk = defineStore('on-disk', () => {
       requests.value.some((request) => request.client === client && request.seq === seq),
     ),
   )
-  const state = { table, isStale, problem, own, width, upTo, file, revision, choice }
-  return { ...state, refresh, reset, showNewest, openFile }
+  const state = { table, isStale, error, own, width, upTo, file, revision, choice }
+  return { ...state, want, refresh, reset, showNewest, openFile }
 })
 
 /** Keeps the store current for as long as the calling component lives. */
 export function useDiskWatch(): void {
   const onDisk = useOnDisk()
+  onDisk.want(() => true)
   watch(() => onDisk.choice, onDisk.refresh)
   watch(() => onDisk.revision, throttled(refreshMs, onDisk.refresh), { immediate: true })
 }

@@ -1,24 +1,27 @@
 /** The store for the client operations of the shown run. */
 import { defineStore } from 'pinia'
-import { computed, shallowRef, watch } from 'vue'
-import type { EventWindow } from '../../../contract/run.ts'
+import { computed } from 'vue'
 import type { ClientId } from '../../../core/model/identity.ts'
 import type { Operation } from '../../../core/model/operation.ts'
 import type { EventOf, TraceEvent } from '../../../core/trace/event.ts'
-import { apiClient } from '../../api/api-client.ts'
-import { latestOnly } from '../../kit/latest-only.ts'
-import { useNotices } from '../ui/notices.ts'
 import { useWorkbench } from './workbench.ts'
 import { useSession } from './session.ts'
+import { useQuery } from '../host/use-query.ts'
 
-/** The number of events around the playhead that are loaded from a recorded run. */
-const eventsMax = 4_000
+/** The events around the playhead that are loaded from a recorded run. */
+const windowQuery = {
+  fromUs: 0,
+  untilUs: Number.MAX_SAFE_INTEGER,
+  countMax: 4_000,
+  lanes: ['operations'],
+  kinds: null,
+  node: null,
+} as const
 
 /** The operations up to the playhead. For a long recorded run, only the latest ones. */
 export const useOperations = defineStore('operations', () => {
   const workbench = useWorkbench()
   const session = useSession()
-  const recorded = shallowRef<EventWindow | null>(null)
   /**
    * The run whose recording is read: a saved run, or a running one whose buffered operations at the playhead have
    * expired.
@@ -27,33 +30,18 @@ export const useOperations = defineStore('operations', () => {
     workbench.mode === 'replay' || workbench.nowUs <= session.expired.untilUs ? workbench.runId : null,
   )
 
-  const fetchWindow = latestOnly(async (id: string) => {
-    const found = await apiClient().request('runs.window', id, {
-      fromUs: 0,
-      untilUs: Number.MAX_SAFE_INTEGER,
-      countMax: eventsMax,
-      nearUs: Math.round(workbench.nowUs),
-      lanes: ['operations'],
-      kinds: null,
-      node: null,
-    })
-    // The run was closed or replaced during the request.
-    if (recordedId.value === id) recorded.value = found
-  })
-
-  function isLoaded(atUs: number): boolean {
-    if (recorded.value === null) return false
-    const { events, of: total } = recorded.value
-    return events.length === total || (atUs >= events[0]!.timeUs && atUs <= events.at(-1)!.timeUs)
-  }
-
-  watch(recordedId, () => (recorded.value = null), { flush: 'sync' })
-  watch(
-    () => [recordedId.value, workbench.nowUs] as const,
-    ([id, timeUs]) => {
-      if (id !== null && !isLoaded(timeUs)) fetchWindow(id).catch(useNotices().showError)
+  const { data: recorded } = useQuery(
+    'runs.window',
+    () =>
+      recordedId.value === null
+        ? null
+        : [recordedId.value, { ...windowQuery, nearUs: Math.round(workbench.nowUs) }],
+    {
+      subject: () => recordedId.value,
+      covers: ({ events, of: total }) =>
+        events.length === total ||
+        (workbench.nowUs >= events[0]!.timeUs && workbench.nowUs <= events.at(-1)!.timeUs),
     },
-    { immediate: true },
   )
 
   /** The invocations and completions, in time order. In a recorded run, some may be later than the playhead. */

@@ -1,14 +1,14 @@
 /** The store for the summary of the run on the workbench. */
 import { defineStore } from 'pinia'
-import { computed, shallowRef, watch } from 'vue'
+import { computed } from 'vue'
 import { violatedChecks, clientVisibleViolation } from '../../../core/narrative/summary-violations.ts'
 import { summarizeRun, type RunNarrative } from '../../../core/narrative/run-summary.ts'
-import { apiClient } from '../../api/api-client.ts'
 import { useDeadlines } from '../library/deadlines.ts'
 import { useWitness } from './use-witness.ts'
 import { useWorkbench } from './workbench.ts'
 import { useStageView } from './stage-views.ts'
 import { useSummaryEvents } from './use-summary-events.ts'
+import { useQuery } from '../host/use-query.ts'
 
 /**
  * The summary of a stored run comes from the host, which has the whole trace. Before the run is stored, the summary is
@@ -24,20 +24,15 @@ export const useRunSummary = defineStore('run-summary', () => {
       : clientVisibleViolation(violatedChecks(workbench.protocol, workbench.verdicts ?? [])),
   )
   const storedId = computed(() => (workbench.phase === 'done' ? workbench.runId : null))
-  const stored = shallowRef<RunNarrative | null>(null)
-  watch(
+  const {
+    data: stored,
+    error,
+    pending,
+  } = useQuery(
+    'runs.story',
+    () => (storedId.value === null ? null : [storedId.value, ...deadlines.parameter(storedId.value)]),
     // A lab's hidden bug (`secret`) may be revealed while its run is open.
-    [storedId, () => workbench.experiment.secret, () => deadlines.measuresOf(storedId.value)],
-    async ([id]) => {
-      stored.value = null
-      if (id === null) return
-      // A run that was deleted meanwhile keeps the summary of the page's own events.
-      const fetched = await apiClient()
-        .request('runs.story', id, ...deadlines.parameter(id))
-        .catch(() => null)
-      if (storedId.value === id) stored.value = fetched
-    },
-    { immediate: true },
+    { revision: () => workbench.experiment.secret },
   )
   const witness = useWitness(() =>
     stage.view === 'summary' && storedId.value === null ? firstNoticedViolation.value : null,
@@ -45,7 +40,7 @@ export const useRunSummary = defineStore('run-summary', () => {
   const events = useSummaryEvents()
   const summary = computed<RunNarrative | null>(() => {
     if (workbench.protocol === null || workbench.mode === 'empty') return null
-    if (stored.value !== null) return stored.value
+    if (stored.value !== undefined) return stored.value
     const { experiment, elapsedUs: endUs, measures, verdicts } = workbench
     const counterexample = witness.value.operations
     return summarizeRun({
@@ -59,5 +54,5 @@ export const useRunSummary = defineStore('run-summary', () => {
       counterexample,
     })
   })
-  return { summary, events, isStored: computed(() => stored.value !== null) }
+  return { summary, events, error, pending, isStored: computed(() => stored.value !== undefined) }
 })

@@ -1,5 +1,5 @@
 /** Replayed node states for the inspector and the logs view. */
-import { computed, watch, type ComputedRef, type Ref } from 'vue'
+import { computed, type ComputedRef, type Ref } from 'vue'
 import type { SnapshotNode } from '../../../contract/run.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import { divergenceNotice } from '../../../core/debug/replay/divergence.ts'
@@ -17,13 +17,7 @@ export function useNodeSnapshots(isNeeded: () => boolean): {
 } {
   const workbench = useWorkbench()
   const snapshots = useRunSnapshot()
-  watch(
-    [isNeeded, () => workbench.pastRunId, () => workbench.nowUs],
-    ([needed]) => {
-      if (needed && !workbench.isLightRecording) snapshots.request()
-    },
-    { immediate: true },
-  )
+  snapshots.want(isNeeded)
   const state = computed(() => (snapshots.isCurrent ? snapshots.snapshot!.nodes : null))
   const unavailableReason = computed(() => {
     if (!workbench.isPast) return ''
@@ -32,7 +26,7 @@ export function useNodeSnapshots(isNeeded: () => boolean): {
       return divergence === undefined ? '' : localize(divergenceNotice(divergence, 'state'))
     }
     if (workbench.isLightRecording) return t('inspector.lightAbout')
-    return snapshots.problem === '' ? t('inspector.stepping') : snapshots.problem
+    return snapshots.error?.message ?? t('inspector.stepping')
   })
   return { state, unavailableReason }
 }

@@ -1,12 +1,11 @@
-import { computed, shallowRef, watch, type ComputedRef } from 'vue'
+import { computed, type ComputedRef } from 'vue'
 import type { RunCounterexample } from '../../../contract/run.ts'
 import type { Verdict } from '../../../core/model/verdict.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 import { historyOf } from '../../../core/trace/history.ts'
-import { apiClient } from '../../api/api-client.ts'
 import { useWorkbench } from './workbench.ts'
 import { useSession } from './session.ts'
-import { latestOnly } from '../../kit/latest-only.ts'
+import { useQuery } from '../host/use-query.ts'
 
 const emptyWitness: RunCounterexample = { operations: [], events: [] }
 
@@ -14,29 +13,13 @@ const emptyWitness: RunCounterexample = { operations: [], events: [] }
 export function useWitness(verdict: () => Verdict | null): ComputedRef<RunCounterexample> {
   const workbench = useWorkbench()
   const session = useSession()
-  const recorded = shallowRef(emptyWitness)
-  const fetchWitness = latestOnly(async ({ id, check }: { readonly id: string; readonly check: string }) => {
-    recorded.value = await apiClient().request('runs.witness', id, check)
-  })
-  const request = computed(() => {
+  const savedId = computed(() => (workbench.phase === 'done' ? workbench.runId : null))
+  const { data: recorded } = useQuery('runs.witness', () => {
     const check = verdict()?.check
-    return workbench.phase !== 'done' || workbench.runId === null || check === undefined
-      ? null
-      : { id: workbench.runId, check }
+    return savedId.value === null || check === undefined ? null : [savedId.value, check]
   })
-  watch(
-    // Compared by value, because every frame and every reopening creates new verdict objects for the same request.
-    () => JSON.stringify(request.value),
-    () => {
-      const currentRequest = request.value
-      recorded.value = emptyWitness
-      // If the run was deleted in the meantime, only its verdict is shown.
-      if (currentRequest !== null) fetchWitness(currentRequest).catch(() => undefined)
-    },
-    { immediate: true },
-  )
   return computed(() => {
-    if (request.value !== null) return recorded.value
+    if (savedId.value !== null) return recorded.value ?? emptyWitness
     const { operations, events } = verdict()?.witness ?? emptyWitness
     const indexes = operations as readonly number[]
     // Indexes count from the start of the run. A part of a counterexample would mislead, so it is all or nothing.

@@ -32,9 +32,10 @@ import ComparedResults from './ComparedResults.vue'
 import DifferenceTable from './DifferenceTable.vue'
 import { differingSpans } from './differing-spans.ts'
 import DivergenceRow from './DivergenceRow.vue'
-import { useDivergence } from './use-divergence.ts'
 import { useSharedDeadline } from './use-shared-deadline.ts'
 import { useStageView } from '../../../stores/run/stage-views.ts'
+import { useQuery } from '../../../stores/host/use-query.ts'
+import ReadFailure from '../../../kit/ReadFailure.vue'
 
 /** Two runs, labelled A and B, with a shared time axis and playhead. A is the workbench's run. */
 const { left, right } = defineProps<{ left: string; right: string }>()
@@ -53,15 +54,14 @@ const { describeOrigin } = useBranchLabels()
 const titleOf = useRunTitle()
 const clusterEvents = [useClusterEvents(() => left), useClusterEvents(() => right)]
 const detailsAreOpen = ref(false)
-const divergence = useDivergence(() => [left, right])
+const { data: divergence, pending: awaitsDivergence } = useQuery('runs.parting', () => [left, right])
 
 const isLoaded = computed(
   () =>
     replay.detail?.summary.id === left && comparedRun.detail?.summary.id === right && !comparedRun.isLoading,
 )
-const { details, ownMs, chosenMs } = useSharedDeadline(
-  () => (isLoaded.value ? [replay.detail!, comparedRun.detail!] : []),
-  exitWithError,
+const { details, error, ownMs, chosenMs } = useSharedDeadline(() =>
+  isLoaded.value ? [replay.detail!, comparedRun.detail!] : [],
 )
 const pair = computed(() =>
   details.value.map((detail, i) => {
@@ -72,7 +72,7 @@ const pair = computed(() =>
 )
 const pages = computed(() => {
   const [a, b] = pair.value.map(({ detail, eventWindow }, i) => {
-    const events = clusterEvents[i]!.value ?? eventWindow.events
+    const events = clusterEvents[i]!.data.value ?? eventWindow.events
     const run = { ...detail, events, durationUs: detail.summary.durationUs }
     return resultPage(run, { result: detail.result, moments: [] }, currentLanguage.value)
   })
@@ -113,7 +113,7 @@ watch(
   { immediate: true },
 )
 watch(
-  () => pages.value !== null && divergence.value !== undefined,
+  () => pages.value !== null && !awaitsDivergence.value,
   (isReady) => {
     if (!isReady) return
     const [worse] = pages.value!.toSorted((a, b) => severityOf(b) - severityOf(a))
@@ -154,7 +154,10 @@ async function showCounterexample(id: string, atUs: number, check: string): Prom
 <template>
   <div class="bench">
     <div class="scroller">
-      <p v-if="pages === null || report === null" class="empty" role="status">{{ t('compare.opening') }}</p>
+      <ReadFailure v-if="error" :error="error" />
+      <p v-else-if="pages === null || report === null" class="empty" role="status">
+        {{ t('compare.opening') }}
+      </p>
       <div v-else class="content" data-picture>
         <ConclusionText class="inset" :conclusion="report.conclusion">
           <button

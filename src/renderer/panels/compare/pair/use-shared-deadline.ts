@@ -1,14 +1,16 @@
-import { computed, ref, shallowRef, watch, type Ref } from 'vue'
+import { computed, ref, watch, type Ref } from 'vue'
 import type { RunDetail } from '../../../../contract/run.ts'
 import type { Result } from '../../../../core/narrative/result/result.ts'
 import { apiClient } from '../../../api/api-client.ts'
 import { useDeadlines } from '../../../stores/library/deadlines.ts'
+import { useQuery, type Query } from '../../../stores/host/use-query.ts'
 
 export type ComparedDetail = RunDetail & { readonly result: Result }
 
 export interface SharedDeadline {
   /** The runs, all measured with one deadline; empty while they are being measured. */
   readonly details: Readonly<Ref<readonly ComparedDetail[]>>
+  readonly error: Query<unknown>['error']
   /** The deadline that each run has outside the comparison. */
   readonly ownMs: Readonly<Ref<readonly number[]>>
   /**
@@ -17,39 +19,21 @@ export interface SharedDeadline {
   readonly chosenMs: Ref<number | null>
 }
 
-export function useSharedDeadline(
-  runs: () => readonly RunDetail[],
-  onError: (error: unknown) => void,
-): SharedDeadline {
+export function useSharedDeadline(runs: () => readonly RunDetail[]): SharedDeadline {
   const deadlines = useDeadlines()
-  const details = shallowRef<readonly ComparedDetail[]>([])
-  const chosenMs = ref<number | null>(null)
   const inputRuns = computed(() =>
     runs().map((run) => ({ ...run, measures: deadlines.measuresOf(run.summary.id) ?? run.measures })),
   )
   const ownMs = computed(() => inputRuns.value.map(({ measures }) => measures.deadlineMs))
-  watch(
-    inputRuns,
-    () => {
-      details.value = []
-      chosenMs.value = null
-    },
-    { flush: 'sync' },
+  const subject = computed(() => JSON.stringify([runs().map(({ summary }) => summary.id), ownMs.value]))
+  const chosenMs = ref<number | null>(null)
+  watch(subject, () => (chosenMs.value = null), { flush: 'sync' })
+  const { data, error } = useQuery(
+    (deadlineMs: number) => Promise.all(inputRuns.value.map((run) => withDeadline(run, deadlineMs))),
+    () => (runs().length === 0 ? null : [chosenMs.value ?? Math.max(...ownMs.value)]),
+    { subject: () => subject.value },
   )
-  watch(
-    [inputRuns, chosenMs],
-    async ([requestedRuns, requestedMs]) => {
-      const deadlineMs = requestedMs ?? Math.max(...ownMs.value)
-      try {
-        const measured = await Promise.all(requestedRuns.map((run) => withDeadline(run, deadlineMs)))
-        if (inputRuns.value === requestedRuns && chosenMs.value === requestedMs) details.value = measured
-      } catch (error) {
-        onError(error)
-      }
-    },
-    { immediate: true },
-  )
-  return { details, ownMs, chosenMs }
+  return { details: computed(() => data.value ?? []), error, ownMs, chosenMs }
 }
 
 async function withDeadline(run: RunDetail, deadlineMs: number): Promise<ComparedDetail> {
