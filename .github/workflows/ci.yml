@@ -43,7 +43,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stages: [types lint tidy unit, protocol, integration, package, runtime, e2e]
+        stages: [types lint tidy unit, protocol, integration, package, runtime, app e2e]
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6

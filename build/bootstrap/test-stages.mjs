@@ -20,6 +20,7 @@ export const testStages = [
     folders: ['unit', 'renderer'],
     together: true,
   },
+  { name: 'app', kind: 'vitest', title: 'the whole app on the real host', folders: ['app'], together: true },
   {
     name: 'protocol',
     kind: 'vitest',

@@ -2,12 +2,12 @@ import { globSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { testStages, tierFilter } from '../../build/bootstrap/test-stages.mjs'
 
-test('the quick tier has a file of every folder that Vitest runs side by side, and no test file is in another folder', () => {
+test('the quick tier has a file of every folder but the three that are slow to start, and no test file is in another folder', () => {
   const folders = testStages.flatMap((stage) => (stage.kind === 'vitest' ? stage.folders : []))
   const files = globSync('**/*.test.ts', { cwd: new URL('..', import.meta.url) })
   const foldersOf = (paths: string[]) => new Set(paths.map((path) => path.split(/[\\/]/)[0]))
   expect(foldersOf(files.filter(tierFilter('quick')))).toEqual(
-    new Set(folders.filter((folder) => !['alone', 'windows'].includes(folder))),
+    new Set(folders.filter((folder) => !['alone', 'app', 'windows'].includes(folder))),
   )
   expect(foldersOf(files)).toEqual(new Set(folders))
 })
