@@ -207,3 +207,30 @@ test('a saved object takes both lines of its cell, and a wider column if it need
   expect(shownRows(shown)).toEqual([['{term:2,/votedFor:"n3"}', '{"k 1":1}']])
   expect(shown.columns[0]!.width).toBeGreaterThan(shown.columns[1]!.width)
 })
+
+test('a transfer that one participant never committed keeps its column, and is not called erased', () => {
+  const disks = [
+    {},
+    { accounts: { a1: 75 }, decisions: { '1.8': 'commit' } },
+    { accounts: { a2: 100 }, node: { floor: '1.9' } },
+  ]
+  expect(shownRows(tableOf(commitLayout, disks)).map((row) => row[1])).toEqual(['–', 'commit', '–'])
+})
+
+test('a decision that a participant has not heard keeps its column before newer transactions', () => {
+  const record = { participants: ['n2'], client: 'c1', seq: 4, text: 'a1→a2 25' }
+  const prepared = Object.fromEntries(['1.8', '1.9', '1.10'].map((txid) => [txid, { writes: [] }]))
+  const table = tableOf(commitLayout, [{ commits: { '1.8': record } }, { prepared }])
+  expect(indexesOf(table)).toEqual(['1.8', '1.10'])
+})
+
+test('an acceptor’s value is green if another node has learned it, and another value is not', () => {
+  const ballot = { round: 1, node: 'n1' }
+  const disks = [7, 8].map((value) =>
+    imageOf({ acceptor: { d1: { promised: ballot, vote: { ballot, value } } } }),
+  )
+  const learner = new Map([['learned', new Map([[1, { key: 'd1', value: 7 }]])]])
+  const nodes = [learner, ...disks].map((disk, i) => ({ node: `n${i + 1}`, view: null, disk }))
+  const table = readDisks(imageSource({ tables: {}, disk: paxosLayout }, nodes, null), diskQuery())
+  expect(marksOf(table)).toEqual(['– done', 'done –', 'open –'])
+})

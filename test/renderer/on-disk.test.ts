@@ -67,7 +67,7 @@ test('the user’s request is marked in every file that holds it, with its real 
   expect(panel.get('[data-testid=database-folder]').text()).toContain('/data/sandbox')
 })
 
-test('a committed compare-and-set is not green if its client was told that it did not match', async () => {
+test('a committed compare-and-set stays green, and is struck out if its client was told that it did not match', async () => {
   const disk = raftDisk([1, 1])
   const operation = { f: 'cas', key: 'x', from: 3, to: 5 } as const
   for (const seq of [1, 2])
@@ -81,9 +81,11 @@ test('a committed compare-and-set is not green if its client was told that it di
   })
   const { panel } = await shown(raftDisks([disk], [2]), { events: trace(...events) })
   const cells = panel.findAll('.cell').slice(1)
-  expect(cells.map((cell) => [cell.classes('done'), cell.get('.note').text()])).toEqual([
-    [true, 'term 1'],
-    [false, 'no match'],
+  expect(
+    cells.map((cell) => [cell.classes('done'), cell.classes('unmatched'), cell.get('.note').text()]),
+  ).toEqual([
+    [true, false, 'term 1'],
+    [true, true, 'term 1'],
   ])
 })
 

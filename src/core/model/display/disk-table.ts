@@ -91,7 +91,7 @@ export interface DiskCell {
   readonly mark: Mark | null
   /** What the row means for the node, in one short sentence. */
   readonly status: CatalogueText | null
-  /** The row that the cell was read from. `json` is cut off if it is long. */
+  /** The row that the cell was read from. `json` is cut off if it is long, and `null` if the file does not have the row. */
   readonly row: { readonly table: string; readonly key: Key; readonly json: string }
   /** The protocol's longer explanation of the row. */
   readonly meaning: CatalogueText | null
@@ -100,6 +100,8 @@ export interface DiskCell {
   readonly request?: RequestId
   /** It is a compare-and-set, and the row does not say whether that matched. */
   readonly isConditional?: boolean
+  /** Its client was told that it did not match. */
+  readonly isUnmatched?: boolean
   /** The term or view in which a leader created the entry. */
   readonly epoch?: number
   /** The proposer whose ballot this is. */

@@ -2,7 +2,7 @@
 import type { Json } from '../../base/json.ts'
 import type { DiskReader } from './disk-reader.ts'
 import { damageOf } from '../../model/damage.ts'
-import type { NodeView } from '../../model/display/node-view.ts'
+import type { LogRow, NodeView } from '../../model/display/node-view.ts'
 import type { Key, TableRow } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { textFor } from '../../text/catalogue-text.ts'
@@ -25,7 +25,7 @@ const unsettledRows = 32
 
 export class DiskFile {
   readonly node: NodeId
-  /** Null while the node is down. A layout may choose columns and marks by it, but never a cell's contents. */
+  /** Null while the node is down. It tells what has become of a row: committed, expired, erased or about to be. */
   readonly view: NodeView | null
   readonly reader: DiskReader
   readonly #values = new Map<string, Json | undefined>()
@@ -60,6 +60,11 @@ export class DiskFile {
       status: textFor('onDisk.status.damaged'),
     } as const
     return [{ ...(seen ?? damaged), row: { table, key } }]
+  }
+
+  /** What the running node remembers of an entry, a transaction or a key. */
+  remembered(index: LogRow['index']): LogRow | undefined {
+    return this.view?.log.findLast((row) => row.index === index)
   }
 
   bounds(table: string): readonly [first: number, last: number] | null {

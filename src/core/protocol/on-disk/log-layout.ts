@@ -53,11 +53,12 @@ export function logLayout<V>(log: LogDeclaration<V>): DiskLayout {
 
   /** No file holds the commit index. An entry is committed if a node that knows so has the same one in its file. */
   function committedAt(index: number, { files }: Disks): (string | undefined)[] {
-    const knows = ({ view }: DiskFile): boolean =>
-      view !== null &&
-      view.progress.decided >= index &&
-      (log.isWitness?.(view) ?? true) &&
-      !view.log.some((row) => row.index === index && row.isVolatile)
+    const knows = ({ view }: DiskFile): boolean => {
+      if (view === null || log.isWitness?.(view) === false) return false
+      const { status = 'tentative', isVolatile } = view.log.find((row) => row.index === index) ?? {}
+      // An entry can be committed beyond a gap.
+      return !isVolatile && (view.progress.decided >= index || status !== 'tentative')
+    }
     return files.filter(knows).map((file) => identityAt(file, index))
   }
 

@@ -202,15 +202,15 @@ function finished(
   protocol: DiskSource['protocol'],
 ): DiskCell {
   const { text, note = null, mark = null, status = null, row, holds: _holds, ...rest } = cell
-  const value = file.get(row.table, row.key)!
+  const value = file.get(row.table, row.key)
   return {
     ...rest,
     text: cutOff(text),
     note: note === null ? null : cutOff(note),
     mark,
     status,
-    row: { ...row, json: shortened(JSON.stringify(value), jsonMax) },
-    meaning: rowMeaning(protocol, { ...row, value }),
+    row: { ...row, json: shortened(JSON.stringify(value ?? null), jsonMax) },
+    meaning: value === undefined ? null : rowMeaning(protocol, { ...row, value }),
     isOwn: requests.some((request) => holds(cell, request)),
   }
 }

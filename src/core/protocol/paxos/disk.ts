@@ -47,7 +47,7 @@ export const disk: DiskLayout = {
     return [
       column('promised', 1.25, (file) => file.cell('acceptor', key, promiseLook)),
       column('accepted', 1.25, (file) =>
-        file.cell('acceptor', key, (row: AcceptorRow) => voteLook(file, key, row)),
+        file.cell('acceptor', key, (row: AcceptorRow) => voteLook(files, key, row)),
       ),
       learned,
     ]
@@ -61,11 +61,11 @@ function promiseLook({ promised }: AcceptorRow): CellLook | null {
   return { text: ballot, proposer: promised.node, status: textFor('onDisk.paxos.refuses', { ballot }) }
 }
 
-/** An acceptor's file shows that its value is chosen only if the node has also learned it. */
-function voteLook(file: DiskFile, key: string, { vote }: AcceptorRow): CellLook | null {
+/** A value is known to be chosen once any node has learned it. */
+function voteLook(files: readonly DiskFile[], key: string, { vote }: AcceptorRow): CellLook | null {
   if (vote === null) return null
   const text = canonicalJson(vote.value)
-  const isChosen = learnedCell(file, key)[0]?.identity === text
+  const isChosen = files.some((file) => learnedCell(file, key)[0]?.identity === text)
   return {
     text,
     note: textFor('onDisk.paxos.inBallot', { ballot: ballotText(vote.ballot) }),

@@ -1,7 +1,7 @@
-/** Sharded commit on disk: for each transaction, its latest entry in the Raft log of each of a node's groups. */
+/** Sharded commit on disk: for each transaction, its decisive entry in the Raft log of each of a node's groups. */
 import { compareTxids, type Txid } from '../../model/algorithms/transaction-id.ts'
 import { txidText } from '../../text/argument-types.ts'
-import { textFor, verbatim } from '../../text/catalogue-text.ts'
+import { textFor, verbatim, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { DiskFile } from '../on-disk/disk-file.ts'
 import type { Cell, CellLook, DiskLayout, Disks } from '../on-disk/layout.ts'
 import type { Entry } from '../raft/machine.ts'
@@ -24,15 +24,24 @@ export const disk: DiskLayout = {
   columnsOf(subject, disks) {
     const txid = String(subject)
     const isCommitted = isKnownCommitted(txid, disks)
+    const commands = disks.files.flatMap((file) => commandsOf(file, txid, 'prepare'))
+    const prepares = commands.filter((command) => command.kind === 'prepare')
     const cellsOf = (file: DiskFile): Cell[] =>
       logsOf(file).flatMap((log) => {
-        const index = file.find(log, txid, txidOf)
-        return index === null
-          ? []
-          : file.cell(log, index, (entry: Entry) => lookOf(commandOf(entry)!, log, isCommitted))
+        const index = indexOf(file, log, txid)
+        if (index === null) {
+          const isInvolved = prepares.every(({ participants }) =>
+            [coordinatorName, ...participants].includes(groupOf(log)),
+          )
+          return isCommitted && isInvolved ? snapshotCell(file, log, txid, disks) : []
+        }
+        const isRefused = isRefusedAt(file, log, txid, index)
+        return file.cell(log, index, (entry: Entry) =>
+          lookOf(commandOf(entry)!, log, { isCommitted, isRefused }),
+        )
       })
     const groupCount = Math.max(...disks.files.map((file) => logsOf(file).length))
-    return [{ title: verbatim(txidText(txid)), width: groupCount > 1 ? 2.4 : 1.25, cellsOf }]
+    return [{ title: titleOf(txid, prepares), width: groupCount > 1 ? 2.4 : 1.42, cellsOf }]
   },
   // Cells are never compared here, so no transaction need be read for it.
   firstDisagreement: () => null,
@@ -51,8 +60,43 @@ export const disk: DiskLayout = {
   },
 }
 
+/** `T1-4: a1→a2 25`, once the shards' logs have both halves. */
+function titleOf(txid: Txid, prepares: readonly (Command & { kind: 'prepare' })[]): CatalogueText {
+  const title = txidText(txid)
+  if (prepares.some(({ reading }) => reading)) return textFor('onDisk.sharded.read', { title })
+  const changes = prepares.flatMap((prepare) => prepare.changes)
+  const [from, to] = [changes.find(({ delta }) => delta < 0), changes.find(({ delta }) => delta > 0)]
+  if (from === undefined || to === undefined) return verbatim(title)
+  return textFor('text.setting', { title, value: `${from.account}→${to.account} ${to.delta}` })
+}
+
 function logsOf(file: DiskFile): string[] {
-  return file.reader.tables.filter((table) => table.endsWith('.log') && file.bounds(table) !== null)
+  return file.reader.tables.filter((table) => table.endsWith('.log') && endOf(file, table) > 0)
+}
+
+function groupOf(log: string): string {
+  return log.slice(0, log.indexOf('.'))
+}
+
+function snapshotIndexOf(file: DiskFile, log: string): number {
+  return file.read(`${groupOf(log)}.snapshot`, 'last', ({ index }: { index: number }) => index) ?? 0
+}
+
+function endOf(file: DiskFile, log: string): number {
+  return file.bounds(log)?.[1] ?? snapshotIndexOf(file, log)
+}
+
+/** For a committed transaction that the log lacks: the file has compacted it, unless it has not got that far. */
+function snapshotCell(file: DiskFile, log: string, txid: Txid, { files }: Disks): Cell[] {
+  const index = snapshotIndexOf(file, log)
+  const held = files.flatMap((other) => indexOf(other, log, txid) ?? [])
+  const isCompacted =
+    held.length > 0
+      ? index >= Math.min(...held)
+      : files.every((other) => endOf(file, log) >= (other.bounds(log)?.[0] ?? 0) - 1)
+  if (!isCompacted) return []
+  const status = textFor('onDisk.status.snapshot', { index })
+  return file.cell(`${groupOf(log)}.snapshot`, 'last', () => ({ text: textFor('onDisk.inSnapshot'), status }))
 }
 
 function commandOf(entry: Entry): Command | null {
@@ -67,9 +111,34 @@ function txidOf(entry: Entry): Txid | null {
   return command === null || command.kind === 'end' ? null : command.txid
 }
 
-function commandsOf(file: DiskFile, txid: Txid): Command[] {
+function nameOf(entry: Entry): string | null {
+  const command = commandOf(entry)
+  if (command === null || command.kind === 'end') return null
+  return `${command.txid} ${command.kind === 'prepare' ? command.kind : command.decision}`
+}
+
+/** A repeated prepare or a late abort can follow the outcome in a log, and changes nothing. */
+function indexOf(file: DiskFile, log: string, txid: Txid): number | null {
+  const find = (stage: string): number | null => file.find(log, `${txid} ${stage}`, nameOf)
+  return find('commit') ?? find('abort') ?? find('prepare')
+}
+
+/** A no vote writes nothing: the node has applied the prepare, and does not hold the transaction as prepared. */
+function isRefusedAt(file: DiskFile, log: string, txid: Txid, index: number): boolean {
+  // The entry may repeat one that was refused. A node of several groups remembers only one state for all.
+  if (logsOf(file).length === 1 && file.remembered(txidText(txid))?.epoch === 'REFUSED') return true
+  const facts = file.view?.facts ?? []
+  const first = facts.findIndex(({ value }) => value.startsWith(`${groupOf(log)} (`))
+  const factOf = (name: string): string | undefined =>
+    facts.slice(first).find(({ label }) => label === `sharded-commit.fact.${name}`)?.value
+  return (
+    Number(factOf('commit')) >= index && factOf('prepared')?.split(' ').includes(txidText(txid)) === false
+  )
+}
+
+function commandsOf(file: DiskFile, txid: Txid, stage?: 'prepare'): Command[] {
   return logsOf(file).flatMap((log) => {
-    const index = file.find(log, txid, txidOf)
+    const index = stage === undefined ? indexOf(file, log, txid) : file.find(log, `${txid} ${stage}`, nameOf)
     return (index === null ? null : file.read(log, index, commandOf)) ?? []
   })
 }
@@ -83,8 +152,12 @@ function isKnownCommitted(txid: Txid, { files }: Disks): boolean {
   )
 }
 
-function lookOf(command: Command, log: string, isCommitted: boolean): CellLook {
-  const group = log.slice(0, log.indexOf('.'))
+function lookOf(
+  command: Command,
+  log: string,
+  { isCommitted, isRefused }: { isCommitted: boolean; isRefused: boolean },
+): CellLook {
+  const group = groupOf(log)
   const look = (name: string, mark: CellLook['mark'] = null): CellLook => ({
     text: textFor(`onDisk.sharded.${name}`),
     note:
@@ -98,7 +171,8 @@ function lookOf(command: Command, log: string, isCommitted: boolean): CellLook {
     holds: () => true,
     ...(command.kind === 'decide' && { request: { client: command.client, seq: command.seq } }),
   })
-  if (command.kind === 'prepare' || command.kind === 'end') return look('prepare', 'open')
+  if (command.kind === 'prepare' || command.kind === 'end')
+    return isRefused && !isCommitted ? look('refused') : look('prepare', 'open')
   if (command.decision === 'commit') return look('commit', isCommitted ? 'done' : 'open')
   return look(command.kind === 'decide' ? 'abort' : 'release')
 }

@@ -88,7 +88,7 @@ const isOwnHidden = computed(
         <span v-if="copies">{{ copies }}</span>
         <span v-if="leader">{{ leader }}</span>
       </p>
-      <p class="json soft">{{ explained.cell.row.json }}</p>
+      <p v-if="explained.cell.row.json !== 'null'" class="json soft">{{ explained.cell.row.json }}</p>
       <p v-if="explained.cell.status && explained.cell.meaning" class="soft">
         {{ localize(explained.cell.meaning) }}
       </p>

@@ -193,7 +193,7 @@ const focusedRow = ref(0)
                   v-for="(cell, j) in cells"
                   :key="j"
                   class="cell"
-                  :class="[cell.mark, { own: cell.isOwn }]"
+                  :class="[cell.mark, { own: cell.isOwn, unmatched: cell.isUnmatched }]"
                   type="button"
                   tabindex="-1"
                   :aria-pressed="chosenCell?.cell === cell"
@@ -375,6 +375,10 @@ b {
 
 .open .note {
   color: var(--unknown);
+}
+
+.unmatched b {
+  text-decoration: line-through;
 }
 
 .refused {

@@ -17,12 +17,7 @@ export function useAnsweredTable(): ComputedRef<DiskTable | null> {
   )
   const answered = (cell: DiskCell): DiskCell =>
     cell.mark === 'done' && unmatched.value.includes(nameOf(cell))
-      ? {
-          ...cell,
-          mark: null,
-          note: textFor('clients.unmatched'),
-          status: textFor('onDisk.status.unmatched'),
-        }
+      ? { ...cell, isUnmatched: true, status: textFor('onDisk.status.unmatched') }
       : cell
   return computed(() => {
     const { table } = onDisk
