@@ -5,6 +5,9 @@ import type { ExperimentFile } from '../../src/core/experiment/experiment-file.t
 import { experimentProblem } from '../../src/core/experiment/validation/experiment-problem.ts'
 import { namesProblem } from '../../src/core/experiment/validation/name-problem.ts'
 import { runLabels } from '../../src/core/experiment/run-label.ts'
+import { runSetup } from '../../src/core/experiment/run-setup.ts'
+import { sandboxOf, textbookCluster } from '../../src/core/experiment/sandbox.ts'
+import { Simulation } from '../../src/core/simulator/simulation.ts'
 import { protocolInfoOf } from '../../src/core/protocol/protocol-info-of.ts'
 import { protocolInfos } from '../../src/core/protocol/protocol-infos.ts'
 import { validExperiment } from '../../src/host/experiments/experiment-text.ts'
@@ -50,5 +53,47 @@ test.each([
       protocolInfoOf({ protocol: to }),
     )
     expect([workload.decrees, workload.mix.cas]).toEqual([decrees, cas])
+  },
+)
+
+test.each(protocolInfos)(
+  '$id serves every kind of operation that a change from any system leaves',
+  (info) => {
+    const mixes = [
+      { read: 30, write: 30, cas: 40 },
+      { read: 0, write: 0, cas: 100 },
+    ]
+    const changed = protocolInfos
+      .filter((from) => from !== info)
+      .flatMap(({ id, workloads }) => workloads.flatMap((kind) => mixes.map((mix) => ({ id, kind, mix }))))
+      .map(({ id, kind, mix }) => {
+        const before = textbookCluster(id)
+        return withProtocol({ ...before, faults: [], workload: { ...before.workload, kind, mix } }, info)
+      })
+    const distinct = new Map(
+      changed.map((one) => [JSON.stringify([one.workload.kind, one.workload.mix]), one]),
+    )
+    for (const [name, experiment] of distinct) {
+      const [asked, served] = [new Map<string, string>(), new Set<string>()]
+      new Simulation(runSetup({ ...experiment, durationSeconds: 2 }), (event) => {
+        if (event.kind === 'invoked') asked.set(`${event.client} ${event.op}`, event.operation.f)
+        if (event.kind === 'completed' && event.outcome === 'ok')
+          served.add(asked.get(`${event.client} ${event.op}`)!)
+      }).run()
+      expect(served.size).toBeGreaterThan(0)
+      expect(served, name).toEqual(new Set(asked.values()))
+    }
+  },
+)
+
+test.each(protocolInfos)(
+  'the sandbox of any system becomes that of $id, unless the user has changed it',
+  (info) => {
+    for (const { id } of protocolInfos) {
+      const sandbox = sandboxOf(textbookCluster(id))
+      expect(withProtocol(sandbox, info)).toEqual(sandboxOf(textbookCluster(info.id)))
+      const busier = { ...sandbox, workload: { ...sandbox.workload, clients: 7 } }
+      expect(withProtocol(busier, info).workload.clients).toBe(7)
+    }
   },
 )

@@ -1,8 +1,10 @@
+import { canonicalJson } from '../base/canonical-json.ts'
+import type { Json } from '../base/json.ts'
 import { experimentDefaults, type Experiment } from './experiment.ts'
 import { linkConditions } from '../model/settings/link-condition.ts'
 import { durationSecondsMax } from '../model/settings/run-length.ts'
-import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
-import { withExperimentDefaults } from './experiment-of.ts'
+import { findProtocolInfo, protocolInfoOf } from '../protocol/protocol-info-of.ts'
+import { experimentFormatOf, withExperimentDefaults } from './experiment-of.ts'
 
 /** Light enough that requests seldom overlap. It has no compare-and-set, which mostly fails and which some systems refuse. */
 const sandboxTraffic = { clients: 3, ratePerSecond: 6, mix: { read: 40, write: 60, cas: 0 } } as const
@@ -24,6 +26,20 @@ export function textbookCluster(protocol: string): Experiment {
     },
     info,
   )
+}
+
+/** The experiment with the nodes, settings and traffic of its protocol's textbook cluster. */
+export function withTextbookCluster(experiment: Experiment): Experiment {
+  const { nodes, config, workload } = textbookCluster(experiment.protocol)
+  const changed = { ...experiment, nodes, config, workload: { ...experiment.workload, ...workload } }
+  return { ...changed, format: experimentFormatOf(changed) }
+}
+
+export function isTextbookCluster(experiment: Experiment): boolean {
+  if (findProtocolInfo(experiment)?.sandbox === undefined) return false
+  const textOf = ({ nodes, config, workload }: Experiment): string =>
+    canonicalJson([nodes, config, workload] as unknown as Json)
+  return textOf(experiment) === textOf(withTextbookCluster(experiment))
 }
 
 const sandboxFinalReadRetries = 5

@@ -1,5 +1,5 @@
 import type { Draft } from '../../../contract/draft.ts'
-import { shouldOmitCas, withoutCas } from '../../../core/experiment/shared-workload.ts'
+import { workloadDefaults } from '../../../core/workload/workload.ts'
 import { configProblem } from '../../../core/experiment/validation/config-problem.ts'
 import { detectorProblem } from '../../../core/experiment/validation/detector-problem.ts'
 import { experimentFormatOf, withExperimentDefaults } from '../../../core/experiment/experiment-of.ts'
@@ -16,7 +16,7 @@ import { systemProtocol } from '../../../core/protocol/external/system-manifest.
 import { protocolInfos } from '../../../core/protocol/protocol-infos.ts'
 import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
 import { configWithSiteDefaults, withSiteDefaultsUpdated } from '../../../core/experiment/site-defaults.ts'
-import { withoutEnd } from '../../../core/experiment/sandbox.ts'
+import { isTextbookCluster, withoutEnd, withTextbookCluster } from '../../../core/experiment/sandbox.ts'
 import { withSitesResized } from '../../../core/experiment/site-edits.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 
@@ -31,10 +31,13 @@ export function isBlank(draft: Draft): boolean {
 
 /**
  * The experiment under another protocol. Settings that the protocol cannot use are reset. Faults and interventions are
- * always kept: the editor flags those that no longer fit.
+ * always kept: the editor flags those that no longer fit. An unchanged textbook cluster becomes that of the other protocol.
  */
 export function withProtocol(experiment: Experiment, info: ProtocolInfo): Experiment {
-  if (experiment.sites === undefined) return withOtherProtocol(experiment, info)
+  if (experiment.sites === undefined) {
+    const other = withOtherProtocol(experiment, info)
+    return info.sandbox !== undefined && isTextbookCluster(experiment) ? withTextbookCluster(other) : other
+  }
   // Each protocol derives its own timeouts from the latencies.
   const { latencies = [] } = experiment
   const local = withSiteDefaultsUpdated(
@@ -91,16 +94,19 @@ function withOtherProtocol(experiment: Experiment, info: ProtocolInfo): Experime
   return {
     ...(info === maelstromInfo
       ? withMaelstromClients({ ...next, nodeNames: ['n0'] }, nodes)
-      : withFittingRequests(next, experiment)),
+      : withFittingRequests(next, experiment, info)),
     checks: checksProblem(next, info) === null ? next.checks : null,
     detector: detectorProblem({ ...next, unsafe: true }, info) === null ? (next.detector ?? null) : null,
   }
 }
 
 /** Adapts the clients' requests to a protocol that was just chosen. */
-function withFittingRequests(after: Experiment, before: Experiment): Experiment {
+function withFittingRequests(after: Experiment, before: Experiment, info: ProtocolInfo): Experiment {
   if (after.protocol === before.protocol) return after
-  return shouldOmitCas(before, [after]) ? withoutCas(after) : withNewDecrees(after)
+  if (info.rejectsCas !== true) return withNewDecrees(after)
+  const { workload } = after
+  const { read, write } = workload.mix.read + workload.mix.write > 0 ? workload.mix : workloadDefaults.mix
+  return { ...after, workload: { ...workload, mix: { read, write, cas: 0 } } }
 }
 
 /** A decided decree is answered without a quorum, so Paxos clients open new ones, unless the user chose otherwise. */
