@@ -1,5 +1,5 @@
-/** What another program does to a node's file becomes a fault in the trace, the schedule and the result. */
-import { copyFileSync, rmSync, writeFileSync } from 'node:fs'
+/** Another program's change to a node's file becomes a fault in the trace, the schedule and the result. */
+import { copyFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import Database from 'better-sqlite3'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { currentKeyEvents, headingEvent } from '../../../src/core/narrative/heading-events.ts'
@@ -73,6 +73,15 @@ function replacement(folder: string): void {
     copyFileSync(databaseFile(folder, 'n1') + suffix, databaseFile(folder, 'n2') + suffix)
 }
 
+/** The node's write-ahead log stays, and hides the foreign pages from any reader. */
+function movedBackup(folder: string): void {
+  const backup = `${folder}/backup`
+  const source = new Database(databaseFile(folder, 'n1'))
+  writeFileSync(backup, source.serialize())
+  source.close()
+  renameSync(backup, databaseFile(folder, 'n2'))
+}
+
 function rubbish(folder: string): void {
   deletion(folder)
   writeFileSync(databaseFile(folder, 'n2'), 'rubbish '.repeat(1_000))
@@ -92,6 +101,8 @@ test.each([
   ['robbed of a row while its node starts', 'truncation', [crash], lateRowDeletion],
   ['robbed of a column', 'truncation', [crash], sql('ALTER TABLE log DROP COLUMN sum')],
   ['replaced by that of another node', 'truncation', [{ ...crash, atMs: 100 }], replacement],
+  ['replaced without its log while its node runs on', 'truncation', [], movedBackup],
+  ['replaced without its log before a crash', 'truncation', [laterCrash], movedBackup],
   ['replaced by a text', 'truncation', [crash], rubbish],
   ['edited in a row', 'bit-rot', [crash], sql(`UPDATE log SET value = '8' WHERE key = 2`)],
   ['edited while its node runs on', 'bit-rot', [], sql(`UPDATE log SET value = '8' WHERE key = 2`)],

@@ -1,5 +1,5 @@
-/** Finds out whether another program has deleted or edited a node's file. */
-import { existsSync } from 'node:fs'
+/** Finds out whether another program has deleted, replaced or edited a node's file. */
+import { existsSync, statSync } from 'node:fs'
 import type { DiskLayer } from '../../../core/disk/disk-layer.ts'
 import type { StoredRow } from '../../../core/disk/medium.ts'
 import type { TableSpec } from '../../../core/model/durable.ts'
@@ -32,6 +32,8 @@ export class FileWatch {
   #shouldExist = false
   /** An edit has been reported, and the node has not read its file since. */
   #isEdited = false
+  /** The file that the node has open; null while it is down. */
+  #openInode: bigint | null = null
 
   constructor(setup: FileWatchSetup) {
     this.#setup = setup
@@ -42,6 +44,7 @@ export class FileWatch {
     const { file, tables, durable } = this.#setup
     const snapshot = readSnapshot(file, tables)
     this.#shouldExist = existsSync(file)
+    this.#openInode = null
     this.#isEdited = snapshot === null
     if (snapshot !== null) durable?.replace(snapshot.rows)
   }
@@ -51,6 +54,7 @@ export class FileWatch {
     const { file, durable } = this.#setup
     const version = Math.min(written, Math.max(stored, durable?.synced ?? (existsSync(file) ? 0 : written)))
     durable?.onCrashed(version)
+    this.#openInode = null
     return version
   }
 
@@ -64,6 +68,7 @@ export class FileWatch {
   /** Hands an edited file to the disk layer, which then treats it like any damaged disk. */
   beforeStart(): void {
     const { disk, durable } = this.#setup
+    this.#openInode = null
     this.poll(true)
     if (this.#isEdited && durable !== null) disk.onChanged(durable.rows())
   }
@@ -72,14 +77,17 @@ export class FileWatch {
   onLoaded(): boolean {
     const wasEdited = this.#isEdited
     this.#shouldExist = true
+    this.#openInode = inodeOf(this.#setup.file)
     this.#check(true)
     return wasEdited || !this.#isEdited
   }
 
   #check(readsRows: boolean): void {
-    const { file, tables, disk, durable, pull, onDeleted, onEdited } = this.#setup
-    const isCompared = readsRows && durable !== null && !this.#isEdited && !disk.isChanged
-    const snapshot = isCompared ? readSnapshot(file, tables) : null
+    const { file, tables, disk, durable, pull, onDeleted } = this.#setup
+    const isCompared = durable !== null && !this.#isEdited && !disk.isChanged
+    // The rows need not show a replacement, because the node's write-ahead log hides the new file's pages.
+    if (isCompared && this.#isReplaced()) return this.#report({ kind: 'truncation', share: 1 })
+    const snapshot = isCompared && readsRows ? readSnapshot(file, tables) : null
     // This comes after the reading, so that a deletion in between is not taken for an edit.
     if (this.#shouldExist && !existsSync(file)) {
       this.#shouldExist = false
@@ -90,9 +98,25 @@ export class FileWatch {
     pull()
     durable.advance(snapshot.version)
     const damage = damageOf(snapshot.rows, durable)
-    if (damage === null) return
+    if (damage !== null) this.#report(damage)
+  }
+
+  #isReplaced(): boolean {
+    return this.#openInode !== null && (inodeOf(this.#setup.file) ?? this.#openInode) !== this.#openInode
+  }
+
+  #report(damage: EditDamage): void {
     this.#isEdited = true
-    onEdited(damage)
+    this.#setup.onEdited(damage)
+  }
+}
+
+/** Null if the file cannot be reached, which `existsSync` takes for a deletion. */
+function inodeOf(file: string): bigint | null {
+  try {
+    return statSync(file, { bigint: true }).ino
+  } catch {
+    return null
   }
 }
 
