@@ -179,6 +179,12 @@ describe('The chart of a result', () => {
     expect(svg.match(/(?<=class="strong"[^>]*>)Fault \d/g)).toEqual(['Fault 0', 'Fault 1'])
   })
 
+  test('puts a name that fits neither in its bar nor beside it above the bar', () => {
+    const topOf = (label: string) =>
+      chartOf([last], [fault(1, 3_000, { label, untilUs: 7e6 })], { width: 600 }).bars[0]!.box.y
+    expect(topOf('Partition isolating n1 (distinguished proposer)')).toBeGreaterThan(topOf('Crash of n1'))
+  })
+
   test('gives at most six lines to faults that overlap', () => {
     const faults = Array.from({ length: 8 }, (_, i) => fault(i, 1_000))
     expect(markupText(chartOf(requests, faults).draw())).toContain('>2 more faults<')
@@ -330,15 +336,49 @@ describe('The two curves', () => {
     ])
   })
 
-  test('name a lost quorum, and say so if the figure of the run does not count it', () => {
-    const curves = { served: [step(0, 1), step(2, 0), step(7, 1)], upToDate: null }
-    const quorum = [{ fromUs: 2e6, untilUs: 7e6, state: 'lost', needed: 2 }]
-    const notesAt = (availability: number) =>
-      curvesOf({}, {}, { measures: { ...measure([]), curves, quorum, availability } }).texts.filter((text) =>
-        text.includes('quorum'),
-      )
-    expect(notesAt(0.5)).toEqual(['no quorum'])
-    expect(notesAt(1)).toEqual(['no quorum', expect.stringContaining('idle clients')])
+  describe('without a quorum from 2 to 7 s', () => {
+    const lost = { fromUs: 2e6, untilUs: 7e6 }
+    function textOf(more: object): string {
+      const empty = measure([])
+      const measures = {
+        ...empty,
+        requests: { ...empty.requests, onTime: 9 },
+        curves: { served: [step(0, 1), step(2, 0), step(7, 1)], upToDate: null },
+        quorum: [{ ...lost, state: 'lost', needed: 2 }],
+        ...more,
+      }
+      return curvesOf({}, {}, { measures }).texts.join('|').replaceAll(/\s/g, ' ')
+    }
+
+    test('give no figure that counts this time as served', () => {
+      expect(textOf({ availability: 0.5 })).toMatch(/\|50\.0 % of the run\|.*\|no quorum\|(?!No percentage)/)
+      const idle = { served: [step(0, 1), step(1, null)], noQuorum: [lost], upToDate: null }
+      for (const text of [textOf({ availability: 1 }), textOf({ availability: 1, curves: idle })]) {
+        expect(text).toContain('|no quorum|No percentage')
+        expect(text).not.toContain('of the run')
+      }
+    })
+
+    test.each([
+      [2.02e6, '5.0 s outage'],
+      [4e6, 'nobody on time for 5.0 s'],
+    ])('measure the whole zero if the first client waits from %i µs', (fromUs, text) => {
+      const outage = { fromUs, untilUs: 7e6 }
+      const texts = textOf({ downtimes: [outage], impact: { ...outage, kind: 'outage' } }).split('|')
+      expect(texts.filter((item) => /\d\.\d s/.test(item))).toEqual([text])
+    })
+  })
+
+  test.each([
+    [0.2, /^90\.0\s% of the run$/],
+    [1.5, /^90\.0\s% from 1\.5\ss$/],
+  ])('say which time the figure covers if measuring begins at %f s', (from, text) => {
+    expect(curvesOf({ served: [step(from, 1)] }).texts).toContainEqual(expect.stringMatching(text))
+  })
+
+  test('draw a dot for a single request between two gaps', () => {
+    const served = [step(0, 1), step(1, 0), step(1.005, null), step(3, 1), step(3.005, null)]
+    expect(curvesOf({ served }).svg.match(/(?<=<circle class="shape" cx=")\d+/g)).toEqual(['500'])
   })
 
   test('name a lost quorum in a gap, which stays a gap', () => {

@@ -38,6 +38,9 @@ import { shownAvailability } from './request-row.ts'
 import { drawLimits, limitHeight } from './series-rows.ts'
 import { lacksQuorum } from '../../measure/disruption/quorum-track.ts'
 
+/** A percentage, and the time that it covers. */
+type Figure = readonly [value: string, of: string]
+
 interface OwnRequest {
   readonly atUs: number
   readonly text: string
@@ -50,6 +53,7 @@ const ownLabelWidthMax = 280
 const footnoteHeight = 14
 const visibleShareMin = 0.05
 const notesMax = 30
+const labelPrecisionUs = 100_000
 /** The room of an outage's label, and that of `0 %` after the curve's end. */
 const edgeWidth = 110
 const zeroValueWidth = 44
@@ -63,8 +67,9 @@ export function availabilityRow(run: ChartRun, frame: ChartFrame, options: Curve
   const own = ownRequestsOf(run, frame)
   const limits = run.limits?.filter(({ row }) => row === 'availability') ?? []
   const stretches = stretchesOf(curve, untilUs)
-  const hasFootnote =
-    !isRunning && !options.isCompact && measures !== null && exceedsCurve(measures, stretches, untilUs)
+  const isOverstated = !isRunning && measures !== null && overstates(measures, stretches, untilUs)
+  const figure = isOverstated ? null : figureOf(measures, frame, options)
+  const hasFootnote = isOverstated && !options.isCompact
   const above = limitHeight * limits.length
   const below = (isRunning || own.length > 0 ? ownHeight : spacerHeight) + (hasFootnote ? footnoteHeight : 0)
   const [min, preferred, max] = curveHeights(options, above + below)
@@ -81,7 +86,7 @@ export function availabilityRow(run: ChartRun, frame: ChartFrame, options: Curve
         : shown.at(-1)
       const area = { x: frame.left, y: plot.top, width: frame.right - frame.left, height }
       return [
-        legend(measures, frame, top, options, isLarge),
+        legend(measures, figure, frame, top, isLarge),
         plot.rest(run.endUs),
         plot.grid(isLarge),
         plot.line(shown, 'served'),
@@ -106,25 +111,29 @@ export function availabilityRow(run: ChartRun, frame: ChartFrame, options: Curve
 function figureOf(
   measures: Measures | null,
   frame: ChartFrame,
-  isRunning: boolean,
-): readonly [value: string, of: string] | null {
+  { isRunning, untilUs }: CurveOptions,
+): Figure | null {
   if (measures?.curves === undefined || measures.curves.served.length === 0) return null
   const { served, settledUs = Infinity } = measures.curves
   if (isRunning && settledUs <= served[0]!.fromUs) return null
   const share = shownAvailability(measures)
   if (share === null) return null
-  const of = isRunning ? 'soFar' : 'run'
-  return [frame.text('report.percent', { value: percent(share) }), frame.text(`chart.served.${of}`)]
+  const startUs = measures.startupMs === null ? served[0]!.fromUs : 1000 * measures.startupMs
+  const of = isRunning ? 'soFar' : startUs > visibleShareMin * untilUs ? 'from' : 'run'
+  return [
+    frame.text('report.percent', { value: percent(share) }),
+    frame.text(`chart.served.${of}`, { time: seconds(startUs) }),
+  ]
 }
 
 function legend(
   measures: Measures | null,
+  shown: Figure | null,
   frame: ChartFrame,
   top: number,
-  options: CurveOptions,
   isLarge: boolean,
 ): Content {
-  const [value = null, of] = figureOf(measures, frame, options.isRunning) ?? []
+  const [value = null, of] = shown ?? []
   const deadline = frame.text('page.deadline', {
     deadline: textFor('story.milliseconds', { value: measures?.deadlineMs ?? 0 }),
   })
@@ -170,15 +179,19 @@ function withoutQuorum(spans: readonly Span[], quorum: Measures['quorum']): Span
   return spans.flatMap((span) => overlapping(lost, span).map((item) => common(item, span)))
 }
 
-/** Whether the run's figure lies visibly above the curve, because few clients asked while there was no quorum. */
-function exceedsCurve(
-  measures: Measures,
-  stretches: readonly Stretch<ClientStep>[],
-  untilUs: number,
-): boolean {
-  const unnoticed = stretches.flatMap((item) => (item.value === 0 ? outside(measures.stalls, item) : []))
-  const excess = (measures.availability ?? 0) - (meanIn(stretches, { fromUs: 0, untilUs }) ?? 1)
-  return Math.min(excess, totalUs(withoutQuorum(unnoticed, measures.quorum)) / untilUs) > visibleShareMin
+/** Whether the run's figure counts a visible time without a quorum as served, because few clients asked in it. */
+function overstates(measures: Measures, stretches: readonly Stretch<ClientStep>[], untilUs: number): boolean {
+  const { availability, stalls, quorum, curves } = measures
+  if (availability === null) return false
+  const unnoticedShare = (spans: readonly Span[]): number =>
+    totalUs(spans.flatMap((span) => outside(stalls, span))) / untilUs
+  const zeros = stretches.filter(({ value }) => value === 0)
+  const excess = availability - (meanIn(stretches, { fromUs: 0, untilUs }) ?? 1)
+  const gaps = (curves?.noQuorum ?? []).filter((span) => span.untilUs > (stretches[0]?.fromUs ?? 0))
+  return (
+    Math.min(Math.max(0, excess), unnoticedShare(withoutQuorum(zeros, quorum))) + unnoticedShare(gaps) >
+    visibleShareMin
+  )
 }
 
 /** Names the outages, the longest first, then the other zeros, the clients that are not served, and the gaps. */
@@ -192,9 +205,13 @@ function notes(
   const { downtimes, impact, requests } = measures
   const zeros = stretches.filter((stretch) => stretch.value === 0 && frame.shows(stretch))
   // An outage goes on while nobody asks, but the curve does not. Only an answer that names an outage has any drawn.
-  const outages = (impact?.kind === 'outage' ? downtimes : [])
-    .filter((outage) => frame.shows(outage))
-    .flatMap((outage) => zeros.filter((zero) => overlaps(zero, outage)).map((zero) => common(zero, outage)))
+  const named = impact?.kind === 'outage' ? downtimes : []
+  // A label measures its whole zero, which is longer than the outage if clients asked late or got slow answers.
+  const outages = zeros.flatMap((zero) => {
+    const parts = overlapping(named, zero).map((outage) => common(zero, outage))
+    const whole = parts.find((part) => lengthUs(zero) - lengthUs(part) < labelPrecisionUs)
+    return parts.length === 0 ? [] : { ...(whole ?? zero), isOutage: whole !== undefined }
+  })
   // A label beside its outage stays nearer to it than to the next, so that it cannot be read as that one's length. It
   // comes before its outage only at the edge of the plot.
   const surroundings = (i: number): Span => {
@@ -216,30 +233,20 @@ function notes(
       .filter((span) => frame.shows(span))
       .sort((a, b) => lengthUs(b) - lengthUs(a))
       .slice(0, notesMax)
-  const widthOf = (span: Span): number => frame.x(span.untilUs) - frame.x(span.fromUs)
-  const isPartOfZero = (span: Span): boolean =>
-    zeros.some((zero) => overlaps(zero, span) && widthOf(zero) > widthOf(span) + 2)
   const otherZeros = zeros.flatMap((zero) => outside(outages, zero))
   const start = { fromUs: 0, untilUs: stretches[0]?.fromUs ?? untilUs }
   const gaps = stretches.filter(({ value }) => value === null)
   const isStartup = requests.atStartup !== undefined
   const isIdle = stretches.length > 0 || requests.onTime + requests.slow + requests.unanswered === 0
   return [
-    // The curve can be at zero for longer than the outage, so a bracket shows what the label measures.
-    longest(outages)
-      .filter((outage) => isPartOfZero(outage))
-      .map((outage) =>
-        path(
-          `stroke tone-${toneOfOutage(measures, outage)}`,
-          steps`M${frame.x(outage.fromUs)} ${plot.bottom - 18}v-5H${frame.x(outage.untilUs)}v5`,
-        ),
-      ),
     outages
       .map((outage, i) => ({ outage, beside: surroundings(i) }))
       .sort((a, b) => lengthUs(b.outage) - lengthUs(a.outage))
       .slice(0, notesMax)
       .map(({ outage, beside }) => {
-        const text = frame.text('page.outage', { time: seconds(lengthUs(outage)) })
+        const text = frame.text(outage.isOutage ? 'page.outage' : 'chart.served.nobody.for', {
+          time: seconds(lengthUs(outage)),
+        })
         const [client, ...others] = waitingAmongIdle(measures, outage)
         const explained =
           client !== undefined && others.length === 0

@@ -24,6 +24,7 @@ export const largeLegendHeight = 86
 export const curveGutter = 200
 
 const stepWidthMin = 3
+const dotRadius = 3.5
 const headFont = { size: 15, isBold: true }
 const headGap = 10
 const captionHeight = 21
@@ -103,16 +104,20 @@ export class CurvePlot {
     ]
   }
 
+  /** A stretch between two gaps that is too short for a line, such as a single request, is a dot. */
   line(stretches: readonly Stretch<Step>[], tone: string): Content {
     let [line, area] = ['', '']
+    const dots: Content[] = []
     for (const [i, { fromUs, untilUs, value }] of stretches.entries()) {
       if (value === null) continue
       const [from, until, y] = [this.#frame.x(fromUs), this.#frame.x(untilUs), this.y(value)]
       const isJoined = stretches[i - 1]?.untilUs === fromUs && stretches[i - 1]!.value !== null
       line += isJoined ? steps`V${y}H${until}` : steps`M${from} ${y}H${until}`
       area += steps`M${from} ${this.bottom}V${y}H${until}V${this.bottom}z`
+      if (!isJoined && stretches[i + 1]?.value === null && until - from < 2 * dotRadius)
+        dots.push(element('circle', { class: 'shape', cx: (from + until) / 2, cy: y, r: dotRadius }))
     }
-    return element('g', { class: `curve tone-${tone}` }, path('under', area), path('line', line))
+    return element('g', { class: `curve tone-${tone}` }, path('under', area), path('line', line), dots)
   }
 
   /** A time without a value. It is grey below a dotted line, because an empty plot would look like zero. */

@@ -174,7 +174,10 @@ function packed(
   const placed: { placement: Placement; line: number }[] = []
   const others = ranked.slice(labelledMax).flat()
   for (const bars of ranked.slice(0, labelledMax)) {
-    const placement = bars.length === 1 ? placementOf(bars[0], frame) : placementOfRepeats(bars, frame)
+    const placement =
+      bars.length === 1
+        ? placementOf(bars[0], frame, 2 * groups.length <= linesMax)
+        : placementOfRepeats(bars, frame)
     const [from, until] = extentOf(placement, frame)
     const needed = placement.isAbove ? 2 : 1
     let line = 0
@@ -189,8 +192,11 @@ function packed(
   return { placed, others, lineCount: lines.length }
 }
 
-/** Puts the name and the remark inside the bar where they fit, and otherwise beside it and its button. */
-function placementOf(bar: Bar, frame: ChartFrame): Placement {
+/**
+ * Puts the name and the remark inside the bar where they fit, and otherwise beside it and its button. A name that is
+ * too long for both goes above the bar, or is shortened.
+ */
+function placementOf(bar: Bar, frame: ChartFrame, hasSpareLine: boolean): Placement {
   const { fault, from } = bar
   const font = isHighlighted(fault) ? smallBold : small
   const extras = isHighlighted(fault) ? iconWidth : 0
@@ -198,7 +204,8 @@ function placementOf(bar: Bar, frame: ChartFrame): Placement {
   const [first, until] = [Math.min(from, action?.x ?? from), Math.min(bar.until, action?.x ?? Infinity)]
   const last = Math.max(bar.plannedUntil, action === null ? 0 : action.x + action.width)
   const [before, inside, after] = [first - frame.left, until - from, frame.right - last]
-  const room = action === null ? Math.max(before, frame.right - from) : Math.max(before, inside, after)
+  const room =
+    hasSpareLine && action === null ? Math.max(before, frame.right - from) : Math.max(before, inside, after)
   const text = fitText(fault.label, room - 2 * padding - extras, font)
   const width = textWidth(text, font) + extras
   const fits = (space: number, needed: number): boolean => needed + 2 * padding <= space
@@ -206,12 +213,13 @@ function placementOf(bar: Bar, frame: ChartFrame): Placement {
   // Before a bar that grows, the name stands still.
   const outside = (action === null ? beside : beside.toReversed()).find((place) => place !== false)
   const x = fits(inside, width) || outside === undefined ? from + padding : outside
-  const placement: Placement = { bars: [bar], name: { x, width, text }, remark: null, isAbove: false }
+  const isAbove = hasSpareLine && action === null && !fits(inside, width) && outside === undefined
+  const placement: Placement = { bars: [bar], name: { x, width, text }, remark: null, isAbove }
   if (fault.remark === null) return placement
   const needed = textWidth(fault.remark, small)
-  const [start, end] = [Math.min(first, x), Math.max(last, x + width)]
+  const [start, end] = isAbove ? [first, last] : [Math.min(first, x), Math.max(last, x + width)]
   const places = [
-    x >= from && fits(until - x - width, needed) && until - padding - needed,
+    x >= from && fits(isAbove ? inside : until - x - width, needed) && until - padding - needed,
     fits(frame.right - end, needed) && end + padding,
     fits(start - frame.left, needed) && start - padding - needed,
   ]
