@@ -49,7 +49,7 @@ const lessons: Record<string, readonly [string, RegExp, RegExp, RegExp?]> = {
   'no-backup-left': [
     'safe',
     /^Not for 4\.0 s/,
-    /^Writes had no quorum: it needs 2 nodes, and only 1 .*together\.$/,
+    /^Writes had no quorum: they need 2 nodes, and only 1 .*together\.$/,
   ],
   'late-hints': ['wrong', /./, /^With R \+ W ≤ N \(1 \+ 2 ≤ 3\).* crash of n2/],
   'only-proposer-down': [

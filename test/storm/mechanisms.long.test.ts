@@ -13,7 +13,7 @@ const mechanisms: Record<string, RegExp> = {
   'add-before-remove': /^No quorum: it needs 3 nodes, and only 2 were available/,
   'arbiter-down': /^Caused by the crash of n1 \(view service\) and the crash of n2 \(backup\) together/,
   'breaker-outlasts-coordinator':
-    /s, (all 5|at least 4) clients spent time held back by an open circuit breaker/,
+    /s, (all 5 clients|(c\d, ){2}c\d and c\d) spent time held back by an open circuit breaker/,
   'breaker-stays-open': /needed the owner n2, .* fails with “circuit breaker is open”/,
   'coordinator-gone': /needed the coordinator n1, which was not running\. “n\d is in doubt: .* locked”/,
   'deferred-fsync': /^Disks ignored fsync, so a crash erased writes/,

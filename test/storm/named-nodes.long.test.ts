@@ -76,7 +76,7 @@ test.each(
         durationSeconds: 5,
         faults: [1000, 2000, 2500].map((atMs, i) => ({ ...crash(`n${i + 1}`), atMs, untilMs: 3500 })),
       },
-      /^Reads had no quorum: it needs 4 nodes, and only 3 were available\..* together\.$/,
+      /^Reads had no quorum: they need 4 nodes, and only 3 were available\..* together\.$/,
     ],
   ] as const),
 )('%s', async (name, file, why) => {

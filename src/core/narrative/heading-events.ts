@@ -28,7 +28,7 @@ export function currentKeyEvents(
 
 /** The protocol's routine takes the heading this long after a key event that has left nothing broken. */
 const settledUs = 300_000
-/** What another program did to a file keeps the heading this long, since its consequences follow at once. */
+/** Another program's change to a file keeps the heading this long, since its consequences follow at once. */
 const outsideChangeUs = 2_000_000
 
 /** The latest key event or, in a calm cluster, the protocol's latest note. `keyEvents` are the current ones. */

@@ -72,7 +72,7 @@ function lostService(run: ObservedRun, measures: Measures, service: ResultText['
   return [
     about(String.raw`${noQuorum}the largest group had (?:\d+–)?(\d+) nodes? and needs (\d+)`, lackedQuorum),
     about(
-      String.raw`${noQuorum}it needs (\d+) nodes?,? and (?:only |had )?(?:\d+–)?(\d+|none)(?: w\w+ available|; nothing from .* arrived)`,
+      String.raw`${noQuorum}(?:it needs|they need) (\d+) nodes?,? and (?:only |had )?(?:\d+–)?(\d+|none)(?: w\w+ available|; nothing from .* arrived)`,
       (row, needed, size) => lackedQuorum(row, size, needed),
     ),
     about(
@@ -112,6 +112,7 @@ function lostService(run: ObservedRun, measures: Measures, service: ResultText['
         areClients(list, clients) && namesIn(activity) === (/waiting for/.test(activity) ? nodes.join() : ''),
     ),
     lostQuorum(measures),
+    operationsWithoutQuorum(measures),
     [
       /^(n\d+) was in doubt about a transaction for [\d.]+ m?s/,
       (node) => {
@@ -163,6 +164,16 @@ function lostQuorum({ quorum }: Measures): Sentence {
   return [
     /^For ([\d.]+) (m?s), no group of running nodes had a quorum/,
     (number, unit) => isRounded(number, unit, lostUs),
+  ]
+}
+
+function operationsWithoutQuorum({ quorum }: Measures): Sentence {
+  const spans = quorum?.filter(({ connected, needed }) => connected < needed && needed > 1) ?? []
+  return [
+    /^For ([\d.]+) (m?s), (no operation had a|some operations had no) quorum/,
+    (number, unit, words) =>
+      isRounded(number, unit, coveredUs({ fromUs: 0, untilUs: spans.at(-1)?.untilUs ?? 0 }, spans)) &&
+      words.startsWith('no') === spans.every(({ state }) => state === 'lost'),
   ]
 }
 

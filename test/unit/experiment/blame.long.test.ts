@@ -19,7 +19,7 @@ async function run(experiment: Experiment, options?: RunBlameOptions) {
   const { measures } = blamed
   const result = resultOf({ ...blamed, narratedEvents: [], endUs: events.at(-1)!.timeUs })
   expect(JSON.stringify(resultText(result, 'zh-CN').why)).not.toMatch(/\{\w+[},]|why\.\w/)
-  return { ...measures, events, why: resultText(result, 'en').why }
+  return { ...measures, events, ...resultText(result, 'en') }
 }
 
 const raft = (faults: object[], change: object = {}): Experiment =>
@@ -191,7 +191,7 @@ describe('blame by re-running', () => {
   it('blames lost keys on the wipe together with the crashes that degraded their writes', async () => {
     const { why, dataBlame } = await run(experimentFile('degraded-write-lost', { durationSeconds: 6 }))
     expect(dataBlame).toMatchObject({ method: 'rerun', sets: [['f1', 'f2', 'f3']] })
-    expect(why.text).toMatch(/Caused by the crash of n5.*, the crash of .* and the wipe of .* together\.$/)
+    expect(why.text).toMatch(/Caused by the crash of n5.*, the crash of .* and the wipe of .* together\./)
   })
 
   it('blames a fault for most of a loss of which a little also happens without it', async () => {
@@ -468,6 +468,52 @@ describe('what the answer may claim', () => {
     }
     const { why } = await run(raft([{ kind: 'pause', target: 'leader', ...period }], change))
     expect(why.text).toMatch(/Between 2\.13 and 2\.76\ss, all 5 clients spent time waiting for n2/)
+  })
+
+  it('does not blame a fault that only changes which clients wait', async () => {
+    const partition = { kind: 'partition', shape: 'isolate', target: 'leader', atMs: 1_500, untilMs: 3_500 }
+    const change = { protocol: 'multi-paxos', seed: 208, durationSeconds: 5, workload: { targeting: 'home' } }
+    const buggy = { ...change, mutant: 'answers-reads-locally' }
+    const { why, availability } = await run(raft([partition], buggy))
+    expect(checkExperiment(raft([], buggy)).measures.availability).toBeLessThan(availability!)
+    expect(why).toMatchObject({ state: 'no-fault', faults: [] })
+    // Here every home node serves its clients until the fault.
+    const stranded = await run(raft([crash('n3', 1_000)], { ...change, protocol: 'multi-primary' }))
+    expect(stranded).toMatchObject({ impact: { kind: 'clients' }, serviceBlame: { sets: [['f1']] } })
+  })
+
+  it('does not blame a fault for an outage that counts as start-up without it', async () => {
+    const change = {
+      protocol: 'sharding',
+      nodes: 5,
+      seed: 1,
+      durationSeconds: 5,
+      workload: { targeting: 'home' },
+    }
+    const { why, impact } = await run(raft([crash('n2', 1_500, 3_500)], change))
+    expect(impact!.fromUs).toBeLessThan(1_000_000)
+    expect(why).toMatchObject({ state: 'no-fault', faults: [] })
+    expect((await run(raft([crash('majority', 0, 1_000)]))).why.faults).toEqual(['f1'])
+  })
+
+  it('says "up to" of one client that waited twice', async () => {
+    const change = { protocol: 'multi-primary', workload: { targeting: 'home' } }
+    const leadOf = async (...faults: object[]) => (await run(raft(faults, change))).service.text
+    expect(await leadOf(crash('n3', 500, 1_500))).toMatch(/c3 had no answer for \d/)
+    expect(await leadOf(crash('n3', 500, 1_500), crash('n3', 2_000))).toMatch(/c3 had no answer for up to/)
+  })
+
+  it.each([
+    ['pbft', 4, ['n3', 'n4'], 'no operation had a quorum'],
+    ['dynamo', 3, ['n2', 'n3'], 'no operation had a quorum'],
+    ['erasure-coded', 6, ['n2'], 'some operations had no quorum'],
+    ['pbft', 4, ['n4'], undefined],
+    ['two-phase-commit', 4, ['n1', 'n2', 'n3'], undefined],
+  ])('says of an idle %s with %i nodes and without %j: %s', async (protocol, nodes, down, statement) => {
+    const deeds = [{ kind: 'traffic', ratePerSecond: 0, atMs: 700 }]
+    const faults = down.map((node) => crash(node, 1_000))
+    const { why } = await run(raft(faults, { protocol, nodes, deeds }))
+    expect(/For 2\.0\ss, (.*? quorum)/.exec(why.text)?.[1]).toBe(statement)
   })
 
   it('states a lost quorum although no request was sent', async () => {

@@ -168,9 +168,9 @@ describe('the statement about stranded clients', () => {
   }
 
   test.each([
-    [['c1', 'c2', 'c3'], /^c1, c2 and c3 could/],
-    [['c1', 'c2', 'c3', 'c4'], /^at least 4 clients could/],
-  ])('names up to three clients (%#)', (subjects, text) => {
+    [['c1', 'c2', 'c3', 'c4'], /^c1, c2, c3 and c4 could/],
+    [['c1', 'c2', 'c3', 'c4', 'c5', 'c6'], /^at least 6 clients could/],
+  ])('names up to four clients (%#)', (subjects, text) => {
     const evidence = { nodes: [], isCutOff: true }
     expect(textOf({ cause: 'partition', affects: 'clients', subjects, evidence })).toMatch(text)
   })

@@ -7,6 +7,7 @@ import { dataSuspects, mainDisruption } from '../../measure/disruption/suspects.
 import type { Measures } from '../../measure/measures.ts'
 import type { DataRemainder, ServiceRemainder } from '../../model/results/blame.ts'
 import type { Disruption } from '../../model/results/disruption.ts'
+import { sum } from '../../protocol/key-figure.ts'
 import type { RunAssessment } from '../run-checker.ts'
 import type { Reruns, Variant } from './reruns.ts'
 
@@ -85,14 +86,24 @@ export function disruptionEffect(
 export function serviceEffect(measures: Measures, reruns: Reruns): Effect<ServiceRemainder> {
   const impact = measures.impact!
   const { kind, clients } = impact
-  const affects = kind === 'clients' || kind === 'reads' || kind === 'writes' ? kind : 'all'
+  const affects = kind === 'reads' || kind === 'writes' ? kind : 'all'
   const period = answeredPeriod(measures)
   const isWholeRun = period.untilUs === Infinity
-  const subject = { ...period, affects, subjects: clients } as const
+  const subject = { ...period, affects, subjects: [] } as const
+  // If as many other clients wait without a fault, it has only moved the harm.
+  const clientsMax = kind === 'clients' ? clients.length : Infinity
   return {
-    ...missedTime(subject, (request) => isOfClass(request, subject), measures.deadlineMs, reruns),
+    ...missedTime(subject, (request) => isOfClass(request, subject), measures.deadlineMs, reruns, clientsMax),
     ...(kind === 'outage' && {
-      size: async (variant: Variant) => longestOutageUs((await reruns.service(variant)).measures(), impact),
+      async size(variant: Variant) {
+        const rerun = (await reruns.service(variant)).measures()
+        // The first fault ends start-up. Without it, an outage that had already begun may count as start-up.
+        const hadBegun = measures.faults.every(
+          ({ fault, fromUs }) => variant.faults.includes(fault) || fromUs > impact.fromUs,
+        )
+        const startup = { fromUs: 0, untilUs: hadBegun ? 1000 * (rerun.startupMs ?? 0) : 0 }
+        return Math.max(longestOutageUs(rerun, impact), overlapUs(startup, impact))
+      },
     }),
     // Over a whole run, the effects of separate faults add up, and half of them would explain too little.
     ...(isWholeRun && { shareMin: 3 / 4 }),
@@ -105,12 +116,16 @@ export function serviceEffect(measures: Measures, reruns: Reruns): Effect<Servic
   }
 }
 
-/** The clients' time in missed requests within the period. A request that fails at once costs a deadline. */
+/**
+ * The time in missed requests within the period, of the `clientsMax` clients that have most. A request that fails at
+ * once costs a deadline.
+ */
 function missedTime(
   period: Span,
   counts: (request: ClientRequest) => boolean,
   deadlineMs: number,
   reruns: Reruns,
+  clientsMax = Infinity,
 ): Pick<Effect<never>, 'size' | 'fromUs' | 'untilUs'> {
   const costUs = ({ fromUs, untilUs }: Span): number =>
     overlapUs({ fromUs, untilUs: Math.max(untilUs, fromUs + deadlineMs * 1000) }, period)
@@ -119,7 +134,11 @@ function missedTime(
     untilUs: period.untilUs + deadlineMs * 1000,
     async size(variant) {
       const { misses } = await reruns.service(variant)
-      return misses.reduce((sum, miss) => sum + (costUs(miss) > 0 && counts(miss) ? costUs(miss) : 0), 0)
+      const costsUs = new Map<string, number>()
+      for (const miss of misses)
+        if (costUs(miss) > 0 && counts(miss))
+          costsUs.set(miss.client, (costsUs.get(miss.client) ?? 0) + costUs(miss))
+      return sum([...costsUs.values()].sort((a, b) => b - a).slice(0, clientsMax))
     },
   }
 }

@@ -2,8 +2,9 @@
 import type { NodeId } from '../../model/identity.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { totalUs } from '../../measure/availability/spans.ts'
-import { countFigure, withEvents, timeFigure, type KeyFigure } from '../../protocol/key-figure.ts'
+import { countFigure, duration, withEvents, timeFigure, type KeyFigure } from '../../protocol/key-figure.ts'
 import { isQuorumKnown } from '../../protocol/tolerance.ts'
+import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { FigureSource, MeasuredRun } from './figure-source.ts'
 
 export const crashFigures: FigureSource = {
@@ -11,9 +12,17 @@ export const crashFigures: FigureSource = {
   figures: (run) => [...supervision(run), ...quorum(run)],
 }
 
-/** Says for how long a consensus protocol had no quorum; nothing if it always had one. */
-export function lostQuorumTexts(run: MeasuredRun): KeyFigure['sentence'][] {
-  return quorum(run).flatMap(({ name, sentence }) => (name === 'quorumLostMs' ? sentence : []))
+/** Says for how long a quorum was missing; nothing if none ever was. */
+export function lostQuorumTexts(run: MeasuredRun): CatalogueText[] {
+  const figure = quorum(run).find(({ name }) => name === 'quorumLostMs')
+  if (figure !== undefined) return [figure.sentence]
+  // Shards, keys, reads and writes may each have a quorum of their own.
+  const { quorum: track, curves } = run.measures
+  const spans = track?.filter(({ connected, needed }) => connected < needed && needed > 1)
+  const lostUs = totalUs(spans ?? curves?.noQuorum ?? [])
+  if (lostUs === 0 || !isQuorumKnown(run)) return []
+  const isPartial = spans?.some(({ state }) => state !== 'lost') === true
+  return [textFor(isPartial ? 'why.quorum.partial' : 'why.quorum.lost', { time: duration(lostUs) })]
 }
 
 function supervision({ narratedEvents }: MeasuredRun): readonly KeyFigure[] {

@@ -8,18 +8,19 @@ import { nameList } from '../name-list.ts'
 import { leaderWord } from '../../protocol/leader-word.ts'
 
 /** With more clients than this, only their number is shown. */
-const namedMax = 3
+const namedMax = 4
 
 export function missingQuorumText({ affects, evidence }: Disruption, run: MeasuredRun): CatalogueText {
   const { nodes, needed = 0, groups = [], largestGroup, silent } = evidence
   const { min, max } = largestGroup ?? { min: groups[0] ?? 0, max: groups[0] ?? 0 }
   const variant = silent ? 'silent' : largestGroup !== undefined || groups.length > 1 ? 'split' : 'few'
   const size = min === max ? min : `${min}–${max}`
-  const sizes = textFor(`why.quorum.${variant}`, { needed, size, nodes: nameList(silent ?? []) })
   // Each shard has a quorum of its own.
   const shard = (run.info.shardLeaders && run.info.formation?.(run).groups)?.find(
     ({ members }) => nodes.length > 0 && nodes.every((node) => members.includes(node)),
   )
+  const subject = shard === undefined && ['reads', 'writes', 'keys'].includes(affects) ? 'requests' : 'quorum'
+  const sizes = textFor(`why.quorum.${variant}`, { subject, needed, size, nodes: nameList(silent ?? []) })
   if (shard !== undefined)
     return textFor('why.cause.noQuorum.among', { sizes, nodes: nameList(shard.members) })
   return textFor('why.cause.noQuorum', { sizes, affects })
@@ -67,7 +68,7 @@ export function pinnedClientsText(item: Disruption, run: MeasuredRun): Catalogue
   return textFor('why.cause.home', { ...values, nodes: nameList(item.evidence.nodes), state })
 }
 
-/** What clients did while the cluster could have served them, each for some part of the disruption. */
+/** Says how clients spent their time while the cluster could have served them, each in some part of the disruption. */
 export function waitingClientsText(item: Disruption, run: MeasuredRun): CatalogueText {
   const { clients = [], activities = [], nodes, unreachability = 'mixed' } = item.evidence
   const state = unreachability === 'stopped' ? stoppedState(item, run) : unreachability
@@ -82,8 +83,8 @@ export function waitingClientsText(item: Disruption, run: MeasuredRun): Catalogu
 /** The evidence lists only the clients of which the trace proves it, so their number is a lower bound. */
 function clientsText(clients: readonly string[], { experiment }: MeasuredRun): CatalogueText | string {
   const count = clients.length
-  if (count <= namedMax) return nameList(clients)
-  return textFor(count === experiment.workload.clients ? 'why.clients.all' : 'why.clients', { count })
+  if (count >= namedMax && count === experiment.workload.clients) return textFor('why.clients.all', { count })
+  return count <= namedMax ? nameList(clients) : textFor('why.clients', { count })
 }
 
 /** `paused` if pauses alone stopped the nodes that the disruption names. */

@@ -277,10 +277,21 @@ function tallyOf(
   return textFor(`service.tally.${slow > 0 ? 'both' : onTime > 0 ? 'unanswered' : 'none'}`, values)
 }
 
-function waitText(names: readonly string[], us: number, { hasErrors }: MeasuredService): CatalogueText {
+function waitText(
+  names: readonly string[],
+  us: number,
+  { hasErrors, requests }: MeasuredService,
+): CatalogueText {
   const count = names.length
   const clients = count > namedMax ? textFor('service.clients', { count }) : nameList(names)
-  return textFor(hasErrors ? 'service.wait.errors' : 'service.wait', { clients, count, time: seconds(us) })
+  // Even a single client may have waited several times.
+  const missed = requests.slow + requests.unanswered
+  return textFor(hasErrors ? 'service.wait.errors' : 'service.wait', {
+    clients,
+    count,
+    missed,
+    time: seconds(us),
+  })
 }
 
 function deadlineText(deadlineMs: number): CatalogueText {

@@ -1,6 +1,6 @@
 /** Answers "Why?" about the data or, if that was not damaged, about the service: first the mechanism, then the faults. */
 import { answeredPeriod } from '../../measure/availability/impact.ts'
-import { overlapUs, totalUs } from '../../measure/availability/spans.ts'
+import { overlapUs, totalUs, type Span } from '../../measure/availability/spans.ts'
 import { dataSuspects, faultsDuring, mainDisruption } from '../../measure/disruption/suspects.ts'
 import {
   inferredBlame,
@@ -139,7 +139,7 @@ function serviceExplanation(run: MeasuredRun, service: ServiceAnswer): WhyAnswer
   })
   const isStalled = statement.faults.length === 0 && measures.processorWaits !== undefined
   const answer = answerOf(mechanism, statement, [
-    ...(mechanism?.rule === 'no-quorum' && isOutage && coversLostQuorum(service, run)
+    ...(mechanism?.rule === 'no-quorum' && coversLostQuorum(isOutage ? service.period : null, run)
       ? []
       : lostQuorumTexts(run)),
     ...(isStalled ? [textFor('why.stalled')] : []),
@@ -148,10 +148,10 @@ function serviceExplanation(run: MeasuredRun, service: ServiceAnswer): WhyAnswer
   return { ...answer, cause: answer.cause ?? (isKnown ? disruption.cause : null) }
 }
 
-/** Whether the stated period has nine tenths of the time without a quorum. It begins only when a client asks. */
-function coversLostQuorum({ period }: ServiceAnswer, { measures }: MeasuredRun): boolean {
+/** Whether the stated outage has nine tenths of any time in which no operation had a quorum. It begins only when a client asks. */
+function coversLostQuorum(outage: Span | null, { measures }: MeasuredRun): boolean {
   const lost = measures.quorum?.filter(({ state }) => state === 'lost') ?? []
-  return period !== null && sum(lost.map((span) => overlapUs(span, period))) >= 0.9 * totalUs(lost)
+  return sum(lost.map((span) => (outage === null ? 0 : overlapUs(span, outage)))) >= 0.9 * totalUs(lost)
 }
 
 function survivalExplanation(run: MeasuredRun): WhyAnswer {
