@@ -325,7 +325,7 @@ export const measuresGuard = record({
           fromUs: amount,
           value: v.nullable(fraction),
           clients: v.exactOptional(names),
-          isAfterFault: v.exactOptional(v.literal(true)),
+          isAfterFault: v.exactOptional(flag()),
         }),
       ),
       settledUs: v.exactOptional(amount),

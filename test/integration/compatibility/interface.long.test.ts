@@ -39,20 +39,6 @@ const documented: Record<string, Observations> = {
   '28ac5f2d': { 'ids of labs': formerPrerequisites },
   '001e295a': { 'ids of labs': formerPrerequisites },
   '79d9bcb0': { 'ids of labs': formerPrerequisites },
-  // This optional key marked the false gaps of the curve.
-  '9a6ca551': Object.fromEntries(
-    [
-      ...[
-        '001e295a/runs/triggered',
-        '14b05486/runs/backup-target',
-        '14b05486/systems/episode',
-        '79d9bcb0/runs/blame',
-        'illegal',
-        'ok',
-      ].map((run) => `report @${run}.faultline --format json`),
-      'runs.open ["ok"]',
-    ].map((subject) => [subject, ['measures.curves.served.isAfterFault']]),
-  ),
 }
 
 /** The values that docs/compatibility.md lists as changed, or as corrected. */

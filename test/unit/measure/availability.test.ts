@@ -144,7 +144,7 @@ describe('the curve of served clients', () => {
       new TraceScript().steady('c1', 0, 500, 10).steady('c2', 0, 500, 10).fault('f1', 520, null)
     expect(curveOf(script(), 1_000)).toEqual([[0, 1]])
     const waiting = script().operation('c1', 600, null).operation('c2', 900, 910)
-    expect(measureScript(waiting, 1_000).curves!.served.slice(1)).toEqual([
+    expect(measureScript(waiting, 1_000).curves!.served.slice(1)).toMatchObject([
       { fromUs: 600_000, value: 0.5, clients: ['c1'] },
     ])
     expect(curveOf(script().operation('c1', 600, 850), 1_000)).toEqual([

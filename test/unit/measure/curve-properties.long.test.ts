@@ -1,4 +1,4 @@
-/** What a reader may conclude from the two curves, checked against the history in every protocol. */
+/** Checks the properties of the two curves against the history in every protocol. */
 import { describe, expect, test } from 'vitest'
 import { checkExperiment } from '../../../src/core/experiment/check-experiment.ts'
 import { runMeterOptions } from '../../../src/core/experiment/run-checker.ts'

@@ -6,6 +6,7 @@ import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import type { Measures } from '../../../src/core/measure/measures.ts'
 import { nodeIdsOf } from '../../../src/core/model/identity.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
+import { historyOf } from '../../../src/core/trace/history.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { chartedMeasures } from '../../../src/host/recording/remeasure.ts'
 import { openRunFile } from '../../../src/host/recording/run-file.ts'
@@ -173,6 +174,38 @@ describe('Raft', () => {
     expect(upToDate.at(-1)).toEqual({ fromUs: 1_000_000, value: null, behind: [] })
     expect(simulate('raft', [], { recording: 'light' }).upToDate).toBeNull()
   })
+})
+
+test('among slow answers, the curve and the figure follow the two sentences of docs/results.md', () => {
+  const { events, measures } = simulate('two-phase-commit', [], {
+    seed: 210,
+    mutant: 'commits-on-vote-timeout',
+    durationSeconds: 5,
+    workload: {},
+    faults: [{ kind: 'partition', shape: 'isolate', target: 'n3', atMs: 1_500, untilMs: 3_500 }],
+  })
+  const requests = historyOf(events).map(({ client, callUs, returnUs }) => ({
+    client,
+    fromUs: callUs,
+    untilUs: returnUs!,
+    isSlow: returnUs! - callUs > 1000 * measures.deadlineMs,
+  }))
+  const clients = [...new Set(requests.map(({ client }) => client))].map((id) =>
+    requests.filter(({ client }) => client === id),
+  )
+  const shareAt = (atUs: number): number => {
+    if (measures.stalls.some(({ fromUs, untilUs }) => fromUs <= atUs && atUs < untilUs)) return 0
+    const served = clients.filter((own) => {
+      const i = own.findLastIndex(({ fromUs }) => fromUs <= atUs)
+      return !(own[i]?.isSlow && (atUs < own[i].untilUs || own[i + 1]?.isSlow))
+    })
+    return served.length / clients.length
+  }
+  const timesUs = Array.from({ length: 5_000 }, (_, ms) => 1000 * ms).slice(Math.ceil(measures.startupMs!))
+  const shares = timesUs.map(shareAt)
+  expect(measures.requests.slow).toBeGreaterThan(2 * clients.length)
+  expect(timesUs.map((atUs) => stepAt(measures.curves!.served, atUs)!.value)).toEqual(shares)
+  expect(measures.availability).toBeCloseTo(shares.reduce((sum, share) => sum + share) / shares.length, 3)
 })
 
 test('asynchronous replication falls to the old primary alone, and to zero when that rejoins', () => {

@@ -24,7 +24,7 @@ export type NotMeasurable = 'no-requests' | 'too-short'
 export type Unserved = readonly (readonly Span[])[]
 
 /**
- * The periods in which clients were and were not served. docs/metrics.md gives the main rules. In full, a client is
+ * The periods in which clients were and were not served. As docs/metrics.md says, a client is
  * unserved:
  *
  * 1. from the start of a slow or unanswered request until its next answer;
@@ -33,7 +33,7 @@ export type Unserved = readonly (readonly Span[])[]
  *    it is served again when the stall ends;
  * 4. for the whole run, if it never meets the deadline and misses it even before the first fault.
  *
- * Users read only of outages, which are the stalls that `outagesOf` keeps.
+ * Results name only outages, which are the stalls that `outagesOf` keeps.
  */
 export interface Service {
   /** From the end of start-up to the end of the workload. */

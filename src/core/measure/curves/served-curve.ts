@@ -13,7 +13,7 @@ import {
   type Span,
 } from '../availability/spans.ts'
 import { openQuestionsUs, type PendingRequest } from './open-questions.ts'
-import { appendStep, bounded, meanStep, type ClientStep } from './steps.ts'
+import { appendStep, bounded, meanStep, type ClientStep, type ServedStep } from './steps.ts'
 
 /** If no request is in flight for longer than this, nobody is asking, whatever the workload's rate. */
 const silenceUsMax = 3_000_000
@@ -89,7 +89,7 @@ export class ServedCurve {
     misses: readonly Request[],
     lost: readonly Span[],
     nowUs: number,
-  ): ClientStep[] {
+  ): ServedStep[] {
     const quiet = this.#quietUntil(nowUs)
     const busy = outside(quiet, { fromUs: 0, untilUs: nowUs })
     const facts = lost
@@ -111,7 +111,7 @@ export class ServedCurve {
         for (const span of unservedSpans(waits, service.stalls))
           for (const part of outside(answers, common(span, asking))) add('unserved', client, part, busy)
       }
-    return bounded(stepsOf(facts, nowUs), meanStep)
+    return bounded(stepsOf(facts, nowUs), meanStep).map((step) => ({ ...step, isAfterFault: false }))
   }
 
   /** The time from which later events can still change the steps. `isStarting`: start-up may turn out to last longer. */

@@ -15,9 +15,9 @@ export interface ClientStep extends Step {
   readonly clients?: readonly ClientId[]
 }
 
-interface ServedStep extends ClientStep {
-  /** Only as release 0.6.0 stored it: a gap although the traffic went on. */
-  readonly isAfterFault?: true
+export interface ServedStep extends ClientStep {
+  /** A gap although the traffic went on. It is true only in what release 0.6.0 stored. */
+  readonly isAfterFault?: boolean
 }
 
 export interface ReadCurve {
