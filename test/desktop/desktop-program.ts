@@ -31,7 +31,7 @@ export class DesktopProgram {
   readonly #logs: string
   readonly #children: ChildProcess[] = []
   readonly #expectedErrors: RegExp[] = []
-  /** What the starts with a display have written so far. */
+  /** The output so far of the starts with a display. */
   standardError = ''
   /** The environment of the next start. */
   readonly env: NodeJS.ProcessEnv

@@ -114,6 +114,6 @@ export function actionTargetText(name: string, target: string): string {
   return `“${name}” ${target}`
 }
 
-/** What another program can do to a live node's file. */
+/** The changes that another program can make to a live node's file. */
 export const outsideChanges = ['deleted', 'edited', 'locked'] as const
 export type OutsideChange = (typeof outsideChanges)[number]

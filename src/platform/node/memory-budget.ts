@@ -11,7 +11,7 @@ import { getEnvironmentData, setEnvironmentData, Worker, type WorkerOptions } fr
 import { OutOfMemory, OverBudget } from '../thread.ts'
 import { jobsToEnd, type JobUse } from './jobs-to-end.ts'
 
-/** What a thread inherits from its parent. */
+/** The values that a thread inherits from its parent. */
 interface Inherited {
   readonly budgetMb: number
   /** Receives the heap size of the thread's descendants. Null on the main thread. */
@@ -109,7 +109,7 @@ function jobs(): (JobUse & { readonly worker: Worker })[] {
   }))
 }
 
-/** What this thread's own heap leaves of the budget. */
+/** The part of the budget that this thread's own heap leaves. */
 function availableMb(): number {
   const ownMb = getHeapStatistics().total_heap_size / mebibyte
   return Math.max(smallFraction * memoryBudgetMb, memoryBudgetMb - ownMb)
