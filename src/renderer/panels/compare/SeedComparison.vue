@@ -1,10 +1,9 @@
 <script setup lang="ts">
 /** A campaign over the workbench's experiment: what it varies, its conclusion, its rows and Details. */
-import { computed, nextTick, ref, shallowRef, watch } from 'vue'
+import { computed, nextTick, ref } from 'vue'
 import type { Setting } from '../../../contract/campaign.ts'
 import { dotsMax, isFaultSetting } from '../../../core/comparison/comparison.ts'
 import { conclusionOf } from '../../../core/comparison/conclusion.ts'
-import type { SampleRun } from '../../../core/comparison/sample-run.ts'
 import { rowLabel } from '../../../core/comparison/setting-label.ts'
 import { reportedVerdicts } from '../../../core/experiment/budget/liveness.ts'
 import { withChangesExpanded } from '../../../core/experiment/setting-value.ts'
@@ -25,6 +24,8 @@ import FirstDifference from './details/FirstDifference.vue'
 import PlanFields from './details/PlanFields.vue'
 import { usePlan } from './plan/use-plan.ts'
 import VaryControls from './plan/VaryControls.vue'
+import { useQuery } from '../../stores/host/use-query.ts'
+import ReadFailure from '../../kit/ReadFailure.vue'
 
 const campaigns = useCampaigns()
 const comparison = useComparison()
@@ -88,26 +89,17 @@ const notes = computed(() => {
   ]
 })
 
-/** Null while they are being simulated. */
-const samples = shallowRef<readonly (SampleRun | null)[] | null>(null)
-watch(
-  [
-    () => state.value?.id,
-    () => state.value !== null && (!state.value.isRunning || state.value.progress.done >= runsBeforeSamples),
-  ],
-  async ([id, isDue], _, onCleanup) => {
-    let isOutdated = false
-    onCleanup(() => (isOutdated = true))
-    samples.value = null
-    if (id === undefined || !isDue) return
-    // The rows are complete without their charts.
-    const runs = await apiClient()
-      .request('campaigns.samples')
-      .catch(() => [])
-    if (!isOutdated) samples.value = runs
-  },
-  { immediate: true },
+const sampledId = computed(() =>
+  state.value !== null && (!state.value.isRunning || state.value.progress.done >= runsBeforeSamples)
+    ? state.value.id
+    : null,
 )
+const { data: sampled, error } = useQuery('campaigns.samples', () => (sampledId.value === null ? null : []), {
+  subject: () => sampledId.value,
+  isLong: true,
+})
+/** Null while they are being simulated. */
+const samples = computed(() => sampled.value ?? (error.value === null ? null : []))
 
 /** Saves a run of the campaign and opens it, with the playhead at the violation of `check`. */
 async function open(settings: readonly Setting[], seed: number, check?: string): Promise<void> {
@@ -166,6 +158,7 @@ async function open(settings: readonly Setting[], seed: number, check?: string):
       </p>
       <template v-if="state !== null">
         <ConclusionText :conclusion="conclusion" :notes="notes" />
+        <ReadFailure :error="error" />
         <ComparisonRows
           :comparison="state.comparison"
           :names="names"

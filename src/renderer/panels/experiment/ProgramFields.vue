@@ -4,7 +4,6 @@ import { computed, useTemplateRef, watchPostEffect } from 'vue'
 import { launchText } from '../../../contract/launch.ts'
 import type { MaelstromSample } from '../../../contract/maelstrom.ts'
 import { maelstromSettings } from '../../../core/model/external/maelstrom-settings.ts'
-import { apiClient } from '../../api/api-client.ts'
 import ChoiceField from '../../kit/ChoiceField.vue'
 import { t } from '../../kit/text.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
@@ -63,11 +62,6 @@ function chooseSample(name: string): void {
   maelstrom.form.argumentLines = chosen?.program.args.join('\n') ?? ''
   if (chosen !== undefined && editor.lock === null) draft.setConfig('workload', chosen.workload)
 }
-
-async function chooseFile(): Promise<void> {
-  maelstrom.form.bin =
-    (await apiClient().request('maelstrom.chooseProgram').catch(notices.showError)) ?? maelstrom.form.bin
-}
 </script>
 
 <template>
@@ -85,7 +79,12 @@ async function chooseFile(): Promise<void> {
           maxlength="4096"
           :placeholder="t('processes.programHint')"
         />
-        <button v-if="settings.about?.shell === 'window'" class="button" type="button" @click="chooseFile">
+        <button
+          v-if="settings.about?.shell === 'window'"
+          class="button"
+          type="button"
+          @click="notices.attempt(maelstrom.chooseFile)"
+        >
           {{ t('processes.choose') }}
         </button>
       </span>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, onMounted, useTemplateRef } from 'vue'
+import { computed, useTemplateRef } from 'vue'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
 import { startOfPlay, type PlayState, type PlayView } from '../../../core/lab/saved-play.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
@@ -49,7 +49,7 @@ const {
   answer,
   flip,
   back,
-} = usePlay((state) => source.view(state), keepFocus)
+} = usePlay((state) => source.view(state), source.start, keepFocus)
 const { usesKeyboard, restoreFocus } = useBoardKeys(root, back)
 
 const protocol = computed(() => protocolInfoOf(view.value!.play.experiment))
@@ -114,8 +114,6 @@ async function openOnWorkbench(): Promise<void> {
   const experiment = await source.experiment(state.value)
   await openRun(await apiClient().request('runs.carryOut', experiment, null))
 }
-
-onMounted(() => show(source.start))
 </script>
 
 <template>

@@ -4,7 +4,7 @@ import type { Move } from '../../../core/lab/board.ts'
 import { scriptedCount, startOfPlay, type PlayState, type PlayView } from '../../../core/lab/saved-play.ts'
 import type { Choice } from '../../../core/model/display/guide.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
-import { useNotices } from '../../stores/ui/notices.ts'
+import { useQuery } from '../../stores/host/use-query.ts'
 
 /** The learner's answer to the question that led to the current step. */
 export interface GivenAnswer {
@@ -38,10 +38,11 @@ export interface PlayControl {
 }
 
 /** `onShown` is called once a new state is drawn, or is about to be. */
-export function usePlay(load: (state: PlayState) => Promise<PlayView>, onShown: () => unknown): PlayControl {
-  const notices = useNotices()
-  const view = shallowRef<PlayView | null>(null)
-  const isBusy = ref(false)
+export function usePlay(
+  load: (state: PlayState) => Promise<PlayView>,
+  start: PlayState,
+  onShown: () => unknown,
+): PlayControl {
   const isQuestionOpen = ref(false)
   const compares = ref(true)
   const given = shallowRef<GivenAnswer | null>(null)
@@ -50,6 +51,23 @@ export function usePlay(load: (state: PlayState) => Promise<PlayView>, onShown: 
   /** For each step: those of its moves that were made before the click that completed it. Undo returns there. */
   const earlierMoves = new Map<number, readonly string[]>()
 
+  const asked = shallowRef<{ readonly state: PlayState; readonly onLoaded?: (() => void) | undefined }>({
+    state: start,
+  })
+  const {
+    data,
+    pending: isBusy,
+    retry,
+  } = useQuery(load, () => [asked.value.state], {
+    subject: () => null,
+    onData() {
+      isQuestionOpen.value = answersOneMove = false
+      given.value = null
+      asked.value.onLoaded?.()
+      onShown()
+    },
+  })
+  const view = computed(() => data.value ?? null)
   const state = computed(() => view.value?.state ?? startOfPlay)
   const hasMoved = computed(() => state.value.step + state.value.moves.length > 0)
   const hasLeft = computed(
@@ -71,16 +89,8 @@ export function usePlay(load: (state: PlayState) => Promise<PlayView>, onShown: 
   /** A move's name depends on the position, so a click that comes before the previous move is drawn is ignored. */
   async function show(change: Partial<PlayState>, onLoaded?: () => void): Promise<void> {
     if (isBusy.value) return
-    isBusy.value = true
-    await notices.attempt(async () => {
-      view.value = await load({ ...state.value, answer: null, ...change })
-      isQuestionOpen.value = false
-      answersOneMove = false
-      given.value = null
-      onLoaded?.()
-    })
-    isBusy.value = false
-    onShown()
+    asked.value = { state: { ...state.value, answer: null, ...change }, onLoaded }
+    await retry()
   }
 
   function advance(): unknown {

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowRef, useTemplateRef } from 'vue'
+import { computed, ref, shallowRef, useTemplateRef } from 'vue'
 import type { Move } from '../../../core/lab/board.ts'
 import { countedMoves, type PuzzleView } from '../../../core/lab/puzzle.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
@@ -14,6 +14,7 @@ import { useBoardKeys } from '../board/use-board-keys.ts'
 import PuzzleBrief from './PuzzleBrief.vue'
 import PuzzleComparison from './PuzzleComparison.vue'
 import PuzzleMoveList from './PuzzleMoveList.vue'
+import { useQuery } from '../../stores/host/use-query.ts'
 
 /** Where a play is kept. Each call returns the new state of the screen. */
 export interface PuzzleSource {
@@ -112,7 +113,12 @@ async function predict(): Promise<void> {
 }
 
 const { usesKeyboard, restoreFocus } = useBoardKeys(root, () => replay.value === null && takeBack(1))
-onMounted(() => update(source.load))
+useQuery(source.load, () => [], {
+  onData(loaded) {
+    view.value = loaded
+    void keepFocus()
+  },
+})
 </script>
 
 <template>

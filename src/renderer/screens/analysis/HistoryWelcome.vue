@@ -1,19 +1,18 @@
 <script setup lang="ts">
-import { computed, onMounted } from 'vue'
+import { computed } from 'vue'
 import type { HistorySample } from '../../../contract/history.ts'
 import { currentLanguage, t } from '../../kit/text.ts'
 import { titledModels } from './titled-models.ts'
 import { useAnalysis } from '../../stores/library/analysis.ts'
 import { useHistoryModels } from '../../stores/library/history-models.ts'
-import { useHistorySamples } from './history-samples.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import HistoryReadError from './HistoryReadError.vue'
 import Icon from '../../kit/Icon.vue'
+import { useQuery } from '../../stores/host/use-query.ts'
 
 /** The empty state: the supported inputs, and samples to try. */
 const emit = defineEmits<{ open: [] }>()
 const analysis = useAnalysis()
-const sampleStore = useHistorySamples()
 const modelStore = useHistoryModels()
 const notices = useNotices()
 const formats = ['edn', 'log', 'jsonl', 'csv', 'run'] as const
@@ -21,7 +20,8 @@ const models = computed(() =>
   titledModels(modelStore.models, currentLanguage.value).filter(({ isVariant }) => !isVariant),
 )
 
-onMounted(() => Promise.all([sampleStore.load(), modelStore.load()]).catch(notices.showError))
+const { data: samples } = useQuery('histories.samples', () => [])
+useQuery(modelStore.load, () => [])
 
 async function openSample(sample: HistorySample): Promise<void> {
   await notices.attempt(() =>
@@ -48,7 +48,7 @@ async function openSample(sample: HistorySample): Promise<void> {
         <section>
           <h2>{{ t('analysis.samples') }}</h2>
           <ul>
-            <li v-for="sample in sampleStore.samples" :key="sample.id">
+            <li v-for="sample in samples" :key="sample.id">
               <button class="sample" type="button" :data-sample="sample.id" @click="openSample(sample)">
                 <strong>{{ sample.title[currentLanguage] }}</strong>
                 <span class="soft">{{ sample.story[currentLanguage] }}</span>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The saved comparisons. Each opens in the workbench's Compare tab. */
-import { computed, shallowReactive, shallowRef, watch } from 'vue'
+import { computed, shallowReactive, shallowRef } from 'vue'
 import type { SavedCampaign } from '../../../contract/campaign.ts'
 import { settingTitle } from '../../../core/comparison/setting-label.ts'
 import { apiClient } from '../../api/api-client.ts'
@@ -13,6 +13,8 @@ import { useRunTitle } from '../../stores/library/use-run-title.ts'
 import { useStageView } from '../../stores/run/stage-views.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
+import { useQuery } from '../../stores/host/use-query.ts'
+import ReadFailure from '../../kit/ReadFailure.vue'
 
 const campaigns = useCampaigns()
 const navigation = useNavigation()
@@ -20,7 +22,6 @@ const notices = useNotices()
 const stage = useStageView()
 const openComparison = useOpenComparison()
 const titleOf = useRunTitle()
-const saved = shallowRef<readonly SavedCampaign[] | null>(null)
 /** A running comparison must stop before it is deleted. Meanwhile it can be neither opened nor deleted again. */
 const deleting = shallowReactive(new Set<string>())
 /** The comparison that is being opened. It replaces the current one, which is not kept if it has no runs. */
@@ -32,13 +33,16 @@ const date = computed(
   () => new Intl.DateTimeFormat(currentLanguage.value, { dateStyle: 'medium', timeStyle: 'short' }),
 )
 
-async function load(): Promise<void> {
-  saved.value = await apiClient().request('campaigns.list', currentLanguage.value)
-}
-
 // The list has no place for a campaign that cannot be read, so its error is shown here.
 void notices.attempt(campaigns.load)
-watch([currentLanguage, () => campaigns.state?.isRunning], () => notices.attempt(load), { immediate: true })
+const {
+  data: saved,
+  error,
+  retry: load,
+} = useQuery('campaigns.list', () => [currentLanguage.value], {
+  subject: () => null,
+  revision: () => campaigns.state?.isRunning,
+})
 
 function describe({ plan, runs, of }: SavedCampaign): string {
   return [
@@ -87,6 +91,7 @@ function compareWorkbench(): void {
           {{ t('campaign.new') }}
         </button>
       </header>
+      <ReadFailure :error="error" />
       <p v-if="saved?.length === 0" class="soft">{{ t('campaign.about') }}</p>
       <ul>
         <li v-for="item in listed" :key="item.id" data-testid="saved-comparison">

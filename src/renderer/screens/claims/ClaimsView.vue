@@ -1,17 +1,16 @@
 <script setup lang="ts">
-import { computed, onMounted, ref } from 'vue'
+import { computed, ref } from 'vue'
 import Icon from '../../kit/Icon.vue'
 import { search } from '../../kit/search.ts'
 import { currentLanguage, t } from '../../kit/text.ts'
 import { falseClaims } from '../../stores/library/false-claims.ts'
 import { usePlays } from '../../stores/library/plays.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
-import { useNotices } from '../../stores/ui/notices.ts'
+import { useQuery } from '../../stores/host/use-query.ts'
 
 /** Learn > Is it true that…?: common false claims by topic, each with its answer and the way to its proof. */
 const plays = usePlays()
 const navigation = useNavigation()
-const notices = useNotices()
 
 const query = ref('')
 const claims = computed(() => falseClaims(plays.protocols))
@@ -23,7 +22,7 @@ const topics = computed(() =>
   })),
 )
 
-onMounted(() => notices.attempt(plays.load))
+useQuery(plays.load, () => [])
 </script>
 
 <template>

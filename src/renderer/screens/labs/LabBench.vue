@@ -32,7 +32,7 @@ const workbench = useWorkbench()
 const isCluster = computed(() => stage.view === 'cluster')
 /** Labs ask about the checks, so these take the place that the timeline leaves below the summary. */
 const showsChecks = computed(() => stage.view === 'summary' && workbench.mode !== 'empty')
-const { step, view, problem } = inject(liveStepKey)!
+const { step, view, error } = inject(liveStepKey)!
 /** A step about a crashed node has an idle cluster, so that node's disk and memory replace the chart and the events. */
 const crashStep = computed(() => (isCluster.value ? step.value : null))
 const stepView = useStepView()
@@ -75,7 +75,7 @@ const rows = usePanes('labRows', [64, 36])
           :step="crashStep"
           :crashes="view?.crashes ?? []"
           :initial="workbench.mode === 'session' ? null : (view?.accepted ?? null)"
-          :problem="problem"
+          :error="error"
         />
         <div v-else class="left" :class="{ 'with-checks': showsChecks, 'with-figures': areFiguresMain }">
           <PlaybackPanel class="tracks" :is-bar-above="isCluster" />

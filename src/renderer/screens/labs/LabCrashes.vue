@@ -10,13 +10,15 @@ import { findProtocolInfo } from '../../../core/protocol/protocol-info-of.ts'
 import { localize, t } from '../../kit/text.ts'
 import DiskRows from '../../panels/inspector/DiskRows.vue'
 import './messages.ts'
+import type { ReadError } from '../../kit/read-error.ts'
+import ReadFailure from '../../kit/ReadFailure.vue'
 
-const { step, crashes, initial, problem } = defineProps<{
+const { step, crashes, initial, error } = defineProps<{
   step: ExperimentStep
   crashes: LiveStepView['crashes']
   /** The position of the crash to show until the student chooses one; null for the latest. */
   initial: number | null
-  problem: string
+  error: ReadError | null
 }>()
 
 const protocol = computed(() => findProtocolInfo(step.experiment))
@@ -33,7 +35,7 @@ const crash = computed(() => crashes.at(chosen.value ?? initial ?? -1))
 
 <template>
   <div class="crashes" data-testid="crashes">
-    <p v-if="problem" class="empty" role="status">{{ problem }}</p>
+    <ReadFailure v-if="error" :error="error" />
     <p v-else-if="crash === undefined" class="empty">{{ t('restart.noCrash') }}</p>
     <template v-else>
       <section class="disk" tabindex="0" :aria-label="t('restart.disk', { node: crash.node })">

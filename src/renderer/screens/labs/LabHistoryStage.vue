@@ -1,12 +1,10 @@
 <script setup lang="ts">
-import { computed, onMounted, reactive, shallowRef } from 'vue'
-import type { LabHistory } from '../../../contract/lab.ts'
+import { computed, reactive, shallowRef } from 'vue'
 import type { RecordedOperation } from '../../../core/history/recorded-history.ts'
 import type { LabAnswer } from '../../../core/lab/answers.ts'
 import { legalHistory, type HistoryStep } from '../../../core/lab/lab.ts'
 import { operationText } from '../../../core/history/recorded-text.ts'
 import { provideHistory } from '../../panels/history/shown-history.ts'
-import { apiClient as host } from '../../api/api-client.ts'
 import { currentLanguage, localize, t } from '../../kit/text.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { labReference, useLabs } from '../../stores/library/labs.ts'
@@ -14,16 +12,24 @@ import HistoryLegend from '../../panels/history/HistoryLegend.vue'
 import HistoryTimeline from '../../panels/history/HistoryTimeline.vue'
 import Icon from '../../kit/Icon.vue'
 import Prose from '../../kit/Prose.vue'
+import { useQuery } from '../../stores/host/use-query.ts'
+import ReadFailure from '../../kit/ReadFailure.vue'
 
 /** A history step's timeline. While the step is the current one, the student answers here. */
 const { lab, step, isCurrent } = defineProps<{ lab: string; step: HistoryStep; isCurrent: boolean }>()
 const labs = useLabs()
 const notices = useNotices()
 
-const loaded = shallowRef<LabHistory | null>(null)
-/** Loaded with the first request, so that the verdicts of a later one do not reset the view. */
-const operations = shallowRef<RecordedOperation[]>([])
 const isPassed = computed(() => labs.progress.passed.includes(step.id))
+/** Those of the first response, so that the verdicts of a later one do not reset the view. */
+const operations = shallowRef<RecordedOperation[]>([])
+const { data: loaded, error } = useQuery('labs.history', () => [labReference(lab), step.id], {
+  revision: () => isPassed.value,
+  onData(history, before) {
+    if (before === undefined)
+      operations.value = history.operations.map((one) => ({ ...one, return: one.return ?? Infinity }))
+  },
+})
 const verdicts = computed(() => (isPassed.value ? (loaded.value?.verdicts ?? []) : []))
 const opened = computed(() => ({
   name: step.id,
@@ -47,25 +53,9 @@ function operationName(index: number | null): string | null {
   return operation === undefined ? null : `${operation.process}: ${operationText(operation)}`
 }
 
-async function load(): Promise<void> {
-  loaded.value = await host().request('labs.history', labReference(lab), step.id)
-  if (operations.value.length === 0)
-    operations.value = loaded.value.operations.map((operation) => ({
-      ...operation,
-      return: operation.return ?? Infinity,
-    }))
-}
-
-onMounted(() => load().catch(notices.showError))
-
 async function answer(choice: LabAnswer | null): Promise<void> {
   if (choice === null || !isCurrent || isPassed.value) return
-  try {
-    await labs.answer(lab, step.id, choice)
-    if (isPassed.value) await load()
-  } catch (error) {
-    notices.showError(error)
-  }
+  await notices.attempt(() => labs.answer(lab, step.id, choice))
 }
 
 function onEnter({ target }: KeyboardEvent): void {
@@ -75,6 +65,7 @@ function onEnter({ target }: KeyboardEvent): void {
 
 <template>
   <section class="history stack" :aria-label="t('step.history')">
+    <ReadFailure :error="error" />
     <HistoryTimeline class="timeline" @keydown.enter="onEnter" />
     <HistoryLegend />
     <div class="below">

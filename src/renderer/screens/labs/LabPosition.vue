@@ -1,29 +1,32 @@
 <script setup lang="ts">
-import { computed, onBeforeUnmount, shallowRef, watch } from 'vue'
+import { computed, onBeforeUnmount } from 'vue'
 import type { LabPosition } from '../../../core/lab/illustration.ts'
 import type { LabStep } from '../../../core/lab/lab.ts'
-import { startOfPlay, type PlayView } from '../../../core/lab/saved-play.ts'
-import { apiClient as host } from '../../api/api-client.ts'
+import { startOfPlay } from '../../../core/lab/saved-play.ts'
 import { localize, t } from '../../kit/text.ts'
 import { addressColour } from '../../panels/board/address-colour.ts'
 import BoardTerms from '../../panels/board/BoardTerms.vue'
 import ClusterBoard from '../../panels/board/ClusterBoard.vue'
 import { labReference, useLabs } from '../../stores/library/labs.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
-import { useNotices } from '../../stores/ui/notices.ts'
+import { useQuery } from '../../stores/host/use-query.ts'
+import ReadFailure from '../../kit/ReadFailure.vue'
 
 /** The position that a text or a question is about. After the right answer, the node decides and gives its reason. */
 const { lab, step, position } = defineProps<{ lab: string; step: LabStep; position: LabPosition }>()
 const labs = useLabs()
 const navigation = useNavigation()
-const notices = useNotices()
 
 navigation.isRunHidden = true
 onBeforeUnmount(() => (navigation.isRunHidden = false))
 
-const view = shallowRef<PlayView | null>(null)
 const isPassed = computed(() => labs.progress.passed.includes(step.id))
 const isDecided = computed(() => position.decision !== undefined && isPassed.value)
+const { data: view, error } = useQuery(
+  'labs.viewPlay',
+  () => [labReference(lab), step.id, { ...startOfPlay, step: Number(isDecided.value) }],
+  { subject: () => [lab, step.id] },
+)
 /** The facts above the board could give an answer away. */
 const showsFacts = computed(() => step.kind !== 'prediction' && (step.kind !== 'question' || isPassed.value))
 const reasons = computed(() => view.value?.latest.flatMap((made) => made.reasons) ?? [])
@@ -32,24 +35,11 @@ const you = computed(() => {
   if (!next) return null
   return 'message' in next ? next.message.to : 'node' in next ? next.node : null
 })
-
-watch(
-  isDecided,
-  async (decided, _, onCleanup) => {
-    let isOutdated = false
-    onCleanup(() => (isOutdated = true))
-    await notices.attempt(async () => {
-      const state = { ...startOfPlay, step: Number(decided) }
-      const loaded = await host().request('labs.viewPlay', labReference(lab), step.id, state)
-      if (!isOutdated) view.value = loaded
-    })
-  },
-  { immediate: true },
-)
 </script>
 
 <template>
-  <div v-if="view" class="stack" data-testid="position" :data-decided="view.state.step > 0">
+  <ReadFailure v-if="error" :error="error" />
+  <div v-else-if="view" class="stack" data-testid="position" :data-decided="view.state.step > 0">
     <ClusterBoard
       class="fill"
       :rules="view.play"

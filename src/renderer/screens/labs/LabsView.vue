@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, onMounted } from 'vue'
+import { computed } from 'vue'
 import type { LabInfo } from '../../../contract/lab.ts'
 import { corePath, course, coveredLabs } from '../../../core/lab/course.ts'
 import { currentLanguage, t } from '../../kit/text.ts'
@@ -11,6 +11,7 @@ import ActionMenu from '../../kit/ActionMenu.vue'
 import Icon from '../../kit/Icon.vue'
 import LabTile from './LabTile.vue'
 import ProgressBackup from './ProgressBackup.vue'
+import { useQuery } from '../../stores/host/use-query.ts'
 
 /** The course overview: the core path, and then one row per subject. All labs can be opened at any time. */
 const labs = useLabs()
@@ -25,7 +26,7 @@ async function reportingErrors(work: () => Promise<unknown>): Promise<void> {
   }
 }
 
-onMounted(() => reportingErrors(labs.load))
+useQuery(labs.load, () => [])
 
 const labsAmong = (ids: readonly string[]): LabInfo[] =>
   labs.listed.filter(({ id }) => ids.includes(id) && !coveredLabs.has(id))

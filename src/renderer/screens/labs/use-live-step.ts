@@ -1,23 +1,21 @@
 /** The state of the step on the stage, if the student has to crash and restart a node in it. */
 import { useIntervalFn } from '@vueuse/core'
-import { computed, provide, shallowRef, watch, type ComputedRef, type InjectionKey, type Ref } from 'vue'
+import { computed, provide, ref, shallowRef, watch, type ComputedRef, type InjectionKey, type Ref } from 'vue'
 import type { LiveStepView } from '../../../contract/lab.ts'
 import type { ExperimentStep, Lab } from '../../../core/lab/lab.ts'
 import { restartChecksOf } from '../../../core/lab/restart-check.ts'
-import { apiClient } from '../../api/api-client.ts'
-import { latestOnly } from '../../kit/latest-only.ts'
 import { labReference, useLabs } from '../../stores/library/labs.ts'
 import { useSession } from '../../stores/run/session.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
+import { useQuery, type Query } from '../../stores/host/use-query.ts'
 
 export interface LiveStep {
   /** Null if the staged step has no `restarted` check. */
   readonly step: ComputedRef<ExperimentStep | null>
   /** The step's run on the stage, or else the one that was checked; null if there is none. */
   readonly view: ComputedRef<LiveStepView | null>
-  /** Why the view is missing or out of date; empty if it is not. */
-  readonly problem: Readonly<Ref<string>>
+  readonly error: Query<unknown>['error']
 }
 
 export const liveStepKey: InjectionKey<LiveStep> = Symbol('live step')
@@ -45,30 +43,22 @@ export function provideLiveStep(
     const isOnStage = workbench.experiment.name === step.value.experiment.name && workbench.phase !== 'failed'
     return (isOnStage ? workbench.runId : null) ?? labs.progress.runs[step.value.id] ?? null
   })
+  /** It outlasts its step, whose run may still have to be finished. */
   const latest = shallowRef<(Subject & { readonly view: LiveStepView }) | null>(null)
-  const problem = shallowRef('')
-
-  const load = latestOnly(async (subject: Subject) => {
-    try {
-      const view = await apiClient().request(
-        'labs.liveStep',
-        labReference(subject.lab),
-        subject.step,
-        subject.runId,
-      )
-      latest.value = { ...subject, view }
-      problem.value = ''
-    } catch (error) {
-      if (subject.runId === runId.value)
-        problem.value = error instanceof Error ? error.message : String(error)
-    }
-  })
-  function refresh(): void {
-    if (lab.value === null || step.value === null || runId.value === null) problem.value = ''
-    else void load({ lab: lab.value.id, step: step.value.id, runId: runId.value })
-  }
-  watch([runId, () => session.isActive], refresh, { immediate: true })
-  useIntervalFn(() => session.isActive && session.state?.runId === runId.value && refresh(), refreshMs)
+  const polls = ref(0)
+  const { data, error } = useQuery(
+    'labs.liveStep',
+    () =>
+      lab.value === null || step.value === null || runId.value === null
+        ? null
+        : [labReference(lab.value.id), step.value.id, runId.value],
+    {
+      revision: () => [session.isActive, polls.value],
+      onData: (view) =>
+        (latest.value = { lab: lab.value!.id, step: step.value!.id, runId: runId.value!, view }),
+    },
+  )
+  useIntervalFn(() => session.isActive && session.state?.runId === runId.value && polls.value++, refreshMs)
 
   const positionOf = ({ step: id }: Subject): number =>
     lab.value?.steps.findIndex((other) => other.id === id) ?? -1
@@ -79,8 +69,7 @@ export function provideLiveStep(
     }),
     (subject) => index.value - positionOf(subject),
   )
-  const view = computed(() => (latest.value?.runId === runId.value ? latest.value.view : null))
-  provide(liveStepKey, { step, view, problem })
+  provide(liveStepKey, { step, view: computed(() => data.value ?? null), error })
 }
 
 /**

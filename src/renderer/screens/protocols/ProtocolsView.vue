@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowRef, watch } from 'vue'
+import { computed, ref, shallowRef, watch } from 'vue'
 import { appLinkPrefix } from '../../../contract/link-prefix.ts'
 import type { PlayState, PlayView } from '../../../core/lab/saved-play.ts'
 import { apiClient } from '../../api/api-client.ts'
@@ -15,6 +15,7 @@ import { AddressError, useNotices } from '../../stores/ui/notices.ts'
 import { useSettings } from '../../stores/ui/settings.ts'
 import PlayList from './PlayList.vue'
 import RuleExample from './RuleExample.vue'
+import { useQuery } from '../../stores/host/use-query.ts'
 
 /** Learn > Protocols. The route holds the play and the learner's place in it, so a reload or a link loses no move. */
 const plays = usePlays()
@@ -95,7 +96,7 @@ watch(
     openRoute()
   },
 )
-onMounted(() => notices.attempt(() => plays.load().then(openRoute)))
+useQuery(plays.load, () => [], { onData: openRoute })
 </script>
 
 <template>

@@ -13,9 +13,9 @@ import type { Move } from '../../../core/lab/board.ts'
 import type { Requirements } from '../../../core/lab/program.ts'
 import { verbatim } from '../../../core/text/catalogue-text.ts'
 import { apiClient } from '../../api/api-client.ts'
-import { latestOnly } from '../../kit/latest-only.ts'
 import { currentPlay, withMoves, withPlay } from './kept-plays.ts'
 import type { PlayStore } from './use-kept-plays.ts'
+import { useQuery } from '../host/use-query.ts'
 
 /** The code on the board. */
 export interface BoardSubject extends CodeFile {
@@ -42,7 +42,6 @@ export function useBoardView(subject: () => BoardSubject | null, { kept, change 
   const refusal = shallowRef<Refusal | null>(null)
   /** The board shows the source before the edit. */
   const showsBefore = ref(false)
-  const isBusy = ref(false)
   /** By play, the end of its moves on the source that `replayed` names. */
   const replays = shallowReactive(new Map<string, CodeReplay>())
   const replayed = new Map<string, string>()
@@ -102,28 +101,25 @@ export function useBoardView(subject: () => BoardSubject | null, { kept, change 
     shown.value = null
   }
 
-  const updateLatest = latestOnly<void>(update)
-  async function refresh(): Promise<void> {
-    isBusy.value = true
-    await updateLatest().finally(() => (isBusy.value = false))
-  }
-
   /** One request for each play, so that a move waits for at most one of them. */
-  const replayOthers = latestOnly<void>(async () => {
+  async function replayEach(): Promise<void> {
     for (const other of kept.value?.plays ?? []) {
       const [code, source] = [subject(), loaded]
       if (code === null || source === null) return
       const key = `${other.moves.length} ${source}`
       if (other.board === null || replayed.get(other.id) === key) continue
       replays.delete(other.id)
-      const replay = await apiClient()
-        .request('code.replay', requestOf(code, source, other))
-        .catch(() => null)
-      if (replay?.kind !== 'replayed' || loaded !== source) return
+      const replay = await apiClient().request('code.replay', requestOf(code, source, other))
+      if (replay.kind !== 'replayed' || loaded !== source) return
       replayed.set(other.id, key)
       replays.set(other.id, replay)
     }
-  })
+  }
+
+  const whileOpen = (): [] | null => (subject() === null ? null : [])
+  const perOwner = { subject: () => subject()?.owner }
+  const { pending: isBusy, retry: refresh } = useQuery(update, whileOpen, perOwner)
+  const { retry: replayOthers } = useQuery(replayEach, whileOpen, { ...perOwner, isLong: true })
 
   const typing = useTimeoutFn(() => isEditWaiting && void refresh(), typingMs, { immediate: false })
   watch([() => subject()?.source, () => subject()?.isEditable], () => {

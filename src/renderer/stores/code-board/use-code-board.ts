@@ -1,6 +1,6 @@
 /** A user's code on the board: the play that is shown, the plays that are kept, and the failures that tests find. */
 import { until } from '@vueuse/core'
-import { computed, proxyRefs, ref, shallowRef, watch } from 'vue'
+import { computed, proxyRefs, ref, shallowRef } from 'vue'
 import type { FoundPlay, KeptPlay } from '../../../contract/code-board.ts'
 import { apiClient } from '../../api/api-client.ts'
 import '../../kit/code-board-words.ts'
@@ -9,6 +9,8 @@ import { useNotices } from '../ui/notices.ts'
 import { emptyPlay, namedPlaysMax, playOf, undone, withFailure, withPlay } from './kept-plays.ts'
 import { useBoardView, type BoardSubject } from './use-board-view.ts'
 import { useKeptPlays, type PlayStore } from './use-kept-plays.ts'
+import { readShorterPlay } from './found-run.ts'
+import { useQuery } from '../host/use-query.ts'
 
 export type CodeBoardControl = ReturnType<typeof useCodeBoard>
 
@@ -124,8 +126,11 @@ function useShrinking(
   subject: () => BoardSubject | null,
 ) {
   const shorter = shallowRef<FoundPlay | null>(null)
-  const isShrinking = ref(false)
-  const run = computed(() => (play.value?.found?.isMinimal === false ? play.value.found.run : null))
+  const { pending: isShrinking, retry: goOn } = useQuery(
+    readShorterPlay,
+    () => (play.value?.found?.isMinimal === false ? [play.value.found.run, play.value.found.check] : null),
+    { onData: consider, isLong: true },
+  )
 
   function showShorter(): void {
     const found = shorter.value!
@@ -133,32 +138,22 @@ function useShrinking(
     change((all) => withPlay(all, playOf(found)))
   }
 
-  watch(run, async (id, _, onCleanup) => {
-    let isWanted = id !== null
-    onCleanup(() => (isWanted = false))
-    shorter.value = null
-    isShrinking.value = isWanted
-    while (isWanted) {
-      // The run may have been deleted, which only ends the search.
-      const found = await apiClient()
-        .request('code.shrinkPlay', id!, play.value!.found!.check)
-        .catch(() => null)
-      if (!isWanted) return
-      isWanted = isShrinking.value = found?.isMinimal === false
-      if (found === null) return
-      const now = play.value!
-      if (found.moves.length >= now.moves.length) {
-        const done = { ...now, found: { ...now.found!, isMinimal: true } }
-        if (found.isMinimal) change((all) => withPlay(all, done))
-        continue
-      }
-      shorter.value = found
-      const isUntouched = now.branch === null && now.at === (found.kind === 'liveness' ? 0 : now.moves.length)
-      // Showing a long play takes time from the search.
-      const isWorthIt =
-        now.moves.length > readableMovesMax && (found.isMinimal || 2 * found.moves.length <= now.moves.length)
-      if (isWorthIt && isUntouched && kept.value!.before === subject()!.source) showShorter()
+  function consider(found: FoundPlay | null): void {
+    if (found === null) return
+    if (!found.isMinimal) void goOn()
+    const now = play.value!
+    if (found.moves.length >= now.moves.length) {
+      const done = { ...now, found: { ...now.found!, isMinimal: true } }
+      if (found.isMinimal) change((all) => withPlay(all, done))
+      return
     }
-  })
-  return { shorter, isShrinking, showShorter }
+    shorter.value = found
+    const isUntouched = now.branch === null && now.at === (found.kind === 'liveness' ? 0 : now.moves.length)
+    // Showing a long play takes time from the search.
+    const isWorthIt =
+      now.moves.length > readableMovesMax && (found.isMinimal || 2 * found.moves.length <= now.moves.length)
+    if (isWorthIt && isUntouched && kept.value!.before === subject()!.source) showShorter()
+  }
+  const offered = computed(() => (shorter.value?.run === play.value?.found?.run ? shorter.value : null))
+  return { shorter: offered, isShrinking, showShorter }
 }

@@ -1,5 +1,5 @@
 /** The plays of the code that is on the board. The host stores every change. */
-import { shallowRef, watch, type ShallowRef } from 'vue'
+import { computed, shallowRef, type ShallowRef } from 'vue'
 import type { KeptPlays } from '../../../contract/code-board.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { latestOnly } from '../../kit/latest-only.ts'
@@ -7,6 +7,7 @@ import { onPageUnload } from '../../kit/page-unload.ts'
 import { localize } from '../../kit/text.ts'
 import { useNotices } from '../ui/notices.ts'
 import { noPlays } from './kept-plays.ts'
+import { useQuery } from '../host/use-query.ts'
 
 export interface PlayStore {
   /** Null until those of the present owner are read. */
@@ -16,7 +17,6 @@ export interface PlayStore {
 
 export function useKeptPlays(owner: () => string | null): PlayStore {
   const notices = useNotices()
-  const kept = shallowRef<KeptPlays | null>(null)
   /** By owner, the changes that have not been sent yet. */
   const unsaved = new Map<string, KeptPlays>()
   let hasFailed = false
@@ -36,27 +36,20 @@ export function useKeptPlays(owner: () => string | null): PlayStore {
   const save = latestOnly<void>(saveAll)
   onPageUnload(saveAll)
 
-  watch(
-    owner,
-    async (name) => {
-      kept.value = null
-      if (name === null) return
-      await save()
-      let stored: KeptPlays | null = null
-      await notices.attempt(async () => {
-        const answer = await apiClient().request('code.getPlays', name)
-        if (answer.problem !== null) notices.showError(localize(answer.problem))
-        stored = answer.kept
-      })
-      if (owner() === name) kept.value ??= stored ?? noPlays
-    },
-    { immediate: true, flush: 'sync' },
-  )
+  async function read(name: string): Promise<ShallowRef<KeptPlays>> {
+    await save()
+    const { kept, problem } = await apiClient().request('code.getPlays', name)
+    if (problem !== null) notices.showError(localize(problem))
+    return shallowRef(kept ?? noPlays)
+  }
+  // After a failed read there is nothing to change, since saving would replace the stored plays.
+  const { data } = useQuery(read, () => (owner() === null ? null : [owner()!]))
 
   return {
-    kept,
+    kept: computed(() => data.value?.value ?? null),
     change(edit) {
-      if (kept.value === null) return
+      const kept = data.value
+      if (kept === undefined) return
       kept.value = edit(kept.value)
       unsaved.set(owner()!, kept.value)
       void save()

@@ -2,6 +2,7 @@ import { defineStore } from 'pinia'
 import { computed, ref } from 'vue'
 import type { Program } from '../../../contract/launch.ts'
 import { useStoredForm } from '../../kit/use-stored-form.ts'
+import { apiClient } from '../../api/api-client.ts'
 
 /** The program that a Maelstrom experiment starts. Only the user sets it: it is never part of an experiment. */
 export const useMaelstromProgram = defineStore('maelstrom-program', () => {
@@ -14,5 +15,9 @@ export const useMaelstromProgram = defineStore('maelstrom-program', () => {
   /** Set to move the focus to the program's field once it is shown. */
   const shouldFocus = ref(false)
 
-  return { form, program, shouldFocus }
+  async function chooseFile(): Promise<void> {
+    form.value.bin = (await apiClient().request('maelstrom.chooseProgram')) ?? form.value.bin
+  }
+
+  return { form, program, shouldFocus, chooseFile }
 })

@@ -1,4 +1,4 @@
-import { computed, ref, watch, type Ref } from 'vue'
+import { computed, shallowRef, type Ref } from 'vue'
 import type { RunDetail } from '../../../../contract/run.ts'
 import type { Result } from '../../../../core/narrative/result/result.ts'
 import { apiClient } from '../../../api/api-client.ts'
@@ -13,9 +13,7 @@ export interface SharedDeadline {
   readonly error: Query<unknown>['error']
   /** The deadline that each run has outside the comparison. */
   readonly ownMs: Readonly<Ref<readonly number[]>>
-  /**
-   * The deadline chosen by the user, reset when other runs are compared. Null: the longest of the runs' own deadlines.
-   */
+  /** The deadline that the user chose for these runs. Null: the longest of their own deadlines. */
   readonly chosenMs: Ref<number | null>
 }
 
@@ -26,8 +24,11 @@ export function useSharedDeadline(runs: () => readonly RunDetail[]): SharedDeadl
   )
   const ownMs = computed(() => inputRuns.value.map(({ measures }) => measures.deadlineMs))
   const subject = computed(() => JSON.stringify([runs().map(({ summary }) => summary.id), ownMs.value]))
-  const chosenMs = ref<number | null>(null)
-  watch(subject, () => (chosenMs.value = null), { flush: 'sync' })
+  const choice = shallowRef<{ readonly subject: string; readonly ms: number | null } | null>(null)
+  const chosenMs = computed({
+    get: () => (choice.value?.subject === subject.value ? choice.value.ms : null),
+    set: (ms) => (choice.value = { subject: subject.value, ms }),
+  })
   const { data, error } = useQuery(
     (deadlineMs: number) => Promise.all(inputRuns.value.map((run) => withDeadline(run, deadlineMs))),
     () => (runs().length === 0 ? null : [chosenMs.value ?? Math.max(...ownMs.value)]),

@@ -1,5 +1,5 @@
 /** The plan that the Compare tab's controls show. Every change of it starts a campaign. */
-import { computed, ref, watch, type ComputedRef } from 'vue'
+import { computed, watch, type ComputedRef } from 'vue'
 import type { CampaignPlan } from '../../../../contract/campaign.ts'
 import { offeredSettings, type OfferedSetting } from '../../../../core/comparison/varied-settings.ts'
 import { driverCapabilities, type Experiment } from '../../../../core/experiment/experiment.ts'
@@ -14,6 +14,7 @@ import { useEditor } from '../../../stores/run/editor.ts'
 import { useReplay } from '../../../stores/run/replay.ts'
 import { useSession } from '../../../stores/run/session.ts'
 import { useSimulation } from '../../../stores/run/simulation.ts'
+import { useQuery } from '../../../stores/host/use-query.ts'
 import { useNotices } from '../../../stores/ui/notices.ts'
 
 /** `invalid`, `notSimulated`: it cannot be simulated. The others: not until the user asks. */
@@ -60,7 +61,12 @@ export function usePlan(): Planning {
   const replay = useReplay()
   const session = useSession()
   const simulation = useSimulation()
-  const isLoaded = ref(false)
+  const notices = useNotices()
+  // A campaign that cannot be read is replaced by a new one, so its error is only a notice.
+  const { pending } = useQuery(
+    () => notices.attempt(campaigns.load),
+    () => [],
+  )
 
   const blocker = computed((): Blocker | null => {
     if (editor.protocol === null) return 'invalid'
@@ -104,11 +110,8 @@ export function usePlan(): Planning {
       ? []
       : offeredFor(JSON.parse(experimentText.value) as Experiment),
   )
-  const isSettled = computed(() => isLoaded.value && !comparison.isBusy && !editor.isBusy)
+  const isSettled = computed(() => !pending.value && !comparison.isBusy && !editor.isBusy)
 
-  void useNotices()
-    .attempt(campaigns.load)
-    .then(() => (isLoaded.value = true))
   // A campaign that another window starts is no reason to start one here.
   watch(
     [isSettled, () => comparison.key],
