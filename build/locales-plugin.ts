@@ -11,8 +11,8 @@ const prefix = 'virtual:messages/'
 const laterBundles: { readonly [name: string]: readonly string[] } = {
   'code-board': ['codeBoard'],
   explanations: ['setting', 'role', 'moment'],
-  'lab-steps': ['labStep'],
-  nodes: ['says', 'heading', 'reason', 'rule', 'choice', 'fact', 'meaning', 'lie', 'ring'],
+  'lab-steps': ['labStep', 'labReport'],
+  nodes: ['says', 'heading', 'reason', 'rule', 'choice', 'fact', 'meaning', 'lie', 'ring', 'timeline'],
   'on-disk': ['onDisk'],
   requests: ['request'],
   'theory-pages': ['theoryPage'],

@@ -31,7 +31,7 @@ export async function pageBench(report: Report): Promise<void> {
     const address = await app.address
     const page = await browser.newPage({ viewport: { width: 1280, height: 720 } })
     await page.goto(address.href)
-    await page.getByRole('button', { name: 'See a leader die' }).waitFor()
+    await page.getByTestId('find-preset').waitFor()
     await measureScriptSizes(page, report)
     await measureLongRun(page, report)
     await measureBusyRun(page, address, report)

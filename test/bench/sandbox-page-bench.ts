@@ -56,7 +56,11 @@ async function costOf(browser: Browser, checkout?: string, speed?: number): Prom
   try {
     const address = await app.address
     await page.goto(address.href)
-    await page.getByRole('button', { name: 'Live sandbox' }).first().click()
+    // The second name is that of 0.6.0, with which the figures are compared.
+    await page
+      .getByRole('button', { name: /Start a live Raft cluster|Live sandbox/ })
+      .first()
+      .click()
     await page.locator('[data-node][data-look=leader]').first().waitFor()
     if (speed !== undefined) await callApi(address, 'session.setSpeed', [speed])
     const devTools = await page.context().newCDPSession(page)

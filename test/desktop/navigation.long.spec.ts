@@ -14,7 +14,7 @@ test('The menu bar goes back, reloads, opens the manual, and shows About in the 
   await desktop.open(join(resourcesFolder, 'histories/stale-read.edn'))
   await expect(app.getByRole('main')).toContainText(verdict)
   await desktop.press('alt+Left')
-  await expect(app.getByRole('button', { name: t('start.seeLeaderDie') })).toBeVisible()
+  await expect(app.getByRole('button', { name: t('start.liveSandbox') })).toBeVisible()
   await app.dispatchEvent('main', 'mouseup', { button: 4 })
   await expect(app.getByRole('main')).toContainText(verdict)
   await Promise.all([app.waitForEvent('load'), desktop.press('ctrl+r')])

@@ -9,7 +9,7 @@ test('One click plays a cluster whose leader crashes, and the summary gives the 
   app,
 }) => {
   const bench = new Workbench(app)
-  await bench.button('start.seeLeaderDie').click()
+  await bench.runPreset('leader-dies')
   await bench.runToEnd()
   const answers = app.getByTestId('story-head')
   await expect(answers).toContainText(/data safe\?\s*Yes, 0 writes lost.*served\?.*Why\?/)

@@ -14,7 +14,7 @@ test(
     await expect(app.locator('[data-lab=leader-dies]')).toContainText('领导者宕机')
     await app.reload()
     await app.getByRole('button', { name: '首页' }).click()
-    await expect(app.getByRole('button', { name: '看一次领导者宕机' })).toBeEnabled()
+    await expect(app.getByRole('button', { name: '启动实时 Raft 集群' })).toBeEnabled()
     await new Workbench(app).runPreset('leader-dies')
     await expect(app.getByRole('main')).toContainText('当选')
     await new Workbench(app).choose('app.more', 'app.settings', uiTexts('zh-CN'))

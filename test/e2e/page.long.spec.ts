@@ -156,7 +156,7 @@ test(
       expect(await axeViolations(app), view).toEqual([])
     }
     await checkLayout('start')
-    await bench.button('start.seeLeaderDie').click()
+    await bench.runPreset('leader-dies')
     await bench.leaderId()
     await checkLayout('the run')
     await bench.runToEnd()
@@ -192,7 +192,7 @@ for (const problem of ['full', 'cleared'] as const) {
     async ({ app }) => {
       const bench = new Workbench(app)
       // A sandbox stores no draft. After any write Chromium caches the free space, and would miss the new quota.
-      await bench.button('bench.sandbox').first().click()
+      await bench.button('start.simulatedSandbox').click()
       await app.getByRole('radio', { name: t('steer.realTime') }).click()
       await bench.leaderId()
       const browser = await app.context().newCDPSession(app)

@@ -15,10 +15,7 @@ const follow = (page: Page, link: Record<string, string>): Promise<void> =>
 test('A walkthrough is followed and left by keyboard, loses no move in a reload, and opens on the workbench', async ({
   app,
 }) => {
-  await app
-    .locator('[data-protocol=raft]')
-    .getByRole('button', { name: t('start.learn') })
-    .press('Enter')
+  await app.getByRole('button', { name: t('start.learn') }).press('Enter')
   await expect(app.getByTestId('forward')).toBeFocused()
   for (const step of [1, 2]) {
     await app.keyboard.press('Enter')

@@ -2,7 +2,9 @@ import { flushPromises } from '@vue/test-utils'
 import { describe, expect, test } from 'vitest'
 import type { About } from '../../src/contract/api.ts'
 import type { Preset, PresetTopic } from '../../src/contract/preset.ts'
+import { knownProtocolIds } from '../../src/core/protocol/protocol-info-of.ts'
 import PresetTopics from '../../src/renderer/screens/start/PresetTopics.vue'
+import SystemButtons from '../../src/renderer/screens/start/SystemButtons.vue'
 import { usePresets } from '../../src/renderer/stores/library/presets.ts'
 import { useSettings } from '../../src/renderer/stores/ui/settings.ts'
 import { fakeApp } from './fake-app.ts'
@@ -110,4 +112,27 @@ describe('The topics', () => {
     await field.trigger('keydown', { key: 'Escape' })
     expect(page.findAll('[data-question]')).toHaveLength(10)
   })
+})
+
+test.each([
+  ['electron', 'live', 'it runs live'],
+  ['page', 'simulated', 'it is simulated'],
+])('In the shell %s, one click starts the %s sandbox of any protocol', async (shell, driver, promise) => {
+  const started: string[] = []
+  for (const id of knownProtocolIds()) {
+    installApp(
+      fakeApp({
+        'session.start': (requested) => {
+          started.push(`${requested.protocol} ${requested.driver}`)
+          return Promise.resolve(state({ experiment: requested }))
+        },
+      }),
+    )
+    useSettings().about = { shell, drivers: [driver] } as unknown as About
+    const page = mounted(SystemButtons)
+    expect(page.text()).toContain(promise)
+    await page.get(`[data-sandbox=${id}]`).trigger('click')
+    await flushPromises()
+  }
+  expect(started).toEqual(knownProtocolIds().map((id) => `${id} ${driver}`))
 })

@@ -34,7 +34,7 @@ export const sharedFiles: { readonly [file: string]: string } = {
   report: 'chart format page picture',
   result: 'data episode figure service violation why',
   run: 'explore library recording restep runFile runs sqlite version',
-  start: 'claims expected family question scene',
+  start: 'claims expected family question',
   system: 'adapter power process processes proxy',
   theory: 'theories theoryPage',
   workbench: `answer bench clients evidence fate feed heading inspector message phase purpose simulation stage status

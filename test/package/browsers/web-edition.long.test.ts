@@ -23,7 +23,7 @@ describe.runIf(isSoak && process.platform === 'linux')('the web edition', () => 
     test('runs the introductory preset, reopens the run after a reload, and undoes its deletion', async () => {
       const page = await pageIn(open)
       await page.call('load', '/')
-      await click(page, 'button', t('start.seeLeaderDie'))
+      await runIntroductoryPreset(page)
       await expectSummary(page)
       await click(page, 'button', t('app.results'))
       await expectText(page, '[data-run]', 'The leader dies')
@@ -55,7 +55,7 @@ describe.runIf(isSoak && process.platform === 'linux')('the web edition', () => 
       await expect.poll(() => page.call('isCached'), polling).toBe(true)
       page.isOffline = true
       await page.call('load', '/?offline')
-      await click(page, 'button', t('start.seeLeaderDie'))
+      await runIntroductoryPreset(page)
       await expectText(page, '[role=radio]', t('stage.setup'))
       expect(await page.call('clipped', '[role=radio]')).toEqual([])
       await expectSummary(page)
@@ -113,6 +113,11 @@ async function click(page: RemotePage, selector: string, name: string): Promise<
   await expect
     .poll(() => page.call('click', selector, name), { ...polling, message: `${selector} ${name}` })
     .toBe(true)
+}
+
+async function runIntroductoryPreset(page: RemotePage): Promise<void> {
+  await click(page, '[data-question=crashes]', '')
+  await click(page, '[data-preset=leader-dies]', '')
 }
 
 async function expectText(page: RemotePage, selector: string, text: string | RegExp): Promise<void> {

@@ -21,6 +21,7 @@ import BoardInbox from './BoardInbox.vue'
 import BoardNode from './BoardNode.vue'
 import RingBoard from './RingBoard.vue'
 import { useMessageLines } from './use-message-lines.ts'
+import '../../kit/node-words.ts'
 
 /** The nodes in two columns, each with the messages that wait for it. */
 const {

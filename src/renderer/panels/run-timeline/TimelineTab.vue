@@ -20,6 +20,7 @@ import { useKeyEvents } from './use-key-events.ts'
 import { useWindowPlacement } from './use-window-placement.ts'
 import WindowFrame from './WindowFrame.vue'
 import WindowHead from './WindowHead.vue'
+import '../../kit/node-words.ts'
 
 const workbench = useWorkbench()
 const replay = useReplay()

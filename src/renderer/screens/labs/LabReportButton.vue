@@ -3,6 +3,7 @@ import { PopoverContent, PopoverPortal, PopoverRoot, PopoverTrigger } from 'reka
 import type { Lab } from '../../../core/lab/lab.ts'
 import { t } from '../../kit/text.ts'
 import LabSubmitForm from './LabSubmitForm.vue'
+import './messages.ts'
 
 /** Offers the lab report and the submission at any step. */
 defineProps<{ lab: Lab }>()

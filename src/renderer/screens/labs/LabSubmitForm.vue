@@ -10,6 +10,7 @@ import { useNotices } from '../../stores/ui/notices.ts'
 import { useSettings } from '../../stores/ui/settings.ts'
 import Icon from '../../kit/Icon.vue'
 import { useSaveFile, useSavePdf } from '../../stores/ui/use-save-file.ts'
+import './messages.ts'
 
 /** Saves the learner's work as a submission file, or as a lab report. */
 const { lab } = defineProps<{ lab: Lab }>()

@@ -139,7 +139,7 @@ function runFirst(): void {
 
 .questions {
   display: grid;
-  grid-template-rows: repeat(5, 32px);
+  grid-template-rows: repeat(5, 26px);
   grid-template-columns: 1fr 1fr;
   grid-auto-flow: column;
   column-gap: 24px;
@@ -157,7 +157,7 @@ function runFirst(): void {
   align-items: center;
   gap: 12px;
   width: 100%;
-  height: 32px;
+  height: 26px;
   padding: 0 4px 0 12px;
   border: 0;
   border-radius: 4px;

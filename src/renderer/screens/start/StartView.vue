@@ -4,11 +4,11 @@ import RecentRuns from './RecentRuns.vue'
 import { useLabs } from '../../stores/library/labs.ts'
 import { useRuns } from '../../stores/library/runs.ts'
 import StartHero from './StartHero.vue'
-import ProtocolCards from './ProtocolCards.vue'
+import SystemButtons from './SystemButtons.vue'
 import PresetTopics from './PresetTopics.vue'
 import { useQuery } from '../../stores/host/use-query.ts'
 
-/** The start screen: the featured preset, three protocols, the presets by topic, lab progress and recent runs. */
+/** The start screen: the Raft sandbox, every protocol's sandbox, the presets by topic, lab progress and recent runs. */
 useQuery(useLabs().load, () => [])
 void useRuns().load()
 </script>
@@ -17,7 +17,7 @@ void useRuns().load()
   <div class="page">
     <div class="start">
       <StartHero class="first" />
-      <ProtocolCards />
+      <SystemButtons />
       <div class="ways">
         <PresetTopics />
         <CourseProgress />
@@ -33,20 +33,20 @@ void useRuns().load()
   flex-direction: column;
   width: min(1216px, 100% - 64px);
   min-height: 100%;
-  padding-bottom: 24px;
+  padding-bottom: 8px;
   margin: 0 auto;
 }
 
 .first {
   flex: 1;
-  padding: 16px 0;
+  padding: 16px 0 8px;
 }
 
 .ways {
   display: grid;
-  grid-template-columns: 560px repeat(2, minmax(0, 1fr));
+  grid-template-columns: 520px repeat(2, minmax(0, 1fr));
   gap: 24px 48px;
-  padding-top: 16px;
+  padding-top: 12px;
 }
 
 @media (width < 1200px) {
@@ -79,21 +79,35 @@ void useRuns().load()
   }
 }
 
-.ways :deep(.title) {
+.start :deep(.title) {
   display: flex;
   align-items: center;
   justify-content: space-between;
-  height: 32px;
+  flex-wrap: wrap;
+  column-gap: 8px;
+  min-height: 32px;
   margin-bottom: 4px;
 }
 
-.ways :deep(.title .button) {
+.start :deep(.title .button) {
   padding-right: 0;
   color: var(--text-soft);
 }
 
-.ways :deep(h2) {
+.start :deep(h2) {
   color: var(--text);
   font-size: var(--size-title);
+}
+
+.start :deep(.offer) {
+  min-height: 24px;
+  padding: 0;
+  border: 0;
+  background: none;
+  color: var(--accent);
+}
+
+.start :deep(.offer:hover) {
+  text-decoration: underline;
 }
 </style>
