@@ -3,7 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test'
 import type { Lab } from '../../src/core/lab/lab.ts'
 import type { Experiment } from '../../src/core/experiment/experiment.ts'
 import { formatKey } from '../../src/core/text/format.ts'
-import type { StageView } from '../../src/renderer/stores/run/stage-views.ts'
+import type { StageView } from '../../src/renderer/stores/ui/place.ts'
 import { request } from './app-request.ts'
 import { t } from './screen-text.ts'
 

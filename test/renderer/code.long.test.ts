@@ -1,6 +1,5 @@
 import { flushPromises, type VueWrapper } from '@vue/test-utils'
 import { afterEach, expect, test, vi } from 'vitest'
-import { defineComponent } from 'vue'
 import type { CodeDraft } from '../../src/contract/code.ts'
 import { manifestOf } from '../../src/contract/guard/code-guard.ts'
 import type { ProtocolCode } from '../../src/core/code/manifest.ts'
@@ -15,9 +14,9 @@ import { useDraft } from '../../src/renderer/stores/experiment/draft.ts'
 import { useNavigation } from '../../src/renderer/stores/ui/navigation.ts'
 import { useSettings } from '../../src/renderer/stores/ui/settings.ts'
 import { useNotices } from '../../src/renderer/stores/ui/notices.ts'
-import { useLinks, type Links } from '../../src/renderer/app/navigation/use-links.ts'
 import { fakeApp } from './fake-app.ts'
 import { inSetup, mounted, installApp } from './mounted.ts'
+import { useFollowLink } from '../../src/renderer/app/navigation/use-follow-link.ts'
 
 const views: VueWrapper[] = []
 afterEach(() => views.splice(0).forEach((view) => view.unmount()))
@@ -153,9 +152,7 @@ test('a test shows its progress and can be cancelled, and undecided seeds do not
 test('a link with code shows it without executing it, and editing a copy preserves the previous draft', async () => {
   const experiment = codeExperiment(codeOf('theirs'))
   const { app, view, click, requestsTo } = await mountPanel({ 'experiments.parse': async () => experiment })
-  let links: Links | null = null
-  await mountLoaded(defineComponent(() => ((links = useLinks()), () => null)))
-  await links!.follow('#x=abc&at=1')
+  await inSetup(useFollowLink)('#x=abc&at=1')
   await flushPromises()
   await vi.dynamicImportSettled()
   expect(useDraft().experiment).toEqual(experiment)

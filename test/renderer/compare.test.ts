@@ -12,7 +12,6 @@ import { differingSpans } from '../../src/renderer/panels/compare/pair/differing
 import { useOpenComparison } from '../../src/renderer/stores/actions/use-open-comparison.ts'
 import { useComparison } from '../../src/renderer/stores/run/comparison.ts'
 import { useNavigation } from '../../src/renderer/stores/ui/navigation.ts'
-import { useNotices } from '../../src/renderer/stores/ui/notices.ts'
 import { useReplay } from '../../src/renderer/stores/run/replay.ts'
 import { fakeApp } from './fake-app.ts'
 import { mounted, installApp } from './mounted.ts'
@@ -143,14 +142,15 @@ test("Either run can be opened alone at the playhead's time", async () => {
   expect([useReplay().detail?.summary.id, useReplay().timeUs]).toEqual(['after', 5_000_000])
 })
 
-test('Comparing a deleted run stays on the run list with a notice', async () => {
+test('Comparing a deleted run says so in place of the pair', async () => {
   installApp(
     fakeApp({ 'runs.open': () => Promise.reject(new Error('There is no run before in the library.')) }),
   )
   useNavigation().go({ view: 'runs' })
   await useOpenComparison().pair({ left: 'before', right: 'after' })
-  expect(useNavigation().route).toEqual({ view: 'runs' })
-  expect(useNotices().notices.map(({ text }) => text)).toContain('There is no run before in the library.')
+  expect(mounted(PairView, { left: 'before', right: 'after' }).text()).toContain(
+    'There is no run before in the library.',
+  )
 })
 
 test('Each run of a real system says what it did not test, and a simulated run does not', async () => {

@@ -291,7 +291,8 @@ describe('A lab', () => {
         'labs.check': () => Promise.resolve(passed),
       }),
     )
-    await useLabs().open('lab')
+    useNavigation().go({ view: 'lab', id: 'lab' })
+    await useLabs().reopen()
     const session = useSession()
     session.handleFrames(frame({ state: state({ experiment: experimentStep.experiment }) }))
     const page = mounted(LabSubmission, { lab: 'lab', step: experimentStep })
@@ -350,7 +351,8 @@ describe('A lab', () => {
         'labs.answer': () => Promise.resolve(progress),
       }),
     )
-    await useLabs().open('lab')
+    useNavigation().go({ view: 'lab', id: 'lab' })
+    await useLabs().reopen()
     const page = mounted(LabQuestion, { lab: 'lab', step: question })
     await page.find('[data-option=a]').trigger('click')
     await flushPromises()
@@ -370,7 +372,8 @@ describe('A lab', () => {
         'labs.answer': () => Promise.resolve({ passed: ['why'], answers: answers.shift()!, runs: {} }),
       }),
     )
-    await useLabs().open('lab')
+    useNavigation().go({ view: 'lab', id: 'lab' })
+    await useLabs().reopen()
     const page = mounted(LabQuestion, { lab: 'lab', step: question })
     for (const button of [`option=${question.correct}`, 'testid=check-answer', 'option=a']) {
       await page.find(`[data-${button}]`).trigger('click')

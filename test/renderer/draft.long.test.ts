@@ -93,7 +93,7 @@ describe('The draft', () => {
     expect(sent('draft.set')).toEqual([])
 
     await enter('Nodes', '6')
-    expect(useWorkbench()).toMatchObject({ mode: 'empty', experiment: { nodes: 6, faults: [crash] } })
+    expect(useWorkbench()).toMatchObject({ hasRun: false, experiment: { nodes: 6, faults: [crash] } })
     expect(notices()).toEqual(['The previous experiment was replaced.'])
     await click('Undo')
     expect(useDraft().experiment).toEqual(preset)
@@ -117,9 +117,9 @@ describe('The draft', () => {
     await start()
     await control.run()
     await endRun()
-    expect(useWorkbench().mode).toBe('session')
+    expect(useWorkbench().report).not.toBeNull()
     await enter('Nodes', '3')
-    expect(useWorkbench()).toMatchObject({ mode: 'empty', ids: ['n1', 'n2', 'n3'] })
+    expect(useWorkbench()).toMatchObject({ hasRun: false, ids: ['n1', 'n2', 'n3'] })
   })
 
   test('adopts a fault that was injected into its run only when it is edited', async () => {
@@ -140,10 +140,9 @@ describe('The draft', () => {
     items.find((item) => item.textContent.includes('New experiment'))!.click()
     await flushPromises()
     expect(sent('session.finish')).toHaveLength(1)
-    expect(useWorkbench().mode).toBe('session')
     await endRun()
     expect(useWorkbench()).toMatchObject({
-      mode: 'empty',
+      hasRun: false,
       verdicts: null,
       experiment: { name: '', faults: [] },
     })

@@ -1,40 +1,22 @@
-import { flushPromises } from '@vue/test-utils'
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { useNavigation } from '../../src/renderer/stores/ui/navigation.ts'
 import { useLinks } from '../../src/renderer/app/navigation/use-links.ts'
 import { t } from '../../src/renderer/kit/text.ts'
 import { useDraft } from '../../src/renderer/stores/experiment/draft.ts'
 import { useNotices } from '../../src/renderer/stores/ui/notices.ts'
-import { useReplay } from '../../src/renderer/stores/run/replay.ts'
 import { useStageView } from '../../src/renderer/stores/run/stage-views.ts'
 import { useSettings } from '../../src/renderer/stores/ui/settings.ts'
 import { inSetup, installApp } from './mounted.ts'
-
-test.each([
-  ['stays', 'workbench'],
-  ['goes to the course', 'labs'],
-])('a user who %s while a linked run is loading ends up in the %s view', async (_, view) => {
-  installApp()
-  const links = inSetup(useLinks)
-  let load = (): void => undefined
-  vi.spyOn(useReplay(), 'open').mockReturnValue(new Promise((resolve) => (load = resolve)))
-  const following = links.follow('#run=one')
-  await flushPromises()
-  if (view === 'labs') useNavigation().go({ view })
-  load()
-  await following
-  expect(useNavigation().route.view).toBe(view)
-})
+import { useFollowLink } from '../../src/renderer/app/navigation/use-follow-link.ts'
+import { fakeApp } from './fake-app.ts'
 
 test.each([
   ['logs', 'timeline'],
   ['cluster', 'cluster'],
 ])('an address with a time and no tab, with the stored view %s, opens the tab %s', async (stored, tab) => {
-  installApp()
-  const links = inSetup(useLinks)
+  installApp(fakeApp({ 'runs.list': async () => [] }))
   useSettings().settings = { ...useSettings().settings, layout: { face: stored } }
-  vi.spyOn(useReplay(), 'open').mockResolvedValue()
-  await links.follow('#run=one&at=2')
+  await inSetup(useFollowLink)('#run=one&at=2')
   expect(useStageView().view).toBe(tab)
 })
 

@@ -131,6 +131,7 @@ test('in a recorded run a message shows its causes, and dropping it creates a br
     .findAll('button')
     .find((button) => button.text() === 'Drop')!
     .trigger('click')
+  await flushPromises()
   const branch = app.calls.find(({ channel }) => channel === 'runs.branch')!
   // The playhead was at the end, so the branch starts while the message is in flight.
   expect(branch.parameters).toEqual([

@@ -72,7 +72,7 @@ test('Clicking a past fault of a run in progress moves the playhead to it', asyn
   const schedule = mounted(PastFaults)
   await schedule.find('button.over').trigger('click')
   expect(useWorkbench().nowUs).toBe(4_000_000)
-  expect(useWorkbench().mode).toBe('session')
+  expect(useWorkbench().report).not.toBeNull()
 })
 
 test("A fault injected in a run's past creates a branch that keeps the later scheduled faults", async () => {

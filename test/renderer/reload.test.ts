@@ -2,7 +2,6 @@ import { flushPromises } from '@vue/test-utils'
 import { createPinia, setActivePinia } from 'pinia'
 import { expect, test } from 'vitest'
 import App from '../../src/renderer/app/App.vue'
-import { useRestoreAddress } from '../../src/renderer/app/navigation/use-restore-address.ts'
 import { useDraft } from '../../src/renderer/stores/experiment/draft.ts'
 import { useUserCode } from '../../src/renderer/stores/run/user-code.ts'
 import { useDraftStorage } from '../../src/renderer/stores/experiment/use-draft-storage.ts'
@@ -74,14 +73,13 @@ test('the side panel keeps its content across a reload', async () => {
 })
 
 test.each([
-  ['done', 'empty'],
-  ['running', 'session'],
+  ['done', false],
+  ['running', true],
 ] as const)(
-  'after a reload on another screen with a run that is %s, the workbench is %s',
-  async (phase, mode) => {
-    installApp()
-    useSession().handleFrames(frame({ state: state({ phase }) }))
-    await inSetup(useRestoreAddress)({ hash: '#screen=campaign', isOwn: true, isPageLoad: true })
-    expect(useWorkbench().mode).toBe(mode)
+  'after a reload on another screen with a run that is %s, the workbench has a run: %s',
+  async (phase, hasRun) => {
+    installApp(fakeApp({ 'session.get': async () => frame({ state: state({ phase }) }) }))
+    await useSession().load({ wantsEnded: false })
+    expect(useWorkbench().hasRun).toBe(hasRun)
   },
 )

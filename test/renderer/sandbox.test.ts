@@ -127,9 +127,9 @@ describe('Starts that overlap', () => {
     await start('b')
     session.handleFrames(frame({ state: state({ phase: 'done' }) }))
     await flushPromises()
-    expect([sent, editor.isStarting]).toEqual([['b'], true])
+    expect([sent, session.isChanging]).toEqual([['b'], true])
     await answer()
-    expect([session.state?.runId, editor.isStarting]).toEqual(['b', false])
+    expect([session.state?.runId, session.isChanging]).toEqual(['b', false])
   })
 
   test('reach the host one at a time, and no run is shown while the host stops it', async () => {

@@ -24,24 +24,3 @@ test('A comparison leaves the list when its deletion begins, and returns if that
   await flushPromises()
   expect(rows()).toHaveLength(1)
 })
-
-test('A comparison without runs leaves the list while another takes its place, because it is not kept', async () => {
-  const plan = { experiment: experiment(), grid: [], seeds: { from: 1, upTo: 2 } }
-  const showing = Promise.withResolvers<void>()
-  installApp(
-    fakeApp({
-      'campaigns.get': async () => null,
-      'campaigns.list': async () =>
-        [0, 2].map((runs) => ({ id: `of-${runs}`, plan, runs, of: 2, savedAtMs: 0, headline: '' })),
-      'campaigns.show': () => showing.promise,
-    }),
-  )
-  const page = mounted(SavedList)
-  await flushPromises()
-  const entries = () => page.findAll('[data-testid=saved-comparison] .entry')
-  await entries()[1]!.trigger('click')
-  expect(entries()).toHaveLength(1)
-  showing.reject(new Error('The disk is full.'))
-  await flushPromises()
-  expect(entries()).toHaveLength(2)
-})

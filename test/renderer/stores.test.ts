@@ -86,7 +86,7 @@ describe('The session store', () => {
     await session.discard()
     session.handleFrames(frame())
     expect(session.isActive).toBe(false)
-    expect(useWorkbench().mode).toBe('empty')
+    expect(useWorkbench().hasRun).toBe(false)
     session.handleFrames(frame({ state: state({ runId: 'run-2' }) }))
     expect(session.isActive).toBe(true)
   })
@@ -101,7 +101,7 @@ describe('The session store', () => {
     const session = useSession()
     session.handleFrames(frame())
     await session.finishAndWait()
-    expect(useWorkbench().mode).toBe('empty')
+    expect(useWorkbench().hasRun).toBe(false)
   })
 
   test('keeps events unique and ordered when a catch-up frame repeats some', () => {
@@ -131,7 +131,7 @@ describe('The workbench store', () => {
   test('shows the draft until something runs', () => {
     installApp()
     useDraft().load(experiment({ nodes: 4 }))
-    expect(useWorkbench().mode).toBe('empty')
+    expect(useWorkbench().hasRun).toBe(false)
     expect(useWorkbench().ids).toEqual(['n1', 'n2', 'n3', 'n4'])
   })
 
@@ -184,7 +184,7 @@ describe('The workbench store', () => {
     await useReplay().open('run-1')
     useDraft().load(experiment({ name: 'as the learner set it' }))
     await usePlayhead()(150_000)
-    expect(useWorkbench()).toMatchObject({ mode: 'replay', nowUs: 150_000 })
+    expect(useWorkbench()).toMatchObject({ runId: 'run-1', nowUs: 150_000 })
     expect(useDraft().experiment.name).toBe('as the learner set it')
   })
 })

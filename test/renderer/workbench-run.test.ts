@@ -1,11 +1,10 @@
+import { objectPick } from '@vueuse/core'
 import { flushPromises } from '@vue/test-utils'
 import { describe, expect, test, vi } from 'vitest'
-import { ref } from 'vue'
 import type { Experiment } from '../../src/core/experiment/experiment.ts'
 import { measure } from '../../src/core/measure/measures.ts'
 import { workloadDefaults } from '../../src/core/workload/workload.ts'
 import { useRunCommands } from '../../src/renderer/app/commands/use-run-commands.ts'
-import { useFinishedRun } from '../../src/renderer/app/use-finished-run.ts'
 import MainButton from '../../src/renderer/panels/stage/MainButton.vue'
 import NoRun from '../../src/renderer/panels/stage/NoRun.vue'
 import AllSettings from '../../src/renderer/panels/set-up/AllSettings.vue'
@@ -60,7 +59,7 @@ function openWorkbench(loaded = Promise.resolve()) {
     }),
   )
   useNavigation().go({ view: 'workbench' })
-  const control = inSetup(() => (useFinishedRun(ref(true)), usePreviewOnDemand(), useRunControl()))
+  const control = inSetup(() => (usePreviewOnDemand(), useRunControl()))
   return {
     control,
     sent: (name: string) =>
@@ -82,7 +81,11 @@ describe('A tab without a run', () => {
     useStageView().show('cluster')
     await complete()
     expect(sent('runs.preview')).toMatchObject([{ nodes: 3, driver: 'simulated', name: 'My experiment' }])
-    expect(useReplay()).toMatchObject({ isPreview: true, isPlaying: true, timeUs: 0 })
+    expect(objectPick(useReplay(), ['isPreview', 'isPlaying', 'timeUs'])).toEqual({
+      isPreview: true,
+      isPlaying: true,
+      timeUs: 0,
+    })
     expect([useDraft().experiment.name, sent('runs.keep')]).toEqual(['', []])
 
     await inSetup(useFaults).inject({ kind: 'crash', target: 'n1' })
@@ -101,7 +104,11 @@ describe('A tab without a run', () => {
     expect([sent('runs.preview').length, useNotices().notices]).toEqual([1, []])
     await page.get('button').trigger('click')
     await complete()
-    expect(useReplay()).toMatchObject({ isPreview: true, isPlaying: false, timeUs: 5_000_000 })
+    expect(objectPick(useReplay(), ['isPreview', 'isPlaying', 'timeUs'])).toEqual({
+      isPreview: true,
+      isPlaying: false,
+      timeUs: 5_000_000,
+    })
   })
 
   test.each([
@@ -122,7 +129,10 @@ describe('A tab without a run', () => {
 
 test('Of two presets that are chosen in turn, the later is played and saved, whichever is computed first', async () => {
   const { control, sent, complete } = openWorkbench()
-  for (const name of ['first', 'second']) void control.simulate(experiment({ name }))
+  for (const name of ['first', 'second']) {
+    void control.simulate(experiment({ name }))
+    await flushPromises()
+  }
   await complete(1)
   await complete(0)
   expect([useDraft().experiment.name, useDraft().userDraft.experiment.name]).toEqual(['second', ''])
@@ -143,11 +153,11 @@ test('The main button runs a simulated draft live and finishes it, and the saved
   expect(sent('session.finish')).toHaveLength(1)
   useSession().handleFrames(frame({ state: state({ runId: 'live', phase: 'done' }) }))
   await flushPromises()
-  expect(useWorkbench()).toMatchObject({ mode: 'replay', runId: 'live' })
+  expect(objectPick(useWorkbench(), ['report', 'runId'])).toEqual({ report: null, runId: 'live' })
   expect([useSession().state, button.text()]).toEqual([null, 'Run live'])
 
   await useRuns().remove('live')
-  expect(useWorkbench().mode).toBe('empty')
+  expect(useWorkbench().hasRun).toBe(false)
 })
 
 test('The main button simulates what cannot run live, and says why', async () => {
@@ -209,7 +219,10 @@ describe('A run in progress that makes way for another', () => {
     report({ phase: 'done' })
     await started
     await flushPromises()
-    expect(useWorkbench()).toMatchObject({ mode: 'session', runId: 'live' })
+    expect(objectPick(useWorkbench(), ['isInProgress', 'runId'])).toEqual({
+      isInProgress: true,
+      runId: 'live',
+    })
     expect(useNotices().notices).toMatchObject([{ text: 'The run was finished and saved in Runs.' }])
   })
 
@@ -250,10 +263,13 @@ test('A run that a program starts replaces the one that has just finished', asyn
   openWorkbench()
   useSession().handleFrames(frame({ state: state({ runId: 'first', phase: 'done' }) }))
   await flushPromises()
-  expect(useWorkbench()).toMatchObject({ mode: 'replay', runId: 'first' })
+  expect(objectPick(useWorkbench(), ['report', 'runId'])).toEqual({ report: null, runId: 'first' })
   useSession().handleFrames(frame({ state: state({ runId: 'second', phase: 'running' }) }))
   await flushPromises()
-  expect(useWorkbench()).toMatchObject({ mode: 'session', runId: 'second' })
+  expect(objectPick(useWorkbench(), ['isInProgress', 'runId'])).toEqual({
+    isInProgress: true,
+    runId: 'second',
+  })
 })
 
 test('Set up saves what it shows, also a setting that the live run has left out', async () => {

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useEventListener } from '@vueuse/core'
 import { ConfigProvider, TooltipProvider } from 'reka-ui'
-import { computed, onBeforeUnmount, onMounted, ref, watch } from 'vue'
+import { computed, onBeforeUnmount, ref, watch } from 'vue'
 import { currentLanguage, t } from '../kit/text.ts'
 import CommandPalette from './CommandPalette.vue'
 import DesktopShell from './desktop/DesktopShell.vue'
@@ -13,9 +13,9 @@ import ReadFailure from '../kit/ReadFailure.vue'
 import { useFailedReads } from '../stores/host/failed-reads.ts'
 import type { StorageProblem } from '../../contract/streams.ts'
 import { apiClient } from '../api/api-client.ts'
+import { parseLink } from './navigation/link.ts'
 import { useAddress } from './navigation/use-address.ts'
 import { useFileNotices } from './use-file-notices.ts'
-import { useFinishedRun } from './use-finished-run.ts'
 import { useLimitNotice } from './use-limit-notice.ts'
 import { usePlayback } from './use-playback.ts'
 import { useShortcuts } from './navigation/use-shortcuts.ts'
@@ -29,6 +29,7 @@ import { useRuns } from '../stores/library/runs.ts'
 import { useSession } from '../stores/run/session.ts'
 import { useSettings } from '../stores/ui/settings.ts'
 import { loadWorkbench, screens } from './navigation/screens.ts'
+import { useQuery } from '../stores/host/use-query.ts'
 
 const settings = useSettings()
 const draftStorage = useDraftStorage()
@@ -47,7 +48,6 @@ const screen = computed(() => {
   // Another id is another page, with its own state.
   return { component, props, key: `${view} ${props.id ?? ''}` }
 })
-let unsubscribers: readonly (() => void)[] = []
 
 const address = useAddress()
 const showFileNotices = useFileNotices(draftStorage.restore)
@@ -55,7 +55,6 @@ useTheme()
 useShortcuts()
 usePlayback()
 useLimitNotice()
-useFinishedRun(isReady)
 watch(currentLanguage, (language) => (document.documentElement.lang = language))
 
 useEventListener(window, 'focus', () => void settings.refresh().catch(() => undefined))
@@ -69,18 +68,21 @@ useEventListener(
   },
 )
 
-onMounted(async () => {
-  unsubscribers = [analysis.listen(), runs.listen()]
-  try {
-    await Promise.all([settings.load(), presets.load(), session.load(), draftStorage.restore()])
+const unsubscribers = [analysis.listen(), runs.listen()]
+
+// Only a lab needs a run that has ended, for its submission.
+const wantsEnded = parseLink(location.hash)?.page?.view === 'lab'
+const load = (): Promise<unknown> =>
+  Promise.all([settings.load(), presets.load(), session.load({ wantsEnded }), draftStorage.restore()])
+
+useQuery(load, () => [], {
+  onData() {
     const warn = (problem: StorageProblem): void => notices.notify(t(`storage.${problem}`))
-    unsubscribers = [...unsubscribers, session.listen(), apiClient().listen('storage', warn)]
-  } catch (error) {
-    notices.showError(error)
-  }
-  await address.start()
-  isReady.value = true
-  await notices.attempt(showFileNotices)
+    unsubscribers.push(session.listen(), apiClient().listen('storage', warn))
+    address.start()
+    isReady.value = true
+    void notices.attempt(showFileNotices)
+  },
 })
 onBeforeUnmount(() => unsubscribers.forEach((unsubscribe) => unsubscribe()))
 </script>

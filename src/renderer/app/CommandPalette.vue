@@ -20,25 +20,25 @@ import { useCommandSearch, type CommandGroup } from './commands/use-command-sear
 import { parseLink } from './navigation/link.ts'
 import { useNavigation } from '../stores/ui/navigation.ts'
 import { useNotices } from '../stores/ui/notices.ts'
-import { useLinks } from './navigation/use-links.ts'
 import { useCampaigns } from '../stores/library/campaigns.ts'
 import { useLabs } from '../stores/library/labs.ts'
 import { usePlays } from '../stores/library/plays.ts'
 import { useRuns } from '../stores/library/runs.ts'
+import { useFollowLink } from './navigation/use-follow-link.ts'
 
 const navigation = useNavigation()
 const campaigns = useCampaigns()
 const labs = useLabs()
 const plays = usePlays()
 const runs = useRuns()
-const links = useLinks()
+const followLink = useFollowLink()
 const notices = useNotices()
 const query = ref('')
 const matches = useCommandSearch(query)
 const groups = computed((): readonly CommandGroup[] => {
   const address = query.value
   if (parseLink(address) === null) return matches.value
-  const open = { id: 'link', label: t('link.open'), run: () => links.follow(address) }
+  const open = { id: 'link', label: t('link.open'), run: () => followLink(address) }
   return [{ title: t('command.go'), commands: [open] }]
 })
 watch(

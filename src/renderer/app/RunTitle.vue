@@ -40,15 +40,15 @@ const subtitle = computed(() => {
   const { nodes, driver, faults } = workbench.experiment
   const links = faults.filter(isBaseLatency).map(({ meanMs }) => t('bench.links', { count: meanMs }))
   const isUnnamedSandbox =
-    workbench.mode === 'session' &&
+    workbench.report !== null &&
     navigation.runAccess !== 'guided' &&
     isOpenEnded(workbench.experiment) &&
     !name.value.toLowerCase().includes(t('bench.sandbox').toLowerCase())
   const sandbox = isUnnamedSandbox ? [t('bench.sandbox')] : []
-  const drivers = workbench.mode === 'empty' ? [] : [t(`bench.${driver}`)]
+  const drivers = workbench.hasRun ? [t(`bench.${driver}`)] : []
   if (!driverCapabilities[driver].hasNodeThreads || !session.acceptsFaults || workbench.isPast)
     return [...sandbox, ...drivers, protocolTitle, t('bench.nodes', { count: nodes }), ...links].join(' · ')
-  const up = session.nodes.filter((node) => node.up).length
+  const up = workbench.nodes.filter((node) => node.up).length
   const threads = t(up === nodes ? 'bench.threads' : 'bench.someThreads', { up, count: nodes })
   return [
     ...drivers,
@@ -64,17 +64,17 @@ const { describeChange } = useBranchLabels()
 const originText = useOriginText()
 /** The origin of a branched or shrunk run; null if the run is not derived from another run. */
 const branch = computed(() => {
-  const origin = replay.detail?.summary.origin
+  const origin = workbench.record?.summary.origin
   if (origin?.kind === 'shrunk') {
     // The author of a protocol has not seen the test's original run, with which the figures compare this one.
-    if (isCodeCounterexample(replay.detail))
+    if (isCodeCounterexample(workbench.record))
       return { label: t('bench.failedTest'), change: t('bench.nodes', { count: workbench.experiment.nodes }) }
     const { title: label, change } = originText(origin)
     return { label, change }
   }
   if (origin?.kind === 'branch' && origin.atUs === 0 && originText(origin).change === '')
     return { label: t('bench.rerun'), change: t('bench.rerunNote') }
-  const parent = replay.detail?.parent
+  const parent = workbench.record?.parent
   if (parent === undefined) return null
   const time = secondsText(parent.atUs)
   const treeNode = branchTree.tree?.branches.find(({ id }) => id === workbench.runId)
@@ -93,7 +93,7 @@ const labels = computed(() => {
   const stop = workbench.stop === null ? [] : [{ kind: 'stopped', text: localize(workbench.stop) } as const]
   const others = labelsOf(
     workbench.experiment,
-    workbench.mode === 'empty' ? scheduledKinds : injectedKinds,
+    workbench.hasRun ? injectedKinds : scheduledKinds,
     workbench.measures,
   ).filter(({ kind }) => kind !== 'untested' && (kind !== 'slowed' || workbench.phase === 'done'))
   return [...stop, ...others]
@@ -112,7 +112,7 @@ function close(): void {
     <div class="title">
       <h1 class="name truncate" :title="name">{{ name }}</h1>
       <div class="facts">
-        <LagNote v-if="workbench.mode === 'session'" />
+        <LagNote v-if="workbench.report !== null" />
         <RunLabels :labels="labels" />
         <span
           v-if="branch !== null"
@@ -127,7 +127,7 @@ function close(): void {
       </div>
     </div>
     <button
-      v-if="workbench.phase === 'failed' || (replay.isOpen && !replay.isPreview)"
+      v-if="workbench.phase === 'failed' || ((replay.isOpen || replay.error) && !replay.isPreview)"
       class="button quiet narrow"
       type="button"
       :aria-label="t('bench.closeReplay')"

@@ -12,11 +12,8 @@ export function useFileNotices(loadDraft: () => Promise<void>): () => Promise<vo
   const notices = useNotices()
   const load: Record<UserFileName, () => Promise<unknown>> = {
     settings: () => useSettings().load(),
-    progress: () => {
-      const labs = useLabs()
-      // The restored work may be for other steps than those that are shown.
-      return labs.opened === null ? labs.load() : labs.open(labs.opened.id)
-    },
+    // The restored work may be for other steps than those that are shown.
+    progress: () => useLabs().reopen(),
     // They are read whenever a class is graded.
     teacherPoints: () => Promise.resolve(),
     draft: loadDraft,

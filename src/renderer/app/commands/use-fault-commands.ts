@@ -55,7 +55,7 @@ export function useFaultCommands(): ComputedRef<readonly Command[]> {
       run: onWorkbench(() => {
         stage.show('cluster')
         // Without a run, Cluster gives the reason, and the form must not open at a later one.
-        selection.wantsFaultForm = workbench.mode !== 'empty' || simulation.skipReason === null
+        selection.wantsFaultForm = workbench.hasRun || simulation.skipReason === null
       }),
     },
     ...nodeCommands.value,

@@ -25,7 +25,7 @@ export function useRunCommands(): ComputedRef<readonly Command[]> {
   const settings = useSettings()
   const onWorkbench = useOnWorkbench()
   const notRunningReason = (): string => {
-    if (!session.isActive || workbench.mode === 'replay') return t('command.whyNotRunning')
+    if (!workbench.isInProgress) return t('command.whyNotRunning')
     return t(workbench.phase === 'starting' ? 'bench.whyStarting' : 'bench.whyStopping')
   }
   const labReason = (): string | null => (navigation.runAccess === 'guided' ? t('command.whyLab') : null)
@@ -98,7 +98,7 @@ export function useExperimentCommands(): ComputedRef<readonly Command[]> {
       label: t(`command.${id}`),
       keys,
       disabledReason: disabledReason(),
-      run: () => showDraft().then(draft[id]),
+      run: () => Promise.all([showDraft(), draft[id]()]),
     }
   }
 

@@ -8,6 +8,7 @@ import { useClassResults } from '../../screens/labs/class-results.ts'
 import { useCodeFiles } from '../../stores/actions/use-code-files.ts'
 import { useOpenComparison } from '../../stores/actions/use-open-comparison.ts'
 import { useOpenExperiment } from '../../stores/actions/use-open-experiment.ts'
+import type { ShowFile } from '../../stores/actions/use-show-when-read.ts'
 import { useOpenRun } from '../../stores/actions/use-open-run.ts'
 import { useRestoreProgress } from '../../stores/actions/use-restore-progress.ts'
 import { useAnalysis } from '../../stores/library/analysis.ts'
@@ -16,10 +17,12 @@ import { useRuns } from '../../stores/library/runs.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { kindOf, type FileKind } from './file-kind.ts'
+import { useCampaigns } from '../../stores/library/campaigns.ts'
 
 /** Opens the files that are dropped, chosen in the menu or named on the command line, each on its own screen. */
 export const useFileOpener = defineStore('file-opener', () => {
   const analysis = useAnalysis()
+  const campaigns = useCampaigns()
   const classResults = useClassResults()
   const codeFiles = useCodeFiles()
   const labs = useLabs()
@@ -30,41 +33,49 @@ export const useFileOpener = defineStore('file-opener', () => {
   const openRun = useOpenRun()
   const restoreProgress = useRestoreProgress()
 
-  const openers: Record<Exclude<FileKind, 'history' | 'submission'>, (file: ChosenFile) => Promise<void>> = {
-    async run(file) {
+  const openers: Record<
+    Exclude<FileKind, 'history' | 'submission'>,
+    (file: ChosenFile, show: ShowFile) => Promise<void>
+  > = {
+    async run(file, show) {
       const imported = await runs.importFile(file)
-      if (imported !== null) await openRun(imported.id)
+      if (imported !== null) show(file.name, () => openRun(imported.id))
     },
-    comparison: openComparison.file,
+    async comparison(file, show) {
+      await campaigns.openFile(file)
+      await campaigns.load()
+      const id = campaigns.state?.id
+      if (id !== undefined) show(file.name, () => openComparison.saved(id))
+    },
     experiment: useOpenExperiment(),
-    async lab(file) {
+    async lab(file, show) {
       const { id } = await labs.openFile(await readFileContent(file))
-      navigation.go({ view: 'lab', id })
+      show(file.name, () => navigation.go({ view: 'lab', id }))
     },
-    async code(file) {
+    async code(file, show) {
       await codeFiles.importSource({
         file: file.name,
         source: await readTextFile(file, fileBytesMax.protocol),
       })
-      await codeFiles.openEditor()
+      show(file.name, codeFiles.openEditor)
     },
     // Restoring changes the student's work and name, which a stray drop must not do.
-    async progress(file) {
-      navigation.go({ view: 'labs' })
+    async progress(file, show) {
+      show(file.name, () => navigation.go({ view: 'labs' }))
       const run = (): void => void restoreProgress(file).catch(notices.showError)
       notices.offer(t('app.isBackup', { name: file.name }), { label: t('app.restoreBackup'), run })
     },
   }
 
   /** Several logs are one history, and several submissions one class. */
-  async function openNow(files: readonly ChosenFile[]): Promise<void> {
+  async function openNow(files: readonly ChosenFile[], show: ShowFile): Promise<void> {
     const together: Record<'history' | 'submission', ChosenFile[]> = { history: [], submission: [] }
     for (const file of files) {
       try {
         const kind = await kindOf(file)
         if (kind === null) notices.showError(t('app.unknownFile', { name: file.name }))
         else if (kind === 'history' || kind === 'submission') together[kind].push(file)
-        else await openers[kind](file)
+        else await openers[kind](file, show)
       } catch (error) {
         const reason = localize(reasonOf(error))
         notices.showError(
@@ -73,12 +84,12 @@ export const useFileOpener = defineStore('file-opener', () => {
       }
     }
     if (together.history.length > 0) {
-      navigation.go({ view: 'analysis' })
+      show(together.history[0]!.name, () => navigation.go({ view: 'analysis' }))
       // A long check must not hold up the next file.
       analysis.openFiles(...together.history).catch(notices.showError)
     }
     if (together.submission.length > 0) {
-      navigation.go({ view: 'class' })
+      show(together.submission[0]!.name, () => navigation.go({ view: 'class' }))
       classResults.waiting = [...classResults.waiting, ...together.submission]
     }
   }
@@ -86,6 +97,7 @@ export const useFileOpener = defineStore('file-opener', () => {
   /** The host takes one upload at a time. */
   let latest = Promise.resolve()
   return {
-    open: (files: readonly ChosenFile[]): Promise<void> => (latest = latest.then(() => openNow(files))),
+    open: (files: readonly ChosenFile[], show: ShowFile): Promise<void> =>
+      (latest = latest.then(() => openNow(files, show))),
   }
 })

@@ -1,5 +1,6 @@
 import { linkFragmentsIn } from '../../../contract/pasted-link.ts'
-import { stageViewNamed, type StageView } from '../../stores/run/stage-views.ts'
+import { stageViewNamed } from '../../stores/run/stage-views.ts'
+import type { StageView } from '../../stores/ui/place.ts'
 import { screenIds, screens, type ScreenId } from './screens.ts'
 
 /**

@@ -1,7 +1,7 @@
 import type { Component } from 'vue'
 import { lazyComponent } from '../../kit/lazy-component.ts'
 import StartView from '../../screens/start/StartView.vue'
-import type { ScreenRoute } from '../../stores/ui/navigation.ts'
+import type { ScreenRoute } from '../../stores/ui/place.ts'
 
 export type ScreenId = ScreenRoute['view']
 

@@ -1,15 +1,16 @@
 import { useEventListener, useTimeoutFn } from '@vueuse/core'
-import { computed, shallowRef, watch, type ComputedRef } from 'vue'
-import { driverCapabilities } from '../../../core/experiment/experiment.ts'
+import { computed, watch, type ComputedRef, type Ref } from 'vue'
+import { driverCapabilities, type Experiment } from '../../../core/experiment/experiment.ts'
 import { apiClient } from '../../api/api-client.ts'
-import { latestOnly } from '../../kit/latest-only.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { useSettings } from '../../stores/ui/settings.ts'
-import { formatLinkHash } from './link.ts'
+import { formatLinkHash, parseLink } from './link.ts'
 import { useLinks } from './use-links.ts'
-import { useRestoreAddress, type Arrival } from './use-restore-address.ts'
+import { useFollowLink } from './use-follow-link.ts'
+import { useQuery } from '../../stores/host/use-query.ts'
+import { useSession } from '../../stores/run/session.ts'
 
 /** Browsers rate-limit history updates, and the playhead moves with every frame. */
 const updateIntervalMs = 300
@@ -22,13 +23,14 @@ const mouseSteps: { readonly [button: number]: number } = { 3: -1, 4: 1 }
  * bookmarks restore them. `start` shows the address that the page was loaded with; nothing is written before.
  * `settle` reports an action of the user outside the page, such as opening a file from the menu.
  */
-export function useAddress(): { readonly start: () => Promise<void>; readonly settle: () => void } {
+export function useAddress(): { readonly start: () => void; readonly settle: () => void } {
   const navigation = useNavigation()
   const notices = useNotices()
   const settings = useSettings()
-  const restoreAddress = useRestoreAddress()
+  const session = useSession()
+  const follow = useFollowLink()
   const { currentLink } = useLinks()
-  const experiment = useEncodedExperiment(() => currentLink.value.run !== undefined)
+  const experiment = useEncodedExperiment(computed(() => currentLink.value.run))
   const hash = computed(() => formatLinkHash({ ...currentLink.value, x: experiment.value }))
   /** The part of the address that makes a history entry of its own. */
   const place = computed(() => {
@@ -43,7 +45,9 @@ export function useAddress(): { readonly start: () => Promise<void>; readonly se
   })
 
   let entry = { place: '', hash: '' }
-  let isRestoring = true
+  let isStarted = false
+  /** The address that is being shown. It stays as it is until that is done, or the user moves on. */
+  let arrival: Promise<unknown> | null = null
   /**
    * Whether the user has acted since the entry was made. One action can pass through several places, as when a run is
    * closed and another is loaded, and must still be undone by one Back.
@@ -60,8 +64,9 @@ export function useAddress(): { readonly start: () => Promise<void>; readonly se
   }
 
   function record(): void {
-    if (isRestoring) return
     const isMoved = place.value !== entry.place
+    if (!isStarted || (arrival !== null && !(isMoved && isEntrySettled))) return
+    arrival = null
     if (isMoved) flush()
     entry = { place: place.value, hash: hash.value }
     // The address is all that keeps the moves of a play.
@@ -72,29 +77,33 @@ export function useAddress(): { readonly start: () => Promise<void>; readonly se
     isEntrySettled = false
   }
 
-  const restoreLatest = latestOnly(async (arrival: Arrival) => {
-    await notices.attempt(() => restoreAddress(arrival))
-  })
-
-  async function restore(isPageLoad: boolean): Promise<void> {
-    isRestoring = true
+  async function restore(): Promise<void> {
     delayedWrite.stop()
-    await restoreLatest({ hash: location.hash, isOwn: history.state === ownState, isPageLoad })
-    isRestoring = isEntrySettled = false
+    const own = (arrival = notices.attempt(() =>
+      follow(location.hash, { isOwn: history.state === ownState }),
+    ))
+    isEntrySettled = false
+    entry = { place: place.value, hash: location.hash }
+    await own
+    if (arrival !== own) return
+    arrival = null
     entry = { place: place.value, hash: hash.value }
     write()
   }
 
-  async function start(): Promise<void> {
+  function start(): void {
+    isStarted = true
+    // A page that is opened during a run shows that run.
+    const showsRun = session.isActive && history.state !== ownState && parseLink(location.hash) === null
     // The user may have navigated elsewhere before the host replied.
-    if (navigation.route.view === 'start') return restore(true)
-    isRestoring = false
-    record()
+    if (navigation.route.view !== 'start') record()
+    else if (showsRun) navigation.go({ view: 'workbench' }, 'cluster')
+    else void restore()
   }
 
   watch(hash, record, { flush: 'post' })
   // Also fires for a link that is clicked in the page or typed into the address bar.
-  useEventListener(window, 'popstate', () => void restore(false))
+  useEventListener(window, 'popstate', () => isStarted && void restore())
   useEventListener(window, 'beforeunload', flush)
   const settle = (): void => void (isEntrySettled = true)
   useEventListener(window, ['click', 'keydown', 'change', 'drop'], settle, { capture: true })
@@ -109,21 +118,18 @@ export function useAddress(): { readonly start: () => Promise<void>; readonly se
 }
 
 /** The experiment of a simulated run as a link holds it, so that the address also works on another machine. */
-function useEncodedExperiment(isRunShown: () => boolean): ComputedRef<string | null> {
+function useEncodedExperiment(run: Ref<string | null | undefined>): ComputedRef<string | null> {
   const workbench = useWorkbench()
-  const experiment = computed(() =>
-    isRunShown() && driverCapabilities[workbench.experiment.driver].isDeterministic
-      ? JSON.stringify(workbench.wholeExperiment)
-      : null,
-  )
-  const latest = shallowRef<{ readonly text: string; readonly encoded: string | null } | null>(null)
-  watch(experiment, async (text) => {
-    if (text === null) return
+  const { data } = useQuery(
     // An experiment that is too long for a URL is left out, so the link works only with this library.
-    const encoded = await apiClient()
-      .request('experiments.link', JSON.parse(text))
-      .catch(() => null)
-    if (experiment.value === text) latest.value = { text, encoded }
-  })
-  return computed(() => (latest.value?.text === experiment.value ? latest.value.encoded : null))
+    (experiment: Experiment) =>
+      apiClient()
+        .request('experiments.link', experiment)
+        .catch(() => null),
+    () =>
+      workbench.runId === run.value && driverCapabilities[workbench.experiment.driver].isDeterministic
+        ? [workbench.wholeExperiment]
+        : null,
+  )
+  return computed(() => data.value ?? null)
 }

@@ -13,7 +13,7 @@ import { currentLanguage, t } from '../../kit/text.ts'
 import { useOpenRun } from '../../stores/actions/use-open-run.ts'
 import { useCampaigns } from '../../stores/library/campaigns.ts'
 import { useComparison } from '../../stores/run/comparison.ts'
-import { useReplay } from '../../stores/run/replay.ts'
+import type { Cue } from '../../stores/run/replay.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import DetailsFold from '../result/DetailsFold.vue'
 import ComparisonRows from './rows/ComparisonRows.vue'
@@ -30,11 +30,9 @@ import ReadFailure from '../../kit/ReadFailure.vue'
 const campaigns = useCampaigns()
 const comparison = useComparison()
 const notices = useNotices()
-const replay = useReplay()
 const openRun = useOpenRun()
 const { plan, offered, blocker, isSettled } = usePlan()
 const detailsAreOpen = ref(false)
-const isOpening = ref(false)
 
 /** A campaign that runs on gets its charts after this many runs. */
 const runsBeforeSamples = 120
@@ -103,18 +101,12 @@ const samples = computed(() => sampled.value ?? (error.value === null ? null : [
 
 /** Saves a run of the campaign and opens it, with the playhead at the violation of `check`. */
 async function open(settings: readonly Setting[], seed: number, check?: string): Promise<void> {
-  if (isOpening.value) return
-  isOpening.value = true
-  const show = async (): Promise<void> => {
-    await openRun(await apiClient().request('campaigns.keep', settings, seed))
-    await nextTick()
-    comparison.anchor()
-    const atUs =
-      replay.detail && reportedVerdicts(replay.detail).find((verdict) => verdict.check === check)?.atUs
-    if (typeof atUs === 'number') replay.seek(atUs)
-  }
-  await notices.attempt(() => comparison.whileBusy(show))
-  isOpening.value = false
+  const keep = (): Promise<string> => apiClient().request('campaigns.keep', settings, seed)
+  const violationUs: Cue['atUs'] = (run) =>
+    reportedVerdicts(run).find((verdict) => verdict.check === check)?.atUs
+  await comparison.whileBusy(async () => {
+    if (await openRun(keep, violationUs, null)) await nextTick(() => comparison.anchor())
+  })
 }
 </script>
 
@@ -127,9 +119,7 @@ async function open(settings: readonly Setting[], seed: number, check?: string):
     <p v-if="isImpossible" class="blocker soft">{{ t(`comparison.blocker.${blocker}`) }}</p>
     <div v-else class="content" data-picture>
       <VaryControls :plan="plan" :offered="offered" @change="comparison.start">
-        <span class="soft" data-testid="comparison-progress">{{
-          isOpening ? t('campaign.keeping') : summary
-        }}</span>
+        <span class="soft" data-testid="comparison-progress">{{ summary }}</span>
         <button v-if="state?.isRunning" class="button" type="button" @click="notices.attempt(campaigns.stop)">
           {{ t('campaign.stop') }}
         </button>
@@ -183,7 +173,6 @@ async function open(settings: readonly Setting[], seed: number, check?: string):
             <CampaignGroups
               v-if="state.result.groups.length > 0"
               :state="state"
-              :is-opening="isOpening"
               @open="({ first, check }) => open(first.settings, first.seed, check)"
             />
             <CampaignCells :state="state" />

@@ -2,13 +2,13 @@
 import { computed } from 'vue'
 import { changedSizes } from '../../stores/run/use-origin-text.ts'
 import { t } from '../../kit/text.ts'
-import { useReplay } from '../../stores/run/replay.ts'
+import { useWorkbench } from '../../stores/run/workbench.ts'
 
 /** The size of a shrunk run beside that of the run it came from. */
-const replay = useReplay()
+const workbench = useWorkbench()
 
 const origin = computed(() => {
-  const origin = replay.detail?.summary.origin
+  const origin = workbench.record?.summary.origin
   return origin?.kind === 'shrunk' ? origin : null
 })
 const rows = computed(() => {

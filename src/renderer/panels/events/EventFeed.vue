@@ -10,7 +10,6 @@ import { eventTypeOf, type EventType } from './event-types.ts'
 import { feedItems, foldFeed, type FeedItem } from './fold-feed.ts'
 import { indexAfter } from '../../kit/index-after.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
-import { useReplay } from '../../stores/run/replay.ts'
 import { usePlayhead } from '../../stores/actions/use-playhead.ts'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useTimelineView } from '../../stores/run/timeline-view.ts'
@@ -18,7 +17,6 @@ import FeedFilters from './FeedFilters.vue'
 import FeedLine from './FeedLine.vue'
 
 const workbench = useWorkbench()
-const replay = useReplay()
 const selection = useSelection()
 const timeline = useTimelineView()
 const seek = usePlayhead()
@@ -40,9 +38,7 @@ const events = computed(() => {
   return type.value === null ? nodeEvents : nodeEvents.filter((event) => eventTypeOf(event) === type.value)
 })
 /** For a very long run, only the events near the playhead are loaded. */
-const isFullyLoaded = computed(
-  () => workbench.mode !== 'replay' || replay.feedWindow.events.length === replay.feedWindow.of,
-)
+const isFullyLoaded = computed(() => workbench.partialFeedOf === null)
 /** Cached, because folding runs many times a second. */
 const foldKeys = new WeakMap<TraceEvent, string>()
 const folded = computed(() => foldFeed(events.value, foldKeyOf))
@@ -138,7 +134,7 @@ watch(
 )
 
 const unseenCount = computed(() =>
-  isFollowing.value || workbench.mode === 'replay' ? 0 : items.value.length - seenCount.value,
+  isFollowing.value || !workbench.isInProgress ? 0 : items.value.length - seenCount.value,
 )
 
 let lastTop = 0
@@ -203,7 +199,10 @@ function resumeFollowing(): void {
   >
     <header class="panel-head">
       <span class="small soft count">{{
-        t(isFullyLoaded ? 'feed.count' : 'feed.around', { count: events.length, of: replay.feedWindow.of })
+        t(isFullyLoaded ? 'feed.count' : 'feed.around', {
+          count: events.length,
+          of: workbench.partialFeedOf ?? 0,
+        })
       }}</span>
       <FeedFilters v-model:type="type" />
     </header>
@@ -220,7 +219,7 @@ function resumeFollowing(): void {
       <p v-if="events.length === 0" class="empty">
         {{
           t(
-            workbench.mode === 'empty'
+            !workbench.hasRun
               ? 'feed.empty'
               : workbench.feedEvents.length > 0
                 ? 'feed.noMatch'

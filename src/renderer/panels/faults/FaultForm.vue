@@ -18,7 +18,6 @@ import {
 import { isLeaderSelector } from '../../../core/narrative/selector-roles.ts'
 import { offeredSelectors } from '../../stores/experiment/fault-targets.ts'
 import { useEditor } from '../../stores/run/editor.ts'
-import { useSession } from '../../stores/run/session.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import DraftChoiceField from '../experiment/DraftChoiceField.vue'
 import FaultFields from './FaultFields.vue'
@@ -33,14 +32,13 @@ const { action, path } = defineProps<{
 const emit = defineEmits<{ change: [action: FaultAction] }>()
 const editor = useEditor()
 const workbench = useWorkbench()
-const session = useSession()
 const { allows, reason: limit } = useFaultLimit()
 
 /** During a run, Add node brings in a new node. These kinds remain for one that runs and is not a member. */
 function isNeedless(kind: FaultKind): boolean {
-  if (!session.isActive || workbench.isPast || (kind !== 'add-member' && kind !== 'add-learner')) return false
+  if (!workbench.isAtNow || (kind !== 'add-member' && kind !== 'add-learner')) return false
   const roles = ['outside', 'learner'].map((role) => `${workbench.protocol?.id}.role.${role}`)
-  return !session.nodes.some(({ view }) => view !== null && roles.includes(view.role))
+  return !workbench.nodes.some(({ view }) => view !== null && roles.includes(view.role))
 }
 
 /** Includes the current kind, so that a fault that is no longer valid still shows it. */

@@ -4,20 +4,16 @@ import { secondsText } from '../../kit/time-text.ts'
 import { t } from '../../kit/text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useSelection } from '../../stores/run/selection.ts'
-import { useSession } from '../../stores/run/session.ts'
 import { useQuery } from '../../stores/host/use-query.ts'
 import ReadFailure from '../../kit/ReadFailure.vue'
 
 /** The messages to and from the node: a sample of the newest, or all of them when the playhead is in the past. */
 const { node } = defineProps<{ node: string }>()
 const workbench = useWorkbench()
-const session = useSession()
 const selection = useSelection()
 
 const shownMax = 100
-const isRecorded = computed(
-  () => workbench.mode === 'replay' || (workbench.isPast && !workbench.isLightRecording),
-)
+const isRecorded = computed(() => workbench.readsMessages)
 /** The messages up to the playhead, newest first. */
 const { data: recorded, error } = useQuery(
   'runs.messages',
@@ -30,7 +26,7 @@ const { data: recorded, error } = useQuery(
 const marks = computed(() =>
   isRecorded.value
     ? (recorded.value?.sample ?? [])
-    : session.receivedMessages
+    : workbench.receivedMessages
         .filter((mark) => (mark.from === node || mark.to === node) && mark.sentUs <= workbench.nowUs)
         .slice(-shownMax)
         .reverse(),

@@ -26,7 +26,7 @@ const StateTree = defineAsyncComponent(() => import('../../kit/StateTree.vue'))
 const view = computed(() => frame?.view ?? null)
 const store = computed(() => Object.entries(view.value?.store ?? {}))
 const emptyReason = computed(() => {
-  if (workbench.mode === 'empty' || frame === undefined) return t('inspector.whenRunning')
+  if (!workbench.hasRun || frame === undefined) return t('inspector.whenRunning')
   return frame.up ? '' : t('inspector.downAbout')
 })
 

@@ -29,8 +29,8 @@ useDiskWatch()
 
 /** The reason why there are no files to show. */
 const absence = computed(() => {
-  const { protocol, experiment, mode, phase, isPast, isLightRecording } = workbench
-  if (mode === 'empty' || phase === 'failed' || protocol === null) return 'beforeRun'
+  const { protocol, experiment, hasRun, phase, isPast, isLightRecording } = workbench
+  if (!hasRun || phase === 'failed' || protocol === null) return 'beforeRun'
   if (protocol.external !== undefined) return 'external'
   if (protocol.isDiskless?.(completeConfig(protocol.configFields, experiment.config))) return 'diskless'
   if (isPast && isLightRecording) return 'light'

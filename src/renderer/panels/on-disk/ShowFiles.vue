@@ -3,19 +3,17 @@
 import { computed, ref } from 'vue'
 import { apiClient } from '../../api/api-client.ts'
 import { t } from '../../kit/text.ts'
-import { useSession } from '../../stores/run/session.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 
 const workbench = useWorkbench()
-const session = useSession()
 const notices = useNotices()
 const showsPath = ref(false)
 
 /** A saved run's files are gone, or are those of another run, unless it was the last sandbox. */
 const databases = computed(() => {
-  const { databases: found, runId } = session.state ?? {}
-  return runId === workbench.runId && (found?.isKept || session.isActive) ? found : undefined
+  const found = workbench.report?.databases
+  return found?.isKept || workbench.isInProgress ? found : undefined
 })
 
 async function show(): Promise<void> {

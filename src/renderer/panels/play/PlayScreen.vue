@@ -111,8 +111,8 @@ function keepFocus(): Promise<void> {
 }
 
 async function openOnWorkbench(): Promise<void> {
-  const experiment = await source.experiment(state.value)
-  await openRun(await apiClient().request('runs.carryOut', experiment, null))
+  const at = state.value
+  await openRun(async () => apiClient().request('runs.carryOut', await source.experiment(at), null))
 }
 </script>
 

@@ -7,7 +7,6 @@ import { useElementSize } from '../../kit/element-size.ts'
 import Icon from '../../kit/Icon.vue'
 import { t } from '../../kit/text.ts'
 import { usePlayhead } from '../../stores/actions/use-playhead.ts'
-import { useReplay } from '../../stores/run/replay.ts'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useTimelineView } from '../../stores/run/timeline-view.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
@@ -23,7 +22,6 @@ import WindowHead from './WindowHead.vue'
 import '../../kit/node-words.ts'
 
 const workbench = useWorkbench()
-const replay = useReplay()
 const selection = useSelection()
 const view = useTimelineView()
 const seek = usePlayhead()
@@ -60,7 +58,7 @@ const hasCards = computed(() => {
   // A real system reports its state only while it runs, if at all.
   return !isPast && workbench.nodes.some(({ view: node }) => (node?.facts.length ?? 0) > 0)
 })
-const isStill = computed(() => (isFollowing.value ? workbench.phase === 'paused' : !replay.isPlaying))
+const isStill = computed(() => (isFollowing.value ? workbench.phase === 'paused' : !workbench.isPlayingBack))
 
 /** A click on the chart takes the window there. */
 async function moveTo(atUs: number): Promise<void> {

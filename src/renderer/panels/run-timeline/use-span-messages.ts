@@ -4,7 +4,6 @@ import type { MessageSample } from '../../../contract/session.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { receivedWithin } from '../../stores/run/received-messages.ts'
-import { useSession } from '../../stores/run/session.ts'
 import type { Span } from '../../stores/run/time-view.ts'
 import { useTimelineView } from '../../stores/run/timeline-view.ts'
 import { useQuery } from '../../stores/host/use-query.ts'
@@ -25,10 +24,9 @@ export interface SpanMessages extends MessageSample {
 export function useSpanMessages(wantsTimestamps: () => boolean): ComputedRef<SpanMessages> {
   const view = useTimelineView()
   const workbench = useWorkbench()
-  const session = useSession()
   const runId = computed(() => {
     const isWritten = workbench.phase === 'done' || view.span.untilUs < workbench.elapsedUs
-    return workbench.mode === 'replay' || (isWritten && !workbench.isLightRecording) ? workbench.runId : null
+    return workbench.readsMessages || (isWritten && !workbench.isLightRecording) ? workbench.runId : null
   })
 
   async function read(id: string, span: Span, timestamps: boolean): Promise<LoadedMessages> {
@@ -51,7 +49,7 @@ export function useSpanMessages(wantsTimestamps: () => boolean): ComputedRef<Spa
   )
   return computed(() => {
     if (runId.value === null)
-      return { ...receivedWithin(session.receivedMessages, view.span, shownMax), isLoaded: true }
+      return { ...receivedWithin(workbench.receivedMessages, view.span, shownMax), isLoaded: true }
     if (loaded.value === undefined) return { sample: [], of: 0, isLoaded: false }
     const { fromUs, untilUs } = view.span
     const isLoaded = coversSpan(loaded.value, { fromUs, untilUs: Math.min(untilUs, workbench.elapsedUs) })

@@ -2,7 +2,6 @@ import type { ComputedRef } from 'vue'
 import type { MessageSample } from '../../../contract/session.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { receivedWithin } from '../../stores/run/received-messages.ts'
-import { useSession } from '../../stores/run/session.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { hasEnoughMessages, messageWindowUs, type Motion } from './message-window.ts'
 
@@ -21,11 +20,10 @@ export function useWindowMeasure(
   isFollowing: ComputedRef<boolean>,
 ): (id: string, atUs: number, motion: Motion) => Promise<WindowSize> {
   const workbench = useWorkbench()
-  const session = useSession()
 
   async function messagesNear(id: string, atUs: number, radiusUs: number): Promise<MessageSample> {
     const span = { fromUs: Math.max(0, atUs - radiusUs), untilUs: atUs + radiusUs }
-    if (isFollowing.value) return receivedWithin(session.receivedMessages, span, sampleMax)
+    if (isFollowing.value) return receivedWithin(workbench.receivedMessages, span, sampleMax)
     if (workbench.isLightRecording || workbench.phase === 'failed') return { sample: [], of: 0 }
     return apiClient().request('runs.messages', id, { ...span, node: null, countMax: sampleMax })
   }

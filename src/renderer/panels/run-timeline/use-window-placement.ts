@@ -3,7 +3,6 @@ import { computed, shallowRef, watch, type ComputedRef } from 'vue'
 import type { KeyMoment } from '../../../core/narrative/key-moments.ts'
 import { usePlayhead } from '../../stores/actions/use-playhead.ts'
 import { useReplay } from '../../stores/run/replay.ts'
-import { useSession } from '../../stores/run/session.ts'
 import { useTimelineView } from '../../stores/run/timeline-view.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { candidacyStartUs } from './key-events.ts'
@@ -27,11 +26,10 @@ const retryIntervalMs = 1_000
 
 export function useWindowPlacement({ opening, chosen }: KeyEvents): WindowPlacement {
   const workbench = useWorkbench()
-  const session = useSession()
   const replay = useReplay()
   const view = useTimelineView()
   const seek = usePlayhead()
-  const isFollowing = computed(() => session.isActive && !workbench.isPast)
+  const isFollowing = computed(() => workbench.isAtNow)
   const measure = useWindowMeasure(isFollowing)
   /** The run, the time and the motion for which the window was last asked to be sized. */
   const asked = shallowRef<Parameters<typeof measure> | null>(null)
@@ -45,7 +43,7 @@ export function useWindowPlacement({ opening, chosen }: KeyEvents): WindowPlacem
 
   async function fit(): Promise<void> {
     if (workbench.runId === null) return
-    const isMoving = isFollowing.value ? workbench.phase !== 'paused' : replay.isPlaying
+    const isMoving = isFollowing.value ? workbench.phase !== 'paused' : workbench.isPlayingBack
     asked.value = [workbench.runId, Math.round(workbench.nowUs), isMoving ? 'moving' : 'still']
     await size.retry()
   }
@@ -74,20 +72,20 @@ export function useWindowPlacement({ opening, chosen }: KeyEvents): WindowPlacem
   async function open(): Promise<void> {
     const { runId, nowUs, elapsedUs } = workbench
     // A run that has just finished is about to be reopened as a saved run.
-    if (workbench.mode === 'session' && workbench.phase === 'done') return
+    if (workbench.report !== null && workbench.phase === 'done') return
     const isPlaced = view.placedRunId === runId
-    const isUnset = nowUs <= 0 || nowUs >= elapsedUs || (replay.isPlaying && !isPlaced)
+    const isUnset = nowUs <= 0 || nowUs >= elapsedUs || (workbench.isPlayingBack && !isPlaced)
     if (isUnset && !isFollowing.value) {
       if (opening.value === undefined) return void (view.placedRunId = null)
       if (opening.value !== null) return goTo(opening.value)
     }
     // A branch and its parent share their past, so the window stays.
-    const isRelated = isPlaced || replay.detail?.parent?.id === view.placedRunId
+    const isRelated = isPlaced || workbench.record?.parent?.id === view.placedRunId
     if (isRelated && view.isShown(nowUs, nowUs)) view.placedRunId = runId
     else await fit()
   }
 
-  watch([() => workbench.runId, () => workbench.mode], open, { immediate: true, flush: 'post' })
+  watch([() => workbench.runId, () => workbench.record !== null], open, { immediate: true, flush: 'post' })
   watch(
     () => opening.value !== undefined,
     () => view.placedRunId === workbench.runId || open(),
@@ -97,14 +95,14 @@ export function useWindowPlacement({ opening, chosen }: KeyEvents): WindowPlacem
     (nowUs) => {
       if (isFollowing.value) view.place(nowUs, fractions.now)
       else if (!view.isShown(nowUs, nowUs))
-        view.place(nowUs, replay.isPlaying ? fractions.playing : fractions.event)
+        view.place(nowUs, workbench.isPlayingBack ? fractions.playing : fractions.event)
     },
   )
-  watch([() => replay.isPlaying, () => isFollowing.value && workbench.phase], ([isPlaying, phase]) => {
+  watch([() => workbench.isPlayingBack, () => isFollowing.value && workbench.phase], ([isPlaying, phase]) => {
     if (isPlaying || phase === 'running' || phase === 'paused') void fit()
   })
   watch(
-    () => session.receivedMessages,
+    () => workbench.receivedMessages,
     throttled(
       retryIntervalMs,
       () => isFollowing.value && size.data.value?.isProvisional && !workbench.isLightRecording && fit(),

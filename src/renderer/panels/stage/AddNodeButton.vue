@@ -21,7 +21,7 @@ watch(
 function problemNow(): string {
   const full = sizeProblem(workbench.experiment, workbench.protocol!)
   if (full !== null) return localize(full)
-  return session.nodes.some(({ view }) => view?.leads) ? '' : t('steer.needsLeader')
+  return workbench.nodes.some(({ view }) => view?.leads) ? '' : t('steer.needsLeader')
 }
 
 async function add(): Promise<void> {

@@ -5,7 +5,6 @@ import { lazyComponent } from '../../kit/lazy-component.ts'
 import { useStageScale } from '../../kit/stage-scale.ts'
 import { t } from '../../kit/text.ts'
 import { useSelection } from '../../stores/run/selection.ts'
-import { useSession } from '../../stores/run/session.ts'
 import { useSideContent } from '../../stores/run/use-side-panel.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
@@ -21,12 +20,11 @@ const navigation = useNavigation()
 const selection = useSelection()
 const scale = useStageScale()
 const side = useSideContent()
-const session = useSession()
 
 /** The note ends with the node's crash, because its messages will then never leave. */
 const pauseNote = computed(() => {
-  const at = workbench.isPast ? null : session.state?.pausedAt
-  const isUp = session.nodes.some(({ node, up }) => up && node === at?.node)
+  const at = workbench.isPast ? null : workbench.report?.pausedAt
+  const isUp = workbench.nodes.some(({ node, up }) => up && node === at?.node)
   return at && isUp ? t('steer.pausedAt', { node: at.node, moment: momentName(at.moment) }) : ''
 })
 </script>
@@ -34,7 +32,7 @@ const pauseNote = computed(() => {
 <template>
   <div class="cluster-tab" :style="{ '--scale': scale }">
     <div class="main">
-      <NoRun v-if="navigation.runAccess === 'full' && workbench.mode === 'empty'" class="heading" />
+      <NoRun v-if="navigation.runAccess === 'full' && !workbench.hasRun" class="heading" />
       <StageHeading v-else class="heading" />
       <ClusterView class="fill" :scale="scale" :note="pauseNote">
         <button

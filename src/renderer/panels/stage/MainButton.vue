@@ -3,14 +3,12 @@
 import { computed } from 'vue'
 import { t } from '../../kit/text.ts'
 import { useRunControl } from '../../stores/actions/use-run-control.ts'
-import { useEditor } from '../../stores/run/editor.ts'
 import { useSession } from '../../stores/run/session.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useSettings } from '../../stores/ui/settings.ts'
 
 const workbench = useWorkbench()
 const session = useSession()
-const editor = useEditor()
 const settings = useSettings()
 const control = useRunControl()
 
@@ -21,8 +19,7 @@ const start = computed(() => {
     : { label: t('bench.playSimulation'), hint }
 })
 const action = computed(() => {
-  if (!session.isActive || workbench.mode === 'replay')
-    return { ...start.value, isEnabled: !editor.isStarting, run: control.runLive }
+  if (!workbench.isInProgress) return { ...start.value, isEnabled: !session.isChanging, run: control.runLive }
   const isEnabled = control.canFinish.value
   const busyKey = workbench.phase === 'starting' ? 'bench.whyStarting' : 'bench.whyStopping'
   return {

@@ -14,7 +14,7 @@ const notices = useNotices()
 const id = useId()
 
 const moments = computed(() => keyMomentsOf(workbench.protocol ?? {}))
-const chosen = computed(() => session.state?.pauseWhen ?? '')
+const chosen = computed(() => workbench.report?.pauseWhen ?? '')
 
 async function choose({ target }: Event): Promise<void> {
   const { value } = target as HTMLSelectElement

@@ -17,7 +17,7 @@ const workbench = useWorkbench()
 const stage = useStageView()
 const view = useTimeView()
 const bands = computed(() => bandsOf(workbench))
-const hasOverview = computed(() => stage.view === 'cluster' && workbench.mode !== 'empty' && !view.isWhole)
+const hasOverview = computed(() => stage.view === 'cluster' && workbench.hasRun && !view.isWhole)
 
 const settings = useSettings()
 const isShown = useOptionalTracks()

@@ -3,8 +3,6 @@
 import { computed, ref, useId } from 'vue'
 import { driverCapabilities } from '../../../core/experiment/experiment.ts'
 import { t } from '../../kit/text.ts'
-import { useReplay } from '../../stores/run/replay.ts'
-import { useSession } from '../../stores/run/session.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import ControlNote from './ControlNote.vue'
@@ -12,19 +10,16 @@ import ControlNote from './ControlNote.vue'
 /** `isCompact`: a drop-down list, for a row with little room. */
 defineProps<{ isCompact: boolean }>()
 const workbench = useWorkbench()
-const session = useSession()
-const replay = useReplay()
 const notices = useNotices()
 const name = useId()
 
-const isReplay = computed(() => workbench.mode === 'replay')
-const speed = computed(() => (isReplay.value ? replay.speed : (session.state?.speed ?? 1)))
+const speed = computed(() => workbench.speed)
 /** A speed that a program has set is shown among the usual ones. */
 const choices = computed(() => {
-  const canHurry = isReplay.value || driverCapabilities[workbench.experiment.driver].hasVirtualTime
+  const canHurry = !workbench.isInProgress || driverCapabilities[workbench.experiment.driver].hasVirtualTime
   return [...new Set([...(canHurry ? [10] : []), 1, 0.1, 0.02, speed.value])].sort((a, b) => b - a)
 })
-const sleptUs = computed(() => (isReplay.value ? 0 : (session.state?.sleptUs ?? 0)))
+const sleptUs = computed(() => workbench.report?.sleptUs ?? 0)
 const dismissedUs = ref(0)
 
 function labelOf(choice: number): string {
@@ -35,8 +30,7 @@ function labelOf(choice: number): string {
 
 async function choose({ target }: Event): Promise<void> {
   const chosen = Number((target as HTMLInputElement | HTMLSelectElement).value)
-  if (isReplay.value) replay.speed = chosen
-  else await notices.attempt(() => session.setSpeed(chosen))
+  await notices.attempt(() => workbench.setSpeed(chosen))
 }
 </script>
 

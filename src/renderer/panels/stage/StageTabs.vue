@@ -6,7 +6,8 @@ import Icon from '../../kit/Icon.vue'
 import { localize, t } from '../../kit/text.ts'
 import { toneIcons, toneOfRun, verdictState } from '../../kit/verdict-state.ts'
 import { useDataAnswer } from '../../stores/run/data-answer.ts'
-import { useStageView, type StageView } from '../../stores/run/stage-views.ts'
+import { useStageView } from '../../stores/run/stage-views.ts'
+import type { StageView } from '../../stores/ui/place.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useCheckTitle } from '../../stores/ui/use-check-title.ts'
 
@@ -37,7 +38,7 @@ const texts = computed(() => {
     statement: localize(verdictStatement(verdict, workbench.protocol)),
   }
 })
-const isMarked = (view: StageView): boolean => view === 'summary' && workbench.mode !== 'empty'
+const isMarked = (view: StageView): boolean => view === 'summary' && workbench.hasRun
 </script>
 
 <template>

@@ -20,7 +20,6 @@ import RerunButton from './RerunButton.vue'
 import SendRequest from './SendRequest.vue'
 import SpeedControl from './SpeedControl.vue'
 import TrafficControl from './TrafficControl.vue'
-import { useSession } from '../../stores/run/session.ts'
 import { useEventNavigation } from '../../stores/actions/use-event-navigation.ts'
 import { usePlayhead } from '../../stores/actions/use-playhead.ts'
 import { useRunControl } from '../../stores/actions/use-run-control.ts'
@@ -33,7 +32,6 @@ const { isSteering } = defineProps<{
   isSteering?: boolean
 }>()
 const workbench = useWorkbench()
-const session = useSession()
 const replay = useReplay()
 const selection = useSelection()
 const notices = useNotices()
@@ -42,13 +40,13 @@ const control = useRunControl()
 const seek = usePlayhead()
 const navigation = useNavigation()
 
-const isReplay = computed(() => workbench.mode === 'replay')
+const isReplay = computed(() => workbench.record !== null)
 const isLab = computed(() => navigation.runAccess === 'guided')
 const isOnWorkbench = computed(() => navigation.runAccess === 'full')
 const hasVirtualTime = computed(() => driverCapabilities[workbench.experiment.driver].hasVirtualTime)
 /** Real processes cannot be slowed. */
 const hasPace = computed(
-  () => session.isActive && !driverCapabilities[workbench.experiment.driver].needsLaunch,
+  () => workbench.isInProgress && !driverCapabilities[workbench.experiment.driver].needsLaunch,
 )
 const canSteer = computed(() => isSteering && isOnWorkbench.value && hasPace.value && !workbench.isPast)
 /** A simulation finds key moments in its trace. */
@@ -56,18 +54,16 @@ const hasMoments = computed(() => !hasVirtualTime.value || !workbench.isLightRec
 /** In a lab or in the past of a run, the field appears when a client is selected. */
 const canSend = computed(
   () =>
-    (isSteering && isOnWorkbench.value && session.isActive && !workbench.isPast) ||
-    (selection.client !== null && workbench.mode !== 'empty'),
+    (isSteering && isOnWorkbench.value && workbench.isAtNow) ||
+    (selection.client !== null && workbench.hasRun),
 )
 const canGrow = computed(
   () => workbench.protocol !== null && growthProblem(workbench.experiment, workbench.protocol) === null,
 )
 const hasSpeed = computed(() =>
-  isReplay.value ? replay.isPlaying || replay.timeUs < replay.endUs : hasPace.value,
+  isReplay.value ? workbench.isPlayingBack || workbench.nowUs < workbench.endUs : hasPace.value,
 )
-const isLookingBack = computed(
-  () => workbench.pastUs !== null || (isReplay.value && replay.timeUs < replay.endUs),
-)
+const isLookingBack = computed(() => workbench.isPast && workbench.nowUs < workbench.endUs)
 
 const { width } = useElementSize(useTemplateRef<HTMLElement>('row'))
 /** The speeds lie side by side where the other controls leave room for that. */
@@ -77,9 +73,9 @@ const listsSpeeds = computed(
 
 /** The action of the play and pause button. */
 const mainAction = computed(() => {
-  if (isReplay.value) return replay.isPlaying ? 'pause' : 'play'
+  if (isReplay.value) return workbench.isPlayingBack ? 'pause' : 'play'
   if (control.isPaused.value) return 'resume'
-  return session.isActive ? 'pause' : 'run'
+  return workbench.isInProgress ? 'pause' : 'run'
 })
 /** The button keeps its width, so that the controls beside it stay in place. */
 const isIconOnly = computed(
@@ -133,7 +129,7 @@ const panel = computed(() => {
         <Icon name="step" /><span class="word">{{ t('bench.step') }}</span>
       </button>
     </Hint>
-    <Hint v-if="isLab && session.isActive && !isReplay" :text="t('bench.finishHint')">
+    <Hint v-if="isLab && workbench.isInProgress" :text="t('bench.finishHint')">
       <button
         class="button"
         type="button"
@@ -178,9 +174,7 @@ const panel = computed(() => {
     </template>
     <DebugMenu v-if="isSaved || workbench.isPast" />
     <AddNodeButton v-if="canSteer && canGrow" />
-    <AddFaultButton
-      v-if="isSteering && isOnWorkbench && workbench.mode !== 'empty' && workbench.phase !== 'failed'"
-    />
+    <AddFaultButton v-if="isSteering && isOnWorkbench && workbench.hasRun && workbench.phase !== 'failed'" />
   </div>
 </template>
 

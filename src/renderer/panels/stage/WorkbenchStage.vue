@@ -10,7 +10,7 @@ const workbench = useWorkbench()
 const stage = useStageView()
 const root = useTemplateRef<HTMLElement>('root')
 /** Cluster can show the nodes before they run. */
-const lacksRun = computed(() => stage.showsRun && stage.view !== 'cluster' && workbench.mode === 'empty')
+const lacksRun = computed(() => stage.showsRun && stage.view !== 'cluster' && !workbench.hasRun)
 
 onMounted(() => (stage.element = root.value))
 onBeforeUnmount(() => {

@@ -1,6 +1,6 @@
 import type { Component } from 'vue'
 import { lazyComponent } from '../../kit/lazy-component.ts'
-import type { StageView } from '../../stores/run/stage-views.ts'
+import type { StageView } from '../../stores/ui/place.ts'
 
 interface Tab {
   /** It has no props, and fills its box. */

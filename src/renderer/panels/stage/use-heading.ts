@@ -9,8 +9,6 @@ import { localize, t } from '../../kit/text.ts'
 import { useDataAnswer } from '../../stores/run/data-answer.ts'
 import { useEditor } from '../../stores/run/editor.ts'
 import { useInFlight } from '../../stores/run/in-flight.ts'
-import { useReplay } from '../../stores/run/replay.ts'
-import { useSession } from '../../stores/run/session.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useActivities } from '../topology/use-activities.ts'
 import { useHeld } from './use-held.ts'
@@ -43,27 +41,23 @@ const titleOf = (text: CatalogueText): string => localize(text, { fullStop: fals
 
 export function useHeading(): ComputedRef<Heading> {
   const workbench = useWorkbench()
-  const session = useSession()
-  const replay = useReplay()
   const editor = useEditor()
   const data = useDataAnswer()
   const inFlight = useInFlight()
   const request = useRequestHeading()
   const activities = useActivities()
 
-  const isPlaying = computed(() => (workbench.isPast ? replay.isPlaying : workbench.phase === 'running'))
-  const speed = computed(() => (workbench.mode === 'replay' ? replay.speed : (session.state?.speed ?? 1)))
+  const isPlaying = computed(() => workbench.isPlaying)
+  const speed = computed(() => workbench.speed)
   const newsUs = computed(() => Math.max(news.runUs, news.wallUs * speed.value))
   const playhead = computed(() => {
-    const { protocol: info, nowUs, mode } = workbench
+    const { protocol: info, nowUs, hasRun } = workbench
     const { config } = workbench.experiment
     const nodes = workbench.nodes
       .filter(({ isUnstarted }) => isUnstarted !== true)
       .map((frame) => ({ ...frame, ...activities.value.get(frame.node) }))
     const isFast = isPlaying.value && speed.value >= 1
-    return info === null || mode === 'empty' || nodes.length === 0
-      ? null
-      : { info, config, nowUs, nodes, isFast }
+    return info === null || !hasRun || nodes.length === 0 ? null : { info, config, nowUs, nodes, isFast }
   })
   const eventCount = computed(() => indexAfter(workbench.feedEvents, workbench.nowUs))
   const events = computed(() => {
@@ -129,14 +123,14 @@ export function useHeading(): ComputedRef<Heading> {
 
   return stable((): Heading => {
     const plain = (title: string, line = ''): Heading => ({ title, requests: [], speaker: null, line })
-    if (workbench.phase === 'failed') return plain(t('heading.failed'), session.state?.problem ?? '')
+    if (workbench.phase === 'failed') return plain(t('heading.failed'), workbench.report?.problem ?? '')
     if (subject.value !== null) {
       const { title, requests = [], line } = subject.value
       if (line !== undefined || reason.value === null) return { ...plain(title, line), requests }
       return { title, requests, speaker: reason.value.node, line: localize(reason.value.text) }
     }
     const count = workbench.ids.length
-    if (workbench.mode !== 'empty') return plain(t('heading.starting', { count }))
+    if (workbench.hasRun) return plain(t('heading.starting', { count }))
     const isInvalid = editor.problems.length + Object.keys(editor.rejected).length > 0
     return isInvalid
       ? plain(t('heading.invalid'), t('heading.correct'))

@@ -9,7 +9,6 @@ import { currentLanguage, localize, t } from '../../kit/text.ts'
 import { secondsText } from '../../kit/time-text.ts'
 import { usePlayhead } from '../../stores/actions/use-playhead.ts'
 import { useExplore } from '../../stores/run/explore.ts'
-import { useReplay } from '../../stores/run/replay.ts'
 import { useRunSummary } from '../../stores/run/run-summary.ts'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useTurningPointStore } from '../../stores/run/turning-point.ts'
@@ -23,7 +22,6 @@ import SummaryPanel from './SummaryPanel.vue'
 const workbench = useWorkbench()
 const summaryStore = useRunSummary()
 const selection = useSelection()
-const replay = useReplay()
 const explore = useExplore()
 const turningPoints = useTurningPointStore()
 const abortReason = useAbortReason()
@@ -62,7 +60,7 @@ watch(
     () => selection.check,
     () => ofThisRun(explore.latest),
     () => ofThisRun(turningPoints.latest),
-    () => workbench.mode === 'replay' && replay.detail?.summary.origin?.kind === 'shrunk',
+    () => workbench.record?.summary.origin?.kind === 'shrunk',
   ],
   async (reasons) => {
     if (!hasChecks || isOpen.value || !reasons.some(Boolean)) return
@@ -86,9 +84,7 @@ watch(
             <button
               class="press-line"
               type="button"
-              :aria-current="
-                (workbench.mode === 'replay' && Math.abs(workbench.nowUs - shownUs) < 1000) || undefined
-              "
+              :aria-current="(workbench.isPast && Math.abs(workbench.nowUs - shownUs) < 1000) || undefined"
               @click="seek(shownUs)"
             >
               <span class="mono soft line-time">{{ secondsText(atUs) }}</span>

@@ -119,7 +119,7 @@ const chartOptions = computed(() => ({
   ...(isRunning.value && { nowUs: workbench.elapsedUs, coverage: workbench.coverage }),
 }))
 const playheadUs = computed(() =>
-  workbench.mode === 'replay' && workbench.nowUs > 0 && workbench.nowUs < (page.value?.endUs ?? 0)
+  workbench.phase === 'done' && workbench.nowUs > 0 && workbench.nowUs < (page.value?.endUs ?? 0)
     ? workbench.nowUs
     : null,
 )

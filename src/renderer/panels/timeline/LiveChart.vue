@@ -10,7 +10,6 @@ import { t } from '../../kit/text.ts'
 import { useFaults } from '../../stores/actions/use-faults.ts'
 import { usePlayhead } from '../../stores/actions/use-playhead.ts'
 import { usePendingFaults } from '../../stores/run/pending-faults.ts'
-import { useReplay } from '../../stores/run/replay.ts'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useClusterEvents } from '../../stores/run/use-cluster-events.ts'
 import { useInTurn } from '../../stores/run/use-in-turn.ts'
@@ -34,7 +33,6 @@ const {
   seekable?: boolean
 }>()
 const workbench = useWorkbench()
-const replay = useReplay()
 const stage = useStageView()
 const selection = useSelection()
 const seek = usePlayhead()
@@ -84,12 +82,12 @@ watch(
   latest,
   throttled(redrawIntervalMs, () => (paced.value = latest.value)),
 )
-const isMoving = computed(() => workbench.phase === 'running' || replay.isPlaying)
+const isMoving = computed(() => workbench.phase === 'running' || workbench.isPlayingBack)
 const chart = computed(() => (isMoving.value ? paced : latest).value)
 /** At the present of a run in progress, the playhead waits for the chart. */
 const playheadUs = computed(() => {
   if (atUs !== undefined) return atUs
-  if (workbench.mode === 'empty') return null
+  if (!workbench.hasRun) return null
   return workbench.isPast ? workbench.nowUs : (chart.value.options.nowUs ?? workbench.nowUs)
 })
 

@@ -39,8 +39,8 @@ const added = computed(() =>
 /** The summary has a chart of its own, which lacks only the violation rate. */
 const rows = computed((): ChartRowId[] => {
   const rate = run.value.curve === undefined ? [] : (['violationRate'] as const)
-  if (stage.view === 'summary' && workbench.mode !== 'empty') return [...rate]
-  if (workbench.mode === 'empty') return ['faults']
+  if (stage.view === 'summary' && workbench.hasRun) return [...rate]
+  if (!workbench.hasRun) return ['faults']
   if (isFolded.value) return ['faults', 'verdict']
   return [...(stepView()?.curves ?? curveRows), ...added.value, ...rate]
 })
@@ -63,7 +63,7 @@ const options = computed(() => {
     ...(rows.value.length > 1 && { height: Math.min(Math.round(wanted), windowHeight.value - othersPx) }),
   }
 })
-const playheadUs = computed(() => (workbench.mode === 'empty' ? null : workbench.nowUs))
+const playheadUs = computed(() => (workbench.hasRun ? workbench.nowUs : null))
 </script>
 
 <template>
@@ -71,7 +71,7 @@ const playheadUs = computed(() => (workbench.mode === 'empty' ? null : workbench
     <div v-if="rows.length > 0" ref="area" class="tracks">
       <TimeArea :at-us="playheadUs" :gutter="curveGutter">
         <template #gutter>
-          <template v-if="workbench.mode !== 'empty' && stage.view !== 'summary'">
+          <template v-if="workbench.hasRun && stage.view !== 'summary'">
             <TrackMenu v-if="!isFolded" :choices="[...offered, 'table']">
               <DropdownMenuSeparator class="menu-line" />
               <ExportImageItems :of="area" :name="titleOf(workbench.experiment.name)" />

@@ -21,7 +21,7 @@ export function useWorkbenchChart(): ComputedRef<ChartRun> {
   const turningPoints = useTurningPointStore()
   const stepView = useStepView()
   return computed(() => {
-    const { mode, phase, measures, verdicts, protocol, experiment, runId } = workbench
+    const { hasRun, phase, measures, verdicts, protocol, experiment, runId } = workbench
     const endUs = Math.min(
       experiment.durationSeconds * 1_000_000,
       phase === 'done' ? workbench.elapsedUs : Infinity,
@@ -35,7 +35,7 @@ export function useWorkbenchChart(): ComputedRef<ChartRun> {
       endUs,
       faults: [],
       limits: stepView()?.limits ?? [],
-      result: mode === 'empty' ? null : { data: data.answer },
+      result: hasRun ? { data: data.answer } : null,
       ...(latest?.runId === runId && { curve: latest.curve }),
     }
   })

@@ -231,7 +231,7 @@ async function endStroke(points: readonly Point[]): Promise<void> {
       <span v-else-if="samplingRatio > 1">{{ t('topology.sampled', { count: samplingRatio }) }}</span>
       <slot />
       <MessageFilter
-        v-if="workbench.mode !== 'empty'"
+        v-if="workbench.hasRun"
         :key="styles.view.value"
         :view="styles.view.value"
         :experiment="workbench.experiment"

@@ -43,7 +43,7 @@ export function useClientRows(): ComputedRef<readonly ClientRow[]> {
   const own = useOwnRequest()
   const navigation = useNavigation()
   return computed(() => {
-    const { experiment, nowUs, mode, measures } = workbench
+    const { experiment, nowUs, hasRun, measures } = workbench
     const { kind, ratePerSecond, clients: count } = experiment.workload
     const clients = clientIds(count)
     const latest = new Map(
@@ -55,7 +55,7 @@ export function useClientRows(): ComputedRef<readonly ClientRow[]> {
         ? ''
         : t('clients.rate', { rate: Number((ratePerSecond / count).toPrecision(2)) })
     // A lab's text says what its clients do, which may be a script instead of the workload.
-    const showsPlan = mode === 'empty' && navigation.runAccess !== 'guided'
+    const showsPlan = !hasRun && navigation.runAccess !== 'guided'
     const plan = showsPlan ? { text: t(`workload.${kind}`), timing: rate } : { text: '', timing: '' }
     const leaders = idlesClients(experiment)
       ? workbench.nodes.flatMap(({ node, view }) => (view?.leads ? node : []))

@@ -2,8 +2,6 @@
 import { computed, type ComputedRef } from 'vue'
 import type { MessageMark, MessageSample } from '../../../contract/session.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
-import { useReplay } from '../../stores/run/replay.ts'
-import { useSession } from '../../stores/run/session.ts'
 import { useQuery } from '../../stores/host/use-query.ts'
 
 export interface ShownMessages {
@@ -22,10 +20,7 @@ const frozenMax = 160
 
 export function useMessagesInFlight(): ShownMessages {
   const workbench = useWorkbench()
-  const session = useSession()
-  const replay = useReplay()
-  const isReplay = computed(() => workbench.mode === 'replay')
-  const stillRunId = computed(() => (replay.isPlaying ? null : workbench.pastRunId))
+  const stillRunId = computed(() => (workbench.isPlayingBack ? null : workbench.pastRunId))
   const { data: recorded } = useQuery(
     'runs.messages',
     () => {
@@ -47,20 +42,17 @@ export function useMessagesInFlight(): ShownMessages {
     const { pastUs } = workbench
     // A light recording has no messages, so only those received in frames are known.
     if (pastUs !== null && workbench.isLightRecording)
-      return session.receivedMessages.filter(
+      return workbench.receivedMessages.filter(
         ({ sentUs, endUs }) => sentUs <= pastUs && (endUs === null || endUs > pastUs),
       )
-    if (workbench.isPast) return replay.isPlaying ? null : (recorded.value?.sample ?? [])
-    if (workbench.phase !== 'paused') return session.isActive ? null : []
-    return session.receivedMessages.filter(({ fate }) => fate === null)
+    if (workbench.isPast) return workbench.isPlayingBack ? null : (recorded.value?.sample ?? [])
+    if (workbench.phase !== 'paused') return workbench.isInProgress ? null : []
+    return workbench.receivedMessages.filter(({ fate }) => fate === null)
   }
   return {
-    messages: computed(() => {
-      if (isReplay.value) return replay.messages
-      return workbench.pastUs === null ? session.messages : { sample: [], of: 0 }
-    }),
-    updated: computed(() => (isReplay.value ? [] : session.updatedMessages)),
-    speed: computed(() => (isReplay.value ? replay.speed : (session.state?.speed ?? 1))),
+    messages: computed(() => workbench.messages),
+    updated: computed(() => workbench.updatedMessages),
+    speed: computed(() => workbench.speed),
     frozen,
   }
 }

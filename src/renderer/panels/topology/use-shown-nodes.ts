@@ -3,7 +3,6 @@ import { computed, type ComputedRef } from 'vue'
 import type { NodeFrame } from '../../../contract/session.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
-import { useReplay } from '../../stores/run/replay.ts'
 import { useRunSnapshot } from '../../stores/run/run-snapshot.ts'
 import { useNodeSnapshots } from '../../stores/run/use-node-snapshot.ts'
 
@@ -19,15 +18,14 @@ export function useShownNodes(): {
   readonly unreplayed: ComputedRef<readonly NodeId[]>
 } {
   const workbench = useWorkbench()
-  const replay = useReplay()
   const snapshots = useRunSnapshot()
-  useNodeSnapshots(() => !replay.isPlaying || workbench.protocol?.external === undefined)
+  useNodeSnapshots(() => !workbench.isPlayingBack || workbench.protocol?.external === undefined)
 
   const isLoading = computed(
     () =>
       workbench.pastRunId !== null &&
       !workbench.isLightRecording &&
-      !replay.isPlaying &&
+      !workbench.isPlayingBack &&
       !snapshots.isCurrent &&
       snapshots.error === null,
   )
@@ -40,7 +38,7 @@ export function useShownNodes(): {
       const { view } = replayed
       const hasNoRole = frame.view?.role === ''
       const agrees = hasNoRole || (frame.view?.role === view.role && frame.view.epoch <= view.epoch)
-      if (snapshots.isCurrent && (agrees || !replay.isPlaying)) return { ...frame, view }
+      if (snapshots.isCurrent && (agrees || !workbench.isPlayingBack)) return { ...frame, view }
       const { face: _outdated, ...role } = view
       return hasNoRole ? { ...frame, view: { ...role, facts: [], log: [] } } : frame
     })

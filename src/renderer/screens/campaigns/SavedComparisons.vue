@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The saved comparisons. Each opens in the workbench's Compare tab. */
-import { computed, shallowReactive, shallowRef } from 'vue'
+import { computed, shallowReactive } from 'vue'
 import type { SavedCampaign } from '../../../contract/campaign.ts'
 import { settingTitle } from '../../../core/comparison/setting-label.ts'
 import { apiClient } from '../../api/api-client.ts'
@@ -10,7 +10,6 @@ import { currentLanguage, t } from '../../kit/text.ts'
 import { useOpenComparison } from '../../stores/actions/use-open-comparison.ts'
 import { useCampaigns } from '../../stores/library/campaigns.ts'
 import { useRunTitle } from '../../stores/library/use-run-title.ts'
-import { useStageView } from '../../stores/run/stage-views.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { useQuery } from '../../stores/host/use-query.ts'
@@ -19,16 +18,11 @@ import ReadFailure from '../../kit/ReadFailure.vue'
 const campaigns = useCampaigns()
 const navigation = useNavigation()
 const notices = useNotices()
-const stage = useStageView()
 const openComparison = useOpenComparison()
 const titleOf = useRunTitle()
 /** A running comparison must stop before it is deleted. Meanwhile it can be neither opened nor deleted again. */
 const deleting = shallowReactive(new Set<string>())
-/** The comparison that is being opened. It replaces the current one, which is not kept if it has no runs. */
-const openingId = shallowRef<string | null>(null)
-const listed = computed(() =>
-  saved.value?.filter(({ id, runs }) => !deleting.has(id) && (runs > 0 || id === (openingId.value ?? id))),
-)
+const listed = computed(() => saved.value?.filter(({ id }) => !deleting.has(id)))
 const date = computed(
   () => new Intl.DateTimeFormat(currentLanguage.value, { dateStyle: 'medium', timeStyle: 'short' }),
 )
@@ -52,12 +46,6 @@ function describe({ plan, runs, of }: SavedCampaign): string {
   ].join(' · ')
 }
 
-async function open(id: string): Promise<void> {
-  openingId.value = id
-  await openComparison.saved(id)
-  if (openingId.value === id) openingId.value = null
-}
-
 async function remove({ id, plan, runs }: SavedCampaign): Promise<void> {
   deleting.add(id)
   const isDeleted = await notices.attempt(() => campaigns.remove(id).then(load))
@@ -74,8 +62,7 @@ async function openFile(file: File | null): Promise<void> {
 }
 
 function compareWorkbench(): void {
-  navigation.go({ view: 'workbench' })
-  stage.show('compare')
+  navigation.go({ view: 'workbench' }, 'compare')
 }
 </script>
 
@@ -95,7 +82,7 @@ function compareWorkbench(): void {
       <p v-if="saved?.length === 0" class="soft">{{ t('campaign.about') }}</p>
       <ul>
         <li v-for="item in listed" :key="item.id" data-testid="saved-comparison">
-          <button class="entry" type="button" @click="open(item.id)">
+          <button class="entry" type="button" @click="openComparison.saved(item.id)">
             <span
               ><strong>{{ titleOf(item.plan.experiment.name) }}</strong> <span class="soft">{{
                 describe(item)

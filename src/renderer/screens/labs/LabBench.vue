@@ -31,7 +31,7 @@ const stage = useStageView()
 const workbench = useWorkbench()
 const isCluster = computed(() => stage.view === 'cluster')
 /** Labs ask about the checks, so these take the place that the timeline leaves below the summary. */
-const showsChecks = computed(() => stage.view === 'summary' && workbench.mode !== 'empty')
+const showsChecks = computed(() => stage.view === 'summary' && workbench.hasRun)
 const { step, view, error } = inject(liveStepKey)!
 /** A step about a crashed node has an idle cluster, so that node's disk and memory replace the chart and the events. */
 const crashStep = computed(() => (isCluster.value ? step.value : null))
@@ -44,9 +44,7 @@ const areFiguresMain = computed(() => {
 })
 /** A run in progress has no figures yet, and its events need the room. */
 const sideFigures = computed(() =>
-  areFiguresMain.value || needsEvents || (workbench.mode !== 'empty' && workbench.phase !== 'done')
-    ? null
-    : figures,
+  areFiguresMain.value || needsEvents || (workbench.hasRun && workbench.phase !== 'done') ? null : figures,
 )
 const rows = usePanes('labRows', [64, 36])
 </script>
@@ -74,7 +72,7 @@ const rows = usePanes('labRows', [64, 36])
           class="fill"
           :step="crashStep"
           :crashes="view?.crashes ?? []"
-          :initial="workbench.mode === 'session' ? null : (view?.accepted ?? null)"
+          :initial="workbench.report !== null ? null : (view?.accepted ?? null)"
           :error="error"
         />
         <div v-else class="left" :class="{ 'with-checks': showsChecks, 'with-figures': areFiguresMain }">

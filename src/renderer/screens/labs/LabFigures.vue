@@ -19,7 +19,7 @@ const workbench = useWorkbench()
 useStyleTag(figureBarsStyle)
 
 const runId = computed(() => {
-  if (workbench.mode === 'empty' || workbench.experiment.name !== step.experiment.name)
+  if (!workbench.hasRun || workbench.experiment.name !== step.experiment.name)
     return labs.progress.runs[step.id] ?? null
   return workbench.phase === 'done' ? workbench.runId : null
 })

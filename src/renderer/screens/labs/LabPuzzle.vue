@@ -36,8 +36,10 @@ const source: PuzzleSource = {
 }
 
 async function openAsRun(): Promise<void> {
-  const experiment = await host().request('labs.playExperiment', labReference(lab.id), step.id)
-  await openRun(await host().request('runs.carryOut', experiment, null))
+  await openRun(async () => {
+    const experiment = await host().request('labs.playExperiment', labReference(lab.id), step.id)
+    return host().request('runs.carryOut', experiment, null)
+  })
 }
 </script>
 

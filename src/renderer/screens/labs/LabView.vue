@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { SplitterGroup, SplitterPanel, SplitterResizeHandle } from 'reka-ui'
-import { computed, onBeforeUnmount, onMounted, provide, ref, watch, watchEffect } from 'vue'
+import { computed, onBeforeUnmount, provide, ref, watch, watchEffect } from 'vue'
 import { studentSetting } from '../../../contract/api.ts'
 import { isPrediction } from '../../../core/lab/answers.ts'
 import { course, coveredLabs } from '../../../core/lab/course.ts'
@@ -28,13 +28,13 @@ import { useEditor } from '../../stores/run/editor.ts'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useSession } from '../../stores/run/session.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
-import { useStageView } from '../../stores/run/stage-views.ts'
 import { firstFaultUs } from './first-fault-time.ts'
 import { noteOpenStep, startingStep } from './open-step.ts'
 import { experimentAskedAbout, subjectOf } from './step-subject.ts'
 import { provideLiveStep } from './use-live-step.ts'
 import { useLabComparison } from './use-lab-comparison.ts'
 import { labReference, useLabs } from '../../stores/library/labs.ts'
+import ReadFailure from '../../kit/ReadFailure.vue'
 import Icon from '../../kit/Icon.vue'
 import LabBench from './LabBench.vue'
 import LabCoveredNote from './LabCoveredNote.vue'
@@ -50,6 +50,7 @@ import LabStepBar from './LabStepBar.vue'
 import LabStepList from './LabStepList.vue'
 import StartOverButton from './StartOverButton.vue'
 import FormulaText from '../../kit/FormulaText.vue'
+import { usePlace } from '../../stores/ui/place.ts'
 
 /** A lab: its steps on the left, and the cluster that they refer to on the right. */
 const { id } = defineProps<{ id: string }>()
@@ -62,9 +63,9 @@ const replay = useReplay()
 const workbench = useWorkbench()
 const notices = useNotices()
 const navigation = useNavigation()
+const place = usePlace()
 const control = useRunControl()
 const settings = useSettings()
-const stage = useStageView()
 const titleOf = useRunTitle()
 const columns = usePanes('lab', [34, 66])
 
@@ -77,7 +78,7 @@ const isOpen = ref(false)
  * it.
  */
 const index = computed(() => Math.min(selected.value, labs.lastReadable))
-const lab = computed(() => ([id, currentLabId(id)].includes(labs.opened?.id ?? '') ? labs.opened : null))
+const lab = computed(() => labs.opened)
 provide(proseImages, () => lab.value?.images)
 const step = computed(() => lab.value?.steps[index.value] ?? null)
 const student = computed(() => settings.getPreference(studentSetting, ''))
@@ -156,27 +157,21 @@ const subtitle = computed(() => {
 /** The name of the run on the workbench, if it does not belong to this step. */
 const unrelatedRunName = computed(() => {
   const name = session.state?.experiment.name
-  if (name === undefined || replay.isOpen || lab.value === null) return null
+  if (name === undefined || workbench.report === null || lab.value === null) return null
   return name === staged.value?.name ? null : name
 })
 
-async function reportingErrors(work: () => Promise<unknown>): Promise<void> {
-  try {
-    await work()
-  } catch (error) {
-    notices.showError(error)
-  }
-}
-
-onMounted(() =>
-  reportingErrors(async () => {
-    // The instructions refer to the nodes, whichever view the previous lab left open.
-    selection.closeDrawers()
-    stage.show('cluster')
-    if (!(await notices.attempt(() => labs.open(id)))) return navigation.go({ view: 'labs' })
-    if (lab.value !== null) selected.value = startingStep(lab.value, labs.progress)
+// The instructions refer to the nodes, whichever view the previous lab left open.
+selection.closeDrawers()
+place.adjust({ tab: 'cluster' })
+watch(
+  lab,
+  (found) => {
+    if (found === null || isOpen.value) return
+    selected.value = startingStep(found, labs.progress)
     isOpen.value = true
-  }),
+  },
+  { immediate: true, flush: 'sync' },
 )
 watchEffect(() => {
   const shown = lab.value?.steps[selected.value]
@@ -209,11 +204,16 @@ watch(
 async function showRunOf(experimentId: string, atMs?: number): Promise<void> {
   const run = labs.progress.runs[experimentId]
   prepareStage()
-  if (run === undefined) return
-  await reportingErrors(() => replay.open(run))
-  await reportingErrors(async () => {
-    const atUs = atMs !== undefined ? atMs * 1000 : await keyTimeOf(experimentId, run)
-    if (atUs !== null && replay.detail?.summary.id === run) replay.seek(atUs)
+  if (
+    run === undefined ||
+    !(await replay.open(run, (opened) => (atMs === undefined ? opened.summary.durationUs : atMs * 1000)))
+  )
+    return
+  if (atMs !== undefined) return
+  const explained = step.value?.id
+  await notices.attempt(async () => {
+    const atUs = await keyTimeOf(experimentId, run)
+    if (atUs !== null && replay.id === run && step.value?.id === explained) replay.seek(atUs)
   })
 }
 
@@ -235,7 +235,8 @@ function prepareStage(): void {
   // The step's own run stays, with the playhead and the zoom at which the student examined it.
   // A programming step has none, and an earlier step's run would cover its editor.
   const isOwnRun = subject.value?.kind !== 'programming' && workbench.experiment.name === staged.value?.name
-  if (replay.isPreview || (replay.isOpen && !isOwnRun)) replay.close()
+  const isLoadingOther = place.source.kind === 'recorded' && !replay.isOpen
+  if (replay.isPreview || isLoadingOther || (replay.isOpen && !isOwnRun)) replay.close()
   if (staged.value !== undefined) draft.load(staged.value)
 }
 
@@ -251,18 +252,18 @@ watch(
 /** The form stays until the host has the name, because the lab's seeds come from there. */
 async function onNameEntered(name: string): Promise<void> {
   isChangingName.value = true
-  await reportingErrors(async () => {
+  await notices.attempt(async () => {
     await settings.setPreference(studentSetting, name)
-    await labs.open(id)
+    await labs.reopen()
   })
   isChangingName.value = false
 }
 
 /** The finished run and its result go too, or a live step would show its tasks as done. */
 async function reset(): Promise<void> {
-  await reportingErrors(async () => {
+  editor.closeRun()
+  await notices.attempt(async () => {
     await labs.reset(lab.value?.id ?? id)
-    editor.closeRun()
     resetCount.value++
   })
   selected.value = 0
@@ -355,6 +356,7 @@ async function reset(): Promise<void> {
       </div>
     </SplitterPanel>
   </SplitterGroup>
+  <ReadFailure v-else :error="labs.error" />
 </template>
 
 <style scoped>

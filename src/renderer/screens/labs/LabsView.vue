@@ -11,11 +11,12 @@ import ActionMenu from '../../kit/ActionMenu.vue'
 import Icon from '../../kit/Icon.vue'
 import LabTile from './LabTile.vue'
 import ProgressBackup from './ProgressBackup.vue'
-import { useQuery } from '../../stores/host/use-query.ts'
+import { usePlace } from '../../stores/ui/place.ts'
 
 /** The course overview: the core path, and then one row per subject. All labs can be opened at any time. */
 const labs = useLabs()
 const navigation = useNavigation()
+const place = usePlace()
 const notices = useNotices()
 
 async function reportingErrors(work: () => Promise<unknown>): Promise<void> {
@@ -26,7 +27,7 @@ async function reportingErrors(work: () => Promise<unknown>): Promise<void> {
   }
 }
 
-useQuery(labs.load, () => [])
+void labs.load()
 
 const labsAmong = (ids: readonly string[]): LabInfo[] =>
   labs.listed.filter(({ id }) => ids.includes(id) && !coveredLabs.has(id))
@@ -56,8 +57,9 @@ async function openFile(): Promise<void> {
   const file = await chooseFile('.json')
   if (file === null) return
   await reportingErrors(async () => {
+    const isLast = place.claim()
     const { id } = await labs.openFile(await readFileContent(file))
-    navigation.go({ view: 'lab', id })
+    if (isLast()) navigation.go({ view: 'lab', id })
   })
 }
 </script>

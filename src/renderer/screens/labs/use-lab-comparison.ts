@@ -8,6 +8,7 @@ import { planOf, useComparison } from '../../stores/run/comparison.ts'
 import { useEditor } from '../../stores/run/editor.ts'
 import { useStageView } from '../../stores/run/stage-views.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
+import { usePlace } from '../../stores/ui/place.ts'
 
 export function useLabComparison(step: () => LabStep | null): void {
   const current = (): LabComparison | undefined => illustrationOf(step()).comparison
@@ -16,13 +17,14 @@ export function useLabComparison(step: () => LabStep | null): void {
   const draft = useDraft()
   const editor = useEditor()
   const notices = useNotices()
+  const place = usePlace()
   const stage = useStageView()
 
   /** Steps that share a comparison do not repeat its runs. */
   async function open({ experiment, vary, values, seeds }: LabComparison): Promise<void> {
     editor.closeRun()
     draft.load(experiment)
-    stage.show('compare')
+    place.adjust({ tab: 'compare' })
     await campaigns.load()
     const plan = planOf(experiment, [{ path: vary, values }], seeds)
     const isShown = comparison.shown !== null && runsKey(comparison.shown.plan) === runsKey(plan)

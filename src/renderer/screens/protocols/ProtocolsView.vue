@@ -16,10 +16,12 @@ import { useSettings } from '../../stores/ui/settings.ts'
 import PlayList from './PlayList.vue'
 import RuleExample from './RuleExample.vue'
 import { useQuery } from '../../stores/host/use-query.ts'
+import { usePlace } from '../../stores/ui/place.ts'
 
 /** Learn > Protocols. The route holds the play and the learner's place in it, so a reload or a link loses no move. */
 const plays = usePlays()
 const navigation = useNavigation()
+const { adjust } = usePlace()
 const notices = useNotices()
 const settings = useSettings()
 
@@ -45,7 +47,8 @@ const go = (id: string): void => navigation.go({ view: 'play', id })
 /** The start of a play has no revision, so its address always leads to the current script. */
 function remember(id: string, revision: string | undefined, state: string | undefined): void {
   const place = state === undefined ? {} : { ...(revision !== undefined && { revision }), state }
-  navigation.route = plays.lastRoute = { view: 'play', id, ...place }
+  plays.lastRoute = { view: 'play', id, ...place }
+  adjust({ route: plays.lastRoute })
 }
 
 /** Opens the play of the route. Without an id, or with an unknown one: the play that was open last, or the first. */

@@ -6,10 +6,9 @@ import { useRuns } from '../../stores/library/runs.ts'
 import StartHero from './StartHero.vue'
 import SystemButtons from './SystemButtons.vue'
 import PresetTopics from './PresetTopics.vue'
-import { useQuery } from '../../stores/host/use-query.ts'
 
 /** The start screen: the Raft sandbox, every protocol's sandbox, the presets by topic, lab progress and recent runs. */
-useQuery(useLabs().load, () => [])
+void useLabs().load()
 void useRuns().load()
 </script>
 

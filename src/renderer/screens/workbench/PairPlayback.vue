@@ -4,14 +4,12 @@ import { computed } from 'vue'
 import { t } from '../../kit/text.ts'
 import TransportRow from '../../panels/stage/TransportRow.vue'
 import TimeOverview from '../../panels/timeline/TimeOverview.vue'
-import { useComparedRun } from '../../stores/run/compared-run.ts'
 import { useReplay } from '../../stores/run/replay.ts'
 import { bandsOf, recordedRun } from '../../stores/run/timeline-run.ts'
 
 const replay = useReplay()
-const comparedRun = useComparedRun()
 const bands = computed(() =>
-  [replay, comparedRun].flatMap(({ detail, feedWindow, faultEvents }, i) =>
+  [replay, replay.beside].flatMap(({ detail, feedWindow, faultEvents }, i) =>
     detail === null
       ? []
       : bandsOf(recordedRun(detail, feedWindow, faultEvents)).map((band) => ({

@@ -26,7 +26,7 @@ const isCodeMounted = ref(false)
 watch(content, () => (isCodeMounted.value ||= content.value === 'code'), { immediate: true })
 // The code makes way for a run of another system.
 watch(
-  () => workbench.mode !== 'empty' && workbench.experiment.code === undefined,
+  () => workbench.hasRun && workbench.experiment.code === undefined,
   (isOtherSystem) => {
     if (isOtherSystem && selection.panel === 'code') selection.panel = null
   },

@@ -19,8 +19,8 @@ const stage = useStageView()
 const workbench = useWorkbench()
 /** Timeline needs the height, so it has the bar only to pause a run in progress. */
 const hasPlayback = computed(() => {
-  if (stage.view === 'timeline') return workbench.mode === 'session'
-  return stage.view === 'cluster' || (stage.view === 'summary' && workbench.mode !== 'empty')
+  if (stage.view === 'timeline') return workbench.report !== null
+  return stage.view === 'cluster' || (stage.view === 'summary' && workbench.hasRun)
 })
 const isBarAbove = computed(() => stage.view === 'cluster')
 usePreviewOnDemand()

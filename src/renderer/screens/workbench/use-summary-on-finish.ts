@@ -5,18 +5,20 @@ import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useReplay } from '../../stores/run/replay.ts'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useStageView } from '../../stores/run/stage-views.ts'
+import { usePlace } from '../../stores/ui/place.ts'
 
 /** Applies when a run finishes or its playback reaches the end, if Cluster is open, and always when it is aborted. */
 export function useSummaryOnFinish(): void {
   const workbench = useWorkbench()
   const replay = useReplay()
   const selection = useSelection()
+  const place = usePlace()
   const stage = useStageView()
   function openSummary(): void {
-    if (stage.view === 'cluster') stage.show('summary')
+    if (stage.view === 'cluster') place.adjust({ tab: 'summary' })
   }
   watch(
-    () => (workbench.mode === 'session' ? workbench.phase : null),
+    () => workbench.report?.phase,
     (phase, before) => {
       const wasActive = before === 'running' || before === 'paused' || before === 'finishing'
       if (wasActive && !replay.isSaving && (phase === 'judging' || phase === 'done')) openSummary()
@@ -29,7 +31,7 @@ export function useSummaryOnFinish(): void {
     (isAborted) => {
       if (!isAborted) return
       selection.closeDrawers()
-      stage.show('summary')
+      place.adjust({ tab: 'summary' })
     },
     { immediate: true },
   )

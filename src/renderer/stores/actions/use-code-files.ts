@@ -11,6 +11,7 @@ import { useUserCode } from '../run/user-code.ts'
 import { useCodeTest } from './use-code-test.ts'
 import { useSaveFile } from '../ui/use-save-file.ts'
 import { isSourceName } from '../../kit/file-name.ts'
+import { usePlace } from '../ui/place.ts'
 
 /** Errors are shown as notices. Code that is replaced is kept among the draft's `earlier` contents. */
 export interface CodeFiles {
@@ -35,6 +36,7 @@ export function useCodeFiles(): CodeFiles {
   const saveFile = useSaveFile()
   const showDraft = useShowDraft()
   const notices = useNotices()
+  const place = usePlace()
   const testing = useCodeTest()
   const replace = useReplaceDraft()
 
@@ -45,13 +47,15 @@ export function useCodeFiles(): CodeFiles {
   }
 
   async function openEditor(example: CodeExample | undefined, isChosen: boolean): Promise<void> {
+    void showDraft(undefined, 'code')
+    const { route, source } = place
     await userCode.restore()
     const isNew = example !== undefined || userCode.draft === null
     if (isNew) await importSource(await apiClient().request('code.example', example ?? 'starter'))
-    await showDraft(undefined, 'code')
     userCode.prefersUserCode = true
     const wasLoaded = userCode.draft?.source === userCode.draft?.loaded
-    if (isChosen || isNew || wasLoaded) await testing.load()
+    const isStillOpen = place.route === route && place.source === source
+    if (isStillOpen && (isChosen || isNew || wasLoaded)) await testing.load()
   }
 
   async function open(): Promise<void> {

@@ -13,7 +13,9 @@ import { useWorkbench } from '../run/workbench.ts'
 import { useRunControl } from './use-run-control.ts'
 import { useUserCode } from '../run/user-code.ts'
 import { withCode } from './with-code.ts'
-import { useStageView } from '../run/stage-views.ts'
+import { useEditor } from '../run/editor.ts'
+import { useOpenRun } from './use-open-run.ts'
+import { usePlace } from '../ui/place.ts'
 
 /** Each of `load`, `test` and `run` replaces the one in progress. Errors are shown as notices. */
 export interface CodeTesting {
@@ -28,6 +30,7 @@ export interface CodeTesting {
 export function useCodeTest(): CodeTesting {
   const userCode = useUserCode()
   const draft = useDraft()
+  const editor = useEditor()
   const replay = useReplay()
   const workbench = useWorkbench()
   const navigation = useNavigation()
@@ -54,14 +57,14 @@ export function useCodeTest(): CodeTesting {
     if (
       result !== null &&
       navigation.runAccess === 'full' &&
-      (workbench.mode === 'empty' || replay.isPreview)
+      (replay.isPreview || (!workbench.hasRun && !editor.isBusy))
     )
       await showFailure(result)
   }
 
   const run = (): Promise<void> =>
-    withLoaded(async () => {
-      if (navigation.runAccess === 'full') await control.runLive()
+    withLoaded(async (_code, _isCurrent, isShown) => {
+      if (isShown && navigation.runAccess === 'full') await control.runLive()
     })
 
   return {
@@ -75,25 +78,28 @@ export function useCodeTest(): CodeTesting {
 
 /** Evaluates the source and, if it loads, previews it on the workbench and calls `action`. */
 function useWithLoadedCode(): (
-  action: (code: ProtocolCode, isCurrent: () => boolean) => Promise<void>,
+  action: (code: ProtocolCode, isCurrent: () => boolean, isShown: boolean) => Promise<void>,
 ) => Promise<void> {
   const userCode = useUserCode()
   const draft = useDraft()
   const navigation = useNavigation()
   const notices = useNotices()
+  const place = usePlace()
   const showDraft = useShowDraft()
 
   async function preview(code: ProtocolCode): Promise<void> {
     const experiment = withCode(draft.userDraft.experiment, code)
     // Another version of the same protocol keeps the draft. Anything else replaces it, with a notice that offers Undo.
     const isSameProtocol = draft.userDraft.experiment.code?.manifest.name === code.manifest.name
-    await showDraft(isSameProtocol ? undefined : { experiment, rejected: {} }, 'code')
+    const shown = showDraft(isSameProtocol ? undefined : { experiment, rejected: {} }, 'code')
     if (isSameProtocol) draft.replace(withExperiment(draft.userDraft, experiment))
+    await shown
   }
 
   return async (action) => {
     const requestId = ++userCode.latestRequestId
     const isCurrent = (): boolean => userCode.latestRequestId === requestId
+    const isLast = place.claim()
     const { file, source } = userCode.draft!
     userCode.awaitsTest = false
     userCode.outcome = { kind: 'reading' }
@@ -102,11 +108,12 @@ function useWithLoadedCode(): (
       const loadResult = await apiClient().request('code.read', { file, source })
       if (!isCurrent()) return
       if (loadResult?.kind !== 'code') return void (userCode.outcome = loadResult ?? { kind: 'stopped' })
-      if (navigation.runAccess === 'full') await preview(loadResult.code)
+      const isShown = isLast() && navigation.runAccess === 'full'
+      if (isShown) await preview(loadResult.code)
       if (!isCurrent()) return
       userCode.change({ loaded: source })
       userCode.outcome = null
-      await action(loadResult.code, isCurrent)
+      await action(loadResult.code, isCurrent, isShown)
     } catch (error) {
       if (isCurrent()) userCode.outcome = null
       notices.showError(error)
@@ -116,19 +123,16 @@ function useWithLoadedCode(): (
 
 /** Opens a failure's run on the board. The other tabs have their playhead at the violation. */
 function useShowFailure(): CodeTesting['showFailure'] {
-  const replay = useReplay()
+  const openRun = useOpenRun()
   const selection = useSelection()
-  const stage = useStageView()
-  const notices = useNotices()
   return async ({ run, first }) => {
     if (run === null || first === null) return
-    await notices.attempt(async () => {
-      selection.clear()
-      selection.check = first.check
-      await replay.open(run.id)
-      const atUs = replay.detail?.verdicts.find(({ check }) => check === first.check)?.atUs
-      if (atUs !== undefined) replay.seek(atUs)
-      stage.show('board')
-    })
+    const opening = openRun(
+      run.id,
+      ({ verdicts }) => verdicts.find(({ check }) => check === first.check)?.atUs,
+      'board',
+    )
+    selection.check = first.check
+    await opening
   }
 }

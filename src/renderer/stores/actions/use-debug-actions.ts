@@ -47,9 +47,8 @@ export function useDebugActions(): ComputedRef<readonly DebugAction[]> {
   const rerunActions = useRerunActions()
 
   async function branch(): Promise<void> {
-    await ensureSaved()
     stage.show('cluster')
-    selection.wantsFaultForm = true
+    selection.wantsFaultForm = await ensureSaved()
   }
 
   function branchDisabledReason(): string | null {
@@ -73,7 +72,7 @@ export function useDebugActions(): ComputedRef<readonly DebugAction[]> {
     {
       id: 'branch',
       label: t('bench.goOn'),
-      description: t(workbench.mode === 'replay' ? 'bench.goOnHint' : 'bench.finishFirst'),
+      description: t(workbench.record !== null ? 'bench.goOnHint' : 'bench.finishFirst'),
       disabledReason: branchDisabledReason(),
       run: onWorkbench(branch),
     },

@@ -32,9 +32,9 @@ export function useInjectionDisabledKey(atUs?: () => number): ComputedRef<string
         ? null
         : endedKey()
     }
-    if (session.acceptsFaults) return null
+    if (workbench.hasRun && session.acceptsFaults) return null
     if (workbench.phase === 'done') return endedKey()
-    if (workbench.phase === null) return 'bench.whyNotStarted'
+    if (workbench.phase === null) return session.isChanging ? 'bench.whyStarting' : 'bench.whyNotStarted'
     if (workbench.phase === 'starting') return 'bench.whyStarting'
     return workbench.phase === 'failed' ? 'bench.whyFailed' : 'bench.whyStopping'
   })

@@ -36,15 +36,10 @@ export interface MessageInterventionControls extends SelectedMessage {
 
 export function useSelectedMessage(): SelectedMessage {
   const workbench = useWorkbench()
-  const session = useSession()
   const selection = useSelection()
   const mark = computed(() => {
     const { message: selected } = selection
-    const newest =
-      workbench.mode === 'session'
-        ? session.receivedMessages.findLast(({ id }) => id === selected?.id)
-        : undefined
-    return newest ?? selected
+    return workbench.receivedMessages.findLast(({ id }) => id === selected?.id) ?? selected
   })
   const isInFlight = computed(() => {
     if (mark.value === null) return false
@@ -79,7 +74,7 @@ export function useMessageInterventions(): MessageInterventionControls {
 
   /** Returns all messages in flight; null if the list would be incomplete. */
   async function allInFlight(): Promise<readonly MessageIdentity[] | null> {
-    if (workbench.mode === 'session')
+    if (workbench.report !== null)
       return (
         inFlight.pending?.messages.map(({ message, ...envelope }) => ({ ...envelope, type: message.type })) ??
         null

@@ -5,10 +5,10 @@ import { useCampaigns } from '../library/campaigns.ts'
 import { planOf, useComparison, type RunPair } from '../run/comparison.ts'
 import { useEditor } from '../run/editor.ts'
 import { useReplay } from '../run/replay.ts'
-import { useStageView } from '../run/stage-views.ts'
 import { useNavigation } from '../ui/navigation.ts'
 import { useNotices } from '../ui/notices.ts'
 import type { ChosenFile } from '../../kit/file-dialog.ts'
+import { usePlace, type Compared } from '../ui/place.ts'
 
 /** The ways into the Compare tab. Errors are shown as notices. */
 export interface ComparisonOpeners {
@@ -31,46 +31,55 @@ export function useOpenComparison(): ComparisonOpeners {
   const navigation = useNavigation()
   const notices = useNotices()
   const replay = useReplay()
-  const stage = useStageView()
+  const place = usePlace()
 
-  async function open(prepare: () => Promise<unknown>): Promise<void> {
-    await notices.attempt(() =>
-      comparison.whileBusy(async () => {
-        await prepare()
-        navigation.go({ view: 'workbench' })
-        stage.show('compare')
-      }),
-    )
+  async function open(compared: Compared | null, prepare: () => Promise<unknown>): Promise<void> {
+    await place
+      .tentatively(() => {
+        navigation.go({ view: 'workbench' }, 'compare')
+        const prepared = comparison.whileBusy(prepare)
+        place.adjust({ compared })
+        return prepared
+      })
+      .catch(notices.showError)
   }
 
-  const start = (experiment: Experiment, grid: CampaignPlan['grid']): void =>
-    void comparison.start(planOf(experiment, grid))
-  const adopt = (load: () => Promise<void>): Promise<void> =>
-    open(() => load().then(() => comparison.adopt(true)))
+  function start(
+    experiment: Experiment,
+    gridOf: (settings: Awaited<ReturnType<typeof loadSettings>>) => CampaignPlan['grid'],
+  ): Promise<void> {
+    return open(null, async () => {
+      const { source } = place
+      const grid = gridOf(await loadSettings())
+      if (place.source === source) void comparison.start(planOf(experiment, grid))
+    })
+  }
+
+  /** Only a run in progress stays, or the run that the comparison is already shown for. */
+  function adopt(compared: Compared | null, command: Promise<void>): Promise<void> {
+    return open(compared, () => {
+      if (compared === null || compared.id !== comparison.shown?.id) editor.closeRun()
+      return comparison.adopt(command)
+    })
+  }
 
   return {
-    vary: (path) =>
-      open(async () => {
-        const { offeredSettings } = await loadSettings()
-        const offered = offeredSettings(editor.experiment, editor.protocol!).filter(
-          (setting) => setting.path === path,
-        )
-        start(
-          editor.experiment,
-          offered.map(({ values }) => ({ path, values })),
-        )
-      }),
+    vary(path) {
+      const { experiment, protocol } = editor
+      return start(experiment, ({ offeredSettings }) =>
+        offeredSettings(experiment, protocol!)
+          .filter((setting) => setting.path === path)
+          .map(({ values }) => ({ path, values })),
+      )
+    },
     changes: (experiment, set) =>
-      open(async () => start(experiment, [(await loadSettings()).changedSetting(experiment, set)])),
-    pair: (pair) =>
-      open(async () => {
-        const openId = replay.detail?.summary.id
-        // The playhead stays where the user was looking at one of the two.
-        const atUs = openId === pair.right && replay.timeUs < replay.endUs ? replay.timeUs : undefined
-        if (openId !== pair.left) await replay.open(pair.left, atUs)
-        comparison.chosenPair = pair
-      }),
-    saved: (id) => adopt(() => apiClient().request('campaigns.show', id)),
-    file: (file) => adopt(() => campaigns.openFile(file)),
+      start(experiment, ({ changedSetting }) => [changedSetting(experiment, set)]),
+    pair({ left, right }) {
+      // The playhead stays where the user was looking at one of the two.
+      const atUs = replay.id === right && replay.timeUs < replay.endUs ? replay.timeUs : undefined
+      return open({ kind: 'run', id: right }, () => replay.open(left, atUs))
+    },
+    saved: (id) => adopt({ kind: 'comparison', id }, apiClient().request('campaigns.show', id)),
+    file: (file) => adopt(null, campaigns.openFile(file)),
   }
 }

@@ -10,6 +10,7 @@ import { useReplay } from '../run/replay.ts'
 import { useSelection } from '../run/selection.ts'
 import { useStageView } from '../run/stage-views.ts'
 import { useRuns } from '../library/runs.ts'
+import { useSaveForBranching } from './use-save-for-branching.ts'
 
 export interface RunAnalyses {
   /** A live run, and a branch of one, cannot be replayed with another seed or event order. */
@@ -30,15 +31,14 @@ export function useRunAnalyses(): RunAnalyses {
   const runs = useRuns()
   const notices = useNotices()
   const turningPoints = useTurningPointStore()
+  const { ensureSaved } = useSaveForBranching()
   const exploration = useExplore()
 
   async function shrink(): Promise<void> {
-    const { runId } = workbench
-    await replay.keep()
-    const { id } = await runs.cancellable(apiClient().request('runs.shrink', runId!))
-    await replay.open(id)
+    if (!(await ensureSaved())) return
     selection.clear()
     stage.show('summary')
+    await replay.derive((id) => apiClient().request('runs.shrink', id))
   }
 
   return {

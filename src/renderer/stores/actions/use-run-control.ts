@@ -21,6 +21,7 @@ import { useReplay } from '../run/replay.ts'
 import { named, precomputedSecondsMax } from '../run/simulation.ts'
 import { useStageView } from '../run/stage-views.ts'
 import { useSession } from '../run/session.ts'
+import { usePlace } from '../ui/place.ts'
 
 export interface RunControl {
   readonly canRun: ComputedRef<boolean>
@@ -73,10 +74,10 @@ export function useRunControl(): RunControl {
       return start(undefined, live)
     if (replay.detail === null || !isRepeatable(replay.detail) || replay.detail.plannedSeconds !== undefined)
       return simulate()
-    await notices.attempt(replay.keep)
     stage.show('cluster')
     replay.seek(0)
     replay.isPlaying = true
+    await notices.attempt(replay.keep)
   }
 
   const phase = computed(() => session.state?.phase ?? null)
@@ -91,6 +92,7 @@ export function useRunControl(): RunControl {
   async function runOrPause(): Promise<void> {
     if (replay.isOpen && !stage.showsRun && navigation.runAccess === 'full') stage.show('cluster')
     if (replay.isOpen) return replay.togglePlaying()
+    if (editor.isBusy) return
     if (isPaused.value) await notices.attempt(session.resume)
     else if (canPause.value) await notices.attempt(session.pause)
     else if (!session.isActive) await (draft.isLab ? run() : runLive())
@@ -127,31 +129,15 @@ function useStart(): (
 ) => Promise<void> {
   const draft = useDraft()
   const editor = useEditor()
-  const replay = useReplay()
   const notices = useNotices()
   const navigation = useNavigation()
-  const session = useSession()
   const stage = useStageView()
   const settings = useSettings()
   const maelstrom = useMaelstromProgram()
   const editMaelstrom = useMaelstromDraft()
   const showDraft = useShowDraft()
   const labs = useLabs()
-
-  function showCluster(): void {
-    // A lab has its own workbench.
-    if (!draft.isLab) navigation.go({ view: 'workbench' })
-    stage.show('cluster')
-  }
-
-  async function play(requested: Experiment, isCurrent: boolean): Promise<void> {
-    // A run in progress takes its experiment with it.
-    const options = { isCurrent: isCurrent && !session.isActive, isKept: true, atUs: 0 }
-    if (session.isActive) await session.end()
-    const recorded = editor.record(requested, options)
-    showCluster()
-    if (await recorded) replay.isPlaying = true
-  }
+  const place = usePlace()
 
   return async (experiment, withDriver, { isPaced = false } = {}) => {
     if (draft.isLab && labs.isStageLocked)
@@ -180,10 +166,14 @@ function useStart(): (
       requested.durationSeconds <= precomputedSecondsMax &&
       !isPaced &&
       !draft.isLab
-    await notices.attempt(async () => {
-      if (isPrecomputed) return play(named(requested), isCurrent)
-      await editor.start(named(requested), isCurrent, program)
-      showCluster()
-    })
+    await place
+      .tentatively(() => {
+        // A lab has its own workbench.
+        navigation.go(draft.isLab ? navigation.route : { view: 'workbench' }, 'cluster')
+        return isPrecomputed
+          ? editor.record(named(requested), { isCurrent, isKept: true, atUs: 0, plays: true })
+          : editor.start(named(requested), isCurrent, program)
+      })
+      .catch(notices.showError)
   }
 }

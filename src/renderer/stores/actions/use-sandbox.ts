@@ -7,8 +7,8 @@ import { useSettings } from '../ui/settings.ts'
 import { useWorkbench } from '../run/workbench.ts'
 import { useEditor } from '../run/editor.ts'
 import { sandboxOf, textbookCluster } from '../../../core/experiment/sandbox.ts'
-import { useStageView } from '../run/stage-views.ts'
 import { sandboxName } from '../experiment/sandbox-name.ts'
+import { usePlace } from '../ui/place.ts'
 
 export interface Sandbox {
   /** Starts a sandbox, by default of Raft, and opens the workbench. */
@@ -21,22 +21,21 @@ export interface Sandbox {
 export function useSandbox(): Sandbox {
   const workbench = useWorkbench()
   const editor = useEditor()
-  const stage = useStageView()
   const settings = useSettings()
   const navigation = useNavigation()
+  const place = usePlace()
   const notices = useNotices()
 
   async function run(cluster: Experiment): Promise<void> {
     // The web edition has no live driver.
     const isLive = settings.drivers.includes('live') && cluster.nodes <= driverCapabilities.live.nodesMax
     const driver = isLive ? 'live' : 'simulated'
-    try {
-      await editor.start({ ...sandboxOf(withoutLivenessMonitor(cluster)), driver }, false)
-    } catch (error) {
-      return notices.showError(error)
-    }
-    navigation.go({ view: 'workbench' })
-    stage.show('cluster')
+    await place
+      .tentatively(() => {
+        navigation.go({ view: 'workbench' }, 'cluster')
+        return editor.start({ ...sandboxOf(withoutLivenessMonitor(cluster)), driver }, false)
+      })
+      .catch(notices.showError)
   }
 
   return {

@@ -4,7 +4,6 @@ import { computed, type ComputedRef } from 'vue'
 import { useNavigation } from '../ui/navigation.ts'
 import { useWorkbench } from '../run/workbench.ts'
 import { useReplay } from '../run/replay.ts'
-import { useSelection } from '../run/selection.ts'
 import { useSession } from '../run/session.ts'
 
 interface SaveForBranching {
@@ -20,31 +19,28 @@ interface SaveForBranching {
 export function useSaveForBranching(): SaveForBranching {
   const workbench = useWorkbench()
   const session = useSession()
-  const selection = useSelection()
   const navigation = useNavigation()
   const replay = useReplay()
 
   // Finishing a lab's run submits the student's answer, so it must not happen as a side effect.
   const canFinish = (): boolean => session.acceptsFaults && navigation.runAccess !== 'guided'
-  const canBranch = computed(() => workbench.mode === 'replay' || (workbench.isPast && canFinish()))
+  const canBranch = computed(() => workbench.record !== null || (workbench.isPast && canFinish()))
 
   async function ensureSaved(): Promise<boolean> {
     const { pastUs, runId } = workbench
-    if (pastUs !== null && canFinish()) {
-      replay.isSaving = true
-      try {
+    const finishes = pastUs !== null && canFinish()
+    try {
+      if (finishes) {
+        replay.isSaving = true
         await session.finish()
         await until(() => session.isActive).toBe(false)
-        if (workbench.phase === 'done') await replay.open(workbench.runId!, pastUs)
-      } finally {
-        replay.isSaving = false
       }
-      if (replay.isOpen) session.dismiss()
-      selection.pinnedUs = null
+      // A run that has just ended is being reopened from the library.
+      if (!replay.isOpen) await until(() => replay.isLoading).toBe(false)
+    } finally {
+      if (finishes) replay.isSaving = false
     }
-    // A run that has just ended is being reopened from the library.
-    if (workbench.mode === 'session' && replay.isLoading) await until(() => replay.isLoading).toBe(false)
-    return workbench.mode === 'replay' && workbench.runId === runId
+    return workbench.record?.summary.id === runId
   }
   return { canBranch, ensureSaved }
 }

@@ -10,7 +10,7 @@ import { useDraft } from '../experiment/draft.ts'
 import { useEditor } from '../run/editor.ts'
 
 /**
- * Opens Set up on the user's draft. A run in progress is finished and saved first. A
+ * Opens Set up on the user's draft. A run in progress is finished and saved. A
  * `replacement` takes the draft's place in one undo step. Errors are shown as notices.
  */
 export function useShowDraft(): (replacement?: Draft, panel?: SidePanel) => Promise<void> {
@@ -32,20 +32,14 @@ export function useShowDraft(): (replacement?: Draft, panel?: SidePanel) => Prom
   }
 
   async function show(replacement?: Draft, panel?: SidePanel): Promise<void> {
-    navigation.go({ view: 'workbench' })
     // The board plays the code beside it, whichever version that is.
-    if (panel !== 'code' || stage.view !== 'board') stage.show('setup')
-    try {
-      if (session.isActive) await session.finishAndWait()
-      // Another run was started meanwhile.
-      if (session.isActive) return
-      editor.closeRun()
-      draft.view(null)
-      if (replacement !== undefined && !draft.isLab) replace(replacement)
-      selection.panel = panel ?? null
-    } catch (error) {
-      notices.showError(error)
-    }
+    navigation.go({ view: 'workbench' }, panel === 'code' && stage.view === 'board' ? 'board' : 'setup')
+    const left = notices.attempt(() => session.leave({ saves: true }))
+    editor.closeRun()
+    draft.view(null)
+    if (replacement !== undefined) replace(replacement)
+    selection.panel = panel ?? null
+    await left
   }
 
   return show

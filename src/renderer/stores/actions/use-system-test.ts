@@ -15,10 +15,7 @@ export function useSystemTest(): () => Promise<void> {
   const navigation = useNavigation()
   const notices = useNotices()
 
-  function showSummary(): void {
-    navigation.go({ view: 'workbench' })
-    stage.show('summary')
-  }
+  const showSummary = (): void => navigation.go({ view: 'workbench' }, 'summary')
 
   return async () => {
     const experiment = named(editor.experiment)

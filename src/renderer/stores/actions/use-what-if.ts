@@ -33,18 +33,11 @@ export function useWhatIf(): (atUs: number, change: BranchChange) => Promise<voi
   const notices = useNotices()
   const { ensureSaved } = useSaveForBranching()
   return async (atUs, change) => {
+    stage.show(atUs > 0 ? 'cluster' : 'summary')
     if (!(await ensureSaved())) return
     await seek(atUs)
-    try {
-      await replay.branch(change)
-      selection.clear()
-      // Playback starts at once, because the user wants to see the outcome.
-      replay.isPlaying = atUs > 0
-      if (atUs > 0) return stage.show('cluster')
-      replay.seek(replay.endUs)
-      stage.show('summary')
-    } catch (error) {
-      notices.showError(error)
-    }
+    selection.clear()
+    // Playback starts at once, because the user wants to see the outcome.
+    await notices.attempt(() => replay.branch(change, atUs > 0 ? { atUs, plays: true } : {}))
   }
 }

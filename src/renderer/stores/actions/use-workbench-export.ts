@@ -5,7 +5,7 @@ import { useSimulation } from '../run/simulation.ts'
 import { useNoSavedRunReason } from '../run/use-no-saved-run-reason.ts'
 import { useWorkbench } from '../run/workbench.ts'
 import { useNavigation } from '../ui/navigation.ts'
-import { useNotices } from '../ui/notices.ts'
+import { useEditor } from '../run/editor.ts'
 
 interface WorkbenchExport {
   readonly disabledReason: ComputedRef<string | null>
@@ -15,21 +15,20 @@ interface WorkbenchExport {
 /** Exports the workbench's run or, without one, the simulation of its experiment. Errors are shown as notices. */
 export function useWorkbenchExport(): WorkbenchExport {
   const workbench = useWorkbench()
+  const editor = useEditor()
   const simulation = useSimulation()
   const navigation = useNavigation()
-  const notices = useNotices()
   const exportRun = useRunExport()
   const noSavedRunReason = useNoSavedRunReason()
   return {
     disabledReason: computed(() => {
-      if (workbench.mode !== 'empty' || navigation.runAccess !== 'full') return noSavedRunReason.value
+      if (workbench.hasRun || navigation.runAccess !== 'full') return noSavedRunReason.value
+      if (editor.isBusy) return t('command.whyNoRun')
       if (simulation.skipReason === null) return null
       return t(simulation.skipReason === 'invalid' ? 'simulation.invalid' : 'command.whyNoRun')
     }),
     async save(format) {
-      if (workbench.mode !== 'empty' || (await simulation.preview()))
-        await exportRun(workbench.runId!, format)
-      else if (simulation.error !== null) notices.showError(simulation.error)
+      if (workbench.hasRun || (await simulation.preview())) await exportRun(workbench.runId!, format)
     },
   }
 }

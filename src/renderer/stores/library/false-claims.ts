@@ -4,7 +4,7 @@ import type { ProtocolPlays } from '../../../core/lab/saved-play.ts'
 import { formatKey } from '../../../core/text/format.ts'
 import { inAllLanguages } from '../../../core/text/language.ts'
 import type { SearchTexts } from '../../kit/search.ts'
-import type { ScreenRoute } from '../ui/navigation.ts'
+import type { ScreenRoute } from '../ui/place.ts'
 import { formatPlayState } from './play-address.ts'
 import { theoryPages } from './theory-pages.ts'
 

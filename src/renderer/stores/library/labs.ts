@@ -8,6 +8,8 @@ import { lastReadableStep } from '../../../core/lab/spoilers.ts'
 import type { LabInfo, LabProgress, ProgramResult, LabReference } from '../../../contract/lab.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { useSettings } from '../ui/settings.ts'
+import { usePlace } from '../ui/place.ts'
+import { useQuery } from '../host/use-query.ts'
 
 /** Whether every step that asks for something is passed. */
 export function isPassed({ progress, stepCount }: LabInfo): boolean {
@@ -22,18 +24,36 @@ function isStarted({ progress }: LabInfo): boolean {
 const lastLabPreference = 'lastLab'
 const noProgress: LabProgress = { passed: [], answers: {}, runs: {} }
 
-/** The guided labs, and the one that is being worked on. */
 /** Names a lab in a request, so that the app gets its newest revision whatever other clients have asked for. */
 export function labReference(id: string): LabReference {
   return { id, format: labFormat }
 }
 
+/** The guided labs, and the one that the place names. */
 export const useLabs = defineStore('labs', () => {
   const settings = useSettings()
   const summaries = shallowRef<readonly LabInfo[]>([])
   /** The labs that the course lists for this student. Links and the palette reach all of them. */
   const listed = computed(() => summaries.value.filter((lab) => !coveredLabs.has(lab.id) || isStarted(lab)))
-  const opened = shallowRef<Lab | null>(null)
+  const place = usePlace()
+  const isListWanted = shallowRef(false)
+  const listing = useQuery('labs.list', () => (isListWanted.value ? [] : null), {
+    onData: (found) => (summaries.value = found),
+  })
+  const openId = computed(() => (place.route.view === 'lab' ? place.route.id : null))
+  const reopenCount = shallowRef(0)
+  /** Opening a lab waits for the check of a run that the app's exit interrupted, so the progress is read after it. */
+  async function readLab(
+    id: string,
+  ): Promise<{ readonly lab: Lab; readonly summaries?: readonly LabInfo[] }> {
+    const lab = await apiClient().request('labs.open', labReference(id))
+    return opened.value !== null ? { lab } : { lab, summaries: await apiClient().request('labs.list') }
+  }
+  const opening = useQuery(readLab, () => (openId.value === null ? null : [openId.value]), {
+    subject: () => [openId.value, reopenCount.value],
+    onData: (found) => (summaries.value = found.summaries ?? summaries.value),
+  })
+  const opened = computed(() => opening.data.value?.lab ?? null)
   const progress = computed(
     () => summaries.value.find((summary) => summary.id === opened.value?.id)?.progress ?? noProgress,
   )
@@ -62,16 +82,15 @@ export const useLabs = defineStore('labs', () => {
     settings.setPreference(lastLabPreference, id).catch(() => undefined)
   }
 
-  async function load(): Promise<void> {
-    summaries.value = await apiClient().request('labs.list')
+  function load(): Promise<void> {
+    isListWanted.value = true
+    return listing.retry()
   }
 
-  async function open(id: string): Promise<void> {
-    opened.value = null
-    const found = await apiClient().request('labs.open', labReference(id))
-    // Opening a lab waits for the check of a run that the app's exit interrupted, so the progress is read after it.
-    await load()
-    opened.value = found
+  /** Reads the open lab anew, as one whose steps may be others. */
+  function reopen(): Promise<void> {
+    reopenCount.value++
+    return openId.value === null ? load() : opening.retry()
   }
 
   async function answer(id: string, step: string, value: LabAnswer): Promise<void> {
@@ -79,15 +98,14 @@ export const useLabs = defineStore('labs', () => {
     setProgress(id, await apiClient().request('labs.answer', labReference(id), step, value))
     // Once the injected bug is found, its name is shown.
     if (opened.value?.steps.some((candidate) => candidate.kind === 'question' && candidate.id === step))
-      opened.value = await apiClient().request('labs.open', labReference(id))
+      await opening.retry()
   }
 
   /** Submits a run in the library for a step. The explanations then refer to that run. */
   async function check(id: string, step: string, runId: string): Promise<LabCheckResult> {
     noteWork(id)
     const result = await apiClient().request('labs.check', labReference(id), step, runId)
-    const [updatedLab] = await Promise.all([apiClient().request('labs.open', labReference(id)), load()])
-    if (opened.value?.id === id) opened.value = updatedLab
+    await Promise.all([opening.retry(), load()])
     return result
   }
 
@@ -105,7 +123,7 @@ export const useLabs = defineStore('labs', () => {
 
   async function reset(id: string): Promise<void> {
     setProgress(id, await apiClient().request('labs.reset', labReference(id)))
-    if (opened.value?.earlier !== undefined) await open(id)
+    if (opened.value?.earlier !== undefined) await reopen()
   }
 
   /** Imports a teacher's lab.json file. */
@@ -119,6 +137,8 @@ export const useLabs = defineStore('labs', () => {
     summaries.value = summaries.value.map((summary) =>
       summary.id === id ? { ...summary, progress: updated } : summary,
     )
+    // A response that is in flight may have the earlier progress.
+    for (const query of [listing, opening]) if (query.pending.value) void query.retry()
   }
 
   const state = {
@@ -127,10 +147,11 @@ export const useLabs = defineStore('labs', () => {
     next,
     nextLabelKey,
     opened,
+    error: opening.error,
     progress,
     lastReadable,
     isStageLocked,
     stageShowsRun,
   }
-  return { ...state, noteWork, load, open, answer, check, saveCode, testCode, reset, openFile }
+  return { ...state, noteWork, load, reopen, answer, check, saveCode, testCode, reset, openFile }
 })

@@ -2,7 +2,7 @@ import { defineStore } from 'pinia'
 import { shallowRef } from 'vue'
 import type { ProtocolPlays } from '../../../core/lab/saved-play.ts'
 import { apiClient } from '../../api/api-client.ts'
-import type { ScreenRoute } from '../ui/navigation.ts'
+import type { ScreenRoute } from '../ui/place.ts'
 import { useSettings } from '../ui/settings.ts'
 
 const finishedPreference = 'finishedPlays'

@@ -4,6 +4,7 @@ import type { Language } from '../../../core/text/language.ts'
 import type { RunAbout } from '../../../core/report/run-about.ts'
 import type { Download, FileContent } from '../../../contract/api.ts'
 import type { LibraryProgress, ReportFormat, RunSummary, UnreadableRun } from '../../../contract/run.ts'
+import type { Experiment } from '../../../core/experiment/experiment.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { sendParts } from './send-file.ts'
 import { useDeadlines } from './deadlines.ts'
@@ -94,6 +95,13 @@ export const useRuns = defineStore('runs', () => {
     })
   }
 
+  /** Resolves to the run's id. The library lists the run if `isKept` holds by then. */
+  async function simulate(experiment: Experiment, isKept: () => boolean): Promise<string> {
+    const id = await cancellable(apiClient().request('runs.preview', experiment))
+    if (isKept()) await apiClient().request('runs.keep', id)
+    return id
+  }
+
   async function cancel(): Promise<void> {
     cancelCount++
     latestImportId++
@@ -119,6 +127,7 @@ export const useRuns = defineStore('runs', () => {
     restore,
     importFile,
     cancellable,
+    simulate,
     cancel,
     file,
     report,

@@ -1,6 +1,6 @@
 /** The store for what the Compare tab shows: a campaign over the workbench's experiment, or two saved runs. */
 import { defineStore } from 'pinia'
-import { computed, nextTick, ref, shallowRef } from 'vue'
+import { computed, ref, shallowRef } from 'vue'
 import type { CampaignPlan } from '../../../contract/campaign.ts'
 import { canonicalJson } from '../../../core/base/canonical-json.ts'
 import { hashOf } from '../../../core/base/hash.ts'
@@ -15,6 +15,7 @@ import { useEditor } from './editor.ts'
 import { useReplay } from './replay.ts'
 import { useSession } from './session.ts'
 import { named } from './simulation.ts'
+import { usePlace } from '../ui/place.ts'
 
 export interface RunPair {
   readonly left: string
@@ -49,6 +50,7 @@ export const useComparison = defineStore('comparison', () => {
   const draft = useDraft()
   const editor = useEditor()
   const replay = useReplay()
+  const place = usePlace()
   const session = useSession()
   const key = computed(() => experimentKey(editor.experiment))
   /**
@@ -56,7 +58,6 @@ export const useComparison = defineStore('comparison', () => {
    * another seed, for example. They outlast a reload, which would otherwise start another campaign.
    */
   const stored = useStoredForm('comparison', { anchors: [] as string[] })
-  const chosenPair = shallowRef<RunPair | null>(null)
   /** The plan that was asked for, until the host has accepted it. `problem` says why it has not. */
   const request = shallowRef<{
     readonly key: string
@@ -67,8 +68,10 @@ export const useComparison = defineStore('comparison', () => {
   /** What Export writes for two runs, once they are loaded. */
   const pairReport = shallowRef<ReportedComparison | null>(null)
 
-  const pair = computed(() =>
-    chosenPair.value?.left === replay.detail?.summary.id ? chosenPair.value : null,
+  const pair = computed((): RunPair | null =>
+    place.compared?.kind === 'run' && replay.id !== null
+      ? { left: replay.id, right: place.compared.id }
+      : null,
   )
   const shown = computed(() => {
     const { state } = campaigns
@@ -99,7 +102,7 @@ export const useComparison = defineStore('comparison', () => {
 
   function start(plan: CampaignPlan): Promise<void> {
     const own = (request.value = { key: key.value, plan, problem: null })
-    chosenPair.value = null
+    place.adjust({ compared: null })
     return whileBusy(async () => {
       try {
         await apiClient().request('campaigns.start', plan)
@@ -113,17 +116,13 @@ export const useComparison = defineStore('comparison', () => {
     })
   }
 
-  /**
-   * Shows the host's current campaign, and puts its experiment on the workbench unless a run is there. With
-   * `closesRun`, only a run in progress stays.
-   */
-  async function adopt(closesRun: boolean): Promise<void> {
+  /** Shows the campaign that a command makes the host's current one, with its experiment unless a run is there. */
+  async function adopt(command: Promise<unknown>): Promise<void> {
+    const { source } = place
+    request.value = null
+    await command
     await campaigns.load()
-    chosenPair.value = request.value = null
-    if (campaigns.state === null || shown.value !== null) return
-    if (closesRun && !session.isActive) editor.closeRun()
-    // The editor goes back to the draft when it has noticed the closed run.
-    await nextTick()
+    if (place.source !== source || campaigns.state === null || shown.value !== null) return
     const { experiment } = campaigns.state.plan
     const isOwn =
       experimentKey({ ...editor.experiment, deadlineMs: 0 }) ===
@@ -132,5 +131,5 @@ export const useComparison = defineStore('comparison', () => {
     anchor()
   }
 
-  return { key, pair, chosenPair, pairReport, shown, requested, isBusy, whileBusy, anchor, start, adopt }
+  return { key, pair, pairReport, shown, requested, isBusy, whileBusy, anchor, start, adopt }
 })

@@ -1,5 +1,5 @@
 import { defineStore } from 'pinia'
-import { computed, ref, shallowRef, watch } from 'vue'
+import { computed, shallowRef, watch } from 'vue'
 import type { Draft } from '../../../contract/draft.ts'
 import type { Program } from '../../../contract/launch.ts'
 import { driverCapabilities, type Experiment } from '../../../core/experiment/experiment.ts'
@@ -7,17 +7,18 @@ import { isOpenEnded } from '../../../core/experiment/sandbox.ts'
 import { isBaseLatency } from '../../../core/fault/base-latency.ts'
 import { sandboxSpeed } from '../../../core/model/settings/speed.ts'
 import { findProtocolInfo } from '../../../core/protocol/protocol-info-of.ts'
-import { apiClient } from '../../api/api-client.ts'
 import { t } from '../../kit/text.ts'
 import { isBlank } from '../experiment/draft-edits.ts'
 import { draftProblems } from '../experiment/draft-problems.ts'
 import { useDraft } from '../experiment/draft.ts'
 import { useRuns } from '../library/runs.ts'
-import { useNotices } from '../ui/notices.ts'
-import { useReplay } from './replay.ts'
+import { Cancelled, useNotices } from '../ui/notices.ts'
+import { requestedRun, usePlace, type RequestedRun } from '../ui/place.ts'
+import { useReplay, type Cue } from './replay.ts'
 import { useSelection } from './selection.ts'
 import { useSession } from './session.ts'
 import { useWorkbench } from './workbench.ts'
+import { useStageView } from './stage-views.ts'
 
 /** A run of the user's draft. */
 interface DraftRun {
@@ -25,13 +26,11 @@ interface DraftRun {
   readonly draft: Draft
 }
 
-interface RecordOptions {
+interface RecordOptions extends Cue {
   /** It is a run of the workbench's experiment. */
   readonly isCurrent: boolean
   /** It is saved in the library, and is not a preview. */
   readonly isKept: boolean
-  /** The playhead; by default the end. */
-  readonly atUs: number | undefined
 }
 
 /** The experiment for the simulator. One of real processes keeps its driver. */
@@ -53,10 +52,8 @@ export const useEditor = defineStore('editor', () => {
   const selection = useSelection()
   const notices = useNotices()
   const draftRun = shallowRef<DraftRun | null>(null)
-  /** The simulation that is being computed. */
-  const recording = shallowRef<{ readonly experiment: Experiment; readonly isDraft: boolean } | null>(null)
-  const pendingStartCount = ref(0)
-  const isStarting = computed(() => pendingStartCount.value > 0)
+  const place = usePlace()
+  const stage = useStageView()
   /** The latest run that was started here, before anything was added by hand. */
   let started: { readonly runId: string; readonly experiment: Experiment } | null = null
 
@@ -78,25 +75,25 @@ export const useEditor = defineStore('editor', () => {
   /** Why editing is locked; null if the experiment is editable. A `steered` run's strategy settings can change. */
   const lock = computed(() => {
     if (!session.isActive) return null
-    const isSteered = session.acceptsFaults && workbench.mode === 'session' && !draft.isLab
+    const isSteered = session.acceptsFaults && workbench.report !== null && !draft.isLab
     return isSteered && protocol.value?.strategies !== undefined && protocol.value.external === undefined
       ? 'steered'
       : 'running'
   })
   /** Whether a run is being started, computed or loaded. */
-  const isBusy = computed(() => isStarting.value || recording.value !== null || replay.isLoading)
+  const isBusy = computed(() => session.isChanging || replay.isLoading)
 
   const isOfDraft = computed(
     () => draftRun.value?.runId === workbench.runId && draftRun.value.draft === draft.userDraft,
   )
   /** The experiment of the shown run, unless that is the user's draft with nothing added by hand. */
   function viewedExperiment(): Experiment | null {
-    if (workbench.mode === 'empty')
-      return recording.value?.isDraft === false ? recording.value.experiment : null
+    if (!workbench.hasRun)
+      return place.source.kind === 'recorded' || session.isChanging ? (place.source.experiment ?? null) : null
     const hasAdditions = scheduleLength(workbench.experiment) > scheduleLength(draft.userDraft.experiment)
     return isOfDraft.value && !hasAdditions ? null : workbench.wholeExperiment
   }
-  watch(viewedExperiment, draft.view, { immediate: true })
+  watch([viewedExperiment, () => place.source], ([viewed]) => draft.view(viewed), { immediate: true })
 
   const sourceOf = (isDraft: boolean): Draft | null =>
     isDraft && !draft.isLab && !draft.isViewing ? draft.userDraft : null
@@ -109,17 +106,11 @@ export const useEditor = defineStore('editor', () => {
       isOpenEnded(requested) &&
       (!draft.isLab || requested.faults.some(isBaseLatency)) &&
       !driverCapabilities[requested.driver].needsLaunch
-    pendingStartCount.value++
-    try {
-      if (!(await session.start(requested, program, isSlowed ? sandboxSpeed : undefined))) return
-    } finally {
-      pendingStartCount.value--
-    }
+    closeRun()
+    if (source === null) place.adjust({ source: { kind: 'current', experiment: requested } })
+    if (!(await session.start(requested, program, isSlowed ? sandboxSpeed : undefined))) return
     started = session.state && { runId: session.state.runId, experiment: requested }
     draftRun.value = source && session.state && { runId: session.state.runId, draft: source }
-    stopRecording()
-    replay.close()
-    selection.clear()
   }
 
   /** Ends the run in progress. A sandbox is then edited as it was started; what was done to it stays in its saved run. */
@@ -127,46 +118,34 @@ export const useEditor = defineStore('editor', () => {
     const { runId, experiment: current } = workbench
     if (!isOpenEnded(current) || draft.isLab) return session.finish()
     const sandbox = started?.runId === runId ? started.experiment : current
-    await session.end()
-    if (workbench.runId !== runId) return
     if (!isOfDraft.value) draft.load(sandbox)
     closeRun()
+    await session.leave()
   }
 
-  /** Simulates an experiment at once, and opens the run. False if something else took the workbench meanwhile. */
-  async function record(requested: Experiment, { isCurrent, isKept, atUs }: RecordOptions): Promise<boolean> {
-    const source = sourceOf(isCurrent)
-    // The host stops the earlier simulation by itself.
-    recording.value = null
-    closeRun()
-    const own = (recording.value = { experiment: requested, isDraft: source !== null })
-    const isWanted = (): boolean =>
-      recording.value === own && workbench.mode === 'empty' && !replay.isLoading && !draft.isLab
-    try {
-      const id = await runs.cancellable(apiClient().request('runs.preview', requested))
-      if (isKept && isWanted()) await apiClient().request('runs.keep', id)
-      if (!isWanted()) return false
-      draftRun.value = source && { runId: id, draft: source }
-      await (isKept ? replay.open(id, atUs) : replay.openPreview(id, atUs))
-      return workbench.runId === id
-    } catch (error) {
-      if (isWanted()) throw error
-      return false
-    } finally {
-      if (recording.value === own) recording.value = null
-    }
-  }
-
-  function stopRecording(): void {
-    if (recording.value !== null && runs.task?.kind === 'simulating') runs.cancel().catch(notices.showError)
-    recording.value = null
+  /** Shows the simulation of an experiment, which ends the run in progress. Resolves to whether it is shown. */
+  function record(requested: Experiment, { isCurrent, isKept, ...cue }: RecordOptions): Promise<boolean> {
+    // A run in progress takes its experiment with it.
+    const source = sourceOf(isCurrent && !session.isActive)
+    const left = notices.attempt(session.leave)
+    const isWanted = (): boolean => place.source.kind === 'recorded' && place.source.run === run
+    const run: RequestedRun = requestedRun(async () => {
+      await left
+      // The host stops an earlier simulation for a later one.
+      if (!isWanted()) throw new Cancelled()
+      const id = await runs.simulate(requested, () => isKept && isWanted())
+      if (isWanted()) draftRun.value = source && { runId: id, draft: source }
+      return id
+    })
+    selection.clear()
+    return replay.show({ run, isPreview: !isKept, experiment: source === null ? requested : undefined }, cue)
   }
 
   /** Takes a saved or failed run off the workbench. It stays in the library, and a run in progress goes on. */
   function closeRun(): void {
-    stopRecording()
+    if (replay.isLoading && runs.task?.kind === 'simulating') runs.cancel().catch(notices.showError)
+    if (place.tab === null) place.adjust({ tab: stage.view })
     replay.close()
-    if (session.state !== null && !session.isActive) session.dismiss()
     selection.clear()
   }
 
@@ -175,7 +154,7 @@ export const useEditor = defineStore('editor', () => {
     () => draft.latestEdit!,
     ({ before }) => {
       const isOwn = draftRun.value?.runId === workbench.runId && draftRun.value.draft === before
-      if (workbench.mode !== 'empty' && !isOwn && !isBlank(before))
+      if (workbench.hasRun && !isOwn && !isBlank(before))
         notices.notify(t('editor.replaced'), { label: t('editor.undo'), run: () => draft.replace(before) })
       closeRun()
     },
@@ -189,11 +168,20 @@ export const useEditor = defineStore('editor', () => {
   watch(
     () => runs.removedId,
     (id) => {
-      if (id !== null && id === workbench.runId) closeRun()
+      if (id !== null && (id === replay.id || id === workbench.runId)) closeRun()
+      else if (id === place.compared?.id) place.adjust({ compared: null })
     },
     { flush: 'sync' },
   )
+  // A run that could not be opened does not follow the user to another screen.
+  watch(
+    () => place.route.view,
+    () => {
+      if (replay.error !== null) closeRun()
+      else if (replay.beside.error !== null) place.adjust({ compared: null })
+    },
+  )
 
-  const state = { experiment, protocol, rejected, problems, invalidFields, lock, isStarting, isBusy }
+  const state = { experiment, protocol, rejected, problems, invalidFields, lock, isBusy }
   return { ...state, start, finishAndEdit, record, closeRun }
 })

@@ -4,13 +4,11 @@ import { computed, shallowRef, watch } from 'vue'
 import type { CatalogueText } from '../../../core/text/catalogue-text.ts'
 import { useWorkbench } from './workbench.ts'
 import { describeLastStep } from './last-step.ts'
-import { useSession } from './session.ts'
 import { useQuery } from '../host/use-query.ts'
 
 /** The pending messages and timers are available only while the run is paused. */
 export const useInFlight = defineStore('in-flight', () => {
   const workbench = useWorkbench()
-  const session = useSession()
   const isPaused = computed(() => !workbench.isPast && workbench.phase === 'paused')
 
   /** The description and start time of the last step. */
@@ -20,11 +18,11 @@ export const useInFlight = defineStore('in-flight', () => {
     subject: () => isPaused.value && workbench.runId,
     onData(found, before) {
       if (before === undefined || before.atUs === found.atUs) return
-      const description = describeLastStep(before, found, session.receivedMessages)
+      const description = describeLastStep(before, found, workbench.receivedMessages)
       step.value = description === null ? null : { description, sinceUs: before.atUs }
     },
   })
-  watch([isPaused, () => workbench.elapsedUs, () => session.receivedMessages], (_, [wasPaused]) => {
+  watch([isPaused, () => workbench.elapsedUs, () => workbench.receivedMessages], (_, [wasPaused]) => {
     if (!isPaused.value) step.value = null
     else if (wasPaused) void retry()
   })

@@ -14,7 +14,6 @@ import type { NodeId } from '../../../core/model/identity.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { useOperations } from './operations.ts'
 import { useOwnRequest } from './own-request.ts'
-import { useReplay } from './replay.ts'
 import { useSession } from './session.ts'
 import { useWorkbench } from './workbench.ts'
 import { throttled } from '../../kit/scoped-timing.ts'
@@ -29,7 +28,6 @@ const togetherMs = 1
 
 export const useOnDisk = defineStore('on-disk', () => {
   const workbench = useWorkbench()
-  const replay = useReplay()
   /** The room for columns; see `DiskQuery`. */
   const width = ref(5)
   const upTo = ref<Subject | null>(null)
@@ -44,7 +42,7 @@ export const useOnDisk = defineStore('on-disk', () => {
     () =>
       table.value !== null &&
       revision.value !== null &&
-      !replay.isPlaying &&
+      !workbench.isPlayingBack &&
       data.value?.atUs !== playheadUs.value,
   )
   const { isWanted, want } = useDemand()

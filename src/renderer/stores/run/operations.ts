@@ -26,9 +26,7 @@ export const useOperations = defineStore('operations', () => {
    * The run whose recording is read: a saved run, or a running one whose buffered operations at the playhead have
    * expired.
    */
-  const recordedId = computed(() =>
-    workbench.mode === 'replay' || workbench.nowUs <= session.expired.untilUs ? workbench.runId : null,
-  )
+  const recordedId = computed(() => (workbench.nowUs <= workbench.storedUntilUs ? workbench.runId : null))
 
   const { data: recorded } = useQuery(
     'runs.window',
@@ -46,7 +44,7 @@ export const useOperations = defineStore('operations', () => {
 
   /** The invocations and completions, in time order. In a recorded run, some may be later than the playhead. */
   const events = computed<readonly TraceEvent[]>(() =>
-    recordedId.value !== null ? (recorded.value?.events ?? []) : session.operations,
+    recordedId.value !== null ? (recorded.value?.events ?? []) : workbench.hasRun ? session.operations : [],
   )
   /** Whether a client without an event in `events` has sent no request. */
   const isComplete = computed(() =>

@@ -1,20 +1,39 @@
-/** The store for a recorded run on the workbench: its playhead, and the events around it. */
+/** The store for the recorded run that the place names, and for its playhead. */
+import { until } from '@vueuse/core'
 import { defineStore } from 'pinia'
-import { computed, ref, shallowRef } from 'vue'
+import { computed, markRaw, proxyRefs, ref, shallowRef } from 'vue'
 import type { RunDetail } from '../../../contract/run.ts'
 import type { MessageSample } from '../../../contract/session.ts'
 import type { BranchChange } from '../../../core/debug/branch/branch.ts'
 import { apiClient } from '../../api/api-client.ts'
-import { useComparedRun } from './compared-run.ts'
-import { createOpenedRun } from './opened-run.ts'
-import { MessagePrefetcher } from './message-prefetcher.ts'
+import { useQuery } from '../host/use-query.ts'
 import { useRuns } from '../library/runs.ts'
+import { Cancelled } from '../ui/notices.ts'
+import { requestedRun, usePlace, type RequestedRun, type Source } from '../ui/place.ts'
+import { MessagePrefetcher } from './message-prefetcher.ts'
+import { useOpenedRun } from './opened-run.ts'
+import { useSelection } from './selection.ts'
+import { useSession } from './session.ts'
+
+/** How a run opens: by default paused at its end. */
+export interface Cue {
+  readonly atUs?: number | undefined | ((opened: RunDetail) => number | null | undefined)
+  readonly plays?: boolean
+}
+
+type RecordedSource = Extract<Source, { kind: 'recorded' }>
+type Notes = Required<Pick<RunDetail, 'notes' | 'about'>>
+
+/** Null if the user has cancelled. */
+function make(run: RequestedRun): Promise<string | null> {
+  return run.make().catch((error: unknown) => (error instanceof Cancelled ? null : Promise.reject(error)))
+}
 
 export const useReplay = defineStore('replay', () => {
-  const run = createOpenedRun()
+  const place = usePlace()
   const runs = useRuns()
-  const comparedRun = useComparedRun()
-  const { detail, feedWindow, faultEvents, isLoading } = run
+  const selection = useSelection()
+  const session = useSession()
   const timeUs = ref(0)
   const isPlaying = ref(false)
   const speed = ref(1)
@@ -24,69 +43,123 @@ export const useReplay = defineStore('replay', () => {
   const isSaving = ref(false)
   /** During playback, the messages sent since the previous frame. */
   const messages = shallowRef<MessageSample>({ sample: [], of: 0 })
+  const keptId = ref<string | null>(null)
+  const savedNotes = shallowRef<Notes | null>(null)
+  let cue: Cue = {}
+
+  const source = computed(() => (place.source.kind === 'recorded' ? place.source : null))
+  const made = useQuery(make, () => (typeof source.value?.run === 'object' ? [source.value.run] : null), {
+    isLong: true,
+  })
+  /** The run that is asked for, once it has an id. */
+  const id = computed(() => {
+    if (source.value === null) return session.savedId
+    const { run, parentId = null } = source.value
+    return typeof run === 'string' ? run : (made.data.value ?? parentId)
+  })
+  const opened = useOpenedRun(
+    () => id.value,
+    () => timeUs.value,
+    { initialUs, onOpened, interimId: () => source.value?.parentId },
+  )
+  const besideId = (): string | null =>
+    place.tab === 'compare' && place.compared?.kind === 'run' ? place.compared.id : null
+  /** The second run of a pair, which shares the time axis and the playhead. */
+  const beside = markRaw(proxyRefs(useOpenedRun(besideId, () => timeUs.value)))
+
+  const detail = computed(() => opened.detail.value && { ...opened.detail.value, ...savedNotes.value })
   const isOpen = computed(() => detail.value !== null)
-  const previewId = ref<string | null>(null)
-  /** The open run is a simulation that is not in the library. */
-  const isPreview = computed(() => detail.value?.summary.id === previewId.value)
+  const isLoading = computed(() => made.pending.value || opened.isLoading.value)
+  const error = computed(() => made.error.value ?? opened.error.value)
+  const isPreview = computed(
+    () => source.value?.isPreview === true && (id.value === null || id.value !== keptId.value),
+  )
   /** With two runs side by side, the longer one sets the end. */
-  const endUs = computed(() => Math.max(run.endUs.value, comparedRun.endUs))
+  const endUs = computed(() => Math.max(opened.endUs.value, beside.endUs))
   let prefetcher: MessagePrefetcher | null = null
 
-  /** Opens a run at `atUs`, by default at its end. */
-  async function open(id: string, atUs?: number): Promise<void> {
-    close()
-    await run.open(id, (opened) => {
-      prefetcher = new MessagePrefetcher(id)
-      return (timeUs.value = atUs ?? opened.summary.durationUs)
-    })
+  /** A session that has just been saved opens at the time that was shown. */
+  function initialUs(run: RunDetail): number {
+    const atUs = source.value === null ? selection.pinnedUs : cue.atUs
+    return (typeof atUs === 'function' ? atUs(run) : atUs) ?? run.summary.durationUs
   }
 
-  function openPreview(id: string, atUs?: number): Promise<void> {
-    previewId.value = id
-    return open(id, atUs)
+  function onOpened(run: RunDetail): void {
+    savedNotes.value = null
+    prefetcher = new MessagePrefetcher(run.summary.id)
+    seek(initialUs(run))
+    isPlaying.value = cue.plays === true
+    selection.pinnedUs = null
+    if (session.savedId === run.summary.id) session.release()
+  }
+
+  /** Makes a run the place's source. Resolves to whether it is shown, once that is settled. */
+  async function show(next: Omit<RecordedSource, 'kind'>, nextCue: Cue = {}): Promise<boolean> {
+    cue = nextCue
+    if (next.run !== id.value || error.value !== null) {
+      place.adjust({ source: { kind: 'recorded', ...next }, compared: null })
+      isPlaying.value = false
+      if (!session.isActive) session.dismiss()
+      void error.value?.retry()
+    } else if (source.value === null || made.pending.value)
+      place.adjust({ source: { kind: 'recorded', ...next } })
+    if (next.run === detail.value?.summary.id && cue.atUs !== undefined) seek(initialUs(detail.value))
+    const own = place.source
+    await until(() => place.source !== own || !isLoading.value).toBe(true)
+    return place.source === own && isOpen.value
+  }
+
+  /** Shows the run that a command makes of the open one. That one stays meanwhile, and if the command fails. */
+  async function derive(
+    command: (parentId: string) => Promise<{ readonly id: string }>,
+    nextCue: Cue = {},
+  ): Promise<void> {
+    const parentId = detail.value!.summary.id
+    const derived = keep().then(() => runs.cancellable(command(parentId)))
+    const run = requestedRun(() =>
+      derived.then(
+        (child) => child.id,
+        () => parentId,
+      ),
+    )
+    await Promise.all([derived, show({ run, parentId }, nextCue)])
+  }
+
+  /** Creates a branch at the playhead. By default playback goes on there, if it was playing. */
+  function branch(change: BranchChange, nextCue?: Cue): Promise<void> {
+    const atUs = Math.round(timeUs.value)
+    return derive(
+      (parentId) => apiClient().request('runs.branch', parentId, atUs, change),
+      nextCue ?? { atUs, plays: isPlaying.value },
+    )
   }
 
   /** Saves the open run in the library, if it is a preview. */
   async function keep(): Promise<void> {
     if (!isPreview.value) return
-    const id = previewId.value!
-    await apiClient().request('runs.keep', id)
-    if (previewId.value === id) previewId.value = null
+    const previewId = id.value!
+    await apiClient().request('runs.keep', previewId)
+    keptId.value = previewId
   }
 
   /** Updates the open run after its notes were saved. */
-  function applySavedNotes(id: string, saved: Required<Pick<RunDetail, 'notes' | 'about'>>): void {
-    if (previewId.value === id) previewId.value = null
-    if (detail.value?.summary.id === id) detail.value = { ...detail.value, ...saved }
+  function applySavedNotes(runId: string, saved: Notes): void {
+    if (detail.value?.summary.id !== runId) return
+    keptId.value = runId
+    savedNotes.value = saved
   }
 
-  /** Creates a branch at the playhead and shows it in place of this run. Playback goes on, if it was playing. */
-  async function branch(change: BranchChange): Promise<void> {
-    const atUs = Math.round(timeUs.value)
-    const parentId = detail.value!.summary.id
-    const wasPlaying = isPlaying.value
-    isPlaying.value = false
-    if (isPreview.value) await keep()
-    const { id } = await runs.cancellable(apiClient().request('runs.branch', parentId, atUs, change))
-    // The user has opened something else meanwhile; the branch is in Runs.
-    if (detail.value?.summary.id !== parentId) return
-    await run.switchTo(id, () => {
-      prefetcher = new MessagePrefetcher(id)
-      return (timeUs.value = atUs)
-    })
-    if (detail.value?.summary.id === id) isPlaying.value = wasPlaying
-  }
-
+  /** Returns to the run in progress, or else to the draft. */
   function close(): void {
-    run.close()
+    place.adjust({ source: { kind: 'current' }, compared: null })
+    if (!session.isActive) session.dismiss()
+    cue = {}
     isPlaying.value = false
     timeUs.value = 0
   }
 
   function seek(toUs: number): void {
     timeUs.value = Math.max(0, Math.min(endUs.value, toUs))
-    run.loadAround(timeUs.value)
-    comparedRun.loadAround(timeUs.value)
   }
 
   /** Advances the playhead. */
@@ -102,30 +175,11 @@ export const useReplay = defineStore('replay', () => {
     isPlaying.value = !isPlaying.value
   }
 
-  const state = {
-    detail,
-    feedWindow,
-    faultEvents,
-    isLoading,
-    timeUs,
-    isPlaying,
-    speed,
-    messages,
-    isOpen,
-    isPreview,
-    endUs,
-  }
-  return {
-    ...state,
-    isSaving,
-    open,
-    openPreview,
-    keep,
-    applySavedNotes,
-    branch,
-    close,
-    seek,
-    advance,
-    togglePlaying,
-  }
+  const { feedWindow, faultEvents } = opened
+  const isCancelled = computed(() => made.data.value === null && !made.pending.value)
+  const status = { id, isOpen, isPreview, isLoading, isCancelled, isSaving, error, makeAgain: made.retry }
+  const playback = { timeUs, endUs, isPlaying, speed, messages, seek, advance, togglePlaying }
+  const open = (run: string, atUs?: Cue['atUs']): Promise<boolean> => show({ run }, { atUs })
+  const commands = { show, open, derive, branch, keep, applySavedNotes, close }
+  return { detail, feedWindow, faultEvents, beside, ...status, ...playback, ...commands }
 })

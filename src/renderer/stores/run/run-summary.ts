@@ -39,7 +39,7 @@ export const useRunSummary = defineStore('run-summary', () => {
   )
   const events = useSummaryEvents()
   const summary = computed<RunNarrative | null>(() => {
-    if (workbench.protocol === null || workbench.mode === 'empty') return null
+    if (workbench.protocol === null || !workbench.hasRun) return null
     if (stored.value !== undefined) return stored.value
     const { experiment, elapsedUs: endUs, measures, verdicts } = workbench
     const counterexample = witness.value.operations

@@ -34,6 +34,8 @@ const shownPhases: readonly SessionState['phase'][] = ['starting', 'running', 'p
 const isUnderway = (state: SessionState | null): boolean =>
   state?.phase === 'running' || state?.phase === 'paused'
 
+const hasEnded = ({ phase }: SessionState): boolean => phase === 'done' || phase === 'failed'
+
 function requestStart(experiment: Experiment, program?: Program, speed?: number): Promise<SessionState> {
   const client = apiClient()
   if (program !== undefined) return client.request('session.launch', experiment, program)
@@ -63,11 +65,18 @@ export const useSession = defineStore('session', () => {
   const lateBatchCount = shallowRef(0)
   /** Counts the frames in which some node has synced its disk. */
   const syncedFrameCount = shallowRef(0)
-  const isActive = computed(() => {
-    const phase = state.value?.phase
-    return phase !== undefined && phase !== 'done' && phase !== 'failed'
+  const isActive = computed(() => state.value !== null && !hasEnded(state.value))
+  const changeCount = shallowRef(0)
+  /** The user has asked for another run, or for none, and the host is not ready yet. */
+  const isChanging = computed(() => changeCount.value > 0)
+  const acceptsFaults = computed(() => isUnderway(state.value) && !isChanging.value)
+  const releasedId = shallowRef<string | null>(null)
+  /** The run once it is saved, until it is dismissed or the next one starts. */
+  const savedId = computed(() => {
+    if (isChanging.value) return null
+    if (state.value === null) return releasedId.value
+    return state.value.phase === 'done' ? state.value.runId : null
   })
-  const acceptsFaults = computed(() => isUnderway(state.value))
   /** The runs that were cleared or replaced, so that a late frame or response cannot bring one back. */
   const dismissedRunIds = new Set<string>()
   /** Settles when the host has answered the latest request to start or discard a run. */
@@ -80,10 +89,11 @@ export const useSession = defineStore('session', () => {
   const acknowledgeLater = whileInScope(acknowledge)
   const listen = (): (() => void) => apiClient().listen('session', receive)
 
-  /** Catches up with a run that is already in progress. */
-  async function load(): Promise<void> {
+  /** Catches up with the host's run. The host keeps its last one, even if the user has closed it. */
+  async function load({ wantsEnded = true } = {}): Promise<void> {
     const frame = await apiClient().request('session.get')
     if (frame === null) return
+    if (!wantsEnded && hasEnded(frame.state)) return void dismissedRunIds.add(frame.state.runId)
     if (state.value === null) return handleFrames(frame)
     // A streamed frame arrived first. It has only changes, not the earlier state.
     if (state.value.runId !== frame.state.runId) return
@@ -151,9 +161,20 @@ export const useSession = defineStore('session', () => {
 
   /** Clears a finished or discarded run from the workbench. */
   function dismiss(): void {
+    releasedId.value = null
+    dropFrames()
+  }
+
+  function dropFrames(): void {
     if (state.value !== null) dismissedRunIds.add(state.value.runId)
     state.value = null
     clear()
+  }
+
+  /** Frees the frames of a saved run, once its recording is shown instead. */
+  function release(): void {
+    releasedId.value = savedId.value
+    dropFrames()
   }
 
   /** Null if the host has no run, and undefined if it does not answer. */
@@ -192,18 +213,37 @@ export const useSession = defineStore('session', () => {
   }
 
   /**
-   * Starts a run in place of the current one; false if a later start came while it waited. The host gets one start at a
-   * time, because it would discard the first run for the second without a frame that says so.
+   * Ends the current run and goes on with `next`; false if a later change came while it waited. The host gets one start at
+   * a time, because it would discard the first run for the second without a frame that says so.
    */
-  async function start(experiment: Experiment, program?: Program, speed?: number): Promise<boolean> {
+  async function change(endRun: () => Promise<void>, next: () => unknown): Promise<boolean> {
     const number = ++startCount
-    await lastChange
-    if (number === startCount && isActive.value) await end()
-    await lastChange
-    if (number !== startCount) return false
-    const replacedId = state.value?.runId
-    await asLastChange(requestStart(experiment, program, speed).then((run) => showStarted(run, replacedId)))
-    return true
+    changeCount.value++
+    try {
+      await lastChange
+      if (number === startCount && isActive.value) await endRun()
+      await lastChange
+      if (number !== startCount) return false
+      await next()
+      return true
+    } finally {
+      changeCount.value--
+    }
+  }
+
+  function start(experiment: Experiment, program?: Program, speed?: number): Promise<boolean> {
+    return change(end, () => {
+      const replacedId = state.value?.runId
+      return asLastChange(
+        requestStart(experiment, program, speed).then((run) => showStarted(run, replacedId)),
+      )
+    })
+  }
+
+  /** Ends and dismisses the run, even one that is still being started. With `saves`, a repeatable one is saved too. */
+  async function leave({ saves = false } = {}): Promise<void> {
+    if (isActive.value || isChanging.value)
+      await change(saves ? finishAndWait : end, () => isActive.value || dismiss())
   }
 
   function showStarted(started: SessionState, replacedId: string | undefined): void {
@@ -287,7 +327,10 @@ export const useSession = defineStore('session', () => {
     acceptsFaults,
     ...commands,
     finishAndWait,
-    end,
+    isChanging,
+    savedId,
+    leave,
+    release,
     listen,
     load,
     handleFrames,

@@ -1,16 +1,14 @@
 /** The store for the workbench's open tab. */
 import { defineStore } from 'pinia'
-import { computed, ref, shallowRef } from 'vue'
+import { computed, ref, shallowRef, watch } from 'vue'
 import type { RunDetail } from '../../../contract/run.ts'
 import { driverCapabilities } from '../../../core/experiment/experiment.ts'
 import { useNavigation } from '../ui/navigation.ts'
 import { useSettings } from '../ui/settings.ts'
 import { useSelection } from './selection.ts'
 import { useWorkbench } from './workbench.ts'
-
-/** The tabs, in order. */
-export const stageViews = ['setup', 'board', 'cluster', 'summary', 'timeline', 'compare'] as const
-export type StageView = (typeof stageViews)[number]
+import { stageViews, usePlace, type StageView } from '../ui/place.ts'
+import { useReplay } from './replay.ts'
 
 /** The tabs that show a run. The others show its experiment, which in a lab the step chooses. */
 const runViews: readonly StageView[] = ['cluster', 'summary', 'timeline']
@@ -35,13 +33,15 @@ export const useStageView = defineStore('stage-views', () => {
   const settings = useSettings()
   const selection = useSelection()
   const workbench = useWorkbench()
-  const chosen = ref<StageView>('setup')
+  const place = usePlace()
+  const replay = useReplay()
+  const chosen = computed(() => place.tab ?? (isCodeCounterexample(replay.detail) ? 'board' : 'summary'))
   /** Set while a lab shows a step that has a comparison. */
   const comparesInLab = ref(false)
   const views = computed((): readonly StageView[] => {
     // The editor's code is no part of the experiment until it loads.
     const hasBoard =
-      workbench.experiment.code !== undefined || (chosen.value === 'board' && workbench.mode === 'empty')
+      workbench.experiment.code !== undefined || (chosen.value === 'board' && !workbench.hasRun)
     if (navigation.runAccess !== 'guided') return stageViews.filter((name) => hasBoard || name !== 'board')
     return comparesInLab.value ? [...runViews, 'compare'] : runViews
   })
@@ -56,10 +56,8 @@ export const useStageView = defineStore('stage-views', () => {
   /** The open tab's element, of which Export saves an image. */
   const element = shallowRef<HTMLElement | null>(null)
 
-  function show(next: StageView): void {
-    chosen.value = next
-    if (next !== 'summary') selection.counterexampleRun = null
-  }
+  const show = (tab: StageView): void => place.go({ tab })
+  watch(view, (tab) => tab !== 'summary' && (selection.counterexampleRun = null))
 
   /** Switches to the previous or next tab, wrapping around. */
   function cycle(direction: 1 | -1): void {

@@ -2,9 +2,8 @@
 import { defineStore } from 'pinia'
 import { computed, watch, type ComputedRef } from 'vue'
 import { createTimeAxis } from '../../kit/time-axis.ts'
-import { slidingWindowUs, useWorkbench } from './workbench.ts'
-import { useReplay } from './replay.ts'
-import { useSession } from './session.ts'
+import { slidingWindowUs } from './shown-run.ts'
+import { useWorkbench } from './workbench.ts'
 
 export interface Span {
   readonly fromUs: number
@@ -28,8 +27,6 @@ export const useTimeView = defineStore('time-view', createTimeView)
 
 function createTimeView(): TimeViewState {
   const workbench = useWorkbench()
-  const session = useSession()
-  const replay = useReplay()
   const axis = createTimeAxis(
     () => ({ from: 0, to: workbench.endUs }),
     () => shortestUs,
@@ -38,7 +35,7 @@ function createTimeView(): TimeViewState {
   const span = computed<Span>(() => ({ fromUs: axis.window.value.from, untilUs: axis.window.value.to }))
   const lengthUs = computed(() => span.value.untilUs - span.value.fromUs)
   /** The playhead is at the newest time of a run in progress. */
-  const isAtNow = computed(() => session.isActive && !workbench.isPast)
+  const isAtNow = computed(() => workbench.isAtNow)
 
   /** Shows a window of that length around the playhead. */
   function showPlayhead(length: number): void {
@@ -58,16 +55,16 @@ function createTimeView(): TimeViewState {
   watch(
     () => ({
       id: workbench.runId,
-      parentId: replay.detail?.parent?.id,
+      parentId: workbench.record?.parent?.id,
       endUs: workbench.endUs,
-      isActive: session.isActive,
+      isActive: workbench.isInProgress,
     }),
     (run, before) => {
       // A branch and its parent share their past, so the window stays.
       const isRelated = run.parentId === before.id || before.parentId === run.id
       if (run.id !== before.id && !isRelated) return reset()
       const outgrew = before.endUs <= slidingWindowUs && run.endUs > slidingWindowUs
-      if (outgrew && workbench.mode === 'session' && axis.isWhole.value) showPlayhead(slidingWindowUs)
+      if (outgrew && run.isActive && axis.isWhole.value) showPlayhead(slidingWindowUs)
       const ended = before.isActive && !run.isActive && !workbench.isPast
       if (ended && lengthUs.value === slidingWindowUs) axis.showAll()
     },

@@ -15,7 +15,6 @@ import { bandOf, plannedBands, type FaultBand } from './fault-bands.ts'
 
 /** The run on the workbench, or any recorded one. */
 export interface TimelineRun {
-  readonly mode: 'empty' | 'session' | 'replay'
   readonly phase: SessionState['phase'] | null
   readonly runId: string | null
   readonly experiment: Experiment
@@ -38,7 +37,6 @@ export function recordedRun(
   const baseLatencyIds = baseLatencyFaultIds(experiment.faults, faultEvents)
   const durationUs = summary.durationUs
   return {
-    mode: 'replay',
     phase: 'done',
     runId: summary.id,
     experiment,
@@ -78,10 +76,10 @@ export function bandsOf(run: TimelineRun): readonly FaultBand[] {
 }
 
 export function plannedBandsOf(
-  { mode, phase, experiment, elapsedUs, endUs }: TimelineRun,
+  { phase, experiment, elapsedUs, endUs }: TimelineRun,
   isHidden: (fault: FaultAction) => boolean = () => false,
 ): FaultBand[] {
-  if (mode === 'replay' || phase === 'done') return []
+  if (phase === 'done') return []
   const planned = experiment.faults.filter((fault) => !isBaseLatency(fault) && !isHidden(fault))
   return plannedBands(experiment, planned, elapsedUs, endUs)
 }

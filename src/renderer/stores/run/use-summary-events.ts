@@ -4,7 +4,6 @@ import { mergeWindows, summaryWindowQueries } from '../../../contract/summary-wi
 import type { TraceEvent } from '../../../core/trace/event.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { useWorkbench } from './workbench.ts'
-import { useReplay } from './replay.ts'
 import { useQuery } from '../host/use-query.ts'
 
 /**
@@ -13,12 +12,7 @@ import { useQuery } from '../host/use-query.ts'
  */
 export function useSummaryEvents(): ComputedRef<readonly TraceEvent[]> {
   const workbench = useWorkbench()
-  const replay = useReplay()
-  const longRunId = computed(() =>
-    replay.detail !== null && replay.feedWindow.events.length < replay.feedWindow.of
-      ? replay.detail.summary.id
-      : null,
-  )
+  const longRunId = computed(() => (workbench.partialFeedOf !== null ? workbench.runId : null))
   async function read(id: string): Promise<readonly TraceEvent[]> {
     const queries = summaryWindowQueries(workbench.measures?.downtimes ?? [])
     const windows = await Promise.all(queries.map((query) => apiClient().request('runs.window', id, query)))

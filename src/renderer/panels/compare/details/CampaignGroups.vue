@@ -8,7 +8,7 @@ import Icon from '../../../kit/Icon.vue'
 import { currentLanguage, localize, t } from '../../../kit/text.ts'
 
 /** Violations grouped by check. A click replays the first run of a group and opens it at the violation. */
-const { state } = defineProps<{ state: CampaignState; isOpening: boolean }>()
+const { state } = defineProps<{ state: CampaignState }>()
 const emit = defineEmits<{ open: [group: ViolationGroup] }>()
 const hasViolation = computed(() =>
   state.result.groups.some(({ check, promised }) => promised || isLivenessCheck(check)),
@@ -52,8 +52,6 @@ function subtitleOf({ check, runs, promised, first }: ViolationGroup): string {
         <button
           class="button"
           type="button"
-          :disabled="isOpening"
-          :title="isOpening ? t('campaign.whyOpening') : undefined"
           :aria-label="`${t('campaign.show')}: ${titleOf(group)}`"
           @click="emit('open', group)"
         >

@@ -10,8 +10,10 @@ import NumberField from '../../../kit/NumberField.vue'
 import { t } from '../../../kit/text.ts'
 import { useOpenComparison } from '../../../stores/actions/use-open-comparison.ts'
 import { useNotices } from '../../../stores/ui/notices.ts'
+import { usePlace } from '../../../stores/ui/place.ts'
 
 const { state, names } = defineProps<{ state: CampaignState; names: readonly RowLabel[] }>()
+const place = usePlace()
 const notices = useNotices()
 const openComparison = useOpenComparison()
 const choices = computed(() =>
@@ -29,9 +31,11 @@ async function open(): Promise<void> {
   const save = (row: string): Promise<string> =>
     apiClient().request('campaigns.keep', state.result.cells[Number(row)]!.settings, seed.value)
   isOpening.value = true
-  await notices.attempt(async () =>
-    openComparison.pair({ left: await save(rows.value[0]!), right: await save(rows.value[1]!) }),
-  )
+  const isLast = place.claim()
+  await notices.attempt(async () => {
+    const pair = { left: await save(rows.value[0]!), right: await save(rows.value[1]!) }
+    if (isLast()) await openComparison.pair(pair)
+  })
   isOpening.value = false
 }
 </script>

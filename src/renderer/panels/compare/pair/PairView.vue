@@ -5,9 +5,6 @@ import { findProtocolInfo } from '../../../../core/protocol/protocol-info-of.ts'
 import { resultPage, type ResultPage } from '../../../../core/report/result/result-page.ts'
 import { nodeSpans } from '../../../../core/trace/node-spans.ts'
 import { currentLanguage, t } from '../../../kit/text.ts'
-import { useNavigation } from '../../../stores/ui/navigation.ts'
-import { useNotices } from '../../../stores/ui/notices.ts'
-import { useComparedRun } from '../../../stores/run/compared-run.ts'
 import { replayedAppearance } from '../../../stores/run/replayed-frame.ts'
 import { useReplay } from '../../../stores/run/replay.ts'
 import ResultChart from '../../result/ResultChart.vue'
@@ -33,19 +30,17 @@ import DifferenceTable from './DifferenceTable.vue'
 import { differingSpans } from './differing-spans.ts'
 import DivergenceRow from './DivergenceRow.vue'
 import { useSharedDeadline } from './use-shared-deadline.ts'
-import { useStageView } from '../../../stores/run/stage-views.ts'
 import { useQuery } from '../../../stores/host/use-query.ts'
 import ReadFailure from '../../../kit/ReadFailure.vue'
+import { usePlace } from '../../../stores/ui/place.ts'
 
 /** Two runs, labelled A and B, with a shared time axis and playhead. A is the workbench's run. */
 const { left, right } = defineProps<{ left: string; right: string }>()
 const replay = useReplay()
-const comparedRun = useComparedRun()
+const comparedRun = replay.beside
+const place = usePlace()
 const selection = useSelection()
 const view = useTimeView()
-const notices = useNotices()
-const navigation = useNavigation()
-const stage = useStageView()
 const openRun = useOpenRun()
 const openComparison = useOpenComparison()
 const comparison = useComparison()
@@ -63,6 +58,7 @@ const isLoaded = computed(
 const { details, error, ownMs, chosenMs } = useSharedDeadline(() =>
   isLoaded.value ? [replay.detail!, comparedRun.detail!] : [],
 )
+const failure = computed(() => replay.error ?? comparedRun.error ?? error.value)
 const pair = computed(() =>
   details.value.map((detail, i) => {
     const { feedWindow, faultEvents } = i === 0 ? replay : comparedRun
@@ -103,15 +99,6 @@ const differing = computed(() => {
 })
 
 /** The playhead starts where the worse run shows its damage, unless the user was already viewing a time in one of them. */
-let preservedUs: number | null = null
-watch(
-  () => [left, right] as const,
-  async ([, second]) => {
-    preservedUs = replay.timeUs < (replay.detail?.summary.durationUs ?? 0) ? replay.timeUs : null
-    await comparedRun.open(second, () => replay.timeUs).catch(exitWithError)
-  },
-  { immediate: true },
-)
 watch(
   () => pages.value !== null && !awaitsDivergence.value,
   (isReady) => {
@@ -120,16 +107,13 @@ watch(
     const divergenceUs = divergence.value?.atUs ?? 0
     const focusUs =
       severityOf(worse!) === 0 ? divergenceUs : Math.max(divergenceUs, worse!.measures.impact?.fromUs ?? 0)
-    replay.seek(preservedUs ?? focusUs)
+    if (replay.timeUs >= replay.detail!.summary.durationUs) replay.seek(focusUs)
   },
 )
-onBeforeUnmount(() => {
-  comparedRun.close()
-  comparison.pairReport = null
-})
+onBeforeUnmount(() => (comparison.pairReport = null))
 
 function compareOverSeeds(): void {
-  if (changes.value === null) comparison.chosenPair = null
+  if (changes.value === null) place.go({ compared: null })
   else void openComparison.changes(pages.value![0].experiment, changes.value)
 }
 
@@ -138,23 +122,16 @@ function severityOf({ result, measures }: ResultPage): number {
   return (['lost', 'wrong'].includes(result.data.state) ? 2 : 0) + 1 - (measures.availability ?? 1)
 }
 
-function exitWithError(error: unknown): void {
-  notices.showError(error)
-  navigation.go({ view: 'runs' })
-  comparison.chosenPair = null
-}
-
-async function showCounterexample(id: string, atUs: number, check: string): Promise<void> {
-  await openRun(id, atUs)
+function showCounterexample(id: string, atUs: number, check: string): void {
+  void openRun(id, atUs, 'summary')
   selection.check = check
-  stage.show('summary')
 }
 </script>
 
 <template>
   <div class="bench">
     <div class="scroller">
-      <ReadFailure v-if="error" :error="error" />
+      <ReadFailure v-if="failure" :error="failure" />
       <p v-else-if="pages === null || report === null" class="empty" role="status">
         {{ t('compare.opening') }}
       </p>
