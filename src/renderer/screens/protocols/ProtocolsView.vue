@@ -2,7 +2,6 @@
 import { computed, ref, shallowRef, watch } from 'vue'
 import { appLinkPrefix } from '../../../contract/link-prefix.ts'
 import type { PlayState, PlayView } from '../../../core/lab/saved-play.ts'
-import { apiClient } from '../../api/api-client.ts'
 import { copyText } from '../../kit/copy-text.ts'
 import Icon from '../../kit/Icon.vue'
 import { currentLanguage, t } from '../../kit/text.ts'
@@ -66,7 +65,7 @@ function openRoute(): void {
   if (isDamaged) notices.showError(new AddressError(t('play.damagedLink')))
   const opening = ++openings.value
   const view = async (requested: PlayState): Promise<PlayView> => {
-    const shown = await apiClient().request('plays.view', id, requested, revision ?? null)
+    const shown = await plays.view(id, requested, revision)
     if (opening !== openings.value || navigation.route.view !== 'play') return shown
     if (revision !== undefined && revision !== shown.revision)
       notices.showError(new AddressError(t('play.unknownRevision')))
@@ -75,8 +74,7 @@ function openRoute(): void {
     if (shown.state.step === shown.play.script.length - 1) plays.noteFinished(id)
     return shown
   }
-  const experiment: PlaySource['experiment'] = (at) =>
-    apiClient().request('plays.experiment', id, at, revision ?? null)
+  const experiment: PlaySource['experiment'] = (at) => plays.experiment(id, at, revision)
   opened.value = { id, source: { start, view, experiment } }
   remember(id, revision, state)
 }

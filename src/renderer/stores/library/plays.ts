@@ -1,6 +1,7 @@
 import { defineStore } from 'pinia'
 import { shallowRef } from 'vue'
 import type { ProtocolPlays } from '../../../core/lab/saved-play.ts'
+import type { PlayState } from '../../../core/lab/saved-play.ts'
 import { apiClient } from '../../api/api-client.ts'
 import type { ScreenRoute } from '../ui/place.ts'
 import { useSettings } from '../ui/settings.ts'
@@ -18,6 +19,11 @@ export const usePlays = defineStore('plays', () => {
     if (protocols.value.length === 0) protocols.value = await apiClient().request('plays.list')
   }
 
+  const view = (id: string, state: PlayState, revision: string | null = null) =>
+    apiClient().request('plays.view', id, state, revision)
+  const experiment = (id: string, state: PlayState, revision: string | null = null) =>
+    apiClient().request('plays.experiment', id, state, revision)
+
   const finished = (): string[] => settings.getPreference<string>(finishedPreference, '').split(' ')
   const isFinished = (id: string): boolean => finished().includes(id)
 
@@ -27,5 +33,5 @@ export const usePlays = defineStore('plays', () => {
     settings.setPreference(finishedPreference, [...finished(), id].join(' ').trim()).catch(() => undefined)
   }
 
-  return { protocols, lastRoute, load, isFinished, noteFinished }
+  return { protocols, lastRoute, load, view, experiment, isFinished, noteFinished }
 })
