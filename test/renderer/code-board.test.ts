@@ -1,3 +1,4 @@
+import { flushPromises } from '@vue/test-utils'
 import { expect, test } from 'vitest'
 import type { FoundPlay } from '../../src/contract/code-board.ts'
 import { stateChanges, stateTree } from '../../src/core/code/node-state.ts'
@@ -12,6 +13,11 @@ import {
   withFailure,
   withMoves,
 } from '../../src/renderer/stores/code-board/kept-plays.ts'
+import { useCodeBoard } from '../../src/renderer/stores/code-board/use-code-board.ts'
+import { useFailedReads } from '../../src/renderer/stores/host/failed-reads.ts'
+import { fakeApp } from './fake-app.ts'
+import { inSetup, installApp } from './mounted.ts'
+import { runDetail } from './samples.ts'
 
 test('the tree opens the path to each change, lists a deleted field, and folds the rest', () => {
   const [before, after] = [{ b: 2, c: 1 }, { c: 1 }].map((data, i) =>
@@ -95,4 +101,31 @@ test('skipped moves and a stall are undecided, not passed', () => {
     answerOf(playOf({ ...found, kind: 'liveness' }), replay),
     answerOf(playOf({ ...found, recurs: false }), replay),
   ]).toEqual(['ok', 'unknown', 'unknown', 'unknown'])
+})
+
+test.each([
+  ['is shown', [runDetail().summary], 'Refused.'],
+  ['only ends it if the run is deleted', [], undefined],
+])('the search for fewer moves goes on in slices, and a failure %s', async (_, library, message) => {
+  const slices = ['abc', 'ab', 'a'].map((moves) => ({
+    ...failure(runDetail().summary.id, moves.split('')),
+    isMinimal: false,
+  }))
+  const kept = withFailure(noPlays, slices.shift()!)
+  installApp(
+    fakeApp({
+      'code.getPlays': () => Promise.resolve({ kept, problem: null }),
+      'code.shrinkPlay': async () => slices.shift() ?? Promise.reject(new Error('Refused.')),
+      'runs.list': () => Promise.resolve(library),
+    }),
+  )
+  const board = inSetup(() =>
+    useCodeBoard(() => ({ owner: 'own', file: 'own.ts', source: '', requirements: null, isEditable: true })),
+  )
+  await flushPromises()
+  expect([board.shorter?.moves, board.isShrinking, useFailedReads().unplaced?.message]).toEqual([
+    ['a'],
+    false,
+    message,
+  ])
 })

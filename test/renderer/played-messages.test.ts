@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import type { MessageQuery } from '../../src/contract/run.ts'
 import { validateParameters } from '../../src/contract/channels.ts'
 import { MessagePrefetcher } from '../../src/renderer/stores/run/message-prefetcher.ts'
+import { useNotices } from '../../src/renderer/stores/ui/notices.ts'
 import { fakeApp } from './fake-app.ts'
 import { installApp } from './mounted.ts'
 
@@ -64,4 +65,14 @@ test('a message that is already in flight when playback begins is shown once', a
     await flushPromises()
   }
   expect(seen).toEqual([1])
+})
+
+test('a playback whose messages cannot be read says so once', async () => {
+  const app = installApp(fakeApp({ 'runs.messages': () => Promise.reject(new Error('Refused.')) }))
+  const messages = new MessagePrefetcher('run-1')
+  for (const atUs of [0, 1_000_000]) {
+    messages.between(atUs, atUs + frameUs, 1_000_000)
+    await flushPromises()
+  }
+  expect([app.calls.length, useNotices().notices.map(({ text }) => text)]).toEqual([2, ['Refused.']])
 })

@@ -1,6 +1,7 @@
 /** Prefetches the messages of a recorded run during playback. */
 import type { MessageMark, MessageSample } from '../../../contract/session.ts'
 import { apiClient } from '../../api/api-client.ts'
+import { useNotices } from '../ui/notices.ts'
 
 /** Marks fetched per second of playback: eight per frame at 60 Hz. */
 const marksPerSecond = 480
@@ -16,6 +17,7 @@ export class MessagePrefetcher {
   /** The sampling ratio: the number of messages that one mark stands for. */
   #messagesPerMark = 1
   #isFetching = false
+  #hasFailed = false
 
   constructor(runId: string) {
     this.#runId = runId
@@ -53,6 +55,10 @@ export class MessagePrefetcher {
       const sent = sample.filter(({ sentUs }) => sentUs > fromUs)
       this.#marks = [...this.#marks.filter(({ sentUs }) => sentUs > fromUs - lengthUs), ...sent]
       if (sample.length > 0) this.#messagesPerMark = total / sample.length
+    } catch (error) {
+      // Playback goes on, and would otherwise repeat the notice every second.
+      if (!this.#hasFailed) useNotices().showError(error)
+      this.#hasFailed = true
     } finally {
       this.#isFetching = false
     }

@@ -1,4 +1,5 @@
 /** The store for the protocol that the user is writing. The host stores every edit. */
+import { until } from '@vueuse/core'
 import { defineStore } from 'pinia'
 import { computed, ref, shallowReactive, shallowRef, watch } from 'vue'
 import type { CodeDraft, WatchedCode } from '../../../contract/code.ts'
@@ -10,6 +11,7 @@ import { useStoredForm } from '../../kit/use-stored-form.ts'
 import { useNotices } from '../ui/notices.ts'
 import { useWorkbench } from './workbench.ts'
 import type { CodeOutcome } from './code-outcome.ts'
+import { useQuery } from '../host/use-query.ts'
 
 export const useUserCode = defineStore('user-code', () => {
   const workbench = useWorkbench()
@@ -28,8 +30,7 @@ export const useUserCode = defineStore('user-code', () => {
   /** Why the latest edit could not be stored. */
   const storageProblem = ref<string | null>(null)
   const isStoring = ref(false)
-  const isRestored = ref(false)
-  let restoring: Promise<void> | null = null
+  const isWanted = ref(false)
 
   /** The code embedded in the workbench's experiment; null if there is none or it is the user's. */
   const embeddedCode = computed(() => {
@@ -100,15 +101,20 @@ export const useUserCode = defineStore('user-code', () => {
     if (stored.problem !== null) notices.showError(localize(stored.problem))
     draft.value = stored.draft
     const path = stored.draft?.watched ?? null
-    if (path !== null) applyWatchedFile(await apiClient().request('code.watch', path))
+    if (path !== null) await apiClient().request('code.watch', path).then(applyWatchedFile, notices.showError)
   }
 
-  /** Reads the stored code, once. */
-  function restore(): Promise<void> {
-    if (restoring === null) apiClient().listen('codeFile', applyWatchedFile)
-    return (restoring ??= load()
-      .catch(notices.showError)
-      .finally(() => (isRestored.value = true)))
+  const { data } = useQuery(
+    () => load().then(() => true),
+    () => (isWanted.value ? [] : null),
+  )
+  const isRestored = computed(() => data.value === true)
+
+  /** Reads the stored code, once. After a failure it waits for the user to try again, since new code would replace it. */
+  async function restore(): Promise<void> {
+    if (!isWanted.value) apiClient().listen('codeFile', applyWatchedFile)
+    isWanted.value = true
+    await until(isRestored).toBe(true)
   }
 
   const state = {
