@@ -13,8 +13,6 @@ const watchedChannels = [
   'window.setRecentRuns',
   // It only moves the playhead of a run that has been opened.
   'labs.liveStep',
-  // It only completes the address.
-  'experiments.link',
 ]
 const silentChannels = [
   // Their failure leaves the user nothing to do.
