@@ -1,11 +1,9 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { ref } from 'vue'
 import { chartGutter } from '../../../core/report/result/chart.ts'
 import { clockText } from '../../kit/time-text.ts'
 import { t } from '../../kit/text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
-import { useSelection } from '../../stores/run/selection.ts'
-import { useTimeView } from '../../stores/run/time-view.ts'
 import { useAxisGestures } from './use-axis-gestures.ts'
 import { usePlayhead } from '../../stores/actions/use-playhead.ts'
 
@@ -14,21 +12,12 @@ const { gutter = chartGutter } = defineProps<{ atUs: number | null; gutter?: num
 const marginPx = 16
 const edgesPx = { left: marginPx + gutter, right: marginPx }
 const workbench = useWorkbench()
-const selection = useSelection()
-const view = useTimeView()
 const area = ref<HTMLElement | null>(null)
 const gestures = useAxisGestures(area, undefined, {
   edgesPx,
   scroller: () => area.value!.closest('section') ?? area.value!.parentElement,
 })
 const seek = usePlayhead()
-
-/** A lab does not open its finished run for replay, so a clicked time is only marked. */
-const markedLeft = computed(() => {
-  const { pinnedUs } = selection
-  if (workbench.pastUs !== null || pinnedUs === null || !view.isShown(pinnedUs, pinnedUs)) return null
-  return `calc(${edgesPx.left}px + ${view.fractionOf(pinnedUs)} * (100% - ${edgesPx.left + edgesPx.right}px))`
-})
 </script>
 
 <template>
@@ -54,7 +43,6 @@ const markedLeft = computed(() => {
       @input="seek(Number(($event.target as HTMLInputElement).value))"
     />
     <slot />
-    <span v-if="markedLeft !== null" class="moment" :style="{ left: markedLeft }" />
   </div>
 </template>
 
@@ -87,15 +75,6 @@ const markedLeft = computed(() => {
   width: 100%;
   margin: 0;
   opacity: 0;
-  pointer-events: none;
-}
-
-.moment {
-  position: absolute;
-  top: 0;
-  bottom: 0;
-  width: 1px;
-  background: var(--text-soft);
   pointer-events: none;
 }
 </style>

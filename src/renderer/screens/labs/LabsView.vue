@@ -19,14 +19,6 @@ const navigation = useNavigation()
 const place = usePlace()
 const notices = useNotices()
 
-async function reportingErrors(work: () => Promise<unknown>): Promise<void> {
-  try {
-    await work()
-  } catch (error) {
-    notices.showError(error)
-  }
-}
-
 void labs.load()
 
 const labsAmong = (ids: readonly string[]): LabInfo[] =>
@@ -56,7 +48,7 @@ const numberOf = (lab: LabInfo): number => inOrder.value.indexOf(lab) + 1
 async function openFile(): Promise<void> {
   const file = await chooseFile('.json')
   if (file === null) return
-  await reportingErrors(async () => {
+  await notices.attempt(async () => {
     const isLast = place.claim()
     const { id } = await labs.openFile(await readFileContent(file))
     if (isLast()) navigation.go({ view: 'lab', id })

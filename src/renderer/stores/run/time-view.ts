@@ -34,12 +34,10 @@ function createTimeView(): TimeViewState {
   )
   const span = computed<Span>(() => ({ fromUs: axis.window.value.from, untilUs: axis.window.value.to }))
   const lengthUs = computed(() => span.value.untilUs - span.value.fromUs)
-  /** The playhead is at the newest time of a run in progress. */
-  const isAtNow = computed(() => workbench.isAtNow)
 
   /** Shows a window of that length around the playhead. */
   function showPlayhead(length: number): void {
-    const from = workbench.nowUs - length * (isAtNow.value ? nowFraction - slideFraction : 0.5)
+    const from = workbench.nowUs - length * (workbench.isAtNow ? nowFraction - slideFraction : 0.5)
     axis.show({ from, to: from + length })
   }
   function revealPlayhead(): void {
@@ -47,7 +45,7 @@ function createTimeView(): TimeViewState {
   }
   /** Shows the sliding window of a run in progress, or else the whole run. */
   function reset(): void {
-    if (isAtNow.value) showPlayhead(slidingWindowUs)
+    if (workbench.isAtNow) showPlayhead(slidingWindowUs)
     else axis.showAll()
   }
 
@@ -75,7 +73,7 @@ function createTimeView(): TimeViewState {
     (nowUs, beforeUs) => {
       if (axis.isWhole.value || !axis.isShown(beforeUs, beforeUs)) return
       const passedMark = axis.fractionOf(beforeUs) <= nowFraction && axis.fractionOf(nowUs) > nowFraction
-      if (isAtNow.value && passedMark) showPlayhead(lengthUs.value)
+      if (workbench.isAtNow && passedMark) showPlayhead(lengthUs.value)
       else revealPlayhead()
     },
   )
