@@ -193,7 +193,7 @@ for (const problem of ['full', 'cleared'] as const) {
       const bench = new Workbench(app)
       // A sandbox stores no draft. After any write Chromium caches the free space, and would miss the new quota.
       await bench.button('start.simulatedSandbox').click()
-      await app.getByRole('radio', { name: t('steer.realTime') }).click()
+      await app.getByRole('combobox', { name: t('bench.speed') }).selectOption('1')
       await bench.leaderId()
       const browser = await app.context().newCDPSession(app)
       const { origin } = new URL(app.url())

@@ -64,7 +64,7 @@ for (const language of languages) {
   test(`The live pictures of Getting started (${language}) show today's screens`, tags, async ({ app }) => {
     const bench = await startSandbox(app, language)
     // Slow motion takes two minutes, and changes only the pictures.
-    if (!isSaving()) await app.getByRole('radio', { name: t('steer.realTime') }).click()
+    if (!isSaving()) await app.getByRole('combobox', { name: t('bench.speed') }).selectOption('1')
     for (const crashes of [1, 2, 3]) {
       await crashButton(app).waitFor()
       await bench.runFor(1.2)
@@ -194,7 +194,7 @@ async function startSandbox(page: Page, language: Language): Promise<Workbench> 
     .getByRole('button', { name: t('start.liveSandbox') })
     .first()
     .click()
-  await expect(page.getByRole('radio', { name: t('steer.slower', { factor: slowdown }) })).toBeChecked()
+  await expect(page.getByRole('combobox', { name: t('bench.speed') })).toHaveValue(String(1 / slowdown))
   return new Workbench(page)
 }
 

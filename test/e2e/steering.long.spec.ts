@@ -9,8 +9,8 @@ test(
     const bench = new Workbench(app)
     const row = app.getByRole('toolbar', { name: t('bench.controls') })
     await bench.button('start.liveSandbox').first().click()
-    await expect(row.getByRole('radio', { name: t('steer.slower', { factor: 10 }) })).toBeChecked()
-    await row.getByRole('radio', { name: t('steer.realTime') }).click()
+    await expect(row.getByRole('combobox', { name: t('bench.speed') })).toHaveValue('0.1')
+    await row.getByRole('combobox', { name: t('bench.speed') }).selectOption('1')
     await row.getByLabel(t('steer.traffic')).selectOption('0')
     await bench.leaderId()
 

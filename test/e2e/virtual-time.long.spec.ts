@@ -38,7 +38,7 @@ test('Virtual time stops, goes on one event at a time, and resumes at a higher s
   await expect.poll(() => bench.seconds()).toBeGreaterThan(stoppedAt)
   await expect(bench.phase).toHaveText(t('phase.paused'))
 
-  await app.getByRole('radio', { name: t('steer.faster', { factor: 10 }) }).click()
+  await app.getByRole('combobox', { name: t('bench.speed') }).selectOption('10')
   await bench.button('bench.resume').click()
   await bench.runFor(5)
   expect((await request(app, 'session.get'))!.state.speed).toBe(10)

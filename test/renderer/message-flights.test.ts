@@ -66,3 +66,13 @@ test('a message sent before playback began starts at its current position', () =
   expect(markPercent(flights, 0)).toBe(50)
   expect(markPercent(flights, 100)).toBe(75)
 })
+
+test('a client has one arrowhead, that of its latest message, while a node has one for each', () => {
+  const flights = new MessageFlights()
+  const ends = [{ from: 'c1' }, { to: 'c1' }, { from: 'c1', to: 'n3' }, { from: 'c2' }, {}, {}]
+  flights.add(
+    ends.map((end, id) => sent({ ...end, id, seq: id, endUs: 300 })),
+    at(0),
+  )
+  expect(flights.placed(100, routeOf).map(({ mark }) => mark.id)).toEqual([2, 3, 4, 5])
+})

@@ -4,12 +4,15 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest'
 import type { SessionFrame } from '../../src/contract/session.ts'
 import { ruleSwitches } from '../../src/core/experiment/rule-switches.ts'
+import { sandboxOf, textbookCluster } from '../../src/core/experiment/sandbox.ts'
 import type { InterventionAction } from '../../src/core/model/intervention.ts'
 import { protocolInfoOf } from '../../src/core/protocol/protocol-info-of.ts'
+import { protocolInfos } from '../../src/core/protocol/protocol-infos.ts'
 import type { TraceEvent } from '../../src/core/trace/event.ts'
 import { replay } from '../../src/host/debug/replay.ts'
 import { createHost, type Host } from '../../src/host/host.ts'
 import { openRunFile, type RunFile } from '../../src/host/recording/run-file.ts'
+import { breadth } from '../soak.ts'
 import { runExperiment } from '../unit/host/traced-run.ts'
 import { frameWith } from './frame-with.ts'
 
@@ -87,4 +90,37 @@ test('a request to a chosen node leaves during a pause, and a restarting node ta
   for (const run of [trace, again.events])
     expect(run.find((event) => event.kind === 'sent' && event.from === 'c1')).toMatchObject({ to: 'n3' })
   expect(trace.find(({ kind }) => kind === 'completed')).toMatchObject({ outcome: 'fail' })
+})
+
+test.each(
+  breadth(
+    ['dynamo'],
+    protocolInfos.map(({ id }) => id),
+  ),
+)('each switch of %s is flipped and flipped back in a live run, which replays', async (protocol) => {
+  const info = protocolInfoOf({ protocol })
+  await host.request('session.start', [
+    { ...sandboxOf(textbookCluster(protocol)), name: 'switches', driver: 'live' },
+    1,
+  ])
+  let { state } = await until(({ kind }) => kind === 'completed')
+  const current = (id: string) => ruleSwitches(info, state.experiment).find((rule) => rule.id === id)!
+  const switches = ruleSwitches(info, state.experiment).filter(({ flip }) => flip !== null)
+  expect(switches).not.toEqual([])
+  for (const { id, isSwitched } of switches)
+    for (const expected of [!isSwitched, isSwitched]) {
+      const count = state.experiment.deeds?.length ?? 0
+      await act(current(id).flip!)
+      const later = await frameWith(
+        host,
+        ({ state: { experiment, nowUs } }) =>
+          nowUs / 1000 > (experiment.deeds?.[count]?.atMs ?? Infinity) + 100,
+      )
+      state = later.state
+      expect(current(id).isSwitched, id).toBe(expected)
+    }
+  const { trace } = await finishAndReplay()
+  expect(new Set([...trace].flatMap((event) => (event.kind === 'configured' ? event.node : []))).size).toBe(
+    state.experiment.nodes,
+  )
 })

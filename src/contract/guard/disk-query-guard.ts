@@ -11,5 +11,6 @@ export const diskQueryGuard = record({
   upTo: subject,
   stops: list(choice(stops), stops.length),
   requests: list(record({ client: text(10, 1), seq: offset, operation: operationGuard, subject }), 1_000),
+  about: v.exactOptional(v.nullable(text(10_000, 0))),
   file: v.nullable(record({ node: nodeId, table: v.nullable(text(100, 1)), offset })),
 })

@@ -30,7 +30,32 @@ export interface Quote extends Omit<Utterance, 'to'> {
   readonly others: readonly NodeId[]
 }
 
+/** The heading's subject, as far as it selects messages. */
+export interface Focus {
+  /** Its decrees, transactions or locks; empty if none is known. */
+  readonly subjects: readonly string[]
+  /** If it is the user's request, the time that belongs to it. */
+  readonly request: { readonly sinceUs: number; readonly untilUs: number } | null
+}
+
 export const bubblesMax = 3
+
+/**
+ * The messages about the heading's subject. If that is no request and has no messages, they are those of the subject that
+ * began last, so that one picture never mixes transactions. `sent` is oldest first.
+ */
+export function inFocus<M extends { readonly sentUs: number; readonly subject?: string }>(
+  sent: readonly M[],
+  { subjects, request }: Focus,
+): M[] {
+  const named = sent.filter(({ subject }) => subject !== undefined && subjects.includes(subject))
+  if (request !== null)
+    return subjects.length > 0
+      ? named
+      : sent.filter(({ sentUs }) => request.sinceUs <= sentUs + 1 && sentUs < request.untilUs)
+  const chosen = named[0]?.subject ?? [...new Set(sent.flatMap(({ subject }) => subject ?? []))].at(-1)
+  return sent.filter(({ subject = chosen }) => subject === chosen)
+}
 
 /** The events of one step of a live node are this close. */
 const stepUs = 1_000

@@ -23,6 +23,8 @@ export interface RuleSwitch extends Rule {
   readonly isSwitched: boolean
   /** When it last changed; null if it is as the run began. */
   readonly sinceMs: number | null
+  /** The latest change of settings flipped it. */
+  readonly isLatest: boolean
   /** It was restored because another one was switched: a run has one injected bug at a time. */
   readonly isDisplaced: boolean
   /** The intervention that flips it; null if it has no switch. */
@@ -60,6 +62,7 @@ export function ruleSwitches(info: ProtocolInfo, run: SwitchedRun, atMs = Infini
       number: numbered.indexOf(rule) + 1 || null,
       isSwitched,
       sinceMs: since?.atMs ?? null,
+      isLatest: since === current,
       isDisplaced: isBug && !isSwitched && since === current && current.mutant !== null,
       flip: change && {
         kind: 'configure',

@@ -1,10 +1,9 @@
 /**
- * The two lines above the topology. They state only facts: the fate of the user's request, an event of the trace, a
- * checker's verdict, and a node's own reason. They draw no conclusion.
+ * The heading above the topology. It states only facts: the fate of the user's request, an event of the trace, or a
+ * checker's verdict. It draws no conclusion.
  */
 import { isAnswer } from '../measure/availability/answer.ts'
 import type { NodeStatusView } from '../driver/node-status.ts'
-import type { RankedReason } from '../model/display/node-activity.ts'
 import { operationResultText, operationText } from '../model/display/operation-text.ts'
 import type { ClientId, NodeId } from '../model/identity.ts'
 import { isRoleNote } from '../model/note.ts'
@@ -39,6 +38,8 @@ export interface OwnRequest {
   /** Whether its client still waits for the answer to another request. */
   readonly isQueued?: boolean
   readonly completion: EventOf<'completed'> | null
+  /** Why its answer is wrong, as a clause. */
+  readonly objection?: CatalogueText | null
   /** The nodes whose files hold it, and those of them that hold it as committed. Null if that is not known. */
   readonly disks: { readonly nodes: readonly NodeId[]; readonly committed: readonly NodeId[] } | null
 }
@@ -49,23 +50,39 @@ const recentUs = 500_000
 const readableUs = 2_000_000
 const namedMax = 4
 
-export function eventHeading(event: TraceEvent | null, playhead: Playhead): CatalogueText {
+/** The protocol's fact about its nodes, which takes the heading once the event is no longer news. */
+export function stateHeading(event: TraceEvent | null, playhead: Playhead): CatalogueText | null {
   const { info, config, nodes, nowUs, isFast = false } = playhead
+  if (event !== null && (isTrouble(event) || nowUs - event.timeUs <= (isFast ? readableUs : recentUs)))
+    return null
+  const running = textFor('heading.running', {
+    up: nodes.filter((node) => node.up).length,
+    count: nodes.length,
+  })
+  const state = info.headline?.({
+    nodes,
+    config: completeConfig(info.configFields, config),
+    running,
+    isFast,
+    nameList,
+  })
+  return state ?? (event === null ? running : null)
+}
+
+export function eventHeading(event: TraceEvent | null, playhead: Playhead): CatalogueText {
+  const state = stateHeading(event, playhead)
+  if (state !== null || event === null) return state!
+  const { info, nodes, nowUs } = playhead
   const count = nodes.length
   const up = nodes.filter((node) => node.up).length
-  const running = textFor('heading.running', { up, count })
-  if (event === null || (!isTrouble(event) && nowUs - event.timeUs > (isFast ? readableUs : recentUs))) {
-    const state = info.headline?.({
-      nodes,
-      config: completeConfig(info.configFields, config),
-      running,
-      isFast,
-      nameList,
-    })
-    if (state) return state
-  }
-  if (event === null) return running
   if (event.kind === 'crashed' && up === 0 && count > 1) return textFor('heading.allDown', { count })
+  if (
+    event.kind === 'intervened' &&
+    event.deed.kind === 'fire' &&
+    event.isVain !== true &&
+    nowUs - event.timeUs <= recentUs
+  )
+    return textFor('deed.name.fire', { node: event.deed.node })
   const role = event.kind === 'noted' && isRoleNote(event.note) ? { ...event.note, node: event.node } : null
   // Of the roles that do not lead, only a former leader's is a heading.
   const text =
@@ -116,6 +133,8 @@ export function requestsHeading(
   playhead: Pick<Playhead, 'info' | 'nodes'>,
 ): CatalogueText {
   if (requests.length === 1) return requestHeading(requests[0]!, playhead)
+  const wrong = requests.find(({ objection }) => objection)
+  if (wrong !== undefined) return requestHeading(wrong, playhead)
   const open = requests.filter(({ completion }) => completion === null).length
   if (open > 0) return textFor('heading.requests.open', { open, count: requests.length })
   const results = requests.map(({ operation, completion }) =>
@@ -132,7 +151,7 @@ export function requestsHeading(
 }
 
 function requestHeading(
-  { client, operation, sinceUs, isQueued, completion, disks }: OwnRequest,
+  { client, operation, sinceUs, isQueued, completion, disks, objection }: OwnRequest,
   { info, nodes }: Pick<Playhead, 'info' | 'nodes'>,
 ): CatalogueText {
   const request = operationText(operation)
@@ -154,6 +173,8 @@ function requestHeading(
       disks === null || isReadOnly(operation) ? 'heading.request.open' : 'heading.request.storing',
       values,
     )
+  if (objection)
+    return textFor('heading.request.wrong', { request, value: JSON.stringify(completion.value), objection })
   const time = duration(completion.timeUs - sinceUs)
   if (completion.outcome === 'info') return textFor('heading.request.unknown', { ...values, client, time })
   if (completion.outcome === 'fail')
@@ -164,44 +185,4 @@ function requestHeading(
   if (completion.value === null && !isReadOnly(operation))
     return textFor('heading.request.done', { ...values, time })
   return textFor('heading.request.returned', { ...values, time, value: JSON.stringify(completion.value) })
-}
-
-export interface NodeReason extends Pick<RankedReason, 'atUs' | 'text'> {
-  readonly node: NodeId
-}
-
-export interface ReasonWindow {
-  /** No earlier reason belongs below the heading. */
-  readonly sinceUs: number
-  /** A key reason outranks later ones for this long. */
-  readonly keyUs: number
-  /** The node whose step the heading states. */
-  readonly node?: NodeId | undefined
-}
-
-/**
- * The reason to quote: the one for the heading's own event while that is recent, or else the latest of the highest
- * rank. An old reason is never quoted. A protocol that gives no reasons is quoted on why a node is stuck.
- */
-export function reasonAt(
-  { nodes, nowUs, isFast }: Playhead,
-  { sinceUs, keyUs, node: subject }: ReasonWindow,
-): NodeReason | null {
-  const all = nodes
-    .flatMap(({ node, activity }) => (activity?.reasons ?? []).map((reason) => ({ node, ...reason })))
-    // In real time, a step of one request is outdated before it can be read.
-    .filter(({ rank }) => isFast !== true || rank !== 'ordinary')
-    // A live node reads its clock just before its events get their time.
-    .filter(({ atUs }) => atUs >= sinceUs - 1_000 && nowUs - atUs <= Math.max(recentUs, keyUs))
-    .sort((a, b) => b.atUs - a.atUs)
-  const key = all.filter(({ rank, atUs }) => rank === 'key' && nowUs - atUs < keyUs)
-  const stuck = nodes.find(({ paused, view }) => !paused && (view?.trouble ?? null) !== null)
-  return (
-    key.find(({ node, atUs }) => node === subject && atUs < sinceUs + 1_000) ??
-    // The node's later reason is the one that fits its label.
-    all.find(({ node, rank }) => node === key[0]?.node && rank !== 'routine') ??
-    all.find(({ rank }) => rank !== 'routine') ??
-    (stuck === undefined ? all[0] : { node: stuck.node, atUs: 0, text: stuck.view!.trouble! }) ??
-    null
-  )
 }

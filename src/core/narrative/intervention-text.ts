@@ -72,7 +72,7 @@ function actionText(intervention: InterventionAction, protocol: string | undefin
 }
 
 /** One clause for each changed setting, and one for the injected bug. */
-function changesText(
+export function changesText(
   { config = {}, mutant }: InterventionAction & { readonly kind: 'configure' },
   protocol: string | undefined,
 ): CatalogueText {

@@ -9,11 +9,13 @@ export interface PossibleSender {
   readonly hasUnsent: boolean
   /** No partition lies between it and a leader. */
   readonly reachesLeader: boolean
+  /** A partition lies between it and the node that the user has chosen. */
+  readonly missesNode?: boolean
 }
 
-/** The first of those that can send soonest, and of those one that reaches a leader. There is at least one. */
+/** One on the chosen node's side that can send soonest, and of those one that reaches a leader. There is at least one. */
 export function senderAmong(clients: readonly PossibleSender[]): ClientId {
-  const costOf = ({ isBusy, hasUnsent, reachesLeader }: PossibleSender): number =>
-    4 * Number(hasUnsent) + 2 * Number(isBusy) + Number(!reachesLeader)
+  const costOf = ({ isBusy, hasUnsent, reachesLeader, missesNode = false }: PossibleSender): number =>
+    8 * Number(missesNode) + 4 * Number(hasUnsent) + 2 * Number(isBusy) + Number(!reachesLeader)
   return clients.toSorted((a, b) => costOf(a) - costOf(b))[0]!.client
 }

@@ -1,5 +1,5 @@
 /** The shortcuts for actions on the selected node. */
-export const nodeKeys = { crash: 'C', pause: 'P', cut: 'X' } as const
+export const nodeKeys = { crash: 'C', pause: 'P', cut: 'X', timeOut: 'T' } as const
 
 /** All shortcuts, in the order of the help page. */
 export const shortcuts = [
@@ -15,6 +15,7 @@ export const shortcuts = [
   { keys: nodeKeys.crash, word: 'keys.crash' },
   { keys: nodeKeys.pause, word: 'keys.pause' },
   { keys: nodeKeys.cut, word: 'keys.cut' },
+  { keys: nodeKeys.timeOut, word: 'keys.timeOut' },
   { keys: 'H', word: 'keys.heal' },
   { keys: 'E', word: 'keys.evidence' },
   { keys: '← → Del', word: 'schedule.barKeys' },

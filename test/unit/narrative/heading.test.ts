@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { isCurrent } from '../../../src/core/diagram/bubbles.ts'
+import { inFocus, isCurrent, type Focus } from '../../../src/core/diagram/bubbles.ts'
 import { nodeIds } from '../../../src/core/model/identity.ts'
 import { noWitness, type Verdict } from '../../../src/core/model/verdict.ts'
 import { currentKeyEvents, headingEvent } from '../../../src/core/narrative/heading-events.ts'
-import { eventHeading, reasonAt, requestsHeading, violationAt } from '../../../src/core/narrative/heading.ts'
+import { eventHeading, requestsHeading, violationAt } from '../../../src/core/narrative/heading.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
 import { protocolInfos } from '../../../src/core/protocol/protocol-infos.ts'
 import { textFor } from '../../../src/core/text/catalogue-text.ts'
@@ -146,30 +146,17 @@ test('only the file of a commit protocol says by itself that a request has commi
   expect(heading('raft')).toMatch(/is on 2 of 3 disks/)
 })
 
-test('a key reason outranks later ones for a while, and none is old or precedes the heading’s event', () => {
-  const speaker = (nowUs: number, sinceUs: number) => {
-    const now = playhead(nowUs)
-    const nodes = ['key', 'ordinary', 'routine'].map((rank, i) => ({
-      ...now.nodes[i]!,
-      activity: { timer: null, reasons: [{ rank, atUs: 100_000 * (i + 1), text: textFor('text.plain') }] },
-    }))
-    return reasonAt({ ...now, nodes }, { sinceUs, keyUs: 500_000 })?.node
-  }
-  expect([speaker(4e5, 0), speaker(7e5, 0), speaker(75e4, 0), speaker(9e5, 0), speaker(4e5, 35e4)]).toEqual([
-    'n1',
-    'n2',
-    'n3',
-    undefined,
-    undefined,
-  ])
-})
-
-test('in real time, no reason about a single request is quoted', () => {
-  const now = playhead(2e5)
-  const reasons = [{ rank: 'ordinary', atUs: 1e5, text: textFor('text.plain') }] as const
-  const nodes = [{ ...now.nodes[0]!, activity: { timer: null, reasons } }]
-  const speaker = (isFast: boolean) => reasonAt({ ...now, nodes, isFast }, { sinceUs: 0, keyUs: 0 })?.node
-  expect([speaker(false), speaker(true)]).toEqual(['n1', undefined])
+test('bubbles keep to the user’s request, and otherwise to one transaction', () => {
+  const sent = [
+    { sentUs: 10, subject: 'T1' },
+    { sentUs: 20, subject: 'T2' },
+    { sentUs: 30, subject: 'T1' },
+  ]
+  const times = (subjects: string[], request: Focus['request']) =>
+    inFocus(sent, { subjects, request }).map(({ sentUs }) => sentUs)
+  const request = { sinceUs: 15, untilUs: 25 }
+  expect([times(['T1'], request), times(['T0'], request), times([], request)]).toEqual([[10, 30], [], [20]])
+  expect([times(['T1'], null), times(['T0'], null)]).toEqual([[10, 30], [20]])
 })
 
 test('a message stops speaking for its sender once that has changed its role in a later step', () => {
@@ -181,6 +168,7 @@ test('a message stops speaking for its sender once that has changed its role in 
 
 test.each([
   [[{}, {}], 'c1'],
+  [[{ missesNode: true }, { isBusy: true, reachesLeader: false }], 'c2'],
   [[{ isBusy: true }, { reachesLeader: false }], 'c2'],
   [[{ reachesLeader: false }, {}], 'c2'],
   [[{ hasUnsent: true }, { isBusy: true }], 'c2'],

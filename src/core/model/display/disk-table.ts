@@ -31,6 +31,8 @@ export interface DiskQuery {
   readonly upTo: Subject | null
   readonly stops: readonly Stop[]
   readonly requests: readonly OwnRequest[]
+  /** The stop `request` is at this decree or transaction instead, as messages name it. Null: it is nowhere. */
+  readonly about?: string | null
   /** A file to list. Without a table, the one with the most rows is listed. */
   readonly file: { readonly node: NodeId; readonly table: string | null; readonly offset: number } | null
 }

@@ -12,6 +12,7 @@ import type { OwnRequest, Stop, Subject } from '../../model/display/disk-table.t
 import type { NodeView } from '../../model/display/node-view.ts'
 import type { Row, TableSpec } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
+import { txidText } from '../../text/argument-types.ts'
 import { textFor, verbatim, type CatalogueText } from '../../text/catalogue-text.ts'
 import { rowMeaning, type Protocol } from '../contract.ts'
 import { DiskFile } from './disk-file.ts'
@@ -32,6 +33,7 @@ export interface DiskSource {
 /** The positions of the first and the last subject that are shown. */
 type Span = readonly [first: number, last: number]
 
+const namedMax = 100
 const textMax = 80
 const jsonMax = 2_000
 const commitLegend = { done: textFor('onDisk.legend.done'), open: textFor('onDisk.legend.open') }
@@ -59,7 +61,10 @@ export function readDisks({ protocol, nodes, recent }: DiskSource, query: DiskQu
     ? layout.firstDisagreement(disks)
     : firstDiffering(subjects, columnsOf, disks)
   const fixed = layout.fixedColumns?.(disks) ?? []
-  const anchors = { request: ownSubjects[0] ?? null, disagreement }
+  const anchors = {
+    request: query.about === undefined ? (ownSubjects[0] ?? null) : subjectNamed(query.about, subjects),
+    disagreement,
+  }
   const widthAt = (position: number): number => widthOf(columnsOf(subjects.at(position)!))
   const { span, stoppedAt } = chooseSpan(subjects, anchors, widthAt, {
     ...query,
@@ -149,6 +154,15 @@ function chooseSpan(
       ? anchor - 1
       : anchor
   return start >= newest[0] ? { span: newest, stoppedAt: null } : { span: filled(start, 1), stoppedAt: stop! }
+}
+
+/** One of the latest subjects, by the name that messages have for it. */
+function subjectNamed(name: string | null, subjects: Subjects): Subject | null {
+  if (name === null) return null
+  const latest = Array.from({ length: Math.min(namedMax, subjects.length) }, (_, i) =>
+    subjects.at(subjects.length - 1 - i)!,
+  )
+  return latest.find((subject) => subject === name || txidText(String(subject)) === name) ?? null
 }
 
 function findRequest(

@@ -68,6 +68,7 @@ function facts(node: RaftNode): NodeView['facts'] {
   )
   return [
     ...commonFacts,
+    fact('next', [...leadership.progress].map(([member, { next }]) => `${member}:${next}`).join(' ') || '–'),
     fact('match', matchTexts.join(' ') || '–'),
     fact('waitingReads', leadership.reads.length),
     fact('transferTo', leadership.transferTo ?? '–'),

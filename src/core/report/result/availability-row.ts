@@ -58,20 +58,27 @@ const labelPrecisionUs = 100_000
 const edgeWidth = 110
 const zeroValueWidth = 44
 
-export function availabilityRow(run: ChartRun, frame: ChartFrame, options: CurveOptions): ChartRow {
+export function availabilityRow(
+  run: ChartRun,
+  frame: ChartFrame,
+  options: CurveOptions,
+  marksOwn: boolean,
+): ChartRow {
   const { measures } = run
   const { isRunning } = options
   const untilUs = Math.min(options.untilUs, (isRunning ? measures?.curves?.settledUs : null) ?? Infinity)
   const curve = measures?.curves?.served ?? []
   const shown = shownStretches(curve, meanStep, frame, untilUs)
-  const own = ownRequestsOf(run, frame)
+  const own = marksOwn ? ownRequestsOf(run, frame) : []
   const limits = run.limits?.filter(({ row }) => row === 'availability') ?? []
   const stretches = stretchesOf(curve, untilUs)
   const isOverstated = !isRunning && measures !== null && overstates(measures, stretches, untilUs)
   const figure = isOverstated ? null : figureOf(measures, frame, options)
   const hasFootnote = isOverstated && !options.isCompact
   const above = limitHeight * limits.length
-  const below = (isRunning || own.length > 0 ? ownHeight : spacerHeight) + (hasFootnote ? footnoteHeight : 0)
+  const below =
+    ((isRunning && marksOwn) || own.length > 0 ? ownHeight : spacerHeight) +
+    (hasFootnote ? footnoteHeight : 0)
   const [min, preferred, max] = curveHeights(options, above + below)
   return {
     // A small legend may reach down beside the user's requests.

@@ -26,6 +26,7 @@ export const moreRows = ['nodes', 'quorum', 'clients', 'availability', ...series
 /** A row's title has the message key `chart.row.<id>`. */
 export type ChartRowId =
   | (typeof curveRows | typeof resultRows | typeof moreRows)[number]
+  | 'moves'
   | 'verdict'
   | 'latency'
   | 'violationRate'
@@ -109,6 +110,8 @@ export function hasRow(id: ChartRowId, run: ChartRun): boolean {
       return measures === null || Boolean(measures.curves?.reads)
     case 'replicas':
       return measures === null || Boolean(measures.curves?.upToDate)
+    case 'moves':
+      return (experiment?.deeds?.length ?? 0) > 0
     case 'damage':
       return hasLostWrites(measures, run.result?.data ?? null)
     case 'nodes':

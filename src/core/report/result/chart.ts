@@ -26,6 +26,7 @@ import { unmeasured, type Coverage } from './coverage.ts'
 import { curveGutter } from './curve-plot.ts'
 import { faultRows, isHighlighted, type FaultBar } from './fault-rows.ts'
 import { element, label, outline, path, steps, type Content, type Markup } from './markup.ts'
+import { moveRow } from './move-row.ts'
 import { nodeLanes, type NodeLane } from './node-lanes.ts'
 import { quorumRow } from './quorum-row.ts'
 import { readRow } from './read-row.ts'
@@ -104,7 +105,8 @@ export interface ChartLayout {
 export const chartGutter = 172
 export const compactGutter = 164
 const axisHeight = 27
-const rowGap = 8
+/** The row of moves finds its room in narrower gaps. */
+const rowGaps = { usual: 8, withMoves: 4 }
 const markerRadius = 9
 const guidesMax = 12
 const bandsMax = 40
@@ -112,8 +114,11 @@ const bandsMax = 40
 const tickPitch = 120
 
 export function layoutChart(run: ChartRun, options: ChartOptions): ChartLayout {
-  const { measures, result, faults, endUs } = run
+  const { measures, result, endUs } = run
   const { language, nowUs, markers = [], hasAxis = true, rows: wanted = resultRows } = options
+  // The row of moves takes the place of the interventions' bar, and of the marks of the user's requests.
+  const hasMoves = wanted.some((id) => id === 'moves')
+  const faults = hasMoves ? run.faults.filter(({ marks }) => marks === undefined) : run.faults
   const hasCurves = wanted.some((id) => id === 'reads' || id === 'verdict')
   const { gutter = hasCurves ? curveGutter : chartGutter } = options
   const isRunning = nowUs !== undefined
@@ -167,6 +172,8 @@ export function layoutChart(run: ChartRun, options: ChartOptions): ChartLayout {
     switch (id) {
       case 'faults':
         return faultLines
+      case 'moves':
+        return moveRow(run, frame)
       case 'nodes':
         return lanes!
       case 'requests': {
@@ -175,7 +182,12 @@ export function layoutChart(run: ChartRun, options: ChartOptions): ChartLayout {
         return requestRow(measures, stacks, frame, { peak, hasBricks, isRunning, isCompact, isBelowCurve })
       }
       case 'availability':
-        return availabilityRow(run, frame, { ...curve, isCompact: !hasCurves || options.isCompact })
+        return availabilityRow(
+          run,
+          frame,
+          { ...curve, isCompact: !hasCurves || options.isCompact },
+          !hasMoves,
+        )
       case 'replicas':
         return replicaRow(run, frame, curve.untilUs)
       case 'reads':
@@ -206,6 +218,7 @@ export function layoutChart(run: ChartRun, options: ChartOptions): ChartLayout {
     }
   }
 
+  const rowGap = ids.includes('moves') ? rowGaps.withMoves : rowGaps.usual
   const below = hasAxis ? axisHeight : 1
   const room = options.height === undefined ? null : options.height - below - rowGap * (ids.length - 1)
   const asked = ids.map((id) => rowOf(id, options.isCompact ?? false))
@@ -224,7 +237,7 @@ export function layoutChart(run: ChartRun, options: ChartOptions): ChartLayout {
     options.sharesFaultRow === true && sum(rows, ({ heights }) => heights[0]) > (room ?? Infinity)
   if (overflows && ids.includes('damage') && ids.includes('replicas'))
     return layoutChart(run, { ...options, rows: wanted.filter((id) => id !== 'replicas') })
-  const places = placesOf(rows, room).map((place, i) => ({ id: ids[i]!, ...place }))
+  const places = placesOf(rows, room, rowGap).map((place, i) => ({ id: ids[i]!, ...place }))
   const placeOf = (id: ChartRowId): RowPlace | undefined => places.find((place) => place.id === id)
   const bottom = Math.max(0, ...places.map(({ top, height }) => top + height))
   const content = element(
@@ -233,7 +246,7 @@ export function layoutChart(run: ChartRun, options: ChartOptions): ChartLayout {
     patterns,
     ids.includes('faults') &&
       (hasCurves
-        ? ids.includes('availability') && bands(run, frame, places, bottom)
+        ? ids.includes('availability') && bands({ ...run, faults }, frame, places, bottom)
         : guides(run, frame, rows, places)),
     nowUs !== undefined &&
       options.coverage !== undefined &&
@@ -251,8 +264,9 @@ export function layoutChart(run: ChartRun, options: ChartOptions): ChartLayout {
   const consistency = placeOf('consistency') ?? placeOf('reads') ?? placeOf('verdict')
   // The faults come last, because their names are the longest.
   const described = [...rows.filter((row) => row !== bars), ...rows.filter((row) => row === bars)]
+  const faultPlace = placeOf('faults')
   // Above the curves, the playhead would strike through the names of faults.
-  const playheadTop = hasCurves && ids[0] === 'faults' ? places[0]!.height + 3 : 0
+  const playheadTop = hasCurves && faultPlace !== undefined ? faultPlace.top + faultPlace.height + 3 : 0
   const shownTime = (atUs: number | null): number | null =>
     atUs !== null && frame.shows({ fromUs: atUs, untilUs: atUs }) ? atUs : null
   return {
@@ -297,7 +311,7 @@ export function layoutChart(run: ChartRun, options: ChartOptions): ChartLayout {
 }
 
 /** Each row goes the same share of its way from its preferred height to its smallest or largest. */
-function placesOf(rows: readonly ChartRow[], room: number | null): RowPlace[] {
+function placesOf(rows: readonly ChartRow[], room: number | null, rowGap: number): RowPlace[] {
   const preferred = sum(rows, ({ heights }) => heights[1])
   const spare = (room ?? preferred) - preferred
   const wayOf = ({ heights }: ChartRow): number => heights[spare < 0 ? 0 : 2] - heights[1]

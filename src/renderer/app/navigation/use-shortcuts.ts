@@ -6,6 +6,8 @@ import { useSelection } from '../../stores/run/selection.ts'
 import { useFaults } from '../../stores/actions/use-faults.ts'
 import { useMessageInterventions } from '../../stores/actions/use-message-interventions.ts'
 import { useEventNavigation } from '../../stores/actions/use-event-navigation.ts'
+import { useMoves } from '../../stores/actions/use-moves.ts'
+import { useNotices } from '../../stores/ui/notices.ts'
 import { usePlayhead } from '../../stores/actions/use-playhead.ts'
 import { useRunControl } from '../../stores/actions/use-run-control.ts'
 import { useStageView } from '../../stores/run/stage-views.ts'
@@ -15,6 +17,7 @@ import { useTimelineView } from '../../stores/run/timeline-view.ts'
 /** The shortcuts for the main actions. Letters work on the screens that show a run, but never in text fields. */
 export function useShortcuts(): void {
   const navigation = useNavigation()
+  const stage = useStageView()
   const handleViewKey = useViewKeys()
   const handleActionKey = useActionKeys()
 
@@ -27,7 +30,7 @@ export function useShortcuts(): void {
       navigation.paletteIsOpen = !navigation.paletteIsOpen
       return
     }
-    if (event.ctrlKey || event.metaKey || event.altKey || isKeyboardCaptured(event)) return
+    if (event.ctrlKey || event.metaKey || event.altKey || isKeyboardCaptured(event, stage.showsRun)) return
     if (event.key === '?') {
       navigation.helpIsOpen = true
       return
@@ -74,6 +77,8 @@ function useActionKeys(): (key: string) => boolean {
   const faults = useFaults()
   const control = useRunControl()
   const eventNavigation = useEventNavigation()
+  const moves = useMoves()
+  const notices = useNotices()
   const handleFaultKey = useFaultKeys()
   return (key) => {
     if (/^[1-9]$/.test(key)) {
@@ -94,6 +99,9 @@ function useActionKeys(): (key: string) => boolean {
       case 'h':
         void faults.healAll()
         return true
+      case 't':
+        if (selection.node !== null) moves.timeOut(selection.node).catch(notices.showError)
+        return selection.node !== null
       case 'escape':
         return selection.closeDrawers()
       case 'e':
@@ -136,12 +144,17 @@ function focusSearch(event: KeyboardEvent): void {
 }
 
 /** Whether the user is typing, or a menu or dialog has the keyboard. A focused button handles Space itself. */
-function isKeyboardCaptured(event: KeyboardEvent): boolean {
+function isKeyboardCaptured(event: KeyboardEvent, showsRun: boolean): boolean {
   const target = event.target
   if (!(target instanceof HTMLElement)) return false
   // The time axis is not a text field: it keeps its arrow keys, and letter shortcuts work.
   if (target.matches('input[type="range"]')) return event.key.length > 1
-  if (target.closest('input, textarea, select, [role="menu"], [role="dialog"], [contenteditable]') !== null)
-    return true
+  if (target.closest('textarea, [role="menu"], [role="dialog"], [contenteditable]') !== null) return true
+  // Beside a run, a choice keeps only the keys that operate it.
+  if (showsRun && target.matches('select, input[type="radio"], input[type="checkbox"]'))
+    return event.key === ' '
+      ? !target.matches('[type="radio"]:checked')
+      : event.key.length > 1 && event.key !== 'Escape'
+  if (target.matches('input, select')) return true
   return event.key === ' ' && target.closest('button, [role="tab"], summary, a') !== null
 }

@@ -7,7 +7,8 @@ import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useMessageInterventions } from '../../stores/actions/use-message-interventions.ts'
 import { useMessageLabels } from '../../stores/run/use-message-labels.ts'
 
-/** The intervention controls for the selected message. */
+/** The intervention controls for the selected message. The slot takes the place of the rarer ones. */
+const emit = defineEmits<{ ended: [] }>()
 const workbench = useWorkbench()
 const controls = useMessageInterventions()
 const { nameOf } = useMessageLabels()
@@ -48,6 +49,12 @@ const note = computed(() => {
   return controls.isInFlight.value ? '' : t('message.gone', { type, from, to })
 })
 
+/** A message that the user holds is still theirs to release. */
+async function apply(handling: Handling): Promise<void> {
+  await controls.apply(handling)
+  if (handling.kind !== 'hold') emit('ended')
+}
+
 function edit(name: string, event: Event): void {
   const field = event.target as HTMLInputElement
   const value =
@@ -72,13 +79,15 @@ function setDelay({ target }: Event): void {
         type="button"
         :disabled="!controls.canAct.value"
         :title="controls.disabledReason.value ?? t(`${action.labelKey}Hint`)"
-        @click="controls.apply(action.handling)"
+        @click="apply(action.handling)"
       >
         {{ t(action.labelKey) }}
       </button>
-      <button class="button quiet narrow" type="button" :aria-expanded="isOpen" @click="isOpen = !isOpen">
-        {{ t('message.more') }}
-      </button>
+      <slot
+        ><button class="button quiet narrow" type="button" :aria-expanded="isOpen" @click="isOpen = !isOpen">
+          {{ t('message.more') }}
+        </button></slot
+      >
     </div>
     <template v-if="isOpen">
       <form class="row" @submit.prevent="controls.apply({ kind: 'delay', byMs: delayMs })">

@@ -11,6 +11,7 @@ import { t } from '../../kit/text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useSession } from '../../stores/run/session.ts'
 import { useFaultLimit } from '../../stores/actions/use-fault-limit.ts'
+import { useMoves } from '../../stores/actions/use-moves.ts'
 import { useFaults } from '../../stores/actions/use-faults.ts'
 import { useInjectionDisabledReason } from '../../stores/actions/use-injection-disabled-reason.ts'
 
@@ -38,6 +39,7 @@ export function useNodeActions(nodeOf: () => NodeId): ComputedRef<NodeActions> {
   const session = useSession()
   const notices = useNotices()
   const faults = useFaults()
+  const moves = useMoves()
   const { allows } = useFaultLimit()
 
   const state = useNodeState(nodeOf)
@@ -55,7 +57,15 @@ export function useNodeActions(nodeOf: () => NodeId): ComputedRef<NodeActions> {
       [t('faults.slowLinks'), { kind: 'delay', links: target, meanMs: 100, jitterMs: 30 }],
       [t('faults.jumpClock'), { kind: 'clock', target, offsetMs: 500, driftPercent: 0 }],
     ]
-    return all.filter(([, { kind }]) => allows(kind)).map(([label, fault]) => injectAction(label, fault))
+    const timeOut = createAction(
+      t('steer.timeOut'),
+      () => moves.timeOut(target).catch(notices.showError),
+      moves.timeOutProblem(target),
+    )
+    return [
+      ...(workbench.protocol?.external === undefined ? [{ ...timeOut, shortcut: nodeKeys.timeOut }] : []),
+      ...all.filter(([, { kind }]) => allows(kind)).map(([label, fault]) => injectAction(label, fault)),
+    ]
   }
 
   function diskActions(target: NodeId): readonly NodeAction[] {

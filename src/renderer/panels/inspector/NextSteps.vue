@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { driverCapabilities } from '../../../core/experiment/experiment.ts'
-import type { InterventionAction } from '../../../core/model/intervention.ts'
 import { purposeOf, type Purpose } from '../../../core/model/display/purpose.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import Icon from '../../kit/Icon.vue'
@@ -11,12 +10,12 @@ import { t } from '../../kit/text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import MessageMark from '../topology/MessageMark.vue'
 import { useSelection } from '../../stores/run/selection.ts'
-import { useSession } from '../../stores/run/session.ts'
+import { useMoves } from '../../stores/actions/use-moves.ts'
 import { useInFlight } from '../../stores/run/in-flight.ts'
 
 /** The events that can happen next in a paused run, soonest first. A click triggers one. */
 const workbench = useWorkbench()
-const session = useSession()
+const moves = useMoves()
 const selection = useSelection()
 const notices = useNotices()
 const inFlight = useInFlight()
@@ -32,7 +31,8 @@ interface PendingEvent {
   readonly node: string
   /** Infinite if the message is held; undefined on the live driver, where it is unknown. */
   readonly dueUs: number | undefined
-  readonly intervention: InterventionAction
+  readonly messageId: number | null
+  readonly trigger: () => Promise<void>
 }
 
 const hasVirtualTime = computed(() => driverCapabilities[workbench.experiment.driver].hasVirtualTime)
@@ -46,7 +46,8 @@ const pending = computed<readonly PendingEvent[]>(() => {
     location: `${from} → ${to}`,
     node: to,
     dueUs: dueUs === null ? Infinity : dueUs,
-    intervention: { kind: 'handle', message: id, how: { kind: 'deliver' } },
+    messageId: id,
+    trigger: () => moves.deliver(id, { kind: 'handle', message: id, how: { kind: 'deliver' } }),
   }))
   const timerFirings = timers.map(({ node, timer, dueUs }): PendingEvent => ({
     key: `${node} ${timer}`,
@@ -55,7 +56,8 @@ const pending = computed<readonly PendingEvent[]>(() => {
     location: node,
     node,
     dueUs,
-    intervention: { kind: 'fire', node, timer },
+    messageId: null,
+    trigger: () => moves.fire(node, timer),
   }))
   return [...deliveries, ...timerFirings].sort((a, b) => dueTimeOf(a) - dueTimeOf(b))
 })
@@ -78,16 +80,6 @@ function dueText(event: PendingEvent): string {
   if (dueUs === Infinity) return t('message.held')
   return `+${durationText(Math.max(0, dueUs - (inFlight.pending?.atUs ?? 0)))}`
 }
-
-async function trigger({ intervention }: PendingEvent): Promise<void> {
-  try {
-    await session.intervene(intervention)
-    if (hasVirtualTime.value && workbench.phase === 'paused') await session.step()
-    await inFlight.refresh()
-  } catch (error) {
-    notices.showError(error)
-  }
-}
 </script>
 
 <template>
@@ -101,10 +93,9 @@ async function trigger({ intervention }: PendingEvent): Promise<void> {
           type="button"
           :class="{
             first: i === 0 && hasVirtualTime,
-            chosen:
-              item.intervention.kind === 'handle' && item.intervention.message === selection.message?.id,
+            chosen: item.messageId === selection.message?.id,
           }"
-          @click="trigger(item)"
+          @click="notices.attempt(item.trigger)"
         >
           <MessageMark v-if="item.style !== null" :is-answer="item.style.isAnswer" />
           <Icon v-else name="wait" />

@@ -98,7 +98,7 @@ const isOwnHidden = computed(
         <span v-if="table.legend.done"><i class="done" />{{ localize(table.legend.done) }}</span>
         <span v-if="table.legend.open"><i class="open" />{{ localize(table.legend.open) }}</span>
       </p>
-      <p class="soft" data-no-picture>{{ t('onDisk.hint') }}</p>
+      <p class="soft hint" data-no-picture>{{ t('onDisk.hint') }}</p>
       <p v-if="table.stoppedAt === 'disagreement'" class="stop">{{ t('onDisk.stoppedAtDisagreement') }}</p>
       <p v-else-if="isOwnHidden" data-no-picture>
         <button class="own" type="button" @click="onDisk.reset()">{{ t('onDisk.toYours') }}</button>
@@ -117,6 +117,30 @@ const isOwnHidden = computed(
   overflow: auto;
   border-top: 1px solid var(--line);
   outline-offset: -2px;
+}
+
+.details.filling {
+  max-height: none;
+}
+
+.details.brief {
+  display: flex;
+  flex: none;
+  gap: 1em;
+  padding-block: 0.3em;
+  overflow: hidden;
+  white-space: nowrap;
+}
+
+/* One line has room for the legend or for a remark. */
+.brief > .hint:not(:only-child),
+.brief > :first-child:nth-last-child(3) {
+  display: none;
+}
+
+.brief > p {
+  overflow: hidden;
+  text-overflow: ellipsis;
 }
 
 p {

@@ -16,7 +16,8 @@ import DiskPaging from './DiskPaging.vue'
 import { moveInGrid } from './move-in-grid.ts'
 import { useFileNames } from './use-file-names.ts'
 
-const { table } = defineProps<{ table: DiskTable }>()
+const { table, isBrief } = defineProps<{ table: DiskTable; isBrief?: boolean }>()
+const emit = defineEmits<{ chosen: [hasChoice: boolean] }>()
 const onDisk = useOnDisk()
 const workbench = useWorkbench()
 const { isLive, nameOf } = useFileNames()
@@ -101,8 +102,13 @@ const chosenCell = computed(() => {
     ({ node, position, cell }) => JSON.stringify(placeOf(node, table.columns[position]!, cell)) === wanted,
   )
 })
-/** Until the user chooses a cell, their own request is explained. */
-const explained = computed(() => chosenCell.value ?? placed.value.find(({ cell }) => cell.isOwn))
+/** Until the user chooses a cell, their own request is explained where there is room. */
+const explained = computed(() => chosenCell.value ?? placed.value.find(({ cell }) => cell.isOwn && !isBrief))
+watch(
+  () => chosenCell.value !== undefined,
+  (hasChoice) => emit('chosen', hasChoice),
+  { immediate: true },
+)
 
 let isHeld = false
 /** A chosen entry holds the columns, so that it does not move out of sight. */
@@ -228,7 +234,11 @@ const focusedRow = ref(0)
       </tbody>
     </table>
   </div>
-  <CellDetails :table="table" :explained="explained ?? null" />
+  <CellDetails
+    :class="{ brief: isBrief && !explained, filling: isBrief && explained }"
+    :table="table"
+    :explained="explained ?? null"
+  />
 </template>
 
 <style scoped>

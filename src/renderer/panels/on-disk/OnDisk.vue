@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** On disk: a row for each node's file, or the tables of one file. The slot adds to its heading. */
 import './messages.ts'
-import { computed, nextTick, useTemplateRef, watch } from 'vue'
+import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
 import { faceOf } from '../../../core/model/display/node-face.ts'
 import { completeConfig } from '../../../core/protocol/contract.ts'
 import { drawnFace, faceMarkup } from '../../../core/report/result/face-markup.ts'
@@ -19,6 +19,9 @@ import { useAnsweredTable } from './use-answered-table.ts'
 import { useFileNames } from './use-file-names.ts'
 import ReadFailure from '../../kit/ReadFailure.vue'
 
+/** `isBrief`: it shares its column, so it explains a cell only once the user has chosen one. */
+defineProps<{ isBrief?: boolean }>()
+const hasChoice = ref(false)
 const workbench = useWorkbench()
 const onDisk = useOnDisk()
 const table = useAnsweredTable()
@@ -64,6 +67,7 @@ watch(
   <section
     ref="root"
     class="on-disk"
+    :class="{ expanded: listing !== null || (hasChoice && table !== null) }"
     :aria-label="t('onDisk.title')"
     :aria-busy="onDisk.isStale && onDisk.error === null"
     data-testid="on-disk"
@@ -97,7 +101,7 @@ watch(
     </div>
     <ReadFailure v-else-if="onDisk.error" :error="onDisk.error" />
     <FileTables v-else-if="listing" :listing="listing" />
-    <DiskGrid v-else-if="table" :table="table" />
+    <DiskGrid v-else-if="table" :table="table" :is-brief="isBrief" @chosen="hasChoice = $event" />
     <LoadingNote v-else />
   </section>
 </template>
@@ -109,6 +113,7 @@ watch(
 
   display: flex;
   flex-direction: column;
+  flex: 1 1 auto;
   height: 100%;
   min-height: 0;
   line-height: 1.3;

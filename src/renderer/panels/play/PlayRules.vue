@@ -2,6 +2,7 @@
 import { computed, useTemplateRef, watchPostEffect } from 'vue'
 import type { PlayView } from '../../../core/lab/saved-play.ts'
 import { localize, t } from '../../kit/text.ts'
+import ToggleSwitch from '../../kit/ToggleSwitch.vue'
 import { ruleNumber } from './rule-numbers.ts'
 
 /** The protocol's rules with their switches. While a walkthrough is followed, only those that it has used. */
@@ -61,13 +62,10 @@ watchPostEffect(() => {
           <span v-if="!rule.isKnown" class="soft">{{ t('play.ruleLater') }}</span>
           <template v-else>
             <strong>{{ localize(rule.title) }}</strong>
-            <button
+            <ToggleSwitch
               v-if="rule.change && hasSwitches"
-              class="switch"
-              type="button"
-              role="switch"
-              :aria-checked="rule.isOn"
-              :aria-label="localize(rule.title)"
+              :is-on="rule.isOn"
+              :label="localize(rule.title)"
               @click="$emit('switch', rule.id)"
             />
             <p class="soft">{{ localize(rule.text) }}</p>
@@ -138,23 +136,7 @@ li p {
 }
 
 .switch {
-  width: 36px;
-  height: 24px;
   margin: -4px -4px -3px 0;
-  padding: 4px;
-  border: 0;
-  border-radius: 12px;
-  background:
-    radial-gradient(circle at var(--knob), var(--ground) 5.5px, transparent 6px),
-    var(--track) content-box;
-
-  --knob: 12px;
-  --track: var(--text-faint);
-}
-
-.switch[aria-checked='true'] {
-  --knob: 24px;
-  --track: var(--accent);
 }
 
 .off .switch {

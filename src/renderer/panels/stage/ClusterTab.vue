@@ -1,9 +1,11 @@
 <script setup lang="ts">
-/** The cluster at the playhead: the heading and the topology, and beside them the nodes' files or the open details. */
-import { computed } from 'vue'
+/** The cluster at the playhead: the heading, the topology and the chart, and beside them the files above the rules or the open details. */
+import { computed, shallowRef, useTemplateRef } from 'vue'
+import type { Point } from '../../../core/diagram/geometry.ts'
 import { lazyComponent } from '../../kit/lazy-component.ts'
 import { useStageScale } from '../../kit/stage-scale.ts'
 import { t } from '../../kit/text.ts'
+import { useRules } from '../../stores/run/rules.ts'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useSideContent } from '../../stores/run/use-side-panel.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
@@ -11,6 +13,8 @@ import { useNavigation } from '../../stores/ui/navigation.ts'
 import { momentName } from '../experiment/explanations.ts'
 import ClusterView from '../topology/ClusterView.vue'
 import NoRun from './NoRun.vue'
+import PlaybackPanel from './PlaybackPanel.vue'
+import RuleList from './RuleList.vue'
 import RunDetails from './RunDetails.vue'
 import StageHeading from './StageHeading.vue'
 
@@ -20,6 +24,10 @@ const navigation = useNavigation()
 const selection = useSelection()
 const scale = useStageScale()
 const side = useSideContent()
+const rules = useRules()
+const heading = useTemplateRef<InstanceType<typeof StageHeading>>('heading')
+const messageAt = shallowRef<Point | null>(null)
+const details = computed(() => (side.value === 'code' || messageAt.value !== null ? null : side.value))
 
 /** The note ends with the node's crash, because its messages will then never leave. */
 const pauseNote = computed(() => {
@@ -33,8 +41,14 @@ const pauseNote = computed(() => {
   <div class="cluster-tab" :style="{ '--scale': scale }">
     <div class="main">
       <NoRun v-if="navigation.runAccess === 'full' && !workbench.hasRun" class="heading" />
-      <StageHeading v-else class="heading" />
-      <ClusterView class="fill" :scale="scale" :note="pauseNote">
+      <StageHeading v-else ref="heading" class="heading" />
+      <ClusterView
+        v-model:open-at="messageAt"
+        :focus="heading?.focus"
+        class="fill"
+        :scale="scale"
+        :note="pauseNote"
+      >
         <button
           v-if="navigation.runAccess === 'full' && workbench.phase === 'paused'"
           class="button quiet steps"
@@ -45,10 +59,14 @@ const pauseNote = computed(() => {
           {{ t('bench.nextSteps') }}
         </button>
       </ClusterView>
+      <PlaybackPanel v-if="navigation.runAccess === 'full'" class="time" is-bar-above />
     </div>
     <div class="beside">
-      <RunDetails v-if="side !== null && side !== 'code'" class="details" :content="side" />
-      <OnDisk v-else />
+      <div class="part disks"><OnDisk :is-brief="details !== null || rules.all.length > 0" /></div>
+      <div v-if="details !== null" class="part lower opened">
+        <RunDetails class="details" :content="details" />
+      </div>
+      <RuleList v-else-if="rules.all.length > 0" class="part lower" :quoted="heading?.rule?.id" />
     </div>
   </div>
 </template>
@@ -72,8 +90,8 @@ const pauseNote = computed(() => {
 /* Its height is fixed, so that the cluster stays in place. */
 .heading {
   flex: none;
-  height: calc(72 * var(--px));
-  padding-top: calc(7 * var(--px));
+  height: calc(70 * var(--px));
+  padding-top: calc(5 * var(--px));
   overflow: auto;
 }
 
@@ -83,17 +101,57 @@ const pauseNote = computed(() => {
   color: var(--accent);
 }
 
+.time {
+  flex: none;
+  max-height: min(55%, 100% - 266px);
+  margin-bottom: 3px;
+  border-radius: 8px;
+  outline: 1px solid var(--line);
+}
+
 .beside {
+  display: flex;
+  flex-direction: column;
+  gap: 8px;
+  min-height: 0;
+  margin: 8px 0 2px;
+  font-size: calc(13 * var(--px));
+}
+
+.part {
   position: relative;
   display: flex;
   flex-direction: column;
   min-height: 0;
-  margin: 10px 0;
   overflow: hidden;
   border: 1px solid var(--line);
   border-radius: 8px;
   background: var(--panel);
-  font-size: calc(13 * var(--px));
+}
+
+.disks {
+  flex: 0 1 auto;
+}
+
+.disks:only-child {
+  flex: 1;
+}
+
+.lower {
+  flex: 1 0 30%;
+}
+
+.opened {
+  flex-basis: 50%;
+}
+
+/* A chosen cell or an open file takes the place of the rules. */
+.disks:has(> .expanded) {
+  flex-grow: 1;
+}
+
+.disks:has(> .expanded) + .rules {
+  display: none;
 }
 
 .details {
@@ -105,13 +163,13 @@ const pauseNote = computed(() => {
 /* Beside the code, or in a small window, the files lie below the topology. */
 @container (width < 720px) {
   .cluster-tab {
-    grid-template: max(100%, 300px) 360px / minmax(0, 1fr);
+    grid-template: max(100%, 300px) 600px / minmax(0, 1fr);
     overflow: auto;
   }
 
-  .beside:has(> .details) {
+  .opened {
     position: absolute;
-    inset: 0 8px 0 auto;
+    inset: 8px 8px 8px auto;
     z-index: 5;
     width: min(320px, 90%);
   }

@@ -25,7 +25,7 @@ const isShown = useOptionalTracks()
 const height = computed(() => {
   if (!isBarAbove) return undefined
   if (settings.getPreference('chart.isFolded', false)) return '104px'
-  return `calc(27vh + ${20 + 56 * optionalRows.filter(isShown).length + (isShown('table') ? 120 : 0)}px)`
+  return `calc(27vh + ${28 + 56 * optionalRows.filter(isShown).length + (isShown('table') ? 120 : 0)}px)`
 })
 </script>
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Sends the user's own request as the selected client, or else as an idle one. */
 import { onClickOutside } from '@vueuse/core'
-import { computed, ref, shallowRef, useId, useTemplateRef, watch } from 'vue'
+import { computed, ref, shallowRef, useId, useTemplateRef, watch, watchEffect } from 'vue'
 import { clientIds, type ClientId } from '../../../core/model/identity.ts'
 import { exampleRequest } from '../../../core/workload/example-request.ts'
 import { senderAmong } from '../../../core/workload/request-sender.ts'
@@ -11,6 +11,7 @@ import { localize, t } from '../../kit/text.ts'
 import { useFaults } from '../../stores/actions/use-faults.ts'
 import { useInjectionDisabledReason } from '../../stores/actions/use-injection-disabled-reason.ts'
 import { useOwnRequest } from '../../stores/run/own-request.ts'
+import { useRequestTarget } from '../../stores/run/request-target.ts'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { Cancelled } from '../../stores/ui/notices.ts'
@@ -63,6 +64,14 @@ const response = computed(() =>
     : request.value.text,
 )
 
+const target = useRequestTarget()
+target.onSend(send)
+watch(() => target.node, closeHelp, { flush: 'sync' })
+watchEffect((onCleanup) => {
+  target.isOffered = example.value !== '' && !workbench.isPast && !tellsResponse
+  onCleanup(() => (target.isOffered = false))
+})
+
 function idleClient(): ClientId {
   const leaders = workbench.nodes.flatMap(({ node, view }) => (view?.leads ? node : []))
   return senderAmong(
@@ -71,6 +80,7 @@ function idleClient(): ClientId {
       isBusy: own.isBusy(client),
       hasUnsent: own.current.some((request) => request.client === client && request.issued === null),
       reachesLeader: sides.value.get(client)?.some((node) => leaders.includes(node)) ?? true,
+      missesNode: target.node !== null && sides.value.get(client)?.includes(target.node) === false,
     })),
   )
 }
@@ -82,11 +92,12 @@ function closeHelp(): void {
 
 async function send(): Promise<void> {
   const reading = readRequest(text.value, context.value)
-  problem.value = disabledReason.value ?? ('problem' in reading ? localize(reading.problem) : '')
+  problem.value =
+    disabledReason.value ?? ('problem' in reading ? localize(reading.problem) : (target.problem() ?? ''))
   if ('problem' in reading || problem.value !== '') return
   closeHelp()
   try {
-    await sendOperation(selection.client ?? idleClient(), reading.operation)
+    await sendOperation(selection.client ?? idleClient(), reading.operation, target.node ?? undefined)
     typed.value = null
     dismissedUs.value = null
   } catch (error) {
@@ -113,6 +124,13 @@ async function send(): Promise<void> {
       />
       <RequestHelp v-if="isHelpOpen || problem !== ''" :id="helpId" :context="context" :problem="problem" />
     </div>
+    <template v-if="target.isOffered">
+      <span class="soft" aria-hidden="true">{{ t('steer.to') }}</span>
+      <select v-model="target.node" :aria-label="t('steer.toHint')">
+        <option :value="null">{{ t('steer.anyNode') }}</option>
+        <option v-for="id in workbench.ids" :key="id" :value="id">{{ id }}</option>
+      </select>
+    </template>
     <button class="button" type="submit" :title="workbench.isPast ? t('clients.branches') : purpose">
       {{ t('clients.send') }}
     </button>
@@ -128,7 +146,19 @@ async function send(): Promise<void> {
   flex: 1 1 200px;
   min-width: 160px;
   gap: 4px;
+  align-items: center;
   max-width: 250px;
+}
+
+.send:has(select) {
+  flex-basis: 340px;
+  min-width: 250px;
+  max-width: 380px;
+}
+
+select {
+  flex: none;
+  width: auto;
 }
 
 .request {

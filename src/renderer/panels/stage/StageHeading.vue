@@ -1,16 +1,39 @@
 <script setup lang="ts">
 /** The heading above the topology, and below it a node's own reason. */
-import { computed, useTemplateRef } from 'vue'
+import { computed, onUnmounted, useTemplateRef, watch } from 'vue'
 import { textWidth } from '../../../core/text/text-width.ts'
 import { useElementSize } from '../../kit/element-size.ts'
 import { scaled, useStageScale } from '../../kit/stage-scale.ts'
+import { stable } from '../../kit/stable.ts'
 import TermText from '../../kit/TermText.vue'
-import { t } from '../../kit/text.ts'
-import { useDiskWatch } from '../../stores/run/on-disk.ts'
+import { localize, t } from '../../kit/text.ts'
+import { useDiskWatch, useOnDisk } from '../../stores/run/on-disk.ts'
+import { useRules } from '../../stores/run/rules.ts'
+import { useSelection } from '../../stores/run/selection.ts'
 import { useHeading } from './use-heading.ts'
 
 const heading = useHeading()
+const rules = useRules()
+const selection = useSelection()
+const onDisk = useOnDisk()
 useDiskWatch()
+
+const rule = computed(() => rules.all.find(({ id }) => id === heading.value.rule))
+const focus = stable(() => heading.value.focus)
+defineExpose({ focus, rule })
+watch(
+  () => (focus.value?.request === null ? (focus.value.subjects[0] ?? null) : undefined),
+  (about) => (onDisk.about = about),
+  { immediate: true },
+)
+onUnmounted(() => (onDisk.about = undefined))
+
+function openRule(id: string): void {
+  selection.closeDrawers()
+  if (selection.panel !== 'code') selection.panel = null
+  rules.opened = id
+}
+
 const scale = useStageScale()
 const { width } = useElementSize(useTemplateRef<HTMLElement>('root'))
 
@@ -24,32 +47,46 @@ const fontSize = computed(() =>
   scaled(isLong.value ? titlePx.twoLines : Math.min(titlePx.full, fittingPx.value || titlePx.full)),
 )
 
-/** The title, split at the user's own requests. */
+/** The title, split at the user's own requests and at the objection to an answer. */
 const parts = computed(() => {
-  const { title, requests } = heading.value
-  const found: { readonly text: string; readonly isOwn: boolean }[] = []
+  const { title, requests, objection } = heading.value
+  const found: { readonly text: string; readonly tone?: 'own' | 'wrong' }[] = []
   let rest = title
-  for (const request of requests) {
+  for (const request of objection ? [...requests, objection] : requests) {
     const at = rest.indexOf(request)
     if (at < 0) continue
-    found.push({ text: rest.slice(0, at), isOwn: false }, { text: request, isOwn: true })
+    found.push({ text: rest.slice(0, at) }, { text: request, tone: request === objection ? 'wrong' : 'own' })
     rest = rest.slice(at + request.length)
   }
-  return [...found, { text: rest, isOwn: false }]
+  return [...found, { text: rest }]
 })
 </script>
 
 <template>
   <div ref="root" :class="{ long: isLong }">
     <h2 aria-live="polite" data-testid="heading" :style="{ fontSize }" :title="heading.title">
-      <template v-for="({ text, isOwn }, i) in parts" :key="i">
-        <span v-if="isOwn" class="own">{{ text }}</span>
+      <template v-for="({ text, tone }, i) in parts" :key="i">
+        <span v-if="tone" :class="tone">{{ text }}</span>
         <TermText v-else :text="text" />
       </template>
     </h2>
     <p data-testid="reason" :title="heading.line">
       <b v-if="heading.speaker !== null">{{ t('heading.speaker', { node: heading.speaker }) }}</b>
       <TermText :text="heading.line" />
+      <button
+        v-if="rule"
+        class="rule"
+        :class="{ wrong: rule.isSwitched && rule.number !== null }"
+        type="button"
+        :title="localize(rule.title)"
+        @click="openRule(rule.id)"
+      >
+        {{
+          rule.number === null
+            ? localize(rule.title)
+            : t(rule.isSwitched ? 'heading.ruleOff' : 'heading.rule', { number: rule.number })
+        }}
+      </button>
     </p>
   </div>
 </template>
@@ -87,6 +124,27 @@ p {
 
 .own {
   color: var(--own-request);
+}
+
+.rule {
+  margin-left: 0.6em;
+  padding: 0 0.6em;
+  border: 0;
+  border-radius: 1em;
+  background: var(--accent-ground);
+  color: var(--accent);
+  font-size: calc(12 * var(--px));
+  font-weight: 600;
+  line-height: calc(16 * var(--px));
+  outline-offset: -2px;
+}
+
+.wrong {
+  color: var(--violation);
+}
+
+.rule.wrong {
+  background: var(--violation-ground);
 }
 
 b {

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, useTemplateRef } from 'vue'
+import { computed, useTemplateRef, watch } from 'vue'
 import { driverCapabilities } from '../../../core/experiment/experiment.ts'
 import { growthProblem } from '../../../core/experiment/added-nodes.ts'
 import AddNodeButton from './AddNodeButton.vue'
@@ -68,7 +68,7 @@ const isLookingBack = computed(() => workbench.isPast && workbench.nowUs < workb
 const { width } = useElementSize(useTemplateRef<HTMLElement>('row'))
 /** The speeds lie side by side where the other controls leave room for that. */
 const listsSpeeds = computed(
-  () => isSteering && !isReplay.value && (width.value === 0 || width.value >= (canSteer.value ? 1220 : 720)),
+  () => isSteering && !isReplay.value && (width.value === 0 || width.value >= (canSteer.value ? 1440 : 720)),
 )
 
 /** The action of the play and pause button. */
@@ -82,6 +82,21 @@ const isIconOnly = computed(
   () => mainAction.value === 'pause' || (isSteering && mainAction.value === 'resume'),
 )
 const canPress = computed(() => isReplay.value || control.canRun.value || control.canPause.value)
+/** The button that has started a cluster is gone, so Pause takes the keyboard's focus. */
+const mainButton = useTemplateRef<HTMLElement>('main')
+watch(
+  () => canSteer.value && canPress.value && mainButton.value,
+  (button) => {
+    if (
+      button &&
+      !document.activeElement?.matches(
+        'button, input, select, textarea, a, [contenteditable], [role^="menu"]',
+      )
+    )
+      button.focus()
+  },
+  { flush: 'post' },
+)
 const busyReason = computed(() =>
   t(workbench.phase === 'starting' ? 'bench.whyStarting' : 'bench.whyStopping'),
 )
@@ -107,6 +122,7 @@ const panel = computed(() => {
   >
     <button
       v-if="mainAction !== 'run' || isLab"
+      ref="main"
       class="button"
       :class="{ primary: mainAction !== 'pause' && !isOnWorkbench, narrow: isIconOnly }"
       type="button"

@@ -1,7 +1,10 @@
-/** The two lines above the topology, at the playhead. */
+/** The Cluster view's one subject at the playhead: the user's request, else the pause, else the latest key event. */
 import { computed, type ComputedRef } from 'vue'
-import { eventHeading, reasonAt, violationAt, type NodeReason } from '../../../core/narrative/heading.ts'
-import { currentKeyEvents, headingEvent } from '../../../core/narrative/heading-events.ts'
+import type { Focus } from '../../../core/diagram/bubbles.ts'
+import { eventHeading, stateHeading, violationAt } from '../../../core/narrative/heading.ts'
+import { currentKeyEvents, headingEvent, isTrouble } from '../../../core/narrative/heading-events.ts'
+import { handlingOf, quotationOn, type Quotation, type Topic } from '../../../core/narrative/quotation.ts'
+import type { TraceEvent } from '../../../core/trace/event.ts'
 import type { CatalogueText } from '../../../core/text/catalogue-text.ts'
 import { indexAfter } from '../../kit/index-after.ts'
 import { stable } from '../../kit/stable.ts'
@@ -9,7 +12,9 @@ import { localize, t } from '../../kit/text.ts'
 import { useDataAnswer } from '../../stores/run/data-answer.ts'
 import { useEditor } from '../../stores/run/editor.ts'
 import { useInFlight } from '../../stores/run/in-flight.ts'
+import { useRules } from '../../stores/run/rules.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
+import { momentName } from '../experiment/explanations.ts'
 import { useActivities } from '../topology/use-activities.ts'
 import { useHeld } from './use-held.ts'
 import { useRequestHeading } from './use-request-heading.ts'
@@ -21,6 +26,12 @@ export interface Heading {
   /** The node whose words the line is. */
   readonly speaker: string | null
   readonly line: string
+  /** The part of the title that says why an answer is wrong. */
+  readonly objection?: string
+  /** The id of the rule that the speaker follows. */
+  readonly rule?: string | undefined
+  /** What the bubbles and the columns of On disk follow. */
+  readonly focus?: Focus
 }
 
 /** What the first line is about. */
@@ -28,13 +39,16 @@ interface Subject {
   readonly id: string
   readonly title: string
   readonly requests?: readonly string[]
-  readonly sinceUs: number
-  readonly node?: string | undefined
+  readonly objection?: string
+  /** Without it, no node is quoted. */
+  readonly topic?: Topic
   /** It takes the place of a node's reason. */
   readonly line?: string
 }
 
-/** A key event or reason is still news for this long: on the wall clock, and at least in run time. */
+/** A live node's step ends at most this long before the pause that it causes. */
+const momentUs = 50_000
+/** A key event is still news for this long: on the wall clock, and at least in run time. */
 const news = { wallUs: 2_000_000, runUs: 150_000 }
 
 const titleOf = (text: CatalogueText): string => localize(text, { fullStop: false })
@@ -45,6 +59,7 @@ export function useHeading(): ComputedRef<Heading> {
   const data = useDataAnswer()
   const inFlight = useInFlight()
   const request = useRequestHeading()
+  const rules = useRules()
   const activities = useActivities()
 
   const isPlaying = computed(() => workbench.isPlaying)
@@ -83,24 +98,61 @@ export function useHeading(): ComputedRef<Heading> {
     const violation = violationAt(workbench.verdicts ?? [], playhead.value, decisive)
     const keyUs = events.value.keys.at(-1)?.timeUs ?? 0
     const own = request.value
-    if (own !== null && own.untilUs >= Math.max(keyUs, violation?.atUs ?? 0))
-      return { id: `request ${own.sinceUs}`, title: own.text, requests: own.requests, sinceUs: own.sinceUs }
-    if (violation !== null && (violation.atUs >= keyUs || workbench.nowUs - keyUs > newsUs.value)) {
-      const { text, explanation, atUs } = violation
-      return { id: 'violation', title: titleOf(text), line: localize(explanation), sinceUs: atUs }
-    }
     const { step } = inFlight
+    const pausedAt = workbench.isPast ? null : workbench.report?.pausedAt
+    const isAtMoment = pausedAt && playhead.value.nodes.some(({ node, up }) => up && node === pausedAt.node)
+    const pauseUs = isAtMoment ? workbench.nowUs : (step?.sinceUs ?? 0)
+    // A heading that calls its answer wrong says more than the violation that follows from it.
+    const violatedUs = own?.objection ? 0 : (violation?.atUs ?? 0)
+    if (own !== null && own.untilUs >= keyUs && own.untilUs > Math.max(pauseUs, violatedUs)) {
+      const { text: title, requests, objection, ids, untilUs } = own
+      const topic = { kind: 'requests', requests: ids, hasEnded: untilUs < Infinity } as const
+      return { id: `request ${own.sinceUs} ${topic.hasEnded}`, title, requests, objection, topic }
+    }
+    if (isAtMoment) {
+      const { node, moment } = pausedAt
+      const topic = { kind: 'steps', node, sinceUs: workbench.nowUs - momentUs } as const
+      return {
+        id: `pause ${pauseUs}`,
+        title: t('heading.paused', { node, moment: momentName(moment) }),
+        topic,
+      }
+    }
+    if (violation !== null && (violation.atUs >= keyUs || workbench.nowUs - keyUs > newsUs.value))
+      return { id: 'violation', title: titleOf(violation.text), line: localize(violation.explanation) }
     // A narrated event takes precedence over the step that caused it.
     if (step !== null && (workbench.feedEvents.at(-1)?.timeUs ?? 0) <= step.sinceUs)
-      return { id: 'step', title: titleOf(step.description), sinceUs: step.sinceUs }
+      return {
+        id: `step ${pauseUs}`,
+        title: titleOf(step.description),
+        topic: { kind: 'steps', sinceUs: step.sinceUs + 1 },
+      }
     const shown = event.value
-    return {
-      id: `event ${shown?.seq}`,
-      title: titleOf(eventHeading(shown, playhead.value)),
-      sinceUs: shown?.timeUs ?? 0,
-      node: shown !== null && 'node' in shown ? shown.node : undefined,
-    }
+    const fact = stateHeading(shown, playhead.value)
+    if (fact !== null || shown === null) return { id: 'state', title: titleOf(fact!) }
+    const topic = { kind: 'event', event: shown } as const
+    return (
+      switchSubject(shown) ?? {
+        id: `event ${shown.seq}`,
+        title: titleOf(eventHeading(shown, playhead.value)),
+        topic,
+      }
+    )
   })
+
+  /** A change of settings that is the switch of a rule is stated as that. */
+  function switchSubject(shown: TraceEvent): Subject | null {
+    if (shown.kind !== 'intervened' || shown.deed.kind !== 'configure') return null
+    const rule = rules.all.find(({ isLatest, isDisplaced }) => isLatest && !isDisplaced)
+    if (!rule?.number) return null
+    const { isSwitched, number, title, changeText, text } = rule
+    const line = localize(isSwitched ? changeText! : text)
+    return {
+      id: `event ${shown.seq}`,
+      title: t(isSwitched ? 'heading.switchedOff' : 'heading.switchedOn', { number, title }),
+      line,
+    }
+  }
 
   /** A node's reason may be outdated once this changes: the heading above it, the node's role, or what it has decided. */
   function contextOf(id: string): string {
@@ -108,26 +160,63 @@ export function useHeading(): ComputedRef<Heading> {
     const decided = playhead.value?.isFast ? null : view?.progress.decided
     return [subject.value?.id, subject.value?.title, view?.role, view?.epoch, decided].join()
   }
-  const latestReason = stable((): (NodeReason & { readonly context: string }) | null => {
-    if (playhead.value === null || subject.value === null) return null
-    const { sinceUs, node } = subject.value
-    const { step } = inFlight
-    const window = { sinceUs: Math.max(sinceUs, step?.sinceUs ?? 0), keyUs: newsUs.value, node }
-    const found = reasonAt(playhead.value, window)
-    return found && { ...found, context: contextOf(found.node) }
+  const subjectId = computed(() => `${workbench.runId} ${subject.value?.id}`)
+  // A node reports only its latest reasons, so the decisive one is kept for as long as its subject.
+  const found = computed((before?: { readonly id: string; readonly quotation: Quotation | null }) => {
+    const [id, topic] = [subjectId.value, subject.value?.topic]
+    const quotation = topic === undefined ? null : quotationOn(topic, playhead.value!)
+    const kept = before?.id === id && before.quotation?.isDecisive ? before.quotation : null
+    return kept !== null && !(quotation?.isDecisive && quotation.atUs > kept.atUs)
+      ? before!
+      : { id, quotation }
+  })
+  const latestReason = stable(() => {
+    const { quotation } = found.value
+    return quotation && { ...quotation, context: contextOf(quotation.node) }
   })
   const reason = useHeld(
     () => latestReason.value,
     (shown) => isPlaying.value && shown !== null && shown.context === contextOf(shown.node),
   )
 
+  /** A request keeps its decree or transaction. That of a pause outlasts a fault in it, whose effect it shows. */
+  const about = computed(
+    (before?: { readonly id: string; readonly names: readonly string[]; readonly atUs: number }) => {
+      const [id, topic, atUs] = [subjectId.value, subject.value?.topic, workbench.nowUs]
+      if (topic?.kind === 'requests') {
+        const requestId = `${workbench.runId} ${request.value?.sinceUs}`
+        const names = handlingOf(topic.requests, playhead.value!).flatMap((handled) => handled.subject ?? [])
+        return {
+          id: requestId,
+          atUs,
+          names: [...new Set([...(before?.id === requestId ? before.names : []), ...names])],
+        }
+      }
+      const name = reason.value?.subject
+      const isKept =
+        topic?.kind === 'event' && isTrouble(topic.event) && (before?.id === id || before?.atUs === atUs)
+      return { id, atUs, names: name === undefined ? (isKept ? before.names : []) : [name] }
+    },
+  )
+
   return stable((): Heading => {
     const plain = (title: string, line = ''): Heading => ({ title, requests: [], speaker: null, line })
     if (workbench.phase === 'failed') return plain(t('heading.failed'), workbench.report?.problem ?? '')
     if (subject.value !== null) {
-      const { title, requests = [], line } = subject.value
-      if (line !== undefined || reason.value === null) return { ...plain(title, line), requests }
-      return { title, requests, speaker: reason.value.node, line: localize(reason.value.text) }
+      const { title, requests = [], objection = '', line, topic } = subject.value
+      const own = topic?.kind === 'requests' ? request.value : null
+      const focus = {
+        subjects: about.value.names,
+        request: own && { sinceUs: own.sinceUs, untilUs: own.untilUs },
+      }
+      const heading = { ...plain(title, line), requests, objection, focus }
+      if (topic === undefined || reason.value === null) return heading
+      return {
+        ...heading,
+        speaker: reason.value.node,
+        line: localize(reason.value.text),
+        rule: reason.value.rule,
+      }
     }
     const count = workbench.ids.length
     if (workbench.hasRun) return plain(t('heading.starting', { count }))

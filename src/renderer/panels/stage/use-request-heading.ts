@@ -1,10 +1,13 @@
 /** The fate of the user's latest requests, as of the playhead. */
 import { computed, type ComputedRef } from 'vue'
+import type { RequestId } from '../../../core/model/display/disk-table.ts'
 import { operationText } from '../../../core/model/display/operation-text.ts'
 import { requestsHeading, type OwnRequest } from '../../../core/narrative/heading.ts'
+import { objectionTo, wrongKindOf } from '../../../core/narrative/wrong-answer.ts'
 import '../../kit/node-words.ts'
 import { localize } from '../../kit/text.ts'
 import { useOnDisk } from '../../stores/run/on-disk.ts'
+import { useOperations } from '../../stores/run/operations.ts'
 import { useOwnRequest } from '../../stores/run/own-request.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 
@@ -12,6 +15,10 @@ export interface RequestHeading {
   readonly text: string
   /** The requests, as the text names them. */
   readonly requests: readonly string[]
+  /** Those that have been sent. */
+  readonly ids: readonly RequestId[]
+  /** The part of the text that says why an answer is wrong; empty if none is. */
+  readonly objection: string
   readonly sinceUs: number
   /** When the last of them ended; Infinity while one is open. */
   readonly untilUs: number
@@ -22,21 +29,29 @@ export function useRequestHeading(): ComputedRef<RequestHeading | null> {
   const workbench = useWorkbench()
   const own = useOwnRequest()
   const onDisk = useOnDisk()
+  const operations = useOperations()
   return computed(() => {
     const { protocol: info, nowUs, nodes } = workbench
     if (own.current.length === 0 || info === null) return null
     const requests = own.current.map(({ client, operation, issued }): OwnRequest => {
       const { sinceUs = Infinity, completion = null, op } = issued ?? {}
+      const answered =
+        completion !== null && completion.timeUs <= nowUs ? { operation, sinceUs, completion } : null
+      const wrongKind = answered && wrongKindOf(answered, workbench.measures?.curves?.reads)
       return {
         client,
         operation,
         sinceUs: sinceUs <= nowUs ? sinceUs : null,
         isQueued: sinceUs > nowUs && own.isBusy(client),
-        completion: completion !== null && completion.timeUs <= nowUs ? completion : null,
+        completion: answered?.completion ?? null,
+        objection: wrongKind && objectionTo(answered, wrongKind, operations.events),
         disks: onDisk.own.find((found) => found.client === client && found.seq === op) ?? null,
       }
     })
+    const objection = requests.find((request) => request.objection)?.objection
     return {
+      ids: own.current.flatMap(({ client, issued }) => (issued === null ? [] : { client, seq: issued.op })),
+      objection: objection ? localize(objection) : '',
       text: localize(requestsHeading(requests, { info, nodes })),
       requests: requests.map(({ operation }) => operationText(operation)),
       sinceUs: 1000 * own.current[0]!.atMs,

@@ -42,7 +42,7 @@ const rows = computed((): ChartRowId[] => {
   if (stage.view === 'summary' && workbench.hasRun) return [...rate]
   if (!workbench.hasRun) return ['faults']
   if (isFolded.value) return ['faults', 'verdict']
-  return [...(stepView()?.curves ?? curveRows), ...added.value, ...rate]
+  return [...(stepView()?.curves ?? ['moves' as const, ...curveRows]), ...added.value, ...rate]
 })
 /** The curves take this share of the window, and each added row some more, as far as the rows can shrink. */
 const heightShare = 0.27
@@ -52,7 +52,7 @@ const foldedPx = 90
 /** In a low window, the chart first leaves this much to the cluster and the bars around it. */
 const othersPx = 384
 const options = computed(() => {
-  const addedPx = rowPx * Math.max(0, rows.value.length - curveRows.length)
+  const addedPx = rowPx * Math.max(0, rows.value.filter((id) => id !== 'moves').length - curveRows.length)
   const wanted = isFolded.value ? foldedPx : heightShare * windowHeight.value + marginPx + addedPx
   return {
     rows: rows.value,

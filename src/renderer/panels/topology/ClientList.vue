@@ -22,6 +22,7 @@ const icons = {
   onTime: 'check',
   slow: 'wait',
   unanswered: 'cross',
+  wrong: 'cross',
 } as const
 
 const shown = useInTurn('clients', () => {
@@ -38,7 +39,7 @@ const shown = useInTurn('clients', () => {
       key: clients[0]!,
       name: own.length === 1 ? row.client : `×${own.length}`,
       isNarrow,
-      icon: row.isVoid === true && row.state === 'onTime' ? null : icons[row.state],
+      icon: (row.isVoid || row.isUnchecked) && row.state === 'onTime' ? null : icons[row.state],
       isIsolated: clients.every((client) => sides.value.get(client)?.length === 0),
       reach,
       title: [row.detail, row.timing, reach].filter((part) => part !== '').join(' · '),
@@ -91,7 +92,7 @@ function reachText(client: ClientId): string {
         }}</span>
         <span class="when" :title="row.title">
           <Icon
-            v-if="row.icon !== null && (row.isNarrow || row.state === 'onTime' || row.state === 'slow')"
+            v-if="row.icon !== null && (row.isNarrow || ['onTime', 'slow', 'wrong'].includes(row.state))"
             :name="row.icon"
           />
           <span :class="row.isNarrow ? 'hidden-text' : 'truncate'">{{ row.timing }}</span>
@@ -177,6 +178,7 @@ function reachText(client: ClientId): string {
 }
 
 .waiting,
+.wrong,
 .unanswered {
   --tone: var(--violation);
 }
@@ -194,7 +196,7 @@ function reachText(client: ClientId): string {
   box-shadow: inset 0 0 0 1px var(--own-request);
 }
 
-.waiting .when {
+:is(.waiting, .wrong) .when {
   font-weight: 600;
 }
 

@@ -1,14 +1,16 @@
 <script setup lang="ts">
 /** The topology: nodes, links, clients and the messages between them. The slot is at the end of the line below it. */
 import { storeToRefs } from 'pinia'
-import { computed, shallowRef, toRef, useTemplateRef } from 'vue'
+import { computed, shallowRef, toRef, useTemplateRef, watch } from 'vue'
 import type { MessageMark } from '../../../contract/session.ts'
+import type { Focus } from '../../../core/diagram/bubbles.ts'
 import { boxAround, intersects, type Point } from '../../../core/diagram/geometry.ts'
 import { regionShapes } from '../../../core/diagram/region-shapes.ts'
 import { reachOf } from '../../../core/diagram/ring-layout.ts'
 import { currentLanguage, t } from '../../kit/text.ts'
 import { useReducedMotion } from '../../kit/use-reduced-motion.ts'
 import { useFaults, type StrokePartition } from '../../stores/actions/use-faults.ts'
+import { useRunControl } from '../../stores/actions/use-run-control.ts'
 import { useOwnRequest } from '../../stores/run/own-request.ts'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useServices } from '../../stores/run/use-maelstrom-names.ts'
@@ -19,6 +21,7 @@ import HashRing from '../../kit/HashRing.vue'
 import LinkMenu from './LinkMenu.vue'
 import MessageBubbles from './MessageBubbles.vue'
 import MessageFilter from './MessageFilter.vue'
+import OpenMessage from './OpenMessage.vue'
 import RegionLayer from './RegionLayer.vue'
 import RegionMenu from './RegionMenu.vue'
 import ServiceBoxes from './ServiceBoxes.vue'
@@ -37,11 +40,19 @@ import { useStage } from './use-stage.ts'
 import { useStroke } from './use-stroke.ts'
 import { useTopology, type LinkClick, type RegionClick } from './use-topology.ts'
 
-const { scale, note = '' } = defineProps<{
+const {
+  scale,
+  note = '',
+  focus = undefined,
+} = defineProps<{
   scale: number
   /** It takes the place of the hints. */
   note?: string
+  focus?: Focus | undefined
 }>()
+/** The place of the selected message's bubble; null while its details are beside the stage, or none is selected. */
+const openAt = defineModel<Point | null>('openAt', { default: null })
+const control = useRunControl()
 const workbench = useWorkbench()
 const faults = useFaults()
 const selection = useSelection()
@@ -81,7 +92,7 @@ const asideOf = computed(() => {
 })
 
 /** The last clicked message, so that the click does not also select the link below it. */
-let clickedMessage: MessageMark | null = null
+let clickedMessage: { readonly mark: MessageMark; readonly at: Point } | null = null
 const isPlainClick = (): boolean => stroke.value.length === 0 && clickedMessage === null
 const topology = useTopology(
   graph,
@@ -108,7 +119,7 @@ const styles = useMarkStyles(
   clients,
   computed(() => inFlight.speed.value < 1 || inFlight.frozen.value !== null),
 )
-const bubbles = useBubbles({ topology, inFlight, styles, looks })
+const bubbles = useBubbles({ topology, inFlight, styles, looks, focus: () => focus })
 const { samplingRatio, perSecond, hasTimers, markAt } = useMessageCanvas(
   useTemplateRef<HTMLCanvasElement>('canvas'),
   {
@@ -123,7 +134,7 @@ const { samplingRatio, perSecond, hasTimers, markAt } = useMessageCanvas(
 /** A narrower stage has room for one hint. */
 const twoHintsPx = 700
 const hint = computed(() =>
-  [...(hasTimers.value ? [t('stage.timerHint')] : []), ...(canInject.value ? [t('stage.clusterHint')] : [])]
+  [...(canInject.value ? [t('stage.clusterHint')] : []), ...(hasTimers.value ? [t('stage.timerHint')] : [])]
     .slice(0, size.value.width < twoHintsPx ? 1 : 2)
     .join(t('text.sentenceSeparator')),
 )
@@ -157,7 +168,20 @@ function openRegionMenu(event: MouseEvent): void {
   if (isOnWall || site !== null) regionClick.value = { site, clientX: event.clientX, clientY: event.clientY }
 }
 
-const toggleCrash = (node: string): Promise<void> => faults.toggle('crash', node)
+/** The run pauses, so that the message stays in flight while the user reads it. */
+function openMessage(mark: MessageMark, at: Point): void {
+  if (inFlight.frozen.value === null) void control.runOrPause()
+  selection.selectMessage(mark)
+  openAt.value = at
+}
+watch(
+  () => selection.message === null,
+  (isClosed) => isClosed && (openAt.value = null),
+)
+watch(
+  () => inFlight.frozen.value === null,
+  (isPlaying) => isPlaying && openAt.value !== null && selection.closeDrawers(),
+)
 
 function pointOf(event: MouseEvent): Point {
   const box = graph.value!.getBoundingClientRect()
@@ -166,14 +190,16 @@ function pointOf(event: MouseEvent): Point {
 
 function beginStroke(event: PointerEvent): void {
   const target = event.target as Element
-  if (event.button !== 0 || target.closest('.node') !== null) return
-  clickedMessage = target.closest('button') === null ? markAt(pointOf(event)) : null
+  if (event.button !== 0 || target.closest('.node, .open-message') !== null) return
+  const at = pointOf(event)
+  const mark = bubbles.value.find((bubble) => intersects(bubble, boxAround(at, 1)))?.mark ?? markAt(at)
+  clickedMessage = mark !== null && target.closest('button') === null ? { mark, at } : null
   begin(event)
 }
 
 async function endStroke(points: readonly Point[]): Promise<void> {
   if (points.length > 0 && canInject.value) await faults.partition(partitionBy(points))
-  else if (clickedMessage !== null) selection.selectMessage(clickedMessage)
+  else if (clickedMessage !== null) openMessage(clickedMessage.mark, clickedMessage.at)
 }
 </script>
 
@@ -203,7 +229,11 @@ async function endStroke(points: readonly Point[]): Promise<void> {
           :name-px="ringColumn.namePx"
           :selected="selection.node"
         />
-        <MessageBubbles :bubbles="bubbles" :reach="reachOf(layout.size)" />
+        <MessageBubbles
+          :bubbles="bubbles"
+          :reach="reachOf(layout.size)"
+          @open="openMessage($event.mark, $event.sender)"
+        />
         <path v-if="stroke.length > 1" class="stroke" :d="strokePath" />
       </svg>
       <ClientList :places="layout.clients" :rows="clients" />
@@ -215,12 +245,14 @@ async function endStroke(points: readonly Point[]): Promise<void> {
           :place="positions.get(id)!"
           :size="layout.size"
           :has-action="canInject"
-          @toggle-crash="toggleCrash"
+          :bounds="layout.bounds"
+          @toggle="faults.toggle"
         />
       </template>
       <p v-if="partitionText !== ''" class="cut-text" role="status">
         {{ faults.partitionDisabledReason(partition) ?? t('topology.willCut', { what: partitionText }) }}
       </p>
+      <OpenMessage v-if="openAt !== null" :at="openAt" :stage="size" @fields="openAt = null" />
       <LinkMenu v-model="linkClick" />
       <RegionMenu v-model="regionClick" />
     </section>

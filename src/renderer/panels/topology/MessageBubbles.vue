@@ -7,6 +7,7 @@ import type { ShownBubble } from './use-bubbles.ts'
 
 /** `reach` is the distance from a sender's centre at which a tail ends. */
 const { bubbles, reach } = defineProps<{ bubbles: readonly ShownBubble[]; reach: number }>()
+defineEmits<{ open: [bubble: ShownBubble] }>()
 const { fontPx, addressPx, linePx, paddingPx, gapPx, tailPx } = bubbleStyle
 
 function tailOf(bubble: ShownBubble): string {
@@ -34,11 +35,14 @@ const shapes = computed(() => bubbles.map((bubble) => ({ ...bubble, tail: tailOf
     <path class="inside" :d="tail" />
   </g>
   <g
-    v-for="{ node, left, top, width, height, name, address, addressLines, lines, colour } in shapes"
+    v-for="({ node, left, top, width, height, name, address, addressLines, lines, colour }, at) in shapes"
     :key="node"
     class="bubble"
     :data-bubble="node"
     :font-size="fontPx"
+    role="button"
+    tabindex="0"
+    @keydown.enter.prevent="$emit('open', bubbles[at]!)"
     :style="{ '--tone': `var(--${colour})` }"
   >
     <rect class="inside" :x="left" :y="top" v-bind="{ width, height }" rx="6" />
@@ -58,6 +62,11 @@ const shapes = computed(() => bubbles.map((bubble) => ({ ...bubble, tail: tailOf
 </template>
 
 <style scoped>
+.bubble {
+  cursor: pointer;
+  pointer-events: auto;
+}
+
 .outline {
   fill: none;
   stroke: var(--tone);

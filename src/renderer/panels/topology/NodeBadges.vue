@@ -46,6 +46,10 @@ defineProps<{ badges: readonly BadgeDisplay[]; isCompact: boolean }>()
   white-space: nowrap;
 }
 
+.badge.note {
+  color: var(--unknown);
+}
+
 .badge.ok {
   color: var(--ok);
 }

@@ -1,9 +1,9 @@
 <script setup lang="ts">
-/** A node of the topology, over the circle that Cytoscape draws: its id, its label, its badges and its button. */
+/** A node of the topology, over the circle that Cytoscape draws: its id, its label, its badges and its buttons. */
 import { ContextMenuRoot, ContextMenuTrigger } from 'reka-ui'
-import { computed } from 'vue'
-import { boxAround } from '../../../core/diagram/geometry.ts'
-import { actionSize, type NodePlace, type NodeSize } from '../../../core/diagram/ring-layout.ts'
+import { computed, useTemplateRef } from 'vue'
+import { boxAround, type Box } from '../../../core/diagram/geometry.ts'
+import type { NodePlace, NodeSize } from '../../../core/diagram/ring-layout.ts'
 import { boxStyle, scaled } from '../../kit/stage-scale.ts'
 import { t } from '../../kit/text.ts'
 import { usePendingFaults } from '../../stores/run/pending-faults.ts'
@@ -11,34 +11,42 @@ import { useSelection } from '../../stores/run/selection.ts'
 import NodeMenu from '../faults/NodeMenu.vue'
 import { openContextMenu } from '../faults/open-context-menu.ts'
 import NodeBadges from './NodeBadges.vue'
-import { fittedLabel, hasCompactBadges, showsAction } from './node-label.ts'
+import NodeMoves from './NodeMoves.vue'
+import { actionBox, badgesBox, fittedLabel, hasCompactBadges, movesBox } from './node-label.ts'
 import type { NodeLook } from './use-node-looks.ts'
 
 const { look, place, size } = defineProps<{
   look: NodeLook
   place: NodePlace
   size: NodeSize
+  bounds: Box
   /** Faults can be injected. */
   hasAction?: boolean
 }>()
-const emit = defineEmits<{ toggleCrash: [node: string] }>()
+const emit = defineEmits<{ toggle: [fault: 'crash' | 'pause', node: string] }>()
 const selection = useSelection()
 const pendingFaults = usePendingFaults()
 
 const label = computed(() => fittedLabel(look, size))
 const isDown = computed(() => look.appearance === 'down')
-/** The longer word takes this much of the gap on either side of the button. */
-const restartPx = 5
-const actionBox = computed(() => {
-  const box = place.action ?? { ...actionSize, left: -actionSize.width / 2, top: size.radius }
-  return isDown.value ? { ...box, left: box.left - restartPx, width: box.width + 2 * restartPx } : box
-})
-/** It names its node, because it may stand as near to another. */
-const action = computed(() => `${t(isDown.value ? 'faults.restart' : 'faults.crash')} ${look.id}`)
+const fixedBox = computed(() => actionBox(look, place))
+const isPaused = computed(() => look.appearance === 'paused')
+const verb = computed(() =>
+  t(isDown.value ? 'faults.restart' : isPaused.value ? 'faults.resume' : 'faults.crash'),
+)
+const root = useTemplateRef<HTMLElement>('root')
+const circle = (): HTMLElement => root.value!.querySelector('.node')!
+
+function toggle({ detail: clickCount }: MouseEvent): void {
+  emit('toggle', isPaused.value ? 'pause' : 'crash', look.id)
+  // The button may go with the node's state, and would take the keyboard's focus along.
+  if (clickCount === 0) circle().focus()
+}
 </script>
 
 <template>
   <div
+    ref="root"
     class="place"
     :class="look.appearance"
     :style="{ left: scaled(place.x), top: scaled(place.y), '--tone': `var(--${look.colour})` }"
@@ -93,19 +101,38 @@ const action = computed(() => `${t(isDown.value ? 'faults.restart' : 'faults.cra
       v-if="look.badges.length > 0"
       :badges="look.badges"
       :is-compact="hasCompactBadges(look, size)"
-      :style="{ top: scaled(size.radius - 8) }"
+      :style="{ top: scaled(badgesBox(look, place, size).top) }"
     />
-    <button
-      v-if="hasAction && look.appearance !== 'idle'"
-      class="button action"
-      :class="{ primary: isDown, shown: showsAction(look, place) }"
-      type="button"
-      :style="boxStyle(actionBox)"
-      data-no-picture
-      @click="emit('toggleCrash', look.id)"
-    >
-      {{ action }}
-    </button>
+    <template v-if="hasAction && look.appearance !== 'idle'">
+      <!-- It names its node, because it may stand as near to another. -->
+      <button
+        v-if="fixedBox !== null"
+        class="button action shown"
+        :class="{ primary: isDown || isPaused }"
+        type="button"
+        :style="boxStyle(fixedBox)"
+        data-no-picture
+        @click="toggle"
+      >
+        {{ verb }} {{ look.id }}
+      </button>
+      <NodeMoves
+        :node="look.id"
+        :is-down="isDown"
+        :style="boxStyle(movesBox(look, place, size, bounds))"
+        @more="openContextMenu({ currentTarget: circle() })"
+      >
+        <button
+          v-if="fixedBox === null"
+          class="button action"
+          type="button"
+          :aria-label="`${verb} ${look.id}`"
+          @click="toggle"
+        >
+          {{ verb }}
+        </button>
+      </NodeMoves>
+    </template>
   </div>
 </template>
 
@@ -115,8 +142,12 @@ const action = computed(() => `${t(isDown.value ? 'faults.restart' : 'faults.cra
   z-index: 3;
 }
 
-.place:is(:hover, :focus-within) {
+.place:focus-within {
   z-index: 4;
+}
+
+.place:hover {
+  z-index: 5;
 }
 
 .node {
@@ -219,17 +250,20 @@ b {
   color: var(--tone);
 }
 
-.action {
+.action.shown {
   position: absolute;
   min-height: 0;
   padding: 0;
-  background: var(--ground);
   font-size: calc(12 * var(--px));
   line-height: 1;
   white-space: nowrap;
 }
 
-.place:not(:hover, :focus-within) > .action:not(.shown) {
+.action:not(.primary, :hover) {
+  background: var(--ground);
+}
+
+.place:not(:hover, :has(:focus-visible)) > .moves {
   visibility: hidden;
 }
 
@@ -237,6 +271,6 @@ b {
 .place:hover > .node::before {
   content: '';
   position: absolute;
-  inset: calc(-14 * var(--px));
+  inset: calc(-14 * var(--px)) calc(-24 * var(--px));
 }
 </style>

@@ -1,6 +1,7 @@
 /** Animates the messages of the Cluster view. */
 import type { MessageMark } from '../../../contract/session.ts'
 import { curvePoint, distance, type Point } from '../../../core/diagram/geometry.ts'
+import { isClient } from '../../../core/model/identity.ts'
 
 /** An animated mark, which moves from one fraction of its route to another between two wall-clock times. */
 interface Flight {
@@ -119,9 +120,15 @@ export class MessageFlights {
     this.#flights = []
   }
 
-  /** The marks that are on the stage at that time. */
+  /** The marks that are on the stage at that time. A client's latest message ends its earlier ones. */
   placed(nowMs: number, routeOf: RouteOf): PlacedMark[] {
-    this.#flights = this.#flights.filter((flight) => !isOver(flight, nowMs))
+    const latest = new Map<string | null, number>()
+    for (const { mark, startMs } of this.#flights)
+      if (startMs <= nowMs) latest.set(clientOf(mark), Math.max(mark.seq, latest.get(clientOf(mark)) ?? 0))
+    latest.delete(null)
+    this.#flights = this.#flights.filter(
+      (flight) => !isOver(flight, nowMs) && flight.mark.seq >= (latest.get(clientOf(flight.mark)) ?? 0),
+    )
     return this.#flights.flatMap((flight) => placementOf(flight, nowMs, routeOf) ?? [])
   }
 
@@ -155,6 +162,11 @@ export class MessageFlights {
       to,
     }
   }
+}
+
+/** Null for a message between nodes. */
+export function clientOf({ from, to }: MessageMark): string | null {
+  return isClient(from) ? from : isClient(to) ? to : null
 }
 
 /**

@@ -1,5 +1,5 @@
 /** Fits a node's words into the room of its label. */
-import { boxAround, shifted, type Box } from '../../../core/diagram/geometry.ts'
+import { boxAround, intersects, shifted, type Box } from '../../../core/diagram/geometry.ts'
 import {
   indents,
   reachOf,
@@ -63,7 +63,49 @@ export function hasCompactBadges({ badges }: NodeLook, { isRoomy }: NodeSize): b
 
 /** Whether the node's button is there without the pointer or the focus. */
 export function showsAction({ appearance }: NodeLook, { action }: NodePlace): boolean {
-  return action !== null && (appearance === 'down' || appearance === 'leader')
+  return action !== null && (appearance === 'down' || appearance === 'paused' || appearance === 'leader')
+}
+
+/** Restart and Resume take this much of the gap on either side of the button. */
+const longerWordPx = 5
+const movesSize = { width: 224, height: 24 }
+
+/** The box of that button, from the node's centre; null if it is not there. */
+export function actionBox(look: NodeLook, place: NodePlace): Box | null {
+  if (!showsAction(look, place)) return null
+  const [box, px] = [place.action!, look.appearance === 'leader' ? 0 : longerWordPx]
+  return { ...box, left: box.left - px, width: box.width + 2 * px }
+}
+
+/** The badges lie on the lower rim, or on the upper one if the node's button is in their way. */
+export function badgesBox(look: NodeLook, place: NodePlace, { radius }: NodeSize): Box {
+  const lower = { left: -badgesPxMax / 2, top: radius - 8, width: badgesPxMax, height: 18 }
+  const action = actionBox(look, place)
+  return action !== null && intersects(action, lower) ? { ...lower, top: -radius - 10 } : lower
+}
+
+/** The buttons that appear under the pointer: next to the circle, within the stage, and clear of the node's own button and label. */
+export function movesBox(look: NodeLook, place: NodePlace, size: NodeSize, stage: Box): Box {
+  const { width, height } = movesSize
+  const left = Math.max(-place.x, Math.min(-width / 2, stage.width - place.x - width))
+  const [reach, action] = [reachOf(size) + 2, actionBox(look, place)]
+  const tops = [
+    -reach - height,
+    reach,
+    ...(action === null ? [] : [action.top - height - 1, action.top + action.height + 1]),
+  ]
+  const boxes = tops.map((top) => ({ left, top, width, height }))
+  const isFree = (box: Box): boolean =>
+    place.y + box.top >= 0 &&
+    place.y + box.top + height <= stage.height &&
+    !intersects(box, boxAround({ x: 0, y: 0 }, size.radius)) &&
+    !(action && intersects(action, box))
+  const free = boxes.filter(isFree)
+  return (
+    boxes.slice(0, 2).find((box) => isFree(box) && !(place.label && intersects(place.label, box))) ??
+    free[0] ??
+    boxes[0]!
+  )
 }
 
 /** The part of the stage that a node's words cover. */
@@ -82,11 +124,10 @@ export function coveredBy(look: NodeLook, place: NodePlace, size: NodeSize): Box
     24 * Math.ceil(Math.max(usualLabelPx, fittedLabel(look, size).width) / 24),
   )
   const indent = label === null ? 0 : indents[label.align] * (label.width - width)
-  const badges = { left: -badgesPxMax / 2, top: size.radius - 8, width: badgesPxMax, height: 18 }
   return [
     boxAround({ x: 0, y: 0 }, reachOf(size) + 2),
     ...(label === null ? [] : [{ ...label, left: label.left + indent, width }]),
     ...(showsAction(look, place) ? [action!] : []),
-    ...(look.badges.length === 0 ? [] : [badges]),
+    ...(look.badges.length === 0 ? [] : [badgesBox(look, place, size)]),
   ].map((box) => shifted(box, place))
 }

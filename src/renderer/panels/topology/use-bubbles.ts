@@ -3,20 +3,23 @@ import { computed, shallowRef, watch, type ComputedRef, type Ref } from 'vue'
 import type { MessageMark } from '../../../contract/session.ts'
 import {
   bubbleAt,
+  inFocus,
   isCurrent,
   quotesOf,
   type Bubble,
   type BubbleText,
+  type Focus,
   type Quote,
 } from '../../../core/diagram/bubbles.ts'
 import { intersects, padded, segmentsAmong, type Box, type Point } from '../../../core/diagram/geometry.ts'
 import { headingPx, type StageLayout } from '../../../core/diagram/stage-layout.ts'
-import { fieldName, messageName } from '../../../core/model/display/message-names.ts'
 import { isClient } from '../../../core/model/identity.ts'
-import '../../kit/node-words.ts'
+import { indexAfter } from '../../kit/index-after.ts'
 import { stable } from '../../kit/stable.ts'
-import { localize, t } from '../../kit/text.ts'
+import { t } from '../../kit/text.ts'
+import { useOperations } from '../../stores/run/operations.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
+import { messageWords } from './message-words.ts'
 import { coveredBy } from './node-label.ts'
 import type { MarkStyles } from './use-mark-styles.ts'
 import type { ShownMessages } from './use-messages-in-flight.ts'
@@ -28,6 +31,8 @@ export interface ShownBubble extends Bubble {
   readonly sender: Point
   /** A colour token. */
   readonly colour: string
+  /** The last of the messages that it stands for. */
+  readonly mark: MessageMark
 }
 
 interface BubbleInput {
@@ -35,15 +40,14 @@ interface BubbleInput {
   readonly inFlight: ShownMessages
   readonly styles: MarkStyles
   readonly looks: Readonly<Ref<ReadonlyMap<string, NodeLook>>>
+  readonly focus: () => Focus | undefined
 }
 
-type Said = BubbleText & Pick<ShownBubble, 'node' | 'colour'>
+type Said = BubbleText & Pick<ShownBubble, 'node' | 'colour' | 'mark'>
 
 /** A bubble goes after this much run time, unless its message is still in flight. */
 const lifetimeUs = 200_000
 const rememberedMax = 48
-/** The most fields of a message without words. */
-const fieldsMax = 5
 
 /** Empty in real time, where nobody could read them, and in a crowded layout. */
 export function useBubbles(input: BubbleInput): ComputedRef<readonly ShownBubble[]> {
@@ -85,10 +89,14 @@ export function useBubbles(input: BubbleInput): ComputedRef<readonly ShownBubble
           [...layout.places].flatMap(([node, at]) => ((region?.members.includes(node) ?? true) ? [at] : [])),
         ),
       }
-      const bubble = bubbleAt(text, around, boxes.get(text.node))
+      // A side without room lets its bubble reach over the wall.
+      const whole = { ...around, bounds: padded(layout.bounds, -1), taken: [...fixed, ...others] }
+      const bubble =
+        bubbleAt(text, around, boxes.get(text.node)) ??
+        (region === undefined ? null : bubbleAt(text, whole, boxes.get(text.node)))
       if (bubble === null) continue
       boxes.set(text.node, bubble)
-      placed.push({ ...bubble, node: text.node, colour: text.colour, sender })
+      placed.push({ ...bubble, node: text.node, colour: text.colour, mark: text.mark, sender })
     }
     return placed
   })
@@ -102,10 +110,20 @@ function fixturesOf({ clients, regions }: StageLayout): Box[] {
   ]
 }
 
-function useSaid({ topology, inFlight, styles, looks }: BubbleInput): ComputedRef<readonly Said[]> {
+function useSaid({ topology, inFlight, styles, looks, focus }: BubbleInput): ComputedRef<readonly Said[]> {
   const workbench = useWorkbench()
+  const operations = useOperations()
+  /** What follows an answer still belongs to its request, until a client sends the next one. */
+  const extended = stable((): Focus => {
+    const { subjects = [], request = null } = focus() ?? {}
+    if (request === null) return { subjects, request }
+    const { events } = operations
+    let next = indexAfter(events, request.untilUs)
+    while (next < events.length && events[next]!.kind !== 'invoked') next++
+    return { subjects, request: { ...request, untilUs: events[next]?.timeUs ?? Infinity } }
+  })
   const isQuoted = (mark: MessageMark): boolean =>
-    !isClient(mark.from) && !isClient(mark.to) && !styles.styleOf(mark).isHeartbeat
+    !isClient(mark.from) && !isClient(mark.to) && !mark.isHousekeeping && !styles.styleOf(mark).isHeartbeat
   const played = shallowRef<readonly MessageMark[]>([])
   watch([() => workbench.runId, () => workbench.isPast], () => (played.value = []))
   watch(inFlight.messages, ({ sample }) => {
@@ -122,28 +140,19 @@ function useSaid({ topology, inFlight, styles, looks }: BubbleInput): ComputedRe
     const isRunning = ({ from }: MessageMark): boolean =>
       (looks.value.get(from)?.appearance ?? 'down') !== 'down'
     const byId = new Map([...(frozen ?? []).filter(isQuoted), ...recent].map((mark) => [mark.id, mark]))
-    const next = [...byId.values()]
+    const current = [...byId.values()]
       .filter(
         (mark) => isRunning(mark) && styles.isShown(mark) && isCurrent(mark, workbench.feedEvents, nowUs),
       )
       .sort((a, b) => a.seq - b.seq)
+    const next = inFocus(current, extended.value)
     return next.length === before.length && next.every((mark, i) => mark === before[i]) ? before : next
   })
 
   const quotes = computed(() => {
     const info = workbench.protocol
     if (info === null) return []
-    const textOf = ({ type, words, says }: MessageMark): string =>
-      words === undefined
-        ? Object.entries(says)
-            .slice(0, fieldsMax)
-            .map(([field, value]) => `${fieldName(info, type, field)} ${value}`)
-            .join(', ')
-        : localize(words)
-    // The prefix of a wrapped message, as in `Raft.AppendEntries`, says nothing on a group's own links.
-    const nameOf = ({ type }: MessageMark): string =>
-      info.code === undefined ? messageName(info, type).replace(/^Raft\./, '') : type
-    const utterances = marks.value.map((mark) => ({ ...mark, name: nameOf(mark), text: textOf(mark) }))
+    const utterances = marks.value.map((mark) => ({ ...mark, ...messageWords(info, mark) }))
     return quotesOf(utterances).map((quote) => ({
       ...quote,
       last: marks.value.findLast(({ from }) => from === quote.from)!,
@@ -168,6 +177,7 @@ function useSaid({ topology, inFlight, styles, looks }: BubbleInput): ComputedRe
       )
       return {
         node: quote.from,
+        mark: quote.last,
         name: quote.name,
         address: addressOf(quote),
         text:

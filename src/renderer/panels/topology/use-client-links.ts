@@ -2,7 +2,6 @@
 import { computed, shallowRef, watch, type ComputedRef, type Ref } from 'vue'
 import { clientIds, isClient } from '../../../core/model/identity.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
-import { useClientSides } from './use-client-sides.ts'
 import type { ShownMessages } from './use-messages-in-flight.ts'
 import { nearestHomeOf } from '../../../core/model/settings/sites.ts'
 import { ageMaxUs, useRecentMessages } from './use-recent-messages.ts'
@@ -14,11 +13,10 @@ export interface ClientLink {
 
 /**
  * A client is linked to the node of its latest request, or to its home node if it asks no other. The latest request is
- * unknown while the messages are sampled. A link that a partition cuts is left out.
+ * unknown while the messages are sampled.
  */
 export function useClientLinks({ frozen, messages }: ShownMessages): ComputedRef<readonly ClientLink[]> {
   const workbench = useWorkbench()
-  const sides = useClientSides()
   const recent = useRecentMessages(() => frozen.value !== null)
   const asked = useAskedNodes(messages)
   return computed((before) => {
@@ -32,7 +30,7 @@ export function useClientLinks({ frozen, messages }: ShownMessages): ComputedRef
     const links = clientIds(experiment.workload.clients).flatMap((from) => {
       const to =
         latest.get(from) ?? asked.value.get(from) ?? (isPinned ? nearestHomeOf(from, ids, experiment) : null)
-      return to !== null && (sides.value.get(from)?.includes(to) ?? true) ? [{ from, to }] : []
+      return to === null ? [] : [{ from, to }]
     })
     return before !== undefined && JSON.stringify(before) === JSON.stringify(links) ? before : links
   })

@@ -5,7 +5,8 @@ import { isAnswer, requestState } from '../../../core/measure/availability/answe
 import { clientIds, homeOf, nodeIdsOf, type ClientId } from '../../../core/model/identity.ts'
 import { idlesClients, isIdleAt } from '../../../core/model/external/idle-clients.ts'
 import { operationResultText, operationText } from '../../../core/model/display/operation-text.ts'
-import type { Operation } from '../../../core/model/operation.ts'
+import { wrongKindOf } from '../../../core/narrative/wrong-answer.ts'
+import { isReadOnly, type Operation } from '../../../core/model/operation.ts'
 import { textWidth } from '../../../core/text/text-width.ts'
 import { t } from '../../kit/text.ts'
 import { durationText } from '../../kit/time-text.ts'
@@ -17,7 +18,9 @@ import { useNavigation } from '../../stores/ui/navigation.ts'
 export interface ClientRow {
   readonly client: ClientId
   /** `waiting`: the request is pending and past its deadline. */
-  readonly state: 'idle' | 'pending' | 'waiting' | 'onTime' | 'slow' | 'unanswered'
+  readonly state: 'idle' | 'pending' | 'waiting' | 'onTime' | 'slow' | 'unanswered' | 'wrong'
+  /** It is a read whose result has yet to be checked. */
+  readonly isUnchecked?: boolean
   /** It is waiting, and the run is known to answer it later, so the charts draw its request as slow. */
   readonly endsSlow?: boolean
   /** It was answered, but had no effect: it was declined, or a compare-and-set did not match. */
@@ -42,6 +45,33 @@ export function useClientRows(): ComputedRef<readonly ClientRow[]> {
   const operations = useOperations()
   const own = useOwnRequest()
   const navigation = useNavigation()
+
+  function checked({ operation, sinceUs, completion }: LatestOperation): Partial<ClientRow> {
+    const reads = workbench.measures?.curves?.reads
+    if (!reads || completion === null) return {}
+    const kind = wrongKindOf({ operation, sinceUs, completion }, reads)
+    if (kind !== null)
+      return { state: 'wrong', timing: t(kind === 'stale' ? 'clients.stale' : 'clients.incorrect') }
+    return {
+      isUnchecked:
+        workbench.phase !== 'done' &&
+        isReadOnly(operation) &&
+        completion.timeUs > workbench.coverage.measuredUs,
+    }
+  }
+
+  /** Only a slowed run reports all of its messages. A request to all nodes is one try. */
+  function retried({ client, sinceUs, completion }: LatestOperation): Partial<ClientRow> {
+    if (completion !== null || workbench.isPast || workbench.speed >= 1) return {}
+    const sent = (workbench.receivedMessages ?? []).filter(
+      ({ from, sentUs }) => sentUs >= sinceUs && from === client,
+    )
+    const count = new Set(sent.map(({ sentUs }) => sentUs)).size
+    return count < 2
+      ? {}
+      : { timing: t('clients.tries', { count, time: durationText(workbench.nowUs - sinceUs) }) }
+  }
+
   return computed(() => {
     const { experiment, nowUs, hasRun, measures } = workbench
     const { kind, ratePerSecond, clients: count } = experiment.workload
@@ -84,6 +114,8 @@ export function useClientRows(): ComputedRef<readonly ClientRow[]> {
           ({ issued }) => issued?.client === client && issued.sinceUs === entry.sinceUs,
         ),
         ...outcomeOf(entry, waitUs, deadlineUs),
+        ...checked(entry),
+        ...retried(entry),
       }
       // Counters are named c1, c2, …, like the clients.
       return kind === 'counter'

@@ -9,7 +9,7 @@ import { useSelection } from '../../stores/run/selection.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useSettings } from '../../stores/ui/settings.ts'
 import { drawClientLinks, drawLitLinks, drawMarks, drawTimers, type TimerRing } from './draw-motion.ts'
-import { MessageFlights } from './message-flights.ts'
+import { clientOf, MessageFlights } from './message-flights.ts'
 import { wordsBox } from './node-label.ts'
 import { useActivities } from './use-activities.ts'
 import { useClientLinks } from './use-client-links.ts'
@@ -97,9 +97,11 @@ export function useMessageCanvas(
       .placed(nowMs, routeOf)
       .map((placed) => ({ ...placed, ...styles.styleOf(placed.mark) }))
     const { rings, isRunning } = ringsAt(nowMs)
-    const links = clientLinks.value.flatMap((ends) => {
-      const { waitUs = 0, isOwn = false } = clients.value.find(({ client }) => client === ends.from) ?? {}
-      const route = waitUs > 0 ? routeOf(ends) : null
+    // A client's line is that of its arrowhead, or else leads to the node for which it waits.
+    const links = clients.value.flatMap(({ client, waitUs, isOwn }) => {
+      const ends = waitUs > 0 ? clientLinks.value.find(({ from }) => from === client) : undefined
+      const route =
+        marks.find(({ mark }) => clientOf(mark) === client)?.route ?? (ends ? routeOf(ends) : null)
       return route === null ? [] : [{ route, colour: isOwn ? 'own-request' : 'text-faint' }]
     })
     drawOn(canvas.value, size.value.width * scale.value, size.value.height * scale.value, (context) => {

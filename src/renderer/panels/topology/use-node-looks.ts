@@ -81,14 +81,13 @@ export function useNodeLooks(
     const hasRivalProposers = workbench.protocol?.leadsBriefly === true
     const badges = [
       ...status.badges,
-      ...(hasRivalProposers ? [] : rivalry(rivals)),
+      ...(hasRivalProposers ? [] : rivalry(rivals, frame?.view?.epoch ?? 0)),
       ...suspicion(id, frames.value),
     ]
     const isActive = appearance === 'leader' || appearance === 'candidate' || appearance === 'blocked'
     const member = ring.value.find(({ node }) => node === id)
     const colourOf = (): string => {
       if (isActive && hasRivalProposers) return addressToken(id)
-      if (rivals.some(({ view }) => view!.epoch > frame!.view!.epoch)) return 'violation'
       return member !== undefined && appearance === 'follower' ? member.colour : appearanceColour(appearance)
     }
     const tally = appearance === 'paused' ? null : (face?.tally ?? null)
@@ -137,8 +136,21 @@ export function useNodeLooks(
   })
 }
 
-function rivalry(rivals: readonly NodeFrame[]): BadgeDisplay[] {
-  const nodes = rivals.map(({ node }) => node)
+/** A leader that has been replaced breaks no guarantee, so it gets only a note. */
+function rivalry(rivals: readonly NodeFrame[], epoch: number): BadgeDisplay[] {
+  const [newest] = rivals.toSorted((a, b) => b.view!.epoch - a.view!.epoch)
+  if (newest !== undefined && newest.view!.epoch > epoch) {
+    const { node } = newest
+    return [
+      {
+        icon: 'fork',
+        tone: 'note',
+        text: t('topology.replaced', { node }),
+        label: t('topology.replacedHint', { node }),
+      },
+    ]
+  }
+  const nodes = rivals.flatMap(({ node, view }) => (view!.epoch === epoch ? node : []))
   if (nodes.length === 0) return []
   const text = t('topology.rival', { nodes: nodes.join(' '), count: nodes.length })
   return [{ icon: 'fork', tone: 'fault', text, label: text }]

@@ -8,7 +8,7 @@ import { useNodeLabels } from './use-node-labels.ts'
 
 export interface BadgeDisplay {
   readonly icon: 'disk' | 'wait' | 'bolt' | 'mask' | 'lock' | 'fork' | 'eye'
-  readonly tone: 'fault' | 'ok'
+  readonly tone: 'fault' | 'ok' | 'note'
   /** A few characters beside the icon. */
   readonly text: string
   /** The tooltip and accessible name. */

@@ -2,8 +2,10 @@
 import { computed, type ComputedRef } from 'vue'
 import { withClientSides } from '../../../core/diagram/client-places.ts'
 import { formationOf } from '../../../core/diagram/network-grouping.ts'
+import type { Heading } from '../../../core/diagram/grouping.ts'
 import type { Stage } from '../../../core/diagram/stage-layout.ts'
 import { clientIds } from '../../../core/model/identity.ts'
+import { textFor } from '../../../core/text/catalogue-text.ts'
 import { stable } from '../../kit/stable.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useClientSides } from './use-client-sides.ts'
@@ -32,6 +34,18 @@ export function useStage(): ComputedRef<Stage> {
     ),
   )
   const formation = computed(() => formationOf(workbench.protocol, workbench.experiment))
+  /** Null unless the protocol serves through an elected leader. */
+  const leaders = stable(() =>
+    workbench.protocol?.family !== 'consensus' || workbench.protocol.leadsBriefly
+      ? null
+      : workbench.nodes.flatMap(({ node, up, paused, view }) => (up && !paused && view?.leads ? node : [])),
+  )
+  /** A quorum serves nobody until it has elected a leader. */
+  function withLeadership(heading: Heading, reached: readonly string[]): Heading {
+    const hasQuorum = heading.title !== undefined && heading.tone === 'ok'
+    if (!hasQuorum || (leaders.value?.some((node) => reached.includes(node)) ?? true)) return heading
+    return { ...heading, tone: 'partial', title: textFor('topology.group.noLeader') }
+  }
   return stable(() => {
     const { kind, clients } = workbench.experiment.workload
     const isThere = (node: string): boolean => !later.value.includes(node)
@@ -43,7 +57,15 @@ export function useStage(): ComputedRef<Stage> {
       formation: formation.value,
       grouping: {
         ...grouping,
-        groups: grouping.groups.map((group) => ({ ...group, members: group.members.filter(isThere) })),
+        heading: withLeadership(grouping.heading, workbench.ids),
+        groups: grouping.groups.map((group) => ({
+          ...group,
+          members: group.members.filter(isThere),
+          heading: withLeadership(
+            group.heading,
+            grouping.links?.length === 0 ? group.members : workbench.ids,
+          ),
+        })),
       },
     }
   })

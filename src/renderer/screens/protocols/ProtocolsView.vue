@@ -13,7 +13,7 @@ import { useNavigation } from '../../stores/ui/navigation.ts'
 import { AddressError, useNotices } from '../../stores/ui/notices.ts'
 import { useSettings } from '../../stores/ui/settings.ts'
 import PlayList from './PlayList.vue'
-import RuleExample from './RuleExample.vue'
+import RuleExample from '../../panels/play/RuleExample.vue'
 import { useQuery } from '../../stores/host/use-query.ts'
 import { usePlace } from '../../stores/ui/place.ts'
 

@@ -17,10 +17,10 @@ import { useUndoKeys } from './use-undo-keys.ts'
 const comparison = useComparison()
 const stage = useStageView()
 const workbench = useWorkbench()
-/** Timeline needs the height, so it has the bar only to pause a run in progress. */
+/** Cluster has its own chart. Timeline needs the height, so it has the bar only to pause a run in progress. */
 const hasPlayback = computed(() => {
   if (stage.view === 'timeline') return workbench.report !== null
-  return stage.view === 'cluster' || (stage.view === 'summary' && workbench.hasRun)
+  return stage.view === 'summary' && workbench.hasRun
 })
 const isBarAbove = computed(() => stage.view === 'cluster')
 usePreviewOnDemand()
@@ -35,7 +35,7 @@ useUndoKeys()
       <div class="column">
         <LibraryProgress class="work" />
         <WorkbenchStage class="fill" />
-        <PlaybackPanel v-if="hasPlayback" class="time" :is-bar-above="isBarAbove" />
+        <PlaybackPanel v-if="hasPlayback" class="time" />
         <PairPlayback v-else-if="stage.view === 'compare' && comparison.pair !== null" class="time" />
       </div>
       <WorkbenchSide class="side" />

@@ -41,7 +41,7 @@ export interface Faults {
   readonly partitionDisabledReason: (stroke: StrokePartition) => string | null
   readonly partition: (stroke: StrokePartition) => Promise<void>
   /** Makes the client issue the user's own request next. Its error is left to the caller. */
-  readonly sendOperation: (client: ClientId, operation: Operation) => Promise<unknown>
+  readonly sendOperation: (client: ClientId, operation: Operation, node?: string) => Promise<unknown>
 }
 
 /** Clients are drawn next to their node, so a partition made in the view includes them. */
@@ -138,7 +138,7 @@ export function useFaults(): Faults {
 function useInjector(): {
   readonly inject: (action: FaultAction) => Promise<unknown>
   readonly heal: (ids: readonly string[]) => Promise<unknown>
-  readonly sendOperation: (client: ClientId, operation: Operation) => Promise<unknown>
+  readonly sendOperation: (client: ClientId, operation: Operation, node?: string) => Promise<unknown>
 } {
   const session = useSession()
   const workbench = useWorkbench()
@@ -168,8 +168,15 @@ function useInjector(): {
         if (heals.length > 0) await replay.branch({ heals })
       }
     },
-    async sendOperation(client, operation) {
-      if (!workbench.isPast) await session.intervene({ kind: 'ask', client, operation, byUser: true })
+    async sendOperation(client, operation, node) {
+      if (!workbench.isPast)
+        await session.intervene({
+          kind: 'ask',
+          client,
+          operation,
+          ...(node !== undefined && { node }),
+          byUser: true,
+        })
       else if (await ensureSaved()) await replay.branch({ operations: [{ client, operation, byUser: true }] })
     },
   }

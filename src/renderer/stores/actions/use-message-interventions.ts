@@ -11,6 +11,7 @@ import { useReplay } from '../run/replay.ts'
 import { useSelection } from '../run/selection.ts'
 import { useSession } from '../run/session.ts'
 import { useInFlight } from '../run/in-flight.ts'
+import { useMoves } from './use-moves.ts'
 import { useSaveForBranching } from './use-save-for-branching.ts'
 import { useInjectionDisabledReason } from './use-injection-disabled-reason.ts'
 
@@ -57,6 +58,7 @@ export function useMessageInterventions(): MessageInterventionControls {
   const notices = useNotices()
   const inFlight = useInFlight()
   const selection = useSelection()
+  const moves = useMoves()
   const { ensureSaved } = useSaveForBranching()
   const { mark, isInFlight } = useSelectedMessage()
 
@@ -96,13 +98,15 @@ export function useMessageInterventions(): MessageInterventionControls {
         const message = identifyMessage(mark.value, await allInFlight())
         replay.seek(interventionAtUs.value)
         await replay.branch({ messages: [{ message, how: handling }] })
-      } else if (isInFlight.value)
-        await session.intervene({
+      } else if (isInFlight.value) {
+        const { id } = mark.value
+        const move = {
           kind: 'handle',
           message: identifyMessage(mark.value, await allInFlight()),
           how: handling,
-        })
-      else await session.intervene({ kind: 'intercept', next: patternOf(mark.value), how: handling })
+        } as const
+        await (handling.kind === 'deliver' ? moves.deliver(id, move) : session.intervene(move))
+      } else await session.intervene({ kind: 'intercept', next: patternOf(mark.value), how: handling })
       await inFlight.refresh()
     } catch (error) {
       notices.showError(error)

@@ -32,6 +32,8 @@ export const useOnDisk = defineStore('on-disk', () => {
   const width = ref(5)
   const upTo = ref<Subject | null>(null)
   const stops = shallowRef<readonly Stop[]>(allStops)
+  /** The heading's subject, unless that is the user's request; see `DiskQuery`. */
+  const about = ref<DiskQuery['about']>()
   const file = shallowRef<DiskQuery['file']>(null)
   const requests = useIssuedRequests()
   const requestsKey = computed(() => requests.value.map(({ client, seq }) => `${client} ${seq}`).join())
@@ -75,6 +77,7 @@ export const useOnDisk = defineStore('on-disk', () => {
       upTo: upTo.value,
       stops: stops.value,
       requests: requests.value.map((request) => ({ ...request, subject: subjectOf(request) })),
+      ...(about.value !== undefined && { about: about.value }),
       file: file.value,
     }
     const answer = await (pastRunId === null
@@ -84,7 +87,14 @@ export const useOnDisk = defineStore('on-disk', () => {
   }
 
   const choice = computed(() =>
-    JSON.stringify([width.value, upTo.value, stops.value, file.value, requestsKey.value]),
+    JSON.stringify([
+      width.value,
+      upTo.value,
+      stops.value,
+      file.value,
+      requestsKey.value,
+      String(about.value),
+    ]),
   )
   function refresh(): void {
     asked.value = revision.value && `${revision.value} ${choice.value}`
@@ -93,6 +103,7 @@ export const useOnDisk = defineStore('on-disk', () => {
   /** Lets the columns stop at the user's request and at a disagreement again. */
   function reset(): void {
     upTo.value = null
+    about.value = undefined
     stops.value = allStops
   }
 
@@ -121,7 +132,7 @@ export const useOnDisk = defineStore('on-disk', () => {
       requests.value.some((request) => request.client === client && request.seq === seq),
     ),
   )
-  const state = { table, isStale, error, own, width, upTo, file, revision, choice }
+  const state = { table, isStale, error, own, width, upTo, about, file, revision, choice }
   return { ...state, want, refresh, reset, showNewest, openFile }
 })
 

@@ -1,0 +1,77 @@
+/** The short names of the user's moves: `write x 1`, `n3 times out`, `Rule 11 off`. */
+import { unreachable } from '../base/unreachable.ts'
+import type { Experiment } from '../experiment/experiment.ts'
+import { ruleSwitches } from '../experiment/rule-switches.ts'
+import { operationText } from '../model/display/operation-text.ts'
+import { interventionsBefore, type Intervention } from '../model/intervention.ts'
+import type { ProtocolInfo } from '../protocol/contract.ts'
+import { textFor, verbatim, type CatalogueText } from '../text/catalogue-text.ts'
+import { changesText } from './intervention-text.ts'
+
+export interface MoveName {
+  readonly text: CatalogueText
+  /** `bad`: it switches a rule off, or injects a bug. */
+  readonly tone: 'own' | 'bad' | 'unknown'
+}
+
+/** `move` is one of the experiment's own interventions. */
+export function moveName(move: Intervention, experiment: Experiment, info: ProtocolInfo): MoveName {
+  const plain = (text: CatalogueText): MoveName => ({ text, tone: 'unknown' })
+  switch (move.kind) {
+    case 'ask': {
+      const [request, { node, byUser }] = [operationText(move.operation), move]
+      const text = node === undefined ? verbatim(request) : textFor('deed.name.askNode', { request, node })
+      return { text, tone: byUser ? 'own' : 'unknown' }
+    }
+    case 'configure':
+      return (
+        switchName(move, experiment, info) ?? {
+          text: changesText(move, info.id),
+          tone: move.mutant ? 'bad' : 'unknown',
+        }
+      )
+    case 'fire':
+    case 'addNode':
+      return plain(textFor(`deed.name.${move.kind}`, { node: move.node }))
+    case 'administer':
+      return plain(verbatim(`${move.command.kind} ${move.node}`))
+    case 'traffic':
+      return plain(
+        move.ratePerSecond === null
+          ? textFor('deed.name.trafficUnlimited')
+          : textFor('deed.name.traffic', { rate: move.ratePerSecond }),
+      )
+    case 'handle':
+    case 'intercept': {
+      const target = move.kind === 'handle' ? move.message : move.next
+      const type = typeof target === 'number' ? undefined : target.type
+      return plain(
+        textFor('deed.name.handle', {
+          how: move.how.kind,
+          type: type ?? textFor('deed.messages', { count: 1 }),
+        }),
+      )
+    }
+    default:
+      return unreachable(move)
+  }
+}
+
+/** Null unless the move flips a numbered rule. */
+function switchName(move: Intervention, experiment: Experiment, info: ProtocolInfo): MoveName | null {
+  if (experiment.secret !== undefined) return null
+  const all = interventionsBefore(experiment.deeds ?? [], Infinity)
+  const [before, after] = [0, 1].map((own) =>
+    ruleSwitches(info, { ...experiment, deeds: all.slice(0, all.indexOf(move) + own) }),
+  )
+  const rule = after!.find(
+    ({ id, isSwitched, isDisplaced }) =>
+      !isDisplaced && before!.some((old) => old.id === id && old.isSwitched !== isSwitched),
+  )
+  if (!rule?.number) return null
+  const { number, isSwitched } = rule
+  return {
+    text: textFor(isSwitched ? 'deed.name.ruleOff' : 'deed.name.ruleOn', { number }),
+    tone: isSwitched ? 'bad' : 'unknown',
+  }
+}

@@ -1,0 +1,84 @@
+/** The chart's row of the user's moves: a diamond at the time of each, below its name. */
+import type { Experiment } from '../../experiment/experiment.ts'
+import { interventionsBefore } from '../../model/intervention.ts'
+import { moveName, type MoveName } from '../../narrative/move-name.ts'
+import { formatText } from '../../text/format.ts'
+import { fitText, small, textWidth } from '../../text/text-width.ts'
+import type { ChartFrame } from './chart-frame.ts'
+import type { ChartRow, ChartRun } from './chart-rows.ts'
+import { element, label, path, steps, type Content } from './markup.ts'
+
+type Move = MoveName & { readonly atUs: number }
+
+const height = 20
+const nameWidthMax = 200
+const gap = 12
+const namedMax = 16
+const listedMax = 4
+
+/** A live chart is drawn several times a second, but its experiment changes only with a move. */
+const known = new WeakMap<Experiment, readonly Move[]>()
+
+export function moveRow(run: ChartRun, frame: ChartFrame): ChartRow {
+  const moves = movesOf(run).filter(
+    ({ atUs }) => atUs <= frame.knownUs + 1 && frame.shows({ fromUs: atUs, untilUs: atUs }),
+  )
+  const diamonds = (tone: Move['tone'], y: number): Content => {
+    const xs = new Set(moves.flatMap((move) => (move.tone === tone ? Math.round(frame.x(move.atUs)) : [])))
+    return path(`shape tone-${tone}`, [...xs].map((x) => steps`M${x} ${y}l4 4l-4 4l-4-4z`).join(''))
+  }
+  return {
+    heights: [height, height, height],
+    guideInset: null,
+    draw: ({ top }) => [
+      frame.title('moves', top + 14),
+      names(moves.slice(-namedMax), frame, top + 10),
+      (['unknown', 'own', 'bad'] as const).map((tone) => diamonds(tone, top + 15)),
+    ],
+    figuresIn: ({ fromUs, untilUs }) =>
+      moves
+        .filter(({ atUs }) => fromUs <= atUs && atUs < untilUs)
+        .slice(0, listedMax)
+        .map(({ text }) => formatText(text, frame.language)),
+  }
+}
+
+function movesOf({ experiment, protocol }: ChartRun): readonly Move[] {
+  if (!experiment || !protocol) return []
+  const moves =
+    known.get(experiment) ??
+    interventionsBefore(experiment.deeds ?? [], Infinity).map((move) => ({
+      ...moveName(move, experiment, protocol),
+      atUs: 1000 * move.atMs,
+    }))
+  known.set(experiment, moves)
+  return moves
+}
+
+/** Names keep their order and push each other aside, each with a line to its diamond. The oldest go if room is short. */
+function names(moves: readonly Move[], frame: ChartFrame, y: number): Content {
+  let free = frame.left
+  const wanted = moves.map(({ text, tone, atUs }) => {
+    const name = fitText(formatText(text, frame.language), nameWidthMax, small)
+    const [width, at] = [textWidth(name, small), frame.x(atUs)]
+    const left = Math.max(free, at - width / 2)
+    free = left + width + gap
+    return { name, tone, width, at, left }
+  })
+  let end = frame.right
+  const placed = wanted.toReversed().map(({ name, tone, width, at, left }) => {
+    const x = Math.min(left, end - width)
+    end = x - gap
+    const foot = Math.max(x + 4, Math.min(at, x + width - 4))
+    return (
+      x >= frame.left - 0.5 &&
+      element(
+        'g',
+        { 'data-testid': 'move' },
+        path('axis', steps`M${foot} ${y + 3}L${at} ${y + 8}`),
+        label(`toned tone-${tone}`, x, y, name),
+      )
+    )
+  })
+  return placed.toReversed()
+}

@@ -1,0 +1,31 @@
+/** The store for the rules of the shown run, as they are switched at the playhead. */
+import { defineStore } from 'pinia'
+import { computed, ref, watch } from 'vue'
+import { ruleSwitches } from '../../../core/experiment/rule-switches.ts'
+import { useNavigation } from '../ui/navigation.ts'
+import { useWorkbench } from './workbench.ts'
+
+export const useRules = defineStore('rules', () => {
+  const workbench = useWorkbench()
+  const navigation = useNavigation()
+  const changes = computed(() =>
+    (workbench.experiment.deeds ?? []).filter(({ kind }) => kind === 'configure'),
+  )
+  /** The time of the first change after the playhead, so that the list is not computed for every frame. */
+  const nextChangeMs = computed(() =>
+    Math.min(...changes.value.flatMap(({ atMs }) => (1000 * atMs > workbench.nowUs + 1 ? atMs : []))),
+  )
+  /** Empty in a lab and for a hidden bug, where the switches would give answers away. */
+  const all = computed(() => {
+    const { protocol, experiment } = workbench
+    const isHidden = navigation.runAccess === 'guided' || experiment.secret !== undefined
+    return protocol === null || isHidden ? [] : ruleSwitches(protocol, experiment, nextChangeMs.value)
+  })
+  /** The rule whose explanation the user has opened. */
+  const opened = ref<string | null>(null)
+  watch(
+    () => workbench.runId,
+    () => (opened.value = null),
+  )
+  return { all, opened }
+})

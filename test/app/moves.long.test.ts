@@ -1,0 +1,101 @@
+import { sandboxOf, textbookCluster } from '../../src/core/experiment/sandbox.ts'
+import { t } from '../e2e/screen-text.ts'
+import { test, type App } from './harness/app.ts'
+import { expect } from './harness/expect.ts'
+import { User } from './user.ts'
+
+/** A simulated Raft sandbox without traffic, as in the web edition. */
+async function quietRaft(app: App) {
+  const user = new User(app)
+  const cluster = { ...sandboxOf(textbookCluster('raft')), name: 'Moves', driver: 'simulated' } as const
+  await app.host.request(
+    'session.start',
+    { ...cluster, deeds: [{ kind: 'traffic', ratePerSecond: 0, atMs: 0 }] },
+    1,
+  )
+  await user.button('app.workbench').click()
+  await user.openTab('cluster')
+  const leader = await user.leaderId()
+  await user.runFor(0.3)
+  async function send(request: string, node: string): Promise<void> {
+    await user.field('clients.askIdle').fill(request)
+    await user.field('steer.toHint').selectOption(node)
+    await user.button('clients.send').click()
+  }
+  const timeOut = (node: string) => app.getByRole('button', { name: `${t('steer.timeOut')} ${node}` }).click()
+  return {
+    user,
+    leader,
+    follower: leader === 'n3' ? 'n4' : 'n3',
+    send,
+    timeOut,
+    heading: app.getByTestId('heading'),
+  }
+}
+
+test('A replaced leader gives a stale read once rule 11 is off, and the whole screen says so', async ({
+  app,
+  host,
+}) => {
+  const { user, leader, follower, send, timeOut, heading } = await quietRaft(app)
+  await send('write x 1', leader)
+  await expect(heading).toContainText('Your write x 1 was acknowledged')
+  await expect(app.getByTestId('reason')).toHaveText(/so I commit it.*Rule 5$/)
+
+  await user.button('bench.pause').click()
+  await expect(user.phase).toHaveText(t('phase.paused'))
+  await host.request('session.inject', {
+    kind: 'partition',
+    shape: 'isolate',
+    target: leader,
+    atMs: 0,
+    untilMs: null,
+  })
+  await timeOut(follower)
+  await expect(user.node(follower)).toHaveAttribute('data-look', 'candidate')
+  await expect(user.topology).toContainText(t('topology.group.noLeader'))
+  await user.button('bench.resume').click()
+  await expect(user.topology).toContainText(`Replaced by ${follower}`)
+  await send('write x 2', follower)
+  await expect(heading).toContainText('Your write x 2 was acknowledged')
+
+  await app.getByRole('switch', { name: 'One vote in each term' }).click()
+  await app.getByRole('switch', { name: 'Check before a read' }).click()
+  await expect(app.getByTestId('rules')).toContainText('“One vote in each term” is on again')
+  await expect(heading).toHaveText('Rule 11 is off: Check before a read')
+  await send('read x', leader)
+  await expect(heading).toHaveText('Your read x returned 1, although 2 had been acknowledged')
+  await expect(app.getByTestId('reason')).toContainText('Rule 11 is off')
+  await expect(app.locator('.clients .own.wrong')).toContainText('stale')
+  await app.until(() =>
+    expect(app.getByTestId('move').texts().slice(-5)).toEqual([
+      `${follower} times out`,
+      `write x 2 to ${follower}`,
+      'Rule 3 off',
+      'Rule 11 off',
+      `read x to ${leader}`,
+    ]),
+  )
+})
+
+test('An impossible move gets a message at its control, keys work from a list, and markup stays text', async ({
+  app,
+  host,
+}) => {
+  const { user, leader, follower, send, timeOut, heading } = await quietRaft(app)
+  await timeOut(leader)
+  await expect(user.topology.getByRole('alert')).toHaveText(t('steer.noTimer', { node: leader }))
+  for (const key of [follower.slice(1), 'c']) await user.field('steer.toHint').press(key)
+  await expect(user.crashedNodes).toHaveCount(1)
+  await expect(user.inspector).toBeVisible()
+  await expect(app.getByTestId('on-disk')).toBeVisible()
+  await send('read x', follower)
+  await expect(app.locator('form.send')).toContainText(t('steer.targetDown', { node: follower }))
+  await host.request('session.inject', { kind: 'remove-member', target: follower, atMs: 0, untilMs: null })
+  await user.runFor(2)
+  await send('read x', follower)
+  await expect(app.locator('form.send')).toContainText(t('steer.targetRemoved', { node: follower }))
+  await send('write x "<b>{a}</b>"', leader)
+  await expect(heading).toContainText('Your write x "<b>{a}</b>" was acknowledged')
+  await expect(app.getByTestId('move').last()).toContainText('<b>{a}</b>')
+})
