@@ -5,7 +5,7 @@ import { Workbench } from './workbench.ts'
 
 test.use({ reducedMotion: 'no-preference' })
 
-test('One click plays a cluster whose leader crashes, and the summary gives the three answers', async ({
+test('A preset plays a cluster whose leader crashes, and the summary gives the three answers', async ({
   app,
 }) => {
   const bench = new Workbench(app)
