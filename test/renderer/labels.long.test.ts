@@ -68,7 +68,7 @@ describe('A run label', () => {
     const text = { en: 'the rule', 'zh-CN': '规则' }
     const lost = { data: 'lost', dataText: { en: 'No', 'zh-CN': '不安全' } }
     const run = summary({ labels: [{ kind: 'unsafe', text }], answer: 'illegal', promised: false, ...lost })
-    installApp(fakeApp({ 'runs.list': () => Promise.resolve([run]) }))
+    installApp(fakeApp({ 'runs.list': () => Promise.resolve([run]), 'runs.unreadable': async () => [] }))
     useSettings().settings = { language: 'zh-CN', theme: 'dark', layout: {} }
     const page = mounted(RunsView, {}, 'zh-CN')
     await flushPromises()

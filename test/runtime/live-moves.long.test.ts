@@ -64,6 +64,7 @@ test('a request to a chosen node leaves during a pause, and a restarting node ta
     node: 'n3',
     operation: { f: 'write', key: 'x', value: 1 },
     byUser: true,
+    once: true,
   })
   expect((await until(({ kind }) => kind === 'invoked')).state).toMatchObject({
     phase: 'paused',

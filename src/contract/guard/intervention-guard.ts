@@ -64,6 +64,7 @@ const actions = {
     client: address,
     operation: operationGuard,
     node: v.exactOptional(address),
+    once: v.exactOptional(v.literal(true)),
     byUser: v.exactOptional(v.literal(true)),
   },
   traffic: { ratePerSecond: v.nullable(numberWithin(0, 1_000_000)) },

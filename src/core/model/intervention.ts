@@ -43,8 +43,8 @@ export type InterventionAction =
   /**
    * The client issues this operation once it is idle, before its workload's next one. With `node`, it asks only that
    * node and does not time out during the workload; a further `ask` with a node retries the operation there.
-   * With `byUser` it is the user's own request, which a busy client issues without its usual pause. With both,
-   * it has one attempt at that node, which the client gives up after `giveUpMs` or at the user's next request.
+   * With `byUser` it is the user's own request, which a busy client issues without its usual pause. With `once`,
+   * it has one attempt at `node`, which the client gives up after `giveUpMs` or at the user's next request.
    */
   | {
       readonly kind: 'ask'
@@ -52,6 +52,7 @@ export type InterventionAction =
       readonly operation: Operation
       readonly node?: NodeId
       readonly byUser?: true
+      readonly once?: true
     }
   /** Replaces the workload's rate. With 0 the clients issue only what they are asked to, and their final reads. */
   | { readonly kind: 'traffic'; readonly ratePerSecond: number | null }

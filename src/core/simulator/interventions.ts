@@ -84,8 +84,8 @@ export class Interventions {
       case 'addNode':
         return this.#context.addNode(intervention.node)
       case 'ask': {
-        const { client, operation, node, byUser } = intervention
-        return clients.get(client)!.feed({ kind: 'prompted', operation, node, byUser })
+        const { client, operation, node, byUser, once } = intervention
+        return clients.get(client)!.feed({ kind: 'prompted', operation, node, byUser, once })
       }
       case 'traffic':
         for (const client of clients.values())

@@ -246,7 +246,14 @@ describe('a client', () => {
 
 describe('the user’s request to a chosen node', () => {
   const send = (node?: string): ClientEffect[] =>
-    stepClient(client, { kind: 'prompted', nowUs: 0, operation: { f: 'read', key: 'x' }, node, byUser: true })
+    stepClient(client, {
+      kind: 'prompted',
+      nowUs: 0,
+      operation: { f: 'read', key: 'x' },
+      node,
+      byUser: true,
+      once: true,
+    })
 
   test('waits for the workload’s operation, and keeps its node', () => {
     fire(0)
@@ -258,6 +265,17 @@ describe('the user’s request to a chosen node', () => {
     send('n3')
     const next = reply({ kind: 'redirected', to: 'n2', reason: 'not the leader' }, 50, 'n3')
     expect([completions(next), sentRequests(next)]).toEqual([['0 fail'], ['n1#2']])
+  })
+
+  test('does not time out without `once`, as in 0.6.0', () => {
+    stepClient(client, {
+      kind: 'prompted',
+      nowUs: 0,
+      operation: { f: 'read', key: 'x' },
+      node: 'n3',
+      byUser: true,
+    })
+    expect(completions(fire(300))).toEqual([])
   })
 
   test('is given up after giveUpMs', () => {

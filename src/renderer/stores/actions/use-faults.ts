@@ -174,7 +174,7 @@ function useInjector(): {
           kind: 'ask',
           client,
           operation,
-          ...(node !== undefined && { node }),
+          ...(node !== undefined && { node, once: true }),
           byUser: true,
         })
       else if (await ensureSaved()) await replay.branch({ operations: [{ client, operation, byUser: true }] })
