@@ -6,6 +6,7 @@
 import * as v from 'valibot'
 import type { ProtocolCode } from '../core/code/manifest.ts'
 import type { BranchChange } from '../core/debug/branch/branch.ts'
+import type { ManualMove } from '../core/debug/branch/moves.ts'
 import type { TurningPoints } from '../core/debug/turning-point/turning-point.ts'
 import type { Experiment } from '../core/experiment/experiment.ts'
 import type { LabAnswer } from '../core/lab/answers.ts'
@@ -156,12 +157,26 @@ import {
   eventsAheadMax,
   reportFormats,
 } from './run.ts'
-import type { MessageSample, SessionFrame, SessionState, TablePage, InFlight } from './session.ts'
+import type {
+  MessageSample,
+  SessionFrame,
+  SessionState,
+  TablePage,
+  InFlight,
+  ContinueOptions,
+} from './session.ts'
 import type { SystemTestOutcome } from './system-test.ts'
 import type { TheoryBatch, TheoryPoint } from './theory.ts'
 
 const experiment = shapeOf<Experiment>('', experimentGuard)
+/** The last event of a moment, among those that share its time. */
+const lastSeq = wholeNumber(0, Number.MAX_SAFE_INTEGER)
 const speed = numberWithin(speedMin, simulatedSpeedMax)
+const continueOptions = record({
+  seq: v.exactOptional(lastSeq),
+  atEnd: v.exactOptional(v.boolean()),
+  speed: v.exactOptional(speed),
+}) satisfies v.GenericSchema<unknown, ContinueOptions>
 const puzzleMoves = parameter<readonly string[]>('moves', movesGuard)
 const playState = parameter<PlayState>('state', playStateGuard)
 const playRevision = ['revision', v.optional(v.nullable(text(100)))] as const
@@ -313,12 +328,14 @@ const channelTable = {
   'runs.moment': channel(
     ['id', id],
     ['timeUs', numberWithin(0, Number.MAX_SAFE_INTEGER)],
+    ['seq', v.optional(lastSeq)],
   ).returns<RunSnapshot>(),
   /** Like `session.disks`, at a time of a recording. */
   'runs.disks': channel(
     ['id', id],
     ['timeUs', numberWithin(0, Number.MAX_SAFE_INTEGER)],
     parameter<DiskQuery>('query', diskQueryGuard),
+    ['seq', v.optional(lastSeq)],
   ).returns<DiskTable>(),
   /** The number of keys on which the running replicas diverged, at each of these times. */
   'runs.copies': channel(
@@ -330,12 +347,25 @@ const channelTable = {
    * message's mark holds the `seq` of its send event.
    */
   'runs.causes': channel(['id', id], ['seq', wholeNumber(1, Number.MAX_SAFE_INTEGER)]).returns<RunCauses>(),
-  /** Continues the run from `atUs` with a change, and saves the new run. `runs.cancel` stops it. */
+  /**
+   * Continues the run from `atUs` with a change, and saves the new run. `runs.cancel` stops it. With `session` and an empty
+   * change, the run continues as the current session instead: paused, without an end, and without the user's later
+   * moves. A run in progress is saved first. The answer is then the summary of the run `id`, with the new session.
+   */
   'runs.branch': channel(
     ['id', id],
     ['atUs', numberWithin(0, Number.MAX_SAFE_INTEGER)],
     parameter<BranchChange>('change', branchGuard),
-  ).returns<RunSummary>(),
+    ['session', v.optional(continueOptions)],
+  ).returns<RunSummary & { readonly session?: SessionState }>(),
+  /** Why the run cannot continue as a session from that moment, or from its end if `atUs` is null. Null if it can. */
+  'runs.refusal': channel(
+    ['id', id],
+    ['atUs', v.nullable(numberWithin(0, Number.MAX_SAFE_INTEGER))],
+    ['seq', v.optional(lastSeq)],
+  ).returns<CatalogueText | null>(),
+  /** The user's moves in order, each with the moment just before it. */
+  'runs.moves': channel(['id', id]).returns<readonly ManualMove[]>(),
   /** Finds and saves the smallest run that violates the same guarantee. `runs.cancel` stops the search. */
   'runs.shrink': channel(['id', id]).returns<RunSummary>(),
   /** Finds the point of no return by rerunning with other seeds. This takes seconds; `runs.cancel` stops it. */

@@ -1,3 +1,4 @@
+import type { RunParent } from '../core/debug/branch/branch.ts'
 import type { PaceState } from '../core/driver/pace-state.ts'
 import type { Experiment } from '../core/experiment/experiment.ts'
 import type { Fault } from '../core/model/fault.ts'
@@ -30,6 +31,8 @@ export interface SessionState extends PaceState {
   /** Why the host ended the run early. */
   readonly warning?: CatalogueText
   readonly databases?: Databases
+  /** The run that this one continues. */
+  readonly parent?: RunParent
   readonly nowUs: number
   readonly activeFaults: readonly ActiveFault[]
 }
@@ -130,4 +133,14 @@ export interface TablePage {
   readonly table: string
   readonly rowCount: number
   readonly rows: readonly { readonly key: number | string; readonly value: Json }[]
+}
+
+/** How a run continues as the current session. */
+export interface ContinueOptions {
+  /** No later event is kept. It separates the moves of one pause. */
+  readonly seq?: number
+  /** Continues from just before the end of the workload, whatever the time. */
+  readonly atEnd?: boolean
+  /** By default, the speed that the run had. */
+  readonly speed?: number
 }

@@ -1,3 +1,5 @@
+import { UserError } from '../contract/user-error.ts'
+import { textFor } from '../core/text/catalogue-text.ts'
 import { programLaunch } from './run/program-launch.ts'
 import type { About } from '../contract/api.ts'
 import type { ApiSection, AppApi } from '../contract/channels.ts'
@@ -201,14 +203,25 @@ function runsApi(
       (await call('events', id, after, limit)).map(withLegacyNotation),
     'runs.window': async (id, query) =>
       (await workbench.soFar(id)?.('window', query)) ?? call('window', id, query),
-    'runs.moment': async (id, timeUs) =>
-      (await workbench.soFar(id)?.('snapshot', timeUs)) ?? call('snapshot', id, timeUs),
-    'runs.disks': async (id, timeUs, query) =>
-      (await workbench.soFar(id)?.('disks', timeUs, query)) ?? call('disks', id, timeUs, query),
+    'runs.moment': async (id, timeUs, seq) =>
+      (await workbench.soFar(id)?.('snapshot', timeUs, seq)) ?? call('snapshot', id, timeUs, seq),
+    'runs.disks': async (id, timeUs, query, seq) =>
+      (await workbench.soFar(id)?.('disks', timeUs, query, seq)) ?? call('disks', id, timeUs, query, seq),
     'runs.copies': async (id, timesUs) =>
       (await workbench.soFar(id)?.('divergentKeyCounts', timesUs)) ?? call('divergentKeyCounts', id, timesUs),
     'runs.causes': async (id, seq) => (await workbench.soFar(id)?.('causes', seq)) ?? call('causes', id, seq),
-    'runs.branch': (id, atUs, change) => call('branch', id, atUs, change),
+    async 'runs.branch'(id, atUs, change, session) {
+      if (session === undefined) return call('branch', id, atUs, change)
+      if (Object.keys(change).length > 0) throw new UserError(textFor('run.continue.takesNoChange'))
+      return workbench.continue(
+        { call },
+        id,
+        session.atEnd === true ? null : { atUs, seq: session.seq },
+        session.speed,
+      )
+    },
+    'runs.refusal': (id, atUs, seq) => workbench.refusal({ call }, id, atUs === null ? null : { atUs, seq }),
+    'runs.moves': async (id) => (await workbench.soFar(id)?.('moves')) ?? call('moves', id),
     'runs.shrink': (id) => call('shrink', id),
     'runs.turningPoints': (id) => call('turningPoints', id),
     'runs.lookAhead': (id, atUs, steps) => call('lookAhead', id, atUs, steps),

@@ -12,6 +12,7 @@ import { commandBench } from './command-bench.ts'
 import { commitBench } from './commit-bench.ts'
 import { compareBench, remediesBench } from './compare-bench.ts'
 import { conclusionsBench } from './conclusions-bench.ts'
+import { continueBench } from './continue-bench.ts'
 import { counterexampleBench } from './counterexample-bench.ts'
 import { checkBench } from './check-bench.ts'
 import { checkersBench } from './checkers-bench.ts'
@@ -81,6 +82,7 @@ const benches: { readonly [name: string]: Bench } = {
   conclusions: conclusionsBench,
   anomalies: anomaliesBench,
   episodes: episodesBench,
+  continue: (emit) => continueBench(emit),
   sandbox: sandboxBench,
   'sandbox-page': sandboxPageBench,
   grading: gradingBench,

@@ -121,6 +121,8 @@ export const restrictedImports: Readonly<Record<string, readonly string[]>> = {
     'src/drivers/simulated/',
     'src/drivers/external/',
     'src/drivers/web-drivers.ts',
+    // A run that began in the simulator keeps its keys.
+    'src/drivers/live/cluster/node-thread.ts',
   ],
 }
 

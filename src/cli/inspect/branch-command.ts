@@ -1,3 +1,4 @@
+import { Option } from 'commander'
 import { existsSync } from 'node:fs'
 import type { Settings } from '../../contract/api.ts'
 import { branchGuard } from '../../contract/guard/branch-guard.ts'
@@ -6,14 +7,15 @@ import { reasonOf, UserError } from '../../contract/user-error.ts'
 import { fileBytesMax } from '../../contract/text-file.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import { noteBranch } from '../../host/debug/branch-notes.ts'
-import { branchRun } from '../../host/debug/branch.ts'
+import { branchRun, type BranchOptions } from '../../host/debug/branch.ts'
 import { openRunFile } from '../../host/recording/run-file.ts'
 import { runLines } from '../../host/run-store/run-lines.ts'
 import { runResult } from '../../host/run-store/run-result.ts'
+import { driverKinds } from '../../host/run/driver-of.ts'
 import { parseJson, readTextFile } from '../../host/user-json.ts'
 import { languageOption, verboseOption, type CommandContext } from '../command-context.ts'
 import { exitCodes } from '../exit-code.ts'
-import { seconds } from '../option-values.ts'
+import { seconds, numeric } from '../option-values.ts'
 import { checkNotInputRun, checkRunOutputPath } from '../output/out-file.ts'
 import { progressLine } from '../run/run-command.ts'
 import { savedRunPath, runPath } from '../run/run-source.ts'
@@ -26,7 +28,10 @@ interface BranchCommand {
   /** Seconds since the run's start. */
   readonly at: number
   /** A JSON file with the change. */
-  readonly with: string
+  readonly with?: string | undefined
+  readonly driver?: BranchOptions['driver']
+  readonly speed?: number | undefined
+  readonly keepDatabases?: string | undefined
   readonly out: string
   readonly json?: boolean | undefined
   readonly verbose?: boolean | undefined
@@ -39,7 +44,10 @@ export function addBranchCommand({ program, terminal, signal, end }: CommandCont
     .description('help.branch.description')
     .argument('<run>', 'help.common.run')
     .requiredOption('--at <seconds>', 'help.common.at', seconds)
-    .requiredOption('--with <change.json>', 'help.branch.with')
+    .option('--with <change.json>', 'help.branch.with')
+    .addOption(new Option('--driver <driver>', 'help.branch.driver').choices(driverKinds))
+    .option('--speed <factor>', 'help.run.speed', numeric)
+    .option('--keep-databases <folder>', 'help.run.keepDatabases')
     .requiredOption('-o, --out <file>', 'help.common.out')
     .option('--json', 'help.branch.json')
     .addOption(verboseOption())
@@ -55,8 +63,8 @@ async function branchCommand(
   terminal: Terminal,
   signal?: AbortSignal,
 ): Promise<number> {
-  const { run, at, out, language } = command
-  const change = readChange(command.with)
+  const { run, at, out, language, driver, speed, keepDatabases: databasesFolder } = command
+  const change = command.with === undefined ? {} : readChange(command.with)
   const path = runPath(run)
   checkRunOutputPath(out)
   checkNotInputRun(out, path)
@@ -64,7 +72,14 @@ async function branchCommand(
   try {
     const onProgress = progressLine(terminal, file.record.experiment.durationSeconds, language)
     const branch = await runAndSave(command, terminal, signal, (output) =>
-      branchRun(file, Math.round(at * 1_000_000), change, { output, onProgress, signal }),
+      branchRun(file, Math.round(at * 1_000_000), change, {
+        output,
+        onProgress,
+        signal,
+        driver,
+        speed,
+        databasesFolder,
+      }),
     )
     if (branch === null) return exitCodes.stopped
     noteBranch(branch.record, path, savedRunPath)

@@ -16,7 +16,8 @@ export class TemporaryRun {
   readonly #path = join(this.#folder.path, 'run.faultline')
   #latest: PartialRun | null = null
   /** Each run replaces the one before it. */
-  readonly output: OpenOutput = (experiment) => (this.#latest = new PartialRun(this.#path, experiment))
+  readonly output: OpenOutput = (experiment, parent) =>
+    (this.#latest = new PartialRun(this.#path, experiment, parent))
 
   /** Copies the run to `out` or, by default, to the data folder. Returns its path. */
   keep(out?: string): string {

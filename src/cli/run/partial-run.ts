@@ -26,8 +26,8 @@ export class PartialRun implements RunOutput {
   #hasEvents = false
   #hasFailed = false
 
-  constructor(out: string, experiment: Experiment) {
-    this.head = newRunHead(experiment)
+  constructor(out: string, experiment: Experiment, parent?: RunHead['parent']) {
+    this.head = newRunHead(experiment, parent)
     this.path = `${stemOf(out)}.${this.head.id}.${process.pid}.partial`
     this.#out = out
     try {

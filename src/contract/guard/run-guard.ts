@@ -19,7 +19,7 @@ import type { StoredVerdict } from '../../core/model/results/earlier-verdicts.ts
 import { stepKinds, unknownReasons, violationKinds } from '../../core/model/results/finding.ts'
 import type { RunAbout } from '../../core/report/run-about.ts'
 import type { FaultEffect } from '../../core/trace/fault-effect.ts'
-import { parentGuard } from './branch-guard.ts'
+import { parentGuard, manualGuard } from './branch-guard.ts'
 import { consistencyGuard, consistencySeries } from './consistency-guard.ts'
 import { injectionRecord } from './injection-guard.ts'
 import {
@@ -437,5 +437,6 @@ export const runRecordGuard = record({
   about: v.exactOptional(runDescriptionGuard),
   plannedSeconds: v.exactOptional(amount),
   parent: v.exactOptional(parentGuard),
+  manual: v.exactOptional(manualGuard),
   shrunk: v.exactOptional(shrunkGuard),
 })

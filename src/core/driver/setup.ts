@@ -7,6 +7,7 @@ import type { Config, Protocol } from '../protocol/contract.ts'
 import type { SupervisorSettings } from '../recovery/supervisor.ts'
 import type { Recording } from '../trace/recording.ts'
 import type { WorkloadSettings } from '../workload/workload.ts'
+import type { Continuation } from './continuation.ts'
 import type { RunSnapshot } from './run-snapshot.ts'
 import type { Placement } from '../model/settings/sites.ts'
 
@@ -38,7 +39,7 @@ export interface RunSetup extends Placement {
    * A snapshot to resume from; the run then continues with the later entries of the schedule. Node memory is used
    * without copying. If omitted, the run starts from the beginning.
    */
-  readonly from?: RunSnapshot
+  readonly from?: RunSnapshot | Continuation
   /**
    * Supplies a node's keys when signatures from another run must verify. If omitted, placeholder keys are derived from
    * the seed.

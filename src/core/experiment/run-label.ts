@@ -16,9 +16,9 @@ export interface RunLabel {
    * `unsafe`: a setting violates the protocol's own rules. `beyond`: a fault outside the protocol's fault model
    * occurred. `busy`: nodes waited for a processor, so timeouts may have fired without a fault.
    * `untested`: the faults that a real system was not exposed to. `stopped`: the run ended before its time.
-   * `slowed`: a live run's clock was slowed.
+   * `slowed`: a live run's clock was slowed. `continued`: one part of the run was simulated, and another was live.
    */
-  readonly kind: 'unsafe' | 'beyond' | 'busy' | 'untested' | 'stopped' | 'slowed'
+  readonly kind: 'unsafe' | 'beyond' | 'busy' | 'untested' | 'stopped' | 'slowed' | 'continued'
   readonly details: readonly CatalogueText[]
 }
 

@@ -140,16 +140,23 @@ export class FaultDirector {
         kindOfFault(fault.kind).applyActive?.(target, this.#createContext(cluster))
   }
 
+  /**
+   * Takes over the nodes that are down in another run. Those that nothing keeps down were about to start. The supervisor
+   * treats the others as if they crashed now.
+   */
+  continueDownNodes(
+    down: readonly NodeId[],
+    stopped: readonly NodeId[],
+    hasSupervisorGivenUp: boolean,
+  ): void {
+    if (hasSupervisorGivenUp) this.#supervision?.end()
+    for (const node of down)
+      if (this.isKeptDown(node) || stopped.includes(node)) this.onNodeStopped(node)
+      else this.#restart(node)
+  }
+
   #activate(id: string, activeFaults: ActiveFaultData, rule: NetworkRule | null): ActiveFault {
-    const active: ActiveFault = {
-      ...activeFaults,
-      hasRule: rule !== null,
-      restartedUs: new Map(),
-      byzantineCountsBefore: byzantineCountsOf(activeFaults.targets, this.#actuator),
-      turnCount: 1,
-      writesLost: 0,
-      commandsGiven: 0,
-    }
+    const active = activated(activeFaults, rule !== null, this.#actuator)
     this.#active.set(id, active)
     return active
   }
@@ -171,6 +178,7 @@ export class FaultDirector {
       const isUncounted = this.#actuator.hasOwnConnections === true && kind.targetType === 'links'
       const duration = isUncounted && { linkFaultUs: nowUs - active.sinceUs }
       const effect = { ...noEffect, ...nodeEffect, ...networkEffect, ...duration }
+      for (const [name, count] of active.earlierCounts ?? []) effect[name] = (effect[name] ?? 0) + count
       this.#emit({ kind: 'healed', fault: id, faultKind: fault.kind, effect })
     }
     if (active.hasRule) this.#actuator.removeRule(id, (counts) => report(effectOf(counts)))
@@ -258,9 +266,7 @@ export class FaultDirector {
   }
 
   #activeOfKind<K extends FaultKind>(kind: K, node: NodeId): readonly ActionOf<K>[] {
-    return [...this.#active.values()].flatMap(({ fault, targets }) =>
-      fault.kind === kind && targets.includes(node) ? [fault as unknown as ActionOf<K>] : [],
-    )
+    return activeOfKind(this.#active.values(), kind, node)
   }
 
   /** Whether an active fault keeps the node down. A crash fault stops counting once the node has been restarted. */
@@ -283,7 +289,30 @@ export class FaultDirector {
   }
 }
 
-function keepsDown(active: ActiveFault, node: NodeId): boolean {
+/** A fault with the bookkeeping that it begins or continues with. */
+export function activated(data: ActiveFaultData, hasRule: boolean, actuator: Actuator): ActiveFault {
+  return {
+    ...data,
+    hasRule,
+    restartedUs: new Map(data.restartedUs),
+    byzantineCountsBefore: byzantineCountsOf(data.targets, actuator),
+    turnCount: 1,
+    writesLost: 0,
+    commandsGiven: 0,
+  }
+}
+
+export function activeOfKind<K extends FaultKind>(
+  active: Iterable<ActiveFaultData>,
+  kind: K,
+  node: NodeId,
+): readonly ActionOf<K>[] {
+  return [...active].flatMap(({ fault, targets }) =>
+    fault.kind === kind && targets.includes(node) ? [fault as unknown as ActionOf<K>] : [],
+  )
+}
+
+export function keepsDown(active: ActiveFault, node: NodeId): boolean {
   const { fault, restartedUs } = active
   return (
     kindOfFault(fault.kind).keepsDown === true &&
@@ -293,13 +322,13 @@ function keepsDown(active: ActiveFault, node: NodeId): boolean {
 }
 
 /** The nodes that the fault currently affects. */
-function currentTargets({ fault, targets, turnCount }: ActiveFault): readonly NodeId[] {
+export function currentTargets({ fault, targets, turnCount }: ActiveFault): readonly NodeId[] {
   if (kindOfFault(fault.kind).turns === undefined) return targets
   return targets.filter((_, index) => turnCount === 2 * index + 1)
 }
 
 /** Returns the time of the fault's next turn, or Infinity if there is none. */
-function nextTurnUs({ fault, sinceUs, targets, turnCount }: ActiveFault): number {
+export function nextTurnUs({ fault, sinceUs, targets, turnCount }: ActiveFault): number {
   const turns = kindOfFault(fault.kind).turns?.(fault)
   if (turns === undefined || turnCount >= 2 * targets.length) return Infinity
   return (

@@ -21,10 +21,18 @@ const reportedMax = 4
  */
 export class HandledRequests {
   /** Each client's latest request, the most recently handled last. */
-  readonly #byClient = new Map<ClientId, HandledRequest>()
+  readonly #byClient: Map<ClientId, HandledRequest>
+
+  constructor(earlier: readonly HandledRequest[] = []) {
+    this.#byClient = new Map(earlier.map((request) => [request.client, request]))
+  }
+
+  get all(): HandledRequest[] {
+    return [...this.#byClient.values()]
+  }
 
   get latest(): HandledRequest[] {
-    return [...this.#byClient.values()].slice(-reportedMax)
+    return this.all.slice(-reportedMax)
   }
 
   observe(step: WatchedStep): void {

@@ -1,6 +1,7 @@
 /** Changes the settings of a running node: live, in the simulator and in replay. */
 import { emptyDisk } from '../model/durable.ts'
 import type { NodeId } from '../model/identity.ts'
+import type { InterventionAction } from '../model/intervention.ts'
 import type { Config, NodeContext, Protocol, ProtocolInfo } from './contract.ts'
 import { memoryOf, restoreMemory } from './memory.ts'
 import { keepWatch } from './watched.ts'
@@ -54,4 +55,16 @@ export function startupOnlyChanges(
 export function settingsChangeProblem(...parameters: Parameters<typeof startupOnlyChanges>): string | null {
   const names = startupOnlyChanges(...parameters)
   return names.length === 0 ? null : `${names.join(', ')} cannot be changed while the nodes are running`
+}
+
+/** The settings after an intervention that has taken effect. */
+export function settingsAfter(
+  protocol: ProtocolInfo,
+  settings: NodeSettings,
+  action: InterventionAction,
+): NodeSettings {
+  if (action.kind === 'addNode') return withNode(protocol, settings, action.node)
+  if (action.kind !== 'configure') return settings
+  const { config, mutant = settings.mutant } = action
+  return { ...settings, config: { ...settings.config, ...config }, mutant }
 }

@@ -3,7 +3,12 @@
  * effects, so a watched run has the same trace.
  */
 import type { Reason } from '../model/display/guide.ts'
-import type { NodeActivity, RankedReason, RunningTimer } from '../model/display/node-activity.ts'
+import type {
+  NodeActivity,
+  RankedReason,
+  RunningTimer,
+  HandledRequest,
+} from '../model/display/node-activity.ts'
 import { faceOf } from '../model/display/node-face.ts'
 import type { NodeView } from '../model/display/node-view.ts'
 import { purposeOf } from '../model/display/purpose.ts'
@@ -32,6 +37,21 @@ interface Watch {
 }
 
 const watches = new WeakMap<object, Watch>()
+
+export type SavedWatch = Pick<Watch, 'spansUs' | 'reasons'> & { readonly requests: readonly HandledRequest[] }
+
+/** The record of a node's state, which is not part of its memory. Empty unless its protocol is `watched`. */
+export function savedWatchOf(state: unknown): { readonly watch?: SavedWatch } {
+  const watch = watches.get(state as object)
+  return watch === undefined
+    ? {}
+    : { watch: { spansUs: watch.spansUs, reasons: watch.reasons, requests: watch.requests.all } }
+}
+
+export function restoreWatch(state: unknown, saved: SavedWatch | undefined): void {
+  const watch = watches.get(state as object)
+  if (watch !== undefined) Object.assign(watch, saved, { requests: new HandledRequests(saved?.requests) })
+}
 
 /** The protocol with nodes that `activityOf` can read. Steps before `fromUs()` give no reasons, which saves their wording. */
 export function watched(protocol: Protocol, fromUs: () => number = () => 0): Protocol {

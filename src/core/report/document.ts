@@ -1,3 +1,5 @@
+import { type RunParent, segmentsOf } from '../debug/branch/branch.ts'
+import { driverSpans } from '../debug/replay/segment.ts'
 import { driverCapabilities } from '../experiment/experiment.ts'
 import type { TurningPoints } from '../debug/turning-point/turning-point.ts'
 import type { ShrunkFrom } from '../debug/shrink/shrink.ts'
@@ -6,7 +8,7 @@ import { runLabels, type RunLabel } from '../experiment/run-label.ts'
 import { stopText, type StoppableRun } from '../experiment/stopped-run.ts'
 import type { Measures } from '../measure/measures.ts'
 import type { Language } from '../text/language.ts'
-import type { CatalogueText } from '../text/catalogue-text.ts'
+import { type CatalogueText, textFor } from '../text/catalogue-text.ts'
 import { toneOf, type Verdict } from '../model/verdict.ts'
 import { findProtocolInfo } from '../protocol/protocol-info-of.ts'
 import type { Sequence } from '../narrative/sequence/sequence.ts'
@@ -36,6 +38,8 @@ export interface ReportDocument extends StoppableRun {
   readonly situation?: ReportedPreset
   /** The title of the built-in lab that the run is named after. */
   readonly labTitle?: ReportedPreset['title']
+  /** Present in a branch. */
+  readonly parent?: RunParent | undefined
   /** Present if the run was shrunk from another. */
   readonly shrunk?: ShrunkFrom
   /**
@@ -85,7 +89,7 @@ export function overallTone(verdicts: readonly Verdict[]): Verdict['answer'] | '
 
 export type LabelledRun = StoppableRun &
   Pick<ReportDocument, 'measures'> &
-  Partial<Pick<ReportDocument, 'fingerprint' | 'durationUs'>>
+  Partial<Pick<ReportDocument, 'fingerprint' | 'durationUs' | 'parent'>>
 
 /** The fingerprint of a run that was interrupted. */
 export const interruptedFingerprint = 'interrupted'
@@ -106,8 +110,26 @@ export function documentLabels(run: LabelledRun): readonly RunLabel[] {
   )
   return [
     ...(stop === null ? [] : [{ kind: 'stopped', details: [stop] } as const]),
+    ...simulatedPartLabels(run),
     ...runLabels(experiment, protocol, kinds, measures),
   ]
+}
+
+/** Says which parts were simulated, if others were live. */
+export function simulatedPartLabels({
+  experiment,
+  parent,
+}: Pick<LabelledRun, 'experiment' | 'parent'>): RunLabel[] {
+  const segments = [...segmentsOf(parent), { driver: experiment.driver, untilUs: Infinity }]
+  const secondsOf = (us: number): number => Math.round(us / 1000) / 1000
+  const details = driverSpans(segments, true).map(({ fromUs, untilUs }) =>
+    untilUs === Infinity
+      ? textFor('label.simulatedFrom', { from: secondsOf(fromUs) })
+      : textFor('label.simulatedBetween', { from: secondsOf(fromUs), until: secondsOf(untilUs) }),
+  )
+  return details.length === 0 || driverSpans(segments, false).length === 0
+    ? []
+    : [{ kind: 'continued', details }]
 }
 
 /** The command that reruns the experiment. Unless it is a preset, the report includes its JSON to be saved as a file. */

@@ -28,7 +28,7 @@ import { reconfigured, type NodeSettings } from '../protocol/settings-change.ts'
 import { durableView } from '../node/durable-view.ts'
 import type { NodeContext, Protocol } from '../protocol/contract.ts'
 import { memoryOf, OpaqueState, restoreMemory } from '../protocol/memory.ts'
-import { activityOf } from '../protocol/watched.ts'
+import { activityOf, restoreWatch } from '../protocol/watched.ts'
 import type { EventQueue } from './event-queue.ts'
 import type { Environment } from './environment.ts'
 import { Inbox } from './inbox.ts'
@@ -165,10 +165,13 @@ export class SimulatedNode {
     this.#clock = clock
     this.#disk.continueFrom(disk)
     this.#layer.reset()
+    const { byzantine } = this.#gate
     this.#gate = new Gate(this.#driver(), gate)
+    this.#gate.byzantine = byzantine
     if (!this.isUp) return
     const fresh = this.#protocol.create(this.#context, emptyDisk(this.#protocol.tables))
     this.#state = restoreMemory(memory, fresh)
+    restoreWatch(this.#state, from.watch)
     if (isPaused) this.#held = []
     for (const [timer, dueUs] of timers) this.#scheduleTimer(timer, dueUs)
     // Sends the messages that need no write and had not left yet.

@@ -6,6 +6,7 @@
 import { prng, type Prng } from '../base/prng.ts'
 import { unreachable } from '../base/unreachable.ts'
 import { protectionOf } from '../disk/protection.ts'
+import type { Continuation, ScheduleProgress } from '../driver/continuation.ts'
 import type { NodeStatusView } from '../driver/node-status.ts'
 import type { RunSetup } from '../driver/setup.ts'
 import { clientIds, isClient, type Address, type ClientId, type NodeId } from '../model/identity.ts'
@@ -553,28 +554,39 @@ export class Simulation {
   #begin(): void {
     for (const node of this.#nodes.keys()) this.#eventQueue.after(0, { kind: 'start', node })
     for (const client of this.#clients.keys()) this.#eventQueue.after(0, { kind: 'begin', client })
-    this.#scheduleFaults(0)
+    this.#scheduleFaults(this.#progressAt(0))
   }
 
-  /** Schedules the faults and interventions from `fromUs` on. */
-  #scheduleFaults(fromUs: number): void {
-    const { faults, deeds: interventions = [], durationUs } = this.setup
-    for (const fault of faults)
-      if (fault.atMs * 1000 >= fromUs)
-        this.#scheduleAt(Math.round(fault.atMs * 1000), { kind: 'inject', fault })
-    for (const { atMs, ...intervention } of interventions)
-      if (atMs * 1000 >= fromUs)
-        this.#scheduleAt(Math.round(atMs * 1000), { kind: 'act', intervention: intervention })
+  #progressAt(nowUs: number): ScheduleProgress {
+    const { faults, deeds = [] } = this.setup
+    return {
+      applied: interventionsBefore(deeds, nowUs / 1000),
+      dueFaults: faults.filter(({ atMs }) => atMs * 1000 >= nowUs),
+      dueInterventions: deeds.filter(({ atMs }) => atMs * 1000 >= nowUs),
+    }
+  }
+
+  #scheduleFaults({ dueFaults, dueInterventions }: ScheduleProgress): void {
+    const { durationUs } = this.setup
+    for (const fault of dueFaults) this.#scheduleAt(Math.round(fault.atMs * 1000), { kind: 'inject', fault })
+    for (const { atMs, ...intervention } of dueInterventions)
+      this.#scheduleAt(Math.round(atMs * 1000), { kind: 'act', intervention })
     if (this.#scriptEnding !== null) this.#scheduleAt(this.#scriptEnding.atUs, { kind: 'endScript' })
     this.#scheduleAt(durationUs, { kind: 'finish' })
   }
 
-  #continueFrom(snapshot: RunSnapshot): void {
+  #continueFrom(snapshot: RunSnapshot | Continuation): void {
     const { atUs, seq, messageCount, nodes, clients, messagesInFlight, rules, faults, faultCount } = snapshot
     this.#eventQueue.advanceTo(atUs)
     this.#seq = seq
     this.#messageCount = messageCount
-    for (const earlier of interventionsBefore(this.setup.deeds ?? [], atUs / 1000)) this.#restore(earlier)
+    const progress =
+      'applied' in snapshot
+        ? snapshot
+        : { ...this.#progressAt(atUs), stopped: [], hasSupervisorGivenUp: false }
+    // An earlier fault or intervention may have tampered with the nodes' data.
+    this.#isTampered = faultCount + progress.applied.length > 0
+    for (const earlier of progress.applied) this.#restore(earlier)
     this.#director.continueFrom(faults, faultCount, atUs)
     this.#interventions.continueFrom(rules)
     const { hopUs } = this.setup.environment ?? defaultEnvironment
@@ -591,14 +603,9 @@ export class Simulation {
     for (const [id, node] of nodes) this.#nodes.get(id)?.continueFrom(node)
     for (const [id, client] of clients) this.#clients.get(id)!.continueFrom(client)
     for (const [id, { fault }] of faults) this.#scheduleHeal(id, fault)
-    for (const [id, node] of this.#nodes)
-      if (!node.isUp) {
-        // If no fault keeps the node down, it was about to start. The supervisor treats the others as if they
-        // crashed now.
-        if (this.#director.isKeptDown(id)) this.#director.onNodeStopped(id)
-        else this.#eventQueue.after(0, { kind: 'start', node: id })
-      }
-    this.#scheduleFaults(atUs)
+    const down = [...this.#nodes.values()].filter(({ isUp }) => !isUp).map(({ id }) => id)
+    this.#director.continueDownNodes(down, progress.stopped, progress.hasSupervisorGivenUp)
+    this.#scheduleFaults(progress)
   }
 
   /** Applies the lasting effect of an intervention that preceded the snapshot. */

@@ -1,4 +1,5 @@
 /** The worker thread of a live run. It decodes the events from the cluster's own threads. */
+import type { Continuation } from '../../core/driver/continuation.ts'
 import type { DiskQuery } from '../../core/model/display/disk-table.ts'
 import { thisThread } from '#platform/threads.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
@@ -15,14 +16,15 @@ export interface LiveWorkerData {
   readonly tracePort: Port
   readonly dataFolder: string
   readonly speed: number | undefined
+  readonly from: Continuation | undefined
 }
 
 const { port, data } = thisThread()
-const { experiment, tracePort, dataFolder, speed } = data as LiveWorkerData
+const { experiment, tracePort, dataFolder, speed, from } = data as LiveWorkerData
 
 const starting = LiveRun.start(
   experiment,
-  { path: dataFolder, speed, isWatched: true },
+  { path: dataFolder, speed, from, isWatched: true },
   portTraceSink(tracePort),
   {
     onFrame: (frame) => port.postMessage({ kind: 'frame', frame }),

@@ -14,7 +14,7 @@ import { keyMomentsOf } from '../../core/protocol/key-moment.ts'
 import { watched } from '../../core/protocol/watched.ts'
 import { imageSource } from '../../core/protocol/on-disk/image-source.ts'
 import { readDisks } from '../../core/protocol/on-disk/read-disks.ts'
-import { noDiskActivity, observeDiskActivity } from '../../core/trace/disk-activity.ts'
+import { noDiskActivity, observeDiskActivity, type DiskActivity } from '../../core/trace/disk-activity.ts'
 import { startUpUs, stepUsMax } from '../../core/model/settings/speed.ts'
 import { prefixed, problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { Simulation, type SimulationSetup } from '../../core/simulator/simulation.ts'
@@ -40,7 +40,7 @@ export class PacedSimulation {
   readonly #schedule: ManualSchedule
   readonly #sampler: FrameSampler
   readonly #experiment: Experiment
-  readonly #diskActivity = noDiskActivity()
+  readonly #diskActivity: DiskActivity
   readonly #watch = new MomentWatch()
   #pausedAt: ReachedMoment | null = null
   /** The number of deliveries and timeouts so far. A message that is lost on arrival counts, too. */
@@ -61,6 +61,10 @@ export class PacedSimulation {
     this.#experiment = experiment
     this.#schedule = new ManualSchedule(experiment)
     this.#sampler = new FrameSampler('simulated', setup.protocol)
+    const from = setup.from !== undefined && 'shownEvents' in setup.from ? setup.from : null
+    this.#diskActivity = from?.diskActivity ?? noDiskActivity()
+    this.#isPaused = from !== null
+    for (const event of from?.shownEvents ?? []) this.#sampler.add(event)
     const protocol = watched(setup.protocol)
     this.#simulation = new Simulation({ ...setup, protocol, fingerprinted: false }, (event) => {
       this.#sampler.add(event)
@@ -113,7 +117,7 @@ export class PacedSimulation {
   /** Sets the speed of a run that has not begun. A slowed run passes its start-up in real time. */
   startAt(speed: number): void {
     this.#speed = speed
-    if (speed < 1) this.#fullSpeedUntilUs = startUpUs
+    if (speed < 1 && !this.#isPaused) this.#fullSpeedUntilUs = startUpUs
   }
 
   /** Runs to the next delivery or timeout. A light recording shows neither, so it runs one event. */

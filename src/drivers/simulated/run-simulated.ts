@@ -23,7 +23,6 @@ export async function runSimulated(
     if (batch.length > 0) sink.take(batch)
     batch = []
   }
-  for (const event of resumeFrom?.events ?? []) if (batch.push(event) === batchLength) flush()
   const from =
     resumeFrom === undefined ? {} : { from: resumeFrom.snapshot, authenticator: resumeFrom.authenticator }
   const setup = { ...runSetup(experiment), ...from, fingerprinted: false }

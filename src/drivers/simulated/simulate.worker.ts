@@ -1,6 +1,8 @@
 /** A simulated run on a thread of its own. */
 import { thisThread } from '#platform/threads.ts'
+import type { Continuation } from '../../core/driver/continuation.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
+import { runSetup } from '../../core/experiment/run-setup.ts'
 import type { DiskQuery } from '../../core/model/display/disk-table.ts'
 import type { Fault } from '../../core/model/fault.ts'
 import type { NodeId } from '../../core/model/identity.ts'
@@ -13,15 +15,22 @@ export interface SimulateWorkerData {
   readonly experiment: Experiment
   readonly tracePort: Port
   readonly initialSpeed: number
+  readonly from: Continuation | undefined
 }
 
 const { port, data } = thisThread()
-const { experiment, tracePort, initialSpeed } = data as SimulateWorkerData
+const { experiment, tracePort, initialSpeed, from } = data as SimulateWorkerData
 await loadCode(experiment)
-const simulation = startSimulatedRun(experiment, tracePort, {
-  onFrame: (frame) => port.postMessage({ kind: 'frame', frame }),
-  onEnd: (end) => port.postMessage({ kind: 'end', end }),
-})
+const setup = { ...runSetup(experiment), ...(from && { from }) }
+const simulation = startSimulatedRun(
+  experiment,
+  tracePort,
+  {
+    onFrame: (frame) => port.postMessage({ kind: 'frame', frame }),
+    onEnd: (end) => port.postMessage({ kind: 'end', end }),
+  },
+  setup,
+)
 simulation.startAt(initialSpeed)
 
 const calls = {

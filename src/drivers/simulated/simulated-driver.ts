@@ -18,7 +18,12 @@ export function startSimulated(
   _launch?: Launch,
   options: StartOptions = {},
 ): Driver {
-  const data: SimulateWorkerData = { experiment, tracePort, initialSpeed: options.speed ?? 1 }
+  const data: SimulateWorkerData = {
+    experiment,
+    tracePort,
+    initialSpeed: options.speed ?? 1,
+    from: options.from,
+  }
   const thread = startThread('simulate', import.meta.url, { data, ports: [tracePort] })
   const { call, abandon } = createCaller<SimulateCalls>(thread)
   let isStopped = false

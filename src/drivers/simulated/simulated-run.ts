@@ -1,3 +1,4 @@
+import type { SimulationSetup } from '../../core/simulator/simulation.ts'
 import type { Port } from '../../platform/worker-call.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
@@ -22,11 +23,12 @@ export function startSimulatedRun(
   experiment: Experiment,
   tracePort: Port,
   listener: SimulatedRunListener,
+  setup?: SimulationSetup,
 ): PacedSimulation {
   let batch: TraceEvent[] = []
   let lastTickMs = performance.now()
   let lastFrameMs = 0
-  const simulation = new PacedSimulation(experiment, (event) => batch.push(event))
+  const simulation = new PacedSimulation(experiment, (event) => batch.push(event), setup)
   const trace = portTraceSink(tracePort)
 
   const tickTimer = setInterval(() => {

@@ -2,21 +2,23 @@
 import { UserError } from '../../contract/user-error.ts'
 import type { SnapshotNode, RunCauses, RunSnapshot } from '../../contract/run.ts'
 import type { TablePage } from '../../contract/session.ts'
+import type { RunMoment } from '../../core/debug/replay/segment.ts'
 import { differingKeys } from '../../core/measure/differing-keys.ts'
 import type { DiskQuery, DiskTable } from '../../core/model/display/disk-table.ts'
 import { imageSource } from '../../core/protocol/on-disk/image-source.ts'
 import { readDisks } from '../../core/protocol/on-disk/read-disks.ts'
-import { textFor } from '../../core/text/catalogue-text.ts'
+import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { divergenceOf } from '../../core/debug/replay/divergence.ts'
 import type { Replayer } from '../../core/debug/replay/replayer.ts'
 import type { ReplayedNode } from '../../core/debug/replay/replayed-node.ts'
 import { openRunFile } from '../recording/run-file.ts'
 import { CodeStates } from './code-states.ts'
+import { continuableMoment } from './continue-run.ts'
 import { StateCache } from './state-cache.ts'
 import { runCauses } from './run-causes.ts'
 import { replayRunTo } from './run-snapshot.ts'
 import { divergenceError } from './run-version.ts'
-import type { SnapshotStore, WrittenRun } from './replayed-run.ts'
+import { type SnapshotStore, type WrittenRun, reasonsKeptUs } from './replayed-run.ts'
 
 /** The maximum number of rows shown per table. For a log, they are the last ones. */
 const rowsMax = 200
@@ -40,9 +42,6 @@ interface OpenRun extends DebuggedRun {
   readonly codeStates: CodeStates | null
 }
 
-/** The nodes' reasons are worded only for this long before the time that is asked for. */
-const reasonsKeptUs = 2_000_000
-
 /** Answers requests one at a time, and reuses the replayer while the user moves through a run. */
 export class DebugService {
   readonly #openRun: (path: string) => DebuggedRun
@@ -53,9 +52,9 @@ export class DebugService {
     this.#openRun = openRun
   }
 
-  snapshotAt(path: string, timeUs: number): Promise<RunSnapshot> {
+  snapshotAt(path: string, timeUs: number, seq?: number): Promise<RunSnapshot> {
     return this.#enqueue(path, async (opened) => {
-      const replayer = await replayTo(opened, timeUs)
+      const replayer = await replayTo(opened, timeUs, seq)
       return {
         atUs: timeUs,
         ...divergenceOf(replayer),
@@ -68,9 +67,9 @@ export class DebugService {
   }
 
   /** What the nodes' disks held at a time. The trace has every write, so this also works where the replay diverges. */
-  disksAt(path: string, timeUs: number, query: DiskQuery): Promise<DiskTable> {
+  disksAt(path: string, timeUs: number, query: DiskQuery, seq?: number): Promise<DiskTable> {
     return this.#enqueue(path, async (opened) => {
-      const { protocol, nodes, diskActivity } = await replayTo(opened, timeUs)
+      const { protocol, nodes, diskActivity } = await replayTo(opened, timeUs, seq)
       const disks = [...nodes].map(([node, replayed]) => ({
         node,
         view: replayed.view(),
@@ -90,6 +89,22 @@ export class DebugService {
         counts.push(differingKeys([...nodes.values()].map((node) => node.view()?.store ?? {})))
       }
       return counts
+    })
+  }
+
+  /** Why the run cannot continue on the workbench from that moment, or else from its end; null if it can. */
+  refusalAt(path: string, wanted: RunMoment | null): Promise<CatalogueText | null> {
+    return this.#enqueue(path, async (opened) => {
+      try {
+        const run = opened.written()
+        const { atUs, seq } = continuableMoment(run, wanted)
+        const { difference } = await replayTo(opened, atUs, seq)
+        if (difference !== null) throw divergenceError(run.record, difference)
+        return null
+      } catch (error) {
+        if (error instanceof UserError) return error.sentence
+        throw error
+      }
     })
   }
 
@@ -142,12 +157,19 @@ export function fileDebugService(dataFolder: string): DebugService {
   })
 }
 
-async function replayTo(opened: OpenRun, timeUs: number): Promise<Replayer> {
+async function replayTo(opened: OpenRun, timeUs: number, untilSeq?: number): Promise<Replayer> {
   const { written, states, replayer: from, controller, codeStates } = opened
   opened.atUs = timeUs
   const watchedFromUs = (): number => opened.atUs - reasonsKeptUs
   const observer = codeStates?.until(timeUs)
-  const options = { states, from, watchedFromUs, signal: controller.signal, ...(observer && { observer }) }
+  const options = {
+    states,
+    from,
+    untilSeq,
+    watchedFromUs,
+    signal: controller.signal,
+    ...(observer && { observer }),
+  }
   return (opened.replayer = await replayRunTo(written(), timeUs, options))
 }
 

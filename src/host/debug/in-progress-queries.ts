@@ -1,19 +1,25 @@
 /** Queries on the recorded part of a run in progress. */
 import type { EventWindow, MessageQuery, RunCauses, RunSnapshot, WindowQuery } from '../../contract/run.ts'
 import type { MessageSample } from '../../contract/session.ts'
+import type { ManualMove } from '../../core/debug/branch/moves.ts'
+import type { RunMoment } from '../../core/debug/replay/segment.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { DiskQuery, DiskTable } from '../../core/model/display/disk-table.ts'
+import type { CatalogueText } from '../../core/text/catalogue-text.ts'
 import { messageMarks } from './message-marks.ts'
 import { DebugService } from './debug-service.ts'
 import { RecentStates } from './recent-states.ts'
 import type { WrittenRun } from './replayed-run.ts'
 import { runCrashes, type RunCrashes } from './run-crashes.ts'
+import { movesOfRun } from './run-moves.ts'
 
 /** The queries. They return null once the run has ended, when the library answers them instead. */
 export type InProgressQueries = {
-  readonly snapshot: (timeUs: number) => Promise<RunSnapshot | null>
-  readonly disks: (timeUs: number, query: DiskQuery) => Promise<DiskTable | null>
+  readonly snapshot: (timeUs: number, seq?: number) => Promise<RunSnapshot | null>
+  readonly disks: (timeUs: number, query: DiskQuery, seq?: number) => Promise<DiskTable | null>
   readonly divergentKeyCounts: (timesUs: readonly number[]) => Promise<readonly number[] | null>
+  readonly refusal: (moment: RunMoment | null) => Promise<{ readonly reason: CatalogueText | null } | null>
+  readonly moves: () => Promise<readonly ManualMove[] | null>
   readonly causes: (seq: number) => Promise<RunCauses | null>
   readonly crashes: (experiment: Experiment) => Promise<RunCrashes | null>
   readonly messages: (request: MessageQuery) => Promise<MessageSample | null>
@@ -39,8 +45,14 @@ export function createInProgressQueries(writer: Writer): InProgressQueries {
     }
   }
   return {
-    snapshot: (timeUs) => unlessSaved(() => service.snapshotAt(writer.path, timeUs)),
-    disks: (timeUs, query) => unlessSaved(() => service.disksAt(writer.path, timeUs, query)),
+    snapshot: (timeUs, seq) => unlessSaved(() => service.snapshotAt(writer.path, timeUs, seq)),
+    disks: (timeUs, query, seq) => unlessSaved(() => service.disksAt(writer.path, timeUs, query, seq)),
+    refusal: (moment) =>
+      unlessSaved(async () => {
+        const reason = await service.refusalAt(writer.path, moment)
+        return writer.isSaved ? null : { reason }
+      }),
+    moves: () => unlessSaved(() => movesOfRun(writer.written())),
     divergentKeyCounts: (timesUs) => unlessSaved(() => service.divergentKeyCounts(writer.path, timesUs)),
     causes: (seq) => unlessSaved(() => service.causes(writer.path, seq)),
     crashes: (experiment) => unlessSaved(() => runCrashes(writer.written(), experiment)),

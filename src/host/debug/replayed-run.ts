@@ -1,18 +1,18 @@
 /** Replays a recorded run to a given time, starting from the nearest snapshot. */
 import { UserError } from '../../contract/user-error.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
-import { Replayer, type ReplaySetup, type SavedReplayState } from '../../core/debug/replay/replayer.ts'
+import { Replayer, type SavedReplayState } from '../../core/debug/replay/replayer.ts'
 import { watched } from '../../core/protocol/watched.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { yieldOrAbort } from '../../platform/event-loop.ts'
-import { replaySetups } from './replay-setup.ts'
+import { recordedSetup } from './replay-setup.ts'
 import type { RunHead, RunRecord } from '../recording/recorded-run.ts'
 import type { RunFile } from '../recording/run-file.ts'
 import { loadCode } from '../../drivers/code/load-code.ts'
 
 /** The recorded part of a run, finished or not. */
-export interface WrittenRun extends Pick<RunFile, 'trace' | 'after' | 'events' | 'window'> {
-  readonly record: RunHead & Partial<Pick<RunRecord, 'parent' | 'durationUs'>>
+export interface WrittenRun extends Pick<RunFile, 'trace' | 'after' | 'events' | 'window' | 'majorEvents'> {
+  readonly record: RunHead & Partial<Pick<RunRecord, 'durationUs'>>
 }
 
 /** A store of snapshots from which the replay can resume. */
@@ -24,6 +24,8 @@ export interface SnapshotStore {
 }
 
 export interface ReplayOptions {
+  /** No later event is replayed. */
+  readonly untilSeq?: number | undefined
   /** Snapshots to resume from and add to. Without them the replay starts at the first event. */
   readonly states?: SnapshotStore
   /** A replayer at an earlier time of the same run, which is resumed if it is close. */
@@ -42,6 +44,9 @@ export interface ReplayOptions {
   readonly signal?: AbortSignal | undefined
 }
 
+/** The nodes' reasons are worded only for this long before the time that is asked for. */
+export const reasonsKeptUs = 2_000_000
+
 /** A snapshot takes about 30 ms to write and 50 ms to read; replaying this many events takes about 100 ms. */
 const snapshotInterval = 25_000
 /** Events between two checks for cancellation. */
@@ -56,6 +61,7 @@ export async function replayUntil(
   {
     states,
     from = null,
+    untilSeq = Infinity,
     observer,
     watchedFromUs,
     toleratesDivergence = false,
@@ -65,22 +71,23 @@ export async function replayUntil(
 ): Promise<Replayer> {
   const { experiment } = file.record
   if (experiment.recording === 'light') throw new UserError(textFor('run.lightRecordingHasNoStates'))
-  const { untilUs: liveUs, ...setups } = replaySetups(file.record)
-  const [before, after] = [setups.before, setups.after].map((setup) =>
-    watchedFromUs === undefined ? setup : { ...setup, protocol: watched(setup.protocol, watchedFromUs) },
-  ) as [ReplaySetup, ReplaySetup]
+  const setup = recordedSetup(file.record)
+  const protocol = watchedFromUs === undefined ? setup.protocol : watched(setup.protocol, watchedFromUs)
   await loadCode(experiment)
-  const aheadUs = from === null ? -1 : untilUs - from.timeUs
+  const aheadUs = from === null || from.seq > untilSeq ? -1 : untilUs - from.timeUs
   // A run in progress may have gained a node.
   const isNear = aheadUs >= 0 && aheadUs <= nearUs && from?.nodes.size === experiment.nodes
-  const snapshot = isNear ? null : (states?.before(observer?.fromUs ?? untilUs) ?? null)
-  let replayer =
-    from !== null && isNear ? from : new Replayer((snapshot?.timeUs ?? 0) < liveUs ? before : after, snapshot)
+  const saved = isNear ? null : (states?.before(observer?.fromUs ?? untilUs) ?? null)
+  const snapshot = saved !== null && saved.seq <= untilSeq ? saved : null
+  const replayer = from !== null && isNear ? from : new Replayer({ ...setup, protocol }, snapshot)
   try {
     for (const event of file.after(replayer.seq)) {
-      if (event.timeUs > untilUs || (replayer.difference !== null && !toleratesDivergence)) break
-      // The run continued in the simulator from here.
-      if (event.timeUs >= liveUs && replayer.timeUs < liveUs) replayer = new Replayer(after, replayer.saved)
+      if (
+        event.timeUs > untilUs ||
+        event.seq > untilSeq ||
+        (replayer.difference !== null && !toleratesDivergence)
+      )
+        break
       replayer.observe(event)
       if (observer !== undefined && event.timeUs >= observer.fromUs) observer.observe(event, replayer)
       if (event.seq % snapshotInterval === 0) states?.put(replayer.saved)

@@ -12,7 +12,7 @@ import type { TraceEvent } from '../../core/trace/event.ts'
 import { unmatchedIn, withUnmatched } from '../../core/trace/unmatched.ts'
 import { narrativeOfRecord } from '../recording/run-narrative.ts'
 import type { RunFile } from '../recording/run-file.ts'
-import { replaySetups } from './replay-setup.ts'
+import { recordedSetup } from './replay-setup.ts'
 
 /** The replay stops after this many events, which take about a second. Later pictures show only roles. */
 const replayedEventsMax = 300_000
@@ -70,21 +70,15 @@ function recordedViewer(): Viewer {
 
 /** Null if the run cannot be replayed. */
 function replayingViewer(record: RunFile['record']): Viewer | null {
-  let setups: ReturnType<typeof replaySetups>
+  let replayer: Replayer
   try {
-    setups = replaySetups(record)
+    replayer = new Replayer(recordedSetup(record))
   } catch (error) {
     if (error instanceof UserError) return null
     throw error
   }
-  let replayer = new Replayer(setups.before)
   return {
-    observe(event) {
-      // The run continued in the simulator from here.
-      if (event.timeUs >= setups.untilUs && replayer.timeUs < setups.untilUs)
-        replayer = new Replayer(setups.after, replayer.saved)
-      replayer.observe(event)
-    },
+    observe: (event) => replayer.observe(event),
     viewsAt: (atUs) =>
       new Map(
         [...replayer.nodes].flatMap(([node, replayed]) => {

@@ -10,7 +10,7 @@ import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
 import { loadCode } from '../../drivers/code/load-code.ts'
 import type { RunRecord } from '../recording/recorded-run.ts'
 import { openRunFile, type RunFile } from '../recording/run-file.ts'
-import { replaySetups } from './replay-setup.ts'
+import { recordedSetup } from './replay-setup.ts'
 
 /** A longer run is not replayed, which would take seconds. */
 const replayedEventsMax = 300_000
@@ -67,8 +67,7 @@ function byPrecedence(a: Verdict, b: Verdict): number {
 function replayOf(record: RunRecord): ReplaySetup | undefined {
   if (record.experiment.recording === 'light') return undefined
   try {
-    const { before, untilUs } = replaySetups(record)
-    return untilUs === Infinity ? before : undefined
+    return recordedSetup(record)
   } catch (error) {
     if (error instanceof UserError) return undefined
     throw error

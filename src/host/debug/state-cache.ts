@@ -8,7 +8,7 @@ import type { SignedCache } from '../../platform/signed-cache.ts'
 import { writeExtras, type RunFile } from '../recording/run-file.ts'
 
 /** Increment when the snapshot format changes, because builds with the same version can differ. */
-const kind = 'state 6'
+const kind = 'state 7'
 
 /**
  * Snapshots are written during the first replay, so that any time can be reached from the nearest snapshot. They are

@@ -1,5 +1,6 @@
 /** The worker thread that records and checks a run. */
 import { thisThread } from '#platform/threads.ts'
+import type { ManualRecord } from '../../core/debug/branch/moves.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { DriverEnd } from '../../drivers/driver.ts'
 import { createInProgressQueries } from '../debug/in-progress-queries.ts'
@@ -13,7 +14,8 @@ await loadCode(setup.head.experiment)
 const recorder = new RunRecorder(setup, (notice) => port.postMessage(notice))
 
 const calls = {
-  amend: (experiment: Experiment) => recorder.amend(experiment),
+  amend: (experiment: Experiment, manual?: ManualRecord) => recorder.amend(experiment, manual),
+  takePrefix: (events: string) => recorder.takePrefix(events),
   keep: (end: DriverEnd) => recorder.save(end),
   ...createInProgressQueries(recorder),
 }

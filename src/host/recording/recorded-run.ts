@@ -1,6 +1,7 @@
 /** The types of a recorded run, and its summary for the library. */
 import type { RunSummary } from '../../contract/run.ts'
 import type { RunParent } from '../../core/debug/branch/branch.ts'
+import type { ManualRecord } from '../../core/debug/branch/moves.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { ShrunkFrom } from '../../core/debug/shrink/shrink.ts'
 import { injectedBugOf } from '../../core/model/intervention.ts'
@@ -31,6 +32,10 @@ export interface RunHead {
   readonly protocolVersion?: string
   /** The hardware of a live run; older files lack it. */
   readonly machine?: string
+  /** Present in a branch. */
+  readonly parent?: RunParent
+  /** Present if the user has steered the run. */
+  readonly manual?: ManualRecord
 }
 
 /** Everything in a run file except the events. */
@@ -44,8 +49,6 @@ export interface RunRecord extends RunHead {
   readonly about?: RunAbout
   /** Present if the run was stopped: the length with which it was started. */
   readonly plannedSeconds?: number | undefined
-  /** Present in a branch. */
-  readonly parent?: RunParent
   /** Present in the result of shrinking. */
   readonly shrunk?: ShrunkFrom
 }

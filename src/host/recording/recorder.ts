@@ -3,6 +3,7 @@ import { joinPath, remove } from '#platform/files.ts'
 import { newChannel, startThread } from '#platform/threads.ts'
 import { UserError } from '../../contract/user-error.ts'
 import type { RunSummary } from '../../contract/run.ts'
+import type { ManualRecord } from '../../core/debug/branch/moves.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
 import type { DriverEnd } from '../../drivers/driver.ts'
@@ -19,7 +20,9 @@ export interface Recorder {
   readonly tracePort: Port
   /** Queries the part of the run that has been recorded so far. */
   readonly soFar: Caller<InProgressQueries>
-  amend(experiment: Experiment): void
+  amend(experiment: Experiment, manual?: ManualRecord): void
+  /** Records the next events that a continued run begins with, given as a JSON array. */
+  takePrefix(events: string): Promise<void>
   save(end: DriverEnd): Promise<RunSummary>
   /** Stops immediately, even while checking, and saves nothing. */
   discard(): Promise<void>
@@ -51,7 +54,8 @@ export function startRecorder(
   return {
     tracePort: driverPort,
     soFar: call,
-    amend: (experiment) => void call('amend', experiment).catch(() => undefined),
+    takePrefix: (events) => call('takePrefix', events),
+    amend: (experiment, manual) => void call('amend', experiment, manual).catch(() => undefined),
     save: (end) => call('keep', end),
     async discard() {
       await close()

@@ -1,7 +1,7 @@
 /** Recovers a run whose process ended before the run file was finished. */
 import { move, remove } from '#platform/files.ts'
 import type { LibraryProgress } from '../../contract/run.ts'
-import { driverCapabilities } from '../../core/experiment/experiment.ts'
+import { isRepeatable } from '../../core/debug/branch/branch.ts'
 import { RunChecker } from '../../core/experiment/run-checker.ts'
 import { interruptedFingerprint } from '../../core/report/document.ts'
 import { RunFileWriter } from './run-file.ts'
@@ -15,7 +15,7 @@ const eventsPerReport = 50_000
 export function isUnfinishedSimulation(unfinishedPath: string): boolean {
   const file = RunFileWriter.reopen(unfinishedPath)
   file?.close()
-  return file !== null && driverCapabilities[file.head.experiment.driver].isDeterministic
+  return file !== null && isRepeatable(file.head)
 }
 
 /**

@@ -1,8 +1,11 @@
 /** The SQLite schema of a run file, and the code that reads and writes its tables. */
 import { newHash } from '#platform/bytes.ts'
+import { manualGuard, parentGuard } from '../../contract/guard/branch-guard.ts'
+import { validateWith } from '../../contract/guard/validate.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { canonicalJson } from '../../core/base/canonical-json.ts'
 import type { Json } from '../../core/base/json.ts'
+import type { ManualRecord, ManualRun } from '../../core/debug/branch/moves.ts'
 import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { measuresVersion } from '../../core/measure/definitions.ts'
@@ -44,7 +47,7 @@ export function beginRun(database: Database, head: RunHead): RunDraft {
   const identity = { id, appVersion, recordedAt, ...(machine === undefined ? {} : { machine }) }
   // A converted or copied run keeps the build that recorded it, or none.
   const version = protocolVersion === undefined ? {} : { protocolVersion }
-  putMeta(database, { ...identity, ...version, experiment: canonicalText(experiment) })
+  putMeta(database, { ...identity, ...version, ...lineageTexts(head), experiment: canonicalText(experiment) })
   database.run('COMMIT')
   return new RunDraft(database, head)
 }
@@ -64,8 +67,8 @@ export class RunDraft {
   }
 
   /** Stores the current experiment, including manual actions. */
-  amend(experiment: Experiment): void {
-    putMeta(this.#database, { experiment: canonicalText(experiment) })
+  amend(experiment: Experiment, manual?: ManualRecord): void {
+    putMeta(this.#database, { ...lineageTexts({ manual }), experiment: canonicalText(experiment) })
   }
 
   /** The events flushed so far. */
@@ -74,7 +77,7 @@ export class RunDraft {
   }
 
   end(run: RunRecord): void {
-    const { fingerprint, durationUs, notes, about, experiment, verdicts, measures, parent, shrunk } = run
+    const { fingerprint, durationUs, notes, about, experiment, verdicts, measures, shrunk } = run
     this.#database.run('BEGIN')
     putMeta(this.#database, {
       fingerprint,
@@ -85,7 +88,7 @@ export class RunDraft {
       measures: JSON.stringify(measures),
       measuresVersion,
       ...(run.plannedSeconds !== undefined && { plannedSeconds: run.plannedSeconds }),
-      ...(parent === undefined ? {} : { parent: JSON.stringify(parent) }),
+      ...lineageTexts(run),
       ...(shrunk === undefined ? {} : { shrunk: JSON.stringify(shrunk) }),
     })
     putMeta(this.#database, { contentHash: contentHash(this.#database) })
@@ -105,6 +108,14 @@ function isNarrated(event: TraceEvent, explain: Explain): boolean {
 
 function canonicalText(experiment: Experiment): string {
   return canonicalJson(experiment as unknown as Json)
+}
+
+/** These are stored from the start, so that a recovered run can be replayed and continued. */
+function lineageTexts({ parent, manual }: Omit<ManualRun, 'experiment'>): { [name: string]: string } {
+  return {
+    ...(parent && { parent: JSON.stringify(parent) }),
+    ...(manual && { manual: JSON.stringify(manual) }),
+  }
 }
 
 function putMeta(database: Database, values: { readonly [name: string]: string | number }): void {
@@ -189,13 +200,11 @@ export function metaOf(database: Database): Meta {
 
 /** The metadata texts that every format stores, not yet validated. */
 export function recordTexts(meta: Meta) {
-  const parent = meta('parent', '')
   const shrunk = meta('shrunk', '')
   const planned = meta('plannedSeconds', '')
   return {
     ...headTexts(meta),
     ...(planned === '' ? {} : { plannedSeconds: Number(planned) }),
-    ...(parent === '' ? {} : { parent: JSON.parse(parent) as unknown }),
     ...(shrunk === '' ? {} : { shrunk: JSON.parse(shrunk) as unknown }),
     fingerprint: meta('fingerprint'),
     durationUs: Number(meta('durationUs')),
@@ -205,7 +214,11 @@ export function recordTexts(meta: Meta) {
 function headTexts(meta: Meta) {
   const protocolVersion = meta('protocolVersion', '')
   const machine = meta('machine', '')
+  const parent = meta('parent', '')
+  const manual = meta('manual', '')
   return {
+    ...(parent === '' ? {} : { parent: validateWith(parentGuard, JSON.parse(parent), 'parent') }),
+    ...(manual === '' ? {} : { manual: validateWith(manualGuard, JSON.parse(manual), 'manual') }),
     ...(machine === '' ? {} : { machine }),
     ...(protocolVersion === '' ? {} : { protocolVersion }),
     id: meta('id'),

@@ -5,6 +5,7 @@
 import { sqliteErrorMessage, memoryDatabase, openDatabase } from '#platform/database.ts'
 import { move, readChunks, prepareReplacement, remove, fileSize } from '#platform/files.ts'
 import type { EventWindow, WindowQuery } from '../../contract/run.ts'
+import type { ManualRecord } from '../../core/debug/branch/moves.ts'
 import { storedFormats } from '../stored-formats.ts'
 import { UserError } from '../../contract/user-error.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
@@ -87,8 +88,8 @@ export class RunFileWriter {
     withDiskErrors(this.#path, () => this.#draft.trace.flush())
   }
 
-  amend(experiment: Experiment): void {
-    withDiskErrors(this.#path, () => this.#draft.amend(experiment))
+  amend(experiment: Experiment, manual?: ManualRecord): void {
+    withDiskErrors(this.#path, () => this.#draft.amend(experiment, manual))
   }
 
   /** Events with `seq` in (after, after + limit], as far as they were appended. */

@@ -1,6 +1,7 @@
 /** The file to which a headless run is saved. */
 import { prepareReplacement, remove } from '#platform/files.ts'
 import { UserError } from '../../contract/user-error.ts'
+import type { RunParent } from '../../core/debug/branch/branch.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { RunHead, RunRecord } from './recorded-run.ts'
 import { RunFileWriter } from './run-file.ts'
@@ -15,7 +16,7 @@ export interface RunOutput extends GrowingFile {
 }
 
 /** Opens the output, once the experiment is known. */
-export type OpenOutput = (experiment: Experiment) => RunOutput
+export type OpenOutput = (experiment: Experiment, parent?: RunParent) => RunOutput
 
 /** An output that leaves nothing behind if the run does not complete. */
 export function fileOutput(path: string, head: RunHead): RunOutput {

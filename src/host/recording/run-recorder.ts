@@ -3,6 +3,7 @@ import { joinPath } from '#platform/files.ts'
 import { memoryBudgetMb, memoryGuard } from '#platform/memory.ts'
 import { nextMessage } from '#platform/threads.ts'
 import type { RunSummary } from '../../contract/run.ts'
+import type { ManualRecord } from '../../core/debug/branch/moves.ts'
 import { withAnotherNode } from '../../core/experiment/added-nodes.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { Measures } from '../../core/measure/measures.ts'
@@ -69,6 +70,9 @@ export class RunRecorder {
   /** Events that the checker has not seen yet; null if the backlog grew too long. */
   #backlog: TraceEvent[] | null = []
   #written = 0
+  /** The driver's messages, while they wait for the events that a continued run begins with. */
+  readonly #early: TracePortMessage[] = []
+  #manual: ManualRecord | undefined
   /**
    * The number of events written one interval before the next update. Newer events are not checked yet, because the notification that
    * the workload has ended may arrive late.
@@ -92,6 +96,7 @@ export class RunRecorder {
     const { head, journals, tracePort } = setup
     this.#setup = setup
     this.#notify = notify
+    this.#manual = head.manual
     this.path = joinPath(journals, head.id + runFileExtension)
     this.#file = RunFileWriter.begin(this.path, head)
     this.#pipeline = new RunPipeline(head, this.#file)
@@ -107,16 +112,18 @@ export class RunRecorder {
     return this.#isSaved
   }
 
-  /** The run up to the latest event. Manual interventions are in its trace. */
+  /** The run up to the latest event. */
   written(): WrittenRun {
     this.#drainPort()
     const { head } = this.#setup
     const store = this.#file.store()
     return {
-      record:
-        this.#checker.experiment.nodes === head.experiment.nodes
-          ? head
-          : { ...head, experiment: this.#checker.experiment },
+      record: {
+        ...head,
+        experiment: this.#checker.experiment,
+        ...(this.#manual && { manual: this.#manual }),
+      },
+      majorEvents: { [Symbol.iterator]: () => store.after(0, ['story']) },
       trace: store.trace,
       after: (seq) => store.after(seq),
       events: (after, limit) => store.events(after, limit),
@@ -124,10 +131,17 @@ export class RunRecorder {
     }
   }
 
-  amend(experiment: Experiment): void {
+  takePrefix(events: string): void {
+    this.#record(events)
+    this.#flush()
+    for (const message of this.#early.splice(0)) this.#onMessage(message)
+  }
+
+  amend(experiment: Experiment, manual = this.#manual): void {
+    this.#manual = manual
     // The trace has already reported a later addition.
     if (experiment.nodes < this.#checker.experiment.nodes) return
-    this.#write(() => this.#file.amend(experiment))
+    this.#write(() => this.#file.amend(experiment, manual))
     this.#checker.amend(experiment, () => this.#file.trace())
   }
 
@@ -140,7 +154,11 @@ export class RunRecorder {
     this.#file.flush()
     this.#checker.amend(experiment, () => this.#file.trace())
     while (this.#checker.length < this.#written) this.#feedChecker(this.#written)
-    const run = await withBlame(this.#pipeline.end({ experiment, durationUs }))
+    const checked = {
+      ...this.#pipeline.end({ experiment, durationUs }),
+      ...(this.#manual && { manual: this.#manual }),
+    }
+    const run = await withBlame(checked, { isResumed: checked.parent !== undefined })
     const { verdicts, measures } = run
     this.#notify({ kind: 'judged', assessment: { verdicts, measures }, judgedUs: durationUs })
     const { head, runs } = this.#setup
@@ -152,12 +170,18 @@ export class RunRecorder {
   }
 
   #onMessage(message: TracePortMessage): void {
+    const prefixLength = this.#setup.head.parent?.segments?.at(-1)?.untilSeq ?? 0
+    if (this.#written < prefixLength) return void this.#early.push(message)
     if (message.kind === 'end') {
       this.#isEnded = true
       return this.#resolveEnded()
     }
     if (message.wantsReceipt) this.#setup.tracePort.postMessage(message.events.length)
-    const events = JSON.parse(message.events) as TraceEvent[]
+    this.#record(message.events)
+  }
+
+  #record(text: string): void {
+    const events = JSON.parse(text) as TraceEvent[]
     for (const event of events) if (event.kind === 'intervened') this.#makeRoom(event)
     if (!this.#write(() => this.#pipeline.record(events))) return
     this.#written += events.length

@@ -1,3 +1,5 @@
+import type { ManualMove } from '../../core/debug/branch/moves.ts'
+import type { RunMoment } from '../../core/debug/replay/segment.ts'
 import type { DiskQuery, DiskTable } from '../../core/model/display/disk-table.ts'
 import { bytesOf } from '#platform/bytes.ts'
 import {
@@ -36,7 +38,9 @@ import type { BranchChange } from '../../core/debug/branch/branch.ts'
 import type { TurningPoints } from '../../core/debug/turning-point/turning-point.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { Language } from '../../core/text/language.ts'
-import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
+import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
+import { type ContinuedRun, continuedSandbox } from '../debug/continue-run.ts'
+import { movesOfRun } from '../debug/run-moves.ts'
 import { saveAs, type RunProgress } from '../run/run-experiment.ts'
 import type { ExperimentStep, Lab, LabCheckResult } from '../../core/lab/lab.ts'
 import type { SubmittedRun, SubmissionGrade } from '../../core/lab/submission.ts'
@@ -202,12 +206,12 @@ export class RunLibrary {
   }
 
   /** The nodes' states at that time, from a replay that yields to other requests. */
-  snapshot(id: string, timeUs: number): Promise<RunSnapshot> {
-    return this.#replayed(id, (path) => this.#debugService.snapshotAt(path, timeUs))
+  snapshot(id: string, timeUs: number, seq?: number): Promise<RunSnapshot> {
+    return this.#replayed(id, (path) => this.#debugService.snapshotAt(path, timeUs, seq))
   }
 
-  disks(id: string, timeUs: number, query: DiskQuery): Promise<DiskTable> {
-    return this.#replayed(id, (path) => this.#debugService.disksAt(path, timeUs, query))
+  disks(id: string, timeUs: number, query: DiskQuery, seq?: number): Promise<DiskTable> {
+    return this.#replayed(id, (path) => this.#debugService.disksAt(path, timeUs, query, seq))
   }
 
   divergentKeyCounts(id: string, timesUs: readonly number[]): Promise<readonly number[]> {
@@ -263,7 +267,7 @@ export class RunLibrary {
     try {
       const output = saveAs((run) => this.#pathFor(run))
       const branch = await branchRun(file, atUs, change, { output, signal, onProgress })
-      noteBranch(branch.record, path, (run) => (pathExists(this.#pathFor(run)) ? this.#pathFor(run) : null))
+      this.noteBranch(branch.record.id)
       return summaryOf(branch.record, branch.eventCount, branch.summaryEvents)
     } finally {
       file.close()
@@ -271,8 +275,37 @@ export class RunLibrary {
     }
   }
 
+  /** Records a saved branch in the files of its ancestors, unless its parent has been deleted. */
+  noteBranch(id: string): void {
+    const file = openRunFile(this.#existingPath(id), 'trusting')
+    file.close()
+    const path = this.#savedPath(file.record.parent?.id ?? id)
+    if (path !== null) noteBranch(file.record, path, this.#savedPath)
+  }
+
+  moves(id: string): readonly ManualMove[] {
+    return movesOfRun(this.#cachedFile(id))
+  }
+
+  refusal(id: string, moment: RunMoment | null): Promise<CatalogueText | null> {
+    return this.#replayed(id, (path) => this.#debugService.refusalAt(path, moment))
+  }
+
+  /** Prepares the run for going on as a sandbox. Opens the file separately, because other requests may close the cached ones. */
+  async continued(id: string, moment: RunMoment | null): Promise<{ run: ContinuedRun; summary: RunSummary }> {
+    this.keep(id)
+    const { signal } = (this.#controller = new AbortController())
+    const file = openRunFile(this.#existingPath(id), 'trusting')
+    try {
+      const run = await continuedSandbox(file, moment, { signal })
+      return { run, summary: { ...summaryOf(file.record, file.trace.length, file.majorEvents), id } }
+    } finally {
+      file.close()
+    }
+  }
+
   family(id: string): RunFamily {
-    return runFamily(id, (run) => (pathExists(this.#pathFor(run)) ? this.#pathFor(run) : null))
+    return runFamily(id, this.#savedPath)
   }
 
   /**
@@ -515,6 +548,9 @@ export class RunLibrary {
   #pathFor(id: string): string {
     return this.#previews.pathOf(id) ?? joinPath(this.#folders.runs, id + runFileExtension)
   }
+
+  readonly #savedPath = (id: string): string | null =>
+    pathExists(this.#pathFor(id)) ? this.#pathFor(id) : null
 
   #existingPath(id: string): string {
     const path = this.#pathFor(id)

@@ -90,7 +90,7 @@ export function documentFor(
 
 /** The report document of a run. `turningPoint` is its point of no return. */
 export function documentOf(file: RunFile, turningPoint?: ReportDocument['decided']): ReportDocument {
-  const { id: _id, protocolVersion: _version, parent: _parent, ...record } = file.record
+  const { id: _id, protocolVersion: _version, manual: _manual, ...record } = file.record
   const preset = presetOf(plannedExperiment(record))
   return {
     name: record.experiment.name,

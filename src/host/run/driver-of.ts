@@ -18,6 +18,11 @@ export const driverKinds = (Object.keys(drivers) as DriverKind[]).filter(
   (kind) => !driverCapabilities[kind].needsLaunch,
 )
 
+/** The driver on which a run continues on the workbench: the live one, if this edition has it and the cluster fits. */
+export function sandboxDriver({ nodes }: Experiment): DriverKind {
+  return drivers.live !== undefined && nodes <= driverCapabilities.live.nodesMax ? 'live' : 'simulated'
+}
+
 export function driverOf(kind: DriverKind): DriverEntry {
   const driver = drivers[kind]
   if (driver === undefined && driverCapabilities[kind].needsLaunch)

@@ -9,7 +9,7 @@ import { dataAnswer } from '../../core/narrative/result/data-answer.ts'
 export interface RunBlameOptions {
   /** Ends the re-runs. The blame that they have not settled stays inferred. */
   readonly signal?: AbortSignal | undefined
-  /** The run continues a live run, so its experiment does not repeat it. */
+  /** The run continues another, so its experiment does not repeat it. */
   readonly isResumed?: boolean
 }
 

@@ -2,6 +2,7 @@
 import { machineText } from '#platform/machine.ts'
 import { appVersion, buildId } from '#platform/shipped.ts'
 import { UserError } from '../../contract/user-error.ts'
+import type { RunParent } from '../../core/debug/branch/branch.ts'
 import { driverCapabilities, type Experiment } from '../../core/experiment/experiment.ts'
 import { summaryFilter } from '../../core/narrative/summary-events.ts'
 import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
@@ -28,6 +29,8 @@ export interface RunProgress {
 export interface RunOptions extends Omit<DriverOptions, 'onTime'> {
   /** Opens the run's output file. If omitted, the run is not saved. */
   readonly output?: OpenOutput | undefined
+  /** Set for a branch. */
+  readonly parent?: RunParent
   readonly onProgress?: (progress: RunProgress) => void
   /** Called for every event, in order. An exception ends the run. */
   readonly onEvent?: (event: TraceEvent) => void
@@ -51,9 +54,9 @@ export async function runExperiment(experiment: Experiment, options: RunOptions 
   }
   const driver = driverOf(experiment.driver)
   await loadCode(experiment)
-  const output = options.output?.(experiment) ?? null
+  const output = options.output?.(experiment, options.parent) ?? null
   try {
-    const pipeline = new RunPipeline(output?.head ?? newRunHead(experiment), output)
+    const pipeline = new RunPipeline(output?.head ?? newRunHead(experiment, options.parent), output)
     const { checker } = pipeline
     const isInSummary = summaryFilter(protocolInfoOf(experiment))
     const summaryEvents: TraceEvent[] = []
@@ -72,6 +75,10 @@ export async function runExperiment(experiment: Experiment, options: RunOptions 
     }
     const report = (phase: RunProgress['phase'], nowUs: number, check: string | null = null): void =>
       onProgress?.({ phase, nowUs, eventCount: checker.length, check })
+    for (const events of options.resumeFrom?.pages ?? []) {
+      sink.take(events)
+      await yieldOrAbort(signal)
+    }
     const end = await driver.run(experiment, sink, {
       ...options,
       onTime: (nowUs) => report('running', nowUs),
@@ -94,7 +101,7 @@ export async function runExperiment(experiment: Experiment, options: RunOptions 
 }
 
 /** The identity and origin of a run that starts now. */
-export function newRunHead(experiment: Experiment): RunHead {
+export function newRunHead(experiment: Experiment, parent?: RunParent): RunHead {
   const recordedAt = new Date().toISOString()
   return {
     id: newRunId(recordedAt),
@@ -103,13 +110,14 @@ export function newRunHead(experiment: Experiment): RunHead {
     ...(!driverCapabilities[experiment.driver].isDeterministic && { machine: machineText() }),
     protocolVersion: buildId(),
     recordedAt,
+    ...(parent && { parent }),
   }
 }
 
 /** Saves a run under a path, which may depend on its id. */
 export function saveAs(pathOf: (id: string) => string): OpenOutput {
-  return (experiment) => {
-    const head = newRunHead(experiment)
+  return (experiment, parent) => {
+    const head = newRunHead(experiment, parent)
     return fileOutput(pathOf(head.id), head)
   }
 }

@@ -5,6 +5,7 @@ import type { Launch } from '../../contract/launch.ts'
 import type { RunSummary } from '../../contract/run.ts'
 import { UserError } from '../../contract/user-error.ts'
 import type { NodeFrame, SessionFrame, SessionState, TablePage, InFlight } from '../../contract/session.ts'
+import { type ManualRecord, manualRecordOf } from '../../core/debug/branch/moves.ts'
 import { driverCapabilities, type Experiment } from '../../core/experiment/experiment.ts'
 import { isOpenEnded } from '../../core/experiment/sandbox.ts'
 import { stopOf } from '../../core/experiment/stopped-run.ts'
@@ -13,6 +14,7 @@ import type { Fault } from '../../core/model/fault.ts'
 import type { NodeId } from '../../core/model/identity.ts'
 import type { InterventionAction } from '../../core/model/intervention.ts'
 import type { Measures } from '../../core/measure/measures.ts'
+import { simulatedSpeedMax } from '../../core/model/settings/speed.ts'
 import { keyMomentsOf } from '../../core/protocol/key-moment.ts'
 import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
 import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
@@ -21,6 +23,7 @@ import type { TraceEvent } from '../../core/trace/event.ts'
 import type { DataFolder } from '../data-folder.ts'
 import type { Driver, DriverEnd, DriverFrame, Pace, TableCount } from '../../drivers/driver.ts'
 import type { FrameEvents } from '../../drivers/frame-sampler.ts'
+import type { ContinuedRun } from '../debug/continue-run.ts'
 import type { CheckerNotice } from '../recording/run-recorder.ts'
 import { checkSpeed, driverOf } from './driver-of.ts'
 import { FrameWindow, type UnnumberedFrame } from './frame-window.ts'
@@ -52,6 +55,14 @@ export class Session {
   #nodes: readonly NodeFrame[] = []
   #recent: TraceEvent[] = []
   #isOver = false
+  #manual: ManualRecord | undefined
+  /** The planned ends of the user's faults, which the latest frame may not have yet. */
+  readonly #injectedUntilMs = new Map<string, number | null>()
+  /** The screen gets no frames, because another run is about to take this one's place. */
+  #isHidden = false
+  #setBegun: () => void = () => undefined
+  /** Resolves with the driver's first frame, or when the run has failed. */
+  readonly #begun = new Promise<void>((resolve) => (this.#setBegun = resolve))
   #setSaved: (isSaved: boolean) => void = () => undefined
   /** Resolves when the run has ended: with true if it is in the library, and false if it failed or was stopped. */
   readonly saved = new Promise<boolean>((resolve) => (this.#setSaved = resolve))
@@ -63,18 +74,24 @@ export class Session {
     notify: (frame: SessionFrame) => void,
     launch?: Launch,
     speed?: number,
+    continued?: ContinuedRun,
   ) {
     const { start } = driverOf(experiment.driver)
     const recordedAt = new Date().toISOString()
     this.#runId = newRunId(recordedAt)
     this.#started = experiment
-    this.#frames = new FrameWindow(notify)
+    this.#frames = new FrameWindow((frame) => {
+      if (!this.#isHidden || frame.state.phase === 'failed') notify(frame)
+    })
+    const { from, parent, manual } = continued ?? {}
+    this.#manual = manual
     this.#state = {
       runId: this.#runId,
       experiment,
       phase: 'starting',
       problem: null,
-      nowUs: 0,
+      nowUs: from?.atUs ?? 0,
+      ...(parent && { parent }),
       speed: speed ?? 1,
       activeFaults: [],
     }
@@ -86,6 +103,8 @@ export class Session {
       protocolVersion: buildId(),
       recordedAt,
       ...machine,
+      ...(parent && { parent }),
+      ...(manual && { manual }),
     }
     const { runs, journals } = folder
     this.#recorder = startRecorder(head, { runs, journals }, (notice) => this.#onCheckerNotice(notice))
@@ -95,7 +114,11 @@ export class Session {
       onFailure: (problem: string) => this.#onFailure(problem),
     }
     const databasesFolder = isOpenEnded(experiment) ? folder.sandbox : undefined
-    this.#driver = start(experiment, this.#recorder.tracePort, listener, launch, { databasesFolder, speed })
+    this.#driver = start(experiment, this.#recorder.tracePort, listener, launch, {
+      databasesFolder,
+      speed,
+      from,
+    })
     const { databases } = this.#driver
     if (databases !== undefined) this.#state = { ...this.#state, databases }
   }
@@ -122,17 +145,24 @@ export class Session {
     this.#requirePhase(['running', 'paused'], textFor('run.action.injectFault'))
     if (fault.kind === 'random-failures')
       throw new UserError(textFor('experiment.randomFailuresCannotBeInjected'))
-    return this.#driver.inject(fault)
+    const id = await this.#driver.inject(fault)
+    this.#injectedUntilMs.set(id, fault.untilMs)
+    this.#amendManual(({ faults }) => ({ faults: [...faults, id] }))
+    return id
   }
 
   async heal(fault: string): Promise<void> {
     this.#requirePhase(['running', 'paused'], textFor('run.action.healFault'))
+    const active = this.#state.activeFaults.find(({ id }) => id === fault)
+    const untilMs = active?.fault.untilMs ?? this.#injectedUntilMs.get(fault) ?? null
     await this.#driver.heal(fault)
+    this.#amendManual(({ heals }) => ({ heals: [...heals, { fault, untilMs }] }))
   }
 
   async act(intervention: InterventionAction): Promise<void> {
     this.#requirePhase(['running', 'paused'], textFor('run.action.intervene'))
     await this.#driver.act(intervention)
+    this.#amendManual(() => ({}))
   }
 
   async inFlight(): Promise<InFlight> {
@@ -168,7 +198,50 @@ export class Session {
 
   async finish(): Promise<void> {
     this.#requirePhase(['starting', 'running', 'paused', 'finishing'], textFor('run.action.finish'))
+    const { phase, nowUs } = this.#state
+    if (phase === 'paused') this.#amendManual(({ pausedUs = nowUs }) => ({ pausedUs }))
     await this.#driver.finish()
+  }
+
+  /** Finishes and saves a run in progress, without showing its end. */
+  async retire(): Promise<void> {
+    await this.#begun
+    const { phase } = this.#state
+    if (phase === 'done' || phase === 'failed') return
+    this.#isHidden = true
+    // A driver that fails reports that itself.
+    if (phase !== 'judging') await this.#finishQuickly().catch(() => undefined)
+    if (!(await this.saved))
+      throw new UserError(textFor('run.continue.notSaved', { problem: this.#state.problem ?? '' }))
+  }
+
+  async #finishQuickly(): Promise<void> {
+    await this.finish()
+    if (driverCapabilities[this.#started.driver].hasVirtualTime) await this.setSpeed(simulatedSpeedMax)
+  }
+
+  /** Shows the end of a retired run that nothing has replaced. */
+  reveal(): void {
+    if (!this.#isHidden) return
+    this.#isHidden = false
+    this.#updateState({})
+  }
+
+  /** Records the events that a continued run begins with, as JSON arrays. Resolves when its cluster is ready too. */
+  async takePrefix(pages: AsyncIterable<string>): Promise<void> {
+    try {
+      let recorded = Promise.resolve()
+      // The next page is read while the recorder writes the previous one.
+      for await (const page of pages) {
+        await recorded
+        recorded = this.#recorder.takePrefix(page).catch((error: Error) => this.#onFailure(error.message))
+      }
+      await Promise.all([recorded, this.#begun])
+    } catch (error) {
+      this.#onFailure((error as Error).message)
+    }
+    const { phase, problem } = this.#state
+    if (phase === 'failed') throw new UserError(textFor('run.continue.failed', { problem: problem ?? '' }))
   }
 
   disks(query: DiskQuery): Promise<DiskTable> {
@@ -206,8 +279,15 @@ export class Session {
     await this.#driver.stop()
   }
 
+  #amendManual(change: (before: ManualRecord) => Partial<ManualRecord>): void {
+    const before = manualRecordOf({ experiment: this.#started, manual: this.#manual })
+    this.#manual = { ...before, ...change(before) }
+    this.#recorder.amend(this.#state.experiment, this.#manual)
+  }
+
   #onFrame(frame: DriverFrame): void {
     if (this.#isOver) return
+    this.#setBegun()
     const { phase, nowUs, pace, activeFaults, experiment } = frame
     const problem = frame.problems.map(({ sentence }) => sentence).join(' ') || null
     if (JSON.stringify(experiment) !== JSON.stringify(this.#state.experiment))
@@ -278,6 +358,7 @@ export class Session {
     // The threads outlive the run, and their end does not undo a saved one.
     if (this.#isOver || this.#state.phase === 'failed' || this.#state.phase === 'done') return
     this.#updateState({ phase: 'failed', problem })
+    this.#setBegun()
     this.#setSaved(false)
     // Files that a failed stop leaves on disk are removed before the next run.
     this.#driver.stop().catch(() => undefined)

@@ -1,13 +1,20 @@
 /** Starts and ends the app's interactive runs, one at a time. */
 import { localLaunch, type Launch } from '../../contract/launch.ts'
+import type { RunSummary } from '../../contract/run.ts'
 import { UserError } from '../../contract/user-error.ts'
-import type { SessionFrame } from '../../contract/session.ts'
+import type { SessionFrame, SessionState } from '../../contract/session.ts'
+import type { RunMoment } from '../../core/debug/replay/segment.ts'
+import { prefixPageLength } from '../../core/driver/continuation.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
-import { textFor } from '../../core/text/catalogue-text.ts'
+import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import type { DataFolder } from '../data-folder.ts'
 import { appVersion } from '#platform/shipped.ts'
-import { checkRunnable, checkSpeed } from './driver-of.ts'
+import type { ContinuedRun } from '../debug/continue-run.ts'
+import type { LibraryThread } from '../run-store/library-thread.ts'
+import { checkRunnable, checkSpeed, sandboxDriver } from './driver-of.ts'
 import { Session } from './session.ts'
+
+type Library = Pick<LibraryThread, 'call'>
 
 /** Holds the one run that is in progress or has just finished. */
 export class Workbench {
@@ -43,10 +50,82 @@ export class Workbench {
       const launch = userLaunch ?? localLaunch(experiment)
       checkRunnable(experiment, launch)
       if (speed !== undefined) checkSpeed(experiment, speed)
-      await (this.#session?.state.phase === 'failed' ? this.#end('leave') : this.#end('discard'))
+      await this.#makeRoom()
       this.#session = new Session(experiment, this.#folder, appVersion(), this.#notify, launch, speed)
       return this.#session
     })
+  }
+
+  /** Why a run cannot continue from that moment, or else from its end; null if it can. */
+  async refusal({ call }: Library, id: string, moment: RunMoment | null): Promise<CatalogueText | null> {
+    const answer = await this.soFar(id)?.('refusal', moment)
+    return answer ? answer.reason : call('refusal', id, moment)
+  }
+
+  /**
+   * Continues a run from a moment, in place of the current one, which is saved first. A refusal leaves the current run
+   * alone. Returns the summary of the run `id`, with the new session.
+   */
+  continue(
+    library: Library,
+    id: string,
+    moment: RunMoment | null,
+    speed?: number,
+  ): Promise<RunSummary & { readonly session: SessionState }> {
+    return this.#enqueue(async () => {
+      const previous = this.#session
+      const isCurrent = previous?.state.runId === id
+      const currentSpeed = isCurrent ? previous.state.speed : null
+      try {
+        if (isCurrent) {
+          const refusal = await this.refusal(library, id, moment)
+          if (refusal !== null) throw new UserError(refusal)
+          if (speed !== undefined)
+            checkSpeed(
+              { ...previous.state.experiment, driver: sandboxDriver(previous.state.experiment) },
+              speed,
+            )
+          await previous.retire()
+        }
+        const { run, summary } = await library.call('continued', id, moment)
+        const chosen = speed ?? Math.min(1, currentSpeed ?? run.from.speed)
+        checkSpeed(run.experiment, chosen)
+        await previous?.retire()
+        return { ...summary, session: await this.#startFrom(library, id, run, chosen) }
+      } finally {
+        if (this.#session === previous) previous?.reveal()
+      }
+    })
+  }
+
+  async #startFrom(library: Library, id: string, run: ContinuedRun, speed: number): Promise<SessionState> {
+    await this.#makeRoom()
+    const session = new Session(
+      run.experiment,
+      this.#folder,
+      appVersion(),
+      this.#notify,
+      undefined,
+      speed,
+      run,
+    )
+    this.#session = session
+    try {
+      await session.takePrefix(prefixTexts(library, id, run))
+    } catch (error) {
+      // It has nothing that its parent lacks.
+      await this.#end('discard')
+      throw error
+    }
+    // The note only adds to the tree of branches, and the app may be closing.
+    session.saved
+      .then((isSaved) => (isSaved ? library.call('noteBranch', session.state.runId) : undefined))
+      .catch(() => undefined)
+    return session.state
+  }
+
+  #makeRoom(): Promise<void> {
+    return this.#end(this.#session?.state.phase === 'failed' ? 'leave' : 'discard')
   }
 
   /** Discards the current run. */
@@ -70,4 +149,14 @@ export class Workbench {
     this.#queue = result.catch(() => undefined)
     return result
   }
+}
+
+async function* prefixTexts(
+  { call }: Library,
+  id: string,
+  { copiedCount, completions }: ContinuedRun,
+): AsyncGenerator<string> {
+  for (let seq = 0; seq < copiedCount; seq += prefixPageLength)
+    yield await call('eventsText', id, seq, Math.min(prefixPageLength, copiedCount - seq))
+  yield JSON.stringify(completions)
 }

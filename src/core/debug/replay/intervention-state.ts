@@ -10,6 +10,10 @@ import type { SentMessage } from '../../trace/messages-in-flight.ts'
 interface MessageOverride {
   readonly message: Message
   readonly isHeld: boolean
+  /** The time at which an intervention has released it, which replaces its arrival time. */
+  readonly releasedUs?: number | undefined
+  /** The delay that interventions have added since then, or since it was sent. */
+  readonly delayUs: number
 }
 
 export interface SavedInterventionState {
@@ -50,23 +54,35 @@ export class InterventionState {
     else if (event.kind === 'intervened' && event.isVain !== true) this.#onIntervention(event, messages)
     else if (event.kind === 'sent' && this.#rules.pending.length > 0) {
       const handling = this.#rules.handlingFor(event)
-      if (handling !== null) this.#handle(event, handling)
+      if (handling !== null) this.#handle(event, handling, event.timeUs)
     }
   }
 
   #onIntervention(
-    { deed: intervention }: EventOf<'intervened'>,
+    { deed: intervention, timeUs }: EventOf<'intervened'>,
     messages: () => readonly SentMessage[],
   ): void {
     if (intervention.kind === 'intercept') this.#rules.add({ next: intervention.next, how: intervention.how })
     if (intervention.kind !== 'handle') return
     const matched = selectMessages(intervention.message, intervention.how, this.applyTo(messages()))
-    if (typeof matched !== 'string') for (const inFlight of matched) this.#handle(inFlight, intervention.how)
+    if (typeof matched !== 'string')
+      for (const inFlight of matched) this.#handle(inFlight, intervention.how, timeUs)
   }
 
-  #handle({ id, message }: Pick<MessageSnapshot, 'id' | 'message'>, handling: Handling): void {
-    const dueUs = this.#overrides.get(id)?.isHeld === true ? Infinity : 0
+  #handle(
+    { id, message }: Pick<MessageSnapshot, 'id' | 'message'>,
+    handling: Handling,
+    timeUs: number,
+  ): void {
+    const before = this.#overrides.get(id)
+    const dueUs = before?.isHeld === true ? Infinity : (before?.delayUs ?? 0)
+    const releasedUs = dueUs === Infinity || handling.kind === 'deliver' ? timeUs : before?.releasedUs
     const { arrivalsUs, deliveredContent } = applyHandling(message, handling, { dueUs, nowUs: 0 })
-    this.#overrides.set(id, { message: deliveredContent ?? message, isHeld: arrivalsUs[0] === Infinity })
+    this.#overrides.set(id, {
+      message: deliveredContent ?? message,
+      isHeld: arrivalsUs[0] === Infinity,
+      releasedUs,
+      delayUs: arrivalsUs[0] ?? 0,
+    })
   }
 }

@@ -19,7 +19,7 @@ import { reconfigured, withNode, type NodeSettings } from '../../protocol/settin
 import { durableView } from '../../node/durable-view.ts'
 import type { Config, NodeContext, Protocol } from '../../protocol/contract.ts'
 import { memoryOf, restoreMemory } from '../../protocol/memory.ts'
-import { activityOf } from '../../protocol/watched.ts'
+import { activityOf, savedWatchOf } from '../../protocol/watched.ts'
 import type { NodeSnapshot } from '../../driver/run-snapshot.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import type { Mismatch } from './difference.ts'
@@ -108,7 +108,8 @@ export interface ReplayedNodeSetup {
   readonly protocol: Protocol
   readonly context: NodeContext
   readonly seed: number
-  readonly driver: DriverKind
+  /** The driver that has recorded the current event. */
+  readonly driver: () => DriverKind
 }
 
 /**
@@ -163,7 +164,7 @@ export class ReplayedNode {
       messages.map(({ what: message }) => ({ needs: 0, to, message, as: null })),
     )
     const messages = [...released, ...gate.messages].map((pending) => ({ ...pending, origin: undefined }))
-    return { ...saved, gate: { ...gate, messages } }
+    return { ...saved, ...savedWatchOf(this.#state), gate: { ...gate, messages } }
   }
 
   /** The node as of its last step or as a screen shows it at `atUs`: with its face, and perhaps an expired lease. */
@@ -191,7 +192,8 @@ export class ReplayedNode {
     if (!hasDiverged || !isUp) return this.view()?.role ?? null
     if (notedRole !== null) return notedRole
     try {
-      return this.#setup.protocol.describe(this.#createState(diskInReadOrder(disk, this.#setup.driver))).role
+      return this.#setup.protocol.describe(this.#createState(diskInReadOrder(disk, this.#setup.driver())))
+        .role
     } catch {
       // This build cannot read the rows that the recording build wrote.
       return null
@@ -209,13 +211,13 @@ export class ReplayedNode {
   start(incarnation: number, position: TracePosition): void {
     Object.assign(this.#replayState, { isUp: true, incarnation, nowUs: 0 })
     // A live node takes its first step later than its start event, and records that time separately.
-    if (!driverCapabilities[this.#setup.driver].hasNodeThreads) this.#begin(position)
+    if (!driverCapabilities[this.#setup.driver()].hasNodeThreads) this.#begin(position)
   }
 
   wake(clock: ClockSetting, position: TracePosition): void {
     this.#replayState.clock = clock
     if (
-      driverCapabilities[this.#setup.driver].hasNodeThreads &&
+      driverCapabilities[this.#setup.driver()].hasNodeThreads &&
       this.#replayState.isUp &&
       this.#state === null
     )
@@ -371,7 +373,8 @@ export class ReplayedNode {
   }
 
   #begin(position: TracePosition): void {
-    const { driver, seed, context } = this.#setup
+    const { seed, context } = this.#setup
+    const driver = this.#setup.driver()
     const { incarnation, disk } = this.#replayState
     if (driverCapabilities[driver].hasNodeThreads)
       this.#random = prng(seed, `timers ${context.self} ${incarnation}`)

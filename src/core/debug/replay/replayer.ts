@@ -17,10 +17,13 @@ import { differenceAt, nodeOf, type ReplayDifference, type Mismatch } from './di
 import { InterventionState, type SavedInterventionState } from './intervention-state.ts'
 import { RunState, type SavedRunState } from './run-state.ts'
 import { ReplayedNode, type Causes, type SavedNode } from './replayed-node.ts'
+import { type RunSegment, type SegmentedRun, driverAt } from './segment.ts'
 
 /** The replay's inputs other than the trace. */
 export interface ReplaySetup {
   readonly driver: DriverKind
+  /** The parts of the run that were recorded before `driver` took over. */
+  readonly segments?: readonly RunSegment[]
   readonly protocol: Protocol
   readonly config: Config
   readonly mutant: string | null
@@ -61,16 +64,20 @@ export class Replayer {
   readonly protocol: Protocol
   readonly diskActivity: DiskActivity
   readonly #nodes: ReadonlyMap<NodeId, ReplayedNode>
-  readonly #inFlight: MessagesInFlight
+  #inFlight: MessagesInFlight
   readonly #runState: RunState
   readonly #interventions: InterventionState
-  readonly #hasNodeThreads: boolean
+  #run: SegmentedRun
+  #driver: DriverKind
   #seq: number
   #timeUs: number
   #difference: ReplayDifference | null
 
   constructor(setup: ReplaySetup, saved: SavedReplayState | null = null) {
-    const { protocol, mutant, workload, seed, driver } = setup
+    const { protocol, mutant, workload, seed } = setup
+    this.#run = setup
+    this.#driver = driverAt(setup, saved ?? { seq: 0, timeUs: 0 })
+    const driver = (): DriverKind => this.#driver
     const nodes = nodeIds(setup.nodes)
     const common = {
       nodes: initialNodesOf(setup),
@@ -85,10 +92,9 @@ export class Replayer {
         return [self, new ReplayedNode({ protocol, context, seed, driver }, saved?.nodes.get(self))]
       }),
     )
-    this.#inFlight = new MessagesInFlight(driverCapabilities[driver], saved?.inFlight)
+    this.#inFlight = new MessagesInFlight(driverCapabilities[this.#driver], saved?.inFlight)
     this.#runState = new RunState(workload.clients, setup.faults, saved?.runState)
     this.#interventions = new InterventionState(saved?.interventions)
-    this.#hasNodeThreads = driverCapabilities[driver].hasNodeThreads
     this.protocol = protocol
     this.diskActivity = saved?.diskActivity ?? noDiskActivity()
     this.#seq = saved?.seq ?? 0
@@ -150,7 +156,16 @@ export class Replayer {
     }
   }
 
+  /** Takes all further events to be from the driver of the last one. */
+  keepDriver(): void {
+    this.#run = { driver: this.#driver }
+  }
+
   observe(event: TraceEvent): void {
+    const driver = driverAt(this.#run, event)
+    if (driver !== this.#driver)
+      this.#inFlight = new MessagesInFlight(driverCapabilities[driver], this.#inFlight.all)
+    this.#driver = driver
     // An untrusted trace may name a node that does not exist.
     const isUnknownNode = 'node' in event && !this.#nodes.has(event.node)
     const mismatch = isUnknownNode ? ({ reason: 'down' } as const) : this.#onEvent(event)
@@ -261,7 +276,7 @@ export class Replayer {
     if (intervention.kind !== 'configure' && intervention.kind !== 'addNode') return
     // A running thread records when it takes the settings.
     for (const node of this.#nodes.values()) {
-      if (this.#hasNodeThreads && node.replayState.isUp) continue
+      if (driverCapabilities[this.#driver].hasNodeThreads && node.replayState.isUp) continue
       if (intervention.kind === 'configure') node.configure(intervention)
       else node.addPeer(intervention.node, [...this.#nodes.keys()])
     }

@@ -2,9 +2,9 @@
 import type { ActiveFaultData } from '../../fault/kinds/fault-definition.ts'
 import type { Fault } from '../../model/fault.ts'
 import { clientIds, type ClientId } from '../../model/identity.ts'
-import type { ClientSnapshot } from '../../driver/run-snapshot.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import { sidesOf } from '../../trace/injection.ts'
+import type { ClientSnapshot } from '../../workload/client-snapshot.ts'
 
 /** The state of a run outside its nodes, as plain data. */
 export interface SavedRunState {
@@ -29,7 +29,7 @@ export class RunState {
     const idle = clientIds(clientCount).map(
       (id, process) => [id, { process, asked: 0, pending: null }] as const,
     )
-    this.#clients = new Map(saved?.clients ?? idle)
+    this.#clients = new Map<ClientId, ClientSnapshot>(saved?.clients ?? idle)
     this.#faults = new Map(saved?.faults)
     this.#startedCounts = new Map(saved?.startedCounts)
     this.#planned = planned

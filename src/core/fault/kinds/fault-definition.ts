@@ -76,6 +76,9 @@ export interface ActiveFaultData<A extends FaultAction = Fault> {
   /** The nodes to which its selector resolved. `sides` are the sides of a partition. */
   readonly targets: readonly NodeId[]
   readonly sides: Sides
+  /** In a continued run: when the supervisor had restarted its targets, and what the fault had done by then. */
+  readonly restartedUs?: ReadonlyMap<NodeId, number>
+  readonly earlierCounts?: ReadonlyMap<keyof FaultEffect, number>
 }
 
 /** An active fault with the counters of its effects so far. */

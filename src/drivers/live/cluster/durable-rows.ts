@@ -1,13 +1,14 @@
 /** The rows that a live node has made durable, according to its own events and not to its file. */
 import type { StoredRow } from '../../../core/disk/medium.ts'
 import { applyWrite, type DiskImage, type Row } from '../../../core/model/durable.ts'
+import type { GatedWrite } from '../../../core/node/gate.ts'
 import type { EventOf } from '../../../core/trace/event.ts'
 import { checksumOf } from './node-disk.ts'
 
 export class DurableRows {
   /** The values are JSON texts, as in the file. */
   #tables: DiskImage = new Map()
-  #pending: EventOf<'wrote'>[] = []
+  #pending: Pick<GatedWrite, 'version' | 'writes'>[] = []
   #synced = 0
 
   /** The version of the last write that the node has reported as durable. */
@@ -25,6 +26,11 @@ export class DurableRows {
       if (line.startsWith('"kind":"wrote"')) this.#pending.push(JSON.parse(`{${line}`) as EventOf<'wrote'>)
       else if (line.startsWith('"kind":"synced"'))
         this.#synced = (JSON.parse(`{${line}`) as EventOf<'synced'>).upTo
+  }
+
+  /** Takes the writes that the node had issued in another run, and not yet synced. */
+  continueFrom(writes: readonly GatedWrite[]): void {
+    this.#pending = [...writes]
   }
 
   /** Applies the writes up to that version. */

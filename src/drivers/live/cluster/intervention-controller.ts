@@ -1,5 +1,6 @@
 /** Applies interventions to a live cluster. */
 import { unreachable } from '../../../core/base/unreachable.ts'
+import type { Continuation } from '../../../core/driver/continuation.ts'
 import { timerProblem, type Intervention, type InterventionAction } from '../../../core/model/intervention.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import type { MessageSnapshot } from '../../../core/driver/run-snapshot.ts'
@@ -91,6 +92,15 @@ export class InterventionController {
       default:
         return unreachable(intervention)
     }
+  }
+
+  /** Applies the interventions that are due at the start of a continued run, before any message moves, and schedules the others. */
+  async continueFrom({ dueInterventions, atUs }: Continuation): Promise<void> {
+    for (const { atMs, ...intervention } of dueInterventions)
+      if (atMs <= atUs / 1000) await this.#actScheduled(intervention)
+    this.schedule(dueInterventions.filter(({ atMs }) => atMs > atUs / 1000))
+    // The switch has all its rules once it answers.
+    await this.inFlight(null)
   }
 
   /** The in-flight messages that an intervention can target. */

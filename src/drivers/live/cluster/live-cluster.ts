@@ -52,6 +52,8 @@ export class LiveCluster {
 
   private constructor(data: ClusterData) {
     this.#worker = newWorker('cluster', data)
+    for (const event of data.continuation?.shownEvents ?? [])
+      if (event.kind === 'sent') this.#messages.observe(event)
     this.ended = new Promise((resolve, reject) => {
       this.#setEnded = resolve
       this.#worker.once('exit', () => {

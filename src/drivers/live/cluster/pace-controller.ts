@@ -56,10 +56,10 @@ export class PaceController {
     }
   }
 
-  /** Called when the run's clock has started. */
-  start(): void {
+  /** Called when the run's clock has started. `recordedSpeed` is the one that its trace has so far. */
+  start(recordedSpeed = 1): void {
     const { speed, emit } = this.#setup
-    if (speed !== 1) emit({ kind: 'paced', speed })
+    if (speed !== recordedSpeed) emit({ kind: 'paced', speed })
   }
 
   /** Called after every frame. `isHalted`: the frame has the last events before a pause. */

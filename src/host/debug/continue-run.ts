@@ -1,0 +1,150 @@
+/** Prepares a recorded run for going on from one of its moments. */
+import { UserError } from '../../contract/user-error.ts'
+import { type RunParent, segmentsOf } from '../../core/debug/branch/branch.ts'
+import { FaultProgress, unreadDamage } from '../../core/debug/branch/fault-progress.ts'
+import { type ManualRecord, withoutLaterMoves } from '../../core/debug/branch/moves.ts'
+import { RunCut } from '../../core/debug/branch/run-cut.ts'
+import { earlyUsMax } from '../../core/debug/branch/schedule-events.ts'
+import {
+  type RunMoment,
+  driverAt,
+  driverSpans,
+  isBefore,
+  segmentsUpTo,
+} from '../../core/debug/replay/segment.ts'
+import type { Continuation } from '../../core/driver/continuation.ts'
+import { withoutLivenessMonitor } from '../../core/experiment/all-faults.ts'
+import { type Experiment, driverCapabilities } from '../../core/experiment/experiment.ts'
+import { withoutEnd } from '../../core/experiment/sandbox.ts'
+import { plannedExperiment } from '../../core/experiment/stopped-run.ts'
+import { scriptEndOf } from '../../core/model/settings/script-end.ts'
+import { textFor } from '../../core/text/catalogue-text.ts'
+import type { TraceEvent } from '../../core/trace/event.ts'
+import type { RunFile } from '../recording/run-file.ts'
+import { sandboxDriver } from '../run/driver-of.ts'
+import { replayableExperiment } from './replay-setup.ts'
+import { type ReplayOptions, type WrittenRun, reasonsKeptUs } from './replayed-run.ts'
+import { movesOfRun, scheduleEventsOf } from './run-moves.ts'
+import { checkTimeInRun, replayExactly } from './run-snapshot.ts'
+
+/** A run that begins with the events of another. It is plain data. */
+export interface ContinuedRun {
+  readonly experiment: Experiment
+  readonly parent: RunParent
+  readonly manual?: ManualRecord
+  /** Its trace begins with this many of the parent's events. */
+  readonly copiedCount: number
+  /** These follow, and complete what was under way. */
+  readonly completions: readonly TraceEvent[]
+  readonly from: Continuation
+}
+
+/** Refuses a moment whose state the trace does not determine. */
+export function checkRestorable({ record, majorEvents }: WrittenRun, moment: RunMoment): void {
+  const experiment = replayableExperiment(record)
+  if (experiment.recording === 'light') throw new UserError(textFor('run.lightRecordingHasNoStates'))
+  if (scriptEndOf(experiment.deeds) !== null) throw new UserError(textFor('run.continue.board'))
+  const progress = new FaultProgress(experiment, segmentsOf(record.parent))
+  const later: TraceEvent[] = []
+  for (const event of majorEvents)
+    if (isBefore(event, moment)) progress.observe(event)
+    else later.push(event)
+  progress.advanceTo(moment.atUs)
+  const { hidden } = unreadDamage(progress, later)
+  if (hidden.length > 0)
+    throw new UserError(textFor('run.continue.hiddenDamage', { nodes: hidden.join(', ') }))
+}
+
+/** The moment from which a run continues on the workbench, by default the last of its workload. Throws the refusal. */
+export function continuableMoment(run: WrittenRun, wanted: RunMoment | null): RunMoment {
+  const { durationSeconds } = run.record.experiment
+  const moment = wanted === null ? lastMoment(run) : wholeMoment(run, wanted)
+  if (moment.atUs > Math.round(durationSeconds * 1_000_000))
+    throw new UserError(textFor('run.continue.afterWorkload', { seconds: durationSeconds }))
+  checkTimeInRun(run, moment.atUs)
+  checkRestorable(run, moment)
+  return moment
+}
+
+function lastMoment(run: WrittenRun): RunMoment {
+  const { experiment, manual, parent, durationUs } = run.record
+  const recordedUs = durationUs ?? run.events(run.trace.length - 1, 1)[0]?.timeUs ?? 0
+  const workloadUs = Math.round(experiment.durationSeconds * 1_000_000)
+  const endUs = manual?.pausedUs ?? Math.min(recordedUs, workloadUs - earlyUsMax)
+  return {
+    atUs: Math.min(workloadUs, Math.max(endUs, parent?.atUs ?? 0, movesOfRun(run).at(-1)?.event.timeUs ?? 0)),
+  }
+}
+
+/** The time cannot pass the next event, and an instant of the simulator is not divided. */
+function wholeMoment(run: WrittenRun, { atUs, seq }: RunMoment): RunMoment {
+  const [next] = seq === undefined ? [] : run.events(seq, 1)
+  if (next === undefined || next.timeUs > atUs) return { atUs: Math.floor(atUs), seq }
+  const { experiment, parent } = run.record
+  const driver = driverAt({ driver: experiment.driver, segments: segmentsOf(parent) }, next)
+  return driverCapabilities[driver].hasVirtualTime
+    ? { atUs: Math.max(0, next.timeUs - 1) }
+    : { atUs: next.timeUs, seq }
+}
+
+/** The run as it goes on on the workbench: live if it can, without an end, and without the user's later moves. */
+export async function continuedSandbox(
+  file: RunFile,
+  wanted: RunMoment | null,
+  options: ReplayOptions = {},
+): Promise<ContinuedRun> {
+  const moment = continuableMoment(file, wanted)
+  const events = scheduleEventsOf(file)
+  const seq = events.findLast((event) => isBefore(event, moment))?.seq ?? 0
+  const { experiment, manual } = withoutLaterMoves(
+    { ...file.record, experiment: plannedExperiment(file.record) },
+    events,
+    seq,
+  )
+  const driver = sandboxDriver(experiment)
+  const sandbox = replayableExperiment({
+    experiment: withoutEnd({ ...withoutLivenessMonitor(experiment), driver }),
+  })
+  return { ...(await continuedRun(file, moment, moment.atUs, sandbox, options)), manual }
+}
+
+/** Replays the run up to the moment, for `experiment` to go on at `atUs`. Rejects a run that does not replay exactly. */
+export async function continuedRun(
+  file: RunFile,
+  moment: RunMoment,
+  atUs: number,
+  experiment: Experiment,
+  options: ReplayOptions,
+): Promise<ContinuedRun> {
+  const { id, fingerprint, experiment: recorded } = file.record
+  const earlier = segmentsOf(file.record.parent)
+  const cut = new RunCut(recorded, earlier)
+  const replayer = await replayExactly(file, moment.atUs, {
+    ...options,
+    untilSeq: moment.seq,
+    watchedFromUs: () => atUs - reasonsKeptUs,
+    observer: { fromUs: 0, observe: (event) => cut.observe(event) },
+  })
+  const last = { seq: replayer.seq, timeUs: replayer.timeUs }
+  replayer.keepDriver()
+  const completions = cut.complete(
+    replayer,
+    atUs,
+    [...file.majorEvents].filter(({ seq }) => seq > last.seq),
+  )
+  const segments = segmentsUpTo({ driver: recorded.driver, segments: earlier }, last, {
+    untilUs: atUs,
+    untilSeq: replayer.seq,
+  })
+  const liveUs = driverSpans(segments, false).reduce((sum, { fromUs, untilUs }) => sum + untilUs - fromUs, 0)
+  return {
+    experiment,
+    parent: { id, fingerprint, liveUs, atUs, change: {}, segments },
+    copiedCount: last.seq,
+    completions,
+    from: {
+      ...cut.continuation(replayer, atUs, experiment, file.after(last.seq)),
+      hasStandInKeys: driverCapabilities[(segments[0] ?? experiment).driver].hasVirtualTime,
+    },
+  }
+}

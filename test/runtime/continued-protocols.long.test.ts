@@ -1,0 +1,85 @@
+import { expect, test } from 'vitest'
+import { prng } from '../../src/core/base/prng.ts'
+import { untoleratedFaults } from '../../src/core/fault/untolerated-faults.ts'
+import { protocols } from '../../src/core/protocol/registry.ts'
+import type { TraceEvent } from '../../src/core/trace/event.ts'
+import { replayExactly } from '../../src/host/debug/run-snapshot.ts'
+import type { RunFile } from '../../src/host/recording/run-file.ts'
+import { breadth, everyNth } from '../soak.ts'
+import { ContinuingHost, storedTables } from './continuing-host.ts'
+
+const seed = 11
+const momentCount = breadth(1, 10)
+const kinds = ['crash', 'pause', 'partition', 'loss', 'delay', 'duplicate', 'reorder'] as const
+const cases = protocols.flatMap((protocol) =>
+  ['live', 'simulated'].map((driver) => ({ id: protocol.id, protocol, driver })),
+)
+
+test.for(everyNth(17, cases))(
+  `$id continues live from seeded moments of a $driver run under random faults (seed ${seed})`,
+  async ({ id, protocol, driver }) => {
+    const lab = await ContinuingHost.start()
+    const parent = await lab.record({
+      protocol: id,
+      driver,
+      seed,
+      durationSeconds: 2.5,
+      workload: { clients: 3, ratePerSecond: 40 },
+      faults: [{ kind: 'delay', links: 'all', meanMs: 8, jitterMs: 2, atMs: 0 }],
+      storm: {
+        kinds: kinds.filter((kind) => !untoleratedFaults(protocol).includes(kind)),
+        meanIntervalMs: 300,
+        meanDurationMs: 300,
+      },
+    })
+    const events = [...parent.trace]
+    const candidates = events.filter(({ timeUs }) => timeUs > 300_000 && timeUs < 2_400_000)
+    const random = prng(seed, `${id} ${driver}`)
+    for (let count = 0; count < momentCount; count++) {
+      const { timeUs: atUs } = random.pick(candidates)
+      const { seq, nodes, inFlight } = await replayExactly(parent, atUs, {})
+      const session = await lab.continue(parent.record.id, { atUs })
+      expect(session).toMatchObject({ phase: 'paused', nowUs: atUs, experiment: { driver: 'live' } })
+      for (const [
+        node,
+        {
+          replayState: { disk },
+        },
+      ] of nodes)
+        expect(storedTables(session.databases!.folder, node, disk.keys())).toEqual(disk)
+      const frame = (await lab.host.api['session.get']())!
+      expect(frame.nodes.filter(({ up }) => !up).map(({ node }) => node)).toEqual(
+        crashedAfter(events.slice(0, seq)),
+      )
+
+      const run = await lab.finishAfter(atUs + 200_000)
+      expect(run.events(0, seq)).toEqual(events.slice(0, seq))
+      expect(violations(parent)).toEqual(expect.arrayContaining(violations(run)))
+      const later = [...run.after(seq)]
+      // Only a crash of its receiver can take a message without an event.
+      const vanished = inFlight.filter(
+        (sent) =>
+          !later.some((event) =>
+            'id' in event ? event.id === sent.id : event.kind === 'crashed' && event.node === sent.to,
+          ),
+      )
+      expect(vanished).toEqual([])
+    }
+  },
+)
+
+/** The targets of the crash faults that are active after these events. */
+function crashedAfter(events: readonly TraceEvent[]): string[] {
+  const isHealed = (id: string): boolean =>
+    events.some((event) => event.kind === 'healed' && event.fault === id)
+  const targets = events.flatMap((event) =>
+    event.kind === 'injected' && event.faultKind === 'crash' && !isHealed(event.fault) ? event.targets : [],
+  )
+  return [...new Set(targets)].sort()
+}
+
+function violations({ record }: RunFile): string[] {
+  return record.verdicts
+    .filter(({ answer, promised }) => answer === 'illegal' && promised !== false)
+    .map(({ check }) => check)
+}

@@ -1,0 +1,95 @@
+/** A host for tests of continued runs. */
+import { join } from 'node:path'
+import { expect, onTestFinished } from 'vitest'
+import type { ContinueOptions, SessionState } from '../../src/contract/session.ts'
+import type { RunMoment } from '../../src/core/debug/replay/segment.ts'
+import { replay } from '../../src/host/debug/replay.ts'
+import { validExperiment } from '../../src/host/experiments/experiment-text.ts'
+import { type Host, createHost } from '../../src/host/host.ts'
+import { type RunFile, openRunFile } from '../../src/host/recording/run-file.ts'
+import { runExperiment, saveAs } from '../../src/host/run/run-experiment.ts'
+import { temporaryFolder } from '../../src/platform/node/folders.ts'
+import { openSqlite } from '../../src/platform/node/sqlite.ts'
+import { frameWith } from './frame-with.ts'
+
+export class ContinuingHost {
+  readonly host: Host
+  readonly folder: string
+
+  private constructor(host: Host, folder: string) {
+    this.host = host
+    this.folder = folder
+  }
+
+  static async start(): Promise<ContinuingHost> {
+    const folder = temporaryFolder()
+    const dataFolder = join(folder.path, 'lab')
+    const host = await createHost({ dataFolder, shell: 'browser' })
+    onTestFinished(async () => {
+      await host.close()
+      folder.remove()
+    })
+    return new ContinuingHost(host, dataFolder)
+  }
+
+  pathOf(id: string): string {
+    return join(this.folder, 'runs', `${id}.faultline`)
+  }
+
+  open(id: string): RunFile {
+    const file = openRunFile(this.pathOf(id))
+    onTestFinished(() => file.close())
+    return file
+  }
+
+  /** Runs an experiment into the library. */
+  async record(experiment: object): Promise<RunFile> {
+    const options = { output: saveAs((id) => this.pathOf(id)), skipsBlame: true }
+    return this.open(
+      (await runExperiment(validExperiment({ name: 'parent', driver: 'simulated', ...experiment }), options))
+        .record.id,
+    )
+  }
+
+  async continue(id: string, { atUs, seq }: RunMoment, options: ContinueOptions = {}): Promise<SessionState> {
+    const answer = await this.host.request('runs.branch', [
+      id,
+      atUs,
+      {},
+      { ...options, ...(seq !== undefined && { seq }) },
+    ])
+    return (answer as { session: SessionState }).session
+  }
+
+  /** Resumes the session, finishes it after that time, and verifies that its file replays. */
+  async finishAfter(untilUs: number): Promise<RunFile> {
+    await this.host.api['session.resume']()
+    await frameWith(this.host, ({ state }) => state.nowUs >= untilUs)
+    const done = frameWith(this.host, ({ state }) => state.phase === 'done')
+    await this.host.api['session.finish']()
+    const file = this.open((await done).state.runId)
+    expect((await replay(file, 1, 'en', {})).firstDifference).toBeNull()
+    return file
+  }
+}
+
+/** The rows that SQLite finds in those tables of a node's file. */
+export function storedTables(
+  folder: string,
+  node: string,
+  tables: Iterable<string>,
+): Map<string, Map<unknown, unknown>> {
+  const database = openSqlite(join(folder, `${node}.db`))
+  try {
+    const rowsOf = (table: string): Map<unknown, unknown> =>
+      new Map(
+        database
+          .prepare<[], { key: unknown; value: string }>(`SELECT key, value FROM "${table}"`)
+          .all()
+          .map(({ key, value }) => [key, JSON.parse(value)]),
+      )
+    return new Map(Array.from(tables, (table) => [table, rowsOf(table)]))
+  } finally {
+    database.close()
+  }
+}
