@@ -31,7 +31,7 @@ export async function runAndSave(
   for (const path of findAbandonedRuns(out)) cleanUp(path, terminal, language)
   const opened: PartialRun[] = []
   try {
-    const saved = await run((experiment) => (opened[0] = new PartialRun(out, experiment)))
+    const saved = await run((experiment, parent) => (opened[0] = new PartialRun(out, experiment, parent)))
     reportSaved(terminal, out, language)
     return saved
   } catch (error) {
