@@ -65,6 +65,14 @@ test('an edit that waits for an earlier save is sent before the page unloads', a
   expect(lastOf('code.setDraft')).toMatchObject([{ source: 'waiting' }])
 })
 
+test('an edit does not replace a stored draft that could not be read', async () => {
+  const app = installApp(fakeApp({ 'draft.get': () => Promise.reject(new Error('No answer.')) }))
+  await expect(inSetup(useDraftStorage).restore()).rejects.toThrow('No answer.')
+  useDraft().set({ name: 'edited' })
+  await flushPromises()
+  expect(app.calls.map(({ channel }) => channel)).toEqual(['draft.get'])
+})
+
 test('the side panel keeps its content across a reload', async () => {
   installApp()
   useSelection().openPanel('code')

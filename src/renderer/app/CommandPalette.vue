@@ -46,9 +46,8 @@ watch(
   (isOpen) => {
     query.value = ''
     if (!isOpen) return
-    // If these fail, the other commands still work.
-    if (!runs.isLoaded) runs.load().catch(() => undefined)
-    for (const store of [campaigns, plays, labs]) store.load().catch(() => undefined)
+    if (!runs.isLoaded) void runs.load()
+    for (const store of [campaigns, plays, labs]) store.load().catch(notices.showError)
   },
 )
 

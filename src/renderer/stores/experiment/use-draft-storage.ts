@@ -9,7 +9,7 @@ import { useDraft } from './draft.ts'
 
 /**
  * Saves the draft through the host after every edit. `restore` loads the stored draft; nothing is saved until it has
- * finished.
+ * succeeded.
  */
 export function useDraftStorage(): { readonly restore: () => Promise<void> } {
   const draft = useDraft()
@@ -45,13 +45,9 @@ export function useDraftStorage(): { readonly restore: () => Promise<void> } {
   }
 
   async function restore(): Promise<void> {
-    try {
-      const { draft: stored, problem } = await apiClient().request('draft.get')
-      if (problem !== null) notices.showError(t('editor.notRestored', { reason: localize(problem) }))
-      if (stored !== null) draft.restore(stored)
-    } catch (error) {
-      notices.showError(t('editor.notRestored', { reason: (error as Error).message }))
-    }
+    const { draft: stored, problem } = await apiClient().request('draft.get')
+    if (problem !== null) notices.showError(t('editor.notRestored', { reason: localize(problem) }))
+    if (stored !== null) draft.restore(stored)
     sent = draft.userDraft
     if (unconfirmed.value.json !== null) draft.restore(JSON.parse(unconfirmed.value.json) as Draft)
   }
