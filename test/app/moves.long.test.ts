@@ -8,11 +8,12 @@ import { User } from './user.ts'
 async function quietRaft(app: App) {
   const user = new User(app)
   const cluster = { ...sandboxOf(textbookCluster('raft')), name: 'Moves', driver: 'simulated' } as const
-  await app.host.request(
-    'session.start',
-    { ...cluster, deeds: [{ kind: 'traffic', ratePerSecond: 0, atMs: 0 }] },
-    1,
-  )
+  // The leader is no client's home node.
+  const deeds = [
+    { kind: 'traffic', ratePerSecond: 0, atMs: 0 },
+    { kind: 'fire', node: 'n5', timer: 'election', atMs: 50 },
+  ] as const
+  await app.host.request('session.start', { ...cluster, deeds }, 1)
   await user.button('app.workbench').click()
   await user.openTab('cluster')
   const leader = await user.leaderId()
@@ -26,7 +27,7 @@ async function quietRaft(app: App) {
   return {
     user,
     leader,
-    follower: leader === 'n3' ? 'n4' : 'n3',
+    follower: 'n3',
     send,
     timeOut,
     heading: app.getByTestId('heading'),
@@ -35,7 +36,6 @@ async function quietRaft(app: App) {
 
 test('A replaced leader gives a stale read once rule 11 is off, and the whole screen says so', async ({
   app,
-  host,
 }) => {
   const { user, leader, follower, send, timeOut, heading } = await quietRaft(app)
   await send('write x 1', leader)
@@ -44,13 +44,7 @@ test('A replaced leader gives a stale read once rule 11 is off, and the whole sc
 
   await user.button('bench.pause').click()
   await expect(user.phase).toHaveText(t('phase.paused'))
-  await host.request('session.inject', {
-    kind: 'partition',
-    shape: 'isolate',
-    target: leader,
-    atMs: 0,
-    untilMs: null,
-  })
+  await user.chooseFromNodeMenu(leader, 'faults.isolate')
   await timeOut(follower)
   await expect(user.node(follower)).toHaveAttribute('data-look', 'candidate')
   await expect(user.topology).toContainText(t('topology.group.noLeader'))
@@ -66,7 +60,7 @@ test('A replaced leader gives a stale read once rule 11 is off, and the whole sc
   await send('read x', leader)
   await expect(heading).toHaveText('Your read x returned 1, although 2 had been acknowledged')
   await expect(app.getByTestId('reason')).toContainText('Rule 11 is off')
-  await expect(app.locator('.clients .own.wrong')).toContainText('stale')
+  await expect(app.locator('.clients .own.misled')).toContainText('stale')
   await app.until(() =>
     expect(app.getByTestId('move').texts().slice(-5)).toEqual([
       `${follower} times out`,

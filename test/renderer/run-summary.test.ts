@@ -236,7 +236,15 @@ test.each([
   )
   const say = (index: number, decided: number, seen: typeof events) => {
     const text = { key: 'reason.raft.executed', values: { index, entry: `x=${index}` } }
-    const activity = { timer: null, reasons: [{ rank: 'ordinary', atUs: 990_000 + index, text }] } as const
+    const reason = { rank: 'ordinary', atUs: 990_000 + index, text } as const
+    const handled = {
+      client: 'c1',
+      seq: 1,
+      subject: null,
+      state: seen.includes(completed!) ? 'answered' : 'open',
+      reason,
+    } as const
+    const activity = { timer: null, reasons: [reason], requests: [handled] }
     const view = { ...nodeFrame('n1').view!, progress: { decided, length: 2 } }
     const slowed = state({ speed: 0.1, experiment: experiment({ deeds }) })
     useSession().handleFrames(

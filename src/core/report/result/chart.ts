@@ -118,7 +118,8 @@ export function layoutChart(run: ChartRun, options: ChartOptions): ChartLayout {
   const { language, nowUs, markers = [], hasAxis = true, rows: wanted = resultRows } = options
   // The row of moves takes the place of the interventions' bar, and of the marks of the user's requests.
   const hasMoves = wanted.some((id) => id === 'moves')
-  const faults = hasMoves ? run.faults.filter(({ marks }) => marks === undefined) : run.faults
+  const faults =
+    hasMoves && hasRow('moves', run) ? run.faults.filter(({ marks }) => marks === undefined) : run.faults
   const hasCurves = wanted.some((id) => id === 'reads' || id === 'verdict')
   const { gutter = hasCurves ? curveGutter : chartGutter } = options
   const isRunning = nowUs !== undefined
@@ -246,7 +247,7 @@ export function layoutChart(run: ChartRun, options: ChartOptions): ChartLayout {
     patterns,
     ids.includes('faults') &&
       (hasCurves
-        ? ids.includes('availability') && bands({ ...run, faults }, frame, places, bottom)
+        ? ids.includes('availability') && bands(run, frame, placeOf('faults')!, bottom)
         : guides(run, frame, rows, places)),
     nowUs !== undefined &&
       options.coverage !== undefined &&
@@ -344,13 +345,8 @@ function guides(
 }
 
 /** Shades the rows below the faults for as long as one acts. A fault that lasts throughout would only tint the chart. */
-function bands(
-  { faults, endUs }: ChartRun,
-  frame: ChartFrame,
-  places: readonly RowPlace[],
-  bottom: number,
-): Content {
-  const top = places[0]!.height + 3
+function bands({ faults, endUs }: ChartRun, frame: ChartFrame, faultRow: RowPlace, bottom: number): Content {
+  const top = faultRow.top + faultRow.height + 3
   const spans = faults
     .filter(({ state, marks }) => state !== 'planned' && marks === undefined)
     .map(({ fromUs, untilUs }) => ({ fromUs, untilUs: untilUs ?? Math.min(endUs, frame.knownUs) }))

@@ -98,7 +98,7 @@ const isOwnHidden = computed(
         <span v-if="table.legend.done"><i class="done" />{{ localize(table.legend.done) }}</span>
         <span v-if="table.legend.open"><i class="open" />{{ localize(table.legend.open) }}</span>
       </p>
-      <p class="soft hint" data-no-picture>{{ t('onDisk.hint') }}</p>
+      <p class="soft advice" data-no-picture>{{ t('onDisk.hint') }}</p>
       <p v-if="table.stoppedAt === 'disagreement'" class="stop">{{ t('onDisk.stoppedAtDisagreement') }}</p>
       <p v-else-if="isOwnHidden" data-no-picture>
         <button class="own" type="button" @click="onDisk.reset()">{{ t('onDisk.toYours') }}</button>
@@ -133,7 +133,7 @@ const isOwnHidden = computed(
 }
 
 /* One line has room for the legend or for a remark. */
-.brief > .hint:not(:only-child),
+.brief > .advice:not(:only-child),
 .brief > :first-child:nth-last-child(3) {
   display: none;
 }

@@ -72,6 +72,14 @@ watchEffect((onCleanup) => {
   onCleanup(() => (target.isOffered = false))
 })
 
+function missesNode(client: ClientId): boolean {
+  return target.node !== null && sides.value.get(client)?.includes(target.node) === false
+}
+
+function reachProblem(): string {
+  return missesNode(idleClient()) ? t('steer.targetUnreachable', { node: target.node! }) : ''
+}
+
 function idleClient(): ClientId {
   const leaders = workbench.nodes.flatMap(({ node, view }) => (view?.leads ? node : []))
   return senderAmong(
@@ -80,7 +88,7 @@ function idleClient(): ClientId {
       isBusy: own.isBusy(client),
       hasUnsent: own.current.some((request) => request.client === client && request.issued === null),
       reachesLeader: sides.value.get(client)?.some((node) => leaders.includes(node)) ?? true,
-      missesNode: target.node !== null && sides.value.get(client)?.includes(target.node) === false,
+      missesNode: missesNode(client),
     })),
   )
 }
@@ -93,7 +101,8 @@ function closeHelp(): void {
 async function send(): Promise<void> {
   const reading = readRequest(text.value, context.value)
   problem.value =
-    disabledReason.value ?? ('problem' in reading ? localize(reading.problem) : (target.problem() ?? ''))
+    disabledReason.value ??
+    ('problem' in reading ? localize(reading.problem) : (target.problem() ?? reachProblem()))
   if ('problem' in reading || problem.value !== '') return
   closeHelp()
   try {

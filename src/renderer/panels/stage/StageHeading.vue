@@ -50,12 +50,12 @@ const fontSize = computed(() =>
 /** The title, split at the user's own requests and at the objection to an answer. */
 const parts = computed(() => {
   const { title, requests, objection } = heading.value
-  const found: { readonly text: string; readonly tone?: 'own' | 'wrong' }[] = []
+  const found: { readonly text: string; readonly tone?: 'own' | 'broken' }[] = []
   let rest = title
   for (const request of objection ? [...requests, objection] : requests) {
     const at = rest.indexOf(request)
     if (at < 0) continue
-    found.push({ text: rest.slice(0, at) }, { text: request, tone: request === objection ? 'wrong' : 'own' })
+    found.push({ text: rest.slice(0, at) }, { text: request, tone: request === objection ? 'broken' : 'own' })
     rest = rest.slice(at + request.length)
   }
   return [...found, { text: rest }]
@@ -76,7 +76,7 @@ const parts = computed(() => {
       <button
         v-if="rule"
         class="rule"
-        :class="{ wrong: rule.isSwitched && rule.number !== null }"
+        :class="{ broken: rule.isSwitched && rule.number !== null }"
         type="button"
         :title="localize(rule.title)"
         @click="openRule(rule.id)"
@@ -139,11 +139,11 @@ p {
   outline-offset: -2px;
 }
 
-.wrong {
+.broken {
   color: var(--violation);
 }
 
-.rule.wrong {
+.rule.broken {
   background: var(--violation-ground);
 }
 

@@ -22,7 +22,7 @@ const icons = {
   onTime: 'check',
   slow: 'wait',
   unanswered: 'cross',
-  wrong: 'cross',
+  misled: 'cross',
 } as const
 
 const shown = useInTurn('clients', () => {
@@ -92,7 +92,7 @@ function reachText(client: ClientId): string {
         }}</span>
         <span class="when" :title="row.title">
           <Icon
-            v-if="row.icon !== null && (row.isNarrow || ['onTime', 'slow', 'wrong'].includes(row.state))"
+            v-if="row.icon !== null && (row.isNarrow || ['onTime', 'slow', 'misled'].includes(row.state))"
             :name="row.icon"
           />
           <span :class="row.isNarrow ? 'hidden-text' : 'truncate'">{{ row.timing }}</span>
@@ -178,7 +178,7 @@ function reachText(client: ClientId): string {
 }
 
 .waiting,
-.wrong,
+.misled,
 .unanswered {
   --tone: var(--violation);
 }
@@ -196,7 +196,7 @@ function reachText(client: ClientId): string {
   box-shadow: inset 0 0 0 1px var(--own-request);
 }
 
-:is(.waiting, .wrong) .when {
+:is(.waiting, .misled) .when {
   font-weight: 600;
 }
 

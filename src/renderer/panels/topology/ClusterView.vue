@@ -192,7 +192,9 @@ function beginStroke(event: PointerEvent): void {
   const target = event.target as Element
   if (event.button !== 0 || target.closest('.node, .open-message') !== null) return
   const at = pointOf(event)
-  const mark = bubbles.value.find((bubble) => intersects(bubble, boxAround(at, 1)))?.mark ?? markAt(at)
+  const mark =
+    bubbles.value.find((bubble) => openAt.value === null && intersects(bubble, boxAround(at, 1)))?.mark ??
+    markAt(at)
   clickedMessage = mark !== null && target.closest('button') === null ? { mark, at } : null
   begin(event)
 }
@@ -230,6 +232,7 @@ async function endStroke(points: readonly Point[]): Promise<void> {
           :selected="selection.node"
         />
         <MessageBubbles
+          v-if="openAt === null"
           :bubbles="bubbles"
           :reach="reachOf(layout.size)"
           @open="openMessage($event.mark, $event.sender)"

@@ -32,7 +32,7 @@ const isDown = computed(() => look.appearance === 'down')
 const fixedBox = computed(() => actionBox(look, place))
 const isPaused = computed(() => look.appearance === 'paused')
 const verb = computed(() =>
-  t(isDown.value ? 'faults.restart' : isPaused.value ? 'faults.resume' : 'faults.crash'),
+  t(isDown.value ? 'faults.restart' : isPaused.value ? 'bench.resume' : 'faults.crash'),
 )
 const root = useTemplateRef<HTMLElement>('root')
 const circle = (): HTMLElement => root.value!.querySelector('.node')!

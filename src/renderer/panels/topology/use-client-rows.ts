@@ -18,7 +18,7 @@ import { useNavigation } from '../../stores/ui/navigation.ts'
 export interface ClientRow {
   readonly client: ClientId
   /** `waiting`: the request is pending and past its deadline. */
-  readonly state: 'idle' | 'pending' | 'waiting' | 'onTime' | 'slow' | 'unanswered' | 'wrong'
+  readonly state: 'idle' | 'pending' | 'waiting' | 'onTime' | 'slow' | 'unanswered' | 'misled'
   /** It is a read whose result has yet to be checked. */
   readonly isUnchecked?: boolean
   /** It is waiting, and the run is known to answer it later, so the charts draw its request as slow. */
@@ -51,7 +51,7 @@ export function useClientRows(): ComputedRef<readonly ClientRow[]> {
     if (!reads || completion === null) return {}
     const kind = wrongKindOf({ operation, sinceUs, completion }, reads)
     if (kind !== null)
-      return { state: 'wrong', timing: t(kind === 'stale' ? 'clients.stale' : 'clients.incorrect') }
+      return { state: 'misled', timing: t(kind === 'stale' ? 'clients.stale' : 'clients.incorrect') }
     return {
       isUnchecked:
         workbench.phase !== 'done' &&

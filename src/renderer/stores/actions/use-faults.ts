@@ -3,7 +3,9 @@ import { until } from '@vueuse/core'
 import { computed, type ComputedRef } from 'vue'
 import { allFaults } from '../../../core/experiment/all-faults.ts'
 import type { Fault, FaultAction } from '../../../core/model/fault.ts'
-import type { ClientId } from '../../../core/model/identity.ts'
+import { isOpenEnded } from '../../../core/experiment/sandbox.ts'
+import { clientIds, without, type ClientId } from '../../../core/model/identity.ts'
+import { nearestHomeOf } from '../../../core/model/settings/sites.ts'
 import type { Operation } from '../../../core/model/operation.ts'
 import { t } from '../../kit/text.ts'
 import { targetOf } from '../experiment/fault-edits.ts'
@@ -43,9 +45,6 @@ export interface Faults {
   /** Makes the client issue the user's own request next. Its error is left to the caller. */
   readonly sendOperation: (client: ClientId, operation: Operation, node?: string) => Promise<unknown>
 }
-
-/** Clients are drawn next to their node, so a partition made in the view includes them. */
-const clients = 'home'
 
 /** Errors are shown as notices. */
 export function useFaults(): Faults {
@@ -100,10 +99,28 @@ export function useFaults(): Faults {
     })
   }
 
+  /**
+   * Clients are drawn next to their node, so a partition made in the view includes them. In a sandbox, every side must be
+   * able to take the user's request, so they reach all sides if one would have no client.
+   */
+  function clientsAcross(sides: readonly (readonly string[])[]): 'home' | 'everywhere' {
+    const { experiment, ids } = workbench
+    const homes = clientIds(experiment.workload.clients).map((client) =>
+      nearestHomeOf(client, ids, experiment),
+    )
+    const isDeserted = sides.some((side) => !side.some((node) => homes.includes(node)))
+    return isDeserted && isOpenEnded(experiment) ? 'everywhere' : 'home'
+  }
+
   async function toggleIsolation(node: string): Promise<void> {
     if (isRequested('partition', node)) return
     if (!(await healNode(node, ['partition'])))
-      await inject({ kind: 'partition', shape: 'isolate', target: node, clients })
+      await inject({
+        kind: 'partition',
+        shape: 'isolate',
+        target: node,
+        clients: clientsAcross([[node], without(workbench.ids, [node])]),
+      })
   }
 
   function partitionDisabledReason(stroke: StrokePartition): string | null {
@@ -115,7 +132,12 @@ export function useFaults(): Faults {
     const reason = partitionDisabledReason(stroke)
     if (reason !== null) return notices.notify(reason)
     if (stroke.kind === 'groups')
-      await inject({ kind: 'partition', shape: 'groups', groups: stroke.groups, clients })
+      await inject({
+        kind: 'partition',
+        shape: 'groups',
+        groups: stroke.groups,
+        clients: clientsAcross(stroke.groups),
+      })
     if (stroke.kind === 'links')
       for (const [a, b] of stroke.links) await inject({ kind: 'loss', links: `${a}-${b}`, probability: 1 })
   }
