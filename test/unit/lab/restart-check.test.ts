@@ -8,7 +8,7 @@ import { formatText } from '../../../src/core/text/format.ts'
 import { simulateAttempt } from '../../../src/host/labs/lab-attempt.ts'
 import { parseLab } from '../../../src/host/labs/lab-file.ts'
 import { stepOf } from '../../../src/host/labs/labs.ts'
-import { liveStepView } from '../../../src/host/labs/live-run-watch.ts'
+import { LiveRunWatch, liveStepView } from '../../../src/host/labs/live-run-watch.ts'
 import { documentedLiveLab } from './documented-live-lab.ts'
 
 const parse = (...change: Parameters<typeof documentedLiveLab>) =>
@@ -95,4 +95,24 @@ test.each([
 test.each([null, 'garbled', {}])('a vote that has been corrupted to %j is given no meaning', (value) => {
   const raft = protocolInfoOf({ protocol: 'raft' })
   expect(rowMeaning(raft, { table: 'hardState', key: 'current', value })).toBeNull()
+})
+
+test('a live step shows the last five rows of a dead node’s table', async () => {
+  const crashes = checkAfter(['crash', 'n2', 1000, null]).crashes.map((crash) => ({
+    ...crash,
+    startSeq: null,
+  }))
+  const rows = [1, 2, 3, 4, 5, 6, 7, 8]
+  const session = {
+    state: { experiment: { driver: 'live' }, activeFaults: [{ fault: { kind: 'crash' }, targets: ['n2'] }] },
+    frame: { state: {}, events: [{ kind: 'crashed', seq: 1 }] },
+    soFar: async () => ({ seq: 1, crashes }),
+    tables: async () => [{ table: 'prepared', rowCount: rows.length }],
+    table: async (_node: string, table: string, offset: number, limit: number) => ({
+      table,
+      rows: rows.slice(offset, offset + limit),
+    }),
+  }
+  const view = await new LiveRunWatch(session as never, step).view()
+  expect(view!.crashes).toMatchObject([{ source: 'file', tables: [{ rows: [4, 5, 6, 7, 8] }] }])
 })
