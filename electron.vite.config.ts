@@ -36,8 +36,9 @@ const checks = { bundlerTimings: false }
 const mainEntries = present({
   index: resolve('src/main/index.ts'),
   cli: resolve('src/cli/index.ts'),
-  // The commands without the process around them, so that tests can call the shipped code in their own process.
+  // The commands and the host without a shell around them, so that tests can call the shipped code directly.
   'command-line': resolve('src/cli/command-line.ts'),
+  host: resolve('src/host/host.ts'),
   server: resolve('src/server/index.ts'),
   library: resolve('src/library/index.ts'),
   ...workerEntries(),

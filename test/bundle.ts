@@ -2,11 +2,12 @@
  * Returns the path of a built program. The stage runner builds them; run `npm run build` before running vitest by hand.
  */
 import { createRequire } from 'node:module'
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { engineFlags } from '../build/bootstrap/engine-flags.mjs'
 import type * as CommandLine from '../src/cli/command-line.ts'
 
-const builtPath = (name: string): string => fileURLToPath(new URL(`../out/main/${name}`, import.meta.url))
+const builtPath = (name: string): string => join(fileURLToPath(import.meta.url), '../../out/main', name)
 
 /** The arguments with which Node starts each program: `spawn(process.execPath, [...cliProgram, 'run', file])`. */
 export const cliProgram: readonly string[] = [...engineFlags, builtPath('cli.js')]

@@ -20,7 +20,14 @@ export const testStages = [
     folders: ['unit', 'renderer'],
     together: true,
   },
-  { name: 'app', kind: 'vitest', title: 'the whole app on the real host', folders: ['app'], together: true },
+  {
+    name: 'app',
+    kind: 'vitest',
+    title: 'the whole app on the real host',
+    folders: ['app'],
+    needsBuild: true,
+    together: true,
+  },
   {
     name: 'protocol',
     kind: 'vitest',

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import type { Lab } from '../../src/core/lab/lab.ts'
 import { t } from '../e2e/screen-text.ts'
-import type { App } from './harness/app.ts'
+import type { App, Files } from './harness/app.ts'
 import { expect } from './harness/expect.ts'
 import type { Locator } from './harness/locator.ts'
 
@@ -43,6 +43,11 @@ export class User {
     await this.app.getByRole('menuitem', { name: t(item), exact: true }).click()
   }
 
+  async openFiles(button: string, files: Files): Promise<void> {
+    await this.button(button).click()
+    await this.app.chooseFiles(files)
+  }
+
   /** Opens a tab of Results or Learn. */
   async open(key: string): Promise<void> {
     const isResult = ['app.runs', 'app.campaign', 'app.analysis'].includes(key)
@@ -60,16 +65,21 @@ export class User {
 
   /** Opens a fold, unless it is open. */
   async unfold(id: 'details' | 'all-settings' | 'client-settings'): Promise<void> {
-    const summary = this.app.locator(`summary[data-testid=${id}], [data-testid=${id}] > summary`)
+    const summary = this.app.locator(`summary[data-testid=${id}], [data-testid=${id}] summary`).first()
     if (!(await this.app.until(() => summary.element().closest('details')!.open))) await summary.click()
   }
 
-  /** Types into the palette, and chooses the first match with that name. */
-  async search(text: string, name = text): Promise<void> {
+  /** Returns the palette. */
+  async typeInPalette(text: string): Promise<Locator> {
     await this.app.press('Control+k')
     const palette = this.app.getByRole('dialog', { name: t('app.palette') })
     await palette.locator('input').fill(text)
-    await palette.getByRole('option', { name }).first().click()
+    return palette
+  }
+
+  /** Chooses the palette's first match with that name. */
+  async search(text: string, name = text): Promise<void> {
+    await (await this.typeInPalette(text)).getByRole('option', { name }).first().click()
   }
 
   command(key: string): Promise<void> {

@@ -178,3 +178,20 @@ for (const theme of ['dark', 'light'] as const) {
     },
   )
 }
+
+test('A comparison and a board beside its changed copy are accessible', { tag: '@soak' }, async ({ app }) => {
+  const bench = new Workbench(app)
+  await bench.openLink('https://page.example/#play=raft-crash-after-commit')
+  await app.getByTestId('forward').click()
+  await expect(app.getByTestId('play')).toHaveAttribute('data-moves', '1')
+  await app.getByTestId('forward').click()
+  await app.getByRole('button', { name: /^Yes/ }).click()
+  await expect(app.locator('.side.changed')).toContainText('Leader Completeness')
+  expect(await axeViolations(app)).toEqual([])
+
+  await bench.setUp('simulated', 1)
+  await bench.openTab('compare')
+  await expect(app.getByTestId('conclusion')).toBeVisible()
+  await expect(app.getByTestId('comparison')).toHaveAttribute('aria-busy', 'false')
+  expect(await axeViolations(app)).toEqual([])
+})

@@ -14,7 +14,7 @@ import { LabPlayer } from './lab-player.ts'
 
 /** A folder that gets a picture of every step. */
 const pictures = process.env.FAULTLINE_LAB_PICTURES
-const tag = ['@soak', '@node']
+const tag = '@soak'
 
 async function expectFullPoints(app: Page, player: LabPlayer): Promise<void> {
   const { lab, language } = player
@@ -54,7 +54,7 @@ for (const lab of labs) {
   for (const language of isCore && isSoak ? languages : (['en'] as const))
     test(
       `The right answers to ${lab.id} (${isCore ? 'core path, ' : ''}${language}) earn full points on the screen`,
-      { tag: isSoak ? tag : '@node' },
+      { tag: isSoak ? tag : [] },
       ({ app, dataFolder }) => expectFullPoints(app, new LabPlayer(app, dataFolder, lab, language)),
     )
 }

@@ -6,7 +6,7 @@ import { Workbench } from './workbench.ts'
 
 test(
   'A Maelstrom node is killed and restarted by mouse, and a failing program shows its exit code and stderr',
-  { tag: ['@node', '@soak'] },
+  { tag: '@soak' },
   async ({ app }) => {
     const bench = new Workbench(app)
     const field = (key: string) => app.getByLabel(t(key), { exact: true }).first()

@@ -44,7 +44,7 @@ const inEnglish: Record<string, Show> = {
   },
 }
 
-const tags = { tag: ['@soak', '@node'] }
+const tags = { tag: '@soak' }
 /** The speed at which a sandbox starts, and so the speed of the moving picture. */
 const slowdown = 10
 const clusterLabels = ['onDisk.title', 'onDisk.aboutLive', 'chart.served', 'chart.row.replicas']

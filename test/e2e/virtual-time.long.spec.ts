@@ -45,35 +45,3 @@ test('Virtual time stops, goes on one event at a time, and resumes at a higher s
   await bench.finish()
   await expect(bench.verdict).toHaveText('Linearizability held')
 })
-
-test(
-  'While the run is paused, an in-flight message can be held and released',
-  { tag: '@soak' },
-  async ({ app }) => {
-    const bench = new Workbench(app)
-    await bench.setUp()
-    await bench.run()
-    const leader = await bench.leaderId()
-    await bench.button('bench.pause').click()
-    await expect(bench.phase).toHaveText(t('phase.paused'))
-
-    // Fire the leader's heartbeat timer, which sends a message to each follower.
-    await bench.button('bench.nextSteps').click()
-    const next = app.getByRole('region', { name: t('message.whatNext') })
-    await next.getByRole('button', { name: new RegExp(`^heartbeat timer\\s+${leader}`) }).click()
-    await app.keyboard.press(leader.slice(1))
-    await bench.inspector.getByRole('tab', { name: t('inspector.messages') }).click()
-    const sent = bench.inspector.getByRole('row', { name: t('fate.travelling') }).first()
-    await sent.getByRole('button').click()
-
-    const message = app.getByRole('region', { name: t('message.title'), exact: true })
-    await message.getByRole('button', { name: t('message.hold') }).click()
-    const held = next.getByRole('button', { name: t('message.held') })
-    await expect(held).toHaveCount(1)
-    await held.click()
-    await expect(held).toHaveCount(0)
-    await expect(message).toContainText('delivered after')
-    await app.keyboard.press('Escape')
-    await expect(message).toHaveCount(0)
-  },
-)

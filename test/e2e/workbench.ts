@@ -1,6 +1,4 @@
-import { readFileSync } from 'node:fs'
 import { expect, type Locator, type Page } from '@playwright/test'
-import type { Lab } from '../../src/core/lab/lab.ts'
 import type { Experiment } from '../../src/core/experiment/experiment.ts'
 import { formatKey } from '../../src/core/text/format.ts'
 import type { StageView } from '../../src/renderer/stores/ui/place.ts'
@@ -126,11 +124,6 @@ export class Workbench {
     return this.page.getByRole('region', { name: t('inspector.title'), exact: true })
   }
 
-  /** The heading above the topology. */
-  get heading(): Locator {
-    return this.page.getByTestId('heading')
-  }
-
   get topology(): Locator {
     return this.page.getByRole('region', { name: t('topology.title'), exact: true })
   }
@@ -170,30 +163,13 @@ export class Workbench {
       .click()
   }
 
-  /** Opens a built-in lab through the palette, which also finds those that the course does not list. */
-  async openLab(id: string): Promise<void> {
-    const { title } = JSON.parse(readFileSync(`resources/labs/${id}/lab.json`, 'utf8')) as Lab
-    await this.page.keyboard.press('Control+k')
-    await this.page.getByPlaceholder(t('command.about')).fill(title.en)
-    await this.page.getByRole('option', { name: title.en }).first().click()
-  }
-
-  /** Opens a link through the palette. Without one, it pastes the clipboard. */
-  async openLink(link?: string): Promise<void> {
+  /** Opens a link through the palette. */
+  async openLink(link: string): Promise<void> {
     const { keyboard } = this.page
     await keyboard.press('Control+k')
     await expect(this.page.getByRole('dialog')).toBeVisible()
-    await (link === undefined ? keyboard.press('ControlOrMeta+v') : keyboard.insertText(link))
+    await keyboard.insertText(link)
     await this.page.getByRole('option', { name: t('link.open') }).click()
-  }
-
-  /**
-   * Crashes the current leader through the palette, which resolves the leader when the fault begins, and returns the
-   * crashed node.
-   */
-  async crashLeader(): Promise<string> {
-    await this.command('command.crashLeader')
-    return idOf(this.nodesWithStatus(t('topology.crashed')))
   }
 
   /** Chooses from the menu of a node. */

@@ -56,14 +56,12 @@ export const nameOf = (element: Element): string =>
 export function labelOf(element: Element): string {
   const labels = (): Element[] => [...((element as HTMLInputElement).labels ?? [])]
   return collapse(
-    referencedText(element, 'aria-labelledby') ||
-      element.getAttribute('aria-label') ||
-      labels().map(spokenText).join(' '),
+    referencedLabel(element) || element.getAttribute('aria-label') || labels().map(spokenText).join(' '),
   )
 }
 
-export function referencedText(element: Element, attribute: string): string {
-  const ids = element.getAttribute(attribute)?.split(' ') ?? []
+function referencedLabel(element: Element): string {
+  const ids = element.getAttribute('aria-labelledby')?.split(' ') ?? []
   return collapse(ids.map((id) => document.getElementById(id)?.textContent ?? '').join(' '))
 }
 

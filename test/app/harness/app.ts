@@ -66,6 +66,7 @@ export class App extends Locator {
   readonly host: TestHost
   readonly #browser: Browser
   #holds: (call: Call) => boolean = () => false
+  #releasesIfStuck = false
   #connection!: Connection
   #unmount!: () => void
 
@@ -79,6 +80,11 @@ export class App extends Locator {
   /** The fragment in the address bar. */
   get address(): string {
     return location.hash
+  }
+
+  /** The documents that were loaded into a frame for printing. */
+  get printed(): readonly Blob[] {
+    return this.#browser.printed
   }
 
   /** The requests since the page was loaded. */
@@ -112,6 +118,16 @@ export class App extends Locator {
     await vi.advanceTimersByTimeAsync(1)
   }
 
+  async pass(ms: number): Promise<void> {
+    for (let passedMs = 0; passedMs < ms; passedMs += tickMs) await this.tick()
+  }
+
+  /** While `work` runs, a wait that makes no progress releases the oldest held response. */
+  releasingIfStuck<T>(work: () => Promise<T>): Promise<T> {
+    this.#releasesIfStuck = true
+    return work().finally(() => (this.#releasesIfStuck = false))
+  }
+
   /** Ticks until the page has stopped making requests. A recording that plays reaches its end. */
   async settle(): Promise<void> {
     let activeAtMs = performance.now()
@@ -129,6 +145,7 @@ export class App extends Locator {
       try {
         return check()
       } catch (error) {
+        if (this.#releasesIfStuck && waitedMs > quietMs) this.held[0]?.release()
         if (idleMs > 3 * quietMs || waitedMs > waitMsMax) {
           ;(error as Error).message +=
             `\nAt ${this.address.slice(0, 120)}: ${textOf(document.body).slice(0, 1_000)}`

@@ -5,12 +5,16 @@ import { vi } from 'vitest'
 export const tickMs = 50
 const [width, height] = [1280, 720]
 
+/** The event list renders only the lines that fit, so it is much taller than they are. */
+const heightOf = (element: Element): number => (element.matches('[data-testid=feed]') ? 1_000 : 1) * height
+
 export interface Browser {
   /** Follows a link to this fragment, or enters it in the address bar. */
   visit(hash: string): void
   /** The file dialogs that wait for a choice. */
   readonly dialogs: HTMLInputElement[]
   readonly downloads: { readonly name: string; readonly source: Blob | string }[]
+  readonly printed: Blob[]
 }
 
 /** Opens a new tab at this fragment. Restoring Vitest's timers, mocks and globals closes it. */
@@ -26,7 +30,9 @@ export function fakeBrowser(hash: string): Browser {
   vi.stubGlobal('cancelAnimationFrame', clearTimeout)
   vi.stubGlobal('Worker', SilentWorker)
   fakeLayout()
-  const browser: Browser = { visit: fakeHistory(hash), dialogs: [], downloads: [] }
+  // KaTeX refuses to work in quirks mode.
+  Object.assign(document, { compatMode: 'CSS1Compat' })
+  const browser: Browser = { visit: fakeHistory(hash), dialogs: [], downloads: [], printed: [] }
   fakeFiles(browser)
   return browser
 }
@@ -38,9 +44,15 @@ class SilentWorker extends EventTarget {
 }
 
 function fakeLayout(): void {
-  const sizes = { clientWidth: width, clientHeight: height, offsetWidth: width, offsetHeight: height }
-  for (const [name, value] of Object.entries(sizes))
-    Object.defineProperty(HTMLElement.prototype, name, { value, configurable: true })
+  const sizes = { Width: () => width, Height: heightOf }
+  for (const [name, sizeOf] of Object.entries(sizes))
+    for (const box of ['client', 'offset'])
+      Object.defineProperty(HTMLElement.prototype, box + name, {
+        configurable: true,
+        get(this: Element) {
+          return sizeOf(this)
+        },
+      })
   vi.stubGlobal('ResizeObserver', WindowSizeObserver)
 }
 
@@ -55,9 +67,10 @@ class WindowSizeObserver {
   observe(element: Element): void {
     this.#targets.add(element)
     queueMicrotask(() => {
-      const box = [{ inlineSize: width, blockSize: height }]
-      const size = { contentRect: { width, height }, contentBoxSize: box, borderBoxSize: box }
-      const entries = [...this.#targets].map((target) => ({ target, ...size }))
+      const entries = [...this.#targets].map((target) => {
+        const box = [{ inlineSize: width, blockSize: heightOf(target) }]
+        return { target, contentRect: { width, height }, contentBoxSize: box, borderBoxSize: box }
+      })
       this.disconnect()
       if (entries.length > 0) this.#notify(entries)
     })
@@ -100,13 +113,17 @@ function fakeHistory(firstHash: string): Browser['visit'] {
   }
 }
 
-function fakeFiles({ dialogs, downloads }: Browser): void {
+function fakeFiles({ dialogs, downloads, printed }: Browser): void {
   const blobs = new Map<string, Blob>()
   vi.spyOn(URL, 'createObjectURL').mockImplementation((blob) => {
     const address = `blob:${blobs.size}`
     blobs.set(address, blob as Blob)
     return address
   })
+  const append = document.body.append.bind(document.body)
+  vi.spyOn(document.body, 'append').mockImplementation((...nodes) =>
+    nodes[0] instanceof HTMLIFrameElement ? printed.push(blobs.get(nodes[0].src)!) : append(...nodes),
+  )
   const { click } = HTMLElement.prototype
   vi.spyOn(HTMLElement.prototype, 'click').mockImplementation(function (this: HTMLElement) {
     if (this instanceof HTMLInputElement && this.type === 'file') dialogs.push(this)

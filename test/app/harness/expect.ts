@@ -1,6 +1,6 @@
 /** Vitest's `expect`, which for a locator has Playwright's assertions instead. They wait on the fake clock. */
 import { expect as expectValue } from 'vitest'
-import { isEnabled, isVisible, nameOf, referencedText, textOf } from './accessibility.ts'
+import { isEnabled, isVisible, nameOf, textOf } from './accessibility.ts'
 import { Locator, type TextPattern } from './locator.ts'
 
 type LocatorAssertions = ReturnType<typeof assertionsOn>
@@ -32,8 +32,6 @@ function assertionsOn(locator: Locator, isNegated: boolean) {
     toHaveAttribute: (name: string, value: TextPattern = /^/) =>
       becomes(() => one().getAttribute(name), whole(value)),
     toHaveAccessibleName: (name: TextPattern) => becomes(() => nameOf(one()), whole(name)),
-    toHaveAccessibleDescription: (text: TextPattern) =>
-      becomes(() => referencedText(one(), 'aria-describedby'), whole(text)),
     toBeVisible: () => becomes(isShown, true),
     toBeHidden: () => becomes(isShown, false),
     toBeEnabled: () => becomes(() => isEnabled(one()), true),

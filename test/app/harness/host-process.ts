@@ -1,10 +1,11 @@
 /** Serves the host of one data folder to the parent process. */
-import { createHost } from '../../../src/host/host.ts'
+import type * as HostModule from '../../../src/host/host.ts'
 import { streams } from '../../../src/contract/streams.ts'
-import { provideLocales } from '../../../src/platform/node/locales.ts'
 import type { HostMessage, HostRequest } from './test-host.ts'
 
-provideLocales()
+// The stage runner has built the bundle, whose threads start three times as fast. Vitest alone takes the sources.
+const path = process.env.FAULTLINE_TESTS === undefined ? 'src/host/host.ts' : 'out/main/host.js'
+const { createHost } = (await import(`../../../${path}`)) as typeof HostModule
 const host = await createHost({ dataFolder: process.argv[2]!, shell: 'browser' })
 // The parent may have left by the time that a message is written.
 const send = (message: HostMessage): void => void process.send!(message, () => undefined)

@@ -11,6 +11,8 @@ export interface Page {
 }
 
 const bubbling = { bubbles: true, cancelable: true }
+/** Every box lies at the origin, where a click would grab the splitter between two panes. */
+const mouse = { ...bubbling, pointerType: 'mouse', detail: 1, clientX: 100, clientY: 100 }
 
 export class Locator {
   readonly page: Page
@@ -117,7 +119,7 @@ export class Locator {
 
   click({ button = 'left' }: { button?: 'left' | 'right' } = {}): Promise<void> {
     return this.#act((element) => {
-      const options = { ...bubbling, button: button === 'left' ? 0 : 2, pointerType: 'mouse', detail: 1 }
+      const options = { ...mouse, button: button === 'left' ? 0 : 2 }
       const fire = (type: string): boolean => element.dispatchEvent(new PointerEvent(type, options))
       if (fire('pointerdown') && fire('mousedown')) element.focus()
       if (button === 'right') return void fire('contextmenu')
@@ -147,6 +149,14 @@ export class Locator {
       if (field.type === 'range') commit()
       else field.addEventListener('blur', commit, { once: true, capture: true })
     })
+  }
+
+  /** Inserts a text into a code editor. */
+  paste(text: string): Promise<void> {
+    const clipboardData = { getData: () => text }
+    return this.#act((editor) =>
+      editor.dispatchEvent(Object.assign(new Event('paste', bubbling), { clipboardData })),
+    )
   }
 
   /** Chooses the option with this value or text. */

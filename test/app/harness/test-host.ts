@@ -49,6 +49,10 @@ export class TestHost extends EventEmitter {
     return this.#hasSession || this.#hasCampaign
   }
 
+  async untilIdle(): Promise<void> {
+    while (this.isStreaming) await once(this, 'frame')
+  }
+
   /** A request past the page, to prepare a test or to see what is stored. */
   readonly request = ((channel: string, ...parameters: unknown[]) =>
     this.send(channel, parameters)) as AppClient['request']
