@@ -40,7 +40,7 @@ async function finishAndReplay(): Promise<RunFile> {
   await host.request('session.finish', [])
   const { state } = await done
   expect(state.problem).toBeNull()
-  const file = await openRunFile(join(folder, 'runs', `${state.runId}.faultline`))
+  const file = openRunFile(join(folder, 'runs', `${state.runId}.faultline`))
   expect(await replay(file, 1, 'en', {})).toMatchObject({ equal: true, firstDifference: null })
   onTestFinished(() => file.close())
   return file

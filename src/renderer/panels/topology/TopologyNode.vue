@@ -34,6 +34,8 @@ const isPaused = computed(() => look.appearance === 'paused')
 const verb = computed(() =>
   t(isDown.value ? 'faults.restart' : isPaused.value ? 'bench.resume' : 'faults.crash'),
 )
+/** It names its node, because it may stand as near to another. */
+const action = computed(() => `${verb.value} ${look.id}`)
 const root = useTemplateRef<HTMLElement>('root')
 const circle = (): HTMLElement => root.value!.querySelector('.node')!
 
@@ -104,7 +106,6 @@ function toggle({ detail: clickCount }: MouseEvent): void {
       :style="{ top: scaled(badgesBox(look, place, size).top) }"
     />
     <template v-if="hasAction && look.appearance !== 'idle'">
-      <!-- It names its node, because it may stand as near to another. -->
       <button
         v-if="fixedBox !== null"
         class="button action shown"
@@ -114,7 +115,7 @@ function toggle({ detail: clickCount }: MouseEvent): void {
         data-no-picture
         @click="toggle"
       >
-        {{ verb }} {{ look.id }}
+        {{ action }}
       </button>
       <NodeMoves
         :node="look.id"
@@ -126,7 +127,7 @@ function toggle({ detail: clickCount }: MouseEvent): void {
           v-if="fixedBox === null"
           class="button action"
           type="button"
-          :aria-label="`${verb} ${look.id}`"
+          :aria-label="action"
           @click="toggle"
         >
           {{ verb }}

@@ -1,12 +1,12 @@
 /** The short names of the user's moves: `write x 1`, `n3 times out`, `Rule 11 off`. */
-import { unreachable } from '../base/unreachable.ts'
-import type { Experiment } from '../experiment/experiment.ts'
-import { ruleSwitches } from '../experiment/rule-switches.ts'
-import { operationText } from '../model/display/operation-text.ts'
-import { interventionsBefore, type Intervention } from '../model/intervention.ts'
-import type { ProtocolInfo } from '../protocol/contract.ts'
-import { textFor, verbatim, type CatalogueText } from '../text/catalogue-text.ts'
-import { changesText } from './intervention-text.ts'
+import { unreachable } from '../../base/unreachable.ts'
+import type { Experiment } from '../../experiment/experiment.ts'
+import { ruleSwitches } from '../../experiment/rule-switches.ts'
+import { operationText } from '../../model/display/operation-text.ts'
+import { interventionsBefore, type Intervention } from '../../model/intervention.ts'
+import type { ProtocolInfo } from '../../protocol/contract.ts'
+import { textFor, verbatim, type CatalogueText } from '../../text/catalogue-text.ts'
+import { changesText } from '../../narrative/intervention-text.ts'
 
 export interface MoveName {
   readonly text: CatalogueText
