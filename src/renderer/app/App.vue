@@ -79,6 +79,8 @@ useQuery(load, () => [], {
   onData() {
     const warn = (problem: StorageProblem): void => notices.notify(t(`storage.${problem}`))
     unsubscribers.push(session.listen(), apiClient().listen('storage', warn))
+    // The run's last frame may have gone by while nothing listened.
+    if (session.isActive) void notices.attempt(session.load)
     address.start()
     isReady.value = true
     void notices.attempt(showFileNotices)

@@ -97,6 +97,7 @@ export const useSession = defineStore('session', () => {
     if (state.value === null) return handleFrames(frame)
     // A streamed frame arrived first. It has only changes, not the earlier state.
     if (state.value.runId !== frame.state.runId) return
+    if (isActive.value && hasEnded(frame.state)) return handleFrames({ ...frame, events: [] })
     verdicts.value ??= frame.verdicts
     measures.value ??= frame.measures
   }
