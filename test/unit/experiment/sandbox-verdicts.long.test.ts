@@ -39,7 +39,7 @@ const sample: Record<string, string[]> = {
  * runs, but a pass at the end would lack evidence.
  */
 const unreadable: Record<string, string[]> = {
-  'two-phase-commit': ['replay of n1', 'replay of n2'],
+  'two-phase-commit': ['replay of n2'],
   'three-phase-commit': ['replay of n1'],
   'primary-backup': ['equivocate of n1'],
 }
