@@ -23,7 +23,8 @@ export function paraphrase(sent: Message): CatalogueText | null {
 export function subjectOf(sent: Message): string | null {
   const message = sent as LockMessage
   const part = message.type === 'Ask' ? message.request : message.type === 'Granted' ? message.grant : message
-  return 'lock' in part ? part.lock : 'key' in part ? part.key : null
+  // Alone, a counter's name would read as the client's.
+  return 'lock' in part ? `counter ${part.lock}` : 'key' in part ? `counter ${part.key}` : null
 }
 
 /** As in the cells of On disk: `acquire x (n5/1)`. */

@@ -66,5 +66,6 @@ export function explainRow({ table, key, value }: TableRow): CatalogueText | nul
 
 export function subjectOf(sent: Message): string {
   const message = sent as LeaseLockMessage
-  return 'lock' in message ? message.lock : message.key
+  // Alone, a counter's name would read as the client's.
+  return `counter ${'lock' in message ? message.lock : message.key}`
 }
