@@ -55,6 +55,8 @@ export interface RunSummary {
   readonly headline: Readonly<Record<Language, string>>
   /** The first message that explains `answer`, in English and Chinese. */
   readonly sentence: Readonly<Record<Language, string>>
+  /** Set only for a sandbox: what was done in it, in one line. */
+  readonly moves?: Readonly<Record<Language, string>>
   /** Set only if the run was derived from another run. */
   readonly origin?: RunOrigin
 }

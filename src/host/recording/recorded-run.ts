@@ -16,6 +16,8 @@ import type { Trace } from '../../core/trace/trace.ts'
 import { formatText } from '../../core/text/format.ts'
 import { formatHeadline } from '../../core/narrative/result/result-text.ts'
 import { resultOf } from '../../core/narrative/run-summary.ts'
+import { sandboxMoves } from '../../core/report/result/sandbox-moves.ts'
+import { wasSandbox } from '../../core/experiment/sandbox.ts'
 import { originOf } from './run-origin.ts'
 
 /** A run's metadata at its start. */
@@ -83,7 +85,10 @@ export function summaryOf(run: RunRecord, eventCount: number, majorEvents: Itera
   const decisive = verdicts.find((verdict) => verdict.answer === answer)
   const formatFinding = (language: Language): string =>
     decisive === undefined ? '' : formatText(decisive.sentence, language)
-  const result = resultOf({ ...run, narratedEvents: [...majorEvents], endUs: run.durationUs })
+  const narratedEvents = [...majorEvents]
+  const moves =
+    wasSandbox(experiment) && sandboxMoves({ experiment, faults: measures.faults, narratedEvents })
+  const result = resultOf({ ...run, narratedEvents, endUs: run.durationUs })
   const origin = originOf(run, ok + fail + info)
   return {
     id: run.id,
@@ -106,6 +111,9 @@ export function summaryOf(run: RunRecord, eventCount: number, majorEvents: Itera
     headline: inAllLanguages((language) => formatHeadline(result, language)),
     sentence: inAllLanguages(formatFinding),
     ...(overallTone(verdicts) === 'unpromised' ? { promised: false } : {}),
+    ...(moves && {
+      moves: inAllLanguages((language) => moves.map((move) => formatText(move, language)).join(' · ')),
+    }),
     ...(origin && { origin }),
     labels: documentLabels(run).map(({ kind, details }) => {
       const text = (language: Language): string =>

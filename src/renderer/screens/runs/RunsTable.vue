@@ -74,6 +74,9 @@ function labelsOf({ labels = [] }: RunSummary): LocalizedLabel[] {
         </td>
         <td class="run" :class="{ nested: depth > 0 }" :style="{ '--depth': Math.min(depth, 5) }">
           <RunLink :run="run" :is-nested="depth > 0" @click="emit('open', run)" />
+          <span v-if="run.moves" class="small about truncate" :title="run.moves[currentLanguage]">{{
+            run.moves[currentLanguage]
+          }}</span>
           <RunLabels :labels="labelsOf(run)" />
         </td>
         <td class="of-protocol">

@@ -42,6 +42,7 @@ const matchingRuns = computed(() => {
   const text = form.value.query.trim().toLowerCase()
   const searchText = (run: RunSummary): string =>
     [
+      ...Object.values(run.moves ?? {}),
       titleOf(run.name),
       run.name,
       run.protocol,
