@@ -74,9 +74,7 @@ function labelsOf({ labels = [] }: RunSummary): LocalizedLabel[] {
         </td>
         <td class="run" :class="{ nested: depth > 0 }" :style="{ '--depth': Math.min(depth, 5) }">
           <RunLink :run="run" :is-nested="depth > 0" @click="emit('open', run)" />
-          <span v-if="run.moves" class="small about truncate" :title="run.moves[currentLanguage]">{{
-            run.moves[currentLanguage]
-          }}</span>
+          <span v-if="run.moves" class="small moves">{{ run.moves[currentLanguage] }}</span>
           <RunLabels :labels="labelsOf(run)" />
         </td>
         <td class="of-protocol">
@@ -142,6 +140,11 @@ function labelsOf({ labels = [] }: RunSummary): LocalizedLabel[] {
 .library .nested {
   padding: 4px 8px 4px calc(8px + var(--depth) * 20px);
   background: linear-gradient(var(--line-strong) 0 0) calc(var(--depth) * 20px - 6px) / 2px 100% no-repeat;
+}
+
+.moves {
+  margin-right: 8px;
+  overflow-wrap: anywhere;
 }
 
 .about {
