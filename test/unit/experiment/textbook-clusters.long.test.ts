@@ -2,6 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { textbookCluster } from '../../../src/core/experiment/sandbox.ts'
 import { isReadOnly } from '../../../src/core/model/operation.ts'
 import { protocolInfos } from '../../../src/core/protocol/protocol-infos.ts'
+import { runSetup } from '../../../src/core/experiment/run-setup.ts'
+import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { isSoak } from '../../soak.ts'
 import { sandboxRun } from './sandbox-run.ts'
@@ -55,4 +57,16 @@ test.each([
     return values[0] === 1 && Math.min(...values) < 1 && values.at(-1) === last
   })
   expect(shown.length).toBeGreaterThanOrEqual(19)
+})
+
+test.each([
+  ['sharding', 3],
+  ['dynamo', 5],
+])('the keys of %s spread over all its %i storage nodes', (id, count) => {
+  const simulation = new Simulation(runSetup(textbookCluster(id)), () => {})
+  simulation.advance(3_000_000)
+  const keys = simulation
+    .view()
+    .map(({ view }) => Object.keys(view!.store).filter((key) => key.startsWith('k')))
+  expect(keys.filter(({ length }) => length > 0)).toHaveLength(count)
 })

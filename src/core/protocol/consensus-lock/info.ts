@@ -82,10 +82,10 @@ export const consensusLockInfo: ProtocolInfo = {
     beyond: ['wipe'],
   },
   nodeCount: { min: 5, max: 9, default: 6 },
-  // Two workers contend for one lock.
+  // Two workers contend for one lock. A session outlasts a failover, and its renewals do not fill the log.
   sandbox: {
     nodes: 6,
-    config: { sessionMs: 1500, tickMs: 250, retryMs: 250, heartbeatMs: 150, electionTimeoutMs: 400 },
+    config: { sessionMs: 4000, tickMs: 1000, retryMs: 250, heartbeatMs: 150, electionTimeoutMs: 400 },
     workload: { clients: 2, ratePerSecond: 3, keys: 1, policy: { timeoutMs: 1500, giveUpMs: 3000 } },
   },
   roleNames: { leader: 'lockLeader', follower: 'other' },

@@ -96,7 +96,7 @@ export const dynamoInfo: ProtocolInfo = {
   // More nodes than N, so that keys have different replicas and both sides of a partition can take writes.
   sandbox: {
     nodes: 5,
-    config: { timeoutMs: 100, handoffMs: 300, antiEntropy: false },
+    config: { timeoutMs: 100, handoffMs: 300, antiEntropy: false, virtualNodes: 1 },
     workload: { kind: 'kv' },
   },
   roles: ({ nodes }) => [{ key: 'dynamo.role.replica', holders: 'all', nodes, isBackup: true }],

@@ -18,7 +18,7 @@ function shareLook({ finalized, fragments }: Share): CellLook | null {
   const tag = highestTag([finalized, ...fragments.map((fragment) => fragment.tag)])
   if (tag === null) return null
   const [, client, seq] = tag
-  const version = { note: tagText(tag), identity: tag.join() }
+  const version = { note: `v${tagText(tag)}`, identity: tag.join() }
   const data = fragmentWith(fragments, tag)?.data
   if (data === undefined)
     return { ...version, text: '?', mark: 'refused', status: textFor('onDisk.erasure.missing') }

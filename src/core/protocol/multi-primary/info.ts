@@ -42,8 +42,12 @@ export const multiPrimaryInfo: ProtocolInfo = {
     beyond: ['wipe'],
   },
   nodeCount: { min: 2, max: nodesMax, default: 3 },
-  // Each client stays with its primary, so both sides of a partition take writes.
-  sandbox: { nodes: 3, config: { gossipMs: 300 }, workload: { targeting: 'home' } },
+  // Each client stays with its primary, so both sides of a partition take writes. Without one, they seldom conflict.
+  sandbox: {
+    nodes: 3,
+    config: { gossipMs: 300 },
+    workload: { kind: 'kv', ratePerSecond: 4, targeting: 'home' },
+  },
   roles: ({ nodes }) => [{ key: 'multi-primary.role.primary', holders: 'all', nodes, isBackup: true }],
   configFields,
   strategies: [{ name: 'resolution', isFixed: true }, { name: 'clock' }],

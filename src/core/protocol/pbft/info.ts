@@ -59,8 +59,12 @@ export const pbftInfo: ProtocolInfo = {
     beyond: ['wipe'],
   },
   nodeCount: { min: 1, max: 13, default: 4 },
-  // 3f + 1 replicas for f = 1.
-  sandbox: { nodes: 4, config: { statusMs: 300 }, workload: { clients: 2, ratePerSecond: 4 } },
+  // 3f + 1 replicas for f = 1. Status repairs a reordered message before a timeout would skip the next view.
+  sandbox: {
+    nodes: 4,
+    config: { requestMs: 500, viewChangeMs: 500, statusMs: 150 },
+    workload: { clients: 2, ratePerSecond: 4 },
+  },
   roleNames: { leader: 'primary', follower: 'backup' },
   roles,
   configFields,

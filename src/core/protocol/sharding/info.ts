@@ -53,7 +53,7 @@ export const shardingInfo: ProtocolInfo = {
   },
   nodeCount: { min: 3, max: 9, default: 5 },
   // Each of the three owners holds a key.
-  sandbox: { nodes: 4, config: { retryMs: 500 }, workload: { keys: 4 } },
+  sandbox: { nodes: 4, config: { virtualNodes: 1, retryMs: 500 }, workload: { keys: 3 } },
   roleNames: { leader: 'controller', follower: 'other' },
   roles,
   configFields,
