@@ -37,9 +37,17 @@ function typing(protocol: string, kind: WorkloadId, ...texts: string[]): Experim
   }
 }
 
+test('the bank is safe during and after transfers of a fractional and a negative amount', () => {
+  const deeds = [0.1, -500, 1].map((amount) => {
+    const operation = { f: 'transfer', from: 'a1', to: 'a2', amount } as const
+    return { kind: 'ask', client: 'c1', operation, byUser: true, atMs: 700 } as const
+  })
+  const { soFar, final } = sandboxRun({ ...typing('raft', 'bank'), deeds }, 1.5)
+  expect([soFar.state, final.state]).toEqual(['safe', 'safe'])
+})
+
 test.each<[string, WorkloadId, string[]]>([
   ['raft', 'register', ['write y 1', 'read y']],
-  ['raft', 'bank', ['transfer a1 a2 0.1', 'transfer a1 a2 -500', 'transfer a1 a2 1']],
   ['primary-backup', 'kv', ['write y true', 'read y']],
   ['sharding', 'kv', ['write apple true', 'read apple']],
   ['publish-subscribe', 'log', ['append news hello', 'append news hello']],
