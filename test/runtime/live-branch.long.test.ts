@@ -67,3 +67,13 @@ test('a live run branched in virtual time without its crash passes all checks, a
   }
   file.close()
 })
+
+test('a branch in the format of 0.6.0, without segments, replays', async () => {
+  const branch = await traced((options) => branchRun(live, 1_900_000, {}, { ...options, skipsBlame: true }))
+  const { segments: _, ...parent } = branch.parent!
+  const path = join(folder, 'released.faultline')
+  writeRunFile(path, { ...branch, parent })
+  const file = openRunFile(path)
+  expect((await replay(file, 1, 'en', {})).firstDifference).toBeNull()
+  file.close()
+})
