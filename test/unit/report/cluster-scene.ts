@@ -12,7 +12,7 @@ import type { ClusterScene, SceneNode } from '../../../src/core/report/cluster/s
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import { textFor } from '../../../src/core/text/catalogue-text.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
-import { replaySetups } from '../../../src/host/debug/replay-setup.ts'
+import { replaySetup } from '../../../src/host/debug/replay-setup.ts'
 
 export function eventsUntil(experiment: Experiment, untilUs: number): TraceEvent[] {
   const events: TraceEvent[] = []
@@ -27,7 +27,7 @@ export function sceneAt(
   requests: readonly OwnRequest[] = [],
 ): ClusterScene {
   const events = eventsUntil(experiment, atUs)
-  const setup = replaySetups({ experiment: { ...experiment, driver: 'simulated' } }).before
+  const setup = replaySetup({ ...experiment, driver: 'simulated' })
   const replayer = new Replayer({ ...setup, protocol: watched(setup.protocol) })
   for (const event of events) replayer.observe(event)
   expect(replayer.difference).toBeNull()
