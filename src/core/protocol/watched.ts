@@ -34,6 +34,8 @@ interface Watch {
   isListening: boolean
   /** The weightiest reason of the current step so far. */
   said: { readonly weight: number; readonly reason: Reason } | null
+  /** The step's first use of a rule. */
+  opening: Watch['said']
 }
 
 const watches = new WeakMap<object, Watch>()
@@ -69,12 +71,14 @@ export function watched(protocol: Protocol, fromUs: () => number = () => 0): Pro
         requests: new HandledRequests(),
         isListening: false,
         said: null,
+        opening: null,
       }
       const say: Say = (id, operands = {}) => {
         const weight = weights.get(id) ?? 0
         // The operands may be parts of the state, so they are worded before the step goes on.
         if (watch.isListening && weight > (watch.said?.weight ?? -1))
           watch.said = { weight, reason: reasonOf(guide!, context, id, operands) }
+        if (weight > 0) watch.opening ??= watch.said
       }
       const state = protocol.create(guide === undefined ? context : { ...context, say }, disk)
       watches.set(state as object, watch)
@@ -114,11 +118,14 @@ function record(protocol: Protocol, watch: Watch, input: Input, effects: readonl
     else if (effect.kind === 'cancelTimer') watch.spansUs.delete(effect.timer)
     else if (effect.kind === 'note' && isRoleNote(effect.note)) watch.reasons.clear()
   if (!watch.isListening || protocol.guide === undefined) return
+  // A new leader goes on to its first work in the same step, which is not why it leads.
+  if (effects.some((effect) => effect.kind === 'note' && isRoleNote(effect.note) && effect.note.leads))
+    watch.said = watch.opening ?? watch.said
   const subject = subjectOfStep(protocol, input, effects)
   const reason = rankedReason(protocol, watch, { input, effects, subject })
   if (reason !== null) watch.reasons.set(reason.rank, reason)
   watch.requests.observe({ input, effects, subject, reason })
-  watch.said = null
+  watch.said = watch.opening = null
 }
 
 /** The subject of the message that it received, or else of the first that it sent. */

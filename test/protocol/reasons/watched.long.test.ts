@@ -57,3 +57,16 @@ test('the first ring of a Raft cluster empties when its node times out', () => {
   const [first] = rings().sort((a, b) => a.dueUs! - b.dueUs!)
   expect(fired).toMatchObject({ node: first!.node, timeUs: first!.dueUs })
 })
+
+test('a new primary is quoted on its view, and not on the requests that it orders in the same step', () => {
+  const protocol = watched(protocols.find(({ id }) => id === 'pbft')!)
+  const faults = [{ kind: 'crash', target: 'n1', atMs: 100, untilMs: null }] as const
+  let leader: string | undefined
+  const simulation = new Simulation({ ...stormSetup(protocol, 3), faults }, (event) => {
+    if (event.kind === 'noted' && event.node !== 'n1' && event.note['leads'] === true) leader = event.node
+  })
+  const hasLeader = () => leader !== undefined
+  while (!hasLeader() && simulation.step());
+  const { activity } = simulation.watchedView().find(({ node }) => node === leader)!
+  expect(activity!.reasons.find(({ rank }) => rank === 'key')!.text.key).toMatch(/beginsView|joins/)
+})

@@ -17,7 +17,7 @@ import { raftInfo } from '../raft/info.ts'
 import { lockGroupOf, resourceOf, workersOf, lockGroupName } from './membership.ts'
 import type { LockMessage } from './messages.ts'
 import { explain } from './explain.ts'
-import { paraphrase, subjectOf } from './paraphrase.ts'
+import { isHousekeeping, paraphrase, subjectOf } from './paraphrase.ts'
 import { innerDisabledInvariants } from '../nested.ts'
 
 const configFields: readonly ConfigField[] = [
@@ -169,6 +169,7 @@ export const consensusLockInfo: ProtocolInfo = {
   explain,
   paraphrase,
   subjectOf,
+  isHousekeeping,
 }
 
 /** The time for the service to elect a leader and for the sessions of failed workers to expire. */

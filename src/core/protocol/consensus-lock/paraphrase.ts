@@ -27,6 +27,11 @@ export function subjectOf(sent: Message): string | null {
   return 'lock' in part ? `counter ${part.lock}` : 'key' in part ? `counter ${part.key}` : null
 }
 
+export function isHousekeeping(sent: Message): boolean {
+  const message = sent as LockMessage
+  return message.type === 'KeptAlive' || (message.type === 'Ask' && message.request.kind === 'keepAlive')
+}
+
 /** As in the cells of On disk: `acquire x (n5/1)`. */
 function commandText(command: LockCommand): string {
   if (command.kind === 'tick') return 'tick'

@@ -49,6 +49,8 @@ const frameMs = 50
 const unreportedMsMax = 400
 /** A recording's timers are replayed behind its playback, which is noticed beyond this lag. */
 const replayLagUsMax = 60_000
+/** The events of one step of a live client are this close. */
+const stepUs = 1_000
 
 /** The animation runs only while something moves. */
 export function useMessageCanvas(
@@ -172,9 +174,16 @@ function useTimerRings({ topology, inFlight }: CanvasInput): {
 }
 
 /** Animates the marks while the run plays, and freezes them while it is paused. */
-function useFlights(flights: MessageFlights, { inFlight, styles }: CanvasInput, onChange: () => void): void {
+function useFlights(
+  flights: MessageFlights,
+  { inFlight, styles, clients }: CanvasInput,
+  onChange: () => void,
+): void {
   const workbench = useWorkbench()
   const { messages, updated, speed, frozen } = inFlight
+  /** An earlier request may still wait at a paused node, although its client has been served elsewhere. */
+  const isAbandoned = ({ from, sentUs }: MessageMark): boolean =>
+    clients.value.some(({ client, waitUs }) => client === from && sentUs < workbench.nowUs - waitUs - stepUs)
   watch(messages, ({ sample }) => {
     if (frozen.value !== null) return flights.learn(sample)
     if (sample.length === 0) return
@@ -189,7 +198,11 @@ function useFlights(flights: MessageFlights, { inFlight, styles }: CanvasInput, 
     onChange()
   })
   watch(
-    () => frozen.value && { marks: frozen.value.filter(styles.isShown), atUs: workbench.nowUs },
+    () =>
+      frozen.value && {
+        marks: frozen.value.filter((mark) => styles.isShown(mark) && !isAbandoned(mark)),
+        atUs: workbench.nowUs,
+      },
     (paused, before) => {
       if (paused !== null) flights.freeze(paused.marks, paused.atUs)
       else if (before === null) return
