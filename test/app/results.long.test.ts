@@ -111,6 +111,7 @@ test('Runs can be imported, compared, replayed, exported, deleted and restored',
   await expect(rows).toHaveCount(1)
   await app.goForward()
   await expect(app.getByText(t('link.noRun'))).toBeVisible()
+  await user.open('app.runs')
   await expect(rows).toHaveCount(1)
   await app.goto('#screen=nowhere')
   await expect(app.getByText(t('link.noScreen', { name: 'nowhere' }))).toBeVisible()
