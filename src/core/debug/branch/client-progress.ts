@@ -49,8 +49,7 @@ export class ClientTracker {
         if (client.callsUs.delete(event.node)) client.inDoubt = true
     } else if (event.kind === 'intervened' && event.deed.kind === 'ask') {
       const client = this.#clients.get(event.deed.client)
-      const isRetry =
-        client?.isDirected === true && event.deed.node !== undefined && event.deed.byUser !== true
+      const isRetry = client?.isDirected === true && event.deed.node !== undefined && event.deed.once !== true
       if (!isRetry) client?.queued.push(event.deed)
     } else if (event.kind === 'invoked' || event.kind === 'completed') this.#onOperation(event)
     else if (event.kind === 'sent' || event.kind === 'delivered' || event.kind === 'dropped') {
@@ -68,9 +67,9 @@ export class ClientTracker {
     Object.assign(client, idle())
     if (event.kind === 'invoked') {
       const index = queued.findIndex(({ operation }) => jsonDifference(operation, event.operation) === null)
-      const { node, byUser = false } = index === -1 ? {} : queued.splice(index, 1)[0]!
+      const { node, once = false } = index === -1 ? {} : queued.splice(index, 1)[0]!
       client.invoked = event
-      if (node !== undefined) Object.assign(client, { target: node, isDirected: !byUser, isPinned: byUser })
+      if (node !== undefined) Object.assign(client, { target: node, isDirected: !once, isPinned: once })
     } else if (this.#keepsResults && event.outcome === 'ok' && invoked !== null)
       client.results.set(event.op, { operation: invoked.operation, value: event.value })
   }
