@@ -1,4 +1,4 @@
-/** What a driver needs in order to go on from a moment of a recorded run. */
+/** The state from which a driver goes on at a moment of a recorded run. */
 import type { Fault } from '../model/fault.ts'
 import type { NodeId } from '../model/identity.ts'
 import type { Intervention, InterventionAction } from '../model/intervention.ts'

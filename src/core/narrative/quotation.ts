@@ -52,7 +52,7 @@ export function quotationOn(topic: Topic, cluster: Cluster): Quotation | null {
   }
 }
 
-/** What the nodes report about these requests. */
+/** The nodes' reports on these requests. */
 export function handlingOf(
   requests: readonly RequestId[],
   { nodes }: Cluster,

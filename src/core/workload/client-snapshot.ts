@@ -15,7 +15,7 @@ export interface ClientSnapshot {
   readonly progress?: ClientProgress
 }
 
-/** What a trace shows of a client, beyond its operations. */
+/** A client's progress as a trace shows it, beyond its operations. */
 export interface ClientProgress {
   /** The node that it has asked or heard last; null before its first request. */
   readonly target: NodeId | null

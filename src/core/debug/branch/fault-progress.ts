@@ -18,7 +18,7 @@ import { type ClusterAtTime, clusterAfter, clusterAtStart, leaderOf } from '../.
 import { type RunSegment, type SegmentedRun, driverAt } from '../replay/segment.ts'
 import { FaultMatcher } from './schedule-events.ts'
 
-/** What faults have done to a node, or have ordered and the trace does not show yet. */
+/** The effects of faults on a node, including those that the trace does not show yet. */
 export interface NodeProgress {
   isUp: boolean
   /** It has stopped by itself or refused to start, and nothing has restarted it. */
@@ -219,7 +219,7 @@ function staysDown({ reason }: EventOf<'crashed'>, disk: DiskFaultState): boolea
 }
 
 /**
- * What the nodes will find on their disks, beyond what the trace has shown so far. A node that is restarting finds what
+ * The damage that the nodes will find on their disks, beyond what the trace has shown so far. A node that is restarting finds what
  * the `later` events say, unless another fault hits it first. Any other damage is `hidden`.
  */
 export function unreadDamage(

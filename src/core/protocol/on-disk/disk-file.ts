@@ -62,7 +62,7 @@ export class DiskFile {
     return [{ ...(seen ?? damaged), row: { table, key } }]
   }
 
-  /** What the running node remembers of an entry, a transaction or a key. */
+  /** The running node's memory of an entry, a transaction or a key. */
   remembered(index: LogRow['index']): LogRow | undefined {
     return this.view?.log.findLast((row) => row.index === index)
   }

@@ -1,4 +1,4 @@
-/** What a drawing of the cluster shows, and at which size. It is plain data, so the host can send it to a screen. */
+/** The content and the size of a drawing of the cluster. It is plain data, so the host can send it to a screen. */
 import type { Grouping } from '../../diagram/grouping.ts'
 import type { DiskTable, Subject } from '../../model/display/disk-table.ts'
 import type { LayoutHints } from '../../model/display/layout-hints.ts'

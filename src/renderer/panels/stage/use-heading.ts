@@ -30,7 +30,7 @@ export interface Heading {
   readonly objection?: string
   /** The id of the rule that the speaker follows. */
   readonly rule?: string | undefined
-  /** What the bubbles and the columns of On disk follow. */
+  /** The subject of the bubbles and of the columns of On disk. */
   readonly focus?: Focus
 }
 

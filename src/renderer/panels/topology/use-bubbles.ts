@@ -113,7 +113,7 @@ function fixturesOf({ clients, regions }: StageLayout): Box[] {
 function useSaid({ topology, inFlight, styles, looks, focus }: BubbleInput): ComputedRef<readonly Said[]> {
   const workbench = useWorkbench()
   const operations = useOperations()
-  /** What follows an answer still belongs to its request, until a client sends the next one. */
+  /** A message after an answer still belongs to its request, until a client sends the next one. */
   const extended = stable((): Focus => {
     const { subjects = [], request = null } = focus() ?? {}
     if (request === null) return { subjects, request }

@@ -26,7 +26,7 @@ export interface Query<T> {
 
 export interface QueryOptions<T> {
   /**
-   * What the data is about, such as the run of a playhead; by default, the parameters. While it stays the same, so does
+   * The data's subject, such as the run of a playhead; by default, the parameters. While it stays the same, so does
    * the data until the next response, even if the parameters are null.
    */
   readonly subject?: () => unknown
