@@ -23,8 +23,7 @@ test(
     for (const id of isSoak ? simulable.map((preset) => preset.id) : sample) {
       await bench.showDuringFault(experimentOf(id))
       expect.soft(await problemsOn(app), id).toEqual([])
-      // No node has spoken about the partition.
-      if (id === 'dynamo-siblings') await expect(app.getByTestId('reason')).toBeEmpty()
+      if (id === 'dynamo-siblings') await expect(app.getByTestId('reason')).toHaveText(/^n\d:/)
       if (id === 'github-failover')
         await expect(bench.nodesWithStatus('Does not know yet that n\\d leads')).toHaveCount(1)
     }
