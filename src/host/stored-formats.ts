@@ -13,10 +13,10 @@ export const storedFormats = {
   progress: 3,
   progressBackup: 1,
   settings: 2,
-  draft: 3,
+  draft: 4,
   code: 1,
   codePlays: 1,
   teacherPoints: 1,
-  submission: 3,
-  experiment: 3,
+  submission: 4,
+  experiment: 4,
 } as const

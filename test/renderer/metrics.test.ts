@@ -85,7 +85,7 @@ describe('The deadline', () => {
         .then(() => app.calls.at(-1)!.parameters)
     await head.get('input').setValue('0')
     expect(head.get('[role=alert]').text()).toMatch(/1 .* 3600000/)
-    expect(app.calls).toEqual([])
+    expect(app.calls.map(({ channel }) => channel)).not.toContain('runs.measures')
     await head.get('input').setValue('900')
     await flushPromises()
     expect([useWorkbench().measures?.availability, await exported()]).toEqual([

@@ -367,7 +367,7 @@ const stepGuard = v.variant(
  */
 export const labGuard = record({
   $schema: v.exactOptional(text(2_000)),
-  format: v.picklist([2, 3, 4, 5], (issue) =>
+  format: v.picklist([2, 3, 4, 5, 6], (issue) =>
     problem('validation.expectedLabFormat', { input: describeValue(issue.input) }),
   ),
   id,

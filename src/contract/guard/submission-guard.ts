@@ -11,8 +11,8 @@ const fileLengthMax = 200_000_000
 
 /** The submitted runs are verified later, by rerunning them. */
 export const submissionGuard = record({
-  // Formats 2 and 3 differ only in their experiments. No lab has those, so a submission is written as format 1.
-  format: v.picklist([1, 2, 3], (issue) =>
+  // Formats 2 to 4 differ only in their experiments. No lab has those, so a submission is written as format 1.
+  format: v.picklist([1, 2, 3, 4], (issue) =>
     problem('validation.expectedFormat', { input: describeValue(issue.input) }),
   ),
   kind: v.literal(submissionKind),

@@ -54,7 +54,8 @@ export function withoutEnd(experiment: Experiment): Experiment {
     conditions.includes(fault) ? { ...fault, untilMs: null } : fault,
   )
   const workload = { finalReadRetries: sandboxFinalReadRetries, ...experiment.workload }
-  return { ...experiment, format: 3, faults, workload, durationSeconds: durationSecondsMax }
+  const changed = { ...experiment, faults, workload, durationSeconds: durationSecondsMax }
+  return { ...changed, format: experimentFormatOf(changed) }
 }
 
 /** The same cluster and workload without an end, and without scheduled faults and interventions. */

@@ -11,15 +11,15 @@ import type { PlayStep } from './saved-play.ts'
 /** Markdown. A language that the lab lacks holds the text of its first language. */
 export type LocalizedText = { readonly [language in Language]: string }
 
-/** The newest format of `lab.json`. Format 5 differs from 4 in its experiments, and in the `liars` of a board. */
-export const labFormat = 5
+/** The newest format of `lab.json`. Formats 5 and 6 differ from 4 in their experiments, and in the `liars` of a board. */
+export const labFormat = 6
 
 /**
  * A guided lab as read from its folder (`docs/labs.md`), with defaults filled in and its experiments ready to run.
  * Steps are done in order. Checks read recorded runs, never clicks.
  */
 export interface Lab {
-  readonly format: 2 | 3 | 4 | 5
+  readonly format: 2 | 3 | 4 | 5 | 6
   readonly id: string
   readonly title: LocalizedText
   /** The topic, in the terms of the literature. */

@@ -126,7 +126,7 @@ const boardFields: Fields = {
 export const labFields: Descriptions = {
   lab: {
     format:
-      '4 for a new lab, or 5 if it has liars or an experiment of format 3. Earlier formats lack plays, positions, comparisons and the check restarted.',
+      '4 for a new lab, 5 if it has liars or an experiment of format 3, or 6 for one of format 4. Earlier formats lack plays, positions, comparisons and the check restarted.',
     id: "The name of the lab's folder. It must differ from those of the built-in labs.",
     needs: 'The labs to take first.',
     systemModel: 'The assumptions about nodes, network and timing, in Markdown.',

@@ -60,6 +60,20 @@ test('only an experiment that chooses its decrees or repeats its final reads nee
   expect([formatOf({}), formatOf({ decrees: 'new' }), formatOf({ finalReadRetries: 1 })]).toEqual([1, 3, 3])
 })
 
+test('only a single attempt at a node needs format 4, also without an end', () => {
+  const ask = {
+    kind: 'ask',
+    client: 'c1',
+    node: 'n1',
+    operation: { f: 'read', key: 'x' },
+    byUser: true,
+    atMs: 0,
+  }
+  const formatOf = (deed: object) =>
+    withoutEnd(validExperiment({ name: 'Raft', protocol: 'raft', deeds: [deed] })).format
+  expect([formatOf(ask), formatOf({ ...ask, once: true })]).toEqual([3, 4])
+})
+
 test('without an end, a delay that spanned the run still does, and other faults keep their times', () => {
   const links = { kind: 'delay', links: 'all', meanMs: 20, jitterMs: 0, atMs: 0, untilMs: 20_000 } as const
   const crash = { kind: 'crash', target: 'n1', atMs: 1_000, untilMs: 20_000 } as const
