@@ -160,13 +160,14 @@ test('The main button runs a simulated draft live and finishes it, and the saved
   expect(useWorkbench().hasRun).toBe(false)
 })
 
-test('The main button simulates what cannot run live, and says why', async () => {
-  const change = {
-    protocol: 'membership',
-    nodes: 21,
-    workload: { ...workloadDefaults, kind: 'members' },
-  } as const
-  const reason = 'too many for a live run'
+const read = { f: 'read', key: 'x' } as const
+test.each([
+  [{ deeds: [{ kind: 'ask', client: 'c1', node: 'n2', operation: read, atMs: 0 }] }, 'direct a request'],
+  [
+    { protocol: 'membership', nodes: 21, workload: { ...workloadDefaults, kind: 'members' } },
+    'too many for a live run',
+  ],
+] as const)('The main button simulates what cannot run live, and says why (%#)', async (change, reason) => {
   const { sent, complete } = openWorkbench()
   useDraft().load(experiment({ driver: 'simulated', ...change }))
   const button = mounted(MainButton).get('button')

@@ -83,7 +83,7 @@ export const experimentFields: Descriptions = {
   },
   latencies: { oneWayMs: 'It applies in both directions, without jitter. Delay faults add to it.' },
   ask: {
-    node: 'The client asks only this node, until a further ask names another.',
+    node: 'The client asks only this node, until a further ask names another. A live run also needs once.',
     once: 'With node: the client makes one attempt there, and gives up after giveUpMs or at the next request with byUser.',
     byUser:
       'As from Send in the app: a busy client skips its next pause, the final reads cover the keys that it writes, and results do not list the request.',

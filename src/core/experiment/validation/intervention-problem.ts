@@ -7,7 +7,7 @@ import { problemAt, textFor, type CatalogueText } from '../../text/catalogue-tex
 import type { ProtocolInfo } from '../../protocol/contract.ts'
 import { growthProblem } from '../added-nodes.ts'
 import { configProblem, mutantProblem } from './config-problem.ts'
-import type { Experiment } from '../experiment.ts'
+import { driverCapabilities, type Experiment } from '../experiment.ts'
 import { externalInterventionProblem } from './external-problem.ts'
 import { formatNodeRange } from './fault-problem.ts'
 import { nameProblem } from './name-problem.ts'
@@ -74,6 +74,12 @@ export function storedInterventionProblem(
             operations: workloadOperations[kind].join(', '),
           }),
         )
+      if (
+        intervention.node !== undefined &&
+        !intervention.once &&
+        !driverCapabilities[experiment.driver].hasVirtualTime
+      )
+        return problemAt('node', textFor('experiment.askNodeNeedsSimulation'))
       return (
         stepsProblem(intervention.operation, kind) ??
         callProblem(intervention.operation, protocol) ??
