@@ -166,6 +166,19 @@ test('A key event that another control has handled does not move the playhead', 
   expect(await press(false)).toBe(2 * second)
 })
 
+test('Space pauses the run from a clicked button, and operates one that Tab has reached', () => {
+  const app = installApp(fakeApp({ 'session.pause': async () => undefined }))
+  useSession().handleFrames(frame({ state: state({ phase: 'running' }) }))
+  useNavigation().go({ view: 'workbench' }, 'cluster')
+  inSetup(useShortcuts)
+  const button = document.body.appendChild(document.createElement('button'))
+  const reachesButton = (key: string) =>
+    button.dispatchEvent(new KeyboardEvent('keydown', { key, cancelable: true, bubbles: true }))
+  button.dispatchEvent(new Event('pointerdown', { bubbles: true }))
+  expect([' ', 'Tab', ' '].map(reachesButton)).toEqual([false, true, true])
+  expect(app.calls.filter(({ channel }) => channel === 'session.pause')).toHaveLength(1)
+})
+
 test('Shift with an arrow key stops only at faults, interventions and violations', async () => {
   installApp()
   const operation = { f: 'read', key: 'x' } as const

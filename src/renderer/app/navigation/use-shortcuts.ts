@@ -1,4 +1,4 @@
-import { onBeforeUnmount, onMounted } from 'vue'
+import { useEventListener } from '@vueuse/core'
 import { axisKeys } from '../../kit/time-axis.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
@@ -20,8 +20,19 @@ export function useShortcuts(): void {
   const stage = useStageView()
   const handleViewKey = useViewKeys()
   const handleActionKey = useActionKeys()
+  /** The control that has the focus only because it was clicked. Beside a run, it leaves Space to the run. */
+  let clicked: Element | null = null
+  useEventListener(
+    'pointerdown',
+    ({ target }) => {
+      const isLoose = target instanceof Element && target.closest('[role="menu"], [role="dialog"]') === null
+      clicked = isLoose ? target.closest('button, select') : null
+    },
+    { capture: true },
+  )
 
   function onKeydown(event: KeyboardEvent): void {
+    if (event.key === 'Tab') clicked = null
     // Tabs, tables and menus have their own use for arrows.
     if (event.defaultPrevented) return
     const isPalette = (event.ctrlKey || event.metaKey) && event.key.toLowerCase() === 'k'
@@ -30,7 +41,10 @@ export function useShortcuts(): void {
       navigation.paletteIsOpen = !navigation.paletteIsOpen
       return
     }
-    if (event.ctrlKey || event.metaKey || event.altKey || isKeyboardCaptured(event, stage.showsRun)) return
+    if (event.ctrlKey || event.metaKey || event.altKey) return
+    const isForRun =
+      event.key === ' ' && event.target === clicked && stage.showsRun && navigation.runAccess === 'full'
+    if (!isForRun && isKeyboardCaptured(event, stage.showsRun)) return
     if (event.key === '?') {
       navigation.helpIsOpen = true
       return
@@ -40,8 +54,7 @@ export function useShortcuts(): void {
     if (handleViewKey(event) || handleActionKey(event.key)) event.preventDefault()
   }
 
-  onMounted(() => window.addEventListener('keydown', onKeydown))
-  onBeforeUnmount(() => window.removeEventListener('keydown', onKeydown))
+  useEventListener('keydown', onKeydown)
 }
 
 /** Handles the keys that move in time or change the view. The handler returns true if it handled the key. */
