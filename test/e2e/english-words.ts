@@ -30,7 +30,7 @@ let translated: string | undefined
 /**
  * Returns the texts, tooltips and accessible names of a page in Chinese that have a lower-case English word which no
  * translator put there: no translation has the word with the same text before or after it. Code is left out,
- * and so is the quoted reason of a failed request, which is a code in a node's reply.
+ * and so are the user's own write and the quoted reason of a failed request, which is a code in a node's reply.
  */
 export async function textsLeftInEnglish(page: Page): Promise<string[]> {
   const corpus = (translated ??= `\n${translations()}\n`)
@@ -43,7 +43,7 @@ export async function textsLeftInEnglish(page: Page): Promise<string[]> {
       ]),
   )
   return [...new Set(texts)].filter((text) => {
-    const padded = `\n${text.replaceAll(/原因是“[^”]*”/g, '')}\n`
+    const padded = `\n${text.replaceAll(/原因是“[^”]*”|你的 write \w+ \d+/g, '')}\n`
     return [...padded.matchAll(word)].some(({ 0: found, index }) => {
       const [from, to] = [Math.max(0, index - 2), index + found.length + 2]
       return ![padded.slice(from, index + found.length), padded.slice(index, to)].some((part) =>

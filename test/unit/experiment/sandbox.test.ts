@@ -70,7 +70,7 @@ test('only a single attempt at a node needs format 4, also without an end', () =
     atMs: 0,
   }
   const formatOf = (deed: object) =>
-    withoutEnd(validExperiment({ name: 'Raft', protocol: 'raft', deeds: [deed] })).format
+    withoutEnd(validExperiment({ name: 'Raft', protocol: 'raft', driver: 'simulated', deeds: [deed] })).format
   expect([formatOf(ask), formatOf({ ...ask, once: true })]).toEqual([3, 4])
 })
 

@@ -359,6 +359,14 @@ describe('The two curves', () => {
       }
     })
 
+    test('give a figure across a gap only if it is the mean of the curve', () => {
+      const served = [step(0, 0), step(1, null), step(6, 1), step(7, null)]
+      const withFigure = (availability: number) =>
+        textOf({ availability, quorum: [], curves: { served, upToDate: null } })
+      expect(withFigure(0.5)).toContain('50.0 % of the run')
+      expect(withFigure(0.1)).not.toContain('of the run')
+    })
+
     test.each([
       [2.02e6, '5.0 s outage'],
       [4e6, 'nobody on time for 5.0 s'],
@@ -405,12 +413,12 @@ describe('The two curves', () => {
   })
 
   test('are grey while nobody asks, give no value then, and keep the figure of the run', () => {
-    const served = [step(0, 1), step(3, 0), step(4, null)]
+    const served = [step(0, 1), step(3.6, 0), step(4, null)]
     const { svg, texts } = curvesOf(
       { served, reads: { ...reads, right: [], count: 0 } },
       { nowUs: 8e6, isCompact: true },
     )
-    expect(/tone-served">.*?class="line" d="([^"]*)"/.exec(svg)![1]).toMatch(/^M200 \d+H500V\d+H600$/)
+    expect(/tone-served">.*?class="line" d="([^"]*)"/.exec(svg)![1]).toMatch(/^M200 \d+H560V\d+H600$/)
     expect(svg).toMatch(/class="gap" d="M600 \d+V\d+H1000V/)
     expect(svg).not.toContain('curve-value')
     expect(texts).toEqual(expect.arrayContaining(['no requests', 'no reads', '90.0 % so far']))

@@ -111,7 +111,11 @@ export class ServedCurve {
         for (const span of unservedSpans(waits, service.stalls))
           for (const part of outside(answers, common(span, asking))) add('unserved', client, part, busy)
       }
-    return bounded(stepsOf(facts, nowUs), meanStep).map((step) => ({ ...step, isAfterFault: false }))
+    const steps = stepsOf(facts, nowUs)
+    // In a silent cluster, no later event would end the last request's step.
+    if (this.#isTrafficOff && this.#inFlight === 0 && steps.length > 0)
+      appendStep(steps, nowUs, null, new Set())
+    return bounded(steps, meanStep).map((step) => ({ ...step, isAfterFault: false }))
   }
 
   /** The time from which later events can still change the steps. `isStarting`: start-up may turn out to last longer. */

@@ -73,7 +73,8 @@ export function availabilityRow(
   const limits = run.limits?.filter(({ row }) => row === 'availability') ?? []
   const stretches = stretchesOf(curve, untilUs)
   const isOverstated = !isRunning && measures !== null && overstates(measures, stretches, untilUs)
-  const figure = isOverstated ? null : figureOf(measures, frame, options)
+  const figure =
+    isOverstated || restsOnGaps(measures, stretches, untilUs) ? null : figureOf(measures, frame, options)
   const hasFootnote = isOverstated && !options.isCompact
   const above = limitHeight * limits.length
   const below =
@@ -184,6 +185,17 @@ function waitingAmongIdle({ series }: Measures, span: Span): string[] {
 function withoutQuorum(spans: readonly Span[], quorum: Measures['quorum']): Span[] {
   const lost = union((quorum ?? []).filter(({ state }) => state === 'lost'))
   return spans.flatMap((span) => overlapping(lost, span).map((item) => common(item, span)))
+}
+
+/** The figure also covers the time in which nobody asked. Whether that makes it differ visibly from the curve. */
+function restsOnGaps(
+  measures: Measures | null,
+  stretches: readonly Stretch<ClientStep>[],
+  untilUs: number,
+): boolean {
+  const mean = meanIn(stretches, { fromUs: 0, untilUs }) ?? 0
+  const hasGap = stretches.some(({ value }) => value === null)
+  return hasGap && Math.abs((measures?.availability ?? mean) - mean) > visibleShareMin
 }
 
 /** Whether the run's figure counts a visible time without a quorum as served, because few clients asked in it. */

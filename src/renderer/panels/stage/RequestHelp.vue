@@ -25,7 +25,7 @@ defineProps<{ context: RequestContext; problem: string }>()
   top: calc(100% + 4px);
   left: 0;
   z-index: 21;
-  width: max(100%, 250px);
+  width: 250px;
   padding: 6px 10px;
   border: 1px solid var(--line-strong);
   border-radius: 4px;
@@ -34,6 +34,13 @@ defineProps<{ context: RequestContext; problem: string }>()
   overflow-wrap: anywhere;
   white-space: normal;
   pointer-events: none;
+}
+
+/* Where the controls have one row, the end of the field is above On disk. */
+@media (width >= 1200px) {
+  .help {
+    left: -170px;
+  }
 }
 
 .refused {

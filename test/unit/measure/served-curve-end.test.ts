@@ -1,0 +1,13 @@
+import { expect, test } from 'vitest'
+import { ServedCurve } from '../../../src/core/measure/curves/served-curve.ts'
+
+test.each([
+  ['has ended', true, null],
+  ['is open', false, 0],
+])('With the traffic off, the curve ends in a gap unless a request is open: it %s', (_, hasEnded, value) => {
+  const curve = new ServedCurve(true, 100)
+  const request = { client: 'c1', fromUs: 1_000, untilUs: 4_000 } as never
+  curve.sent('c1', 1_000)
+  if (hasEnded) curve.completed(request, false, false)
+  expect(curve.steps('no-requests' as never, [request], [], 4_000).at(-1)!.value).toBe(value)
+})
