@@ -125,3 +125,32 @@ test.each(
     state.experiment.nodes,
   )
 })
+
+test('a request does not overtake a rule that was switched before it in the same pause', async () => {
+  const workload = { clients: 1, ratePerSecond: 0.001, policy: { giveUpMs: 60_000 } }
+  const config = { electionTimeoutMs: 60_000 }
+  await host.request('session.start', [
+    { name: 'order', protocol: 'raft', driver: 'live', nodes: 3, durationSeconds: 600, config, workload },
+  ])
+  await frameWith(host, ({ nodes }) => nodes[0]?.view?.leads === false)
+  await host.request('session.pause', [])
+  await frameWith(host, ({ state }) => state.phase === 'paused')
+  // The first request wakes the node's thread, which then waits for the end of the pause.
+  const ask = () =>
+    act({
+      kind: 'ask',
+      client: 'c1',
+      node: 'n1',
+      operation: { f: 'read', key: 'x' },
+      byUser: true,
+      once: true,
+    })
+  await ask()
+  await until(({ kind }) => kind === 'invoked')
+  await act({ kind: 'configure', mutant: 'answers-reads-locally' })
+  await ask()
+  await until((event) => event.kind === 'invoked' && event.op === 2)
+  await host.request('session.resume', [])
+  await until((event) => event.kind === 'completed' && event.op === 2)
+  expect(events.findLast(({ kind }) => kind === 'completed')).toMatchObject({ outcome: 'ok' })
+})

@@ -1,5 +1,5 @@
 /** The entry file of a node's thread. */
-import { parentPort, workerData } from 'node:worker_threads'
+import { parentPort, receiveMessageOnPort, workerData } from 'node:worker_threads'
 import { required } from '../../../core/base/assert.ts'
 import { NodeThread } from './node-thread.ts'
 import type { NodeCommand, NodeReport, NodeThreadData } from './thread-message.ts'
@@ -9,6 +9,9 @@ const control = required(parentPort, 'A node must run in a worker thread.')
 const data = workerData as NodeThreadData
 const report = (message: NodeReport): void => control.postMessage(message)
 const protocol = await threadProtocol(data.protocol)
-const thread = new NodeThread(data, protocol, report)
+const thread: NodeThread = new NodeThread(data, protocol, report, () => {
+  for (let next = receiveMessageOnPort(control); next !== undefined; next = receiveMessageOnPort(control))
+    thread.onCommand(next.message as NodeCommand)
+})
 control.on('message', (command: NodeCommand) => thread.onCommand(command))
 report({ kind: 'ready' })
