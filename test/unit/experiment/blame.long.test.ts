@@ -270,6 +270,16 @@ describe('blame is inferred, with the reason,', () => {
     expect(why.text).toMatch(/^No quorum: it needs 2 nodes, and none was available\. This followed the crash/)
   })
 
+  it.each([
+    [500, 'inferred'],
+    [1_010, 'unknown'],
+    [2_500, 'inferred'],
+  ])('unless a move came between the fault and the harm: one at %i ms leaves it %s', async (atMs, state) => {
+    const deeds = [{ kind: 'configure', config: { preVote: false }, atMs }]
+    const { why } = await run(raft([crash('all', 1_000)], { deeds }), { isResumed: true })
+    expect([why.state, why.faults]).toEqual([state, state === 'inferred' ? ['f1'] : []])
+  })
+
   it('if the re-runs exceed their budget', async () => {
     const options = { isRepeatable: true, damageOf: () => 0, hasSameDamage: () => false, eventsMax: 100 }
     const { disruptions } = await blameByRerun(experiment, checkExperiment(experiment), options)

@@ -7,6 +7,7 @@ import { faultName, faultRoles } from '../fault-name.ts'
 import { interventionResult } from '../intervention-text.ts'
 import type { MeasuredRun } from '../key-figures/figure-source.ts'
 import type { WhyAnswer } from './result.ts'
+import type { InterventionReport } from '../../measure/intervention-log.ts'
 
 export interface BlameStatement extends Pick<WhyAnswer, 'state' | 'faults' | 'effects'> {
   /** At least one. */
@@ -29,6 +30,8 @@ interface Context {
   readonly active?: readonly FaultReport[]
   /** Whether the harm is a single slow request, which any earlier fault can bring about by shifting the timing. */
   readonly isSlight?: boolean
+  /** The time by which the harm had begun, if that is known. */
+  readonly harmUs?: number
 }
 
 /** A fault is needed if less of the effect remains without it, and a set suffices if it has this much alone. */
@@ -41,7 +44,7 @@ export function blameStatement<R>(
   blame: Blame<R>,
   outcomeOf: (remainder: R) => Outcome,
   run: MeasuredRun,
-  { hasMechanism, areSeparate = false, active = [], isSlight = false }: Context,
+  { hasMechanism, areSeparate = false, active = [], isSlight = false, harmUs = Infinity }: Context,
 ): BlameStatement {
   const { measures } = run
   const { method, sets, without = [] } = blame
@@ -52,6 +55,15 @@ export function blameStatement<R>(
   if (measures.faults.length === 0)
     return { state: 'no-fault', faults: [], effects: [], sentences: [textFor('why.noFaults'), ...others] }
   if (method === 'inferred') {
+    // No re-run has told the faults from the interventions that came between them and the harm.
+    const sinceUs = Math.max(...reports.map(({ fromUs }) => fromUs))
+    const between = (measures.interventions ?? []).filter(
+      (one) => hasActed(one) && sinceUs < one.atUs && one.atUs <= harmUs,
+    )
+    if (count > 0 && between.length > 0 && blame.twinSeed === undefined) {
+      const lead = textFor(hasMechanism ? 'why.faultsUnclear' : 'why.unknown')
+      return { state: 'unknown', faults: [], effects: [], sentences: [lead, ...others] }
+    }
     const state = count === 0 && blame.twinSeed === undefined ? 'unknown' : 'inferred'
     return { state, faults, effects: [], sentences: inferredSentences(blame, reports, run, hasMechanism) }
   }
@@ -88,12 +100,15 @@ export function blameStatement<R>(
   return { state, faults, effects, sentences: [textFor(key, { faults: names, sets: sets.length })] }
 }
 
+const hasActed = ({ action, matches }: InterventionReport): boolean =>
+  matches !== 0 && !isWorkloadChange(action)
+
 /** Names the only intervention that acted on the cluster, or else counts all. A name could give away a lab's secret bug. */
 function interventionSentences({
   experiment,
   measures: { interventions = [] },
 }: MeasuredRun): CatalogueText[] {
-  const acting = interventions.filter(({ action, matches }) => matches !== 0 && !isWorkloadChange(action))
+  const acting = interventions.filter(hasActed)
   if (acting.length === 1 && experiment.secret === undefined)
     return [interventionResult(acting[0]!, experiment.protocol)]
   return interventions.length === 0 ? [] : [textFor('why.interventions', { count: interventions.length })]

@@ -135,6 +135,8 @@ function serviceExplanation(run: MeasuredRun, service: ServiceAnswer): WhyAnswer
     hasMechanism: mechanism !== null,
     areSeparate,
     active,
+    // A wait counts from its request's start, which can precede its cause.
+    harmUs: answeredPeriod(measures).fromUs + 1000 * measures.deadlineMs,
     isSlight: service.state === 'slow' && measures.requests.slow === 1,
   })
   const isStalled = statement.faults.length === 0 && measures.processorWaits !== undefined
