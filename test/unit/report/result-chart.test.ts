@@ -424,6 +424,25 @@ describe('The two curves', () => {
     expect(texts).toEqual(expect.arrayContaining(['no requests', 'no reads', '90.0 % so far']))
   })
 
+  test.each([
+    ['delay', 0, /^90\.0 % so far/],
+    ['crash', 0.5e6, /^90\.0 % from 1/],
+    ['crash', 2e6, /^90\.0 % so far/],
+  ])('say during a run if start-up hides a fault: %s at %i µs', (kind, fromUs, figure) => {
+    const empty = measure([])
+    const curves = { served: [step(1, 1)], upToDate: null }
+    const requests = { ...empty.requests, onTime: 9 }
+    const measures = {
+      ...empty,
+      availability: 0.9,
+      startupMs: 1_000,
+      requests,
+      curves,
+      faults: [{ fromUs, action: { kind } }],
+    }
+    expect(curvesOf({}, { nowUs: 8e6 }, { measures }).texts).toContainEqual(expect.stringMatching(figure))
+  })
+
   test('hatch the availability that may still change, and give no value that is about to', () => {
     const running = { nowUs: 8e6, coverage: { measuredUs: 8e6, judgedUs: 8e6 } }
     const { svg } = curvesOf({ served: [step(0, 1), step(6, 0.5)], settledUs: 6e6 }, running)

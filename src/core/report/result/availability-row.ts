@@ -127,7 +127,11 @@ function figureOf(
   const share = shownAvailability(measures)
   if (share === null) return null
   const startUs = measures.startupMs === null ? served[0]!.fromUs : 1000 * measures.startupMs
-  const of = isRunning ? 'soFar' : startUs > visibleShareMin * untilUs ? 'from' : 'run'
+  // A delay during start-up is usually the latency of the links.
+  const isPartial = isRunning
+    ? measures.faults.some(({ fromUs, action }) => fromUs < startUs && action.kind !== 'delay')
+    : startUs > visibleShareMin * untilUs
+  const of = isPartial ? 'from' : isRunning ? 'soFar' : 'run'
   return [
     frame.text('report.percent', { value: percent(share) }),
     frame.text(`chart.served.${of}`, { time: seconds(startUs) }),
