@@ -1,7 +1,11 @@
 /** The plan that the Compare tab's controls show. Every change of it starts a campaign. */
 import { computed, watch, type ComputedRef } from 'vue'
 import type { CampaignPlan } from '../../../../contract/campaign.ts'
-import { offeredSettings, type OfferedSetting } from '../../../../core/comparison/varied-settings.ts'
+import {
+  offeredSettings,
+  runnablePart,
+  type OfferedSetting,
+} from '../../../../core/comparison/varied-settings.ts'
 import { driverCapabilities, type Experiment } from '../../../../core/experiment/experiment.ts'
 import { mainDisruption } from '../../../../core/measure/disruption/suspects.ts'
 import type { Measures } from '../../../../core/measure/measures.ts'
@@ -90,7 +94,7 @@ export function usePlan(): Planning {
       const first = firstSetting(offered, editor.protocol, replay.detail?.measures ?? null)
       return planOf(
         editor.experiment,
-        first.map(({ path, values }) => ({ path, values })),
+        first.map((setting) => runnablePart(setting, editor.experiment)),
       )
     }
     const count = seedCountOf(earlier) > repeatedSeedsMax ? defaultSeedCount : seedCountOf(earlier)
