@@ -121,7 +121,7 @@ describe('Starts that overlap', () => {
   const startingFrame = (runId: string) => frame({ state: state({ runId, phase: 'starting' }) })
 
   test('start only the latest, if they wait for a run to be saved', async () => {
-    const { sent, editor, start, answer, session } = slowHost()
+    const { sent, start, answer, session } = slowHost()
     await runTo(5)
     await start('a')
     await start('b')

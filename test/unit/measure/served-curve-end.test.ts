@@ -9,5 +9,5 @@ test.each([
   const request = { client: 'c1', fromUs: 1_000, untilUs: 4_000 } as never
   curve.sent('c1', 1_000)
   if (hasEnded) curve.completed(request, false, false)
-  expect(curve.steps('no-requests' as never, [request], [], 4_000).at(-1)!.value).toBe(value)
+  expect(curve.steps('no-requests', [request], [], 4_000).at(-1)!.value).toBe(value)
 })

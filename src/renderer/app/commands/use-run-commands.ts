@@ -98,7 +98,10 @@ export function useExperimentCommands(): ComputedRef<readonly Command[]> {
       label: t(`command.${id}`),
       keys,
       disabledReason: disabledReason(),
-      run: () => Promise.all([showDraft(), draft[id]()]),
+      run() {
+        void showDraft()
+        draft[id]()
+      },
     }
   }
 

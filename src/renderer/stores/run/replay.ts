@@ -26,7 +26,7 @@ type Notes = Required<Pick<RunDetail, 'notes' | 'about'>>
 
 /** Null if the user has cancelled. */
 function make(run: RequestedRun): Promise<string | null> {
-  return run.make().catch((error: unknown) => (error instanceof Cancelled ? null : Promise.reject(error)))
+  return run.make().catch((error: Error) => (error instanceof Cancelled ? null : Promise.reject(error)))
 }
 
 export const useReplay = defineStore('replay', () => {
