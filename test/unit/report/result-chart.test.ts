@@ -438,7 +438,7 @@ describe('The two curves', () => {
       startupMs: 1_000,
       requests,
       curves,
-      faults: [{ fromUs, action: { kind } }],
+      faults: [{ fromUs, kind }],
     }
     expect(curvesOf({}, { nowUs: 8e6 }, { measures }).texts).toContainEqual(expect.stringMatching(figure))
   })

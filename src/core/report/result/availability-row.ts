@@ -129,7 +129,7 @@ function figureOf(
   const startUs = measures.startupMs === null ? served[0]!.fromUs : 1000 * measures.startupMs
   // A delay during start-up is usually the latency of the links.
   const isPartial = isRunning
-    ? measures.faults.some(({ fromUs, action }) => fromUs < startUs && action.kind !== 'delay')
+    ? measures.faults.some(({ fromUs, kind }) => fromUs < startUs && kind !== 'delay')
     : startUs > visibleShareMin * untilUs
   const of = isPartial ? 'from' : isRunning ? 'soFar' : 'run'
   return [
