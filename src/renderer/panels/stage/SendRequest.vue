@@ -65,7 +65,7 @@ const response = computed(() =>
 )
 
 const target = useRequestTarget()
-target.onSend(send)
+target.onSend(() => void send())
 watch(() => target.node, closeHelp, { flush: 'sync' })
 watchEffect((onCleanup) => {
   target.isOffered = example.value !== '' && !workbench.isPast && !tellsResponse

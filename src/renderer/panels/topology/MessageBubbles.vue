@@ -42,8 +42,8 @@ const shapes = computed(() => bubbles.map((bubble) => ({ ...bubble, tail: tailOf
     :font-size="fontPx"
     role="button"
     tabindex="0"
-    @keydown.enter.prevent="$emit('open', bubbles[at]!)"
     :style="{ '--tone': `var(--${colour})` }"
+    @keydown.enter.prevent="$emit('open', bubbles[at]!)"
   >
     <rect class="inside" :x="left" :y="top" v-bind="{ width, height }" rx="6" />
     <text :x="left + paddingPx" :y="top + linePx">
