@@ -57,6 +57,7 @@ function counterexampleBlocks(counterexample: ReportedCounterexample, language: 
   const columns = operationColumns.map((name) => (name === '' ? '' : label(name, language)))
   const bars: Block = {
     kind: 'figure',
+    isDrawing: true,
     html: () => `<figure class="wide" tabindex="0">${renderCounterexampleBars(check, operations)}</figure>`,
     text: () => table(columns, operationsTable(shown)),
   }

@@ -3,11 +3,19 @@ import { unreachable } from '../base/unreachable.ts'
 import { formatKey } from '../text/format.ts'
 import type { Language } from '../text/language.ts'
 import { element, markupText, type Markup } from './result/markup.ts'
-import type { Block, ListItem, Report, Section } from './sections.ts'
+import {
+  shownSections,
+  type Block,
+  type ListItem,
+  type NamedRow,
+  type Report,
+  type Section,
+} from './sections.ts'
 import { pageFooterStyle, reportStyle } from './style.ts'
 import { escapeHtml } from './svg.ts'
 
-export function writeHtml({ title, subtitle, byline, footer, sections }: Report, language: Language): string {
+export function writeHtml(report: Report, language: Language): string {
+  const { title, subtitle, byline, footer } = report
   const product = element('p', { class: 'product' }, formatKey('report.title', language))
   return [
     `<!doctype html><html lang="${language}"><head><meta charset="utf-8">`,
@@ -17,15 +25,20 @@ export function writeHtml({ title, subtitle, byline, footer, sections }: Report,
     markupText(element('header', {}, product, element('p', {}, byline))),
     markupText(element('h1', {}, title)),
     markupText(element('p', { class: 'setup' }, subtitle)),
-    ...sections.map(sectionHtml),
+    ...shownSections(report).map(sectionHtml),
     `<footer>${escapeHtml(footer)}</footer></main></body></html>\n`,
   ].join('')
 }
 
-function sectionHtml({ title, blocks }: Section): string {
+function sectionHtml({ title, blocks, number, role }: Section & { readonly number: string }): string {
   const body = blocks.map((block) => (block.kind === 'figure' ? block.html() : markupText(markupOf(block))))
-  if (title === null || body.length === 0) return body.join('')
-  return `<section><h2>${escapeHtml(title)}</h2>${body.join('')}</section>`
+  if (title === null) return body.join('')
+  const heading = markupText(
+    element('h2', {}, number !== '' && element('span', { class: 'number' }, `${number} `), title),
+  )
+  return role === 'appendix'
+    ? `<details><summary>${heading}</summary><section>${body.join('')}</section></details>`
+    : `<section>${heading}${body.join('')}</section>`
 }
 
 function markupOf(block: Exclude<Block, { kind: 'figure' }>): Markup {
@@ -37,7 +50,27 @@ function markupOf(block: Exclude<Block, { kind: 'figure' }>): Markup {
     case 'warning':
       return element('p', { class: 'label' }, block.text)
     case 'prose':
-      return element('p', { class: 'notes' }, block.text)
+      return element(
+        'p',
+        { class: 'notes' },
+        block.lead !== undefined && element('b', {}, block.lead),
+        block.text,
+      )
+    case 'caption':
+      return element('p', { class: 'legend' }, element('b', {}, block.lead), block.text)
+    case 'columns':
+      return columnsMarkup(block.header, block.rows)
+    case 'link':
+      return element(
+        'div',
+        { class: 'link' },
+        element('p', {}, block.name),
+        element(
+          'code',
+          {},
+          block.lines.map((line) => element('span', {}, line)),
+        ),
+      )
     case 'list': {
       const { items, start } = block
       const isTimed = items.some(({ time }) => time !== undefined)
@@ -64,6 +97,39 @@ function markupOf(block: Exclude<Block, { kind: 'figure' }>): Markup {
     default:
       return unreachable(block)
   }
+}
+
+function columnsMarkup(header: readonly string[] | null, rows: readonly NamedRow[]): Markup {
+  const count = Math.max(header?.length ?? 1, ...rows.map(({ cells }) => cells.length))
+  const body = rows.map(({ name, cells }) =>
+    element(
+      'tr',
+      {},
+      element('th', { scope: 'row' }, name),
+      cells.map(({ lead, tone, text }) =>
+        element(
+          'td',
+          { colspan: cells.length < count ? count : undefined },
+          lead !== undefined && element('b', { class: tone && `toned tone-${tone}` }, lead),
+          text,
+        ),
+      ),
+    ),
+  )
+  const head =
+    header &&
+    element(
+      'tr',
+      {},
+      element('td', {}),
+      header.map((name) => element('th', {}, name)),
+    )
+  return element(
+    'table',
+    { class: 'columns' },
+    head && element('thead', {}, head),
+    element('tbody', {}, body),
+  )
 }
 
 function itemMarkup({ time, lead, text }: ListItem): Markup {

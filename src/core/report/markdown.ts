@@ -2,17 +2,20 @@
 import { unreachable } from '../base/unreachable.ts'
 import { escapeControls } from '../text/control-characters.ts'
 import { markdownLine, markdownParagraphs } from './markdown-text.ts'
-import type { Block, ListItem, Report } from './sections.ts'
+import { shownSections, type Block, type ListItem, type Report, type Table } from './sections.ts'
+import { escapeHtml } from './svg.ts'
 
-export function writeMarkdown({ title, subtitle, byline, sections }: Report): string {
+export function writeMarkdown(report: Report): string {
+  const { title, subtitle, byline } = report
   const parts = [
     `# ${markdownLine(title)}`,
     markdownLine([subtitle, byline].filter((part) => part !== '').join(' · ')),
-    ...sections.flatMap((section) => {
+    ...shownSections(report).flatMap((section) => {
       const body = section.blocks.flatMap(blockTexts)
-      return section.title === null || body.length === 0
-        ? body
-        : [`## ${markdownLine(section.title)}`, ...body]
+      if (section.title === null || body.length === 0) return body
+      return section.role === 'appendix'
+        ? [`<details><summary>${escapeHtml(section.title)}</summary>`, ...body, '</details>']
+        : [`## ${markdownLine(`${section.number} ${section.title}`)}`, ...body]
     }),
   ]
   return escapeControls(`${parts.join('\n\n')}\n`)
@@ -27,17 +30,34 @@ function blockTexts(block: Block): string[] {
     case 'warning':
       return [`> ${markdownLine(block.text)}`]
     case 'prose':
-      return [markdownParagraphs(block.text)]
+      return [
+        (block.lead === undefined ? '' : `**${markdownLine(block.lead)}** `) + markdownParagraphs(block.text),
+      ]
+    case 'caption':
+      return [itemText(block)]
+    case 'columns': {
+      const { header, rows } = block
+      const count = Math.max(header?.length ?? 1, ...rows.map(({ cells }) => cells.length))
+      // Markdown has no cells that span columns.
+      const filled = (cells: readonly string[]): string[] =>
+        Array.from({ length: count }, (_, i) => cells[i] ?? cells[0] ?? '')
+      const body = rows.map(({ name, cells }) => [markdownLine(name), ...filled(cells.map(itemText))])
+      return [tableText(['', ...filled(header ?? []).map(markdownLine)], body)]
+    }
+    case 'link':
+      return [markdownLine(block.name), ...blockTexts({ kind: 'code', text: block.lines.join('') })]
     case 'list': {
       const { items, start } = block
       const marker = (i: number): string => (start === undefined ? '-' : `${start + i}.`)
       return [items.map((item, i) => `${marker(i)} ${itemText(item)}`).join('\n')]
     }
-    case 'table': {
-      const header = block.header ?? ['', '']
-      const line = (cells: readonly string[]): string => `| ${cells.map(markdownLine).join(' | ')} |`
-      return [[line(header), `|${' --- |'.repeat(header.length)}`, ...block.rows.map(line)].join('\n')]
-    }
+    case 'table':
+      return [
+        tableText(
+          (block.header ?? ['', '']).map(markdownLine),
+          block.rows.map((row) => row.map(markdownLine)),
+        ),
+      ]
     case 'code': {
       const longest = Math.max(2, ...(block.text.match(/`+/g) ?? []).map(({ length }) => length))
       const fence = '`'.repeat(longest + 1)
@@ -48,6 +68,11 @@ function blockTexts(block: Block): string[] {
     default:
       return unreachable(block)
   }
+}
+
+function tableText(header: readonly string[], rows: Table): string {
+  const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`
+  return [line(header), `|${' --- |'.repeat(header.length)}`, ...rows.map(line)].join('\n')
 }
 
 function itemText({ time, lead, text }: ListItem): string {

@@ -133,6 +133,7 @@ export function chartBlock(
   const drawn = { ...document, periods: page.periods }
   return {
     kind: 'figure',
+    isDrawing: true,
     html: () => {
       const chart = layoutChart(page, { ...options, width: pageWidth }).draw()
       return markupText(element('figure', { class: 'wide', tabindex: 0 }, chart))

@@ -12,12 +12,17 @@ export interface Report {
   /** Repeated on every printed page. */
   readonly footer: string
   readonly sections: readonly Section[]
+  /** The numbers of the numbered sections, in the report's language. */
+  readonly numerals?: readonly string[]
 }
 
 /** A section without blocks is left out. */
 export interface Section {
   readonly title: string | null
   readonly blocks: readonly Block[]
+  readonly isNumbered?: true
+  /** `author`: an editable report keeps the heading even without blocks. `appendix`: folded, and not on paper. */
+  readonly role?: 'author' | 'appendix'
 }
 
 export type Block =
@@ -26,13 +31,42 @@ export type Block =
   /** Without it, the result would be misread. */
   | { readonly kind: 'warning'; readonly text: string }
   /** A user's text, whose lines are kept. */
-  | { readonly kind: 'prose'; readonly text: string }
+  | { readonly kind: 'prose'; readonly text: string; readonly lead?: string }
+  /** Belongs to the figure or table before it. */
+  | { readonly kind: 'caption'; readonly lead: string; readonly text: string }
+  /** A table with a column for each run. `header` names the runs. */
+  | {
+      readonly kind: 'columns'
+      readonly header: readonly string[] | null
+      readonly rows: readonly NamedRow[]
+    }
+  /** A link to copy. On paper it must be broken into exactly these lines. */
+  | { readonly kind: 'link'; readonly name: string; readonly lines: readonly string[] }
   | { readonly kind: 'list'; readonly items: readonly ListItem[]; readonly start?: number }
   /** Without a header, each row is a name and a value. */
   | { readonly kind: 'table'; readonly header: readonly string[] | null; readonly rows: Table }
   | { readonly kind: 'code'; readonly text: string; readonly syntax?: 'json' }
-  /** A drawing, and the blocks that say the same without pictures. */
-  | { readonly kind: 'figure'; readonly html: () => string; readonly text: () => readonly Block[] }
+  /** Markup, and the blocks that say the same without it. Unless it is a drawing, those lose nothing but its looks. */
+  | {
+      readonly kind: 'figure'
+      readonly html: () => string
+      readonly text: () => readonly Block[]
+      readonly isDrawing?: true
+    }
+
+export interface NamedRow {
+  readonly name: string
+  /** A single cell spans all columns. */
+  readonly cells: readonly Cell[]
+}
+
+export interface Cell {
+  /** A line in bold above the text. */
+  readonly lead?: string
+  /** The colour of `lead`. */
+  readonly tone?: 'good' | 'warning' | 'bad'
+  readonly text: string
+}
 
 export interface ListItem {
   /** The time, in a column of its own. */
@@ -40,6 +74,16 @@ export interface ListItem {
   /** The beginning of the item, in bold. */
   readonly lead?: string
   readonly text: string
+}
+
+/** The sections that a writer shows, each with its number among those, or with an empty string. */
+export function shownSections(
+  { sections, numerals = [] }: Report,
+  isShown = ({ blocks }: Section): boolean => blocks.length > 0,
+): (Section & { readonly number: string })[] {
+  const shown = sections.filter(isShown)
+  const numbered = shown.filter(({ isNumbered }) => isNumbered)
+  return shown.map((section) => ({ ...section, number: numerals[numbered.indexOf(section)] ?? '' }))
 }
 
 /** Nothing for an empty text. */
