@@ -27,7 +27,7 @@ import type { Verdict } from '../core/model/verdict.ts'
 import type { RunNarrative } from '../core/narrative/run-summary.ts'
 import type { Sequence } from '../core/narrative/sequence/sequence.ts'
 import type { Picture } from '../core/report/result/pictures.ts'
-import type { RunAbout } from '../core/report/run-about.ts'
+import type { ChosenMoment, RunAbout } from '../core/report/run-about.ts'
 import type { CatalogueText } from '../core/text/catalogue-text.ts'
 import type { TraceEvent } from '../core/trace/event.ts'
 import {
@@ -113,7 +113,7 @@ import {
   windowQuery,
   messageQuery,
 } from './guard/parameter-guards.ts'
-import { runDescriptionGuard } from './guard/run-guard.ts'
+import { chosenMomentsGuard, runDescriptionGuard } from './guard/run-guard.ts'
 import { settingsChangeGuard } from './guard/settings-guard.ts'
 import { freeTextIdGuard, pointsGuard } from './guard/teacher-points-guard.ts'
 import { theoryBatchGuard, theoryPointGuard } from './guard/theory-guard.ts'
@@ -418,6 +418,12 @@ const channelTable = {
   /**
    * Saves a run's notes. If `about` (author, question, prediction, conclusion) is omitted, those fields are unchanged.
    */
+  /** The moments that the report shows in place of the key moments. A run in progress has them too. */
+  'runs.chosenMoments': channel(['id', id]).returns<readonly ChosenMoment[]>(),
+  'runs.setChosenMoments': channel(
+    ['id', id],
+    parameter<readonly ChosenMoment[]>('moments', chosenMomentsGuard),
+  ).returns<void>(),
   'runs.setNotes': channel(
     ['id', id],
     ['notes', text(100_000)],
@@ -710,6 +716,7 @@ export const savingChannels: ReadonlySet<string> = new Set<Channel>([
   'code.setDraft',
   'code.setPlays',
   'runs.setNotes',
+  'runs.setChosenMoments',
   'runs.delete',
   'runs.restore',
   'runs.keep',

@@ -241,6 +241,14 @@ function runsApi(
     'runs.keep': (id) => call('keep', id),
     'runs.delete': (id) => call('delete', id),
     'runs.restore': (id) => call('restore', id),
+    'runs.chosenMoments': async (id) =>
+      (await workbench.soFar(id)?.('chosenMoments')) ?? call('chosenMoments', id),
+    async 'runs.setChosenMoments'(id, moments) {
+      const sorted = moments.toSorted((a, b) => a.atUs - b.atUs)
+      const isPaused = workbench.session?.state.phase === 'paused'
+      if (!(await workbench.soFar(id)?.('setChosenMoments', sorted, isPaused)))
+        await call('setChosenMoments', id, sorted)
+    },
     'runs.setNotes': (id, notes, about) => call('setNotes', id, notes, about),
     'runs.file': async (id, inline = true) => runDownload(id, await call('file', id, 'faultline'), inline),
     'runs.reportFile': async (id, format, language, deadlineMs) => {

@@ -234,3 +234,32 @@ test('a moment that cannot be restored is refused with its reason, and the run i
     await expect(lab.continue(run, { atUs: 600_000 })).rejects.toThrow('A disk fault on n2')
   expect((await api['session.get']())!.state).toMatchObject({ runId, phase: 'running' })
 })
+
+test('a moment that is chosen in a pause lacks its later moves, is saved, and passes to a run that shares it', async () => {
+  const lab = await ContinuingHost.start()
+  const { api } = lab.host
+  const { runId, nowUs: atUs } = await lab.continue((await lab.record(raft)).record.id, { atUs: 1_000_000 })
+  for (const caption of ['n1', 'n2']) {
+    await move(lab, 'session.inject', crash(caption))
+    while ((await api['runs.moment'](runId, atUs)).nodes.some(({ node, up }) => up && node === caption))
+      await frameWith(lab.host, () => true)
+    await api['runs.setChosenMoments'](runId, [
+      ...(await api['runs.chosenMoments'](runId)),
+      { atUs, caption },
+    ])
+  }
+  const undone = await lab.continue(runId, (await api['runs.moves'](runId))[1]!.before)
+  const chosen = await api['runs.chosenMoments'](runId)
+  const down: string[][] = []
+  for (const { seq } of chosen)
+    down.push((await api['runs.moment'](runId, atUs, seq)).nodes.flatMap(({ up, node }) => (up ? [] : node)))
+  expect(down).toEqual([['n1'], ['n1', 'n2']])
+  expect(await api['runs.chosenMoments'](undone.runId)).toEqual(chosen.slice(0, 1))
+
+  await api['runs.setNotes'](runId, 'Two crashes')
+  expect(await api['runs.chosenMoments'](runId)).toEqual(chosen)
+  expect((await api['runs.report'](runId, 'json', 'en')).content).not.toContain('chosenMoments')
+  await expect(lab.host.request('runs.setChosenMoments', [runId, Array(7).fill(chosen[0])])).rejects.toThrow(
+    'moments',
+  )
+})

@@ -17,7 +17,7 @@ import type { Measures } from '../../core/measure/measures.ts'
 import type { CatalogueText } from '../../core/text/catalogue-text.ts'
 import type { StoredVerdict } from '../../core/model/results/earlier-verdicts.ts'
 import { stepKinds, unknownReasons, violationKinds } from '../../core/model/results/finding.ts'
-import type { RunAbout } from '../../core/report/run-about.ts'
+import type { ChosenMoment, RunAbout, chosenMomentsMax } from '../../core/report/run-about.ts'
 import type { FaultEffect } from '../../core/trace/fault-effect.ts'
 import { parentGuard, manualGuard } from './branch-guard.ts'
 import { consistencyGuard, consistencySeries } from './consistency-guard.ts'
@@ -402,6 +402,11 @@ export const runDescriptionGuard = record({
   conclusion: text(10_000),
 }) satisfies v.GenericSchema<unknown, RunAbout>
 
+export const chosenMomentsGuard = list(
+  record({ atUs: amount, seq: v.exactOptional(count), caption: text(10_000) }),
+  6 satisfies typeof chosenMomentsMax,
+) satisfies v.GenericSchema<unknown, ChosenMoment[]>
+
 const shrunkGuard = record({
   check: text(100, 1),
   rule: v.nullable(text(100, 1)),
@@ -435,6 +440,7 @@ export const runRecordGuard = record({
   verdicts: list(verdict, 1_000),
   notes: text(1_000_000),
   about: v.exactOptional(runDescriptionGuard),
+  chosenMoments: v.exactOptional(chosenMomentsGuard),
   plannedSeconds: v.exactOptional(amount),
   parent: v.exactOptional(parentGuard),
   manual: v.exactOptional(manualGuard),

@@ -1,3 +1,5 @@
+import type { RunMoment } from '../debug/replay/segment.ts'
+
 /** The user's description of a run: its author and purpose. Empty strings are unset. */
 export interface RunAbout {
   readonly author: string
@@ -15,3 +17,11 @@ export const aboutFields = [
 ] as const satisfies readonly (keyof RunAbout)[]
 
 export const emptyRunAbout: RunAbout = { author: '', question: '', prediction: '', conclusion: '' }
+
+/** A moment that the author has chosen as a figure of the report. */
+export interface ChosenMoment extends RunMoment {
+  /** The heading that Cluster showed, unless the author has reworded it. */
+  readonly caption: string
+}
+
+export const chosenMomentsMax = 6

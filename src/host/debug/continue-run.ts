@@ -18,6 +18,7 @@ import { type Experiment, driverCapabilities } from '../../core/experiment/exper
 import { withoutEnd } from '../../core/experiment/sandbox.ts'
 import { plannedExperiment } from '../../core/experiment/stopped-run.ts'
 import { scriptEndOf } from '../../core/model/settings/script-end.ts'
+import type { ChosenMoment } from '../../core/report/run-about.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import type { RunFile } from '../recording/run-file.ts'
@@ -32,6 +33,8 @@ export interface ContinuedRun {
   readonly experiment: Experiment
   readonly parent: RunParent
   readonly manual?: ManualRecord
+  /** Those of the parent that it shares. */
+  readonly chosenMoments?: readonly ChosenMoment[]
   /** Its trace begins with this many of the parent's events. */
   readonly copiedCount: number
   /** These follow, and complete what was under way. */
@@ -105,7 +108,13 @@ export async function continuedSandbox(
   const sandbox = replayableExperiment({
     experiment: withoutEnd({ ...withoutLivenessMonitor(experiment), driver }),
   })
-  return { ...(await continuedRun(file, moment, moment.atUs, sandbox, options)), manual }
+  const run = await continuedRun(file, moment, moment.atUs, sandbox, options)
+  const chosenMoments = (file.record.chosenMoments ?? []).filter(
+    (chosen) =>
+      chosen.atUs < moment.atUs ||
+      (chosen.atUs === moment.atUs && (chosen.seq ?? Infinity) <= (moment.seq ?? Infinity)),
+  )
+  return { ...run, manual, chosenMoments }
 }
 
 /** Replays the run up to the moment, for `experiment` to go on at `atUs`. Rejects a run that does not replay exactly. */

@@ -5,6 +5,7 @@ import type { ManualMove } from '../../core/debug/branch/moves.ts'
 import type { RunMoment } from '../../core/debug/replay/segment.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { DiskQuery, DiskTable } from '../../core/model/display/disk-table.ts'
+import type { ChosenMoment } from '../../core/report/run-about.ts'
 import type { CatalogueText } from '../../core/text/catalogue-text.ts'
 import { messageMarks } from './message-marks.ts'
 import { DebugService } from './debug-service.ts'
@@ -20,6 +21,8 @@ export type InProgressQueries = {
   readonly divergentKeyCounts: (timesUs: readonly number[]) => Promise<readonly number[] | null>
   readonly refusal: (moment: RunMoment | null) => Promise<{ readonly reason: CatalogueText | null } | null>
   readonly moves: () => Promise<readonly ManualMove[] | null>
+  readonly chosenMoments: () => readonly ChosenMoment[] | null
+  readonly setChosenMoments: (moments: readonly ChosenMoment[], isPaused: boolean) => true | null
   readonly causes: (seq: number) => Promise<RunCauses | null>
   readonly crashes: (experiment: Experiment) => Promise<RunCrashes | null>
   readonly messages: (request: MessageQuery) => Promise<MessageSample | null>
@@ -29,6 +32,8 @@ export type InProgressQueries = {
 interface Writer {
   readonly path: string
   readonly isSaved: boolean
+  readonly chosenMoments: readonly ChosenMoment[]
+  setChosenMoments(moments: readonly ChosenMoment[], isPaused: boolean): void
   written(): WrittenRun
 }
 
@@ -54,6 +59,12 @@ export function createInProgressQueries(writer: Writer): InProgressQueries {
       }),
     moves: () => unlessSaved(() => movesOfRun(writer.written())),
     divergentKeyCounts: (timesUs) => unlessSaved(() => service.divergentKeyCounts(writer.path, timesUs)),
+    chosenMoments: () => (writer.isSaved ? null : writer.chosenMoments),
+    setChosenMoments(moments, isPaused) {
+      if (writer.isSaved) return null
+      writer.setChosenMoments(moments, isPaused)
+      return true
+    },
     causes: (seq) => unlessSaved(() => service.causes(writer.path, seq)),
     crashes: (experiment) => unlessSaved(() => runCrashes(writer.written(), experiment)),
     messages: (request) => unlessSaved(() => messageMarks(writer.written(), request)),

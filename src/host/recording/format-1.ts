@@ -10,6 +10,7 @@ import {
   checkLength,
   checkTables,
   metaOf,
+  chosenMomentsOf,
   notesOf,
   recordTexts,
   type RunContent,
@@ -54,6 +55,7 @@ export class Format1Content implements RunContent {
       ...recordTexts(this.#meta),
       verdicts: this.#verdicts.map(([, text]) => JSON.parse(text) as unknown),
       ...notesOf(database),
+      ...chosenMomentsOf(database),
     })
     this.record = { ...record, experiment: migrateClockFaults(record.experiment) }
   }

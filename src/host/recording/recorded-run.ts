@@ -8,7 +8,7 @@ import { injectedBugOf } from '../../core/model/intervention.ts'
 import type { Measures } from '../../core/measure/measures.ts'
 import type { Verdict } from '../../core/model/verdict.ts'
 import { documentLabels, overallAnswer, overallTone } from '../../core/report/document.ts'
-import type { RunAbout } from '../../core/report/run-about.ts'
+import type { ChosenMoment, RunAbout } from '../../core/report/run-about.ts'
 import { inAllLanguages, type Language } from '../../core/text/language.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import type { HistoryOperation } from '../../core/trace/history.ts'
@@ -38,6 +38,8 @@ export interface RunHead {
   readonly parent?: RunParent
   /** Present if the user has steered the run. */
   readonly manual?: ManualRecord
+  /** In order of time. Present if the user has added any to the report. */
+  readonly chosenMoments?: readonly ChosenMoment[]
 }
 
 /** Everything in a run file except the events. */

@@ -13,7 +13,7 @@ import type { NodeId } from '../../core/model/identity.ts'
 import { initialNodesOf } from '../../core/model/intervention.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
-import { aboutFields, emptyRunAbout, type RunAbout } from '../../core/report/run-about.ts'
+import { aboutFields, emptyRunAbout, type ChosenMoment, type RunAbout } from '../../core/report/run-about.ts'
 import { narrate, type Explain } from '../../core/narrative/narration.ts'
 import type { Database } from '../../platform/database.ts'
 import type { RunHead, RunRecord } from './recorded-run.ts'
@@ -48,6 +48,7 @@ export function beginRun(database: Database, head: RunHead): RunDraft {
   // A converted or copied run keeps the build that recorded it, or none.
   const version = protocolVersion === undefined ? {} : { protocolVersion }
   putMeta(database, { ...identity, ...version, ...lineageTexts(head), experiment: canonicalText(experiment) })
+  putChosenMoments(database, head.chosenMoments ?? [])
   database.run('COMMIT')
   return new RunDraft(database, head)
 }
@@ -140,6 +141,7 @@ export function openRun(database: Database): RunContent {
     ...recordTexts(meta),
     verdicts: JSON.parse(meta('verdicts')),
     ...notesOf(database),
+    ...chosenMomentsOf(database),
   })
   const eventCount = Number(meta('eventCount'))
   let opened: TraceStore | null = null
@@ -242,6 +244,20 @@ export function putNotes(database: Database, notes: string, about: RunAbout = em
   const texts = [notes, ...aboutFields.map((field) => about[field])]
   for (const [i, text] of texts.entries())
     database.run('INSERT OR REPLACE INTO notes VALUES (?, ?)', i + 1, text)
+}
+
+/** Releases up to 0.6.0 neither read nor replace this note. */
+const chosenMomentsPlace = 6
+
+/** Not yet validated. */
+export function chosenMomentsOf(database: Database): { chosenMoments?: unknown } {
+  const [row] = database.rows('SELECT text FROM notes WHERE place = ?', chosenMomentsPlace)
+  return row === undefined ? {} : { chosenMoments: JSON.parse(String(row[0])) }
+}
+
+export function putChosenMoments(database: Database, moments: readonly ChosenMoment[]): void {
+  if (moments.length === 0) database.run('DELETE FROM notes WHERE place = ?', chosenMomentsPlace)
+  else database.run('INSERT OR REPLACE INTO notes VALUES (?, ?)', chosenMomentsPlace, JSON.stringify(moments))
 }
 
 /**

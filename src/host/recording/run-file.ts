@@ -10,7 +10,7 @@ import { storedFormats } from '../stored-formats.ts'
 import { UserError } from '../../contract/user-error.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
-import type { RunAbout } from '../../core/report/run-about.ts'
+import type { ChosenMoment, RunAbout } from '../../core/report/run-about.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import type { HistoryOperation } from '../../core/trace/history.ts'
 import type { ClusterAtTime } from '../../core/trace/playback.ts'
@@ -25,6 +25,7 @@ import {
   latestExtra,
   metaOf,
   openRun,
+  putChosenMoments,
   putNotes,
   RunDraft,
   type Extra,
@@ -90,6 +91,10 @@ export class RunFileWriter {
 
   amend(experiment: Experiment, manual?: ManualRecord): void {
     withDiskErrors(this.#path, () => this.#draft.amend(experiment, manual))
+  }
+
+  setChosenMoments(moments: readonly ChosenMoment[]): void {
+    withDiskErrors(this.#path, () => putChosenMoments(this.#database, moments))
   }
 
   /** Events with `seq` in (after, after + limit], as far as they were appended. */
@@ -303,6 +308,12 @@ export function writeNotes(path: string, notes: string, about?: RunAbout): void 
   const file = openRunFile(path, 'trusting')
   file.close()
   changeFile(path, (database) => putNotes(database, notes, about ?? file.record.about))
+}
+
+export function writeChosenMoments(path: string, moments: readonly ChosenMoment[]): void {
+  // A damaged file, or one of a later release, is refused.
+  openRunFile(path, 'trusting').close()
+  changeFile(path, (database) => putChosenMoments(database, moments))
 }
 
 function changeFile(path: string, change: (database: Database) => void): void {

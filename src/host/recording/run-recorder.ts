@@ -9,6 +9,7 @@ import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { Measures } from '../../core/measure/measures.ts'
 import { nodeIdsOf } from '../../core/model/identity.ts'
 import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
+import type { ChosenMoment } from '../../core/report/run-about.ts'
 import type { EventOf, TraceEvent } from '../../core/trace/event.ts'
 import type { DriverEnd, TracePortMessage } from '../../drivers/driver.ts'
 import type { Port } from '../../platform/worker-call.ts'
@@ -73,6 +74,7 @@ export class RunRecorder {
   /** The driver's messages, while they wait for the events that a continued run begins with. */
   readonly #early: TracePortMessage[] = []
   #manual: ManualRecord | undefined
+  #chosenMoments: readonly ChosenMoment[]
   /**
    * The number of events written one interval before the next update. Newer events are not checked yet, because the notification that
    * the workload has ended may arrive late.
@@ -97,6 +99,7 @@ export class RunRecorder {
     this.#setup = setup
     this.#notify = notify
     this.#manual = head.manual
+    this.#chosenMoments = head.chosenMoments ?? []
     this.path = joinPath(journals, head.id + runFileExtension)
     this.#file = RunFileWriter.begin(this.path, head)
     this.#pipeline = new RunPipeline(head, this.#file)
@@ -110,6 +113,18 @@ export class RunRecorder {
 
   get isSaved(): boolean {
     return this.#isSaved
+  }
+
+  get chosenMoments(): readonly ChosenMoment[] {
+    return this.#chosenMoments
+  }
+
+  /** The moves of a pause share a time, so a moment that is chosen during one ends with the latest event. */
+  setChosenMoments(moments: readonly ChosenMoment[], isPaused: boolean): void {
+    this.#drainPort()
+    const pinned = isPaused ? moments.map((moment) => ({ seq: this.#written, ...moment })) : moments
+    this.#file.setChosenMoments(pinned)
+    this.#chosenMoments = pinned
   }
 
   /** The run up to the latest event. */

@@ -42,6 +42,8 @@ export function libraryCalls(library: RunLibrary, folders: LibraryFolders) {
     keep: (id: string) => library.keep(id),
     delete: (id: string) => library.delete(id),
     restore: (id: string) => library.restore(id),
+    chosenMoments: (id: string) => library.chosenMoments(id),
+    setChosenMoments: (...args: ArgsOf<'setChosenMoments'>) => library.setChosenMoments(...args),
     setNotes: (...args: ArgsOf<'setNotes'>) => library.setNotes(...args),
     file: (...args: ArgsOf<'file'>) => library.file(...args),
     writeReport: (...args: ArgsOf<'writeReport'>) => library.writeReport(...args),

@@ -54,7 +54,7 @@ import type { LabReportOptions } from '../../core/report/lab/lab-report.ts'
 import { isClusterEvent } from '../../core/report/result/node-states.ts'
 import type { Picture } from '../../core/report/result/pictures.ts'
 import { renderReport, reportChunks } from '../../core/report/report.ts'
-import type { RunAbout } from '../../core/report/run-about.ts'
+import type { ChosenMoment, RunAbout } from '../../core/report/run-about.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import type { RunNarrative } from '../../core/narrative/run-summary.ts'
 import type { Sequence } from '../../core/narrative/sequence/sequence.ts'
@@ -82,7 +82,7 @@ import { runFileName } from './run-file-name.ts'
 import { runHistory, type RunHistory } from './run-history.ts'
 import { RunPreviews } from './run-previews.ts'
 import { documentFor } from './run-report.ts'
-import { openRunFile, writeNotes, type RunFile } from '../recording/run-file.ts'
+import { openRunFile, writeChosenMoments, writeNotes, type RunFile } from '../recording/run-file.ts'
 import type { NamedFile } from '../../platform/file.ts'
 import { withDiskErrors } from '../../platform/disk-problem.ts'
 
@@ -370,6 +370,17 @@ export class RunLibrary {
     const path = this.#existingPath(id)
     this.#releaseFiles()
     writeNotes(path, notes, about)
+  }
+
+  chosenMoments(id: string): readonly ChosenMoment[] {
+    return this.#cachedFile(id).record.chosenMoments ?? []
+  }
+
+  setChosenMoments(id: string, moments: readonly ChosenMoment[]): void {
+    this.keep(id)
+    const path = this.#existingPath(id)
+    this.#releaseFiles()
+    writeChosenMoments(path, moments)
   }
 
   /** The path and download name of the run file, or of a report from `writeReport`. */

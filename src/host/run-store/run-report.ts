@@ -90,7 +90,13 @@ export function documentFor(
 
 /** The report document of a run. `turningPoint` is its point of no return. */
 export function documentOf(file: RunFile, turningPoint?: ReportDocument['decided']): ReportDocument {
-  const { id: _id, protocolVersion: _version, manual: _manual, ...record } = file.record
+  const {
+    id: _id,
+    protocolVersion: _version,
+    manual: _manual,
+    chosenMoments: _chosen,
+    ...record
+  } = file.record
   const preset = presetOf(plannedExperiment(record))
   return {
     name: record.experiment.name,

@@ -83,7 +83,7 @@ export class Session {
     this.#frames = new FrameWindow((frame) => {
       if (!this.#isHidden || frame.state.phase === 'failed') notify(frame)
     })
-    const { from, parent, manual } = continued ?? {}
+    const { from, parent, manual, chosenMoments } = continued ?? {}
     this.#manual = manual
     this.#state = {
       runId: this.#runId,
@@ -105,6 +105,7 @@ export class Session {
       ...machine,
       ...(parent && { parent }),
       ...(manual && { manual }),
+      ...(chosenMoments && { chosenMoments }),
     }
     const { runs, journals } = folder
     this.#recorder = startRecorder(head, { runs, journals }, (notice) => this.#onCheckerNotice(notice))
