@@ -20,7 +20,7 @@ import { undecided, type Undecided } from '../../model/results/finding.ts'
 export interface CheckOptions extends Omit<DispatchOptions, 'pollLimits'> {
   /** Polled periodically. Once it returns true, every unfinished check answers `unknown`. */
   readonly cancelled?: () => boolean
-  /** The run goes on, so its final reads are still to come. A check that lacks them is marked `isPending`. */
+  /** The run goes on, so its final reads are still to come. A check that needs them is marked `isPending`. */
   readonly isUnfinished?: boolean
 }
 
@@ -36,6 +36,7 @@ export function checkTrace(
   trace: Trace | TraceMonitor,
   options: CheckOptions = {},
 ): Verdict[] {
+  const { isUnfinished = false } = options
   const applicable = checkNames(setup)
   const checks = setup.checks ?? applicable
   const isMonitored = trace instanceof TraceMonitor
@@ -51,7 +52,7 @@ export function checkTrace(
   const isCancelled = (): boolean => options.cancelled?.() === true
   const invariants = setup.invariants.filter(({ id }) => checks.includes(id))
   /** The verdicts of all invariants, computed when the first is needed. */
-  let invariantVerdicts = isMonitored ? trace.verdicts() : []
+  let invariantVerdicts = isMonitored ? trace.verdicts({ isUnfinished }) : []
 
   const decide = (check: string, { createBudget, progress }: CheckContext): Verdict => {
     const budget = createBudget()
@@ -62,10 +63,19 @@ export function checkTrace(
     if (isCancelled()) return unknownVerdict(check, undecided('cancelled', 'check.cancelled', { steps: 0 }))
     if (!applicable.includes(check))
       return unknownVerdict(check, undecided('unsupported', 'check.not-fitting', { name: check }))
-    // The latest reads are not final: the replicas have had no time to converge.
-    if (options.isUnfinished === true && setup.copies === true && checkInfoOf(check).needsFinalReads === true)
+    if (isUnfinished && needsWholeRun(check, setup))
       return unknownVerdict(check, undecided('no-evidence', 'check.no-last-reads'))
-    const input = { setup, trace: events, history, monitor, assurance, commits, budget, progress }
+    const input = {
+      setup,
+      trace: events,
+      history,
+      monitor,
+      assurance,
+      commits,
+      budget,
+      progress,
+      isUnfinished,
+    }
     return runBuiltInCheck(check, input)
   }
   const runCheck = (check: string, context: CheckContext): Verdict => {
@@ -74,8 +84,7 @@ export function checkTrace(
       ? withViolationTime(markUnknownIfVacuous(withMissingWrite(verdict, history), history, setup), history)
       : verdict
     if (assurance !== null) return assurance.assured(reported, history, setup.system!)
-    const isPending =
-      options.isUnfinished === true && clientCheckNames.includes(check) && lacksOperations(reported)
+    const isPending = isUnfinished && clientCheckNames.includes(check) && lacksOperations(reported)
     return {
       ...reported,
       ...(!isGuaranteed(check, setup) && { promised: false }),
@@ -87,6 +96,15 @@ export function checkTrace(
     { ...options, pollLimits: () => (isCancelled() ? 'cancelled' : null) },
   )
   return assurance?.withHealth(verdicts) ?? verdicts
+}
+
+/** Whether later operations could withdraw a violation, such as a loss that only the latest reads show. */
+function needsWholeRun(check: string, { consistency, maelstrom, system }: CheckSetup): boolean {
+  if (check === 'set') return consistency === 'eventual' || maelstrom !== undefined || system !== undefined
+  // Every read of a strongly consistent counter is checked.
+  if (check === 'counter' && consistency === 'strong') return false
+  const { kind, needsFinalReads } = checkInfoOf(check)
+  return kind === 'availability' || needsFinalReads === true
 }
 
 /**

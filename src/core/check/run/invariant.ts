@@ -7,7 +7,7 @@ import { limitReached } from '../limit-messages.ts'
 import type { CheckBudget } from '../check-budget.ts'
 import type { CheckSetup } from './check-setup.ts'
 import { eventsPerReport, isLightRecording, lightRecordingVerdict } from './recording.ts'
-import type { Step, Undecided } from '../../model/results/finding.ts'
+import { undecided, type Step, type Undecided } from '../../model/results/finding.ts'
 
 /**
  * Folds all of the protocol's invariants over the trace in a single pass, because a long trace is read from disk. Each
@@ -128,9 +128,17 @@ export class InvariantFolds {
   }
 
   /** Returns one verdict per invariant. `stopped` is the reason why some events were not checked, or null. */
-  verdicts(stopped: Undecided | null = null): Verdict[] {
+  verdicts(stopped: Undecided | null = null, { isUnfinished = false } = {}): Verdict[] {
     return this.#folds.map(({ invariant, fold, violation, atUs }) => {
       const found = violation ?? (stopped === null ? fold.end() : null)
+      // What has not happened yet may still happen.
+      if (isUnfinished && violation === null && found?.omission !== undefined)
+        return {
+          check: invariant.id,
+          ...undecided('no-evidence', 'check.pending'),
+          isPending: true,
+          witness: noWitness,
+        }
       if (found !== null)
         return violationVerdict(
           invariant,

@@ -55,6 +55,8 @@ export interface RunCheckInput {
   readonly progress: (part: number) => void
   /** Set by a search, which reads only the answer. */
   readonly isUnread?: true
+  /** The run goes on. */
+  readonly isUnfinished?: boolean
 }
 
 interface RunChecker {
@@ -99,8 +101,8 @@ const runCheckers: { readonly [check in ClientCheckName | 'durable-before-send']
     maelstrom: checkTransactions,
   },
   counter: {
-    standard: ({ history, budget, setup }) =>
-      checkCounter(history, budget, { checksAllReads: setup.consistency === 'strong' }),
+    standard: ({ history, budget, setup, isUnfinished = false }) =>
+      checkCounter(history, budget, { checksAllReads: setup.consistency === 'strong', isUnfinished }),
     maelstrom: checkFinalCounter,
   },
   'or-set': { standard: ({ history, budget }) => checkOrSet(history, budget) },

@@ -58,8 +58,8 @@ export class TraceMonitor {
   }
 
   /** The verdicts of the protocol's invariants so far. */
-  verdicts(): readonly Verdict[] {
-    const verdicts = [this.#durability.verdict, ...this.#invariants.verdicts()]
+  verdicts({ isUnfinished = false } = {}): readonly Verdict[] {
+    const verdicts = [this.#durability.verdict, ...this.#invariants.verdicts(null, { isUnfinished })]
     return this.#isLight ? verdicts.map(({ check }) => lightRecordingVerdict(check)) : verdicts
   }
 }

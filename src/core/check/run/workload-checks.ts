@@ -32,10 +32,10 @@ export function checkSet(
 export function checkCounter(
   history: readonly HistoryOperation[],
   budget: CheckBudget,
-  { checksAllReads = false, mayLag = false } = {},
+  { checksAllReads = false, mayLag = false, isUnfinished = false } = {},
 ): Verdict {
   return checkRunHistory('counter', history, budget, (input) => {
-    if (checksAllReads) return checkCounterHistory(input)
+    if (checksAllReads) return checkCounterHistory(input, () => true, { isUnfinished })
     const finalReadIndexes = new Set(finalReads(history).map((read) => read.index))
     return finalReadIndexes.size === 0
       ? noFinalReads()

@@ -25,11 +25,12 @@ const additionsMax = 200_000
  * amounts may be negative. A read that began after all updates must equal the acknowledged ones plus a subset of the
  * indeterminate ones (Jepsen's `counter`, Maelstrom's `pn-counter`). `shouldCheck` selects the reads to check.
  * With `mayLag`, a read that some of the updates explain is skipped, since the others may still arrive.
+ * With `isUnfinished`, more updates may follow, so only the bounds are checked.
  */
 export function checkCounterHistory(
   { operations, initial, formatTime, isSettled, budget }: WorkloadInput,
   shouldCheck: (read: RecordedOperation) => boolean = () => true,
-  { mayLag = false } = {},
+  { mayLag = false, isUnfinished = false } = {},
 ): CheckResult | null {
   const findings = new FindingCollector<Kind>(['low', 'high', 'apart'])
   let [acknowledged, checked] = [0, 0]
@@ -54,13 +55,13 @@ export function checkCounterHistory(
       (read, position) => final.has(read) || position === checkedReads.length - 1,
     )
     const isMissingAtEnd = last.every((read) => valueRead(read) < updates.bounds(read).low)
-    const isProved = finalReadsOf(counterOperations, { mayTie: true }).some(isSettled)
+    const isProved = !isUnfinished && finalReadsOf(counterOperations, { mayTie: true }).some(isSettled)
     const missing: Missing = !isMissingAtEnd ? 'stale' : isProved ? 'lost' : 'stale-or-lost'
     let sums: ReadonlySet<number> | null | undefined
     for (const read of checkedReads) {
       if (!budget.spend()) return null
       const isOutOfBounds = reportIfOutOfBounds(findings, { key: name, missing }, read, updates, formatTime)
-      if (isOutOfBounds || !final.has(read)) continue
+      if (isOutOfBounds || isUnfinished || !final.has(read)) continue
       if (sums === undefined) sums = updates.sums(budget)
       if (sums !== null && !sums.has(valueRead(read)))
         findings.add('apart', () => unreachableSumFinding(name, read, updates, formatTime))
