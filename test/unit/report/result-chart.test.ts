@@ -424,23 +424,41 @@ describe('The two curves', () => {
     expect(texts).toEqual(expect.arrayContaining(['no requests', 'no reads', '90.0 % so far']))
   })
 
+  const latency = { kind: 'delay', links: 'all', atMs: 0, untilMs: null }
   test.each([
-    ['delay', 0, /^90\.0 % so far/],
-    ['crash', 0.5e6, /^90\.0 % from 1/],
-    ['crash', 2e6, /^90\.0 % so far/],
-  ])('say during a run if start-up hides a fault: %s at %i µs', (kind, fromUs, figure) => {
+    [[latency], /^90\.0\s% so far/, 'Start-up'],
+    [[latency, { kind: 'crash', atMs: 2_000 }], /^90\.0\s% so far/, 'Start-up'],
+    [[latency, { kind: 'crash', atMs: 500 }], /^90\.0\s% from 1/, 'not measured'],
+    [[latency, { ...latency, atMs: 500 }], /^90\.0\s% from 1/, 'not measured'],
+    [[{ ...latency, links: 'n1' }], /^90\.0\s% from 1/, 'not measured'],
+  ])('say during a run if start-up hides one of the faults %j', (faults, figure, gap) => {
     const empty = measure([])
-    const curves = { served: [step(1, 1)], upToDate: null }
-    const requests = { ...empty.requests, onTime: 9 }
     const measures = {
       ...empty,
       availability: 0.9,
       startupMs: 1_000,
-      requests,
-      curves,
-      faults: [{ fromUs, kind }],
+      requests: { ...empty.requests, onTime: 9, atStartup: { slow: 1, unanswered: 0 } },
+      curves: { served: [step(1, 1)], upToDate: null },
+      faults: faults.map(({ kind, atMs }) => ({ kind, fromUs: 1_000 * atMs })),
     }
-    expect(curvesOf({}, { nowUs: 8e6 }, { measures }).texts).toContainEqual(expect.stringMatching(figure))
+    const experiment = { faults, workload: { kind: 'kv' } }
+    const { texts } = curvesOf({}, { nowUs: 8e6 }, { measures, experiment })
+    expect(texts).toEqual(expect.arrayContaining([expect.stringMatching(figure), gap]))
+  })
+
+  test('count no move as a fault in their accessible name', () => {
+    const bar = {
+      id: 'f1',
+      ids: [],
+      label: 'Crash',
+      fromUs: 1e6,
+      untilUs: 2e6,
+      state: 'active',
+      remark: null,
+    }
+    const moves = { ...bar, id: 'interventions', marks: [{ atUs: 1e6, label: 'n1 times out' }] }
+    expect(curvesOf({}, {}, { faults: [moves] }).svg).toContain('Faults: 0.')
+    expect(curvesOf({}, {}, { faults: [bar, moves] }).svg).toContain('Faults: 1.')
   })
 
   test('hatch the availability that may still change, and give no value that is about to', () => {
@@ -533,7 +551,7 @@ describe('The two curves', () => {
       atMs: 1_000 * (i + 1),
       operation: { f: 'write', key: 'x', value },
     }))
-    const { texts } = curvesOf({}, {}, { experiment: { deeds, workload: {} } })
+    const { texts } = curvesOf({}, {}, { experiment: { faults: [], deeds, workload: {} } })
     expect(texts.filter((text) => text.startsWith('Your'))).toEqual(['Your write x &quot;&lt;b&gt;&quot;'])
   })
 })

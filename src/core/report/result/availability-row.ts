@@ -20,7 +20,7 @@ import { textFor } from '../../text/catalogue-text.ts'
 import { formatText } from '../../text/format.ts'
 import { fitText, smallBold, textWidth } from '../../text/text-width.ts'
 import { overlaps, type ChartFrame } from './chart-frame.ts'
-import type { ChartRow, ChartRun } from './chart-rows.ts'
+import { hasFaultInStartup, startupKey, type ChartRow, type ChartRun } from './chart-rows.ts'
 import {
   curveGutter,
   curveHeights,
@@ -74,7 +74,7 @@ export function availabilityRow(
   const stretches = stretchesOf(curve, untilUs)
   const isOverstated = !isRunning && measures !== null && overstates(measures, stretches, untilUs)
   const figure =
-    isOverstated || restsOnGaps(measures, stretches, untilUs) ? null : figureOf(measures, frame, options)
+    isOverstated || restsOnGaps(measures, stretches, untilUs) ? null : figureOf(run, frame, options)
   const hasFootnote = isOverstated && !options.isCompact
   const above = limitHeight * limits.length
   const below =
@@ -99,7 +99,7 @@ export function availabilityRow(
         plot.grid(isLarge),
         plot.line(shown, 'served'),
         isRunning && last !== undefined && plot.head(last, 'served'),
-        measures && notes(measures, stretches, plot, frame, untilUs),
+        measures && notes(measures, stretches, plot, frame, untilUs, startupKey(run)),
         drawLimits(limits, frame, { x: (us) => frame.x(us), y: (value) => plot.y(value / 100), area }, top),
         hasFootnote && label('soft', frame.left, top + height + 2, frame.text('chart.served.unnoticed')),
         ownMarks(own, frame, plot.bottom + 11),
@@ -116,21 +116,15 @@ export function availabilityRow(
 }
 
 /** The run's availability, as on every other screen. */
-function figureOf(
-  measures: Measures | null,
-  frame: ChartFrame,
-  { isRunning, untilUs }: CurveOptions,
-): Figure | null {
+function figureOf(run: ChartRun, frame: ChartFrame, { isRunning, untilUs }: CurveOptions): Figure | null {
+  const { measures } = run
   if (measures?.curves === undefined || measures.curves.served.length === 0) return null
   const { served, settledUs = Infinity } = measures.curves
   if (isRunning && settledUs <= served[0]!.fromUs) return null
   const share = shownAvailability(measures)
   if (share === null) return null
   const startUs = measures.startupMs === null ? served[0]!.fromUs : 1000 * measures.startupMs
-  // A delay during start-up is usually the latency of the links.
-  const isPartial = isRunning
-    ? measures.faults.some(({ fromUs, kind }) => fromUs < startUs && kind !== 'delay')
-    : startUs > visibleShareMin * untilUs
+  const isPartial = isRunning ? hasFaultInStartup(run) : startUs > visibleShareMin * untilUs
   const of = isPartial ? 'from' : isRunning ? 'soFar' : 'run'
   return [
     frame.text('report.percent', { value: percent(share) }),
@@ -224,6 +218,7 @@ function notes(
   plot: CurvePlot,
   frame: ChartFrame,
   untilUs: number,
+  startKey: string,
 ): Content {
   const { downtimes, impact, requests } = measures
   const zeros = stretches.filter((stretch) => stretch.value === 0 && frame.shows(stretch))
@@ -297,10 +292,7 @@ function notes(
         stretch,
       ),
     ),
-    plot.gap(
-      start,
-      isStartup || isIdle ? frame.text(isStartup ? 'page.startup' : 'chart.served.idle') : null,
-    ),
+    plot.gap(start, isStartup || isIdle ? frame.text(isStartup ? startKey : 'chart.served.idle') : null),
     gaps.map((gap) => plot.gap(gap, frame.text('chart.served.idle'))),
     longest(measures.curves?.noQuorum ?? []).map((span) =>
       plot.period(common(span, { fromUs: 0, untilUs }), frame.text('chart.served.noQuorum')),

@@ -13,6 +13,7 @@ import type { CatalogueText } from '../../text/catalogue-text.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import type { ChartFault } from './chart-faults.ts'
 import type { Content } from './markup.ts'
+import { isBaseLatency } from '../../fault/base-latency.ts'
 
 const seriesRows = ['throughput', 'percentiles', 'lag', 'inDoubt', 'anomalies', 'staleness'] as const
 export type SeriesRowId = (typeof seriesRows)[number]
@@ -90,6 +91,20 @@ export function hasLostWrites(measures: Measures | null, data: DataAnswer | null
   return (
     data?.state === 'lost' && Boolean(data.lostWrites) && (measures?.consistency.lostAmount ?? null) === null
   )
+}
+
+/** Whether a fault began before the time from which availability is measured. Base latency is no fault. */
+export function hasFaultInStartup({ measures, experiment }: ChartRun): boolean {
+  if (measures === null) return false
+  const { startupMs, curves, faults } = measures
+  const startUs = startupMs === null ? (curves?.served[0]?.fromUs ?? Infinity) : 1000 * startupMs
+  const latencies = experiment?.faults.filter(isBaseLatency) ?? []
+  return faults.filter(({ fromUs }) => fromUs < startUs).length > latencies.length
+}
+
+/** The message that names the time before availability is measured. */
+export function startupKey(run: ChartRun): string {
+  return hasFaultInStartup(run) ? 'chart.served.unmeasured' : 'page.startup'
 }
 
 /** Whether the run has something to show in that row. */

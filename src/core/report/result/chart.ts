@@ -9,6 +9,7 @@ import { ChartFrame } from './chart-frame.ts'
 import {
   hasRow,
   resultRows,
+  startupKey,
   type ChartRow,
   type ChartRowId,
   type ChartRun,
@@ -180,7 +181,14 @@ export function layoutChart(run: ChartRun, options: ChartOptions): ChartLayout {
       case 'requests': {
         const { requestPeak: peak, hasBricks } = scale
         const isBelowCurve = hasCurves && ids.includes('availability')
-        return requestRow(measures, stacks, frame, { peak, hasBricks, isRunning, isCompact, isBelowCurve })
+        return requestRow(measures, stacks, frame, {
+          peak,
+          hasBricks,
+          isRunning,
+          isCompact,
+          isBelowCurve,
+          startKey: startupKey(run),
+        })
       }
       case 'availability':
         return availabilityRow(
@@ -406,7 +414,8 @@ function descriptionOf(
 ): string {
   const { onTime = 0, slow = 0, unanswered = 0 } = measures?.requests ?? {}
   const rows = ids.map((id) => frame.text(`chart.row.${id}`)).join(frame.text('metric.comma'))
-  const chart = frame.text('chart.description', { rows, faults: faults.length, onTime, slow, unanswered })
+  const count = faults.filter(({ marks }) => marks === undefined).length
+  const chart = frame.text('chart.description', { rows, faults: count, onTime, slow, unanswered })
   return verdict === null
     ? chart
     : frame.text('chart.description.verdict', { chart, verdict: verdict.texts[0]! })

@@ -126,6 +126,8 @@ function bricksOf(
 }
 
 export interface RequestRowOptions {
+  /** See `startupKey`. */
+  readonly startKey: string
   /** The count at the top of the row. */
   readonly peak: number
   readonly hasBricks: boolean
@@ -139,7 +141,7 @@ export function requestRow(
   measures: Measures | null,
   { counts, served, waiting, bricks }: RequestStacks,
   frame: ChartFrame,
-  { peak, hasBricks, isRunning, isCompact, isBelowCurve }: RequestRowOptions,
+  { peak, hasBricks, isRunning, isCompact, isBelowCurve, startKey }: RequestRowOptions,
 ): ChartRow {
   return {
     heights: isBelowCurve
@@ -162,7 +164,9 @@ export function requestRow(
           ? drawBricks(bricks ?? [], bottom - 1, unit, isRunning)
           : drawAreas({ counts, served, waiting }, bottom - 1, unit),
         path('axis', steps`M${frame.left} ${bottom + 0.5}H${frame.right}`),
-        measures && isAnnotated && annotations(measures, frame, top + labelRoom - 5, hasBricks ? null : peak),
+        measures &&
+          isAnnotated &&
+          annotations(measures, frame, top + labelRoom - 5, hasBricks ? null : peak, startKey),
         hasScale && label('soft end', frame.right, top + 10, peakText(peak, frame)),
         isCompact && !isBelowCurve
           ? briefLegend(measures, frame, top + height / 2)
@@ -234,7 +238,13 @@ function drawAreas(
 const bracketsMax = 30
 
 /** Brackets over the periods without an answer, the longest labelled first, and the scale of the areas. */
-function annotations(measures: Measures, frame: ChartFrame, y: number, peak: number | null): Content {
+function annotations(
+  measures: Measures,
+  frame: ChartFrame,
+  y: number,
+  peak: number | null,
+  startKey: string,
+): Content {
   const { downtimes, impact, startupMs, series } = measures
   const startup = { fromUs: 0, untilUs: (startupMs ?? 0) * 1000 }
   const startupWindows = Math.floor(startup.untilUs / series.windowUs)
@@ -278,7 +288,7 @@ function annotations(measures: Measures, frame: ChartFrame, y: number, peak: num
       ),
     main,
     shorter.slice(0, bracketsMax).map(outage),
-    hasStartup && bracket(startup, 'unknown', frame.text('page.startup')),
+    hasStartup && bracket(startup, 'unknown', frame.text(startKey)),
   ]
   const x = scale === '' ? null : line.place(textWidth(scale, smallBold), frame.right, frame.left)
   return [
