@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { textbookCluster } from '../../../src/core/experiment/sandbox.ts'
 import { isReadOnly } from '../../../src/core/model/operation.ts'
 import { protocolInfos } from '../../../src/core/protocol/protocol-infos.ts'
@@ -60,7 +61,7 @@ test.each([
 })
 
 test.each([
-  ['sharding', 3],
+  ['sharding', 2],
   ['dynamo', 5],
 ])('the keys of %s spread over all its %i storage nodes', (id, count) => {
   const simulation = new Simulation(runSetup(textbookCluster(id)), () => {})
@@ -70,3 +71,36 @@ test.each([
     .map(({ view }) => Object.keys(view!.store).filter((key) => key.startsWith('k')))
   expect(keys.filter(({ length }) => length > 0)).toHaveLength(count)
 })
+
+test('a node that joins the sharding cluster takes over a key', () => {
+  const cluster = textbookCluster('sharding')
+  const { nodes, config, faults } = cluster
+  const join = { kind: 'add-member', target: `n${nodes + 1}`, atMs: 3_000, untilMs: null } as const
+  const grown = {
+    nodes: nodes + 1,
+    config: { ...config, initialOwners: nodes - 1 },
+    faults: [...faults, join],
+  }
+  const simulation = new Simulation(runSetup({ ...cluster, ...grown }), () => {})
+  simulation.advance(4_000_000)
+  expect(
+    simulation.view().map(({ view }) => Object.keys(view!.store).filter((key) => key.startsWith('k')).length),
+  ).toEqual([0, 1, 1, 1])
+})
+
+test.each(['raft', 'multi-paxos'])(
+  'in %s, a follower takes over if it is made to time out, and only then',
+  (id) => {
+    const cluster = textbookCluster(id)
+    const timer = id === 'raft' ? 'election' : 'suspect'
+    const leadersAt = (us: number, deeds: Experiment['deeds'] = []) => {
+      const simulation = new Simulation(runSetup({ ...cluster, deeds }), () => {})
+      simulation.advance(us)
+      return simulation.view().flatMap(({ node, view }) => (view!.leads ? node : []))
+    }
+    const [leader] = leadersAt(2_000_000)
+    const node = leader === 'n1' ? 'n2' : 'n1'
+    expect(leadersAt(4_000_000)).toEqual([leader])
+    expect(leadersAt(4_000_000, [{ kind: 'fire', node, timer, atMs: 2_000 }])).toEqual([node])
+  },
+)

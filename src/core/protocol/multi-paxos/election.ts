@@ -22,7 +22,7 @@ import {
 /** The maximum factor by which consecutive failed campaigns widen the timeout range. */
 const backOffFactorMax = 8
 
-/** The suspicion timer fired. A follower that has heard from a proposer in the meantime keeps waiting. */
+/** The suspicion timer fired. If it is lazy, a follower that has heard from a proposer in the meantime keeps waiting. */
 export function onSuspectTimer(state: PaxosState, nowUs: number, outbox: PaxosOutbox): void {
   const { role, heardUs, leader } = state.volatile
   if (role.kind === 'leader') return
@@ -34,7 +34,8 @@ export function onSuspectTimer(state: PaxosState, nowUs: number, outbox: PaxosOu
   if (role.kind === 'candidate') state.volatile.attempts++
   else {
     const silentUs = nowUs - heardUs
-    if (silentUs < state.settings.suspectUs) return setSuspectTimer(state, silentUs, outbox)
+    if (!state.settings.resetsTimer && silentUs < state.settings.suspectUs)
+      return setSuspectTimer(state, silentUs, outbox)
     note(outbox, {
       kind: 'suspected',
       leader,
@@ -85,6 +86,14 @@ export function setSuspectTimer(state: PaxosState, silentUs: number, outbox: Pax
   setTimer(outbox, 'suspect', fromUs, fromUs + suspectUs * factor)
 }
 
+function hearProposer(state: PaxosState, nowUs: number, outbox: PaxosOutbox): void {
+  const { volatile, settings } = state
+  volatile.heardUs = nowUs
+  // Under repair, the timer repeats the node's request.
+  if (settings.resetsTimer && volatile.role.kind === 'follower' && volatile.repair === null)
+    setSuspectTimer(state, 0, outbox)
+}
+
 /** Phase 1: picks a ballot above all that this node has seen, and persists it before sending it (MPAXOS-1). */
 function becomeCandidate(state: PaxosState, outbox: PaxosOutbox): void {
   const { durable, volatile, self, peers } = state
@@ -118,7 +127,7 @@ export function onPrepare(
   if (order < 0) return sendNack(state, from, ballot, outbox)
   // MPAXOS-16: a node under repair could not report all its votes.
   if (volatile.repair !== null) return
-  volatile.heardUs = nowUs
+  hearProposer(state, nowUs, outbox)
   volatile.preVotes = null
   if (order > 0) {
     durable.promised = ballot
@@ -277,11 +286,12 @@ export function followBallot(
     return false
   }
   yieldTo(state, ballot, nowUs, false, outbox)
-  volatile.heardUs = nowUs
-  if (volatile.role.kind !== 'follower') return true
-  volatile.leader = from
-  volatile.preVotes = null
-  volatile.attempts = 0
+  if (volatile.role.kind === 'follower') {
+    volatile.leader = from
+    volatile.preVotes = null
+    volatile.attempts = 0
+  }
+  hearProposer(state, nowUs, outbox)
   return true
 }
 

@@ -16,6 +16,7 @@ const configFields: readonly ConfigField[] = [
   { kind: 'number', name: 'acceptsInFlight', default: 2, min: 1, max: 64 },
   { kind: 'number', name: 'snapshotEvery', default: 5000, min: 1, max: 1_000_000 },
   { kind: 'number', name: 'slotsKept', default: 5000, min: 0, max: 1_000_000 },
+  { kind: 'choice', name: 'suspectTimer', default: 'lazy', choices: ['lazy', 'reset'], preferred: 'reset' },
 ]
 
 const messages = {
@@ -61,7 +62,11 @@ export const multiPaxosInfo: ProtocolInfo = {
     beyond: ['wipe'],
   },
   nodeCount: { min: 1, max: 9, default: 3 },
-  sandbox: { nodes: 3, config: { heartbeatMs: 100, suspectMs: 400 }, workload: { kind: 'register' } },
+  sandbox: {
+    nodes: 3,
+    config: { heartbeatMs: 100, suspectMs: 400, suspectTimer: 'reset' },
+    workload: { kind: 'register' },
+  },
   roleNames: { leader: 'distinguishedProposer', follower: 'acceptor' },
   roles,
   configFields,

@@ -26,6 +26,8 @@ export interface Settings {
   readonly acceptsInFlight: number
   readonly snapshotEvery: number
   readonly slotsKept: number
+  /** Set if each message of a proposer resets the suspicion timer. Otherwise the timer checks for one when it fires. */
+  readonly resetsTimer?: true
 }
 
 export function settingsOf(config: Config): Settings {
@@ -38,6 +40,7 @@ export function settingsOf(config: Config): Settings {
     acceptsInFlight: setting('acceptsInFlight'),
     snapshotEvery: setting('snapshotEvery'),
     slotsKept: setting('slotsKept'),
+    ...(config['suspectTimer'] === 'reset' && { resetsTimer: true }),
   }
 }
 

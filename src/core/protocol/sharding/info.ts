@@ -52,8 +52,8 @@ export const shardingInfo: ProtocolInfo = {
     beyond: ['wipe'],
   },
   nodeCount: { min: 3, max: 9, default: 5 },
-  // Each of the three owners holds a key.
-  sandbox: { nodes: 4, config: { virtualNodes: 1, retryMs: 500 }, workload: { keys: 3 } },
+  // Two owners share three keys, and the first node that joins takes one over.
+  sandbox: { nodes: 3, config: { virtualNodes: 1, retryMs: 500 }, workload: { keys: 3 } },
   roleNames: { leader: 'controller', follower: 'other' },
   roles,
   configFields,
