@@ -195,7 +195,7 @@ test('a protocol without a layout shows the rows that were written last, by name
     recent: ['c', 'd', 'b', 'c'].map((key) => ({ table: 'data', key })),
   }
   const source = imageSource({ tables: { data: 'name' } }, [{ node: 'n1', view: null, disk }], activity)
-  const table = readDisks(source, diskQuery({ width: 3.6, file: { node: 'n1', table: null, offset: 0 } }))
+  const table = readDisks(source, diskQuery({ width: 4.3, file: { node: 'n1', table: null, offset: 0 } }))
   expect(shownRows(table)).toEqual([['…3]/3 items', `"${'x'.repeat(78)}…`]])
   expect(table.listing!.rows.map(({ key }) => key)).toEqual(['c', 'b', 'd', 'a'])
 })
@@ -233,4 +233,27 @@ test('an acceptor’s value is green if another node has learned it, and another
   const nodes = [learner, ...disks].map((disk, i) => ({ node: `n${i + 1}`, view: null, disk }))
   const table = readDisks(imageSource({ tables: {}, disk: paxosLayout }, nodes, null), diskQuery())
   expect(marksOf(table)).toEqual(['– done', 'done –', 'open –'])
+})
+
+test.each([
+  ['x=12345', 1, 4],
+  ['balance=250', 1.5, 2],
+  ['城市="上海"', 1.25, 3],
+  ['x'.repeat(60), 3, 1],
+])('a column with %s is %f entries wide, so that %i fit in the room of four', (text, width, count) => {
+  const layout = logLayout<string>({
+    table: 'log',
+    word: 'entry',
+    look: (entry) => ({ text: entry, identity: entry }),
+    fixedColumns: () => [],
+  })
+  const disk = new Map([['log', new Map(ones(6).map((_, i) => [i + 1, text]))]])
+  const source = imageSource(
+    { tables: { log: 'index' }, disk: layout },
+    [{ node: 'n1', view: null, disk }],
+    null,
+  )
+  expect(readDisks(source, diskQuery({ width: 4 })).columns.map((column) => column.width)).toEqual(
+    ones(count).fill(width),
+  )
 })

@@ -18,6 +18,7 @@ import { rowMeaning, type Protocol } from '../contract.ts'
 import { DiskFile } from './disk-file.ts'
 import { defaultLayout } from './key-layout.ts'
 import type { Cell, Column, DiskLayout, Disks, Subjects } from './layout.ts'
+import { textWidth } from '../../text/text-width.ts'
 
 export interface DiskSource {
   readonly protocol: Pick<Protocol, 'disk' | 'explainRow'> & { readonly tables: TableSpec }
@@ -36,6 +37,12 @@ type Span = readonly [first: number, last: number]
 const namedMax = 100
 const textMax = 80
 const jsonMax = 2_000
+/** In units of a cell's text size: the width of a log entry, the part of it that is not text, and the size of a note. */
+const cellEm = { entry: 5.5, padding: 1, note: 0.92 }
+/** Widths grow in steps, so that columns seldom move. */
+const widthStep = 0.25
+/** A longer value ends in an ellipsis, and leaves room for other columns. */
+const widthMax = 3
 const commitLegend = { done: textFor('onDisk.legend.done'), open: textFor('onDisk.legend.open') }
 
 export function readDisks({ protocol, nodes, recent }: DiskSource, query: DiskQuery): DiskTable {
@@ -51,7 +58,7 @@ export function readDisks({ protocol, nodes, recent }: DiskSource, query: DiskQu
     holders.length > 0 ? subject! : (located[i] ?? []),
   )
   const subjects = layout.subjects(disks, [...ownSubjects, ...(query.upTo === null ? [] : [query.upTo])])
-  const columnsOf = (subject: Subject): Column[] =>
+  const declaredOf = (subject: Subject): Column[] =>
     layout.columnsOf(
       subject,
       disks,
@@ -59,17 +66,20 @@ export function readDisks({ protocol, nodes, recent }: DiskSource, query: DiskQu
     )
   const disagreement = layout.firstDisagreement
     ? layout.firstDisagreement(disks)
-    : firstDiffering(subjects, columnsOf, disks)
+    : firstDiffering(subjects, declaredOf, disks)
   const fixed = layout.fixedColumns?.(disks) ?? []
+  const room = query.width - widthOf(fixed)
+  const fittedColumns = new Map<Subject, Column[]>()
+  const columnsOf = (subject: Subject): Column[] => {
+    if (!fittedColumns.has(subject)) fittedColumns.set(subject, fitted(declaredOf(subject), files, room))
+    return fittedColumns.get(subject)!
+  }
   const anchors = {
     request: query.about === undefined ? (ownSubjects[0] ?? null) : subjectNamed(query.about, subjects),
     disagreement,
   }
   const widthAt = (position: number): number => widthOf(columnsOf(subjects.at(position)!))
-  const { span, stoppedAt } = chooseSpan(subjects, anchors, widthAt, {
-    ...query,
-    width: query.width - widthOf(fixed),
-  })
+  const { span, stoppedAt } = chooseSpan(subjects, anchors, widthAt, { ...query, width: room })
 
   const [first, last] = span
   const shown = Array.from({ length: last - first + 1 }, (_, i) => subjects.at(first + i)!)
@@ -203,6 +213,28 @@ function firstDiffering(
 
 function differ(cells: readonly Pick<Cell, 'identity'>[]): boolean {
   return new Set(cells.flatMap(({ identity }) => identity ?? [])).size > 1
+}
+
+/** Widens the columns of one subject until their values can be read whole, as far as the room allows. */
+function fitted(columns: readonly Column[], files: readonly DiskFile[], room: number): Column[] {
+  let spare = Math.max(0, room - widthOf(columns))
+  return columns.map((column) => {
+    const { width = 1 } = column
+    const cells = new Map(files.map((file) => [file, column.cellsOf(file)]))
+    const lack = Math.max(width, ...[...cells.values()].map(neededWidth)) - width
+    const added = Math.min(spare, Math.max(0, widthMax - width), Math.ceil(lack / widthStep) * widthStep)
+    spare -= added
+    return { ...column, width: width + added, cellsOf: (file) => cells.get(file)! }
+  })
+}
+
+/** Cells side by side are equally wide. A layout has already made room for its own words. */
+function neededWidth(cells: readonly Cell[]): number {
+  const ems = cells.flatMap(({ text, note }) => [
+    typeof text === 'string' ? textWidth(text, { size: 1, isMono: true }) : 0,
+    typeof note === 'string' ? textWidth(note, { size: cellEm.note }) : 0,
+  ])
+  return (cells.length * (Math.max(0, ...ems) + cellEm.padding)) / cellEm.entry
 }
 
 function widthOf(columns: readonly Column[]): number {
