@@ -2,7 +2,7 @@
 import { isOwnRequest } from '../model/intervention.ts'
 import { isBlockedNote, isRepairNote, isRoleNote } from '../model/note.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
-import type { TraceEvent } from '../trace/event.ts'
+import type { EventOf, TraceEvent } from '../trace/event.ts'
 
 /**
  * The events worth a heading that no later event has superseded, oldest first. An event supersedes the previous one on the
@@ -26,12 +26,12 @@ export function currentKeyEvents(
   return [...bySubject.values()]
 }
 
-/** The protocol's routine takes the heading this long after a key event that has left nothing broken. */
+/** The protocol's notes take the heading from this long after a key event on. */
 const settledUs = 300_000
 /** Another program's change to a file keeps the heading this long, since its consequences follow at once. */
 const outsideChangeUs = 2_000_000
 
-/** The latest key event or, in a calm cluster, the protocol's latest note. `keyEvents` are the current ones. */
+/** The latest key event, or the protocol's latest note after it. `keyEvents` are the current ones. */
 export function headingEvent(
   keyEvents: readonly TraceEvent[],
   narratedEvents: readonly TraceEvent[],
@@ -40,9 +40,32 @@ export function headingEvent(
   const change = narratedEvents.findLast((event) => event.timeUs < sinceUs || 'outside' in event)
   if (change !== undefined && change.timeUs >= sinceUs) return change
   const key = keyEvents.at(-1) ?? null
-  if (key !== null && isTrouble(key)) return key
+  if (key !== null && isStuck(key)) return key
   const note = narratedEvents.findLast((event) => event.kind === 'noted' && subjectOf(event) === null)
   return note !== undefined && (key === null || note.timeUs > key.timeUs + settledUs) ? note : key
+}
+
+/** Whether a node says that it cannot go on. Unlike a fault, that shows nowhere else in words. */
+function isStuck(event: TraceEvent): boolean {
+  if (event.kind === 'crashed') return event.reason !== undefined
+  return event.kind === 'refused' || (event.kind === 'noted' && isTrouble(event))
+}
+
+/** The events of one step of a live node are this close. */
+const stepUs = 1_000
+
+/** What a node noted just before it changed its role, such as the ballot that preempted it. */
+export function causeOfRole(
+  event: TraceEvent,
+  narratedEvents: readonly TraceEvent[],
+): EventOf<'noted'> | null {
+  if (event.kind !== 'noted' || !isRoleNote(event.note)) return null
+  const before = narratedEvents.findLast(
+    (other) => other.seq < event.seq && 'node' in other && other.node === event.node,
+  )
+  const isCause =
+    before?.kind === 'noted' && subjectOf(before) === null && event.timeUs - before.timeUs < stepUs
+  return isCause ? before : null
 }
 
 /** Whether the event's text describes a state that lasts until it is superseded, as opposed to an instant. */

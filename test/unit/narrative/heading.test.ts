@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { inFocus, isCurrent, type Focus } from '../../../src/core/diagram/bubbles.ts'
 import { nodeIds } from '../../../src/core/model/identity.ts'
 import { noWitness, type Verdict } from '../../../src/core/model/verdict.ts'
-import { currentKeyEvents, headingEvent } from '../../../src/core/narrative/heading-events.ts'
+import { causeOfRole, currentKeyEvents, headingEvent } from '../../../src/core/narrative/heading-events.ts'
 import { eventHeading, requestsHeading, violationAt } from '../../../src/core/narrative/heading.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
 import { protocolInfos } from '../../../src/core/protocol/protocol-infos.ts'
@@ -56,6 +56,24 @@ test('a transaction is in doubt only until the participant learns the decision',
   const learned = noted(4459, 'n3', { kind: 'unblocked', about: '1.51' })
   expect(heading(blocked(4400, '1.50'), blocked(4450, '1.51'), learned)).toContain('T1-50')
   expect(heading(blocked(4450, '1.51'), learned)).toBe('n1 has crashed')
+})
+
+test('what follows from a fault takes the heading from it, but not from a transaction in doubt', () => {
+  const silent = (ms: number) =>
+    noted(ms, 'n1', { kind: 'detector-silent', peer: 'n3', silenceUs: 500_000, phi: null })
+  expect(headingOf([crash, silent(4500)], ['n3'], 'membership')).toMatch(/^n1 suspects n3/)
+  expect(headingOf([silent(3900), crash], ['n3'], 'membership')).toBe('n3 has crashed')
+  const terminating = noted(4800, 'n2', { kind: 'terminating', txid: '1.9', suspect: 'n3' })
+  expect(headingOf([crash, terminating], ['n3'], 'three-phase-commit')).toContain('T1-9')
+  const blocked = noted(4100, 'n1', { kind: 'blocked', about: '1.8' })
+  expect(headingEvent([crash, blocked], [crash, blocked, terminating])).toBe(blocked)
+})
+
+test('a change of role is explained only by a note of the same step', () => {
+  const preempted = (ms: number, node: string) => noted(ms, node, { kind: 'preempted' })
+  const causeAfter = (before: TraceEvent) => causeOfRole(stepDown, [before, stepDown])
+  expect(causeAfter(preempted(4299.9, 'n1'))).toEqual(preempted(4299.9, 'n1'))
+  expect([preempted(4200, 'n1'), preempted(4299.9, 'n2'), crash].map(causeAfter)).toEqual([null, null, null])
 })
 
 test('a calm Paxos cluster names the oldest decree that is being proposed, or else counts the learned ones', () => {

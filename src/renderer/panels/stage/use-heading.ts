@@ -2,7 +2,12 @@
 import { computed, type ComputedRef } from 'vue'
 import type { Focus } from '../../../core/diagram/bubbles.ts'
 import { eventHeading, stateHeading, violationAt } from '../../../core/narrative/heading.ts'
-import { currentKeyEvents, headingEvent, isTrouble } from '../../../core/narrative/heading-events.ts'
+import {
+  causeOfRole,
+  currentKeyEvents,
+  headingEvent,
+  isTrouble,
+} from '../../../core/narrative/heading-events.ts'
 import { handlingOf, quotationOn, type Quotation, type Topic } from '../../../core/narrative/quotation.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 import type { CatalogueText } from '../../../core/text/catalogue-text.ts'
@@ -42,7 +47,7 @@ interface Subject {
   readonly objection?: string
   /** Without it, no node is quoted. */
   readonly topic?: Topic
-  /** It takes the place of a node's reason. */
+  /** It stands below the title unless a node is quoted. */
   readonly line?: string
 }
 
@@ -91,6 +96,12 @@ export function useHeading(): ComputedRef<Heading> {
     },
   )
 
+  const cause = computed(() => {
+    const noted = event.value && causeOfRole(event.value, workbench.feedEvents)
+    const text = noted && workbench.protocol?.explain(noted.note, noted.node)
+    return text ? localize(text) : ''
+  })
+
   const subject = computed((): Subject | null => {
     if (playhead.value === null) return null
     const { state, checks } = data.answer
@@ -135,6 +146,7 @@ export function useHeading(): ComputedRef<Heading> {
       switchSubject(shown) ?? {
         id: `event ${shown.seq}`,
         title: titleOf(eventHeading(shown, playhead.value)),
+        line: cause.value,
         topic,
       }
     )
