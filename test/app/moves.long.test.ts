@@ -93,3 +93,18 @@ test('An impossible move gets a message at its control, keys work from a list, a
   await expect(heading).toContainText('Your write x "<b>{a}</b>" was acknowledged')
   await expect(app.getByTestId('move').last()).toContainText('<b>{a}</b>')
 })
+
+test('All nodes crash at once and restart one by one, and Summary names the moves', async ({ app }) => {
+  const { user, leader, send, heading } = await quietRaft(app)
+  await send('write x 1', leader)
+  await expect(heading).toContainText('Your write x 1 was acknowledged')
+  await user.chooseFromNodeMenu(leader, 'faults.crashAll')
+  await expect(heading).toHaveText('All 5 nodes are down')
+  await user.chooseFromNodeMenu(leader, 'faults.restart')
+  await expect(user.crashedNodes).toHaveCount(4)
+  await user.openTab('summary')
+  await expect(app.locator('[data-row=requests]')).toBeVisible()
+  await app.until(() =>
+    expect(app.getByTestId('move').texts()).toEqual(['Traffic off', 'n5 times out', 'write x 1 to n5']),
+  )
+})

@@ -1,4 +1,5 @@
 import { expect, test } from './app.fixture.ts'
+import { axeViolations } from './axe.ts'
 import { t } from './screen-text.ts'
 import { Workbench } from './workbench.ts'
 
@@ -19,6 +20,7 @@ test('The row of controls slows, pauses, steps, quietens and grows a live sandbo
   const overflowPx = await row.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)
   expect([(await row.boundingBox())!.height, overflowPx], 'the controls fit in one row').toEqual([44, 0])
   await expect(app.getByTestId('reason')).toHaveText(/^n\d:/)
+  expect(await axeViolations(app)).toEqual([])
   await row.getByLabel(t('steer.pauseWhen')).selectOption('')
   const pausedAt = await bench.seconds()
   await bench.button('bench.step').click()

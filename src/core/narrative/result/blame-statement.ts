@@ -103,14 +103,21 @@ export function blameStatement<R>(
 const hasActed = ({ action, matches }: InterventionReport): boolean =>
   matches !== 0 && !isWorkloadChange(action)
 
-/** Names the only intervention that acted on the cluster, or else counts all. A name could give away a lab's secret bug. */
+const namedMovesMax = 3
+
+/**
+ * Names the only intervention that acted on the cluster, or a sandbox's few, or else counts all.
+ * A name could give away a lab's secret bug.
+ */
 function interventionSentences({
   experiment,
   measures: { interventions = [] },
 }: MeasuredRun): CatalogueText[] {
   const acting = interventions.filter(hasActed)
-  if (acting.length === 1 && experiment.secret === undefined)
-    return [interventionResult(acting[0]!, experiment.protocol)]
+  // Only a sandbox repeats its final reads.
+  const namedMax = experiment.workload.finalReadRetries === undefined ? 1 : namedMovesMax
+  if (acting.length > 0 && acting.length <= namedMax && experiment.secret === undefined)
+    return acting.map((one) => interventionResult(one, experiment.protocol))
   return interventions.length === 0 ? [] : [textFor('why.interventions', { count: interventions.length })]
 }
 

@@ -51,6 +51,10 @@ export function useNodeActions(nodeOf: () => NodeId): ComputedRef<NodeActions> {
     disabledReason: string | null = null,
   ): NodeAction => createAction(label, () => faults.inject(fault), disabledReason)
 
+  /** Each node gets a fault of its own, so that they can be restarted one by one. */
+  const crashAll = (): Promise<unknown> =>
+    Promise.all(workbench.nodes.filter(({ up }) => up).map(({ node }) => faults.toggle('crash', node)))
+
   function moreActions(target: NodeId): readonly NodeAction[] {
     const all: readonly [string, FaultAction][] = [
       [t('faults.deafen'), { kind: 'partition', shape: 'one-way', target }],
@@ -65,6 +69,7 @@ export function useNodeActions(nodeOf: () => NodeId): ComputedRef<NodeActions> {
     return [
       ...(workbench.protocol?.external === undefined ? [{ ...timeOut, shortcut: nodeKeys.timeOut }] : []),
       ...all.filter(([, { kind }]) => allows(kind)).map(([label, fault]) => injectAction(label, fault)),
+      createAction(t('faults.crashAll'), crashAll, reasonIfPast() ?? reasonIfDown()),
     ]
   }
 

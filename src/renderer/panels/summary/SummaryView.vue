@@ -27,6 +27,8 @@ import { useDeadlines } from '../../stores/library/deadlines.ts'
 import { verdictState } from '../../kit/verdict-state.ts'
 import { useQuery } from '../../stores/host/use-query.ts'
 import ReadFailure from '../../kit/ReadFailure.vue'
+import { wasSandbox } from '../../../core/experiment/sandbox.ts'
+import { isOwnRequest } from '../../../core/model/intervention.ts'
 
 const workbench = useWorkbench()
 const summaryStore = useRunSummary()
@@ -109,8 +111,14 @@ const answersPx = 190
 const chartHeightMin = 470
 /** From this height on, the curves keep their large figures, even if the chart then needs more than its share. */
 const largeLegendPx = 560
+/** A preset's scripted interventions are not the user's moves, and keep their one bar. */
+const curves = computed(() => {
+  const { experiment } = workbench
+  const hasMoves = wasSandbox(experiment) || experiment.deeds?.some(isOwnRequest)
+  return hasMoves ? (['moves', ...curveRows] as const) : curveRows
+})
 const chartOptions = computed(() => ({
-  rows: [...(stepView()?.curves ?? curveRows), 'requests', 'nodes'] as const,
+  rows: [...(stepView()?.curves ?? curves.value), 'requests', 'nodes'] as const,
   ...(pageHeight.value >= largeLegendPx && { isCompact: false }),
   markers: pictures.value.map(({ eventUs }) => eventUs),
   height: Math.round(
