@@ -37,8 +37,6 @@ test("A lab's run is checked, its report is saved as PDF, and its progress is st
   home,
   desktopIfAny,
 }) => {
-  // A panel of the lab sometimes resizes twice in one frame. Chromium then reports the second size a frame later.
-  program.allowError(/ResizeObserver loop completed with undelivered notifications/)
   const { app, quit } = await openWindow()
   const bench = new Workbench(app)
   await bench.open('app.labs')

@@ -50,6 +50,8 @@ const rows = useVirtualizer(
     getScrollElement: () => list.value,
     estimateSize: () => rowPx,
     overscan: 12,
+    // A line that wraps can give the list a scroll bar, and so resize it. Within the observer's callback, that is an error.
+    useAnimationFrameWithResizeObserver: true,
     // What follows the line at the playhead, such as the reaction to a fault, is in view too.
     scrollPaddingEnd: 4 * rowPx,
     getItemKey: (index: number) => keyOf(items.value[index]),
