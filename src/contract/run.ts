@@ -68,6 +68,8 @@ export type RunOrigin =
       readonly parentId: string
       readonly atUs: number
       readonly difference: BranchDifference
+      /** It went on live or on the workbench. `difference` then lacks the user's moves. */
+      readonly isContinued?: true
       /**
        * The branch's fault schedule from `atUs` on. Present when `difference` omits it because the parent's schedule is
        * unavailable.
@@ -125,6 +127,8 @@ export interface MessageQuery {
   readonly timestamps?: boolean
   /** Adds each message in its sender's words. */
   readonly words?: boolean
+  /** Narrows the answer to the messages that were in flight just after this event. */
+  readonly afterSeq?: number
 }
 
 /** The state of all nodes of a fully recorded run at one time, reconstructed by replay. */

@@ -118,8 +118,16 @@ test.for(
     expect(await api['runs.moves'](first.runId)).toEqual(moves)
     await lab.finishAfter(atUs)
     expect((await api['runs.family'](second.runId)).branches).toMatchObject([
-      { id: first.runId, of: parent.record.id },
-      { id: second.runId, of: first.runId },
+      {
+        id: first.runId,
+        of: parent.record.id,
+        difference: {
+          added: [{ target: 'n2' }, { target: 'n3' }],
+          healed: [{ target: 'n2' }],
+          deeds: [{ kind: 'intercept' }],
+        },
+      },
+      { id: second.runId, of: first.runId, difference: { added: [], healed: [], deeds: [] } },
     ])
 
     await lab.continue(first.runId, { atUs: 0 }, { atEnd: true })

@@ -47,4 +47,5 @@ export const messageQuery = record({
   node: v.nullable(text(40, 1)),
   timestamps: v.exactOptional(flag()),
   words: v.exactOptional(flag()),
+  afterSeq: v.exactOptional(wholeNumber(0, Number.MAX_SAFE_INTEGER)),
 })

@@ -20,7 +20,10 @@ export function messageMarks(file: WrittenRun, query: MessageQuery): MessageSamp
   return query.timestamps === true ? { ...result, sample: withTimestamps(file, result.sample) } : result
 }
 
-function marksWithin(file: WrittenRun, { fromUs, untilUs, countMax, words }: MessageQuery): MessageSample {
+function marksWithin(
+  file: WrittenRun,
+  { fromUs, untilUs, countMax, words, afterSeq }: MessageQuery,
+): MessageSample {
   const speaker = words === true ? findProtocolInfo(file.record.experiment) : null
   const margin = { node: null, countMax: marginEvents }
   const within = readWindow(file, { fromUs, untilUs, node: null, countMax: Infinity }, null)
@@ -34,13 +37,24 @@ function marksWithin(file: WrittenRun, { fromUs, untilUs, countMax, words }: Mes
   ]
   // If the events were sampled, a message's end may have been skipped.
   const isComplete = within.events.length === within.of
-  const marks = sentMessages(events, file).filter(
-    ({ sent, endUs }) => sent.timeUs <= untilUs && (endUs === null ? isComplete : endUs >= fromUs),
-  )
+  const marks = (
+    afterSeq === undefined ? sentMessages(events, file) : inFlightAfter(afterSeq, events, file)
+  ).filter(({ sent, endUs }) => sent.timeUs <= untilUs && (endUs === null ? isComplete : endUs >= fromUs))
   return {
     sample: downsample(marks, countMax).map(({ sent, ...end }) => messageMark(sent, end, speaker)),
     of: isComplete ? marks.length : Math.round((marks.length * within.of) / within.events.length),
   }
+}
+
+/** The next event may be a move that ends a message at once, so only a later end is told. */
+function inFlightAfter(seq: number, events: readonly TraceEvent[], file: WrittenRun): SentMessage[] {
+  const open = sentMessages(
+    events.filter((event) => event.seq <= seq),
+    file,
+  ).filter(({ fate }) => fate === null)
+  const nextUs = file.events(seq, 1)[0]?.timeUs ?? Infinity
+  const later = sentMessages(events, file).filter(({ endUs }) => (endUs ?? 0) > nextUs)
+  return open.map((message) => later.find(({ sent }) => sent === message.sent) ?? message)
 }
 
 /** A node's latest messages in both directions, newest first, with their status at the end of the span. */

@@ -9,6 +9,8 @@ import type { RunRecord } from '../recording/recorded-run.ts'
 import { openRunFile } from '../recording/run-file.ts'
 import { branchesOf, type BranchNote } from './branch-notes.ts'
 import { replayableExperiment } from './replay-setup.ts'
+import { ownMoves } from '../../core/debug/branch/moves.ts'
+import { scheduleEventsOf } from './run-moves.ts'
 
 /**
  * Reads the tree from the run's oldest available ancestor, which records all its descendants. `pathOf` returns null
@@ -32,13 +34,19 @@ function outcomeOf(run: RunRecord): Pick<RunBranch, 'answer' | 'data'> {
   return { answer: overallAnswer(run.verdicts), data: dataAnswer({ ...run, narratedEvents: [] }).state }
 }
 
-/** A note has only the answer of the checks, which can hold although data is lost. */
+/** A note lacks the user's moves. It has only the answer of the checks, which can hold although data is lost. */
 function withOutcome(branch: Omit<RunBranch, 'isKept'>, path: string | null): RunBranch {
   if (path === null) return { ...branch, isKept: false }
   try {
     const file = openRunFile(path, 'trusting')
-    file.close()
-    return { ...branch, ...outcomeOf(file.record), isKept: true }
+    try {
+      const difference = file.record.manual
+        ? ownMoves(file.record, scheduleEventsOf(file))
+        : branch.difference
+      return { ...branch, difference, ...outcomeOf(file.record), isKept: true }
+    } finally {
+      file.close()
+    }
   } catch (error) {
     if (!(error instanceof UserError)) throw error
     return { ...branch, data: 'unknown', isKept: true }

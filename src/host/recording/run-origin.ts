@@ -1,18 +1,17 @@
 /** The relation of a branched or shrunk run to its parent. */
 import type { RunOrigin } from '../../contract/run.ts'
-import { branchDifference, type RunParent } from '../../core/debug/branch/branch.ts'
-import type { Experiment } from '../../core/experiment/experiment.ts'
+import { branchDifference } from '../../core/debug/branch/branch.ts'
+import type { ManualRun } from '../../core/debug/branch/moves.ts'
+import { driverCapabilities, type Experiment } from '../../core/experiment/experiment.ts'
 import { sizeOf, type ShrunkFrom } from '../../core/debug/shrink/shrink.ts'
 
-interface DerivedRun {
-  readonly experiment: Experiment
-  readonly parent?: RunParent
+interface DerivedRun extends ManualRun {
   readonly shrunk?: ShrunkFrom
 }
 
 /** A run's origin as far as its own file records it; null if it was not derived from another run. */
 export function originOf(
-  { experiment, parent, shrunk }: DerivedRun,
+  { experiment, parent, shrunk, manual }: DerivedRun,
   operationCount: number,
 ): RunOrigin | null {
   if (parent !== undefined) {
@@ -23,6 +22,9 @@ export function originOf(
       parentId: parent.id,
       atUs: parent.atUs,
       difference,
+      ...((manual !== undefined || !driverCapabilities[experiment.driver].hasVirtualTime) && {
+        isContinued: true,
+      }),
       ...(schedule && { schedule }),
     }
   }

@@ -4,7 +4,7 @@ import { type Experiment, driverCapabilities } from '../../experiment/experiment
 import { addedNodesOf, initialNodesOf } from '../../model/intervention.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { type RunMoment, driverAt } from '../replay/segment.ts'
-import { type RunParent, segmentsOf } from './branch.ts'
+import { type BranchDifference, type RunParent, segmentsOf } from './branch.ts'
 import { faultEventsOf, interventionEventsOf } from './schedule-events.ts'
 
 /** Tells the user's moves from the schedule. A run's experiment has both. */
@@ -54,6 +54,25 @@ export function movesAmong(run: ManualRun, events: readonly TraceEvent[]): Manua
       driverCapabilities[driverAt({ driver, segments: segmentsOf(run.parent) }, event)]
     return { event, before: { atUs: event.timeUs - (hasVirtualTime ? 1 : 0), seq: event.seq - 1 } }
   })
+}
+
+/** The moves that were made since the run was continued. */
+export function ownMoves(run: ManualRun, events: readonly TraceEvent[]): BranchDifference {
+  const inheritedSeq = segmentsOf(run.parent).at(-1)?.untilSeq ?? 0
+  const moves = movesAmong(run, events).flatMap(({ event }) => (event.seq > inheritedSeq ? event : []))
+  const { faults, deeds = [] } = withExplicitFaults(run.experiment)
+  const faultsWith = (kind: 'injected' | 'healed'): BranchDifference['added'] =>
+    [...faultEventsOf(faults, events)].flatMap(([fault, { fault: id }]) =>
+      moves.some((event) => event.kind === kind && event.fault === id) ? fault : [],
+    )
+  return {
+    added: faultsWith('injected'),
+    leftOut: [],
+    healed: faultsWith('healed'),
+    deeds: [...interventionEventsOf(deeds, events)].flatMap(([deed, event]) =>
+      moves.includes(event) ? deed : [],
+    ),
+  }
 }
 
 /** The run without the moves after the event `seq`. `events` are those of the whole run. */
