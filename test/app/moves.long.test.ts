@@ -1,38 +1,7 @@
-import { sandboxOf, textbookCluster } from '../../src/core/experiment/sandbox.ts'
 import { t } from '../e2e/screen-text.ts'
-import { test, type App } from './harness/app.ts'
+import { test } from './harness/app.ts'
 import { expect } from './harness/expect.ts'
-import { User } from './user.ts'
-
-/** A simulated Raft sandbox without traffic, as in the web edition. */
-async function quietRaft(app: App) {
-  const user = new User(app)
-  const cluster = { ...sandboxOf(textbookCluster('raft')), name: 'Moves', driver: 'simulated' } as const
-  // The leader is no client's home node.
-  const deeds = [
-    { kind: 'traffic', ratePerSecond: 0, atMs: 0 },
-    { kind: 'fire', node: 'n5', timer: 'election', atMs: 50 },
-  ] as const
-  await app.host.request('session.start', { ...cluster, deeds }, 1)
-  await user.button('app.workbench').click()
-  await user.openTab('cluster')
-  const leader = await user.leaderId()
-  await user.runFor(0.3)
-  async function send(request: string, node: string): Promise<void> {
-    await user.field('clients.askIdle').fill(request)
-    await user.field('steer.toHint').selectOption(node)
-    await user.button('clients.send').click()
-  }
-  const timeOut = (node: string) => app.getByRole('button', { name: `${t('steer.timeOut')} ${node}` }).click()
-  return {
-    user,
-    leader,
-    follower: 'n3',
-    send,
-    timeOut,
-    heading: app.getByTestId('heading'),
-  }
-}
+import { quietRaft } from './quiet-raft.ts'
 
 test('A replaced leader gives a stale read once rule 11 is off, and the whole screen says so', async ({
   app,

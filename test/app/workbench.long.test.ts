@@ -277,9 +277,6 @@ test('A link to a lost write opens the run at the linked time, where it can be b
   await expect(user.phase).toHaveText(t('bench.recorded'))
   await app.until(() => expect(user.seconds()).toBe(linkedSeconds))
   await expect(user.verdict).toHaveAttribute('data-answer', 'illegal')
-  await app.getByRole('radio', { name: t('stage.cluster') }).click()
-  await user.chooseFromNodeMenu('n3', 'faults.pause')
-  await expect(app.getByText(/^Branch at [\d.]+ s$/)).toBeVisible()
 })
 
 test.runIf(isSoak)(

@@ -14,20 +14,20 @@ interface Cost {
 }
 
 /**
- * The page of the Raft sandbox, against that of the release that FAULTLINE_BASELINE names. Both must be built. The page
- * retains a minute of the run, so its heap is left to the longer `sandbox` benchmark.
+ * The page of the Raft sandbox, against that of the release that FAULTLINE_BASELINE names, at the same speed. Both must
+ * be built. The page retains a minute of the run, so its heap is left to the longer `sandbox` benchmark.
  */
 export async function sandboxPageBench(report: (figure: Figure) => void): Promise<void> {
   const baseline = process.env.FAULTLINE_BASELINE
   if (baseline === undefined)
-    return console.error('skipped: set FAULTLINE_BASELINE to a built checkout of 0.5.0')
+    return console.error('skipped: set FAULTLINE_BASELINE to a built checkout of 0.6.0')
   const browser = await chromium.launch(config.use?.launchOptions ?? {})
   try {
-    const released = await costOf(browser, baseline)
     for (const [name, speed] of [
-      ['10× slower', undefined],
+      ['10× slower', 0.1],
       ['real time', 1],
     ] as const) {
+      const released = await costOf(browser, baseline, speed)
       const { percent, lagMs } = await costOf(browser, undefined, speed)
       report({
         name: `CPU time of the page, ${name}`,
@@ -50,7 +50,7 @@ export async function sandboxPageBench(report: (figure: Figure) => void): Promis
 }
 
 /** Starts the sandbox from Home, as a user does. */
-async function costOf(browser: Browser, checkout?: string, speed?: number): Promise<Cost> {
+async function costOf(browser: Browser, checkout: string | undefined, speed: number): Promise<Cost> {
   const app = startApp(undefined, [], checkout)
   const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, locale: 'en' })
   try {
@@ -62,7 +62,7 @@ async function costOf(browser: Browser, checkout?: string, speed?: number): Prom
       .first()
       .click()
     await page.locator('[data-node][data-look=leader]').first().waitFor()
-    if (speed !== undefined) await callApi(address, 'session.setSpeed', [speed])
+    await callApi(address, 'session.setSpeed', [speed])
     const devTools = await page.context().newCDPSession(page)
     await devTools.send('Performance.enable', { timeDomain: 'threadTicks' })
     const taskSeconds = async (): Promise<number> =>

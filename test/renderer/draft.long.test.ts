@@ -117,7 +117,7 @@ describe('The draft', () => {
     await start()
     await control.run()
     await endRun()
-    expect(useWorkbench().report).not.toBeNull()
+    expect(useWorkbench().isInProgress).toBe(true)
     await enter('Nodes', '3')
     expect(useWorkbench()).toMatchObject({ hasRun: false, ids: ['n1', 'n2', 'n3'] })
   })

@@ -65,11 +65,11 @@ test('a drag can partition etcd members but not cut one link, and explains why',
 
 test('a finished etcd run offers no branch or re-run, and explains why', async () => {
   showExternal('done')
-  expect(mounted(NodeActions, { node: 'n1' }).text()).toContain('cannot be replayed, branched')
+  expect(mounted(NodeActions, { node: 'n1' }).text()).toContain('cannot be replayed, continued')
   const item = await openDebugMenu()
-  for (const id of ['branch', 'explore', 'rerun']) {
+  for (const id of ['explore', 'rerun']) {
     expect(item(id).attributes('aria-disabled')).toBe('true')
-    expect(item(id).text()).toContain('cannot be replayed, branched')
+    expect(item(id).text()).toContain('cannot be replayed, continued')
   }
 })
 

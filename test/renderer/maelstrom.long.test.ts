@@ -210,14 +210,11 @@ describe('A run of a Maelstrom program', () => {
       disabledReason?.includes('real processes'),
     )
     expect(disabled.map(({ id }) => id)).toEqual([
-      'branch',
       'shrink',
       'explore',
       'pointOfNoReturn',
       'withoutBug',
       'rerun',
-      'stepwise',
-      'keepRunning',
     ])
   })
 

@@ -97,7 +97,7 @@ test('while paused, pending timers and messages are listed soonest first, and a 
   expect(app.calls.some(({ channel }) => channel === 'session.step')).toBe(true)
 })
 
-test('in a recorded run a message shows its causes, and dropping it creates a branch', async () => {
+test('in a recorded run a message shows its causes', async () => {
   const sent = { kind: 'sent', id: 7, from: 'n3', to: 'n2', message: { type: 'VoteResponse' } } as const
   const [cause, event, effect] = trace(
     { kind: 'delivered', id: 5, from: 'n2', to: 'n3', atMs: 989 },
@@ -105,11 +105,10 @@ test('in a recorded run a message shows its causes, and dropping it creates a br
     { kind: 'started', node: 'n2', incarnation: 1, atMs: 1_010 },
   )
   const arrived = { ...vote, fate: 'delivered' } as const
-  const app = installApp(
+  installApp(
     fakeApp({
       'runs.open': () => Promise.resolve(runDetail()),
       'runs.window': () => Promise.resolve({ before: { nodes: [], faults: [] }, events: [], of: 0 }),
-      'runs.branch': () => Promise.resolve(runDetail().summary),
       'runs.messages': () => Promise.resolve({ sample: [arrived], of: 1 }),
       'runs.causes': () =>
         Promise.resolve({
@@ -127,18 +126,6 @@ test('in a recorded run a message shows its causes, and dropping it creates a br
   await flushPromises()
   expect(side.text()).toContain('n3 receives RequestVote from n2')
   expect(side.text()).toContain('n2 starts')
-  await side
-    .findAll('button')
-    .find((button) => button.text() === 'Drop')!
-    .trigger('click')
-  await flushPromises()
-  const branch = app.calls.find(({ channel }) => channel === 'runs.branch')!
-  // The playhead was at the end, so the branch starts while the message is in flight.
-  expect(branch.parameters).toEqual([
-    'run-1',
-    1_000_000,
-    { messages: [{ message: pattern, how: { kind: 'drop' } }] },
-  ])
 })
 
 test('the heading describes the event of a single step', async () => {

@@ -10,10 +10,9 @@ import { useNavigation } from '../../src/renderer/stores/ui/navigation.ts'
 import { useWorkbench } from '../../src/renderer/stores/run/workbench.ts'
 import { useReplay } from '../../src/renderer/stores/run/replay.ts'
 import { useSelection } from '../../src/renderer/stores/run/selection.ts'
-import { useFaults } from '../../src/renderer/stores/actions/use-faults.ts'
 import { useSession } from '../../src/renderer/stores/run/session.ts'
 import { fakeApp, type FakeApp } from './fake-app.ts'
-import { inSetup, mounted, installApp } from './mounted.ts'
+import { mounted, installApp } from './mounted.ts'
 import { experiment, frame, nodeFrame, runDetail, state, trace } from './samples.ts'
 
 const played = { node: 'n1', up: true, paused: false, incarnation: 1, role: null }
@@ -72,24 +71,5 @@ test('Clicking a past fault of a run in progress moves the playhead to it', asyn
   const schedule = mounted(PastFaults)
   await schedule.find('button.over').trigger('click')
   expect(useWorkbench().nowUs).toBe(4_000_000)
-  expect(useWorkbench().report).not.toBeNull()
-})
-
-test("A fault injected in a run's past creates a branch that keeps the later scheduled faults", async () => {
-  const app = installApp(appWith('full'))
-  const replay = useReplay()
-  await replay.open('run-1')
-  replay.seek(3_000_000)
-  const faults = inSetup(useFaults)
-  expect(faults.canInject.value).toBe(true)
-  await faults.toggle('crash', 'n2')
-  const later = experiment().faults.filter(({ atMs }) => atMs >= 3_000)
-  const crash = { kind: 'crash', target: 'n2', atMs: 3_000, untilMs: null }
-  expect(app.calls).toContainEqual({
-    channel: 'runs.branch',
-    parameters: ['run-1', 3_000_000, { faults: [...later, crash] }],
-  })
-  expect([replay.detail?.summary.id, replay.timeUs, replay.isPlaying]).toEqual(['run-1', 3_000_000, false])
-  replay.seek(Infinity)
-  expect(faults.canInject.value).toBe(false)
+  expect(useWorkbench().isInProgress).toBe(true)
 })

@@ -5,7 +5,6 @@ import type { Experiment } from '../../src/core/experiment/experiment.ts'
 import { useDraft } from '../../src/renderer/stores/experiment/draft.ts'
 import { useEditor } from '../../src/renderer/stores/run/editor.ts'
 import { useWitness } from '../../src/renderer/stores/run/use-witness.ts'
-import { useNavigation } from '../../src/renderer/stores/ui/navigation.ts'
 import { useNotices } from '../../src/renderer/stores/ui/notices.ts'
 import NodeActions from '../../src/renderer/panels/faults/NodeActions.vue'
 import { useOperations } from '../../src/renderer/stores/run/operations.ts'
@@ -16,7 +15,6 @@ import { useTimeView } from '../../src/renderer/stores/run/time-view.ts'
 import { useLimitNotice } from '../../src/renderer/app/use-limit-notice.ts'
 import EditorLock from '../../src/renderer/panels/experiment/EditorLock.vue'
 import { useSandbox } from '../../src/renderer/stores/actions/use-sandbox.ts'
-import { openDebugMenu } from './debug-menu.ts'
 import { fakeApp } from './fake-app.ts'
 import { inSetup, mounted, installApp } from './mounted.ts'
 import { experiment, frame, nodeFrame, state, trace, verdict } from './samples.ts'
@@ -28,35 +26,6 @@ async function runTo(seconds: number, running: Experiment = sandbox): Promise<vo
   useSession().handleFrames(frame({ state: state({ experiment: running, nowUs: seconds * second }) }))
   await flushPromises()
 }
-
-test('Keep running starts the same cluster live, without its scheduled faults and leaves the draft alone', async () => {
-  const app = installApp(
-    fakeApp({
-      'session.start': (requested) => Promise.resolve(state({ runId: 'run-2', experiment: requested })),
-    }),
-  )
-  const links = { kind: 'delay', links: 'all', meanMs: 20, jitterMs: 0, atMs: 0, untilMs: null } as const
-  const crash = { kind: 'crash', target: 'n1', atMs: 1_000, untilMs: null } as const
-  const preset = experiment({ driver: 'simulated', nodes: 7, faults: [links, crash] })
-  useNavigation().go({ view: 'workbench' })
-  useSession().handleFrames(frame({ state: state({ phase: 'done', experiment: preset }) }))
-  const draft = useDraft().userDraft
-  await (await openDebugMenu())('keepRunning').trigger('click')
-  await flushPromises()
-  const started = app.calls.find(({ channel }) => channel === 'session.start')!
-  expect(started.parameters).toEqual([
-    {
-      ...preset,
-      format: 3,
-      driver: 'live',
-      faults: [links],
-      workload: { ...preset.workload, finalReadRetries: 5 },
-      durationSeconds: 3_600,
-    },
-    0.1,
-  ])
-  expect(useDraft().userDraft).toBe(draft)
-})
 
 test('starting another run waits until the sandbox has been saved', async () => {
   const app = installApp(
@@ -353,6 +322,6 @@ describe('The actions of a node', () => {
     useSession().handleFrames(frame({ state: state({ phase: 'done' }) }))
     const actions = mounted(NodeActions, { node: 'n2' })
     expect(actions.findAll('button:disabled')).toHaveLength(3)
-    expect(actions.text()).toContain('The run has ended. Click an earlier moment')
+    expect(actions.text()).toContain('The run has ended. Click Continue, or an earlier moment')
   })
 })

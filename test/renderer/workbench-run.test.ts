@@ -47,7 +47,7 @@ function openWorkbench(loaded = Promise.resolve()) {
         notes: '',
       }),
       'runs.window': () => loaded.then(() => ({ before: { nodes: [], faults: [] }, events: [], of: 0 })),
-      'runs.branch': async () => summary({ id: 'branch' }),
+      'runs.branch': async () => ({ ...summary(), session: state({ runId: 'branch' }) }),
       'runs.moment': vi.fn().mockResolvedValue({ atUs: 5_000_000 }),
       'runs.keep': async () => undefined,
       'runs.delete': async () => undefined,
@@ -73,7 +73,7 @@ function openWorkbench(loaded = Promise.resolve()) {
 }
 
 describe('A tab without a run', () => {
-  test('plays the simulation of the draft, which is saved only by a branch, and Set up records nothing', async () => {
+  test('plays the simulation of the draft, which is saved only when it is continued, and Set up records nothing', async () => {
     const { sent, complete } = openWorkbench()
     useDraft().set({ nodes: 3 })
     await flushPromises()
@@ -90,7 +90,7 @@ describe('A tab without a run', () => {
 
     await inSetup(useFaults).inject({ kind: 'crash', target: 'n1' })
     expect(sent('runs.keep')).toEqual(['simulation-1'])
-    expect([useWorkbench().runId, useReplay().isPlaying]).toEqual(['branch', true])
+    expect(useWorkbench().runId).toBe('branch')
   })
 
   test('stays empty after Cancel, without an error, until the user tries again', async () => {
@@ -153,7 +153,7 @@ test('The main button runs a simulated draft live and finishes it, and the saved
   expect(sent('session.finish')).toHaveLength(1)
   useSession().handleFrames(frame({ state: state({ runId: 'live', phase: 'done' }) }))
   await flushPromises()
-  expect(objectPick(useWorkbench(), ['report', 'runId'])).toEqual({ report: null, runId: 'live' })
+  expect(objectPick(useWorkbench(), ['isSaved', 'runId'])).toEqual({ isSaved: true, runId: 'live' })
   expect([useSession().state, button.text()]).toEqual([null, 'Run live'])
 
   await useRuns().remove('live')
@@ -264,7 +264,7 @@ test('A run that a program starts replaces the one that has just finished', asyn
   openWorkbench()
   useSession().handleFrames(frame({ state: state({ runId: 'first', phase: 'done' }) }))
   await flushPromises()
-  expect(objectPick(useWorkbench(), ['report', 'runId'])).toEqual({ report: null, runId: 'first' })
+  expect(objectPick(useWorkbench(), ['isSaved', 'runId'])).toEqual({ isSaved: true, runId: 'first' })
   useSession().handleFrames(frame({ state: state({ runId: 'second', phase: 'running' }) }))
   await flushPromises()
   expect(objectPick(useWorkbench(), ['isInProgress', 'runId'])).toEqual({

@@ -169,7 +169,7 @@ test('while a run is paused, in-flight messages can be dropped, held, duplicated
   await cluster.act({ kind: 'handle', message: dropped!.id, how: { kind: 'drop' } })
   await expect(
     cluster.act({ kind: 'handle', message: dropped!.id, how: { kind: 'deliver' } }),
-  ).rejects.toThrow(`The intervention had no effect: message ${dropped!.id} is not in flight.`)
+  ).rejects.toThrow(`The move had no effect: message ${dropped!.id} is not in flight.`)
   await cluster.act({ kind: 'handle', message: held!.id, how: { kind: 'hold' } })
   await cluster.act({ kind: 'handle', message: doubled!.id, how: { kind: 'double', afterMs: 1 } })
   const how = { kind: 'edit', members: { term: 0 } } as const
@@ -233,10 +233,10 @@ test('firing a missing timer or commanding a crashed node is rejected with the r
   const [node] = await followers()
   const { cluster } = trial
   await expect(cluster.act({ kind: 'fire', node, timer: 'repair' })).rejects.toThrow(
-    `The intervention had no effect: ${node} has no pending timer "repair"; pending timers: election.`,
+    `The move had no effect: ${node} has no pending timer "repair"; pending timers: election.`,
   )
   await cluster.inject({ kind: 'crash', target: node, atMs: 0, untilMs: null })
   await expect(cluster.act({ kind: 'administer', node, command: { kind: 'snapshot' } })).rejects.toThrow(
-    `The intervention had no effect: ${node} is down and cannot receive a command.`,
+    `The move had no effect: ${node} is down and cannot receive a command.`,
   )
 })

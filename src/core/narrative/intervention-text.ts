@@ -16,7 +16,7 @@ export function interventionTexts(
   return hadNoEffect ? [action, textFor('deed.vain')] : [action]
 }
 
-/** "Intervention: each of the next 3 Commit messages to n3 is dropped (3 matches)" */
+/** "Move: each of the next 3 Commit messages to n3 is dropped (3 matches)" */
 export function interventionResult(
   { action, matches }: InterventionReport,
   protocol?: string,

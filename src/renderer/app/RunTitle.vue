@@ -5,8 +5,7 @@ import { isOpenEnded } from '../../core/experiment/sandbox.ts'
 import { isBaseLatency } from '../../core/fault/base-latency.ts'
 import { useBranchTree } from '../stores/run/branch-tree.ts'
 import { useBranchLabels } from '../stores/run/use-branch-labels.ts'
-import { localize, t } from '../kit/text.ts'
-import { secondsText } from '../kit/time-text.ts'
+import { localize, localizeAll, t } from '../kit/text.ts'
 import { useOriginText } from '../stores/run/use-origin-text.ts'
 import { useRunLabels } from '../stores/library/use-run-labels.ts'
 import { useRunTitle } from '../stores/library/use-run-title.ts'
@@ -24,6 +23,7 @@ import { useSelection } from '../stores/run/selection.ts'
 import { useSession } from '../stores/run/session.ts'
 import { isCodeCounterexample, useStageView } from '../stores/run/stage-views.ts'
 import { useNavigation } from '../stores/ui/navigation.ts'
+import { simulatedPartLabels } from '../../core/report/document.ts'
 
 /** The experiment's name, the origin, phase and labels of its run, the tabs, and the main actions. */
 const workbench = useWorkbench()
@@ -40,7 +40,7 @@ const subtitle = computed(() => {
   const { nodes, driver, faults } = workbench.experiment
   const links = faults.filter(isBaseLatency).map(({ meanMs }) => t('bench.links', { count: meanMs }))
   const isUnnamedSandbox =
-    workbench.report !== null &&
+    workbench.isInProgress &&
     navigation.runAccess !== 'guided' &&
     isOpenEnded(workbench.experiment) &&
     !name.value.toLowerCase().includes(t('bench.sandbox').toLowerCase())
@@ -64,22 +64,20 @@ const { describeChange } = useBranchLabels()
 const originText = useOriginText()
 /** The origin of a branched or shrunk run; null if the run is not derived from another run. */
 const branch = computed(() => {
-  const origin = workbench.record?.summary.origin
+  const { origin } = workbench
   if (origin?.kind === 'shrunk') {
     // The author of a protocol has not seen the test's original run, with which the figures compare this one.
-    if (isCodeCounterexample(workbench.record))
+    if (isCodeCounterexample(replay.detail))
       return { label: t('bench.failedTest'), change: t('bench.nodes', { count: workbench.experiment.nodes }) }
     const { title: label, change } = originText(origin)
     return { label, change }
   }
-  if (origin?.kind === 'branch' && origin.atUs === 0 && originText(origin).change === '')
+  if (origin === undefined) return null
+  if (origin.atUs === 0 && !origin.isContinued && originText(origin).change === '')
     return { label: t('bench.rerun'), change: t('bench.rerunNote') }
-  const parent = workbench.record?.parent
-  if (parent === undefined) return null
-  const time = secondsText(parent.atUs)
   const treeNode = branchTree.tree?.branches.find(({ id }) => id === workbench.runId)
   return {
-    label: t('bench.branch', { time }),
+    label: originText(origin).title,
     change: treeNode === undefined ? '' : describeChange(treeNode.difference),
   }
 })
@@ -96,7 +94,11 @@ const labels = computed(() => {
     workbench.hasRun ? injectedKinds : scheduledKinds,
     workbench.measures,
   ).filter(({ kind }) => kind !== 'untested' && (kind !== 'slowed' || workbench.phase === 'done'))
-  return [...stop, ...others]
+  const parts = simulatedPartLabels(workbench).map(({ kind, details }) => ({
+    kind,
+    text: localizeAll(details),
+  }))
+  return [...stop, ...parts, ...others]
 })
 const isOnWorkbench = computed(() => navigation.runAccess === 'full')
 
@@ -112,7 +114,7 @@ function close(): void {
     <div class="title">
       <h1 class="name truncate" :title="name">{{ name }}</h1>
       <div class="facts">
-        <LagNote v-if="workbench.report !== null" />
+        <LagNote v-if="workbench.isInProgress" />
         <RunLabels :labels="labels" />
         <span
           v-if="branch !== null"

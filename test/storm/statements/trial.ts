@@ -97,7 +97,7 @@ export function mechanismOf({ lead, detail, rule }: WhyAnswer): string[] {
       ? Object.values(text.values).flatMap((part) => flattened(part as CatalogueText))
       : [text]
   const isAboutFaults =
-    /Caused |contribute|enough alone|fault disrupted|without any fault|No fault|The run has|^Intervention: |too little to tell|Re-runs|followed|unclear which|re-run/
+    /Caused |contribute|enough alone|fault disrupted|without any fault|No fault|The run has|^Move: |too little to tell|Re-runs|followed|unclear which|re-run/
   return [lead, ...(detail === null ? [] : flattened(detail))]
     .map((text) => formatText(text, 'en', { fullStop: true }))
     .filter((text) => rule !== null && !isAboutFaults.test(text))

@@ -201,13 +201,13 @@ test('an impossible intervention is rejected with the valid options and is not r
     }
   }
   expect(interventionError({ kind: 'handle', message: 999_999, how: { kind: 'drop' } })).toBe(
-    'The intervention had no effect: message 999999 is not in flight.',
+    'The move had no effect: message 999999 is not in flight.',
   )
   expect(interventionError({ kind: 'fire', node: 'n1', timer: 'lunch' })).toMatch(
     /^deed\.timer: "lunch" is not a timer of raft, expected one of election, /,
   )
   expect(interventionError({ kind: 'fire', node: 'n1', timer: 'repair' })).toMatch(
-    /^The intervention had no effect: n1 has no pending timer "repair"; pending timers: \w+/,
+    /^The move had no effect: n1 has no pending timer "repair"; pending timers: \w+/,
   )
   expect(interventionError({ kind: 'fire', node: 'n9', timer: 'election' })).toBe(
     'deed.node: "n9" does not exist, expected n1 to n3',

@@ -258,11 +258,11 @@ describe('Playback', () => {
 })
 
 test.each([
-  [{ mutant: null }, 'Intervention: the injected bug is removed', '干预：移除注入的缺陷'],
-  [{ mutant: 'mine' }, 'Intervention: the bug “mine” is injected', '干预：注入缺陷“mine”'],
+  [{ mutant: null }, 'Move: the injected bug is removed', '手动操作：移除注入的缺陷'],
+  [{ mutant: 'mine' }, 'Move: the bug “mine” is injected', '手动操作：注入缺陷“mine”'],
   [
     { config: { heartbeatMs: 20, preVote: false } },
-    'Intervention: “Heartbeat interval” is set to 20 ms on all nodes, “Pre-vote” is turned off for all nodes',
+    'Move: “Heartbeat interval” is set to 20 ms on all nodes, “Pre-vote” is turned off for all nodes',
     '设为 20 毫秒',
   ],
 ])('the change %j is described with the labels of the protocol', (change, english, chinese) => {
@@ -297,6 +297,6 @@ test.each([
       ? ({ kind: 'handle', message: selection.message, how: drop } as const)
       : ({ kind: 'intercept', next: selection.next, how: drop } as const)
   const [text] = narrate(event({ kind: 'intervened', deed: intervention }), noProtocolText)
-  expect(formatText(text!, 'en')).toBe(`Intervention: ${english} is dropped`)
-  expect(formatText(text!, 'zh-CN')).toBe(`干预：${chinese}被丢弃`)
+  expect(formatText(text!, 'en')).toBe(`Move: ${english} is dropped`)
+  expect(formatText(text!, 'zh-CN')).toBe(`手动操作：${chinese}被丢弃`)
 })

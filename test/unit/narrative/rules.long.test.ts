@@ -118,7 +118,7 @@ describe('the answer to "Why?"', () => {
     }
     const textWith = async (...times: number[]) =>
       (await whyOf({ protocol: 'two-phase-commit', deeds: times.map((atMs) => ({ ...delay, atMs })) })).text
-    expect(await textWith(1000)).toContain('Intervention: the next Prepare message to n2 is delayed')
+    expect(await textWith(1000)).toContain('Move: the next Prepare message to n2 is delayed')
     expect(await textWith(1000, 2000)).toContain('The run has 2 interventions.')
     const deeds = [1000, 2000].map((atMs) => ({ ...delay, atMs }))
     const sandbox = await whyOf({ protocol: 'two-phase-commit', deeds, workload: { finalReadRetries: 5 } })

@@ -512,7 +512,7 @@ describe('The two curves', () => {
 
   test('have no count of matches in the name of a traffic change', () => {
     const text = interventionResult({ atUs: 0, action: { kind: 'traffic', ratePerSecond: 0 }, matches: 1 })
-    expect(formatText(text, 'en')).toBe('Intervention: the traffic is turned off')
+    expect(formatText(text, 'en')).toBe('Move: the traffic is turned off')
   })
 
   test('end where measuring ends, with their values, and hatch the rest', () => {

@@ -14,6 +14,8 @@ import { useNavigation } from '../../stores/ui/navigation.ts'
 import type { Command } from './command.ts'
 import { useOnWorkbench } from '../../stores/actions/use-on-workbench.ts'
 import { useSaveExperiment } from '../../stores/actions/use-save-experiment.ts'
+import { useContinue } from '../../stores/actions/use-continue.ts'
+import { useContinueDisabledReason } from '../../stores/actions/use-injection-disabled-reason.ts'
 
 /** The commands that start, step and stop a run. */
 export function useRunCommands(): ComputedRef<readonly Command[]> {
@@ -24,6 +26,8 @@ export function useRunCommands(): ComputedRef<readonly Command[]> {
   const eventNavigation = useEventNavigation()
   const settings = useSettings()
   const onWorkbench = useOnWorkbench()
+  const { fromPlayhead } = useContinue()
+  const continueReason = useContinueDisabledReason()
   const notRunningReason = (): string => {
     if (!workbench.isInProgress) return t('command.whyNotRunning')
     return t(workbench.phase === 'starting' ? 'bench.whyStarting' : 'bench.whyStopping')
@@ -51,6 +55,13 @@ export function useRunCommands(): ComputedRef<readonly Command[]> {
       keys: '.',
       disabledReason: workbench.isPast || control.canStep.value ? null : t('command.whyNoStep'),
       run: onWorkbench(() => (workbench.isPast ? eventNavigation.go(1) : control.step())),
+    },
+    {
+      id: 'branch',
+      label: t('bench.goOn'),
+      description: t('bench.goOnHint'),
+      disabledReason: continueReason.value ?? (workbench.isPast ? null : t('command.whyNotPast')),
+      run: fromPlayhead,
     },
     {
       id: 'discard',

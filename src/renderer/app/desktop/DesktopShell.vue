@@ -74,7 +74,7 @@ watch(recentRuns, (recent) => apiClient().request('window.setRecentRuns', recent
 })
 // A run joins the library when it ends, or just before it is shown.
 watch(
-  [() => session.state?.phase === 'done', () => workbench.record?.summary.id],
+  [() => session.state?.phase === 'done', () => workbench.isSaved && workbench.runId],
   () => notices.attempt(runs.load),
   { immediate: true },
 )

@@ -8,7 +8,7 @@ import { useWorkbench } from '../../stores/run/workbench.ts'
 const workbench = useWorkbench()
 
 const origin = computed(() => {
-  const origin = workbench.record?.summary.origin
+  const { origin } = workbench
   return origin?.kind === 'shrunk' ? origin : null
 })
 const rows = computed(() => {

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Opens the fault form for the shown run. The fault is injected now or, in the past of a run, creates a branch. */
+/** Opens the fault form for the shown run. The fault is injected at the playhead. */
 import { PopoverContent, PopoverPortal, PopoverRoot, PopoverTrigger } from 'reka-ui'
 import { ref, shallowRef, watch, watchPostEffect } from 'vue'
 import type { FaultAction } from '../../../core/model/fault.ts'
@@ -69,7 +69,7 @@ function submit({ target }: Event): void {
               }}
             </button>
             <p v-if="disabledReason || workbench.isPast" class="soft">
-              {{ disabledReason ?? t('faults.past') }}
+              {{ disabledReason ?? t('bench.goOnHint') }}
             </p>
           </div>
         </form>

@@ -44,7 +44,7 @@ watch(
 )
 const note = computed(() => {
   if (!controls.canAct.value || controls.mark.value === null) return controls.disabledReason.value ?? ''
-  if (workbench.isPast) return t(workbench.isInProgress ? 'message.stopsAndBranches' : 'message.branches')
+  if (workbench.isPast) return t('bench.goOnHint')
   const { type, from, to } = controls.mark.value
   return controls.isInFlight.value ? '' : t('message.gone', { type, from, to })
 })

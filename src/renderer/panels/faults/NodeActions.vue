@@ -18,7 +18,7 @@ const actions = useNodeActions(() => node)
 const pending = usePendingFaults()
 const note = computed(() => {
   if (disabledReason.value !== null || !workbench.isPast) return disabledReason.value
-  return t(workbench.isInProgress ? 'message.stopsAndBranches' : 'message.branches')
+  return t('bench.goOnHint')
 })
 </script>
 

@@ -9,11 +9,11 @@ import { useNotices } from '../../stores/ui/notices.ts'
 import { nodeKeys } from '../../kit/shortcuts.ts'
 import { t } from '../../kit/text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
-import { useSession } from '../../stores/run/session.ts'
 import { useFaultLimit } from '../../stores/actions/use-fault-limit.ts'
 import { useMoves } from '../../stores/actions/use-moves.ts'
 import { useFaults } from '../../stores/actions/use-faults.ts'
 import { useInjectionDisabledReason } from '../../stores/actions/use-injection-disabled-reason.ts'
+import { useContinue } from '../../stores/actions/use-continue.ts'
 
 export interface NodeAction {
   readonly label: string
@@ -36,14 +36,14 @@ export interface NodeActions {
 
 export function useNodeActions(nodeOf: () => NodeId): ComputedRef<NodeActions> {
   const workbench = useWorkbench()
-  const session = useSession()
+  const { intervene } = useContinue()
   const notices = useNotices()
   const faults = useFaults()
   const moves = useMoves()
   const { allows } = useFaultLimit()
 
   const state = useNodeState(nodeOf)
-  const { hasFault, reasonIfDown, reasonIfPast, createAction } = state
+  const { hasFault, reasonIfDown, createAction } = state
   const main = useMainActions(state)
   const injectAction = (
     label: string,
@@ -94,13 +94,11 @@ export function useNodeActions(nodeOf: () => NodeId): ComputedRef<NodeActions> {
 
   function operatorCommands(target: NodeId): readonly NodeAction[] {
     const snapshot = (): Promise<void> =>
-      session
-        .intervene({ kind: 'administer', node: target, command: { kind: 'snapshot' } })
-        .catch(notices.showError)
+      intervene({ kind: 'administer', node: target, command: { kind: 'snapshot' } }).catch(notices.showError)
     const all: readonly [AdminCommand['kind'], NodeAction][] = [
       ['promote', injectAction(t('faults.promote'), { kind: 'promote', target }, reasonIfDown())],
       ['transferLeadership', injectAction(t('faults.handOver'), { kind: 'transfer-leadership', target })],
-      ['snapshot', createAction(t('faults.snapshot'), snapshot, reasonIfPast() ?? reasonIfDown())],
+      ['snapshot', createAction(t('faults.snapshot'), snapshot, reasonIfDown())],
     ]
     const ofAdapter = (workbench.experiment.system?.actions ?? []).map((name) =>
       injectAction(name, { kind: 'action', target, name }, reasonIfDown()),
@@ -149,7 +147,6 @@ interface NodeState {
   readonly isPaused: ComputedRef<boolean>
   readonly hasFault: (kind: FaultKind) => boolean
   readonly reasonIfDown: () => string | null
-  readonly reasonIfPast: () => string | null
   /** Creates an action. A reason that applies to the whole run takes precedence over the action's own. */
   readonly createAction: (label: string, run: () => unknown, disabledReason?: string | null) => NodeAction
 }
@@ -163,7 +160,6 @@ function useNodeState(nodeOf: () => NodeId): NodeState {
   const hasFault = (kind: FaultKind): boolean =>
     workbench.faults.some((fault) => fault.kind === kind && fault.targets.includes(nodeOf()))
   const reasonIfDown = (): string | null => (isDown.value ? t('bench.whyDown', { node: nodeOf() }) : null)
-  const reasonIfPast = (): string | null => (workbench.isPast ? t('bench.whyPast') : null)
 
   const createAction = (
     label: string,
@@ -174,5 +170,5 @@ function useNodeState(nodeOf: () => NodeId): NodeState {
     run,
     disabledReason: runDisabledReason.value ?? disabledReason,
   })
-  return { isDown, isPaused, hasFault, reasonIfDown, reasonIfPast, createAction }
+  return { isDown, isPaused, hasFault, reasonIfDown, createAction }
 }

@@ -45,6 +45,7 @@ const { labels } = defineProps<{
 
 /* These labels are informational, not warnings. */
 .run-label.busy,
+.run-label.continued,
 .run-label.slowed,
 .run-label.untested {
   color: var(--text-soft);

@@ -12,7 +12,7 @@ const showsPath = ref(false)
 
 /** A saved run's files are gone, or are those of another run, unless it was the last sandbox. */
 const databases = computed(() => {
-  const found = workbench.report?.databases
+  const found = workbench.databases
   return found?.isKept || workbench.isInProgress ? found : undefined
 })
 

@@ -72,7 +72,7 @@ export function useWindowPlacement({ opening, chosen }: KeyEvents): WindowPlacem
   async function open(): Promise<void> {
     const { runId, nowUs, elapsedUs } = workbench
     // A run that has just finished is about to be reopened as a saved run.
-    if (workbench.report !== null && workbench.phase === 'done') return
+    if (!workbench.isSaved && workbench.phase === 'done') return
     const isPlaced = view.placedRunId === runId
     const isUnset = nowUs <= 0 || nowUs >= elapsedUs || (workbench.isPlayingBack && !isPlaced)
     if (isUnset && !isFollowing.value) {
@@ -80,12 +80,12 @@ export function useWindowPlacement({ opening, chosen }: KeyEvents): WindowPlacem
       if (opening.value !== null) return goTo(opening.value)
     }
     // A branch and its parent share their past, so the window stays.
-    const isRelated = isPlaced || workbench.record?.parent?.id === view.placedRunId
+    const isRelated = isPlaced || workbench.parent?.id === view.placedRunId
     if (isRelated && view.isShown(nowUs, nowUs)) view.placedRunId = runId
     else await fit()
   }
 
-  watch([() => workbench.runId, () => workbench.record !== null], open, { immediate: true, flush: 'post' })
+  watch([() => workbench.runId, () => workbench.isSaved], open, { immediate: true, flush: 'post' })
   watch(
     () => opening.value !== undefined,
     () => view.placedRunId === workbench.runId || open(),

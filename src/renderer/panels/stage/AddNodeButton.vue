@@ -1,14 +1,18 @@
 <script setup lang="ts">
-/** Adds a node to the run in progress. A click that cannot do so says why. */
+/** Adds a node at the playhead. A click that cannot do so says why. */
 import { ref, watch } from 'vue'
 import { sizeProblem } from '../../../core/experiment/added-nodes.ts'
 import { nodeIds } from '../../../core/model/identity.ts'
 import { localize, t } from '../../kit/text.ts'
-import { useSession } from '../../stores/run/session.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import ControlNote from './ControlNote.vue'
+import { useContinue } from '../../stores/actions/use-continue.ts'
+import { useInjectionDisabledReason } from '../../stores/actions/use-injection-disabled-reason.ts'
+import { useSession } from '../../stores/run/session.ts'
 
 const workbench = useWorkbench()
+const { move } = useContinue()
+const disabledReason = useInjectionDisabledReason()
 const session = useSession()
 const problem = ref('')
 /** From the click until a frame shows the node. */
@@ -19,7 +23,7 @@ watch(
 )
 
 function problemNow(): string {
-  const full = sizeProblem(workbench.experiment, workbench.protocol!)
+  const full = workbench.isPast ? null : sizeProblem(workbench.experiment, workbench.protocol!)
   if (full !== null) return localize(full)
   return workbench.nodes.some(({ view }) => view?.leads) ? '' : t('steer.needsLeader')
 }
@@ -30,7 +34,9 @@ async function add(): Promise<void> {
   if (problem.value !== '') return
   isAdding.value = true
   try {
-    await session.intervene({ kind: 'addNode', node: nodeIds(workbench.experiment.nodes + 1).at(-1)! })
+    await move(() =>
+      session.intervene({ kind: 'addNode', node: nodeIds(workbench.experiment.nodes + 1).at(-1)! }),
+    )
   } catch (error) {
     isAdding.value = false
     problem.value = (error as Error).message
@@ -43,8 +49,8 @@ async function add(): Promise<void> {
     <button
       class="button"
       type="button"
-      :disabled="!session.acceptsFaults"
-      :title="t('steer.addNodeHint')"
+      :disabled="disabledReason !== null"
+      :title="disabledReason ?? t('steer.addNodeHint')"
       @click="add"
     >
       {{ t('steer.addNode') }}

@@ -13,6 +13,7 @@ import { useNavigation } from '../../stores/ui/navigation.ts'
 import { momentName } from '../experiment/explanations.ts'
 import ClusterView from '../topology/ClusterView.vue'
 import NoRun from './NoRun.vue'
+import PastActions from './PastActions.vue'
 import PlaybackPanel from './PlaybackPanel.vue'
 import RuleList from './RuleList.vue'
 import RunDetails from './RunDetails.vue'
@@ -29,9 +30,14 @@ const heading = useTemplateRef<InstanceType<typeof StageHeading>>('heading')
 const messageAt = shallowRef<Point | null>(null)
 const details = computed(() => (side.value === 'code' || messageAt.value !== null ? null : side.value))
 
+const panel = computed(() => {
+  if (workbench.isSaved) return 'notes'
+  return workbench.phase === 'paused' && !workbench.isPast ? 'steps' : null
+})
+
 /** The note ends with the node's crash, because its messages will then never leave. */
 const pauseNote = computed(() => {
-  const at = workbench.isPast ? null : workbench.report?.pausedAt
+  const at = workbench.pausedAt
   const isUp = workbench.nodes.some(({ node, up }) => up && node === at?.node)
   return at && isUp ? t('steer.pausedAt', { node: at.node, moment: momentName(at.moment) }) : ''
 })
@@ -49,14 +55,17 @@ const pauseNote = computed(() => {
         :scale="scale"
         :note="pauseNote"
       >
+        <template v-if="navigation.runAccess === 'full' && workbench.isPast" #hint
+          ><PastActions explains
+        /></template>
         <button
-          v-if="navigation.runAccess === 'full' && workbench.phase === 'paused'"
+          v-if="navigation.runAccess === 'full' && panel !== null"
           class="button quiet steps"
           type="button"
-          :aria-pressed="selection.isPanelShown('steps')"
-          @click="selection.togglePanel('steps')"
+          :aria-pressed="selection.isPanelShown(panel)"
+          @click="selection.togglePanel(panel)"
         >
-          {{ t('bench.nextSteps') }}
+          {{ t(panel === 'notes' ? 'bench.notes' : 'bench.nextSteps') }}
         </button>
       </ClusterView>
       <PlaybackPanel v-if="navigation.runAccess === 'full'" class="time" is-bar-above />

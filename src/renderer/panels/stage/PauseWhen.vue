@@ -14,7 +14,6 @@ const notices = useNotices()
 const id = useId()
 
 const moments = computed(() => keyMomentsOf(workbench.protocol ?? {}))
-const chosen = computed(() => workbench.report?.pauseWhen ?? '')
 
 async function choose({ target }: Event): Promise<void> {
   const { value } = target as HTMLSelectElement
@@ -25,7 +24,13 @@ async function choose({ target }: Event): Promise<void> {
 <template>
   <div class="control">
     <label class="soft" :for="id">{{ t('steer.pauseWhen') }}</label>
-    <select :id="id" :value="chosen" :title="t('steer.pauseWhenHint')" @change="choose">
+    <select
+      :id="id"
+      :value="workbench.pauseWhen ?? ''"
+      :disabled="!workbench.isInProgress"
+      :title="t(workbench.isInProgress ? 'steer.pauseWhenHint' : 'bench.whyPast')"
+      @change="choose"
+    >
       <option value="">{{ t('steer.never') }}</option>
       <option v-for="moment in moments" :key="moment.id" :value="moment.id">
         {{ momentName(moment.id) }}

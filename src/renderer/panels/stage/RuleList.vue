@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The protocol's rules, with the switches that change them in the run in progress. */
+/** The protocol's rules, with the switches that change them at the playhead. */
 import { computed, shallowRef, useId, useTemplateRef, watch } from 'vue'
 import type { RuleSwitch } from '../../../core/experiment/rule-switches.ts'
 import '../../kit/node-words.ts'
@@ -9,20 +9,19 @@ import ToggleSwitch from '../../kit/ToggleSwitch.vue'
 import { useInjectionDisabledReason } from '../../stores/actions/use-injection-disabled-reason.ts'
 import { useQuery } from '../../stores/host/use-query.ts'
 import { useRules } from '../../stores/run/rules.ts'
-import { useSession } from '../../stores/run/session.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 import RuleExample from '../play/RuleExample.vue'
+import { useContinue } from '../../stores/actions/use-continue.ts'
 
 /** `quoted` is the rule that the quotation names. It is only marked, so that no switch moves from under the pointer. */
 defineProps<{ quoted?: string | undefined }>()
 const workbench = useWorkbench()
-const session = useSession()
 const navigation = useNavigation()
 const rules = useRules()
 const titleId = useId()
-const runReason = useInjectionDisabledReason()
-const disabledReason = computed(() => (workbench.isPast ? t('bench.whyPast') : runReason.value))
+const disabledReason = useInjectionDisabledReason()
+const { intervene } = useContinue()
 
 const hasRules = computed(() => rules.all.some(({ kind }) => kind === 'rule'))
 const groups = computed(() =>
@@ -49,7 +48,7 @@ watch(
 )
 function flip({ id, flip: change }: RuleSwitch): void {
   rules.opened = id
-  session.intervene(change!).catch((error: Error) => (refusal.value = { id, text: error.message }))
+  intervene(change!).catch((error: Error) => (refusal.value = { id, text: error.message }))
 }
 
 const list = useTemplateRef<HTMLElement>('list')

@@ -68,7 +68,7 @@ const target = useRequestTarget()
 target.onSend(() => void send())
 watch(() => target.node, closeHelp, { flush: 'sync' })
 watchEffect((onCleanup) => {
-  target.isOffered = example.value !== '' && !workbench.isPast && !tellsResponse
+  target.isOffered = example.value !== '' && !tellsResponse
   onCleanup(() => (target.isOffered = false))
 })
 
@@ -140,7 +140,7 @@ async function send(): Promise<void> {
         <option v-for="id in workbench.ids" :key="id" :value="id">{{ id }}</option>
       </select>
     </template>
-    <button class="button" type="submit" :title="workbench.isPast ? t('clients.branches') : purpose">
+    <button class="button" type="submit" :title="workbench.isPast ? t('bench.goOnHint') : purpose">
       {{ t('clients.send') }}
     </button>
     <ControlNote v-if="problem === '' && response !== ''" @close="dismissedUs = request!.sinceUs">

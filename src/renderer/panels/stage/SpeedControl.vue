@@ -19,7 +19,6 @@ const choices = computed(() => {
   const canHurry = !workbench.isInProgress || driverCapabilities[workbench.experiment.driver].hasVirtualTime
   return [...new Set([...(canHurry ? [10] : []), 1, 0.1, 0.02, speed.value])].sort((a, b) => b - a)
 })
-const sleptUs = computed(() => workbench.report?.sleptUs ?? 0)
 const dismissedUs = ref(0)
 
 function labelOf(choice: number): string {
@@ -45,8 +44,8 @@ async function choose({ target }: Event): Promise<void> {
         {{ labelOf(choice) }}
       </label>
     </div>
-    <ControlNote v-if="sleptUs > dismissedUs" @close="dismissedUs = sleptUs">
-      {{ t('run.slept', { seconds: Math.ceil(sleptUs / 1_000_000) }) }}
+    <ControlNote v-if="workbench.sleptUs > dismissedUs" @close="dismissedUs = workbench.sleptUs">
+      {{ t('run.slept', { seconds: Math.ceil(workbench.sleptUs / 1_000_000) }) }}
     </ControlNote>
   </div>
 </template>

@@ -1,22 +1,24 @@
 <script setup lang="ts">
-/** The rate of the clients' own requests in the run in progress. */
+/** The rate of the clients' own requests at the playhead. */
 import { computed, useId } from 'vue'
 import { rateAt } from '../../../core/experiment/current-settings.ts'
 import { idleRatePerSecond } from '../../../core/workload/client-timing.ts'
 import { t } from '../../kit/text.ts'
-import { useSession } from '../../stores/run/session.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
+import { useContinue } from '../../stores/actions/use-continue.ts'
+import { useInjectionDisabledReason } from '../../stores/actions/use-injection-disabled-reason.ts'
 
 const workbench = useWorkbench()
-const session = useSession()
+const { intervene } = useContinue()
+const disabledReason = useInjectionDisabledReason()
 const notices = useNotices()
 const id = useId()
 
 /** Infinity stands for clients that never pause. */
 const choiceOf = (rate: number | null): number =>
   rate === null ? Infinity : rate <= idleRatePerSecond ? 0 : rate
-const chosen = computed(() => choiceOf(rateAt(workbench.experiment, (workbench.nowUs + 1) / 1000)))
+const chosen = computed(() => choiceOf(rateAt(workbench.experimentSoFar, (workbench.nowUs + 1) / 1000)))
 const choices = computed(() => {
   const initial = choiceOf(workbench.experiment.workload.ratePerSecond)
   return [...new Set([0, 1, 8, 20, 100, initial, chosen.value])].sort((a, b) => a - b)
@@ -29,9 +31,7 @@ function labelOf(rate: number): string {
 
 async function choose({ target }: Event): Promise<void> {
   const rate = Number((target as HTMLSelectElement).value)
-  await notices.attempt(() =>
-    session.intervene({ kind: 'traffic', ratePerSecond: rate === Infinity ? null : rate }),
-  )
+  await notices.attempt(() => intervene({ kind: 'traffic', ratePerSecond: rate === Infinity ? null : rate }))
 }
 </script>
 
@@ -41,8 +41,8 @@ async function choose({ target }: Event): Promise<void> {
     <select
       :id="id"
       :value="chosen"
-      :disabled="!session.acceptsFaults"
-      :title="t('steer.trafficHint')"
+      :disabled="disabledReason !== null"
+      :title="disabledReason ?? t('steer.trafficHint')"
       @change="choose"
     >
       <option v-for="rate in choices" :key="rate" :value="rate">{{ labelOf(rate) }}</option>

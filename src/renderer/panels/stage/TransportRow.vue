@@ -15,16 +15,17 @@ import { useNavigation } from '../../stores/ui/navigation.ts'
 import { t } from '../../kit/text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useReplay } from '../../stores/run/replay.ts'
+import PastActions from './PastActions.vue'
 import PauseWhen from './PauseWhen.vue'
 import RerunButton from './RerunButton.vue'
 import SendRequest from './SendRequest.vue'
 import SpeedControl from './SpeedControl.vue'
 import TrafficControl from './TrafficControl.vue'
 import { useEventNavigation } from '../../stores/actions/use-event-navigation.ts'
-import { usePlayhead } from '../../stores/actions/use-playhead.ts'
 import { useRunControl } from '../../stores/actions/use-run-control.ts'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
+import { useUndo } from '../../stores/run/undo.ts'
 
 /** The playback bar. A lab has no main button, so its run is also started and finished here. */
 const { isSteering } = defineProps<{
@@ -37,55 +38,54 @@ const selection = useSelection()
 const notices = useNotices()
 const eventNavigation = useEventNavigation()
 const control = useRunControl()
-const seek = usePlayhead()
 const navigation = useNavigation()
+const moves = useUndo()
 
-const isReplay = computed(() => workbench.record !== null)
 const isLab = computed(() => navigation.runAccess === 'guided')
 const isOnWorkbench = computed(() => navigation.runAccess === 'full')
 const hasVirtualTime = computed(() => driverCapabilities[workbench.experiment.driver].hasVirtualTime)
-/** Real processes cannot be slowed. */
-const hasPace = computed(
-  () => workbench.isInProgress && !driverCapabilities[workbench.experiment.driver].needsLaunch,
-)
-const canSteer = computed(() => isSteering && isOnWorkbench.value && hasPace.value && !workbench.isPast)
+/** Real processes cannot be slowed, stepped or continued. */
+const isOwnSystem = computed(() => !driverCapabilities[workbench.experiment.driver].needsLaunch)
+const hasPace = computed(() => workbench.isSaved || (workbench.isInProgress && isOwnSystem.value))
+/** The row is the same now, in the past and for a saved run. */
+const isMainRow = computed(() => isSteering && isOnWorkbench.value)
+const canSteer = computed(() => isMainRow.value && hasPace.value && isOwnSystem.value)
 /** A simulation finds key moments in its trace. */
 const hasMoments = computed(() => !hasVirtualTime.value || !workbench.isLightRecording)
-/** In a lab or in the past of a run, the field appears when a client is selected. */
+/** In a lab, the field appears when a client is selected. */
 const canSend = computed(
   () =>
-    (isSteering && isOnWorkbench.value && workbench.isAtNow) ||
+    canSteer.value ||
+    (isMainRow.value && workbench.isAtNow) ||
     (selection.client !== null && workbench.hasRun),
 )
 const canGrow = computed(
   () => workbench.protocol !== null && growthProblem(workbench.experiment, workbench.protocol) === null,
 )
-const hasSpeed = computed(() =>
-  isReplay.value ? workbench.isPlayingBack || workbench.nowUs < workbench.endUs : hasPace.value,
-)
 const isLookingBack = computed(() => workbench.isPast && workbench.nowUs < workbench.endUs)
+const hasSpeed = computed(
+  () => hasPace.value && (isSteering || workbench.isInProgress || isLookingBack.value),
+)
 
 const { width } = useElementSize(useTemplateRef<HTMLElement>('row'))
 /** The speeds lie side by side where the other controls leave room for that. */
 const listsSpeeds = computed(
-  () => isSteering && !isReplay.value && (width.value === 0 || width.value >= (canSteer.value ? 1440 : 720)),
+  () => isSteering && (width.value === 0 || width.value >= (canSteer.value ? 1640 : 720)),
 )
 
 /** The action of the play and pause button. */
 const mainAction = computed(() => {
-  if (isReplay.value) return workbench.isPlayingBack ? 'pause' : 'play'
+  if (control.replays.value) return workbench.isPlayingBack ? 'pause' : 'play'
   if (control.isPaused.value) return 'resume'
   return workbench.isInProgress ? 'pause' : 'run'
 })
 /** The button keeps its width, so that the controls beside it stay in place. */
-const isIconOnly = computed(
-  () => mainAction.value === 'pause' || (isSteering && mainAction.value === 'resume'),
-)
-const canPress = computed(() => isReplay.value || control.canRun.value || control.canPause.value)
+const isIconOnly = computed(() => mainAction.value === 'pause' || (isSteering && mainAction.value !== 'run'))
+const canPress = computed(() => control.canRun.value || control.canPause.value)
 /** The button that has started a cluster is gone, so Pause takes the keyboard's focus. */
 const mainButton = useTemplateRef<HTMLElement>('main')
 watch(
-  () => canSteer.value && canPress.value && mainButton.value,
+  () => canSteer.value && workbench.isAtNow && canPress.value && mainButton.value,
   (button) => {
     if (
       button &&
@@ -102,13 +102,9 @@ const busyReason = computed(() =>
 )
 const canStep = computed(() => workbench.isPast || control.canStep.value)
 const stepReason = computed(() => (control.canPause.value ? t('bench.whyRunning') : busyReason.value))
-const isSaved = computed(() => workbench.phase === 'done' && workbench.runId !== null)
 const panel = computed(() => {
-  if (isReplay.value) return { id: 'notes', label: t('bench.notes') } as const
-  // Cluster's own heading offers the next steps.
-  return control.isPaused.value && !isSteering
-    ? ({ id: 'steps', label: t('bench.nextSteps') } as const)
-    : null
+  if (workbench.isSaved) return { id: 'notes', label: t('bench.notes') } as const
+  return control.isPaused.value ? ({ id: 'steps', label: t('bench.nextSteps') } as const) : null
 })
 </script>
 
@@ -116,7 +112,7 @@ const panel = computed(() => {
   <div
     ref="row"
     class="transport"
-    :class="{ steering: isSteering }"
+    :class="{ steering: isSteering, main: canSteer }"
     role="toolbar"
     :aria-label="t('bench.controls')"
   >
@@ -134,7 +130,7 @@ const panel = computed(() => {
       <Icon :name="mainAction === 'pause' ? 'pause' : 'run'" />
       <span v-if="!isIconOnly">{{ t(`bench.${mainAction}`) }}</span>
     </button>
-    <Hint v-if="isReplay || hasPace" :text="t(workbench.isPast ? 'bench.nextHint' : 'bench.stepHint')">
+    <Hint v-if="hasPace" :text="t(workbench.isPast ? 'bench.nextHint' : 'bench.stepHint')">
       <button
         class="button"
         type="button"
@@ -143,6 +139,11 @@ const panel = computed(() => {
         @click="workbench.isPast ? eventNavigation.go(1) : control.step()"
       >
         <Icon name="step" /><span class="word">{{ t('bench.step') }}</span>
+      </button>
+    </Hint>
+    <Hint v-if="canSteer" :text="t('bench.undoHint')">
+      <button class="button" type="button" aria-keyshortcuts="Control+Z" @click="moves.undo()">
+        <Icon name="undo" /><span class="word">{{ t('editor.undo') }}</span>
       </button>
     </Hint>
     <Hint v-if="isLab && workbench.isInProgress" :text="t('bench.finishHint')">
@@ -157,23 +158,15 @@ const panel = computed(() => {
       </button>
     </Hint>
     <span class="clock mono" data-testid="clock">{{ clockText(workbench.nowUs) }}</span>
-    <button
-      v-if="isLookingBack"
-      class="button end"
-      type="button"
-      :title="t('keys.end')"
-      @click="seek(workbench.endUs)"
-    >
-      {{ t(isReplay ? 'bench.toEnd' : 'bench.toNow') }}
-    </button>
+    <PastActions v-if="workbench.isPast && !isMainRow" class="end" />
     <SpeedControl v-if="hasSpeed" :key="workbench.runId ?? ''" :is-compact="!listsSpeeds" />
     <PauseWhen v-if="canSteer && hasMoments" />
     <TrafficControl v-if="canSteer" />
     <SendRequest v-if="canSend" :tells-response="!isSteering" />
     <slot />
-    <template v-if="isOnWorkbench">
-      <AppLink>{{ t('bench.getLive') }}</AppLink>
-      <RerunButton v-if="isSaved && !isLookingBack" />
+    <AppLink v-if="isOnWorkbench">{{ t('bench.getLive') }}</AppLink>
+    <template v-if="isOnWorkbench && !isSteering">
+      <RerunButton v-if="workbench.isSaved && !isLookingBack" />
       <button v-if="replay.isPreview" class="button" type="button" @click="notices.attempt(replay.keep)">
         {{ t('bench.keep') }}
       </button>
@@ -186,11 +179,11 @@ const panel = computed(() => {
       >
         {{ panel.label }}
       </button>
-      <CompareButton v-if="isReplay" />
+      <CompareButton />
     </template>
-    <DebugMenu v-if="isSaved || workbench.isPast" />
+    <DebugMenu v-if="workbench.isSaved && !isMainRow" />
     <AddNodeButton v-if="canSteer && canGrow" />
-    <AddFaultButton v-if="isSteering && isOnWorkbench && workbench.hasRun && workbench.phase !== 'failed'" />
+    <AddFaultButton v-if="isMainRow && workbench.hasRun && workbench.phase !== 'failed'" />
   </div>
 </template>
 
@@ -217,6 +210,15 @@ const panel = computed(() => {
 }
 
 /* A narrow row shows only the icons; screen readers still get the labels. */
+@container (width < 1180px) {
+  .main :deep(.word) {
+    position: absolute;
+    width: 1px;
+    overflow: hidden;
+    clip-path: inset(50%);
+  }
+}
+
 @container (width < 800px) {
   .transport :deep(.word) {
     position: absolute;

@@ -20,7 +20,7 @@ import { useInFlight } from '../../stores/run/in-flight.ts'
 import { useRules } from '../../stores/run/rules.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { momentName } from '../experiment/explanations.ts'
-import { useActivities } from '../topology/use-activities.ts'
+import { useActivities } from '../../stores/run/use-activities.ts'
 import { useHeld } from './use-held.ts'
 import { useRequestHeading } from './use-request-heading.ts'
 
@@ -110,7 +110,7 @@ export function useHeading(): ComputedRef<Heading> {
     const keyUs = events.value.keys.at(-1)?.timeUs ?? 0
     const own = request.value
     const { step } = inFlight
-    const pausedAt = workbench.isPast ? null : workbench.report?.pausedAt
+    const { pausedAt } = workbench
     const isAtMoment = pausedAt && playhead.value.nodes.some(({ node, up }) => up && node === pausedAt.node)
     const pauseUs = isAtMoment ? workbench.nowUs : (step?.sinceUs ?? 0)
     // A heading that calls its answer wrong says more than the violation that follows from it.
@@ -213,7 +213,7 @@ export function useHeading(): ComputedRef<Heading> {
 
   return stable((): Heading => {
     const plain = (title: string, line = ''): Heading => ({ title, requests: [], speaker: null, line })
-    if (workbench.phase === 'failed') return plain(t('heading.failed'), workbench.report?.problem ?? '')
+    if (workbench.phase === 'failed') return plain(t('heading.failed'), workbench.problem ?? '')
     if (subject.value !== null) {
       const { title, requests = [], objection = '', line, topic } = subject.value
       const own = topic?.kind === 'requests' ? request.value : null

@@ -60,7 +60,7 @@ watch(
     () => selection.check,
     () => ofThisRun(explore.latest),
     () => ofThisRun(turningPoints.latest),
-    () => workbench.record?.summary.origin?.kind === 'shrunk',
+    () => workbench.origin?.kind === 'shrunk',
   ],
   async (reasons) => {
     if (!hasChecks || isOpen.value || !reasons.some(Boolean)) return

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useWindowSize } from '@vueuse/core'
 import { DropdownMenuSeparator } from 'reka-ui'
-import { computed, ref } from 'vue'
+import { computed, ref, type CSSProperties } from 'vue'
 import { curveRows, hasRow, type ChartRowId } from '../../../core/report/result/chart-rows.ts'
 import { curveGutter } from '../../../core/report/result/curve-plot.ts'
 import Icon from '../../kit/Icon.vue'
@@ -18,6 +18,7 @@ import TimeArea from './TimeArea.vue'
 import TrackMenu from './TrackMenu.vue'
 import { optionalRows, useOptionalTracks } from './use-optional-tracks.ts'
 import { useStepView, useWorkbenchChart } from './use-workbench-chart.ts'
+import type { ChartLayout } from '../../../core/report/result/chart.ts'
 
 /** The strip below the cluster: the run's two curves or those of a lab's step, and the rows that the user has added, or in which that step sets a limit. */
 const workbench = useWorkbench()
@@ -64,6 +65,10 @@ const options = computed(() => {
   }
 })
 const playheadUs = computed(() => (workbench.hasRun ? workbench.nowUs : null))
+
+function futureOf({ frame, plot }: ChartLayout): CSSProperties {
+  return { left: `${Math.max(plot.left, frame.x(workbench.nowUs) + 2)}px`, height: `${plot.bottom}px` }
+}
 </script>
 
 <template>
@@ -87,7 +92,14 @@ const playheadUs = computed(() => (workbench.hasRun ? workbench.nowUs : null))
             </button>
           </template>
         </template>
-        <LiveChart :options="options" pins-axis />
+        <LiveChart v-slot="{ layout }" :options="options" pins-axis>
+          <div
+            v-if="workbench.isPast && stage.view === 'cluster'"
+            class="future"
+            :style="futureOf(layout)"
+            data-no-picture
+          />
+        </LiveChart>
       </TimeArea>
     </div>
     <div v-if="isShown('table') && !isFolded && stage.view !== 'summary'" class="table" tabindex="0">
@@ -106,6 +118,14 @@ const playheadUs = computed(() => (workbench.hasRun ? workbench.nowUs : null))
 .tracks {
   flex: none;
   padding-top: 6px;
+}
+
+.future {
+  position: absolute;
+  inset: 0 0 auto;
+  background: var(--panel);
+  opacity: 0.55;
+  pointer-events: none;
 }
 
 .fold {

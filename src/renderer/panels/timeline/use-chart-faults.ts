@@ -44,9 +44,9 @@ export function useChartFaults(): ComputedRef<readonly ChartFault[]> {
     ),
   ])
 
-  /** The ids of a recording's faults at the playhead, as one string, so that the bars do not change with every frame. */
+  /** The ids of the faults at a playhead in the past, as one string, so that the bars do not change with every frame. */
   const healableIds = computed(() =>
-    workbench.phase === 'done' && canInject.value ? workbench.faults.map(({ id }) => id).join(' ') : '',
+    workbench.isPast && canInject.value ? workbench.faults.map(({ id }) => id).join(' ') : '',
   )
 
   function withEnd(bar: ChartFault): ChartFault {
@@ -54,7 +54,7 @@ export function useChartFaults(): ComputedRef<readonly ChartFault[]> {
     const lastsToEnd = (bar.untilUs ?? Infinity) >= 1_000_000 * workbench.experiment.durationSeconds
     if (lastsToEnd && healableIds.value.split(' ').includes(bar.id))
       return { ...bar, actionWidth: healButtonPx }
-    const active = workbench.report?.activeFaults.find(({ id }) => id === bar.id)
+    const active = workbench.openFaults.find(({ id }) => id === bar.id)
     if (bar.untilUs !== null || active === undefined) return bar
     const { untilMs } = active.fault
     const action = session.acceptsFaults && !workbench.isPast && { actionWidth: healButtonPx }

@@ -261,7 +261,7 @@ async function endStroke(points: readonly Point[]): Promise<void> {
     </section>
     <div class="foot" data-no-picture>
       <strong v-if="note !== ''" class="fill truncate note" role="status" :title="note">{{ note }}</strong>
-      <span v-else class="fill truncate" :title="hint">{{ hint }}</span>
+      <slot v-else name="hint"><span class="fill truncate" :title="hint">{{ hint }}</span></slot>
       <span v-if="isStill && perSecond > 0">{{ t('topology.perSecond', { count: perSecond }) }}</span>
       <span v-else-if="samplingRatio > 1">{{ t('topology.sampled', { count: samplingRatio }) }}</span>
       <slot />
@@ -311,7 +311,7 @@ async function endStroke(points: readonly Point[]): Promise<void> {
   flex: none;
   align-items: center;
   gap: 8px;
-  height: calc(25 * var(--px));
+  height: calc(28 * var(--px));
   color: var(--text-soft);
   font-size: calc(12 * var(--px));
   white-space: nowrap;

@@ -23,7 +23,7 @@ function timeOut(): void {
 <template>
   <div class="moves" data-no-picture @pointerleave="problem = ''" @focusout="problem = ''">
     <button
-      v-if="!isDown && !workbench.isPast && !workbench.protocol?.external"
+      v-if="!isDown && !workbench.protocol?.external"
       class="button"
       type="button"
       :aria-label="`${t('steer.timeOut')} ${node}`"

@@ -25,8 +25,9 @@ export function useMessagesInFlight(): ShownMessages {
     'runs.messages',
     () => {
       if (stillRunId.value === null) return null
-      const atUs = Math.round(workbench.nowUs)
-      return [stillRunId.value, { fromUs: atUs, untilUs: atUs, node: null, countMax: frozenMax, words: true }]
+      const { atUs, seq } = workbench.moment
+      const moment = { fromUs: atUs, untilUs: atUs, ...(seq !== undefined && { afterSeq: seq }) }
+      return [stillRunId.value, { ...moment, node: null, countMax: frozenMax, words: true }]
     },
     { subject: () => stillRunId.value },
   )

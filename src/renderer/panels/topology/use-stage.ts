@@ -30,7 +30,10 @@ export function useStage(): ComputedRef<Stage> {
   const network = computed(() => groupingOf(workbench.nodes, workbench.faults, workbench.nowUs))
   const later = stable(() =>
     (workbench.experiment.deeds ?? []).flatMap((deed) =>
-      deed.kind === 'addNode' && deed.atMs * 1000 > workbench.nowUs + 1 ? [deed.node] : [],
+      deed.kind === 'addNode' &&
+      (deed.atMs * 1000 > workbench.nowUs + 1 || !workbench.experimentSoFar.deeds!.includes(deed))
+        ? [deed.node]
+        : [],
     ),
   )
   const formation = computed(() => formationOf(workbench.protocol, workbench.experiment))

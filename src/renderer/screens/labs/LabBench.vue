@@ -72,7 +72,7 @@ const rows = usePanes('labRows', [64, 36])
           class="fill"
           :step="crashStep"
           :crashes="view?.crashes ?? []"
-          :initial="workbench.report !== null ? null : (view?.accepted ?? null)"
+          :initial="workbench.hasRun && !workbench.isSaved ? null : (view?.accepted ?? null)"
           :error="error"
         />
         <div v-else class="left" :class="{ 'with-checks': showsChecks, 'with-figures': areFiguresMain }">

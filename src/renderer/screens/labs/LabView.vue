@@ -157,7 +157,7 @@ const subtitle = computed(() => {
 /** The name of the run on the workbench, if it does not belong to this step. */
 const unrelatedRunName = computed(() => {
   const name = session.state?.experiment.name
-  if (name === undefined || workbench.report === null || lab.value === null) return null
+  if (name === undefined || workbench.runId !== session.state?.runId || lab.value === null) return null
   return name === staged.value?.name ? null : name
 })
 

@@ -9,6 +9,7 @@ import type { LocalizedLabel } from '../../stores/library/use-run-labels.ts'
 import { useRunRows } from './use-run-rows.ts'
 import { useRunTitle } from '../../stores/library/use-run-title.ts'
 import Answer from '../../kit/Answer.vue'
+import ContinueButton from '../../panels/library/ContinueButton.vue'
 import RunLabels from '../../panels/library/RunLabels.vue'
 import RunLink from './RunLink.vue'
 
@@ -60,6 +61,7 @@ function labelsOf({ labels = [] }: RunSummary): LocalizedLabel[] {
             <span class="arrow" aria-hidden="true">{{ arrows[direction(column.id) ?? 'none'] }}</span>
           </button>
         </th>
+        <th class="of-action"><span class="hidden-text">{{ t('bench.continue') }}</span></th>
       </tr>
     </thead>
     <tbody>
@@ -102,6 +104,7 @@ function labelsOf({ labels = [] }: RunSummary): LocalizedLabel[] {
           {{ t('unit.seconds', { value: (run.durationUs / 1_000_000).toFixed(1) }) }}
         </td>
         <td class="of-recorded">{{ date.format(new Date(run.recordedAt)) }}</td>
+        <td class="of-action"><ContinueButton :run="run" /></td>
       </tr>
     </tbody>
   </table>
@@ -197,6 +200,7 @@ function labelsOf({ labels = [] }: RunSummary): LocalizedLabel[] {
 }
 
 @media (width < 600px) {
+  .of-action,
   .of-outage {
     display: none;
   }

@@ -8,7 +8,9 @@ import { useOpenRun } from '../../stores/actions/use-open-run.ts'
 import { useRuns } from '../../stores/library/runs.ts'
 import { useOriginText } from '../../stores/run/use-origin-text.ts'
 import { useRunTitle } from '../../stores/library/use-run-title.ts'
+import ContinueButton from '../../panels/library/ContinueButton.vue'
 import Icon from '../../kit/Icon.vue'
+import { driverCapabilities } from '../../../core/experiment/experiment.ts'
 
 /** The latest runs with their outcomes. A click opens a run's summary. */
 const titleOf = useRunTitle()
@@ -59,16 +61,24 @@ function formatRecordedAt(recordedAt: string): string {
             >
           </span>
         </button>
+        <ContinueButton v-if="!driverCapabilities[run.driver].needsLaunch" :run="run" />
       </li>
     </ul>
   </section>
 </template>
 
 <style scoped>
+li {
+  display: flex;
+  align-items: center;
+  gap: 8px;
+}
+
 .recent {
   display: flex;
   gap: 12px;
-  width: 100%;
+  flex: 1;
+  min-width: 0;
   min-height: 52px;
   padding: 4px 0;
   border: 0;

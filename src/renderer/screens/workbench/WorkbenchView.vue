@@ -13,19 +13,21 @@ import { useWorkbench } from '../../stores/run/workbench.ts'
 import { usePreviewOnDemand } from './use-preview-on-demand.ts'
 import { useSummaryOnFinish } from './use-summary-on-finish.ts'
 import { useUndoKeys } from './use-undo-keys.ts'
+import { usePauseInPast } from './use-pause-in-past.ts'
 
 const comparison = useComparison()
 const stage = useStageView()
 const workbench = useWorkbench()
 /** Cluster has its own chart. Timeline needs the height, so it has the bar only to pause a run in progress. */
 const hasPlayback = computed(() => {
-  if (stage.view === 'timeline') return workbench.report !== null
+  if (stage.view === 'timeline') return workbench.isInProgress
   return stage.view === 'summary' && workbench.hasRun
 })
 const isBarAbove = computed(() => stage.view === 'cluster')
 usePreviewOnDemand()
 useSummaryOnFinish()
 useUndoKeys()
+usePauseInPast()
 </script>
 
 <template>

@@ -18,10 +18,10 @@ export function useSummaryOnFinish(): void {
     if (stage.view === 'cluster') place.adjust({ tab: 'summary' })
   }
   watch(
-    () => workbench.report?.phase,
+    () => (workbench.isSaved ? null : workbench.phase),
     (phase, before) => {
       const wasActive = before === 'running' || before === 'paused' || before === 'finishing'
-      if (wasActive && !replay.isSaving && (phase === 'judging' || phase === 'done')) openSummary()
+      if (wasActive && (phase === 'judging' || phase === 'done')) openSummary()
     },
   )
   const abortReason = useAbortReason()

@@ -9,15 +9,10 @@ import { useSelection } from '../run/selection.ts'
 import { useNoSavedRunReason } from '../run/use-no-saved-run-reason.ts'
 import { useWorkbench } from '../run/workbench.ts'
 import { useNavigation } from '../ui/navigation.ts'
-import { useInjectionDisabledReason } from './use-injection-disabled-reason.ts'
 import { useOnWorkbench } from './use-on-workbench.ts'
 import { useRunAnalyses } from './use-run-analyses.ts'
-import { useSaveForBranching } from './use-save-for-branching.ts'
 import { useWhatIf } from './use-what-if.ts'
-import { useSession } from '../run/session.ts'
 import { useStageView } from '../run/stage-views.ts'
-import { useRunControl } from './use-run-control.ts'
-import { useSandbox } from './use-sandbox.ts'
 
 export interface DebugAction {
   readonly id: string
@@ -32,36 +27,11 @@ export interface DebugAction {
 
 export function useDebugActions(): ComputedRef<readonly DebugAction[]> {
   const workbench = useWorkbench()
-  const selection = useSelection()
   const navigation = useNavigation()
-  const stage = useStageView()
-  const control = useRunControl()
-  const sandbox = useSandbox()
-  const session = useSession()
   const analysis = useAnalysis()
   const titleOf = useRunTitle()
-  const injectionDisabledReason = useInjectionDisabledReason()
-  const { ensureSaved } = useSaveForBranching()
-  const onWorkbench = useOnWorkbench()
   const noSavedRunReason = useNoSavedRunReason()
   const rerunActions = useRerunActions()
-
-  async function branch(): Promise<void> {
-    stage.show('cluster')
-    selection.wantsFaultForm = await ensureSaved()
-  }
-
-  function branchDisabledReason(): string | null {
-    if (workbench.protocol?.external !== undefined) return t('bench.whyNoBranch')
-    if (workbench.isPast && workbench.nowUs < workbench.endUs) return injectionDisabledReason.value
-    return t(workbench.runId === null ? 'command.whyNoRun' : 'command.whyNotPast')
-  }
-
-  function restartDisabledReason(): string | null {
-    if (navigation.runAccess === 'guided') return t('command.whyLab')
-    if (workbench.protocol?.external !== undefined) return t('bench.whyNoBranch')
-    return session.isActive ? t('command.whyRunning') : null
-  }
 
   function analyse(): Promise<unknown> {
     navigation.go({ view: 'analysis' })
@@ -69,28 +39,7 @@ export function useDebugActions(): ComputedRef<readonly DebugAction[]> {
   }
 
   return computed(() => [
-    {
-      id: 'branch',
-      label: t('bench.goOn'),
-      description: t(workbench.record !== null ? 'bench.goOnHint' : 'bench.finishFirst'),
-      disabledReason: branchDisabledReason(),
-      run: onWorkbench(branch),
-    },
     ...rerunActions.value,
-    {
-      id: 'stepwise',
-      label: t('bench.stepwise'),
-      description: t('bench.stepwiseHint'),
-      disabledReason: restartDisabledReason(),
-      run: control.simulateStepwise,
-    },
-    {
-      id: 'keepRunning',
-      label: t('bench.keepRunning'),
-      description: t('bench.keepRunningHint'),
-      disabledReason: restartDisabledReason() ?? noSavedRunReason.value,
-      run: sandbox.keepRunning,
-    },
     { id: 'analyse', label: t('command.analyse'), disabledReason: noSavedRunReason.value, run: analyse },
   ])
 }

@@ -1,8 +1,7 @@
 /** Manual fault injection from the workbench. */
 import { until } from '@vueuse/core'
 import { computed, type ComputedRef } from 'vue'
-import { allFaults } from '../../../core/experiment/all-faults.ts'
-import type { Fault, FaultAction } from '../../../core/model/fault.ts'
+import type { FaultAction } from '../../../core/model/fault.ts'
 import { isOpenEnded } from '../../../core/experiment/sandbox.ts'
 import { clientIds, without, type ClientId } from '../../../core/model/identity.ts'
 import { nearestHomeOf } from '../../../core/model/settings/sites.ts'
@@ -12,11 +11,9 @@ import { targetOf } from '../experiment/fault-edits.ts'
 import { useWorkbench } from '../run/workbench.ts'
 import { useNotices } from '../ui/notices.ts'
 import { usePendingFaults } from '../run/pending-faults.ts'
-import { useReplay } from '../run/replay.ts'
-import { useSession } from '../run/session.ts'
 import { useFaultLimit } from './use-fault-limit.ts'
-import { useSaveForBranching } from './use-save-for-branching.ts'
-import { useInjectionDisabledKey } from './use-injection-disabled-reason.ts'
+import { useInjectionDisabledReason } from './use-injection-disabled-reason.ts'
+import { useContinue } from './use-continue.ts'
 
 /** The network partition described by a stroke drawn across the topology. */
 export type StrokePartition =
@@ -27,7 +24,7 @@ export type StrokePartition =
   | { readonly kind: 'groups'; readonly groups: readonly (readonly string[])[] }
 
 export interface Faults {
-  /** True during a run, and when the playhead is in the past of any run, where a fault creates a branch. */
+  /** True during a run, and when the playhead is in the past of any run, where a fault continues the run. */
   readonly canInject: ComputedRef<boolean>
   /** Injects a fault that lasts until it is healed. */
   readonly inject: (action: FaultAction) => Promise<unknown>
@@ -50,20 +47,25 @@ export interface Faults {
 export function useFaults(): Faults {
   const workbench = useWorkbench()
   const pending = usePendingFaults()
-  const injector = useInjector()
+  const { move, intervene } = useContinue()
   const notices = useNotices()
-  const disabledReasonKey = useInjectionDisabledKey()
+  const disabledReason = useInjectionDisabledReason()
   const { allows } = useFaultLimit()
 
   /** A key is not disabled as a button is, so it gets the button's reason. */
   async function attempt(work: () => Promise<unknown>): Promise<void> {
-    if (disabledReasonKey.value === null) await notices.attempt(work)
-    else notices.notify(t(disabledReasonKey.value))
+    if (disabledReason.value === null) await notices.attempt(() => move(work))
+    else notices.notify(disabledReason.value)
   }
 
-  const inject = (action: FaultAction): Promise<void> => attempt(() => injector.inject(action))
-  const heal = (...ids: readonly string[]): Promise<void> =>
-    ids.length === 0 ? Promise.resolve() : attempt(() => injector.heal(ids))
+  const inject = (action: FaultAction): Promise<void> => attempt(() => pending.inject(action))
+  async function heal(...ids: readonly string[]): Promise<void> {
+    // One bar of the chart can stand for faults that have ended, too.
+    const active = workbench.isPast
+      ? ids.filter((id) => workbench.faults.some((fault) => fault.id === id))
+      : ids
+    if (active.length > 0) await attempt(() => pending.heal(active))
+  }
 
   async function healNode(node: string, kinds: readonly string[]): Promise<boolean> {
     const matching = workbench.faults.filter(
@@ -86,14 +88,14 @@ export function useFaults(): Faults {
 
   const isTarget = (node: string): boolean => workbench.faults.some(({ targets }) => targets.includes(node))
   const hasStoppedByItself = (node: string): boolean =>
-    !workbench.isPast && workbench.nodes.some((frame) => frame.node === node && !frame.up) && !isTarget(node)
+    workbench.nodes.some((frame) => frame.node === node && !frame.up && !frame.isUnstarted) && !isTarget(node)
 
   /** A node starts when its crash ends, so one without a fault first gets a crash. */
   function restart(node: string): Promise<void> {
     return attempt(async () => {
       const { runId } = workbench
-      const isOver = (): boolean => workbench.runId !== runId || disabledReasonKey.value !== null
-      await injector.inject({ kind: 'crash', target: node })
+      const isOver = (): boolean => workbench.runId !== runId || disabledReason.value !== null
+      await pending.inject({ kind: 'crash', target: node })
       await until(() => isTarget(node) || isOver()).toBe(true)
       if (!isOver()) await healNode(node, ['crash'])
     })
@@ -139,11 +141,14 @@ export function useFaults(): Faults {
         clients: clientsAcross(stroke.groups),
       })
     if (stroke.kind === 'links')
-      for (const [a, b] of stroke.links) await inject({ kind: 'loss', links: `${a}-${b}`, probability: 1 })
+      await attempt(async () => {
+        for (const [a, b] of stroke.links)
+          await pending.inject({ kind: 'loss', links: `${a}-${b}`, probability: 1 })
+      })
   }
 
   return {
-    canInject: computed(() => disabledReasonKey.value === null),
+    canInject: computed(() => disabledReason.value === null),
     inject,
     heal,
     healAll: () => heal(...workbench.faults.map(({ id }) => id)),
@@ -152,54 +157,13 @@ export function useFaults(): Faults {
     toggleIsolation,
     partitionDisabledReason,
     partition,
-    sendOperation: injector.sendOperation,
-  }
-}
-
-/** Injects or heals a fault, or sends an operation, now. If the playhead is in the past, it branches the run there. */
-function useInjector(): {
-  readonly inject: (action: FaultAction) => Promise<unknown>
-  readonly heal: (ids: readonly string[]) => Promise<unknown>
-  readonly sendOperation: (client: ClientId, operation: Operation, node?: string) => Promise<unknown>
-} {
-  const session = useSession()
-  const workbench = useWorkbench()
-  const replay = useReplay()
-  const pending = usePendingFaults()
-  const { ensureSaved } = useSaveForBranching()
-  const faultStartingAt = (action: FaultAction, atMs: number): Fault => ({ ...action, atMs, untilMs: null })
-  return {
-    async inject(action) {
-      if (!workbench.isPast) await pending.inject(action)
-      else if (await ensureSaved()) {
-        const atMs = Math.round(replay.timeUs) / 1000
-        // Later scheduled faults still happen.
-        const later = allFaults(workbench.experiment).filter((fault) => fault.atMs >= atMs)
-        await replay.branch({ faults: [...later, faultStartingAt(action, atMs)] })
-      }
-    },
-    async heal(ids) {
-      if (!workbench.isPast) await pending.heal(ids)
-      else if (await ensureSaved()) {
-        // A fault must last a moment, even if the playhead has not moved since it was injected.
-        for (const event of workbench.faultEvents)
-          if (event.kind === 'injected' && ids.includes(event.fault))
-            replay.seek(Math.max(replay.timeUs, event.timeUs + 1_000))
-        // One bar of the chart can stand for faults that have ended, too.
-        const heals = ids.filter((id) => workbench.faults.some((fault) => fault.id === id))
-        if (heals.length > 0) await replay.branch({ heals })
-      }
-    },
-    async sendOperation(client, operation, node) {
-      if (!workbench.isPast)
-        await session.intervene({
-          kind: 'ask',
-          client,
-          operation,
-          ...(node !== undefined && { node, once: true }),
-          byUser: true,
-        })
-      else if (await ensureSaved()) await replay.branch({ operations: [{ client, operation, byUser: true }] })
-    },
+    sendOperation: (client, operation, node) =>
+      intervene({
+        kind: 'ask',
+        client,
+        operation,
+        ...(node !== undefined && { node, once: true }),
+        byUser: true,
+      }),
   }
 }

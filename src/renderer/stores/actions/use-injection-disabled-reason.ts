@@ -1,41 +1,40 @@
-/** Explains why fault injection is unavailable. */
+/** Explains why a move, or continuing the run, is unavailable. */
 import { computed, type ComputedRef } from 'vue'
 import { useNavigation } from '../ui/navigation.ts'
 import { t } from '../../kit/text.ts'
 import { useWorkbench } from '../run/workbench.ts'
 import { useSession } from '../run/session.ts'
-import { useSaveForBranching } from './use-save-for-branching.ts'
 
-/**
- * Returns the reason why no fault can be injected at `atUs` (by default the playhead), as text for the user; null if
- * injection is possible.
- */
-export function useInjectionDisabledReason(atUs?: () => number): ComputedRef<string | null> {
-  const key = useInjectionDisabledKey(atUs)
-  return computed(() => (key.value === null ? null : t(key.value)))
-}
-
-/** Like `useInjectionDisabledReason`, but returns the locale key of the reason. */
-export function useInjectionDisabledKey(atUs?: () => number): ComputedRef<string | null> {
+/** Why the shown run cannot be continued, as far as the page knows; null if the host is to decide. */
+export function useContinueDisabledReason(): ComputedRef<string | null> {
   const workbench = useWorkbench()
   const session = useSession()
   const navigation = useNavigation()
-  const { canBranch } = useSaveForBranching()
-  const endedKey = (): string => (navigation.runAccess === 'guided' ? 'bench.whyLabEnded' : 'bench.whyEnded')
-
   return computed(() => {
-    const isOver = workbench.isPast || workbench.phase === 'done'
-    if (isOver && workbench.protocol?.external !== undefined) return 'bench.whyNoBranch'
-    if (workbench.isPast) {
-      if (!canBranch.value) return session.acceptsFaults ? 'bench.whyLab' : 'bench.whyStopping'
-      return (atUs?.() ?? workbench.nowUs) < workbench.experiment.durationSeconds * 1_000_000
-        ? null
-        : endedKey()
+    if (session.isContinuing) return t('bench.continuing')
+    if (workbench.protocol?.external !== undefined) return t('bench.whyNoBranch')
+    // Finishing a lab's run submits the student's answer, so it must not happen as a side effect.
+    if (navigation.runAccess === 'guided')
+      return t(workbench.isInProgress ? 'bench.whyLab' : 'bench.whyLabEnded')
+    if (workbench.isLightRecording) return t('bench.whyLight')
+    return workbench.isInProgress && !session.acceptsFaults ? t('bench.whyStopping') : null
+  })
+}
+
+/** Why no move can be made at `atUs`, by default the playhead; null if one can. */
+export function useInjectionDisabledReason(atUs?: () => number): ComputedRef<string | null> {
+  const workbench = useWorkbench()
+  const session = useSession()
+  const continueReason = useContinueDisabledReason()
+  return computed(() => {
+    const { isPast, phase, experiment } = workbench
+    if (isPast || phase === 'done' || session.isContinuing) {
+      const isOver = atUs ? atUs() >= experiment.durationSeconds * 1_000_000 : workbench.isAfterWorkload
+      return continueReason.value ?? (isOver || !isPast ? t('bench.whyEnded') : null)
     }
     if (workbench.hasRun && session.acceptsFaults) return null
-    if (workbench.phase === 'done') return endedKey()
-    if (workbench.phase === null) return session.isChanging ? 'bench.whyStarting' : 'bench.whyNotStarted'
-    if (workbench.phase === 'starting') return 'bench.whyStarting'
-    return workbench.phase === 'failed' ? 'bench.whyFailed' : 'bench.whyStopping'
+    if (phase === null) return t(session.isChanging ? 'bench.whyStarting' : 'bench.whyNotStarted')
+    if (phase === 'starting') return t('bench.whyStarting')
+    return t(phase === 'failed' ? 'bench.whyFailed' : 'bench.whyStopping')
   })
 }

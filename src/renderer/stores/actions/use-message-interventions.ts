@@ -2,18 +2,16 @@
 import { computed, type ComputedRef } from 'vue'
 import type { MessageMark } from '../../../contract/session.ts'
 import type { Handling, MessagePattern } from '../../../core/model/intervention.ts'
-import { apiClient } from '../../api/api-client.ts'
 import { useNotices } from '../ui/notices.ts'
 import { t } from '../../kit/text.ts'
 import { useWorkbench } from '../run/workbench.ts'
 import { isHeldAt } from '../run/held-message.ts'
-import { useReplay } from '../run/replay.ts'
 import { useSelection } from '../run/selection.ts'
 import { useSession } from '../run/session.ts'
 import { useInFlight } from '../run/in-flight.ts'
 import { useMoves } from './use-moves.ts'
-import { useSaveForBranching } from './use-save-for-branching.ts'
 import { useInjectionDisabledReason } from './use-injection-disabled-reason.ts'
+import { useContinue } from './use-continue.ts'
 
 interface SelectedMessage {
   /** The message, with its latest known status. */
@@ -29,7 +27,7 @@ export interface MessageInterventionControls extends SelectedMessage {
   readonly isHeld: ComputedRef<boolean>
   /**
    * Applies the handling to the selected message. If a run in progress has already delivered the message, the handling
-   * applies to the next matching message. If the playhead is in the past, the run is branched at a time when the
+   * applies to the next matching message. If the playhead is in the past, the run is continued from a time when the
    * message is in flight.
    */
   readonly apply: (handling: Handling) => Promise<void>
@@ -54,17 +52,17 @@ export function useSelectedMessage(): SelectedMessage {
 export function useMessageInterventions(): MessageInterventionControls {
   const workbench = useWorkbench()
   const session = useSession()
-  const replay = useReplay()
   const notices = useNotices()
   const inFlight = useInFlight()
-  const selection = useSelection()
+  const { move } = useContinue()
   const moves = useMoves()
-  const { ensureSaved } = useSaveForBranching()
   const { mark, isInFlight } = useSelectedMessage()
 
-  const interventionAtUs = computed(() =>
-    interventionUs(mark.value, isInFlight.value ? workbench.nowUs : null),
-  )
+  /** In the past: the playhead if the message is in flight there, or else halfway through its flight. */
+  const interventionAtUs = computed(() => {
+    const { sentUs, endUs } = mark.value ?? { sentUs: 0, endUs: 0 }
+    return isInFlight.value ? workbench.nowUs : Math.floor((sentUs + (endUs ?? sentUs)) / 2)
+  })
   const runDisabledReason = useInjectionDisabledReason(() => interventionAtUs.value)
   const disabledReason = computed(() => {
     if (mark.value === null) return null
@@ -74,43 +72,22 @@ export function useMessageInterventions(): MessageInterventionControls {
   const canAct = computed(() => mark.value !== null && disabledReason.value === null)
   const isHeld = useIsHeld({ mark, isInFlight })
 
-  /** Returns all messages in flight; null if the list would be incomplete. */
-  async function allInFlight(): Promise<readonly MessageIdentity[] | null> {
-    if (workbench.report !== null)
-      return (
-        inFlight.pending?.messages.map(({ message, ...envelope }) => ({ ...envelope, type: message.type })) ??
-        null
-      )
-    const atUs = interventionAtUs.value
-    const query = { fromUs: atUs, untilUs: atUs, node: null, countMax: 1_000 }
-    const { sample, of: total } = await apiClient().request('runs.messages', workbench.runId!, query)
-    return sample.length < total ? null : sample.filter(({ endUs }) => endUs === null || endUs >= atUs)
-  }
-
-  async function apply(handling: Handling): Promise<void> {
-    if (mark.value === null) return
+  async function apply(how: Handling): Promise<void> {
+    const selected = mark.value
+    if (selected === null) return
     if (disabledReason.value !== null) return notices.notify(disabledReason.value)
-    try {
-      if (workbench.isPast) {
-        // Once the run is saved, only the selection still holds the message.
-        selection.message = mark.value
-        if (!(await ensureSaved())) return
-        const message = identifyMessage(mark.value, await allInFlight())
-        replay.seek(interventionAtUs.value)
-        await replay.branch({ messages: [{ message, how: handling }] })
-      } else if (isInFlight.value) {
-        const { id } = mark.value
-        const move = {
-          kind: 'handle',
-          message: identifyMessage(mark.value, await allInFlight()),
-          how: handling,
-        } as const
-        await (handling.kind === 'deliver' ? moves.deliver(id, move) : session.intervene(move))
-      } else await session.intervene({ kind: 'intercept', next: patternOf(mark.value), how: handling })
+    const isGone = !workbench.isPast && !isInFlight.value
+    if (workbench.isPast && !isInFlight.value) workbench.seek(interventionAtUs.value)
+    await move(async () => {
+      const others = inFlight.pending?.messages.map(({ message: { type }, ...envelope }) => ({
+        ...envelope,
+        type,
+      }))
+      const handling = { kind: 'handle', message: identifyMessage(selected, others ?? null), how } as const
+      if (isGone) await session.intervene({ kind: 'intercept', next: patternOf(selected), how })
+      else await (how.kind === 'deliver' ? moves.deliver(selected.id, handling) : session.intervene(handling))
       await inFlight.refresh()
-    } catch (error) {
-      notices.showError(error)
-    }
+    }).catch(notices.showError)
   }
 
   return { mark, isInFlight, isHeld, canAct, disabledReason, apply }
@@ -128,16 +105,6 @@ function useIsHeld({ mark, isInFlight }: SelectedMessage): ComputedRef<boolean> 
     const workloadEndUs = workbench.experiment.durationSeconds * 1_000_000
     return isHeldAt(selected, workbench.faultEvents, { atUs: workbench.nowUs, workloadEndUs })
   })
-}
-
-/**
- * The time of an intervention in the past: the playhead if the message is in flight there, or else halfway through its
- * flight. An intervention precedes the other events of its microsecond, so it must come after the send.
- */
-function interventionUs(mark: MessageMark | null, inFlightAtUs: number | null): number {
-  const { sentUs, endUs } = mark ?? { sentUs: 0, endUs: 0 }
-  if (inFlightAtUs !== null) return Math.max(Math.round(inFlightAtUs), sentUs + 1)
-  return Math.floor((sentUs + (endUs ?? sentUs)) / 2)
 }
 
 const patternOf = ({ type, from, to }: MessageMark): MessagePattern => ({ type, from, to })

@@ -7,6 +7,8 @@ import { useInFlight } from '../run/in-flight.ts'
 import { useSession } from '../run/session.ts'
 import { useWorkbench } from '../run/workbench.ts'
 import { useInjectionDisabledReason } from './use-injection-disabled-reason.ts'
+import { useContinue } from './use-continue.ts'
+import { useActivities } from '../run/use-activities.ts'
 
 export interface Moves {
   /** Why the node cannot time out now; null if it can. */
@@ -27,6 +29,9 @@ export function useMoves(): Moves {
   const session = useSession()
   const inFlight = useInFlight()
   const disabledReason = useInjectionDisabledReason()
+  const continuing = useContinue()
+  const activities = useActivities()
+  const timerOf = (node: NodeId): string | undefined => activities.value.get(node)?.activity?.timer?.name
   const frameOf = (id?: NodeId): (typeof workbench.nodes)[number] | undefined =>
     workbench.nodes.find(({ node }) => node === id)
 
@@ -62,17 +67,17 @@ export function useMoves(): Moves {
 
   function timeOutProblem(node: NodeId): string | null {
     const frame = frameOf(node)
-    if (workbench.isPast) return t('bench.whyPast')
     if (disabledReason.value !== null) return disabledReason.value
     if (frame?.up !== true) return t('bench.whyDown', { node })
     if (frame.paused) return t('steer.nodePaused', { node })
-    return frame.activity?.timer ? null : t('steer.noTimer', { node })
+    return timerOf(node) ? null : t('steer.noTimer', { node })
   }
 
   async function timeOut(node: NodeId): Promise<void> {
     const problem = timeOutProblem(node)
     if (problem !== null) throw new Error(problem)
-    await fire(node, frameOf(node)!.activity!.timer!.name)
+    const timer = timerOf(node)!
+    await continuing.move(() => fire(node, timer))
   }
 
   return { timeOutProblem, timeOut, fire, deliver }

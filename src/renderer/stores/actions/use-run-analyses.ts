@@ -10,7 +10,6 @@ import { useReplay } from '../run/replay.ts'
 import { useSelection } from '../run/selection.ts'
 import { useStageView } from '../run/stage-views.ts'
 import { useRuns } from '../library/runs.ts'
-import { useSaveForBranching } from './use-save-for-branching.ts'
 
 export interface RunAnalyses {
   /** A live run, and a branch of one, cannot be replayed with another seed or event order. */
@@ -31,20 +30,16 @@ export function useRunAnalyses(): RunAnalyses {
   const runs = useRuns()
   const notices = useNotices()
   const turningPoints = useTurningPointStore()
-  const { ensureSaved } = useSaveForBranching()
   const exploration = useExplore()
 
   async function shrink(): Promise<void> {
-    if (!(await ensureSaved())) return
     selection.clear()
     stage.show('summary')
     await replay.derive((id) => apiClient().request('runs.shrink', id))
   }
 
   return {
-    isSimulated: computed(() =>
-      isRepeatable({ experiment: workbench.experiment, parent: replay.detail?.parent }),
-    ),
+    isSimulated: computed(() => isRepeatable(workbench)),
     shrink: () => shrink().catch(notices.showError),
     findPointOfNoReturn: () =>
       runs.cancellable(turningPoints.search(workbench.runId!)).catch(notices.showError),

@@ -22,6 +22,7 @@ import { named, precomputedSecondsMax } from '../run/simulation.ts'
 import { useStageView } from '../run/stage-views.ts'
 import { useSession } from '../run/session.ts'
 import { usePlace } from '../ui/place.ts'
+import { useWorkbench } from '../run/workbench.ts'
 
 export interface RunControl {
   readonly canRun: ComputedRef<boolean>
@@ -29,6 +30,8 @@ export interface RunControl {
   readonly canStep: ComputedRef<boolean>
   readonly canFinish: ComputedRef<boolean>
   readonly isPaused: ComputedRef<boolean>
+  /** Play and Pause act on the playhead, and not on the cluster. */
+  readonly replays: ComputedRef<boolean>
   /** Why the workbench's experiment can only be simulated; null if it can also run live, or not at all. */
   readonly simulationOnlyReason: ComputedRef<string | null>
   /**
@@ -40,8 +43,6 @@ export interface RunControl {
   readonly runLive: () => Promise<void>
   /** Computes and saves the simulation, and plays it. An experiment of real processes is run instead. */
   readonly simulate: (experiment?: Experiment) => Promise<void>
-  /** Simulates the workbench's experiment at the pace of the clock, so that the user can choose its next steps. */
-  readonly simulateStepwise: () => Promise<void>
   /** The space bar's action: start, pause or resume. */
   readonly runOrPause: () => Promise<void>
   readonly step: () => Promise<unknown>
@@ -50,6 +51,7 @@ export interface RunControl {
 
 export function useRunControl(): RunControl {
   const session = useSession()
+  const workbench = useWorkbench()
   const replay = useReplay()
   const notices = useNotices()
   const navigation = useNavigation()
@@ -87,11 +89,18 @@ export function useRunControl(): RunControl {
   const canStep = computed(
     () => isPaused.value && !driverCapabilities[session.state!.experiment.driver].needsLaunch,
   )
+  const replays = computed(
+    () => workbench.isPast && (workbench.phase === 'done' || workbench.phase === 'paused'),
+  )
   const canFinish = computed(() => session.acceptsFaults && !replay.isOpen)
 
   async function runOrPause(): Promise<void> {
     if (replay.isOpen && !stage.showsRun && navigation.runAccess === 'full') stage.show('cluster')
-    if (replay.isOpen) return replay.togglePlaying()
+    if (session.isContinuing) return
+    if (replays.value) {
+      if (!replay.isPlaying && workbench.nowUs >= workbench.endUs) workbench.seek(0)
+      return void (replay.isPlaying = !replay.isPlaying)
+    }
     if (editor.isBusy) return
     if (isPaused.value) await notices.attempt(session.resume)
     else if (canPause.value) await notices.attempt(session.pause)
@@ -104,11 +113,11 @@ export function useRunControl(): RunControl {
     canStep,
     canFinish,
     isPaused,
+    replays,
     simulationOnlyReason,
     run,
     runLive,
     simulate,
-    simulateStepwise: () => start(undefined, simulated, { isPaced: true }),
     runOrPause,
     step: () => notices.attempt(session.step),
     finish: () => notices.attempt(session.finish),
@@ -125,7 +134,6 @@ function live(experiment: Experiment): Experiment {
 function useStart(): (
   experiment: Experiment | undefined,
   withDriver: (experiment: Experiment) => Experiment,
-  options?: { readonly isPaced?: boolean },
 ) => Promise<void> {
   const draft = useDraft()
   const editor = useEditor()
@@ -139,7 +147,7 @@ function useStart(): (
   const labs = useLabs()
   const place = usePlace()
 
-  return async (experiment, withDriver, { isPaced = false } = {}) => {
+  return async (experiment, withDriver) => {
     if (draft.isLab && labs.isStageLocked)
       return notices.showError(t('labs.runLocked', { number: labs.lastReadable + 1 }))
     const isCurrent = experiment === undefined
@@ -164,7 +172,6 @@ function useStart(): (
     const isPrecomputed =
       driverCapabilities[requested.driver].isDeterministic &&
       requested.durationSeconds <= precomputedSecondsMax &&
-      !isPaced &&
       !draft.isLab
     await place
       .tentatively(() => {

@@ -75,7 +75,7 @@ export const useEditor = defineStore('editor', () => {
   /** Why editing is locked; null if the experiment is editable. A `steered` run's strategy settings can change. */
   const lock = computed(() => {
     if (!session.isActive) return null
-    const isSteered = session.acceptsFaults && workbench.report !== null && !draft.isLab
+    const isSteered = session.acceptsFaults && workbench.isInProgress && !draft.isLab
     return isSteered && protocol.value?.strategies !== undefined && protocol.value.external === undefined
       ? 'steered'
       : 'running'

@@ -67,7 +67,7 @@ export const useOnDisk = defineStore('on-disk', () => {
 
   /** `atUs` is the past time of the table, or null if it is of the present. */
   async function read(): Promise<{ readonly answer: DiskTable; readonly atUs: number | null }> {
-    const { pastRunId, nowUs } = workbench
+    const { pastRunId, moment } = workbench
     const atUs = playheadUs.value
     const found = table.value?.own ?? []
     const subjectOf = ({ client, seq }: Omit<OwnRequest, 'subject'>): Subject | null =>
@@ -80,9 +80,10 @@ export const useOnDisk = defineStore('on-disk', () => {
       ...(about.value !== undefined && { about: about.value }),
       file: file.value,
     }
+    const seq = moment.seq === undefined ? ([] as const) : ([moment.seq] as const)
     const answer = await (pastRunId === null
       ? apiClient().request('session.disks', query)
-      : apiClient().request('runs.disks', pastRunId, Math.round(nowUs), query))
+      : apiClient().request('runs.disks', pastRunId, moment.atUs, query, ...seq))
     return { answer, atUs }
   }
 
@@ -151,7 +152,7 @@ function useRevision(): ComputedRef<string | null> {
   return computed(() => {
     const { runId, phase, protocol, isPast, isLightRecording } = workbench
     if (runId === null || protocol === null || protocol.external !== undefined) return null
-    if (isPast) return isLightRecording ? null : `${runId} at ${Math.round(workbench.nowUs)}`
+    if (isPast) return isLightRecording ? null : `${runId} at ${JSON.stringify(workbench.moment)}`
     if (phase !== 'running' && phase !== 'paused' && phase !== 'finishing') return null
     const nodes = session.nodes.map(({ view }) => view?.progress.decided ?? 'down').join()
     // A fault or another program can change a file without an event, so the files are also read once a second.

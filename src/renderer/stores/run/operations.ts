@@ -7,6 +7,7 @@ import type { EventOf, TraceEvent } from '../../../core/trace/event.ts'
 import { useWorkbench } from './workbench.ts'
 import { useSession } from './session.ts'
 import { useQuery } from '../host/use-query.ts'
+import { splitAt } from './moment.ts'
 
 /** The events around the playhead that are loaded from a recorded run. */
 const windowQuery = {
@@ -44,7 +45,10 @@ export const useOperations = defineStore('operations', () => {
 
   /** The invocations and completions, in time order. In a recorded run, some may be later than the playhead. */
   const events = computed<readonly TraceEvent[]>(() =>
-    recordedId.value !== null ? (recorded.value?.events ?? []) : workbench.hasRun ? session.operations : [],
+    splitAt(
+      recordedId.value !== null ? (recorded.value?.events ?? []) : workbench.hasRun ? session.operations : [],
+      workbench.split,
+    ),
   )
   /** Whether a client without an event in `events` has sent no request. */
   const isComplete = computed(() =>

@@ -14,7 +14,7 @@ export const useOwnRequest = defineStore('own-request', () => {
   const workbench = useWorkbench()
   const operations = useOperations()
 
-  const all = computed(() => (workbench.experiment.deeds ?? []).filter(isOwnRequest))
+  const all = computed(() => (workbench.experimentSoFar.deeds ?? []).filter(isOwnRequest))
   /** The latest one at the playhead. */
   const latest = computed(() => all.value.findLast(({ atMs }) => atMs * 1000 < workbench.nowUs + 1) ?? null)
   /**

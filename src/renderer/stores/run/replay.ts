@@ -4,13 +4,11 @@ import { defineStore } from 'pinia'
 import { computed, markRaw, proxyRefs, ref, shallowRef } from 'vue'
 import type { RunDetail } from '../../../contract/run.ts'
 import type { MessageSample } from '../../../contract/session.ts'
-import type { BranchChange } from '../../../core/debug/branch/branch.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { useQuery } from '../host/use-query.ts'
 import { useRuns } from '../library/runs.ts'
 import { Cancelled } from '../ui/notices.ts'
 import { requestedRun, usePlace, type RequestedRun, type Source } from '../ui/place.ts'
-import { MessagePrefetcher } from './message-prefetcher.ts'
 import { useOpenedRun } from './opened-run.ts'
 import { useSelection } from './selection.ts'
 import { useSession } from './session.ts'
@@ -37,10 +35,6 @@ export const useReplay = defineStore('replay', () => {
   const timeUs = ref(0)
   const isPlaying = ref(false)
   const speed = ref(1)
-  /**
-   * A run in progress is being stopped and saved so that it can be branched; the playhead stays where it is meanwhile.
-   */
-  const isSaving = ref(false)
   /** During playback, the messages sent since the previous frame. */
   const messages = shallowRef<MessageSample>({ sample: [], of: 0 })
   const keptId = ref<string | null>(null)
@@ -76,7 +70,6 @@ export const useReplay = defineStore('replay', () => {
   )
   /** With two runs side by side, the longer one sets the end. */
   const endUs = computed(() => Math.max(opened.endUs.value, beside.endUs))
-  let prefetcher: MessagePrefetcher | null = null
 
   /** A session that has just been saved opens at the time that was shown. */
   function initialUs(run: RunDetail): number {
@@ -86,10 +79,9 @@ export const useReplay = defineStore('replay', () => {
 
   function onOpened(run: RunDetail): void {
     savedNotes.value = null
-    prefetcher = new MessagePrefetcher(run.summary.id)
     seek(initialUs(run))
     isPlaying.value = cue.plays === true
-    selection.pinnedUs = null
+    selection.pinnedUs = selection.undone = null
     if (session.savedId === run.summary.id) session.release()
   }
 
@@ -114,7 +106,7 @@ export const useReplay = defineStore('replay', () => {
     command: (parentId: string) => Promise<{ readonly id: string }>,
     nextCue: Cue = {},
   ): Promise<void> {
-    const parentId = detail.value!.summary.id
+    const parentId = id.value!
     const derived = keep().then(() => runs.cancellable(command(parentId)))
     const run = requestedRun(() =>
       derived.then(
@@ -123,15 +115,6 @@ export const useReplay = defineStore('replay', () => {
       ),
     )
     await Promise.all([derived, show({ run, parentId }, nextCue)])
-  }
-
-  /** Creates a branch at the playhead. By default playback goes on there, if it was playing. */
-  function branch(change: BranchChange, nextCue?: Cue): Promise<void> {
-    const atUs = Math.round(timeUs.value)
-    return derive(
-      (parentId) => apiClient().request('runs.branch', parentId, atUs, change),
-      nextCue ?? { atUs, plays: isPlaying.value },
-    )
   }
 
   /** Saves the open run in the library, if it is a preview. */
@@ -162,24 +145,11 @@ export const useReplay = defineStore('replay', () => {
     timeUs.value = Math.max(0, Math.min(endUs.value, toUs))
   }
 
-  /** Advances the playhead. */
-  function advance(byUs: number): void {
-    const fromUs = timeUs.value
-    seek(fromUs + byUs)
-    if (prefetcher !== null)
-      messages.value = prefetcher.between(fromUs, timeUs.value, speed.value * 1_000_000)
-  }
-
-  function togglePlaying(): void {
-    if (!isPlaying.value && timeUs.value >= endUs.value) seek(0)
-    isPlaying.value = !isPlaying.value
-  }
-
   const { feedWindow, faultEvents } = opened
   const isCancelled = computed(() => made.data.value === null && !made.pending.value)
-  const status = { id, isOpen, isPreview, isLoading, isCancelled, isSaving, error, makeAgain: made.retry }
-  const playback = { timeUs, endUs, isPlaying, speed, messages, seek, advance, togglePlaying }
+  const status = { id, isOpen, isPreview, isLoading, isCancelled, error, makeAgain: made.retry }
+  const playback = { timeUs, endUs, isPlaying, speed, messages, seek }
   const open = (run: string, atUs?: Cue['atUs']): Promise<boolean> => show({ run }, { atUs })
-  const commands = { show, open, derive, branch, keep, applySavedNotes, close }
+  const commands = { show, open, derive, keep, applySavedNotes, close }
   return { detail, feedWindow, faultEvents, beside, ...status, ...playback, ...commands }
 })

@@ -14,7 +14,9 @@ export const useRequestTarget = defineStore('request-target', () => {
   /** Whether Send is on the screen with its choice of a node. */
   const isOffered = ref(false)
   const sending = createEventHook()
-  watch([() => workbench.runId, isOffered], () => (node.value = null))
+  watch([() => workbench.runId, isOffered], (_, [before]) => {
+    if (workbench.parent?.id !== before) node.value = null
+  })
 
   /** Chooses the node, and sends the request that is in the field. */
   function sendTo(id: NodeId): void {

@@ -17,7 +17,7 @@ export const useRules = defineStore('rules', () => {
   )
   /** Empty in a lab and for a hidden bug, where the switches would give answers away. */
   const all = computed(() => {
-    const { protocol, experiment } = workbench
+    const { protocol, experimentSoFar: experiment } = workbench
     const isHidden = navigation.runAccess === 'guided' || experiment.secret !== undefined
     return protocol === null || isHidden ? [] : ruleSwitches(protocol, experiment, nextChangeMs.value)
   })
@@ -25,7 +25,7 @@ export const useRules = defineStore('rules', () => {
   const opened = ref<string | null>(null)
   watch(
     () => workbench.runId,
-    () => (opened.value = null),
+    (_, before) => workbench.parent?.id === before || (opened.value = null),
   )
   return { all, opened }
 })

@@ -15,8 +15,9 @@ export const useRunSnapshot = defineStore('run-snapshot', () => {
   const { data, error } = useQuery(
     'runs.moment',
     () => {
-      const { pastRunId: id, isLightRecording } = workbench
-      return id === null || isLightRecording || !isWanted.value ? null : [id, Math.round(workbench.nowUs)]
+      const { pastRunId: id, isLightRecording, moment } = workbench
+      if (id === null || isLightRecording || !isWanted.value) return null
+      return moment.seq === undefined ? [id, moment.atUs] : [id, moment.atUs, moment.seq]
     },
     { subject: () => workbench.pastRunId },
   )

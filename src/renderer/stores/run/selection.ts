@@ -5,6 +5,7 @@ import type { MessageMark } from '../../../contract/session.ts'
 import type { ClientId, NodeId } from '../../../core/model/identity.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 import { useStoredForm } from '../../kit/use-stored-form.ts'
+import type { RunMoment } from '../../../core/debug/replay/segment.ts'
 
 export type SidePanel = 'steps' | 'notes' | 'code'
 
@@ -16,6 +17,8 @@ export const useSelection = defineStore('selection', () => {
   const message = shallowRef<MessageMark | null>(null)
   /** The time that was clicked. */
   const pinnedUs = ref<number | null>(null)
+  /** The playhead that Undo has set, which may lie between the events of one microsecond. */
+  const undone = shallowRef<RunMoment | null>(null)
   /** Filters the feed to this node. */
   const feedNode = ref<NodeId | null>(null)
   /** Receives the events that the user chooses in the feed, while a question asks for one. */
@@ -82,6 +85,7 @@ export const useSelection = defineStore('selection', () => {
     client,
     message,
     pinnedUs,
+    undone,
     feedNode,
     eventPicker,
     check,

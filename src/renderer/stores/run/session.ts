@@ -21,13 +21,14 @@ import type {
 import { systemProtocol } from '../../../core/protocol/external/system-manifest.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { localize, t } from '../../kit/text.ts'
-import { useNotices } from '../ui/notices.ts'
+import { Cancelled, useNotices } from '../ui/notices.ts'
 import { batched } from './frame-batch.ts'
 import { appendReceived, type ReceivedMark } from './received-messages.ts'
 import { recentMessages } from './retention.ts'
 import { createSessionEvents } from './session-events.ts'
 import { isOpenEnded } from '../../../core/experiment/sandbox.ts'
 import { whileInScope } from '../../kit/scoped-timing.ts'
+import type { AppApi } from '../../../contract/channels.ts'
 
 const shownPhases: readonly SessionState['phase'][] = ['starting', 'running', 'paused', 'finishing']
 
@@ -69,7 +70,10 @@ export const useSession = defineStore('session', () => {
   const changeCount = shallowRef(0)
   /** The user has asked for another run, or for none, and the host is not ready yet. */
   const isChanging = computed(() => changeCount.value > 0)
-  const acceptsFaults = computed(() => isUnderway(state.value) && !isChanging.value)
+  /** While the host continues a run, that run stays as it is shown, and the frames wait here. */
+  const heldFrames = shallowRef<SessionFrame[] | null>(null)
+  const isContinuing = computed(() => heldFrames.value !== null)
+  const acceptsFaults = computed(() => isUnderway(state.value) && !isChanging.value && !isContinuing.value)
   const releasedId = shallowRef<string | null>(null)
   /** The run once it is saved, until it is dismissed or the next one starts. */
   const savedId = computed(() => {
@@ -104,6 +108,7 @@ export const useSession = defineStore('session', () => {
 
   /** Watchers see only the last value that a ref had within a tick, so the frames' messages are published once. */
   function handleFrames(...frames: readonly SessionFrame[]): void {
+    if (heldFrames.value !== null) return void heldFrames.value.push(...frames)
     const accepted = frames.filter((frame) => !dismissedRunIds.has(frame.state.runId))
     accepted.forEach(apply)
     const batch = messageBatch(accepted.filter((frame) => frame.state.runId === state.value?.runId))
@@ -241,9 +246,37 @@ export const useSession = defineStore('session', () => {
     })
   }
 
+  /**
+   * Has the host save its run and continue that or another, once `isSaved` resolves. `onStarted` is called in the tick in
+   * which the new run becomes the session. Rejects with `Cancelled` if the user has asked for yet another run.
+   */
+  function continueRun(
+    parameters: Parameters<AppApi['runs.branch']>,
+    isSaved: Promise<void> | undefined,
+    onStarted: () => void,
+  ): Promise<void> {
+    if (isContinuing.value) return Promise.reject(new Error(t('bench.continuing')))
+    const number = ++startCount
+    const held: SessionFrame[] = (heldFrames.value = [])
+    async function request(): Promise<void> {
+      try {
+        await Promise.all([lastChange, isSaved])
+        const { session } = await apiClient().request('runs.branch', ...parameters)
+        if (isActive.value && state.value!.runId !== parameters[0]) useNotices().notify(t('editor.runSaved'))
+        showStarted(session!, state.value?.runId)
+      } finally {
+        heldFrames.value = null
+        handleFrames(...held)
+      }
+      if (number !== startCount) throw new Cancelled()
+      onStarted()
+    }
+    return asLastChange(request())
+  }
+
   /** Ends and dismisses the run, even one that is still being started. With `saves`, a repeatable one is saved too. */
   async function leave({ saves = false } = {}): Promise<void> {
-    if (isActive.value || isChanging.value)
+    if (isActive.value || isChanging.value || isContinuing.value)
       await change(saves ? finishAndWait : end, () => isActive.value || dismiss())
   }
 
@@ -329,6 +362,8 @@ export const useSession = defineStore('session', () => {
     ...commands,
     finishAndWait,
     isChanging,
+    isContinuing,
+    continueRun,
     savedId,
     leave,
     release,

@@ -20,16 +20,31 @@ import { usePlace } from '../ui/place.ts'
 import { useReplay } from './replay.ts'
 import { useSelection } from './selection.ts'
 import { useSession } from './session.ts'
+import { splitAt } from './moment.ts'
+import type { RunMoment } from '../../../core/debug/replay/segment.ts'
+import { interruptedFingerprint } from '../../../core/report/document.ts'
 
 export interface ShownRun {
   /** Null while there is only an experiment. */
   readonly runId: string | null
   readonly experiment: Experiment
   readonly phase: SessionState['phase'] | null
-  /** The host's latest report, until the recording is shown instead. */
-  readonly report: SessionState | null
-  /** The notes, origin and fingerprint, once the run is saved. */
-  readonly record: RunDetail | null
+  /** The run goes on, wherever the playhead is. */
+  readonly isInProgress: boolean
+  /** Its file is open, with its notes. That follows the phase `done`. */
+  readonly isSaved: boolean
+  readonly parent: RunDetail['parent']
+  readonly origin: RunDetail['summary']['origin']
+  readonly plannedSeconds: number | undefined
+  readonly isInterrupted: boolean
+  readonly problem: string | null
+  readonly databases: SessionState['databases']
+  readonly pauseWhen: string | null
+  /** The key moment at the playhead, at which the run has paused by itself. */
+  readonly pausedAt: SessionState['pausedAt']
+  readonly sleptUs: number
+  /** The faults that have not ended yet, with their plans. */
+  readonly openFaults: SessionState['activeFaults']
   readonly verdicts: readonly Verdict[] | null
   readonly measures: Measures | null
 
@@ -39,13 +54,16 @@ export interface ShownRun {
   readonly endUs: number
   /** The playhead: the time that all views show. */
   readonly nowUs: number
-  /** The state at the playhead comes from the recording, and a move there makes a new run. */
+  /** The state at the playhead comes from the recording, and a move there continues the run. */
   readonly isPast: boolean
   /** The playhead advances by itself. */
   readonly isPlaying: boolean
   /** Run seconds per wall-clock second. */
   readonly speed: number
-  readonly seek: (atUs: number) => void
+  /** `seq` is the last event that is shown, if later ones may have the same time. */
+  readonly seek: (atUs: number, seq?: number) => void
+  /** The playhead, if it was set with `seq`. */
+  readonly split: RunMoment | null
   readonly setSpeed: (speed: number) => unknown
 
   /** At the playhead. */
@@ -106,8 +124,19 @@ function fromDraft(): Fields {
     runId: () => null,
     experiment: () => draft.experiment,
     phase: () => null,
-    report: () => null,
-    record: () => null,
+    isInProgress: () => false,
+    isSaved: () => false,
+    parent: () => undefined,
+    origin: () => undefined,
+    plannedSeconds: () => undefined,
+    isInterrupted: () => false,
+    problem: () => null,
+    databases: () => undefined,
+    pauseWhen: () => null,
+    pausedAt: () => null,
+    sleptUs: () => 0,
+    openFaults: () => none,
+    split: () => null,
     verdicts: () => null,
     measures: () => null,
     elapsedUs: () => 0,
@@ -141,27 +170,41 @@ function fromFrames(): Partial<Fields> {
     return JSON.stringify(before) === JSON.stringify(reported) ? before! : reported
   })
   const elapsedUs = (): number => session.state!.nowUs
-  const pastUs = computed(() => (session.isActive || replay.isSaving ? selection.pinnedUs : null))
+  const pastUs = computed(() => (session.isActive ? selection.pinnedUs : null))
+  const split = useSplit(() => pastUs.value)
+  const events = computed(() => splitAt(session.feedEvents, split.value))
   const past = computed(() =>
     pastUs.value === null
       ? null
-      : replayed(clusterAt(session.feedEvents, nodeIdsOf(experiment.value), pastUs.value), experiment.value),
+      : replayed(clusterAt(events.value, nodeIdsOf(experiment.value), pastUs.value), experiment.value),
   )
   return {
     runId: () => session.state!.runId,
     experiment: () => experiment.value,
     phase: () => session.state!.phase,
-    report: () => session.state,
+    isInProgress: () => session.isActive,
+    parent: () => session.state!.parent,
+    plannedSeconds: () => session.state!.plannedSeconds,
+    problem: () => session.state!.problem,
+    databases: () => session.state!.databases,
+    pauseWhen: () => session.state!.pauseWhen ?? null,
+    pausedAt: () => (pastUs.value === null ? session.state!.pausedAt : null),
+    sleptUs: () => session.state!.sleptUs ?? 0,
+    openFaults: () => session.state!.activeFaults,
     verdicts: () => session.verdicts,
     measures: () => session.measures,
     elapsedUs,
     endUs: () => growingAxisUs(experiment.value, elapsedUs()),
     nowUs: () => pastUs.value ?? elapsedUs(),
     isPast: () => pastUs.value !== null,
-    isPlaying: () => pastUs.value === null && session.state!.phase === 'running',
+    isPlaying: () => (pastUs.value === null ? session.state!.phase === 'running' : replay.isPlaying),
     speed: () => session.state!.speed ?? 1,
-    // The future cannot be shown.
-    seek: () => (atUs) => (selection.pinnedUs = atUs >= elapsedUs() ? null : atUs),
+    seek: () => (atUs, seq) => {
+      selection.undone = seq === undefined ? null : { atUs, seq }
+      // The future cannot be shown.
+      selection.pinnedUs = atUs >= elapsedUs() && seq === undefined ? null : atUs
+    },
+    split: () => split.value,
     setSpeed: () => session.setSpeed,
     nodes: () => past.value?.nodes ?? session.nodes,
     activeFaults: () =>
@@ -173,9 +216,10 @@ function fromFrames(): Partial<Fields> {
         action: fault,
         sides,
       })),
-    narratedEvents: () => session.feedEvents,
-    recordedFaults: () => session.feedEvents,
-    messages: () => (pastUs.value === null ? session.messages : noMessages),
+    narratedEvents: () => events.value,
+    recordedFaults: () => events.value,
+    messages: () =>
+      pastUs.value === null ? session.messages : replay.isPlaying ? replay.messages : noMessages,
     updatedMessages: () => session.updatedMessages,
     receivedMessages: () => session.receivedMessages,
     readsMessages: () => pastUs.value !== null && experiment.value.recording !== 'light',
@@ -185,15 +229,22 @@ function fromFrames(): Partial<Fields> {
 
 function fromRecording(): Partial<Fields> {
   const replay = useReplay()
+  const selection = useSelection()
+  const split = useSplit(() => replay.timeUs)
+  const events = computed(() => splitAt(replay.feedWindow.events, split.value))
   const past = computed(() => {
     const { detail, feedWindow, timeUs } = replay
-    return detail && replayed(clusterAfter(feedWindow.before, feedWindow.events, timeUs), detail.experiment)
+    return detail && replayed(clusterAfter(feedWindow.before, events.value, timeUs), detail.experiment)
   })
   return {
     runId: () => replay.detail!.summary.id,
     experiment: () => replay.detail!.experiment,
     phase: () => 'done',
-    record: () => replay.detail,
+    isSaved: () => true,
+    parent: () => replay.detail!.parent,
+    origin: () => replay.detail!.summary.origin,
+    plannedSeconds: () => replay.detail!.plannedSeconds,
+    isInterrupted: () => replay.detail!.fingerprint === interruptedFingerprint,
     verdicts: () => replay.detail!.verdicts,
     measures: () => replay.detail!.measures,
     elapsedUs: () => replay.detail!.summary.durationUs,
@@ -202,22 +253,31 @@ function fromRecording(): Partial<Fields> {
     isPast: () => true,
     isPlaying: () => replay.isPlaying,
     speed: () => replay.speed,
-    seek: () => replay.seek,
+    seek: () => (atUs, seq) => {
+      selection.undone = seq === undefined ? null : { atUs, seq }
+      replay.seek(atUs)
+    },
+    split: () => split.value,
     setSpeed: () => (speed) => (replay.speed = speed),
     nodes: () => past.value!.nodes,
     activeFaults: () => past.value!.activeFaults,
     narratedEvents() {
       const protocol = findProtocolInfo(replay.detail!.experiment)
       const explain: Explain = (note, node) => protocol?.explain(note, node) ?? null
-      return replay.feedWindow.events.filter((event) => narrate(event, explain).length > 0)
+      return events.value.filter((event) => narrate(event, explain).length > 0)
     },
     partialFeedOf: () =>
       replay.feedWindow.events.length < replay.feedWindow.of ? replay.feedWindow.of : null,
-    recordedFaults: () => replay.faultEvents,
+    recordedFaults: () => splitAt(replay.faultEvents, split.value),
     messages: () => replay.messages,
     readsMessages: () => true,
     storedUntilUs: () => Infinity,
   }
+}
+
+function useSplit(playheadUs: () => number | null): ComputedRef<RunMoment | null> {
+  const selection = useSelection()
+  return computed(() => (selection.undone?.atUs === playheadUs() ? selection.undone : null))
 }
 
 function replayed(

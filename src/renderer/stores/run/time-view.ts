@@ -53,7 +53,7 @@ function createTimeView(): TimeViewState {
   watch(
     () => ({
       id: workbench.runId,
-      parentId: workbench.record?.parent?.id,
+      parentId: workbench.parent?.id,
       endUs: workbench.endUs,
       isActive: workbench.isInProgress,
     }),

@@ -9,7 +9,7 @@ import { secondsText } from '../../kit/time-text.ts'
 import { useFaultText } from './use-fault-text.ts'
 
 export interface BranchLabels {
-  /** Describes a branch's difference from its parent. */
+  /** Describes a branch's difference from its parent; empty if none is known. */
   readonly describeChange: (difference: BranchDifference) => string
   /** Describes how a run in the tree was derived; null if it is not in the tree or is its only run. */
   readonly describeOrigin: (tree: RunFamily, id: string) => string | null
@@ -31,10 +31,12 @@ export function useBranchLabels(): BranchLabels {
           : localizeAll(interventionTexts(intervention, false)),
       ),
     ]
-    return parts.length === 0 ? t('compare.unchanged') : parts.join(' · ')
+    return parts.join(' · ')
   }
-  const describeBranch = ({ atUs, difference }: RunBranch): string =>
-    t('compare.from', { time: secondsText(atUs), change: describeChange(difference) })
+  const describeBranch = ({ atUs, difference }: RunBranch): string => {
+    const [time, change] = [secondsText(atUs), describeChange(difference)]
+    return change === '' ? t('runs.branch', { time }) : t('compare.from', { time, change })
+  }
 
   return {
     describeChange,

@@ -34,8 +34,9 @@ export function useOriginText(): (origin: RunOrigin) => OriginText {
       ...(added.length + leftOut.length + interventions.length > 0 ? [describeChange(difference)] : []),
       ...(schedule === undefined ? [] : [t('runs.otherSchedule')]),
     ]
-    const title =
-      atUs === 0 && changes.length === 0 ? t('runs.rerun') : t('runs.branch', { time: secondsText(atUs) })
+    const time = secondsText(atUs)
+    if (origin.isContinued) return { title: t('runs.continued', { time }), change: changes.join(' · ') }
+    const title = atUs === 0 && changes.length === 0 ? t('runs.rerun') : t('runs.branch', { time })
     return { title, change: changes.join(' · ') }
   }
 }

@@ -21,7 +21,7 @@ export function useSideContent(): ComputedRef<SideContent | null> {
     }
     if (navigation.runAccess === 'guided') return null
     if (panel === 'steps') return stage.showsRun && workbench.phase === 'paused' ? panel : null
-    if (panel === 'notes') return stage.showsRun && workbench.record !== null ? panel : null
+    if (panel === 'notes') return stage.showsRun && workbench.isSaved ? panel : null
     return panel
   })
 }

@@ -19,7 +19,7 @@ export function useSyncSelectedMessage(): void {
     () => workbench.runId,
     () => {
       // A saved run was closed or a new run has started: the message belongs to neither.
-      if (workbench.record === null) selection.message = null
+      if (!workbench.isSaved && workbench.parent === undefined) selection.message = null
       carried.value = selection.message
     },
   )

@@ -7,7 +7,6 @@ import { linkFaults } from '../../../core/fault/link-faults.ts'
 import { nodeIdsOf } from '../../../core/model/identity.ts'
 import { findProtocolInfo } from '../../../core/protocol/protocol-info-of.ts'
 import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
-import { interruptedFingerprint } from '../../../core/report/document.ts'
 import { narrate, type Explain } from '../../../core/narrative/narration.ts'
 import type { CatalogueText } from '../../../core/text/catalogue-text.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
@@ -15,28 +14,41 @@ import { useDeadlines } from '../library/deadlines.ts'
 import { useSession } from './session.ts'
 import { withoutBaseLatency } from './timeline-run.ts'
 import { useShownRun } from './shown-run.ts'
+import type { RunMoment } from '../../../core/debug/replay/segment.ts'
+import { experimentUpTo } from './moment.ts'
 
 export const useWorkbench = defineStore('workbench', () => {
   const session = useSession()
   const deadlines = useDeadlines()
-  const { activeFaults, narratedEvents, recordedFaults, ...run } = useShownRun()
-  const { runId, experiment, phase, report, record, elapsedUs, nowUs, isPast } = run
+  const { activeFaults, narratedEvents, recordedFaults, plannedSeconds, isInterrupted, ...run } =
+    useShownRun()
+  const { runId, experiment, phase, isInProgress, split, elapsedUs, nowUs, isPast } = run
 
   const hasRun = computed(() => runId.value !== null)
-  /** The run goes on, wherever the playhead is. */
-  const isInProgress = computed(() => report.value !== null && session.isActive)
   /** The playhead is at the newest time of a run in progress. */
   const isAtNow = computed(() => isInProgress.value && !isPast.value)
   /** The past time that is shown while the run continues; null when the present is shown. */
-  const pastUs = computed(() => (report.value !== null && isPast.value ? nowUs.value : null))
+  const pastUs = computed(() => (isInProgress.value && isPast.value ? nowUs.value : null))
   /** The run whose recording provides the state at the playhead; null if live frames do, or there is no run. */
   const pastRunId = computed(() => (isPast.value ? runId.value : null))
   const isPlayingBack = computed(() => isPast.value && run.isPlaying.value)
+  const moment = computed((): RunMoment => split.value ?? { atUs: Math.round(nowUs.value) })
+  /** From then on, the faults are healed for the final reads. */
+  const isAfterWorkload = computed(
+    () =>
+      split.value === null &&
+      nowUs.value >= Math.min(run.endUs.value, experiment.value.durationSeconds * 1_000_000),
+  )
 
-  const plannedSeconds = computed(() => (record.value ?? report.value)?.plannedSeconds)
   const planned = computed(() => ({ experiment: experiment.value, plannedSeconds: plannedSeconds.value }))
   /** The experiment to run again, edit or share: the whole one, if the run was stopped. */
   const wholeExperiment = computed(() => plannedExperiment(planned.value))
+  /** For reading the interventions up to the playhead by their times. It lacks those that Undo has passed. */
+  const experimentSoFar = computed(() =>
+    split.value === null
+      ? experiment.value
+      : experimentUpTo(experiment.value, recordedFaults.value, split.value),
+  )
   const protocol = computed<ProtocolInfo | null>(() => findProtocolInfo(experiment.value))
   const explain = computed<Explain>(() => (note, node) => protocol.value?.explain(note, node) ?? null)
   /** The nodes of the shown run or, before a run, of the draft. */
@@ -62,12 +74,11 @@ export const useWorkbench = defineStore('workbench', () => {
   /** Says that a finished run was stopped before its time. */
   const stop = computed(() => {
     if (phase.value !== 'done' || measures.value === null) return null
-    const isInterrupted = record.value?.fingerprint === interruptedFingerprint
-    return stopText(planned.value, measures.value.faults, isInterrupted ? elapsedUs.value : null)
+    return stopText(planned.value, measures.value.faults, isInterrupted.value ? elapsedUs.value : null)
   })
 
-  const time = { hasRun, isInProgress, isAtNow, isPlayingBack, pastUs, pastRunId }
-  const setUp = { wholeExperiment, protocol, explain, ids, isLightRecording }
+  const time = { hasRun, moment, isAfterWorkload, isAtNow, isPlayingBack, pastUs, pastRunId }
+  const setUp = { wholeExperiment, experimentSoFar, protocol, explain, ids, isLightRecording }
   const events = { feedEvents, faultEvents, faults, linkFaults: linkFaultState, lineOf }
   return { ...run, ...time, ...setUp, ...events, measures, coverage, stop }
 })

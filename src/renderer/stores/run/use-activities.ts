@@ -2,8 +2,8 @@
 import { computed, type ComputedRef } from 'vue'
 import type { NodeFrame } from '../../../contract/session.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
-import { useRunSnapshot } from '../../stores/run/run-snapshot.ts'
-import { useWorkbench } from '../../stores/run/workbench.ts'
+import { useRunSnapshot } from './run-snapshot.ts'
+import { useWorkbench } from './workbench.ts'
 
 /** A run in progress reports them. In the past they come from the replay that `useShownNodes` asks for. */
 export function useActivities(): ComputedRef<ReadonlyMap<NodeId, Pick<NodeFrame, 'activity' | 'view'>>> {

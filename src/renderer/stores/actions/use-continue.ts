@@ -1,0 +1,76 @@
+/** Starts a cluster from a moment of a run. The run stays on the screen until the cluster is there, and if it is refused. */
+import type { ContinueOptions } from '../../../contract/session.ts'
+import type { InterventionAction } from '../../../core/model/intervention.ts'
+import { useRuns } from '../library/runs.ts'
+import { useInFlight } from '../run/in-flight.ts'
+import { useReplay } from '../run/replay.ts'
+import { useSelection } from '../run/selection.ts'
+import { useSession } from '../run/session.ts'
+import { useWorkbench } from '../run/workbench.ts'
+import { useNavigation } from '../ui/navigation.ts'
+import { usePlace } from '../ui/place.ts'
+
+/** Each rejects with the host's reason. */
+export interface Continue {
+  /** After the workload, it goes on from just before Finish. */
+  readonly fromPlayhead: () => Promise<void>
+  /** Goes on from just before a saved run's Finish. */
+  readonly fromEnd: (id: string) => Promise<void>
+  /** Makes a move at the playhead. In the past, the run is first continued from there. */
+  readonly move: (make: () => Promise<unknown>) => Promise<void>
+  readonly intervene: (move: InterventionAction) => Promise<void>
+}
+
+export function useContinue(): Continue {
+  const workbench = useWorkbench()
+  const session = useSession()
+  const replay = useReplay()
+  const runs = useRuns()
+  const selection = useSelection()
+  const inFlight = useInFlight()
+  const navigation = useNavigation()
+  const place = usePlace()
+
+  async function from(id: string, atUs: number, options: ContinueOptions): Promise<void> {
+    const { source } = place
+    const isLast = place.claim()
+    replay.isPlaying = false
+    await session.continueRun([id, atUs, {}, options], id === replay.id ? replay.keep() : undefined, () => {
+      if (place.source !== source) return
+      replay.close()
+      selection.pinnedUs = null
+      if (isLast()) navigation.go({ view: 'workbench' }, 'cluster')
+    })
+    if (runs.isLoaded) void runs.load()
+  }
+
+  async function fromPlayhead(): Promise<void> {
+    const { runId, moment, isAfterWorkload, speed, pauseWhen } = workbench
+    await from(runId!, moment.atUs, {
+      ...(isAfterWorkload && { atEnd: true }),
+      ...(moment.seq !== undefined && { seq: moment.seq }),
+      ...(speed < 1 && { speed }),
+    })
+    if (pauseWhen !== null) await session.pauseWhen(pauseWhen)
+  }
+
+  async function move(make: () => Promise<unknown>): Promise<void> {
+    const { isPast, isPlayingBack } = workbench
+    if (isPast) {
+      await fromPlayhead()
+      await inFlight.refresh()
+    }
+    await make()
+    if (isPlayingBack) await session.resume()
+  }
+
+  return {
+    fromPlayhead,
+    fromEnd(id) {
+      selection.clear()
+      return from(id, 0, { atEnd: true })
+    },
+    move,
+    intervene: (intervention) => move(() => session.intervene(intervention)),
+  }
+}

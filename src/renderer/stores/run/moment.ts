@@ -1,0 +1,31 @@
+/**
+ * A playhead between two moves of one pause. Those share a time, and the panels compare only times, so they get the run
+ * with the moves set apart.
+ */
+import { earlyUsMax, interventionEventsOf } from '../../../core/debug/branch/schedule-events.ts'
+import { isBefore, type RunMoment } from '../../../core/debug/replay/segment.ts'
+import type { Experiment } from '../../../core/experiment/experiment.ts'
+import type { TraceEvent } from '../../../core/trace/event.ts'
+
+/** Gives the events that follow the moment a later time than it has. */
+export function splitAt(events: readonly TraceEvent[], moment: RunMoment | null): readonly TraceEvent[] {
+  if (moment === null) return events
+  return events.map((event) =>
+    event.timeUs > moment.atUs || isBefore(event, moment) ? event : { ...event, timeUs: moment.atUs + 1 },
+  )
+}
+
+/** The experiment without the interventions that follow the moment. Old ones may be missing from `events`. */
+export function experimentUpTo(
+  experiment: Experiment,
+  events: readonly TraceEvent[],
+  moment: RunMoment,
+): Experiment {
+  if (experiment.deeds === undefined) return experiment
+  const matched = interventionEventsOf(experiment.deeds, events)
+  const deeds = experiment.deeds.filter((deed) => {
+    const event = matched.get(deed)
+    return deed.atMs * 1000 < moment.atUs - earlyUsMax || (event !== undefined && isBefore(event, moment))
+  })
+  return { ...experiment, deeds }
+}

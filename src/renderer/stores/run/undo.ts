@@ -1,0 +1,39 @@
+/** The store for Undo. It only moves the playhead: the move is dropped when the run is continued from there. */
+import { defineStore } from 'pinia'
+import { shallowRef } from 'vue'
+import { isBefore } from '../../../core/debug/replay/segment.ts'
+import { t } from '../../kit/text.ts'
+import { useQuery } from '../host/use-query.ts'
+import { useNotices } from '../ui/notices.ts'
+import { useReplay } from './replay.ts'
+import { useSession } from './session.ts'
+import { useTimeView } from './time-view.ts'
+import { useWorkbench } from './workbench.ts'
+
+export const useUndo = defineStore('undo', () => {
+  const workbench = useWorkbench()
+  const session = useSession()
+  const replay = useReplay()
+  const view = useTimeView()
+  const notices = useNotices()
+  const askedId = shallowRef<string | null>(null)
+  const moves = useQuery('runs.moves', () =>
+    workbench.hasRun && askedId.value === workbench.runId ? [askedId.value!] : null,
+  )
+
+  /** Goes to just before the last move that precedes the playhead. Quick calls take one move each. */
+  async function undo(): Promise<void> {
+    if (session.isContinuing) return notices.notify(t('bench.continuing'))
+    askedId.value = workbench.runId
+    await moves.retry()
+    if (moves.data.value === undefined || moves.error.value !== null) return
+    const playhead = workbench.isPast ? workbench.moment : { atUs: Infinity }
+    const last = moves.data.value.findLast(({ event }) => isBefore(event, playhead))
+    if (last === undefined) return notices.notify(t('bench.noMove'))
+    replay.isPlaying = false
+    workbench.seek(last.before.atUs, last.before.seq)
+    view.revealPlayhead()
+  }
+
+  return { undo }
+})
