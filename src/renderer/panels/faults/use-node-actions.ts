@@ -69,7 +69,7 @@ export function useNodeActions(nodeOf: () => NodeId): ComputedRef<NodeActions> {
     return [
       ...(workbench.protocol?.external === undefined ? [{ ...timeOut, shortcut: nodeKeys.timeOut }] : []),
       ...all.filter(([, { kind }]) => allows(kind)).map(([label, fault]) => injectAction(label, fault)),
-      createAction(t('faults.crashAll'), crashAll, reasonIfPast() ?? reasonIfDown()),
+      createAction(t('faults.crashAll'), crashAll, reasonIfDown()),
     ]
   }
 
