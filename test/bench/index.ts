@@ -30,6 +30,7 @@ import { previewBench } from './preview-bench.ts'
 import { falseAlarmsBench, realBugsBench } from './real-bugs-bench.ts'
 import { recordingBench } from './recording-bench.ts'
 import { releaseBench, releaseTestBench } from './release-bench.ts'
+import { reportBench } from './report-bench.ts'
 import { sandboxBench } from './sandbox-bench.ts'
 import { sandboxPageBench } from './sandbox-page-bench.ts'
 import { slowedBench, slowedBusyBench } from './slowed-bench.ts'
@@ -62,6 +63,7 @@ const benches: { readonly [name: string]: Bench } = {
   'false-alarms': falseAlarmsBench,
   'built-in-bugs': builtInShortRunsBench,
   baseline: baselineBench,
+  report: reportBench,
   release: releaseBench,
   'release-test': releaseTestBench,
   decisions: decisionsBench,

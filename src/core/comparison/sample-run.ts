@@ -2,7 +2,7 @@ import type { Experiment } from '../experiment/experiment.ts'
 import type { Measures } from '../measure/measures.ts'
 import type { Verdict } from '../model/verdict.ts'
 import type { FaultPeriod } from '../narrative/fault-periods.ts'
-import type { DataAnswer } from '../narrative/result/result.ts'
+import type { DataAnswer, WhyAnswer } from '../narrative/result/result.ts'
 
 /** One run of a comparison's row, with what its chart needs. */
 export interface SampleRun {
@@ -10,5 +10,6 @@ export interface SampleRun {
   readonly measures: Measures
   readonly verdicts: readonly Verdict[]
   readonly data: DataAnswer
+  readonly why?: WhyAnswer
   readonly periods: readonly FaultPeriod[]
 }

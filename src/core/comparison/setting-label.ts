@@ -236,7 +236,7 @@ function plainValue(path: string, value: SettingValue | object, language: Langua
   return path.endsWith('Ms') ? formatText(textFor('text.milliseconds', { value }), language) : String(value)
 }
 
-function titleKeyOf({ protocol }: Experiment, path: string): string | null {
+export function titleKeyOf({ protocol }: Experiment, path: string): string | null {
   const key = path.startsWith('config.') ? `${protocol}.${path}` : titleKeys.get(path)
   return key !== undefined && hasMessage(key) ? key : null
 }

@@ -5,7 +5,7 @@ import type { TurningPoints } from '../debug/turning-point/turning-point.ts'
 import type { ShrunkFrom } from '../debug/shrink/shrink.ts'
 import { systemProtocol } from '../protocol/external/system-manifest.ts'
 import { runLabels, type RunLabel } from '../experiment/run-label.ts'
-import { stopText, type StoppableRun } from '../experiment/stopped-run.ts'
+import { plannedExperiment, stopText, type StoppableRun } from '../experiment/stopped-run.ts'
 import type { Measures } from '../measure/measures.ts'
 import type { Language } from '../text/language.ts'
 import { type CatalogueText, textFor } from '../text/catalogue-text.ts'
@@ -58,8 +58,11 @@ export interface ReportDocument extends StoppableRun {
   readonly proof: readonly TraceEvent[]
   /** The steps to the main violation, if there is one. */
   readonly sequence?: Sequence
-  /** The pictures of the first page. */
   readonly pictures?: readonly Picture[]
+  /** The link that repeats the run. Omitted if the run is not deterministic, or too large for a link. */
+  readonly link?: string
+  /** The name under which the run file is exported. */
+  readonly fileName?: string
 }
 
 export interface ReportedPreset {
@@ -93,6 +96,11 @@ export type LabelledRun = StoppableRun &
 
 /** The fingerprint of a run that was interrupted. */
 export const interruptedFingerprint = 'interrupted'
+
+/** Whether the run was neither stopped early nor interrupted. */
+export function isWhole(run: StoppableRun & Pick<ReportDocument, 'fingerprint'>): boolean {
+  return plannedExperiment(run) === run.experiment && run.fingerprint !== interruptedFingerprint
+}
 
 /** The labels to show before the run's verdicts. */
 export function documentLabels(run: LabelledRun): readonly RunLabel[] {

@@ -9,11 +9,17 @@ import type { Language } from '../text/language.ts'
 import { barsMax, renderCounterexampleBars } from './counterexample-bars.ts'
 import { counterexamplesOf, type ReportedCounterexample } from './counterexamples.ts'
 import type { ReportDocument } from './document.ts'
+import { headed } from './outline/outline.ts'
 import { list, paragraphs, table, type Block } from './sections.ts'
+import { sequenceBlocks } from './sequence-diagram.ts'
 import { finalReadsNote, label, operationColumns, operationsTable, timeText } from './table.ts'
 import { listedVerdicts } from './verdict-summary.ts'
 
-export function evidenceBlocks(document: ReportDocument, { data }: Result, language: Language): Block[] {
+export function evidenceBlocks(
+  document: ReportDocument,
+  { data }: Result,
+  language: Language,
+): { readonly counterexample: Block[]; readonly others: Block[] } {
   const info = protocolInfoOf(document.experiment)
   const all = counterexamplesOf(document, language)
   const main = all.find(({ check }) => check === data.checks[0]) ?? all[0]
@@ -36,18 +42,22 @@ export function evidenceBlocks(document: ReportDocument, { data }: Result, langu
     const reason = formatText(verdict.sentence, language)
     switchedOff.set(reason, [...(switchedOff.get(reason) ?? []), verdict])
   }
-  return [
-    ...(main === undefined ? [] : counterexampleBlocks(main, language)),
-    ...(main === undefined || others.length === 0
-      ? []
-      : [{ kind: 'heading', text: label('checks.others', language) } as const]),
-    ...list(findings),
-    ...paragraphs(
-      names('held', withTone('ok')),
-      ...[...switchedOff.values()].map((group) => names('inapplicable', group, group[0]!.sentence.values)),
-      finalReadsNote(document, language) ?? '',
-    ),
-  ]
+  const { sequence } = document
+  const steps = sequence !== undefined && showsSteps(document) ? sequenceBlocks(sequence, language) : []
+  return {
+    counterexample: [
+      ...(main === undefined ? [] : counterexampleBlocks(main, language)),
+      ...headed(formatKey('sequence.title', language), steps),
+    ],
+    others: [
+      ...list(findings),
+      ...paragraphs(
+        names('held', withTone('ok')),
+        ...[...switchedOff.values()].map((group) => names('inapplicable', group, group[0]!.sentence.values)),
+        finalReadsNote(document, language) ?? '',
+      ),
+    ],
+  }
 }
 
 function counterexampleBlocks(counterexample: ReportedCounterexample, language: Language): Block[] {
@@ -76,6 +86,6 @@ function counterexampleBlocks(counterexample: ReportedCounterexample, language: 
 const stepsMax = 20
 
 /** In a long run, most steps before a violation have nothing to do with it. */
-export function showsSteps({ shrunk, sequence }: ReportDocument): boolean {
+function showsSteps({ shrunk, sequence }: ReportDocument): boolean {
   return shrunk !== undefined || (sequence?.omittedCount === 0 && sequence.steps.length <= stepsMax)
 }

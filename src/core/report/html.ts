@@ -1,6 +1,5 @@
 /** Writes a report as one HTML file: no scripts, no links to other files, pictures as inline SVG. */
 import { unreachable } from '../base/unreachable.ts'
-import { formatKey } from '../text/format.ts'
 import type { Language } from '../text/language.ts'
 import { element, markupText, type Markup } from './result/markup.ts'
 import {
@@ -16,15 +15,19 @@ import { escapeHtml } from './svg.ts'
 
 export function writeHtml(report: Report, language: Language): string {
   const { title, subtitle, byline, footer } = report
-  const product = element('p', { class: 'product' }, formatKey('report.title', language))
   return [
     `<!doctype html><html lang="${language}"><head><meta charset="utf-8">`,
     `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; img-src data:">`,
     `<meta name="viewport" content="width=device-width"><title>${escapeHtml(title)}</title>`,
     `<style>${reportStyle}\n${pageFooterStyle(footer)}</style></head><body><main>`,
-    markupText(element('header', {}, product, element('p', {}, byline))),
     markupText(element('h1', {}, title)),
-    markupText(element('p', { class: 'setup' }, subtitle)),
+    markupText(
+      element(
+        'p',
+        { class: 'setup' },
+        [byline, subtitle].map((text) => text !== '' && element('span', {}, text)),
+      ),
+    ),
     ...shownSections(report).map(sectionHtml),
     `<footer>${escapeHtml(footer)}</footer></main></body></html>\n`,
   ].join('')

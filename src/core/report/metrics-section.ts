@@ -50,7 +50,13 @@ function renderMetrics(document: ReportDocument, page: ResultPage, language: Lan
   )
   const span = { fromUs: 0, untilUs: Math.max(1_000, document.durationUs) }
   // Every row has its smallest height, to save paper.
-  const chart = layoutChart(page, { width: pageWidth, height: 0, language, span, rows: ['faults', ...rows] })
+  const chart = layoutChart(page, {
+    width: pageWidth,
+    height: 0,
+    language,
+    span,
+    rows: ['faults', 'requests', ...rows],
+  })
   const topics = metricIds.map((id) => {
     const title = escapeHtml(formatKey(`metric.name.${id}`, language))
     return `<div class="metric" data-metric="${id}"><h3>${title}</h3>${totals(shownFigures(id, document), language)}</div>`

@@ -17,8 +17,11 @@ export interface ReportOverview {
   readonly lead: string
   /** The summary's lines and, for a shrunk run, its size compared with the original. */
   readonly course: string
-  /** `course` without the counterexample. */
+  /** The summary's lines without the counterexample. */
   readonly findings: string
+  /** The protocol's own figures, as far as the answers do not give them. */
+  readonly keyFigures: string
+  readonly shrinkNote: string | null
   readonly said: RunNarrative['said']
   readonly moments: readonly ReportedMoment[]
 }
@@ -31,6 +34,8 @@ export interface ReportedMoment {
 
 /** The number of key events that a report lists. */
 const momentsMax = 10
+/** The key figures that the answers, the curves or another row of the table give. */
+const answeredFigures = ['violationMs', 'failoverMs', 'quorumLostMs', 'staleReads', 'partitionAvailability']
 
 export function reportOverviewOf(document: ReportDocument, language: Language): ReportOverview {
   const runSummary = summarizeDocument(document)
@@ -41,8 +46,12 @@ export function reportOverviewOf(document: ReportDocument, language: Language): 
   const events = document.summaryEvents ?? document.story
   const shrinkNote = describeShrinking(document, language)
   const page = resultPage({ ...document, events }, runSummary, language)
-  const paragraph = (lines: readonly CatalogueText[]): string =>
-    joinSentences([...lines.map(formatLine), ...(shrinkNote === null ? [] : [shrinkNote])], language)
+  const own = runSummary.figures.filter(
+    ({ name, isImplied, explains }) =>
+      isImplied !== true &&
+      !answeredFigures.includes(name) &&
+      (explains === undefined || result.data.state === 'safe'),
+  )
   const evidence = [
     ...(runSummary.contradiction?.lines ?? []),
     ...document.verdicts.map(({ sentence }) => sentence),
@@ -53,8 +62,19 @@ export function reportOverviewOf(document: ReportDocument, language: Language): 
     result: resultText(result, language),
     page,
     lead: joinSentences(answers, language),
-    course: paragraph(runSummary.lines),
-    findings: paragraph(runSummary.lines.filter((line) => !evidence.includes(line))),
+    course: joinSentences(
+      [...runSummary.lines.map(formatLine), ...(shrinkNote === null ? [] : [shrinkNote])],
+      language,
+    ),
+    findings: joinSentences(
+      runSummary.lines.filter((line) => !evidence.includes(line)).map(formatLine),
+      language,
+    ),
+    keyFigures: joinSentences(
+      own.map(({ sentence }) => formatLine(sentence)),
+      language,
+    ),
+    shrinkNote,
     said: runSummary.said,
     moments: runSummary.moments.map(({ atUs, sentence: text, tag }) => ({
       atUs,

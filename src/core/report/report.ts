@@ -8,7 +8,7 @@ import { renderEdn } from './edn.ts'
 import { writeHtml } from './html.ts'
 import { renderJson } from './json.ts'
 import { writeMarkdown } from './markdown.ts'
-import { runReport } from './run-sections.ts'
+import { runReport } from './outline/run-report.ts'
 import { labelLines } from './table.ts'
 
 export type ReportFormat = 'html' | 'md' | 'json' | 'csv' | 'series' | 'edn'
@@ -40,9 +40,9 @@ export function* reportChunks(
 function partsOf(document: ReportDocument, format: ReportFormat, language: Language): Iterable<string> {
   switch (format) {
     case 'html':
-      return [writeHtml(runReport(document, language), language)]
+      return [writeHtml(runReport([document], language), language)]
     case 'md':
-      return [writeMarkdown(runReport(document, language))]
+      return [writeMarkdown(runReport([document], language))]
     case 'json':
       return renderJson(document, language)
     case 'csv':

@@ -5,9 +5,9 @@ export type Table = readonly (readonly string[])[]
 
 export interface Report {
   readonly title: string
-  /** One line that says what was run or checked. */
+  /** One line that says what the report is. */
   readonly subtitle: string
-  /** The author and the date; may be empty. */
+  /** The author; may be empty. */
   readonly byline: string
   /** Repeated on every printed page. */
   readonly footer: string

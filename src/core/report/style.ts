@@ -6,6 +6,8 @@ const fontFamilies =
 
 /** The width of the text on A4 paper. */
 export const pageWidth = 700
+/** The width of the rows' names, beside the runs' columns and curves. */
+export const namesWidth = 128
 
 /** The app's colours, by the names that `resultStyle` uses. */
 const lightColours =
@@ -21,12 +23,17 @@ export const reportStyle = `
 body { margin: 0; background: var(--ground); color: var(--text); font: 13px/20px ${fontFamilies}; }
 main { max-width: ${pageWidth + 48}px; margin: 0 auto; padding: 32px 24px; }
 p, ol, ul, figure { margin: 0; } ol, ul { padding-left: 18px; } section > * + * { margin-top: 6px; } p, li, td { overflow-wrap: break-word; }
-h1 { margin: 16px 0 0; font-size: 28px; line-height: 36px; overflow-wrap: anywhere; } h2 { margin: 0 0 4px; font-size: 15px; } h3 { margin: 10px 0 2px; font-size: 13px; } .metric h3 { margin-top: 0; }
-header { display: flex; gap: 16px; justify-content: space-between; color: var(--text-soft); font-size: 11px; } .product { color: var(--text); font-weight: 600; }
-.setup { margin-bottom: 18px; padding-bottom: 12px; border-bottom: 2px solid var(--text); color: var(--text-soft); }
+h1 { margin: 0; font-size: 24px; line-height: 32px; overflow-wrap: anywhere; } h2 { margin: 0 0 4px; font-size: 15px; } h3 { margin: 10px 0 2px; font-size: 13px; } .metric h3 { margin-top: 0; }
+.setup { display: flex; gap: 16px; justify-content: space-between; margin-bottom: 14px; padding-bottom: 8px; border-bottom: 2px solid var(--text); color: var(--text-soft); overflow-wrap: anywhere; } .setup > * + * { flex: none; }
+h2 > .number { margin-right: 4px; color: var(--accent); } details { margin-top: 24px; } summary { cursor: pointer; } summary h2 { display: inline; } details > section { margin-top: 8px; }
 section { margin: 24px 0 0; } figure.steps { break-inside: auto; } .steps svg { break-inside: avoid; overflow: visible; }
-.label { margin: 0 0 12px; padding: 2px 8px; border-left: 3px solid var(--series-2); font-weight: 600; }
-.notes { white-space: pre-wrap; overflow-wrap: anywhere; }
+.label { margin: 0 0 6px; padding: 2px 8px; border-left: 3px solid var(--series-2); font-weight: 600; }
+.notes { padding-left: 10px; border-left: 3px solid var(--line-strong); white-space: pre-wrap; overflow-wrap: anywhere; } .notes + .notes { margin-top: 0; }
+.legend { margin: 3px 0 8px; color: var(--text-soft); font-size: 11px; line-height: 15px; break-before: avoid; break-inside: avoid; } .legend b { color: var(--text); font-weight: 600; }
+.columns { table-layout: fixed; } .columns tr > :first-child { width: ${namesWidth}px; padding-right: 6px; font-weight: 400; } .columns :is(th, td) { white-space: normal; } .columns td:last-child { padding-right: 0; } .columns td + td, .columns th + th { padding-left: 7px; }
+.columns thead tr > * { border-color: var(--text); color: var(--text); } .columns b { display: block; font-weight: 600; } .columns b.toned { font-size: 13px; }
+.link { display: grid; grid-template-columns: 64px minmax(0, 1fr); color: var(--text-soft); break-inside: avoid; } .link code { font: 8.4px/10.5px var(--mono-family); font-variant-ligatures: none; word-break: break-all; user-select: all; }
+figure.moment { margin: 6px 0 0; padding: 3px 4px; border: 1px solid var(--line); border-radius: 6px; }
 footer { margin-top: 20px; padding-top: 8px; border-top: 1px solid var(--line); color: var(--text-soft); font-size: 11px; }
 .story { padding: 0; list-style: none; } .story li { display: grid; grid-template-columns: 76px 1fr; padding: 1px 0; }
 table { width: 100%; border-collapse: collapse; font-variant-numeric: tabular-nums; } th { color: var(--text-soft); font-weight: 600; text-align: left; } td, th { padding: 4px 12px 4px 0; border-bottom: 1px solid var(--line); vertical-align: top; }
@@ -35,24 +42,24 @@ td:first-child, th { white-space: nowrap; } .facts td:first-child { white-space:
 .mono, pre { font-family: var(--mono-family); font-size: 12px; font-weight: 400; }
 pre { margin: 8px 0 0; padding: 8px 12px; border: 1px solid var(--line); border-radius: 4px; white-space: pre-wrap; overflow-wrap: anywhere; }
 figure { margin: 8px 0; break-inside: avoid; } figcaption { color: var(--text-soft); font-size: 11px; } svg { display: block; width: 100%; height: auto; }
-svg text { fill: var(--text); font-size: 11px; } svg .tick { fill: var(--text-soft); } svg .strong { font-weight: 600; } svg .value { font-family: var(--mono-family); font-size: 11px; } svg .name { font-size: 12px; } .hash-ring text { fill: revert-layer; font-size: revert-layer; }
+svg text { fill: var(--text); font-size: 11px; } svg .tick { fill: var(--text-soft); } svg .strong { font-weight: 600; } svg .value { font-family: var(--mono-family); font-size: 11px; } svg .name { font-size: 12px; } .hash-ring text, .moment text { fill: revert-layer; font-size: revert-layer; }
 .grid { stroke: var(--line); } .axis { stroke: var(--text); } .band { fill: var(--raised); }
 .metric { padding-top: 6px; border-top: 1px solid var(--line); break-inside: avoid; } .metric dl { display: flex; flex-wrap: wrap; gap: 0 24px; margin: 0; } .metric dl > div { display: flex; gap: 6px; } .metric dt, .metric p { color: var(--text-soft); font-size: 11px; } .metric dd { margin: 0; font-weight: 600; }
 .bar { fill: var(--raised); stroke: var(--text); } .bar.info { stroke-dasharray: 4 3; } .bar.fail { stroke: var(--line-strong); }
 .step { fill: var(--text); } .step .arrow { stroke: var(--text); } .idle { stroke-dasharray: 3 3; } .step.marked, .step.marked text { fill: var(--violation); font-weight: 600; } .step.marked .arrow { stroke: var(--violation); } .step .value { paint-order: stroke; stroke: var(--ground); stroke-width: 3px; } .step.marked .value { stroke: var(--raised); }
 ${resultStyle}
-.three-answers { margin-bottom: 4px; } .three-answers h2, .three-answers .answer-detail { font-size: 13px; line-height: 19px; } figure:has(> .chart) { margin: 16px 0 10px; padding-top: 2px; }
-figure.picture { --picture-size: 11px; gap: 4px; margin: 5px 0; padding: 5px 10px 6px; } figure .picture-body { gap: 3px; } figure .face-small { padding-block: 3px; }
+.three-answers { --lead-size: 15px !important; min-height: 0; margin-bottom: 4px; } .three-answers h2, .three-answers .answer-detail { font-size: 12px; line-height: 17px; } .three-answers .answer-lead { margin: 2px 0; letter-spacing: 0; } figure:has(> .chart) { margin: 6px 0 0; padding-top: 2px; }
+figure.picture { gap: 4px; margin: 5px 0; padding: 5px 10px 6px; font-size: 11px; } figure .face-small { padding-block: 3px; }
 @page { size: A4; margin: 12mm 12mm 14mm; }
 @media print {
   :root { color-scheme: light; print-color-adjust: exact; }
-  main { max-width: none; padding: 0; } h1 { margin-top: 8px; } section { margin-top: 14px; } footer { display: none; } h2, h3, p:has(+ table, + pre) { break-after: avoid; } tr, li { break-inside: avoid; }
-  body { font-size: 12px; line-height: 18px; } td, th { padding-top: 2px; padding-bottom: 2px; }
+  main { max-width: none; padding: 0 1px; } section { margin-top: 12px; } .link span { display: block; white-space: nowrap; } footer, details:not([open]) { display: none; } h2, h3, p:has(+ table, + pre) { break-after: avoid; } tr, li { break-inside: avoid; }
+  body { font-size: 12px; line-height: 17px; } .columns, .link + p { font-size: 11.5px; line-height: 15px; } .link + p { break-before: avoid; } td, th { padding-top: 2px; padding-bottom: 2px; }
   .facts, .data { break-inside: avoid; } .data { white-space: normal; font-size: 9px; line-height: 12px; }
 }
 @media screen and (max-width: 640px) {
   main { padding: 16px; } h1 { font-size: 22px; line-height: 28px; }
-  .wide { overflow-x: auto; } .wide table { min-width: 560px; } .wide svg { width: 640px; max-width: none; }
+  .columns tr > :first-child { width: 84px; } .wide { overflow-x: auto; } .wide table { min-width: 560px; } .wide svg { width: 640px; max-width: none; }
 }
 `.trim()
 

@@ -1,4 +1,5 @@
 import { protectionOf } from '../disk/protection.ts'
+import type { RunLabel } from '../experiment/run-label.ts'
 import { faultSettingTexts } from '../narrative/fault-settings-text.ts'
 import { protectionTexts } from '../narrative/protection-text.ts'
 import { injectedBugOf } from '../model/intervention.ts'
@@ -17,7 +18,7 @@ import type { HistoryOperation } from '../trace/history.ts'
 import { documentLabels, type LabelledRun, type ReportDocument } from './document.ts'
 import type { Table } from './sections.ts'
 
-/** The parts of the set-up that `setupLine` omits. */
+/** The settings that a report's appendix lists. */
 export function setupTable(document: ReportDocument, language: Language): Table {
   const { experiment } = document
   const { workload } = experiment
@@ -110,15 +111,17 @@ export function finalReadsNote({ history, measures }: ReportDocument, language: 
 
 /** One line for each label of the run. */
 export function labelLines(document: LabelledRun, language: Language): string[] {
-  return documentLabels(document).map(({ kind, details }) => {
-    const detailText = [...new Set(details.map((detail) => formatText(detail, language)))].join(' ')
-    return kind === 'stopped'
-      ? detailText
-      : formatText(
-          textFor('result.explained', { label: textFor(`label.${kind}`), clause: detailText }),
-          language,
-        )
-  })
+  return documentLabels(document).map((item) => labelLine(item, language))
+}
+
+export function labelLine({ kind, details }: RunLabel, language: Language): string {
+  const detailText = [...new Set(details.map((detail) => formatText(detail, language)))].join(' ')
+  return kind === 'stopped'
+    ? detailText
+    : formatText(
+        textFor('result.explained', { label: textFor(`label.${kind}`), clause: detailText }),
+        language,
+      )
 }
 
 export const operationColumns = ['', 'client', 'operation', 'result', 'called', 'returned'] as const

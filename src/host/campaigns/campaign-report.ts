@@ -1,4 +1,4 @@
-/** The report of a campaign: its comparison, then its violations, tables, set-up and command. */
+/** The report of a campaign. */
 import { appVersion } from '#platform/shipped.ts'
 import { findPresetByName } from '../../contract/preset.ts'
 import {
@@ -10,29 +10,47 @@ import {
 } from '../../contract/campaign.ts'
 import { conclusionOf } from '../../core/comparison/conclusion.ts'
 import type { SampleRun } from '../../core/comparison/sample-run.ts'
-import { rowLabel, settingTitle, upperInitial } from '../../core/comparison/setting-label.ts'
+import { rowLabel, settingTitle } from '../../core/comparison/setting-label.ts'
+import { withChangesExpanded } from '../../core/experiment/setting-value.ts'
 import { violationLabel } from '../../core/narrative/violation-label.ts'
 import { intervalText, measureTables } from '../../core/measure/campaign-tables.ts'
 import { campaignMetrics, siteMeasures, type CampaignMeasure } from '../../core/measure/metric-keys.ts'
 import { metricTitle } from '../../core/measure/metric-title.ts'
 import { isLivenessCheck } from '../../core/model/results/check-table.ts'
 import { injectedBugOf } from '../../core/model/intervention.ts'
-import { plannedFaultLabel } from '../../core/narrative/fault-name.ts'
 import { findProtocolInfo } from '../../core/protocol/protocol-info-of.ts'
-import { renderComparisonReport } from '../../core/report/comparison/comparison-report.ts'
+import { comparisonBlocks, sampleAnswers } from '../../core/report/comparison/comparison-results.ts'
 import { drawnRowsMax } from '../../core/report/comparison/row-views.ts'
-import { compactJson } from '../../core/report/run-sections.ts'
-import { list, paragraphs, table, type Block, type Table } from '../../core/report/sections.ts'
-import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
+import { writeHtml } from '../../core/report/html.ts'
+import { writeMarkdown } from '../../core/report/markdown.ts'
+import {
+  headed,
+  jsonBlock,
+  linkBlock,
+  outlinedReport,
+  wording,
+  type AuthorWords,
+} from '../../core/report/outline/outline.ts'
+import { experimentFacts, factRows, factsText, type Fact } from '../../core/report/outline/setup-facts.ts'
+import { plannedSteps, stepRows } from '../../core/report/outline/steps.ts'
+import {
+  list,
+  paragraphs,
+  table,
+  type Block,
+  type NamedRow,
+  type Report,
+} from '../../core/report/sections.ts'
+import { textFor } from '../../core/text/catalogue-text.ts'
 import { formatKey, formatText } from '../../core/text/format.ts'
 import type { Language } from '../../core/text/language.ts'
+import { printedLink } from '../experiments/experiment-link.ts'
 import { readPresets } from '../presets/presets.ts'
 
 type ReportedCampaign = Pick<CampaignState, 'plan' | 'result' | 'comparison'>
 
 /** A table on paper has room for this many rows of the comparison side by side. */
 const columnsMax = 4
-const faultsListedMax = 12
 
 export function renderCampaignReport(
   campaign: ReportedCampaign,
@@ -40,10 +58,20 @@ export function renderCampaignReport(
   format: ComparisonFormat,
   language: Language,
 ): string {
+  return format === 'html'
+    ? writeHtml(campaignReport(campaign, samples, language), language)
+    : writeMarkdown(campaignReport(campaign, [], language))
+}
+
+export function campaignReport(
+  campaign: ReportedCampaign,
+  samples: readonly (SampleRun | null)[],
+  language: Language,
+  words: AuthorWords = campaign.plan.experiment,
+): Report {
   const { plan, result, comparison } = campaign
-  const { experiment, seeds } = plan
-  const say = (key: string, values: CatalogueText['values'] = {}): string =>
-    formatText(textFor(key, values), language)
+  const { experiment } = plan
+  const say = wording(language)
   const names = comparison.rows.map(({ settings }) => rowLabel(experiment, settings, language))
   const conclusion = conclusionOf(comparison, experiment, language)
   const varied = plan.grid
@@ -60,44 +88,59 @@ export function renderCampaignReport(
   const headings = names.map(({ name, gloss, fullName = name }) =>
     varied.length > 1 ? `${name}, ${gloss}` : fullName,
   )
-  return renderComparisonReport(
+  const listed = [
+    ...headings.slice(0, drawnRowsMax),
+    ...(headings.length > drawnRowsMax ? [say('deed.more', { count: headings.length - drawnRowsMax })] : []),
+  ]
+  const differences =
+    varied.length === 0
+      ? null
+      : say('text.setting', { title: varied.join(' × '), value: listed.join(say('result.separator')) })
+  const violations = violationBlocks(campaign, headings, language)
+  const link = printedLink({ ...experiment, driver: 'simulated' }, null)
+  const source: Block[] = [
+    ...paragraphs(say('report.reproduceText')),
+    { kind: 'code', text: commandOf(plan, 'experiment.json') },
+    jsonBlock({ ...experiment, ...(isSecret(plan) && { mutant: 'secret' }) }),
+  ]
+  const repetition: Block[] =
+    link === null
+      ? source
+      : [
+          linkBlock(say('report.row.link'), link),
+          ...paragraphs(say('report.repeat.campaign')),
+          { kind: 'code', text: commandOf(plan, '"LINK"') },
+        ]
+  return outlinedReport(
     {
       title: preset?.title[language] ?? experiment.name,
-      subtitle: [
-        varied.length === 0
-          ? say('comparison.title')
-          : say('comparison.report.varied', { settings: varied.join(' × ') }),
-        say('comparison.seeds', { count: seeds.upTo - seeds.from + 1 }),
-        say('comparison.report.runs', { count: result.runs }),
-      ].join(' · '),
-      comparison,
-      conclusion: { ...conclusion, warnings: [...warnings, ...conclusion.warnings] },
-      names,
-      exportedAt: new Date().toISOString(),
-      samples,
-      sections: [
+      // A campaign does not store when it ran.
+      date: new Date().toISOString(),
+      words,
+      setup: [setupBlock(campaign, differences, language)],
+      results: comparisonBlocks(
         {
-          title: say('report.notes'),
-          blocks: experiment.notes.trim() === '' ? [] : [{ kind: 'prose', text: experiment.notes }],
+          comparison,
+          conclusion: { ...conclusion, warnings: [...warnings, ...conclusion.warnings] },
+          names,
+          headings,
+          samples,
         },
-        { title: say('campaign.groups'), blocks: violationBlocks(campaign, headings, language) },
-        { title: say('comparison.metrics'), blocks: metricBlocks(result, headings, language) },
-        { title: say('report.setup'), blocks: table(null, setupRows(plan, result, language)) },
-        {
-          title: say('report.reproduce'),
-          blocks: [
-            ...paragraphs(say('comparison.report.method'), say('report.reproduceText')),
-            { kind: 'code', text: commandOf(plan) },
-            {
-              kind: 'code',
-              syntax: 'json',
-              text: compactJson({ ...experiment, ...(isSecret(plan) && { mutant: 'secret' }) }),
-            },
-          ],
-        },
+        language,
+      ),
+      happened: sampleAnswers({ samples, headings }, language),
+      checks: [
+        ...(violations.length > 0
+          ? violations
+          : paragraphs(
+              result.cells.some((cell) => cell.violations.length > 0) ? '' : say('report.noViolation'),
+            )),
+        ...paragraphs(say('comparison.report.method')),
+        ...repetition,
+        ...headed(say('comparison.metrics'), metricBlocks(result, headings, language)),
       ],
+      appendix: link === null ? [] : source,
     },
-    format,
     language,
   )
 }
@@ -177,82 +220,74 @@ function metricBlocks(result: CampaignResult, headings: readonly string[], langu
   return tables.length === 0 ? [] : [...paragraphs(formatKey('campaign.interval', language)), ...tables]
 }
 
-/** The experiment before the varied settings are applied. */
-function setupRows(
-  plan: CampaignPlan,
-  { deadlineMs, otherBuild }: CampaignResult,
+/** What all rows share, and then what is varied. */
+function setupBlock(
+  { plan, result }: ReportedCampaign,
+  differences: string | null,
   language: Language,
-): Table {
+): Block {
   const { experiment, seeds, grid } = plan
-  const { nodes, workload, durationSeconds, faults, config, storm } = experiment
-  const say = (key: string, values: CatalogueText['values'] = {}): string =>
-    formatText(textFor(key, values), language)
-  const isVaried = (path: string): boolean => grid.some((axis) => axis.path === path)
-  const change = (path: string, value: CampaignPlan['grid'][number]['values'][number]): string =>
-    rowLabel(experiment, [{ path, value }], language).change
-  const settings = [
-    ...(isVaried('nodes') || isVaried('placement') ? [] : [change('nodes', nodes)]),
-    ...(isVaried('protocol') && grid.every(({ values }) => !values.includes(experiment.protocol))
+  const say = wording(language)
+  const paths = withChangesExpanded(
+    grid.flatMap(({ path, values }) => values.map((value) => ({ path, value }))),
+  ).map(({ path }) => (path === 'placement' ? 'nodes' : path))
+  const hasOwnSystem = !paths.includes('protocol')
+  const isShared = ({ topic, path }: Fact): boolean =>
+    (hasOwnSystem || (topic !== 'system' && topic !== 'bug')) &&
+    !paths.some((varied) => `${varied}.`.startsWith(`${path}.`))
+  const run = {
+    runs: say('comparison.report.runs', { count: result.runs }),
+    durationSeconds: say('report.fact.each', {
+      seconds: Math.round(1000 * experiment.durationSeconds) / 1000,
+    }),
+    seed: say('report.fact.seeds', { from: seeds.from, to: seeds.upTo }),
+    deadlineMs:
+      result.deadlineMs !== null &&
+      say('page.deadline', { deadline: say('text.milliseconds', { value: result.deadlineMs }) }),
+    version: !result.otherBuild && `Faultline ${appVersion()}`,
+  }
+  const facts = [
+    ...experimentFacts(experiment, experiment, language),
+    ...Object.entries(run).flatMap(([path, text]): Fact[] => (text ? [{ topic: 'run', path, text }] : [])),
+  ]
+  const fixed = grid.flatMap(({ path, values }): Fact[] =>
+    values.length === 1
+      ? [
+          {
+            topic: 'system',
+            path,
+            text: rowLabel(experiment, [{ path, value: values[0]! }], language).change,
+          },
+        ]
+      : [],
+  )
+  // Another system has its default settings, and no injected bug.
+  const own = grid.some(({ path, values }) => path === 'protocol' && values.includes(experiment.protocol))
+    ? facts.filter(({ topic, path }) => (topic === 'system' || topic === 'bug') && !paths.includes(path))
+    : []
+  const isRandom = plan.swarm || plan.generator !== undefined || experiment.storm !== null
+  const steps = plannedSteps(experiment, hasOwnSystem ? findProtocolInfo(experiment) : null, language)
+  const row = (name: string, text: string | null): NamedRow[] => (text ? [{ name, cells: [{ text }] }] : [])
+  const rows = [
+    ...factRows([...facts.filter(isShared), ...fixed], language),
+    ...row(say('report.row.differs'), differences),
+    ...row(rowLabel(experiment, [], language).name, factsText(own)),
+    ...row(say('chart.row.faults'), isRandom ? say('campaign.randomFaults') : null),
+    ...(steps.length === 0 && (isRandom || paths.includes('loss') || paths.includes('delay'))
       ? []
-      : Object.entries(config).flatMap(([name, value]) =>
-          isVaried(`config.${name}`) ? [] : change(`config.${name}`, value),
-        )),
-    ...(experiment.mutant === null || isVaried('mutant')
-      ? []
-      : [
-          upperInitial(rowLabel(experiment, [{ path: 'mutant', value: experiment.mutant }], language).phrase),
-        ]),
-    ...grid.flatMap(({ path, values }) => (values.length === 1 ? change(path, values[0]!) : [])),
+      : stepRows([steps], language)),
   ]
-  const info = findProtocolInfo(experiment)
-  // The faults and the end of a live run have their times to the microsecond.
-  const seconds = (ms: number): number => Math.round(ms) / 1000
-  const listed = faults.slice(0, faultsListedMax).map((fault) => {
-    const name = plannedFaultLabel(fault, isVaried('protocol') ? null : info, language)
-    const from = seconds(fault.atMs)
-    return fault.untilMs === null
-      ? say('comparison.report.faultFrom', { name, from })
-      : say('comparison.report.faultDuring', { name, from, until: seconds(fault.untilMs) })
-  })
-  const faultTexts = [
-    ...listed,
-    ...(faults.length > listed.length
-      ? [say('terminal.moreFaults', { count: faults.length - listed.length })]
-      : []),
-    ...(plan.swarm || plan.generator !== undefined || storm !== null ? [say('campaign.randomFaults')] : []),
-  ]
-  const rows: readonly (readonly [string, string])[] = [
-    [
-      'comparison.setting.protocol',
-      isVaried('protocol') ? '' : info === null ? experiment.protocol : say(info.title),
-    ],
-    ['comparison.report.settings', settings.join(' · ')],
-    [
-      'report.workload',
-      [
-        isVaried('workload.kind') ? '' : say(`workload.${workload.kind}`),
-        isVaried('workload.clients') ? '' : say('comparison.value.clients', { value: workload.clients }),
-        isVaried('durationSeconds') ? '' : say('text.seconds', { value: seconds(durationSeconds * 1000) }),
-      ]
-        .filter(Boolean)
-        .join(' · '),
-    ],
-    ['report.faults', faultTexts.join(' · ') || say('report.noFaults')],
-    ['comparison.report.seeds', say('comparison.range', { from: seeds.from, to: seeds.upTo })],
-    ['metric.name.deadline', deadlineMs === null ? '' : say('text.milliseconds', { value: deadlineMs })],
-    ['report.version', otherBuild ? '' : appVersion()],
-  ]
-  return rows.filter(([, value]) => value !== '').map(([key, value]) => [say(key), value])
+  return { kind: 'columns', header: null, rows }
 }
 
-function commandOf(plan: CampaignPlan): string {
+function commandOf(plan: CampaignPlan, source: string): string {
   const { grid, seeds, swarm, generator, experiment } = plan
   const quoted = (word: string): string =>
     /^[\w.,=+-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`
   const shown = (value: unknown): string =>
     isSecret(plan) && value === experiment.mutant ? 'secret' : String(value)
   return [
-    `faultline campaign experiment.json --seeds ${seeds.from}..${seeds.upTo}`,
+    `faultline campaign ${source} --seeds ${seeds.from}..${seeds.upTo}`,
     ...grid.map(({ path, values }) => `--grid ${quoted(`${path}=${values.map(shown).join(',')}`)}`),
     ...(swarm ? ['--swarm'] : []),
     ...(generator === undefined ? [] : [`--generator ${generator}`]),

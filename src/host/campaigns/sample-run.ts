@@ -2,7 +2,7 @@ import { runSeed } from '../../core/campaign/seed-runner.ts'
 import type { SampleRun } from '../../core/comparison/sample-run.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { faultPeriods } from '../../core/narrative/fault-periods.ts'
-import { dataAnswer } from '../../core/narrative/result/data-answer.ts'
+import { resultOf } from '../../core/narrative/run-summary.ts'
 import { summaryFilter } from '../../core/narrative/summary-events.ts'
 import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
@@ -20,9 +20,15 @@ export async function sampleRun(schedule: Experiment): Promise<SampleRun> {
     },
   })
   const run = { experiment: outcome.experiment, verdicts, measures }
+  const { data, why } = resultOf({
+    ...run,
+    narratedEvents,
+    endUs: run.experiment.durationSeconds * 1_000_000,
+  })
   return {
     ...run,
-    data: dataAnswer({ ...run, narratedEvents }),
+    data,
+    why,
     periods: faultPeriods({ experiment: run.experiment, faults: measures.faults, narratedEvents }),
   }
 }

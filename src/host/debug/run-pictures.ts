@@ -1,57 +1,133 @@
-/** The pictures of a recorded run's result, with the nodes' states from a replay. */
+/** The pictures of a recorded run's result, with the nodes' states and files from a replay. */
 import { UserError } from '../../contract/user-error.ts'
+import { jsonDifference } from '../../core/base/json-difference.ts'
 import { Replayer } from '../../core/debug/replay/replayer.ts'
+import type { RunMoment } from '../../core/debug/replay/segment.ts'
 import type { NodeId } from '../../core/model/identity.ts'
+import {
+  stops,
+  type DiskCell,
+  type DiskTable,
+  type OwnRequest,
+  type Subject,
+} from '../../core/model/display/disk-table.ts'
 import type { NodeView } from '../../core/model/display/node-view.ts'
+import { isOwnRequest } from '../../core/model/intervention.ts'
 import type { CodeNote } from '../../core/code/notes.ts'
 import { codeNodeView } from '../../core/protocol/code-machine.ts'
+import { imageSource } from '../../core/protocol/on-disk/image-source.ts'
+import { readDisks } from '../../core/protocol/on-disk/read-disks.ts'
 import { isClusterEvent } from '../../core/report/result/node-states.ts'
-import type { NodeViews } from '../../core/report/result/pictured-cluster.ts'
-import { picturedUs, picturesOf, type Picture } from '../../core/report/result/pictures.ts'
+import {
+  chosenPictures,
+  picturedUs,
+  picturesOf,
+  type Picture,
+  type ReplayedMoment,
+} from '../../core/report/result/pictures.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
-import { unmatchedIn, withUnmatched } from '../../core/trace/unmatched.ts'
+import { unmatchedIn } from '../../core/trace/unmatched.ts'
 import { narrativeOfRecord } from '../recording/run-narrative.ts'
 import type { RunFile } from '../recording/run-file.ts'
 import { recordedSetup } from './replay-setup.ts'
 
-/** The replay stops after this many events, which take about a second. Later pictures show only roles. */
+/** The replay of key events stops after this many events, which take about a second. Later pictures show only roles. */
 const replayedEventsMax = 300_000
+/** A write that takes longer to reach the disk is no longer part of its event. */
+const syncWaitUsMax = 50_000
+/** The room for the files' columns, in log entries. */
+const filesWidth = 5
 
-export function picturesOfRun(file: RunFile): Picture[] {
-  const { experiment, measures } = file.record
+/** The moments that the author has chosen, or else up to `count` key events. */
+export function picturesOfRun(file: RunFile, count?: number): Picture[] {
+  const { experiment, measures, durationUs, chosenMoments = [] } = file.record
+  const events = [...file.majorEvents].filter(
+    (event) => isClusterEvent(event) || event.kind === 'injected' || event.kind === 'healed',
+  )
+  const run = { experiment, measures, events }
+  if (chosenMoments.length > 0) {
+    const chosen = chosenMoments.map((moment) => ({
+      ...moment,
+      atUs: Math.min(moment.atUs, durationUs),
+      nodes: [],
+    }))
+    return chosenPictures(run, chosen, replayedMoments(file, viewerOf(file, null), chosen, Infinity))
+  }
   const summary = narrativeOfRecord(file.record, file.majorEvents, file.operationEvents)
-  const events = [...file.majorEvents].filter(isClusterEvent)
-  const views = viewsAt(file, summary.moments.map(picturedUs))
-  const isUnmatched = unmatchedIn(views.size === 0 ? [] : file.operationEvents)
-  const answered = [...views].map(([atUs, nodes]): [number, NodeViews] => [
-    atUs,
-    new Map([...nodes].map(([node, view]) => [node, withUnmatched(view, isUnmatched)])),
-  ])
-  return picturesOf({ experiment, measures, events }, summary, new Map(answered))
+  const operation = summary.contradiction?.seen?.operation
+  const viewer = viewerOf(file, operation !== undefined && 'key' in operation ? operation.key : null)
+  const wanted = summary.moments.map((moment) => ({ atUs: picturedUs(moment), nodes: moment.nodes }))
+  return picturesOf(run, summary, replayedMoments(file, viewer, wanted, replayedEventsMax), count)
 }
 
-/** Follows a trace, and knows the views of the running nodes after the last event. */
+/** Follows a trace, and knows the cluster after the last event. */
 interface Viewer {
   observe(event: TraceEvent): void
-  viewsAt(atUs: number): NodeViews
+  stateAt(atUs: number): Omit<ReplayedMoment, 'moment'>
 }
 
-/** The views after the last event of each of these times. Empty if the recording does not have them. */
-function viewsAt(file: RunFile, timesUs: readonly number[]): ReadonlyMap<number, NodeViews> {
-  const views = new Map<number, NodeViews>()
-  const { record } = file
-  if (record.experiment.recording === 'light') return views
-  const viewer = record.experiment.code === undefined ? replayingViewer(record) : recordedViewer()
-  if (viewer === null) return views
-  const pending = timesUs.toSorted((a, b) => a - b)
+/** `nodes` are those whose writes belong to it. */
+type WantedMoment = RunMoment & { readonly nodes: readonly NodeId[] }
+
+/**
+ * The states at these moments, by their index. At the instant of an event its write is not yet on disk, so the state is
+ * taken again after the sync, unless one of its nodes has changed its role or stopped by then.
+ */
+function replayedMoments(
+  file: RunFile,
+  viewer: Viewer | null,
+  wanted: readonly WantedMoment[],
+  eventsMax: number,
+): ReadonlyMap<number, ReplayedMoment> {
+  const states = new Map<number, ReplayedMoment>()
+  if (viewer === null) return states
+  const take = (index: number, { atUs, seq }: RunMoment): void =>
+    void states.set(index, { moment: { atUs, ...(seq !== undefined && { seq }) }, ...viewer.stateAt(atUs) })
+  const pending = new Map(wanted.entries())
+  /** The version of each node's last write, until it is synced. */
+  const unsynced = new Map<NodeId, number>()
+  const awaited = new Map<number, typeof unsynced>()
   for (const event of file.after(0)) {
-    while (pending.length > 0 && pending[0]! < event.timeUs)
-      views.set(pending[0]!, viewer.viewsAt(pending.shift()!))
-    if (pending.length === 0 || event.seq > replayedEventsMax) return views
+    for (const [index, moment] of pending) {
+      if (event.timeUs <= moment.atUs && event.seq <= (moment.seq ?? Infinity)) continue
+      take(index, moment)
+      pending.delete(index)
+      awaited.set(index, new Map([...unsynced].filter(([node]) => moment.nodes.includes(node))))
+    }
+    if (pending.size + awaited.size === 0 || event.seq > eventsMax) return states
     viewer.observe(event)
+    if (event.kind === 'wrote') unsynced.set(event.node, event.version)
+    else if (event.kind === 'crashed') unsynced.delete(event.node)
+    else removeSynced(unsynced, event)
+    for (const [index, writes] of awaited) {
+      const { atUs, nodes } = wanted[index]!
+      const hasChanged = isClusterEvent(event) && 'node' in event && nodes.includes(event.node)
+      if (writes.size === 0 || hasChanged || event.timeUs > atUs + syncWaitUsMax) awaited.delete(index)
+      else {
+        removeSynced(writes, event)
+        if (writes.size === 0) take(index, { atUs: event.timeUs, seq: event.seq })
+      }
+    }
   }
-  for (const atUs of pending) views.set(atUs, viewer.viewsAt(atUs))
-  return views
+  for (const [index, moment] of pending) take(index, moment)
+  return states
+}
+
+function removeSynced(versions: Map<NodeId, number>, event: TraceEvent): void {
+  if (event.kind === 'synced' && event.upTo >= (versions.get(event.node) ?? 0)) versions.delete(event.node)
+}
+
+/** Null if the recording does not have the nodes' states. The files show `key`, if it is one of their columns. */
+function viewerOf(file: RunFile, key: string | null): Viewer | null {
+  const { recording, code } = file.record.experiment
+  if (recording === 'light') return null
+  if (code !== undefined) return recordedViewer()
+  try {
+    return replayingViewer(file, key)
+  } catch (error) {
+    if (error instanceof UserError) return null
+    throw error
+  }
 }
 
 /** Opening a run must not execute a user's code, so its views are read from the trace. */
@@ -64,27 +140,69 @@ function recordedViewer(): Viewer {
       const note = event.note as CodeNote
       if (note.kind === 'view') views.set(event.node, codeNodeView(event.node, note.view))
     },
-    viewsAt: () => new Map(views),
+    stateAt: () => ({ views: new Map(views) }),
   }
 }
 
-/** Null if the run cannot be replayed. */
-function replayingViewer(record: RunFile['record']): Viewer | null {
-  let replayer: Replayer
-  try {
-    replayer = new Replayer(recordedSetup(record))
-  } catch (error) {
-    if (error instanceof UserError) return null
-    throw error
-  }
+function replayingViewer(file: RunFile, key: string | null): Viewer {
+  const replayer = new Replayer(recordedSetup(file.record))
+  const isUnmatched = unmatchedIn(file.operationEvents)
+  const answered = (cell: DiskCell): DiskCell =>
+    cell.mark === 'done' && cell.isConditional && cell.request && isUnmatched(cell.request)
+      ? { ...cell, isUnmatched: true }
+      : cell
+  const unsent = (file.record.experiment.deeds ?? []).filter(isOwnRequest)
+  /** The columns stay at the user's last request, until a fault begins or ends. */
+  let requests: OwnRequest[] = []
+  /** The last column that was shown when the files last disagreed. */
+  let disputed: Subject | null = null
   return {
-    observe: (event) => replayer.observe(event),
-    viewsAt: (atUs) =>
-      new Map(
-        [...replayer.nodes].flatMap(([node, replayed]) => {
-          const view = replayed.view(atUs)
-          return view === null ? [] : [[node, view] as const]
-        }),
-      ),
+    observe(event) {
+      replayer.observe(event)
+      if (event.kind === 'injected' || event.kind === 'healed') requests = []
+      if (event.kind !== 'invoked') return
+      const { client, op: seq, operation, timeUs } = event
+      const index = unsent.findIndex(
+        (own) =>
+          own.client === client &&
+          own.atMs * 1000 < timeUs + 1 &&
+          jsonDifference(own.operation, operation) === null,
+      )
+      if (index === -1) return
+      unsent.splice(index, 1)
+      requests = [{ client, seq, operation, subject: null }]
+    },
+    stateAt(atUs) {
+      const nodes = [...replayer.nodes].map(([node, replayed]) => ({
+        node,
+        view: replayed.view(atUs),
+        disk: replayed.replayState.disk,
+      }))
+      const views = new Map(nodes.flatMap(({ node, view }) => (view === null ? [] : [[node, view] as const])))
+      if (replayer.difference !== null) return { views: new Map() }
+      const source = imageSource(replayer.protocol, nodes, replayer.diskActivity)
+      const read = (upTo: Subject | null): DiskTable => {
+        const table = readDisks(source, {
+          width: filesWidth,
+          upTo,
+          stops,
+          ...(key !== null && { about: key }),
+          requests,
+          file: null,
+        })
+        const files = table.files.map((row) => ({
+          ...row,
+          cells: row.cells.map((cells) => cells.map(answered)),
+        }))
+        return { ...table, files }
+      }
+      const disks = read(null)
+      if (disks.hasDisagreement) disputed = disks.last
+      return {
+        views,
+        disks,
+        ...(!disks.hasDisagreement && disputed !== null && { reconciled: read(disputed) }),
+      }
+    },
   }
 }

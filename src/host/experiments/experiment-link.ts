@@ -1,5 +1,6 @@
 /** Encodes experiments in shareable links. */
 import { base64Of, bytesOf, pack, unpackText } from '#platform/bytes.ts'
+import { appLinkPrefix } from '../../contract/link-prefix.ts'
 import { linkFragmentsIn } from '../../contract/pasted-link.ts'
 import { UserError } from '../../contract/user-error.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
@@ -16,6 +17,20 @@ export function linkOf(experiment: Experiment): string {
   const link = version + packed.replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '')
   if (link.length > lengthMax) throw new UserError(textFor('link.experimentTooLarge'))
   return link
+}
+
+/**
+ * The link that a report prints; null if the experiment is too large. The notes do not change a run, and are left out. A
+ * PDF viewer may drop a hyphen at the end of a line, so a final one is followed by `&`.
+ */
+export function printedLink(experiment: Experiment, fingerprint: string | null): string | null {
+  try {
+    const print = fingerprint === null ? '' : `print=${fingerprint.slice(0, 8)}&`
+    return `${appLinkPrefix}#${print}x=${linkOf({ ...experiment, notes: '' })}`.replace(/-$/, '-&')
+  } catch (error) {
+    if (error instanceof UserError) return null
+    throw error
+  }
 }
 
 /** The experiment text of a pasted link, or null if there is none. It is as untrusted as a file's. */

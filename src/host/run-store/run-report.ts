@@ -8,7 +8,13 @@ import { plannedExperiment } from '../../core/experiment/stopped-run.ts'
 import { injectedBugOf } from '../../core/model/intervention.ts'
 import { reportOverviewOf } from '../../core/report/report-overview.ts'
 import type { Language } from '../../core/text/language.ts'
-import type { ReportDocument, ReportedPreset } from '../../core/report/document.ts'
+import { isRepeatable } from '../../core/debug/branch/branch.ts'
+import { sharedDeadlineNote } from '../../core/report/compared-figures.ts'
+import { isWhole, type ReportDocument, type ReportedPreset } from '../../core/report/document.ts'
+import type { AuthorWords } from '../../core/report/outline/outline.ts'
+import { runReport } from '../../core/report/outline/run-report.ts'
+import type { Report } from '../../core/report/sections.ts'
+import { formatText } from '../../core/text/format.ts'
 import { reportChunks } from '../../core/report/report.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { historyOf } from '../../core/trace/history.ts'
@@ -25,6 +31,8 @@ import { labTitleOfRun } from '../labs/labs.ts'
 import { chartedMeasures, withDeadline } from '../recording/remeasure.ts'
 import { openRunFile, type RunFile } from '../recording/run-file.ts'
 import { readPresets } from '../presets/presets.ts'
+import { printedLink } from '../experiments/experiment-link.ts'
+import { runFileName } from './run-file-name.ts'
 
 /** The number of counterexample events read for each violated check. */
 const counterexampleEventsMax = 20
@@ -76,13 +84,49 @@ export function documentFor(
   format: ReportFormat,
   turningPoint?: ReportDocument['decided'],
 ): ReportDocument {
-  const document = documentOf(file, turningPoint)
-  if (format !== 'html' && format !== 'md') return document
+  return format === 'html' || format === 'md'
+    ? illustratedDocument(file, pictureCounts([file])[0]!)
+    : documentOf(file, turningPoint)
+}
+
+/** The report of one run or two. Two share the longer of their deadlines by default, and the words of the first. */
+export function reportOfRuns(
+  files: readonly RunFile[],
+  language: Language,
+  options: { readonly deadlineMs?: number | undefined; readonly words?: AuthorWords | undefined } = {},
+): Report {
+  const [first = 0, second] = files.map(({ record }) => record.measures.deadlineMs)
+  const { deadlineMs = Math.max(first, second ?? 0), words } = options
+  const note = second === undefined ? null : sharedDeadlineNote(deadlineMs, [first, second])
+  const documents = files.map((file, i) =>
+    illustratedDocument(withDeadline(file, deadlineMs), pictureCounts(files)[i]!),
+  )
+  return runReport(documents, language, {
+    words,
+    warnings: note === null ? [] : [formatText(note, language)],
+  })
+}
+
+/** The number of each run's key events that are drawn, so that all fit on one page. */
+function pictureCounts(files: readonly RunFile[]): number[] {
+  const nodes = Math.max(...files.map(({ record }) => record.experiment.nodes))
+  if (files.length > 1) return [nodes <= 5 ? 2 : 1, 1]
+  return [nodes <= 7 ? 3 : nodes <= 9 ? 2 : 1]
+}
+
+function illustratedDocument(file: RunFile, pictureCount: number): ReportDocument {
+  const { record } = file
+  const document = documentOf(file)
+  const link = isRepeatable(record)
+    ? printedLink(plannedExperiment(record), isWhole(record) ? record.fingerprint : null)
+    : null
   const sequence = sequenceOfRun(file)
   const labTitle = labTitleOfRun(document.name)
   return {
     ...document,
-    pictures: picturesOfRun(file),
+    pictures: picturesOfRun(file, pictureCount),
+    fileName: runFileName(record, 'faultline'),
+    ...(link !== null && { link }),
     ...(sequence !== null && { sequence }),
     ...(labTitle !== null && { labTitle }),
   }

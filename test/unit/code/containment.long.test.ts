@@ -46,8 +46,10 @@ test('Opening a run file, an experiment file or a link executes nothing', async 
   expect(library.list().map(({ id }) => id)).toEqual([record.id])
   expect(library.open(record.id).experiment).toEqual(experiment)
   library.measures(record.id, 50)
-  const cards = library.pictures(record.id).flatMap(({ sides }) => sides.flatMap((side) => side.cards))
-  expect(cards.flatMap(({ items }) => items.map(({ text }) => formatText(text, 'en')))).toContain('<b>7</b>')
+  const files = library.pictures(record.id).flatMap(({ disks }) => disks?.files ?? [])
+  expect(files.flatMap(({ cells }) => cells.flat().map(({ text }) => formatText(text, 'en')))).toContain(
+    '<b>7</b>',
+  )
   const html = [...renderRunReport(pathOf(record.id), 'html', 'en')].join('')
   expect(parseExperiment(linkedText(`#x=${linkOf(experiment)}`)!)).toEqual(experiment)
 

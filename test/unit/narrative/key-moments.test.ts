@@ -4,7 +4,7 @@ import { noWitness } from '../../../src/core/model/verdict.ts'
 import { faultPeriods } from '../../../src/core/narrative/fault-periods.ts'
 import { formatSummaryLine, summarizeRun } from '../../../src/core/narrative/run-summary.ts'
 import { faultRowsOf } from '../../../src/core/report/fault-table.ts'
-import { pictureTime } from '../../../src/core/report/result/picture-markup.ts'
+import { pictureTime } from '../../../src/core/report/result/picture-text.ts'
 import { picturesOf } from '../../../src/core/report/result/pictures.ts'
 import { verbatim } from '../../../src/core/text/catalogue-text.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
@@ -45,13 +45,12 @@ describe('Live crashes that are recorded late, and whose nodes restart slowly,',
     ])
   })
 
-  test('have those times in the pictures too', () => {
+  test('share one picture, with the time of the first', () => {
     const run = { experiment, measures: measure(narratedEvents), events: narratedEvents }
-    const [first, second] = picturesOf(run, summaryOf(narratedEvents), new Map())
-    expect([first!, second!].map((picture) => pictureTime(picture, 'en').slice(0, -2))).toEqual([
-      '1.504',
-      '1.543',
-    ])
+    const crashes = picturesOf(run, summaryOf(narratedEvents), new Map()).filter(
+      ({ atUs }) => atUs === 1_693_000,
+    )
+    expect(crashes.map((picture) => pictureTime(picture, 'en').slice(0, -2))).toEqual(['1.504'])
   })
 
   test('last until the restart for the key figures too', () => {

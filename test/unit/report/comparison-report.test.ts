@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest'
 import { compareRows } from '../../../src/core/comparison/comparison.ts'
-import { renderComparisonReport } from '../../../src/core/report/comparison/comparison-report.ts'
+import { comparisonBlocks } from '../../../src/core/report/comparison/comparison-results.ts'
 import { columnAxis, layoutDots } from '../../../src/core/report/comparison/dot-plot.ts'
 import { rowViews } from '../../../src/core/report/comparison/row-views.ts'
+import { writeMarkdown } from '../../../src/core/report/markdown.ts'
 import { verbatim } from '../../../src/core/text/catalogue-text.ts'
 import { mode, rowOf } from '../comparison/compared-rows.ts'
 
@@ -13,18 +14,15 @@ const comparison = compareRows([
 
 test('a comparison’s report gives a row’s figures, or else why it could not be run', () => {
   const reported = {
-    title: 'Modes',
-    subtitle: '',
-    exportedAt: '2026-03-04T05:06:07Z',
     comparison,
     conclusion: { headline: [], details: [], warnings: [] },
     names: ['First', 'Second'].map((name) => ({ name, gloss: '' })),
     samples: [],
-    sections: [],
+    headings: ['First', 'Second'],
   }
-  const markdown = renderComparisonReport(reported, 'md', 'en')
+  const sections = [{ title: null, blocks: comparisonBlocks(reported, 'en') }]
+  const markdown = writeMarkdown({ title: '', subtitle: '', byline: '', footer: '', sections })
   expect(markdown).toMatch(/^\| First \| No, 3 lost \| 100\.0 % \| 8\.0 ms \|$/m)
-  expect(markdown).toContain('Exported on 2026-03-04')
   expect(markdown).toMatch(/^\| Second \| Too few nodes \| +\| +\|$/m)
 })
 

@@ -84,11 +84,11 @@ describe('The report of a coordinator crash after Prepare', () => {
     const about = { author: '林伟', question: 'Q & A?', prediction: '', conclusion: '只能等待' }
     const html = renderReport({ ...document, about }, 'html', 'zh-CN')
     expect(html).toContain('<h1>2PC：协调者在 Prepare 之后崩溃</h1>')
-    expect(html).toContain('林伟 · ')
-    expect(html).toContain('<h2>问题</h2><p class="notes">Q &amp; A?</p>')
-    expect(html).not.toContain('<h2>预测</h2>')
+    expect(html).toContain('<span>林伟</span>')
+    expect(html).toContain('一 </span>实验目的</h2><p class="notes">Q &amp; A?</p>')
+    expect(html).not.toContain('预测：')
     expect(html).not.toMatch(/<td>(simulated|bank)|report\.[a-z]/)
-    expect(renderReport({ ...document, about }, 'md', 'zh-CN')).toContain('## 结论\n\n只能等待')
+    expect(renderReport({ ...document, about }, 'md', 'zh-CN')).toContain('## 四 实验结论\n\n只能等待')
   })
 })
 
@@ -100,7 +100,7 @@ test('A counterexample has its time, its operations and a description of each vi
   for (const format of ['html', 'md'] as const) {
     const report = renderReport(document, format, 'en')
     expect(report).toContain('Definition: every operation appears to take effect')
-    expect(report.split('Other checks').at(-1)).toContain('Log Durability (R10) violated')
+    expect(report.split('<details>')[0]).toContain('Log Durability (R10) violated')
   }
   expect(all.find(({ check }) => check === 'R4')!.statement).toBe(
     'Leader Completeness (R4) violated: a leader lacked a committed entry.',
@@ -113,11 +113,13 @@ test('A counterexample has its time, its operations and a description of each vi
 describe('The report fits a few printed pages', () => {
   /** A page holds about thirty besides its figures. */
   const linesOf = (document: ReportDocument): number => {
-    return renderReport(document, 'html', 'en').match(/<(li|tr|p|h2|h3|pre)\b/g)!.length
+    return renderReport(document, 'html', 'en')
+      .split('<details>')[0]!
+      .match(/<(li|tr|p|h2|h3|pre)\b/g)!.length
   }
 
   test('for the preset with the most checks and violations', async () => {
-    expect(linesOf(await documentOfPreset('consensus-lock-without-fence'))).toBeLessThan(90)
+    expect(linesOf(await documentOfPreset('consensus-lock-without-fence'))).toBeLessThan(60)
   })
 
   test('with a repeated violation, by counting the repeats after the first', () => {

@@ -3,16 +3,16 @@ import { renderReport } from '../../../src/core/report/report.ts'
 import { sampleDocument } from './sample-document.ts'
 
 test('printed pages are numbered, and the footer ends the document', () => {
-  const document = sampleDocument()
+  const document = { ...sampleDocument(), name: 'A sample' }
   const html = renderReport(document, 'html', 'en')
   expect(html).toContain('@bottom-right { content: counter(page) " / " counter(pages); }')
-  expect(html).toMatch(new RegExp(`@bottom-left { content: "[^"]*seed 7 · ${document.fingerprint}"`))
-  expect(html).toContain(`${document.fingerprint}</footer></main>`)
+  expect(html).toContain('@bottom-left { content: "A sample";')
+  expect(html).toContain('A sample</footer></main>')
 })
 
 test('text from a run file cannot break out of the printed footer', () => {
-  const html = renderReport({ ...sampleDocument(), fingerprint: '"}</style>' }, 'html', 'en')
-  expect(html).toContain(String.raw`· \22 \7d \3c \2f style\3e ";`)
+  const html = renderReport({ ...sampleDocument(), name: '"}</style>' }, 'html', 'en')
+  expect(html).toContain(String.raw`"\22 \7d \3c \2f style\3e ";`)
   expect(html.match(/<\/style>/g)).toHaveLength(1)
 })
 

@@ -4,6 +4,7 @@ import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { languages } from '../../../src/core/text/language.ts'
 import { readRunFile } from '../../../src/host/recording/run-file.ts'
+import { renderRunReport } from '../../../src/host/run-store/run-report.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
 import { releasedCopy } from '../released-fixtures.ts'
 import { unformattedIn, viewsOf } from './every-view.ts'
@@ -20,6 +21,9 @@ test.each(releases)('a run of release %s has its faults named and its answers in
   for (const language of languages)
     for (const text of Object.values(viewsOf(run, language)))
       expect([unformattedIn(text), text.match(/NaN|undefined/)]).toEqual([[], null])
+  const report = [...renderRunReport(path, 'html', 'en')].join('')
+  expect(report).toMatch(/<figure class="moment.*faultline:#/s)
+  expect(report).not.toMatch(/\bNaN\b|undefined/)
   const { verbose, markdown, html } = viewsOf(run, 'en')
   for (const text of [verbose, markdown, html]) {
     expect(text).toMatch(/Crash of n\d/)

@@ -11,11 +11,13 @@ import { colours, textDefaults } from './shapes.ts'
 const marginPx = 2
 const gapPx = 12
 const ringPxMin = 290
-const besideNodesMax = 5
+/** The room that the ring needs for each node beyond five. */
+const nodePx = 16
+const besideNodesMax = 9
 const heading = { size: 17, isBold: true, linePx: 28 }
 
 /**
- * The files go below the ring if there are more than five nodes, or if they are too wide. A screen shows the result with
+ * The files go below the ring if there are more than nine nodes, or if they are too wide. A screen shows the result with
  * `MarkupView`, and a report with `markupText`. It takes its theme from the page.
  */
 export function clusterDrawing(scene: ClusterScene, options: DrawingOptions): Markup {
@@ -27,12 +29,14 @@ export function clusterDrawing(scene: ClusterScene, options: DrawingOptions): Ma
   const files = disks === null ? { width: 0, height: 0 } : filesSize(disks, options)
   const ringPx = width - files.width - gapPx
   const isBeside =
-    disks !== null && nodes.length <= besideNodesMax && ringPx >= ringPxMin + (exchange ? exchangePx : 0)
+    disks !== null &&
+    nodes.length <= besideNodesMax &&
+    ringPx >= ringPxMin + nodePx * Math.max(0, nodes.length - 5) + (exchange ? exchangePx : 0)
   const room = {
     left: marginPx,
     top,
     width: isBeside ? ringPx : width,
-    height: options.isCompact ? 206 : 268,
+    height: Math.max(options.isCompact ? 186 : 268, isBeside ? files.height : 0),
   }
   const network = networkMarkup(scene, room, options)
   const filesBox = isBeside

@@ -61,7 +61,12 @@ export function filesMarkup(disks: SceneDisks, box: Box, options: DrawingOptions
   }
 
   return [
-    textAt(box.left, box.top + 12, formatKey('onDisk.title', language), name),
+    textAt(
+      box.left,
+      box.top + 12,
+      formatKey(disks.isState ? 'report.row.state' : 'onDisk.title', language),
+      name,
+    ),
     stroked(files.map((_, row) => steps`M${box.left} ${topOf(row)}h${box.width}`).join(''), colours.line),
     titlesOf(disks, options).map((title, i) => {
       const { subject, isWrong } = columns[i]!
@@ -105,7 +110,7 @@ function cellMarkup(
   ]
 }
 
-function remarkOf({ state, endsAt }: DiskFileRow): CatalogueText | null {
+export function remarkOf({ state, endsAt }: DiskFileRow): CatalogueText | null {
   if (state !== 'readable') return textFor(`onDisk.file.${state}`)
   return endsAt === null ? null : textFor('onDisk.endsAt', { index: endsAt })
 }

@@ -83,7 +83,7 @@ function linePx(rolePx: number): number {
 }
 
 /** A paused node keeps its role. A crashed one has none. */
-function wordsOf({ state, face }: SceneNode, language: Language): [role: string, line: string] {
+export function wordsOf({ state, face }: SceneNode, language: Language): [role: string, line: string] {
   const [role, line] =
     state === 'running'
       ? [face?.title, face?.subtitle]

@@ -27,6 +27,8 @@ export interface SceneNode {
 }
 
 export interface SceneDisks extends Pick<DiskTable, 'columns' | 'files'> {
+  /** The rows are the nodes' states in memory, for a protocol whose files cannot be shown. */
+  readonly isState?: true
   /** A live node's disk is named after its file. */
   readonly isLive: boolean
   /** The subject whose columns get a frame. */

@@ -5,7 +5,7 @@ import { figureBarsStyle } from './figure-bars.ts'
  * Chromium splits any other across pages despite `break-inside`.
  */
 export const labReportStyle = `
-h1 { font-size: 24px; line-height: 32px; } .setup { margin-bottom: 0; }
+.setup { margin-bottom: 0; }
 section > h2 { margin-bottom: 6px; padding-bottom: 3px; border-bottom: 1px solid var(--line-strong); font-size: 16px; line-height: 22px; }
 .cover { display: grid; grid-template-columns: 1fr 1fr auto minmax(130px, auto); gap: 8px 16px; margin: 12px 0; } .cover > * { min-width: 0; } .cover dt, .cover small { display: block; color: var(--text-soft); font-size: 11px; font-weight: 400; line-height: 16px; }
 .cover dd { margin: 0; font-size: 15px; font-weight: 600; line-height: 22px; overflow-wrap: anywhere; } .cover .total { text-align: right; } .cover .total dd { font-size: 22px; line-height: 26px; }
@@ -28,6 +28,6 @@ section > figure:has(> .chart) { margin: 6px 0 4px; } .caption, .note:has(+ .thr
 figure.position .picture-sides { display: grid; grid-template-columns: repeat(auto-fit, minmax(190px, 1fr)); } figure.position .picture-notes { color: var(--text-soft); } figure.position b { color: var(--text); font-weight: 600; overflow-wrap: anywhere; }
 section > pre { font-size: 10px; line-height: 13px; }
 main > .note { margin-top: 16px; break-before: avoid; break-inside: avoid; padding-top: 6px; border-top: 1px solid var(--line); }
-@media print { main { padding: 0 1px; } section > .three-answers, section > .step-figures { display: inline-grid; width: 100%; vertical-align: top; } }
+@media print { section > .three-answers, section > .step-figures { display: inline-grid; width: 100%; vertical-align: top; } }
 @media screen and (max-width: 640px) { .cover { grid-template-columns: 1fr 1fr; } .cover .total { text-align: left; } .moves { columns: 1; } }
 `.trim()

@@ -85,6 +85,7 @@ export function availabilityRow(
     // A small legend may reach down beside the user's requests.
     heights: [options.isCompact === true ? min - below : min, preferred, max],
     guideInset: above,
+    figure: figure && { text: figure.join(' '), tone: 'served' },
     draw({ top, height }) {
       const plot = new CurvePlot(frame, { top: top + above, height: height - above - below })
       const isLarge = !options.isCompact && frame.left >= curveGutter && height - below >= largeLegendHeight

@@ -81,6 +81,8 @@ export interface ChartRow {
   readonly heights: readonly [min: number, preferred: number, max: number]
   /** The room at its top that the guides of faults leave to its labels; null if it has no guides. */
   readonly guideInset: number | null
+  /** The figure of its legend, for a chart that has none. */
+  readonly figure?: { readonly text: string; readonly tone: 'served' | 'good' | 'bad' } | null
   draw(place: RowPlace): Content
   /** The row's figures for one column of the frame. */
   figuresIn(column: Span, index: number): string[]

@@ -105,7 +105,7 @@ export interface ChartLayout {
 
 export const chartGutter = 172
 export const compactGutter = 164
-const axisHeight = 27
+export const axisHeight = 27
 /** The row of moves finds its room in narrower gaps. */
 const rowGaps = { usual: 8, withMoves: 4 }
 const markerRadius = 9
@@ -353,7 +353,12 @@ function guides(
 }
 
 /** Shades the rows below the faults for as long as one acts. A fault that lasts throughout would only tint the chart. */
-function bands({ faults, endUs }: ChartRun, frame: ChartFrame, faultRow: RowPlace, bottom: number): Content {
+export function bands(
+  { faults, endUs }: ChartRun,
+  frame: ChartFrame,
+  faultRow: RowPlace,
+  bottom: number,
+): Content {
   const top = faultRow.top + faultRow.height + 3
   const spans = faults
     .filter(({ state, marks }) => state !== 'planned' && marks === undefined)
@@ -378,7 +383,7 @@ export function commonScale(a: ChartScale, b: ChartScale): ChartScale {
   }
 }
 
-const patterns = element(
+export const patterns = element(
   'defs',
   {},
   element(
@@ -406,7 +411,7 @@ const patterns = element(
   ),
 )
 
-function descriptionOf(
+export function descriptionOf(
   { measures, faults }: ChartRun,
   ids: readonly ChartRowId[],
   frame: ChartFrame,
@@ -422,12 +427,18 @@ function descriptionOf(
 }
 
 /** The playhead's time and the numbers of the pictures displace the labels of ticks. */
-function axis(frame: ChartFrame, top: number, markers: readonly number[], atUs: number | null): Content {
+export function axis(
+  frame: ChartFrame,
+  top: number,
+  markers: readonly number[],
+  atUs: number | null,
+  firstMarker = 1,
+): Content {
   const { left, right, span } = frame
   const line = new LabelLine(left, right)
   const y = top + 19
   const time = (value: string | number): string => frame.text('story.seconds', { value })
-  const tickCount = Math.max(2, (right - left) / tickPitch)
+  const tickCount = Math.max(left === 0 ? 4 : 2, (right - left) / tickPitch)
   const playhead = (timeUs: number): Content => {
     const text = time((Math.round(timeUs / 1000) / 1000).toFixed(3))
     const width = textWidth(text, smallBold) + 14
@@ -451,7 +462,7 @@ function axis(frame: ChartFrame, top: number, markers: readonly number[], atUs: 
       return [
         path('stroke tone-unknown', steps`M${frame.x(timeUs)} ${top - 1}L${x} ${top + 6}`),
         element('circle', { class: 'marker', cx: x, cy: y - 4, r: markerRadius }),
-        label('strong middle inverse', x, y, String(i + 1)),
+        label('strong middle inverse', x, y, String(firstMarker + i)),
       ]
     })
   }

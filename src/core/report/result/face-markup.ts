@@ -1,4 +1,4 @@
-/** The drawing of a node's face: large on the board and in the inspector, small in pictures and reports. */
+/** The drawing of a node's face: large on the board and in the inspector, small in lab reports. */
 import type { Chip, FaceRow, NodeFace } from '../../model/display/node-face.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { formatText } from '../../text/format.ts'
@@ -12,11 +12,7 @@ export interface DrawnFace {
   readonly look: string
   readonly title: CatalogueText | null
   readonly lines: readonly CatalogueText[]
-  /** Remarks below the head, such as the faults that act on the node. */
-  readonly notes?: Content
   readonly rows: readonly FaceRow[]
-  /** The rows in which it disagrees with other nodes. */
-  readonly differing?: readonly FaceRow[]
 }
 
 /** More nodes or clients than this are counted. */
@@ -32,7 +28,7 @@ export function drawnFace(node: string, face: NodeFace | null, isUp: boolean): D
 }
 
 export function faceMarkup(face: DrawnFace, size: 'large' | 'small', language: Language): Markup {
-  const { names, look, title, lines, notes, rows, differing = [] } = face
+  const { names, look, title, lines, rows } = face
   const format = (text: CatalogueText): string => formatText(text, language)
   return element(
     'div',
@@ -44,11 +40,10 @@ export function faceMarkup(face: DrawnFace, size: 'large' | 'small', language: L
       title && element('strong', {}, format(title)),
       lines.length > 0 && element('span', {}, lines.map(format).join(' · ')),
     ),
-    notes,
     rows.map((row) =>
       element(
         'p',
-        { class: differing.includes(row) ? 'face-row differs' : 'face-row' },
+        { class: 'face-row' },
         element('span', { class: 'face-label' }, format(row.label)),
         valueMarkup(row, language),
       ),
@@ -66,7 +61,7 @@ export function rowText(row: FaceRow, language: Language): string {
     .join(formatText(textFor('text.listSeparator'), language))
 }
 
-export function namesOf(ids: readonly string[]): string {
+function namesOf(ids: readonly string[]): string {
   return ids.length <= namedMax ? ids.join(' ') : `${ids.slice(0, 2).join(' ')} +${ids.length - 2}`
 }
 

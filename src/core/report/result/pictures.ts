@@ -1,56 +1,120 @@
 /** Chooses the key events that a result shows as pictures. */
-import type { NodeId } from '../../model/identity.ts'
+import type { RunMoment } from '../../debug/replay/segment.ts'
+import { driverCapabilities } from '../../experiment/experiment.ts'
+import type { DiskTable, Subject } from '../../model/display/disk-table.ts'
 import type { KeyMoment } from '../../narrative/key-moments.ts'
 import type { RunNarrative } from '../../narrative/run-summary.ts'
 import { endUs } from '../../narrative/summary-violations.ts'
-import type { CatalogueText } from '../../text/catalogue-text.ts'
+import { verbatim, type CatalogueText } from '../../text/catalogue-text.ts'
+import type { ClusterScene, SceneDisks } from '../cluster/scene.ts'
+import type { ChosenMoment } from '../run-about.ts'
 import {
-  picturedClusters,
+  picturedCluster,
+  stateTable,
   type NodeViews,
   type PicturedCluster,
   type PicturedRun,
 } from './pictured-cluster.ts'
 
-/** The cluster just after a key event. */
-export interface Picture extends PicturedCluster {
-  readonly atUs: number
-  /** The time of the event, as the list of key events has it. A live crash precedes the state that shows it. */
+/** The cluster just after a key event, or at a moment that the author chose. Its title is its caption. */
+export interface Picture extends ClusterScene, PicturedCluster, RunMoment {
+  /** The time of the event, as the list of key events has it. A live crash and a write show only a little later. */
   readonly eventUs: number
-  readonly caption: CatalogueText
-  /** The nodes that the event is about. */
-  readonly nodes: readonly NodeId[]
+  readonly disks: (SceneDisks & Pick<DiskTable, 'legend'>) | null
   /** What is wrong with the answer that a client got in this event. */
   readonly anomaly: CatalogueText | null
 }
 
-type Candidate = KeyMoment & { readonly cluster: PicturedCluster }
+/** What a replay knows of a moment. */
+export interface ReplayedMoment {
+  readonly moment: RunMoment
+  readonly views: NodeViews
+  readonly disks?: DiskTable
+  /** The columns in which the files disagreed before, if they agree now. */
+  readonly reconciled?: DiskTable
+}
+
+type Candidate = KeyMoment & { readonly state: ReplayedMoment }
 type Summary = Pick<RunNarrative, 'result' | 'moments' | 'contradiction'>
+type Shot = Pick<Picture, 'title' | 'eventUs' | 'anomaly'> & { readonly state: ReplayedMoment }
 
-const picturesMax = 3
-
-/** In order of time. `views` has the nodes' states at each key event's `picturedUs`, where they are known. */
+/** In order of time. `states` has the key events by their index, as far as they were replayed. */
 export function picturesOf(
   run: PicturedRun,
   summary: Summary,
-  views: ReadonlyMap<number, NodeViews>,
+  states: ReadonlyMap<number, ReplayedMoment>,
+  count = 3,
 ): Picture[] {
   const { result, moments, contradiction } = summary
   const isDamaged = result.data.state === 'lost' || result.data.state === 'wrong'
-  const operation = contradiction?.seen?.operation
-  const key = operation !== undefined && 'key' in operation ? operation.key : null
-  const clusterAt = picturedClusters(run, isDamaged ? { key } : null)
-  const candidates = moments.map((moment) => ({
+  const candidates = moments.map((moment, i): Candidate => ({
     ...moment,
-    cluster: clusterAt(picturedUs(moment), views.get(picturedUs(moment)) ?? new Map()),
+    state: states.get(i) ?? { moment: { atUs: picturedUs(moment) }, views: new Map() },
   }))
   const ranked = isDamaged ? byDamage(candidates, run, summary) : byDisruption(candidates, run)
-  const chosen = [...new Set(ranked)].slice(0, picturesMax)
-  return candidates
-    .filter((candidate) => chosen.includes(candidate))
-    .map(({ sentence: caption, tag, nodes, cluster, ...moment }) => {
-      const anomaly = tag === 'seen' ? (contradiction?.lines[0] ?? null) : null
-      return { atUs: picturedUs(moment), eventUs: moment.atUs, caption, nodes, anomaly, ...cluster }
-    })
+  const looks = new Map<Candidate, string>()
+  for (const candidate of ranked) {
+    if (looks.size === count) break
+    const { moment, views, disks } = candidate.state
+    const { nodes, grouping } = picturedCluster(run, moment, views)
+    const look = JSON.stringify([
+      nodes,
+      grouping,
+      (disks?.columns.length ? disks : stateTable(views))?.files.map(({ cells }) => cells),
+    ])
+    // Only an event of the counterexample is worth the same drawing again.
+    if (candidate.tag !== null || ![...looks.values()].includes(look)) looks.set(candidate, look)
+  }
+  const shots = candidates
+    .filter((candidate) => looks.has(candidate))
+    .map(({ sentence, tag, atUs, state }) => ({
+      title: sentence,
+      eventUs: atUs,
+      anomaly: tag === 'seen' ? (contradiction?.lines[0] ?? null) : null,
+      state,
+    }))
+  return pictured(run, shots)
+}
+
+export function chosenPictures(
+  run: PicturedRun,
+  moments: readonly ChosenMoment[],
+  states: ReadonlyMap<number, ReplayedMoment>,
+): Picture[] {
+  const shots = moments.map(({ caption, ...moment }, i): Shot => ({
+    title: verbatim(caption),
+    eventUs: moment.atUs,
+    anomaly: null,
+    state: states.get(i) ?? { moment, views: new Map() },
+  }))
+  return pictured(run, shots)
+}
+
+/** After a picture of files that disagree, the next one shows what has become of that column. */
+function pictured(run: PicturedRun, shots: readonly Shot[]): Picture[] {
+  const isLive = driverCapabilities[run.experiment.driver].hasNodeThreads
+  return shots.map(({ state: { moment, views, disks, reconciled }, ...words }, i) => {
+    const shown = { ...words, ...moment, ...picturedCluster(run, moment, views) }
+    const before = disputed(shots[i - 1]?.state.disks)
+    const isSettled = reconciled?.columns.some(({ subject }) => subject === before) === true
+    const table = isSettled ? reconciled : disks
+    if (table === undefined || table.columns.length === 0) return { ...shown, disks: stateTable(views) }
+    const { columns, files, legend } = table
+    const framed = isSettled ? before : (disputed(table) ?? firstMissing(table))
+    return { ...shown, disks: { columns, files, legend, isLive, ...(framed !== undefined && { framed }) } }
+  })
+}
+
+function disputed(disks: DiskTable | undefined): Subject | undefined {
+  return disks?.columns.find(({ subject, differs }) => differs && subject !== null)?.subject ?? undefined
+}
+
+/** The first entry of a log that a file lacks, although it has the one before. */
+function firstMissing({ columns, files }: DiskTable): Subject | undefined {
+  const isEntry = (i: number): boolean => typeof columns[i]?.subject === 'number'
+  const endsBefore = (i: number): boolean =>
+    files.some(({ cells }) => cells[i]!.length === 0 && cells[i - 1]!.length > 0)
+  return columns.find((_, i) => isEntry(i) && isEntry(i - 1) && endsBefore(i))?.subject ?? undefined
 }
 
 /** The time at which the cluster shows a key event. */
@@ -68,21 +132,24 @@ function byDamage(
   { contradiction }: Summary,
 ): Candidate[] {
   const contradictedUs = contradiction?.before ? endUs(contradiction.before) : null
-  const rankOf = ({ atUs, tag, nodes, cluster }: Candidate): number => {
-    const cards = cluster.sides.flatMap((side) => side.cards)
+  const rankOf = ({ atUs, tag, nodes, state }: Candidate): number => {
     const reasons = [
+      tag === 'seen',
       tag !== null || atUs === contradictedUs,
       nodes.length > 0,
       !measures.faults.some(({ fromUs }) => atUs === fromUs),
-      cards.some(({ state }) => state === 'deposed'),
-      cards.some(({ items, behind }) => behind > 0 || items.some(({ differs }) => differs)),
+      [...state.views.values()].filter(({ leads }) => leads).length > 1,
+      disputed(state.disks) !== undefined,
     ]
     return reasons.reduce((rank, holds) => 2 * rank + Number(holds), 0)
   }
   return candidates.toSorted((a, b) => rankOf(b) - rankOf(a))
 }
 
-/** What began the worst disruption, the nodes' first and last events during it, and then the events nearest to it. */
+/**
+ * The nodes' last event in the worst disruption, files that disagree and then agree again, what began the disruption, the
+ * nodes' first event in it, and then the events nearest to it.
+ */
 function byDisruption(candidates: readonly Candidate[], { measures }: PicturedRun): Candidate[] {
   const { impact, deadlineMs } = measures
   const ofNodes = candidates.filter(({ nodes }) => nodes.length > 0)
@@ -98,9 +165,11 @@ function byDisruption(candidates: readonly Candidate[], { measures }: PicturedRu
   const during = ofNodes.filter(({ atUs }) => atUs > (onset?.atUs ?? impact.fromUs) && atUs <= impact.untilUs)
   const distanceUs = ({ atUs }: Candidate): number => Math.max(0, impact.fromUs - atUs, atUs - impact.untilUs)
   return [
+    during.slice(-1),
+    candidates.find(({ state }) => disputed(state.disks) !== undefined) ?? [],
+    candidates.find(({ state }) => state.reconciled !== undefined) ?? [],
     onset ?? [],
     during.slice(0, 1),
-    during.slice(-1),
     candidates.toSorted((a, b) => distanceUs(a) - distanceUs(b)),
   ].flat()
 }

@@ -67,6 +67,7 @@ export function readRow(
   return {
     heights: curveHeights(options),
     guideInset: 0,
+    figure: reads && figureOf(reads, frame),
     draw(place) {
       const plot = new CurvePlot(frame, place)
       const last = shown.at(-1)
@@ -99,7 +100,9 @@ export function readRow(
             unread,
             frame.text(curve.length === 0 && reads.count > 0 ? 'chart.reads.onlyFinal' : 'chart.reads.none'),
           ),
-          curve.length > 0 && plot.caption('soft', frame.text(`chart.reads.${reads.kind}.about`), shown),
+          curve.length > 0 &&
+            frame.left > 0 &&
+            plot.caption('soft', frame.text(`chart.reads.${reads.kind}.about`), shown),
         ],
         marked.content,
       ]
@@ -118,6 +121,18 @@ export function readRow(
   }
 }
 
+function figureOf(
+  { kind, wrong, count, staleCas = 0 }: ReadCurve,
+  frame: ChartFrame,
+): NonNullable<ChartRow['figure']> | null {
+  if (count + staleCas === 0) return null
+  const text =
+    staleCas > 0
+      ? frame.text('chart.reads.stale.withCas', { wrong, count: staleCas })
+      : frame.text(`chart.reads.${kind}.count`, { wrong, count })
+  return { text, tone: wrong + staleCas > 0 ? 'bad' : 'good' }
+}
+
 function legend(
   reads: ReadCurve | null,
   verdict: VerdictLine | null,
@@ -126,18 +141,15 @@ function legend(
   isLarge: boolean,
 ): Content {
   const [titleY, verdictY, figureY] = isLarge ? [14, 35, 76] : [12, 31, 49]
-  const figure = ({ kind, wrong, count, staleCas = 0 }: ReadCurve): Content => {
-    if (count + staleCas === 0) return null
-    const text =
-      staleCas > 0
-        ? frame.text('chart.reads.stale.withCas', { wrong, count: staleCas })
-        : frame.text(`chart.reads.${kind}.count`, { wrong, count })
+  const figure = (curve: ReadCurve): Content => {
+    const { text, tone } = figureOf(curve, frame) ?? {}
+    if (text === undefined) return null
     const fits = (size: number): boolean => textWidth(text, { size, isBold: true }) <= frame.left - tickWidth
     const size = isLarge && fits(15) ? 'head' : fits(13) ? 'large strong' : 'strong'
     return element(
       'text',
       {
-        class: wrong + staleCas > 0 ? `${size} toned tone-bad` : size,
+        class: tone === 'bad' ? `${size} toned tone-bad` : size,
         x: 0,
         y: top + figureY,
         'data-testid': 'chart-reads',

@@ -1,17 +1,35 @@
 <script setup lang="ts">
-/** A picture of the cluster just after a key event. */
-import { computed } from 'vue'
-import { pictureMarkup } from '../../../core/report/result/picture-markup.ts'
+/** A numbered picture of the cluster and its files. */
+import { computed, useTemplateRef } from 'vue'
+import { clusterDrawing } from '../../../core/report/cluster/cluster-drawing.ts'
+import { captionText, pictureRemarks, pictureTime } from '../../../core/report/result/picture-text.ts'
 import type { Picture } from '../../../core/report/result/pictures.ts'
+import { useElementSize } from '../../kit/element-size.ts'
 import { MarkupView } from '../../kit/markup-view.ts'
 import { currentLanguage } from '../../kit/text.ts'
 
-const { picture, number } = defineProps<{ picture: Picture; number: number }>()
-const parts = computed(() => pictureMarkup(picture, number, currentLanguage.value))
+const { picture, earlier } = defineProps<{ picture: Picture; earlier: readonly Picture[] }>()
+const { width } = useElementSize(useTemplateRef<HTMLElement>('head'))
+const widthMin = 320
+const drawing = computed(() =>
+  clusterDrawing(picture, {
+    language: currentLanguage.value,
+    width: Math.max(widthMin, width.value),
+    isCompact: true,
+  }),
+)
 </script>
 
 <template>
   <div class="picture">
-    <MarkupView v-for="(part, i) in parts" :key="i" :markup="part" />
+    <div ref="head">
+      <div class="picture-head">
+        <span class="picture-number">{{ earlier.length + 1 }}</span>
+        <span class="picture-time">{{ pictureTime(picture, currentLanguage) }}</span>
+        <span class="picture-caption">{{ captionText(picture, currentLanguage) }}</span>
+      </div>
+    </div>
+    <div><MarkupView :markup="drawing" /></div>
+    <p class="soft">{{ pictureRemarks(picture, earlier, currentLanguage) }}</p>
   </div>
 </template>

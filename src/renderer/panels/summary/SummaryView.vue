@@ -181,7 +181,7 @@ async function goTo(atUs: number): Promise<void> {
             tabindex="0"
             :title="t('page.goTo')"
             :picture="picture"
-            :number="i + 1"
+            :earlier="pictures.slice(0, i)"
             @click="goTo(picture.atUs)"
             @keydown.enter.space.prevent.stop="goTo(picture.atUs)"
           />
@@ -223,7 +223,7 @@ async function goTo(atUs: number): Promise<void> {
 
 .pictures {
   display: grid;
-  grid-template-columns: repeat(auto-fill, minmax(min(100%, max(270px, (100% - 42px) / 3)), 1fr));
+  grid-template-columns: repeat(auto-fill, minmax(min(100%, max(342px, (100% - 42px) / 3)), 1fr));
   gap: 12px 20px;
 }
 
@@ -251,12 +251,6 @@ async function goTo(atUs: number): Promise<void> {
   .content {
     gap: 20px;
     padding-top: 12px;
-  }
-}
-
-@media (width >= 1700px) {
-  .pictures {
-    --picture-size: 15px;
   }
 }
 </style>

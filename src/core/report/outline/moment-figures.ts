@@ -1,0 +1,76 @@
+/** A run's pictures as the numbered figures of its report. */
+import type { DiskCell } from '../../model/display/disk-table.ts'
+import { formatText } from '../../text/format.ts'
+import type { Language } from '../../text/language.ts'
+import { clusterDrawing } from '../cluster/cluster-drawing.ts'
+import { remarkOf } from '../cluster/files.ts'
+import { wordsOf } from '../cluster/nodes.ts'
+import { element, markupText } from '../result/markup.ts'
+import { captionText, pictureRemarks, pictureTime } from '../result/picture-text.ts'
+import type { Picture } from '../result/pictures.ts'
+import { table, type Block } from '../sections.ts'
+import { caption, wording } from './outline.ts'
+import type { RunColumn } from './run-column.ts'
+
+/** The page scales the drawing down, so that wide files fit beside the ring, and three figures on a page. */
+const drawingWidth = 820
+
+export function momentFigures({ pictures, firstFigure, name }: RunColumn, language: Language): Block[] {
+  const say = wording(language)
+  return pictures.flatMap((picture, i): Block[] => {
+    const time = pictureTime(picture, language)
+    const place = name === null ? say('report.moment', { time }) : say('report.momentOf', { name, time })
+    const clause = captionText(picture, language)
+    const title =
+      clause === ''
+        ? say('text.sentence', { text: place })
+        : say('result.explained', { label: place, clause })
+    const options = { language, width: drawingWidth, isCompact: true }
+    return [
+      {
+        kind: 'figure',
+        isDrawing: true,
+        html: () =>
+          markupText(
+            element('figure', { class: 'moment wide', tabindex: 0 }, clusterDrawing(picture, options)),
+          ),
+        text: () => pictureTable(picture, language),
+      },
+      caption(
+        'figure',
+        firstFigure + i,
+        { title, text: pictureRemarks(picture, pictures.slice(0, i), language) },
+        language,
+      ),
+    ]
+  })
+}
+
+/** A row for each node, with its role and its file. */
+function pictureTable({ nodes, disks }: Picture, language: Language): Block[] {
+  const say = wording(language)
+  const cellText = ({ text, note, mark, isUnmatched }: DiskCell): string =>
+    [
+      formatText(text, language),
+      note && formatText(note, language),
+      isUnmatched ? say('clients.unmatched') : mark && { done: '✓', open: '?', refused: '✗' }[mark],
+    ]
+      .filter(Boolean)
+      .join(' ')
+  return table(
+    [
+      say('report.history.node'),
+      say('report.row.state'),
+      ...(disks?.columns ?? []).map(({ title }) => formatText(title, language)),
+    ],
+    nodes.map((node) => {
+      const file = disks?.files.find((row) => row.node === node.node)
+      const remark = file && remarkOf(file)
+      return [
+        node.node,
+        [...wordsOf(node, language), remark && formatText(remark, language)].filter(Boolean).join(' · '),
+        ...(file?.cells ?? []).map((cells) => cells.map(cellText).join(say('result.separator')) || '–'),
+      ]
+    }),
+  )
+}

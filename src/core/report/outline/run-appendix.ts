@@ -1,0 +1,91 @@
+/** The appendix of a run's report: all its metrics, faults, key events, checks and settings, and its experiment. */
+import { budgetOf } from '../../experiment/all-faults.ts'
+import { plannedExperiment } from '../../experiment/stopped-run.ts'
+import { formatSummaryLine } from '../../narrative/run-summary.ts'
+import { textFor } from '../../text/catalogue-text.ts'
+import { formatText } from '../../text/format.ts'
+import type { Language } from '../../text/language.ts'
+import { budgetText } from '../budget-text.ts'
+import { comparedFigures } from '../compared-figures.ts'
+import { reproduceCommand, type ReportDocument } from '../document.ts'
+import { faultColumns, faultRowsOf } from '../fault-table.ts'
+import { metricsBlocks } from '../metrics-section.ts'
+import type { ReportOverview } from '../report-overview.ts'
+import { list, paragraphs, table, type Block } from '../sections.ts'
+import { label, setupTable, timeText } from '../table.ts'
+import { headed, jsonBlock, wording } from './outline.ts'
+import { ofRun, type RunColumn } from './run-column.ts'
+
+export function appendixBlocks(run: RunColumn, checks: readonly Block[], language: Language): Block[] {
+  const { document, page } = run
+  const part = (name: string, blocks: readonly Block[]): Block[] =>
+    headed(ofRun(run, label(name, language), language), blocks)
+  return [
+    ...part('numbers', document.shrunk === undefined ? metricsBlocks(document, page, language) : []),
+    ...part('faults', faultBlocks(document, run, language)),
+    ...part('events', courseBlocks(run, language)),
+    ...part('checks', checks),
+    ...part('setup', table(null, setupTable(document, language))),
+    ...part('reproduce', [
+      ...paragraphs(
+        label(document.situation?.isUnchanged === true ? 'reproduceSituation' : 'reproduceText', language),
+      ),
+      { kind: 'code', text: reproduceCommand(document) },
+      jsonBlock(plannedExperiment(document)),
+    ]),
+  ]
+}
+
+/** The metrics of two runs side by side; nothing for one. */
+export function differenceBlocks([a, b]: readonly RunColumn[], language: Language): Block[] {
+  if (a === undefined || b === undefined) return []
+  const say = wording(language)
+  const rows = comparedFigures(a.page.measures, b.page.measures)
+    .filter(({ figures }) => figures.some(({ isMeasured }) => isMeasured))
+    .map(({ id, figures, difference }) => [
+      say(`metric.name.${id}`),
+      ...figures.map(({ isMeasured, value }) => (isMeasured ? formatText(value, language) : '–')),
+      difference === null ? '' : formatText(difference, language),
+    ])
+  return headed(say('comparison.metrics'), table(['', 'A', 'B', say('compare.difference')], rows))
+}
+
+function faultBlocks(document: ReportDocument, { page }: ReportOverview, language: Language): Block[] {
+  const rows = faultRowsOf(document, page.periods, language)
+  const columns = faultColumns.map((name) => (name === '' ? '' : label(name, language)))
+  const { experiment } = document
+  const healedUs = new Map(document.measures.faults.map(({ fault, untilUs }) => [fault, untilUs]))
+  const isHealedAtEnd = page.periods.some(
+    ({ isBackground, untilUs, faults: [{ fault }] }) =>
+      !isBackground && Math.min(untilUs ?? 0, healedUs.get(fault) ?? 0) >= page.endUs,
+  )
+  const budget = { text: budgetText(budgetOf(experiment), language) }
+  return [
+    ...table(columns, rows),
+    ...paragraphs(isHealedAtEnd ? label('healedAtEnd', language) : ''),
+    ...paragraphs(
+      experiment.budget === undefined ? '' : formatText(textFor('report.budget', budget), language),
+    ),
+  ]
+}
+
+function courseBlocks({ findings, said, moments }: ReportOverview, language: Language): Block[] {
+  const events = moments.map(({ atUs, text, tag }) => ({
+    time: timeText(atUs, language),
+    text:
+      tag === null
+        ? text
+        : formatText(textFor('result.remarked', { text, remark: label(`tag.${tag}`, language) }), language),
+  }))
+  return [
+    ...paragraphs(findings),
+    ...list(events),
+    ...paragraphs(said === null ? '' : formatText(said.title, language)),
+    ...list(
+      said?.items.map(({ atUs, sentence }) => ({
+        time: timeText(atUs, language),
+        text: formatSummaryLine(sentence, language),
+      })) ?? [],
+    ),
+  ]
+}

@@ -1,0 +1,146 @@
+/** Results, for one run or two: the warnings, the three answers, the curves and one table. */
+import { upperInitial } from '../../comparison/setting-label.ts'
+import { finiteValue, metrics, type MetricName } from '../../measure/metrics.ts'
+import { questions } from '../../narrative/result/result-text.ts'
+import { availabilityDuring } from '../../narrative/summary-phases.ts'
+import { formatText } from '../../text/format.ts'
+import type { Language } from '../../text/language.ts'
+import { documentLabels } from '../document.ts'
+import { liveLine } from '../live-line.ts'
+import { quantity } from '../metric-figures.ts'
+import { joinSentences } from '../report-overview.ts'
+import { answersBlock, textChart } from '../result-blocks.ts'
+import { answerViews } from '../result/answers.ts'
+import { element, markupText } from '../result/markup.ts'
+import type { ResultPage } from '../result/result-page.ts'
+import { paragraphs, type Block, type Cell } from '../sections.ts'
+import { finalReadsNote, labelLine } from '../table.ts'
+import { curveColumns } from './curve-columns.ts'
+import { caption, wording } from './outline.ts'
+import { ofRun, runTable, type RowSource, type RunColumn } from './run-column.ts'
+
+/** These labels describe the clock, so Set-up has them. All others may change a verdict. */
+export const clockLabels: readonly string[] = ['slowed', 'continued']
+
+export function resultBlocks(runs: readonly RunColumn[], language: Language): Block[] {
+  const say = wording(language)
+  const warnings = runs.flatMap((run) =>
+    [
+      ...documentLabels(run.document)
+        .filter(({ kind }) => !clockLabels.includes(kind))
+        .map((item) => upperInitial(labelLine(item, language))),
+      ...run.page.warnings.map((text) => formatText(text, language)),
+    ].map((text): Block => ({ kind: 'warning', text: ofRun(run, text, language) })),
+  )
+  const answers = questions.map((question, i): RowSource => [
+    say(`page.question.${question}`),
+    ({ page }) => answerCell(page, i, language),
+  ])
+  // A shrunk run has a few scripted operations, whose rates and latencies mean nothing.
+  const hasTable = runs.some(({ document }) => document.shrunk === undefined)
+  const hasFinalReads = runs.some(
+    ({ document }) => document.measures.curves?.reads && finalReadsNote(document, language) !== null,
+  )
+  const remarks = [say('report.limit.one'), ...(hasFinalReads ? [say('report.figure.finalReads')] : [])]
+  return [
+    ...warnings,
+    runs.length === 1 ? answersBlock(runs[0]!.page, language) : runTable(runs, answers),
+    ...curveBlocks(runs, language),
+    ...(hasTable
+      ? [
+          runTable(runs, figureRows(language)),
+          caption('table', 1, { text: joinSentences(remarks, language) }, language),
+        ]
+      : []),
+  ]
+}
+
+function answerCell({ result }: ResultPage, index: number, language: Language): Cell {
+  const { lead, detail, tone, tag } = answerViews(result, language)[index]!
+  return {
+    lead: tag === null ? lead : wording(language)('result.remarked', { text: lead, remark: tag }),
+    text: detail ?? '',
+    ...((tone === 'good' || tone === 'warning' || tone === 'bad') && { tone }),
+  }
+}
+
+function curveBlocks(runs: readonly RunColumn[], language: Language): Block[] {
+  const span = { fromUs: 0, untilUs: Math.max(1_000, ...runs.map(({ page }) => page.endUs)) }
+  const columns = runs.map(({ page, name, pictures, firstFigure }) => ({
+    run: page,
+    name,
+    markers: { timesUs: pictures.map(({ eventUs }) => eventUs), first: firstFigure },
+  }))
+  const sentences = [
+    'report.curve.caption',
+    ...(runs.some(({ page }) => page.measures.curves?.reads?.wrongUs.length) ? ['report.curve.rings'] : []),
+    ...(runs.some(({ pictures }) => pictures.length > 0) ? ['report.curve.markers'] : []),
+  ].map((key) => wording(language)(key))
+  return [
+    {
+      kind: 'figure',
+      isDrawing: true,
+      html: () =>
+        markupText(
+          element(
+            'figure',
+            { class: 'wide', tabindex: 0 },
+            curveColumns(columns, { span, abreast: runs.length, language }),
+          ),
+        ),
+      text: () =>
+        runs.flatMap(({ name, document, page }) => [
+          ...paragraphs(name ?? ''),
+          textChart(document, page, language),
+        ]),
+    },
+    caption('figure', 1, { text: joinSentences(sentences, language) }, language),
+  ]
+}
+
+function figureRows(language: Language): RowSource[] {
+  const say = wording(language)
+  const valueOf = (id: MetricName, { page }: RunColumn): string => {
+    const value = finiteValue(id, page.measures)
+    return value === null ? '' : formatText(quantity(value, metrics[id].unit), language)
+  }
+  const worded = (key: string, id: MetricName, run: RunColumn, rest = {}): string =>
+    valueOf(id, run) && say(key, { value: valueOf(id, run), ...rest })
+  return [
+    [
+      say('chart.row.requests'),
+      ({ page }) => {
+        const { onTime, slow, unanswered } = page.measures.requests
+        return say('report.figure.requests', { onTime, slow, unanswered })
+      },
+    ],
+    [
+      say('report.row.during'),
+      ({ page }) => {
+        const share = availabilityInFault(page)
+        return share === null ? '' : say('report.figure.availability', { value: quantity(share, 'share') })
+      },
+    ],
+    [
+      say('chart.row.latency'),
+      (run) => worded('report.figure.latency', 'p50', run, { max: valueOf('max', run) }),
+    ],
+    [say('report.row.messages'), (run) => worded('report.figure.messages', 'messagesPerAnswer', run)],
+    [say('report.row.own'), ({ keyFigures }) => keyFigures],
+    [
+      say('report.row.live'),
+      ({ page }) => {
+        const line = liveLine(page.experiment, page.measures)
+        return line === null ? '' : formatText(line, language)
+      },
+    ],
+  ]
+}
+
+/** Null unless the run has one fault, and its clients kept asking: time without requests would count as served. */
+function availabilityInFault({ periods, measures }: ResultPage): number | null {
+  const [period, ...others] = periods.filter(({ isBackground }) => !isBackground)
+  const isAsked = measures.curves?.served.every(({ value }) => value !== null) === true
+  if (period === undefined || others.length > 0 || !isAsked) return null
+  return availabilityDuring(measures.series, { atUs: period.fromUs, untilUs: period.untilUs })
+}

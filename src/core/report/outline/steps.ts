@@ -1,0 +1,157 @@
+/** The faults and the user's moves, as the timed steps of Set-up. */
+import { group } from 'd3-array'
+import type { Experiment } from '../../experiment/experiment.ts'
+import { findFaultKind } from '../../fault/kinds/index.ts'
+import { unreachedFaults } from '../../fault/unreached-faults.ts'
+import type { InterventionReport } from '../../measure/intervention-log.ts'
+import type { Fault, FaultAction } from '../../model/fault.ts'
+import { isOwnRequest, type Intervention } from '../../model/intervention.ts'
+import { linkConditions } from '../../model/settings/link-condition.ts'
+import { formatFaultLabel, plannedFaultLabel } from '../../narrative/fault-name.ts'
+import { faultSettingTexts } from '../../narrative/fault-settings-text.ts'
+import { interventionResult, interventionTexts } from '../../narrative/intervention-text.ts'
+import { refusalTexts } from '../../narrative/refusal-text.ts'
+import type { ProtocolInfo } from '../../protocol/contract.ts'
+import { formatText } from '../../text/format.ts'
+import type { Language } from '../../text/language.ts'
+import type { ResultPage } from '../result/result-page.ts'
+import type { NamedRow } from '../sections.ts'
+import { wording } from './outline.ts'
+
+export interface Step {
+  readonly fromUs: number
+  /** Equal to `fromUs` for an instant, and null if it lasts until the end. */
+  readonly untilUs: number | null
+  readonly text: string
+  /** It is listed first if there are too many. */
+  readonly isDecisive?: boolean
+}
+
+/** Further steps are only counted. */
+const stepsMax = 14
+
+/** A row for each time, with one cell if all runs have the same steps then. */
+export function stepRows(runs: readonly (readonly Step[])[], language: Language): NamedRow[] {
+  const say = wording(language)
+  const seconds = (us: number): number => Math.round(us / 1000) / 1000
+  const timeOf = ({ fromUs, untilUs }: Step): string =>
+    untilUs === null
+      ? say('report.step.from', { from: seconds(fromUs) })
+      : seconds(untilUs) === seconds(fromUs)
+        ? say('report.step.at', { from: seconds(fromUs) })
+        : say('report.step.during', { from: seconds(fromUs), until: seconds(untilUs) })
+  const row = (name: string, texts: readonly string[]): NamedRow => ({
+    name,
+    cells: (new Set(texts).size === 1 ? texts.slice(0, 1) : texts).map((text) => ({ text: text || '–' })),
+  })
+  if (runs.flat().length === 0) return [row(say('chart.row.faults'), [say('report.noFaults')])]
+  const listed = runs.map((steps) =>
+    steps
+      .toSorted(
+        (a, b) => Number(b.isDecisive === true) - Number(a.isDecisive === true) || a.fromUs - b.fromUs,
+      )
+      .slice(0, stepsMax),
+  )
+  const rows = [
+    ...group(
+      listed.flat().sort((a, b) => a.fromUs - b.fromUs),
+      timeOf,
+    ),
+  ].map(([time, steps]) =>
+    row(
+      time,
+      runs.map((own) =>
+        own.flatMap((step) => (steps.includes(step) ? step.text : [])).join(say('result.separator')),
+      ),
+    ),
+  )
+  const rests = runs.map(({ length }) =>
+    length > stepsMax ? say('report.step.more', { count: length - stepsMax }) : '',
+  )
+  return rests.some(Boolean) ? [...rows, row(say('report.row.unlisted'), rests)] : rows
+}
+
+/** What was done in a run, and the scheduled faults that it never reached. */
+export function recordedSteps(page: ResultPage, language: Language): Step[] {
+  const { experiment, measures, periods, protocol = null } = page
+  const say = wording(language)
+  const faults = periods
+    .filter(({ isBackground }) => !isBackground)
+    .map(({ faults: [report], title, fromUs, untilUs, isBlamed }): Step => {
+      const remarks = [
+        ...('action' in report ? remarksOn(report.action, language) : []),
+        ...(report.refusals === undefined
+          ? []
+          : refusalTexts(report).map((text) => formatText(text, language))),
+        ...(report.inert === true && report.refusals === undefined ? [say('report.step.inert')] : []),
+      ]
+      return {
+        fromUs,
+        untilUs: (untilUs ?? Infinity) < page.endUs ? untilUs : null,
+        text: remarked(formatFaultLabel(title, language), remarks),
+        isDecisive: isBlamed,
+      }
+    })
+  const unreached = unreachedFaults(experiment.faults, measures.faults).map((fault) => ({
+    ...spanOf(fault),
+    text: remarked(plannedFaultLabel(fault, protocol, language), [say('fault.unreached')]),
+  }))
+  // The measures lack the user's own requests and, in the runs of early releases, all interventions.
+  const unmeasured = (experiment.deeds ?? []).filter(
+    (move) => isOwnRequest(move) || measures.interventions === undefined,
+  )
+  const moves = [...(measures.interventions ?? []), ...unmeasured.map(asPlanned)]
+  return [...faults, ...unreached, ...moves.map((move) => moveStep(move, experiment, language))]
+}
+
+/** The schedule of an experiment. `info` names the roles of its targets. */
+export function plannedSteps(experiment: Experiment, info: ProtocolInfo | null, language: Language): Step[] {
+  const { faults, deeds = [] } = experiment
+  const network = linkConditions(experiment)
+  return [
+    ...faults
+      .filter((fault) => !network.includes(fault))
+      .map((fault) => ({ ...spanOf(fault), text: plannedFaultText(fault, info, language) })),
+    ...deeds.map((move) => moveStep(asPlanned(move), experiment, language)),
+  ]
+}
+
+export function plannedFaultText(fault: Fault, info: ProtocolInfo | null, language: Language): string {
+  return remarked(plannedFaultLabel(fault, info, language), remarksOn(fault, language))
+}
+
+type Move = Pick<InterventionReport, 'atUs' | 'action'> | InterventionReport
+
+function asPlanned(action: Intervention): Move {
+  return { atUs: Math.round(1000 * action.atMs), action }
+}
+
+function moveStep(move: Move, { protocol }: Experiment, language: Language): Step {
+  const { atUs, action } = move
+  const text =
+    'matches' in move ? interventionResult(move, protocol) : interventionTexts(action, false, protocol)[0]!
+  return {
+    fromUs: atUs,
+    untilUs: atUs,
+    text: formatText(text, language),
+    isDecisive: action.kind === 'configure',
+  }
+}
+
+function spanOf({ kind, atMs, untilMs }: Fault): Pick<Step, 'fromUs' | 'untilUs'> {
+  const endMs = findFaultKind(kind)?.command ? atMs : untilMs
+  return { fromUs: 1000 * atMs, untilUs: endMs === null ? null : 1000 * endMs }
+}
+
+/** The settings that a fault's name does not have. */
+function remarksOn(action: FaultAction, language: Language): string[] {
+  if (action.kind === 'partition')
+    return action.clients === 'home' ? [wording(language)('report.step.clientsCutOff')] : []
+  return ['loss', 'delay', 'byzantine', 'action'].includes(action.kind)
+    ? []
+    : faultSettingTexts(action, language)
+}
+
+function remarked(text: string, remarks: readonly string[]): string {
+  return [text, ...remarks].join(' · ')
+}

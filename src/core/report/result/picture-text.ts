@@ -1,0 +1,59 @@
+/** The words below a picture, in Summary and in reports. */
+import { nameList } from '../../narrative/name-list.ts'
+import { seconds } from '../../narrative/result/service-answer.ts'
+import { textFor } from '../../text/catalogue-text.ts'
+import { formatKey, formatText } from '../../text/format.ts'
+import type { Language } from '../../text/language.ts'
+import type { Picture } from './pictures.ts'
+
+/** More clients than this are counted. */
+const namedMax = 5
+
+/** To the millisecond, as in the list of key events. */
+export function pictureTime({ eventUs }: Picture, language: Language): string {
+  const value = (eventUs / 1_000_000).toFixed(3).replace(/0{1,2}$/, '')
+  return formatText(textFor('story.seconds', { value }), language)
+}
+
+export function captionText({ title }: Picture, language: Language): string {
+  if (formatText(title, language) === '') return ''
+  return formatText(title, language, { initial: 'upper', fullStop: true, shortTimes: true })
+}
+
+/** What the clients saw, and the meaning of the marks that no earlier picture has. */
+export function pictureRemarks(picture: Picture, earlier: readonly Picture[], language: Language): string {
+  const { anomaly, waiting } = picture
+  const count = waiting?.clients.length ?? 0
+  const waits =
+    waiting &&
+    textFor('picture.waiting', {
+      clients:
+        count > namedMax ? textFor('comparison.value.clients', { value: count }) : nameList(waiting.clients),
+      count,
+      time: seconds(waiting.forUs),
+    })
+  const explained = earlier.flatMap((other) => legendOf(other, language))
+  return [
+    ...[anomaly ?? [], waits ?? []]
+      .flat()
+      .map((text) => formatText(text, language, { fullStop: true, shortTimes: true })),
+    ...legendOf(picture, language).filter((text) => !explained.includes(text)),
+  ].join(formatKey('text.sentenceSeparator', language))
+}
+
+function legendOf({ disks }: Picture, language: Language): string[] {
+  if (disks === null) return []
+  const cells = disks.files.flatMap((file) => file.cells.flat())
+  const marks = (['done', 'open'] as const).flatMap((name) => {
+    const meaning = disks.legend[name]
+    return meaning && cells.some(({ mark }) => mark === name)
+      ? textFor(`picture.legend.${name}`, { meaning })
+      : []
+  })
+  return [
+    ...marks,
+    ...(cells.some(({ isUnmatched }) => isUnmatched) ? [textFor('picture.legend.unmatched')] : []),
+    ...(cells.some(({ isOwn }) => isOwn) ? [textFor('picture.legend.own')] : []),
+    ...(disks.framed === undefined ? [] : [textFor('picture.legend.framed')]),
+  ].map((text) => formatText(text, language))
+}

@@ -1,0 +1,191 @@
+import { dirname } from 'node:path'
+import { describe, expect, onTestFinished, test } from 'vitest'
+import { textbookCluster } from '../../../src/core/experiment/sandbox.ts'
+import { writeHtml } from '../../../src/core/report/html.ts'
+import { writeMarkdown } from '../../../src/core/report/markdown.ts'
+import type { Report } from '../../../src/core/report/sections.ts'
+import { escapeHtml } from '../../../src/core/report/svg.ts'
+import { formatText } from '../../../src/core/text/format.ts'
+import { fileDebugService } from '../../../src/host/debug/debug-service.ts'
+import { picturesOfRun } from '../../../src/host/debug/run-pictures.ts'
+import { linkedText } from '../../../src/host/experiments/experiment-link.ts'
+import { parseExperiment } from '../../../src/host/experiments/experiment-text.ts'
+import type { RunFile } from '../../../src/host/recording/run-file.ts'
+import { reportOfRuns } from '../../../src/host/run-store/run-report.ts'
+import { sampleRun } from '../host/sample-run.ts'
+import { runExperiment } from '../host/traced-run.ts'
+import { unformattedIn } from './every-view.ts'
+import { savedRun } from './saved-run.ts'
+
+const quick = { skipsBlame: true }
+const fileOf = async (change: object = {}) => savedRun(await sampleRun(change, quick)).file
+const withRecord = (file: RunFile, change: Partial<RunFile['record']>): RunFile => ({
+  ...file,
+  record: { ...file.record, ...change },
+})
+const blocksOf = ({ sections }: Report) => sections.flatMap(({ blocks }) => blocks)
+const drawingsOf = (report: Report) => writeHtml(report, 'en').match(/<figure class="moment.*?<\/figure>/g)!
+/** The Markdown before the appendix. */
+const bodyOf = (...files: RunFile[]) =>
+  writeMarkdown(reportOfRuns(files, 'en')).split('<details>')[0]!.replaceAll('\u00a0', ' ')
+
+test.each(['raft', 'paxos', 'two-phase-commit', 'dynamo', 'sharding'])(
+  'each figure of %s draws the cells that the replay has at its moment, in their order',
+  async (protocol) => {
+    const cluster = textbookCluster(protocol)
+    const faults = [...cluster.faults, { kind: 'crash', target: 'n2', atMs: 1500, untilMs: 2500 }]
+    const { file, path } = savedRun(
+      await sampleRun({ ...cluster, name: 'x', driver: 'simulated', durationSeconds: 3, faults }, quick),
+    )
+    const replay = fileDebugService(dirname(path))
+    onTestFinished(() => replay.close())
+    const drawings = drawingsOf(reportOfRuns([file], 'en'))
+    for (const [i, { atUs, seq, disks }] of picturesOfRun(file, drawings.length).entries()) {
+      const whole = await replay.disksAt(
+        path,
+        atUs,
+        { width: 1000, upTo: null, stops: [], requests: [], file: null },
+        seq,
+      )
+      const columns = disks!.columns.map(({ title }) =>
+        whole.columns.findIndex((column) => formatText(column.title, 'en') === formatText(title, 'en')),
+      )
+      const expected = whole.files.flatMap(({ node, cells }) => [
+        node,
+        ...columns.flatMap((column) => cells[column]!.map(({ text }) => escapeHtml(formatText(text, 'en')))),
+      ])
+      expect(expected.length).toBeGreaterThan(whole.files.length)
+      expect(drawings[i]!.split('On disk')[1]!.match(/(?<=mono-family\)">)[^<]*/g)).toEqual(expected)
+    }
+  },
+)
+
+describe('Chosen moments', () => {
+  test('show an entry on which the files disagree, and then what has replaced it', async () => {
+    const file = await fileOf({
+      durationSeconds: 4,
+      workload: { mix: { read: 0, write: 1, cas: 0 } },
+      faults: [{ kind: 'partition', shape: 'isolate', target: 'leader', atMs: 800, untilMs: 2000 }],
+    })
+    const chosenMoments = [1_900_000, 3_900_000].map((atUs) => ({ atUs, caption: 'Mine' }))
+    const [before, after] = picturesOfRun(withRecord(file, { chosenMoments })).map(({ disks }) =>
+      disks!.columns.find(({ subject }) => subject === disks!.framed)!,
+    )
+    expect(before!.differs).toBe(true)
+    expect(after).toMatchObject({ subject: before!.subject, differs: false })
+    expect(bodyOf(withRecord(file, { chosenMoments }))).toContain('**Figure 3. At 3.9 s: Mine.**')
+  })
+
+  test('lack the faults that follow at the same instant', async () => {
+    const faults = [
+      { kind: 'partition', shape: 'isolate', target: 'n1' },
+      { kind: 'crash', target: 'n2' },
+    ]
+    const file = await fileOf({ faults: faults.map((fault) => ({ ...fault, atMs: 800, untilMs: null })) })
+    const seq = [...file.majorEvents].find(({ kind }) => kind === 'injected')!.seq - 1
+    const moment = { atUs: 800_000, caption: '' }
+    const pictures = picturesOfRun(withRecord(file, { chosenMoments: [{ ...moment, seq }, moment] }))
+    expect(pictures.map(({ nodes, grouping }) => [nodes[1]!.state, grouping.groups.length > 1])).toEqual([
+      ['running', false],
+      ['down', true],
+    ])
+  })
+})
+
+test('Set-up names the user’s moves among the faults, and a figure stays at their request', async () => {
+  const file = await fileOf({
+    faults: [{ kind: 'crash', target: 'n2', atMs: 1500, untilMs: null }],
+    deeds: [
+      { kind: 'ask', atMs: 500, client: 'c1', operation: { f: 'write', key: 'y', value: 1 }, byUser: true },
+      { kind: 'traffic', atMs: 1700, ratePerSecond: 0 },
+    ],
+  })
+  const body = bodyOf(withRecord(file, { chosenMoments: [{ atUs: 1_400_000, caption: '' }] }))
+  expect(body).toMatch(
+    /At 0\.5 s .*write y 1 \|\n\| From 1\.5 s on \| Crash of n2.*\n\| At 1\.7 s .*turned off/,
+  )
+  expect(body.match(/y=1/g)).toHaveLength(3)
+})
+
+test('two runs state shared settings once, share the longer deadline, and each have a link that repeats them', async () => {
+  const files = [
+    await fileOf({ deadlineMs: 100 }),
+    await fileOf({ deadlineMs: 300, config: { heartbeatMs: 30 } }),
+  ]
+  const report = reportOfRuns(files, 'en')
+  const [setup] = blocksOf(report).filter((block) => block.kind === 'columns')
+  const cellsOf = (name: string) => setup!.rows.find((row) => row.name === name)!.cells
+  expect(cellsOf('Cluster')).toEqual([{ text: '3 nodes' }])
+  expect(cellsOf('What differs').map(({ lead }) => lead!.replace(/\s/g, ' '))).toEqual([
+    'A · Heartbeat interval: 50 ms',
+    'B · Heartbeat interval: 30 ms',
+  ])
+  expect(bodyOf(...files).match(/(?<=\*\*Figure )\d/g)).toEqual(['1', '2', '3', '4'])
+  const links = blocksOf(report).filter((block) => block.kind === 'link')
+  for (const [i, { record }] of files.entries()) {
+    const again = await runExperiment(parseExperiment(linkedText(links[i]!.lines.join('\n'))!), quick)
+    expect([again.fingerprint, again.measures.deadlineMs]).toEqual([record.fingerprint, 300])
+  }
+})
+
+describe('The report of an unusual run', () => {
+  test('says that it had no faults', async () => {
+    expect(bodyOf(await fileOf({ faults: [] }))).toContain('| Faults | No faults were injected. |')
+  })
+
+  test('counts those of 200 faults that it does not list', async () => {
+    const faults = Array.from({ length: 200 }, (_, i) => ({
+      kind: 'pause',
+      target: 'n2',
+      atMs: 120 * i + 500,
+      untilMs: 120 * i + 510,
+    }))
+    const body = bodyOf(
+      await fileOf({ faults, durationSeconds: 25, workload: { ratePerSecond: 1 }, recording: 'light' }),
+    )
+    expect(body.match(/ s \| Pause of n2/g)!.length + Number(/(\d+) more steps/.exec(body)![1])).toBe(200)
+    expect(body).toContain('light recording')
+  })
+
+  test('draws each of 20 nodes, and its file', async () => {
+    const [drawing] = drawingsOf(
+      reportOfRuns(
+        [await fileOf({ protocol: 'dynamo', nodes: 20, faults: [], workload: { ratePerSecond: 4 } })],
+        'en',
+      ),
+    )
+    for (let i = 1; i <= 20; i++) expect(drawing.split(`>n${i}<`)).toHaveLength(3)
+  })
+
+  test('names the run file and the machine of a live run, and has no link', async () => {
+    const file = await fileOf({ recording: 'light' })
+    const body = bodyOf(
+      withRecord(file, { experiment: { ...file.record.experiment, driver: 'live' }, machine: 'A laptop' }),
+    )
+    expect(body).toMatch(/Run file \| a-sample-[\d-]+\.faultline \|\n\| Machine \| A laptop/)
+    expect(body).not.toContain('faultline:#')
+  })
+
+  test.each(['en', 'zh-CN'] as const)(
+    'keeps markup, control characters and long notes as text in %s',
+    async (language) => {
+      const text = '</details></style><script>x</script> | **b** \u0000\u001b[2J'
+      const file = await fileOf()
+      const marked = withRecord(file, {
+        experiment: { ...file.record.experiment, name: text },
+        about: { author: text, question: text, prediction: text, conclusion: text },
+        notes: `${text}\n${'A line of notes\n'.repeat(600)}`,
+        chosenMoments: [{ atUs: 1_000_000, caption: text }],
+      })
+      const report = reportOfRuns([marked, file], language)
+      const markdown = writeMarkdown(report).replace(/```.*?```/gs, '')
+      for (const written of [writeHtml(report, language), markdown]) {
+        for (const raw of ['<script>', '\u0000', '\u001b']) expect(written).not.toContain(raw)
+        expect(written.match(/<\/details>/g)).toHaveLength(1)
+        expect(written.match(/A line of notes/g)).toHaveLength(600)
+      }
+      expect(markdown).not.toContain('**b**')
+      expect(unformattedIn(markdown)).toEqual([])
+    },
+  )
+})
