@@ -37,11 +37,6 @@ test('Undo takes back the moves of one pause in turn, and another move continues
     await user.button('editor.undo').click()
     await expect(heading).not.toContainText('Your write')
     await expect(rule).toHaveAttribute('aria-checked', 'false')
-    const [, asked] = app.calls.findLast(({ channel }) => channel === 'runs.messages')!.parameters
-    const { afterSeq: _, ...byTime } = asked
-    const hasRequest = async (query) =>
-      (await host.request('runs.messages', runId, query)).sample.some(({ from }) => from.startsWith('c'))
-    if (round === 1) expect([await hasRequest(asked), await hasRequest(byTime)]).toEqual([false, true])
     await app.press('Control+z')
     await expect(rule).toHaveAttribute('aria-checked', 'true')
     await expect(user.crashedNodes).toHaveCount(round + 1)

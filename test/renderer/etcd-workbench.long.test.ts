@@ -32,7 +32,7 @@ test("an etcd member's menu offers only crashes, pauses and partitions", () => {
         .flatMap((group: { label: string }[]) => group.map(({ label }) => label))
         .join()
   })
-  expect(mounted(Labels).text()).toBe('Crash,Pause node,Isolate,Drop incoming messages')
+  expect(mounted(Labels).text()).toBe('Crash,Pause node,Isolate,Drop incoming messages,Crash all nodes')
 })
 
 test.each([

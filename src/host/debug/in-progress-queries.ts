@@ -12,7 +12,7 @@ import { DebugService } from './debug-service.ts'
 import { RecentStates } from './recent-states.ts'
 import type { WrittenRun } from './replayed-run.ts'
 import { runCrashes, type RunCrashes } from './run-crashes.ts'
-import { movesOfRun } from './run-moves.ts'
+import { movesSoFar } from './run-moves.ts'
 
 /** The queries. They return null once the run has ended, when the library answers them instead. */
 export type InProgressQueries = {
@@ -57,7 +57,7 @@ export function createInProgressQueries(writer: Writer): InProgressQueries {
         const reason = await service.refusalAt(writer.path, moment)
         return writer.isSaved ? null : { reason }
       }),
-    moves: () => unlessSaved(() => movesOfRun(writer.written())),
+    moves: () => unlessSaved(() => movesSoFar(writer.written())),
     divergentKeyCounts: (timesUs) => unlessSaved(() => service.divergentKeyCounts(writer.path, timesUs)),
     chosenMoments: () => (writer.isSaved ? null : writer.chosenMoments),
     setChosenMoments(moments, isPaused) {

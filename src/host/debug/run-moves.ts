@@ -1,11 +1,28 @@
 /** Reads the user's moves from a recorded run. */
-import { type ManualMove, movesAmong } from '../../core/debug/branch/moves.ts'
-import { earlyUsMax } from '../../core/debug/branch/schedule-events.ts'
+import { type ManualMove, manualRecordOf, movesAmong } from '../../core/debug/branch/moves.ts'
+import { earlyUsMax, interventionEventsOf } from '../../core/debug/branch/schedule-events.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import type { WrittenRun } from './replayed-run.ts'
 
 export function movesOfRun(run: WrittenRun): ManualMove[] {
   return movesAmong(run.record, scheduleEventsOf(run))
+}
+
+/** A paused thread records a move only when it goes on. Until then, the move gets an event after the end of the trace. */
+export function movesSoFar(run: WrittenRun): ManualMove[] {
+  const events = scheduleEventsOf(run)
+  const { deeds = [] } = run.record.experiment
+  const recorded = interventionEventsOf(deeds, events)
+  const seq = run.trace.length
+  const lastUs = run.events(Math.max(0, seq - 1), 1)[0]?.timeUs ?? 0
+  const waiting = deeds
+    .slice(manualRecordOf(run.record).scheduledDeeds)
+    .filter((deed) => !recorded.has(deed) && deed.atMs * 1000 >= lastUs - earlyUsMax)
+    .map(({ atMs, ...deed }): ManualMove => {
+      const atUs = Math.max(lastUs, Math.floor(atMs * 1000))
+      return { event: { kind: 'intervened', deed, seq: seq + 1, timeUs: atUs }, before: { atUs, seq } }
+    })
+  return [...movesAmong(run.record, events), ...waiting]
 }
 
 /** The major events, and the commands of the experiment's interventions, which are stored among the details. */

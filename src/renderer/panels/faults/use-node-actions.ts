@@ -36,7 +36,7 @@ export interface NodeActions {
 
 export function useNodeActions(nodeOf: () => NodeId): ComputedRef<NodeActions> {
   const workbench = useWorkbench()
-  const { intervene } = useContinue()
+  const { move, intervene } = useContinue()
   const notices = useNotices()
   const faults = useFaults()
   const moves = useMoves()
@@ -52,8 +52,12 @@ export function useNodeActions(nodeOf: () => NodeId): ComputedRef<NodeActions> {
   ): NodeAction => createAction(label, () => faults.inject(fault), disabledReason)
 
   /** Each node gets a fault of its own, so that they can be restarted one by one. */
-  const crashAll = (): Promise<unknown> =>
-    Promise.all(workbench.nodes.filter(({ up }) => up).map(({ node }) => faults.toggle('crash', node)))
+  const crashAll = (): Promise<unknown> => {
+    const running = workbench.nodes.filter(({ up }) => up)
+    return move(() => Promise.all(running.map(({ node }) => faults.toggle('crash', node)))).catch(
+      notices.showError,
+    )
+  }
 
   function moreActions(target: NodeId): readonly NodeAction[] {
     const all: readonly [string, FaultAction][] = [
