@@ -62,7 +62,6 @@ test('Undo takes back the moves of one pause in turn, and another move continues
   app.hold(() => false)
   for (const call of app.held) call.release()
   await expect(user.crashedNodes).toHaveCount(0)
-  await app.pass(200)
   await timeOut('n3')
   await expect(user.node('n3')).toHaveAttribute('data-look', 'candidate')
 })

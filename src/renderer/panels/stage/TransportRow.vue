@@ -209,8 +209,18 @@ const panel = computed(() => {
   }
 }
 
+@container (width < 1300px) {
+  .main :deep(.app) {
+    display: none;
+  }
+}
+
 /* A narrow row shows only the icons; screen readers still get the labels. */
 @container (width < 1180px) {
+  .main :deep(.button) {
+    padding-inline: 5px;
+  }
+
   .main :deep(.word) {
     position: absolute;
     width: 1px;

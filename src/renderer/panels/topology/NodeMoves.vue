@@ -6,11 +6,13 @@ import { t } from '../../kit/text.ts'
 import { useMoves } from '../../stores/actions/use-moves.ts'
 import { useRequestTarget } from '../../stores/run/request-target.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
+import { useActivities } from '../../stores/run/use-activities.ts'
 
 const { node } = defineProps<{ node: string; isDown: boolean }>()
 defineEmits<{ more: [] }>()
 const workbench = useWorkbench()
 const moves = useMoves()
+const activities = useActivities()
 const target = useRequestTarget()
 const problem = ref('')
 
@@ -27,6 +29,7 @@ function timeOut(): void {
       class="button"
       type="button"
       :aria-label="`${t('steer.timeOut')} ${node}`"
+      :disabled="!activities.has(node)"
       :title="t('steer.timeOutHint')"
       @click="timeOut"
     >

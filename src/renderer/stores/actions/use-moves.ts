@@ -70,6 +70,7 @@ export function useMoves(): Moves {
     if (disabledReason.value !== null) return disabledReason.value
     if (frame?.up !== true) return t('bench.whyDown', { node })
     if (frame.paused) return t('steer.nodePaused', { node })
+    if (!activities.value.has(node)) return t('inspector.stepping')
     return timerOf(node) ? null : t('steer.noTimer', { node })
   }
 
