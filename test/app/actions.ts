@@ -1,4 +1,4 @@
-/** What a user can ask the app to show, and how a test recognizes it on the screen. */
+/** A user's actions, and how a test recognizes their results on the screen. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Lab } from '../../src/core/lab/lab.ts'

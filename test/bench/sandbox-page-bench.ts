@@ -15,7 +15,7 @@ interface Cost {
 
 /**
  * The page of the Raft sandbox, against that of the release that FAULTLINE_BASELINE names, at the same speed. Both must
- * be built. The page retains a minute of the run, so its heap is left to the longer `sandbox` benchmark.
+ * be built. The page retains a minute of the run, so its heap is left to the `sandbox` benchmark.
  */
 export async function sandboxPageBench(report: (figure: Figure) => void): Promise<void> {
   const baseline = process.env.FAULTLINE_BASELINE

@@ -1,4 +1,4 @@
-/** What the app needs of a browser and happy-dom lacks. There is no layout: every element has the size of the window. */
+/** The browser features that happy-dom lacks. There is no layout: every element has the size of the window. */
 import { vi } from 'vitest'
 
 /** The step of the fake clock, and the time between two animation frames. */

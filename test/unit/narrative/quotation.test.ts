@@ -13,7 +13,7 @@ const said = (key: string, more: Partial<RankedReason> = {}): RankedReason => ({
   ...more,
 })
 
-/** What is quoted of a cluster in which only n2 has spoken. */
+/** The quotation for a cluster in which only n2 has spoken. */
 function quoted(topic: Topic, activity: Partial<NodeActivity>): string | undefined {
   const node = {
     node: 'n2',

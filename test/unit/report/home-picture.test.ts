@@ -27,7 +27,7 @@ const experiment: Experiment = {
   ],
 }
 
-/** The write is on the leader's disk, and on its way to the followers. */
+/** The write is on the leader's disk, and in flight to the followers. */
 function replicating(): ClusterScene {
   const events = eventsUntil(experiment, 2 * askedUs).filter(({ timeUs }) => timeUs >= askedUs)
   const sent = events

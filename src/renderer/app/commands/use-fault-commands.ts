@@ -15,7 +15,7 @@ import { useStageView } from '../../stores/run/stage-views.ts'
 
 const isolateLeader: FaultAction = { kind: 'partition', shape: 'isolate', target: 'leader', clients: 'home' }
 
-/** The commands that inject and heal faults. Injecting while the playhead is in the past creates a branch. */
+/** The commands that inject and heal faults. Injecting while the playhead is in the past continues the run from there. */
 export function useFaultCommands(): ComputedRef<readonly Command[]> {
   const workbench = useWorkbench()
   const selection = useSelection()

@@ -47,7 +47,7 @@ const crashed = computed(() =>
   ),
 )
 
-/** A fault in the past would branch the run, so the playhead returns to the present first. */
+/** A lab takes no fault in the past, so the playhead returns to the present first. */
 function inPresent(act: () => unknown): () => unknown {
   return () => {
     replay.close()

@@ -56,7 +56,7 @@ export const useRuns = defineStore('runs', () => {
     removedId.value = id
     runs.value = runs.value.filter((run) => run.id !== id)
     unreadable.value = unreadable.value.filter((run) => run.id !== id)
-    // A list that is on its way may still have the run.
+    // A list that is in flight may still have the run.
     if (listing.pending.value) void load()
   }
 
