@@ -22,6 +22,8 @@ export interface KeysDeclaration extends Pick<DiskLayout, 'legend'> {
 
 /** Older keys are only in the listing of a file. */
 const keysMax = 48
+/** The characters that fit a narrow column of the default layout. There are two widths, so that columns seldom move. */
+const narrowLengthMax = 9
 
 export function keyLayout(keys: KeysDeclaration): DiskLayout {
   return {
@@ -90,7 +92,6 @@ export function defaultLayout(spec: TableSpec): DiskLayout {
     return { table, key: spec[table] === 'index' ? Number(key) : key }
   }
   const layout = keyLayout({
-    width: 1.25,
     tables,
     keyOf: ({ table, key }) => `${table} ${key}`,
     titleOf: (name) => verbatim(tables.length === 1 ? String(rowOf(name).key) : name),
@@ -106,7 +107,15 @@ export function defaultLayout(spec: TableSpec): DiskLayout {
     )
     return table === undefined ? null : `${table} ${key}`
   }
-  return { ...layout, subjectOf }
+  const columnsOf: DiskLayout['columnsOf'] = (subject, disks, isCurrent) =>
+    layout.columnsOf(subject, disks, isCurrent).map((column) => {
+      const lines = disks.files
+        .flatMap((file) => column.cellsOf(file))
+        .flatMap(({ text, note }) => [text, note])
+      const isWide = lines.some((line) => typeof line === 'string' && line.length > narrowLengthMax)
+      return { ...column, width: isWide ? 2.3 : 1.25 }
+    })
+  return { ...layout, subjectOf, columnsOf }
 }
 
 /** An object takes both lines. A list, such as a log that is saved whole, shows its last item. */

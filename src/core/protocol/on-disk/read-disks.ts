@@ -37,8 +37,8 @@ type Span = readonly [first: number, last: number]
 const namedMax = 100
 const textMax = 80
 const jsonMax = 2_000
-/** In units of a cell's text size: the width of a log entry, the part of it that is not text, and the size of a note. */
-const cellEm = { entry: 5.5, padding: 1, note: 0.92 }
+/** In units of a cell's text size: the width of a log entry, and the part of it that is not text. */
+const cellEm = { entry: 5.5, padding: 1 }
 /** Widths grow in steps, so that columns seldom move. */
 const widthStep = 0.25
 /** A longer value ends in an ellipsis, and leaves room for other columns. */
@@ -228,12 +228,11 @@ function fitted(columns: readonly Column[], files: readonly DiskFile[], room: nu
   })
 }
 
-/** Cells side by side are equally wide. A layout has already made room for its own words. */
+/** Cells side by side are equally wide. A layout has already made room for its own words and notes. */
 function neededWidth(cells: readonly Cell[]): number {
-  const ems = cells.flatMap(({ text, note }) => [
+  const ems = cells.map(({ text }) =>
     typeof text === 'string' ? textWidth(text, { size: 1, isMono: true }) : 0,
-    typeof note === 'string' ? textWidth(note, { size: cellEm.note }) : 0,
-  ])
+  )
   return (cells.length * (Math.max(0, ...ems) + cellEm.padding)) / cellEm.entry
 }
 
