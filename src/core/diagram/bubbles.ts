@@ -34,6 +34,8 @@ export interface Quote extends Omit<Utterance, 'to'> {
 export interface Focus {
   /** Its decrees, transactions or locks; empty if none is known. */
   readonly subjects: readonly string[]
+  /** The heading states their present, and not a past event. */
+  readonly isOngoing?: boolean
   /** If it is the user's request, the time that belongs to it. */
   readonly request: { readonly sinceUs: number; readonly untilUs: number } | null
 }
@@ -41,19 +43,21 @@ export interface Focus {
 export const bubblesMax = 3
 
 /**
- * The messages about the heading's subject. If that is no request and has no messages, they are those of the subject that
+ * The messages about the heading's subject. If that is a past event and has no messages, they are those of the subject that
  * began last, so that one picture never mixes transactions. `sent` is oldest first.
  */
 export function inFocus<M extends { readonly sentUs: number; readonly subject?: string }>(
   sent: readonly M[],
-  { subjects, request }: Focus,
+  { subjects, request, isOngoing = false }: Focus,
 ): M[] {
   const named = sent.filter(({ subject }) => subject !== undefined && subjects.includes(subject))
   if (request !== null)
     return subjects.length > 0
       ? named
       : sent.filter(({ sentUs }) => request.sinceUs <= sentUs + 1 && sentUs < request.untilUs)
-  const chosen = named[0]?.subject ?? [...new Set(sent.flatMap(({ subject }) => subject ?? []))].at(-1)
+  const chosen =
+    (isOngoing ? subjects[0] : named[0]?.subject) ??
+    [...new Set(sent.flatMap(({ subject }) => subject ?? []))].at(-1)
   return sent.filter(({ subject = chosen }) => subject === chosen)
 }
 

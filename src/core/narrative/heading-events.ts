@@ -46,7 +46,7 @@ export function headingEvent(
 }
 
 /** Whether a node says that it cannot go on. Unlike a fault, that shows nowhere else in words. */
-function isStuck(event: TraceEvent): boolean {
+export function isStuck(event: TraceEvent): boolean {
   if (event.kind === 'crashed') return event.reason !== undefined
   return event.kind === 'refused' || (event.kind === 'noted' && isTrouble(event))
 }
@@ -54,12 +54,12 @@ function isStuck(event: TraceEvent): boolean {
 /** The events of one step of a live node are this close. */
 const stepUs = 1_000
 
-/** What a node noted just before it changed its role, such as the ballot that preempted it. */
-export function causeOfRole(
+/** What a node noted just before it stepped down, such as the ballot that preempted it. */
+export function causeOfStepDown(
   event: TraceEvent,
   narratedEvents: readonly TraceEvent[],
 ): EventOf<'noted'> | null {
-  if (event.kind !== 'noted' || !isRoleNote(event.note)) return null
+  if (event.kind !== 'noted' || !isRoleNote(event.note) || event.note.leads) return null
   const before = narratedEvents.findLast(
     (other) => other.seq < event.seq && 'node' in other && other.node === event.node,
   )

@@ -10,7 +10,7 @@ import { isRoleNote } from '../model/note.ts'
 import { isReadOnly, type Operation } from '../model/operation.ts'
 import { checkInfoOf } from '../model/results/check-table.ts'
 import type { Verdict } from '../model/verdict.ts'
-import { completeConfig, type Config, type ProtocolInfo } from '../protocol/contract.ts'
+import { completeConfig, type Config, type Headline, type ProtocolInfo } from '../protocol/contract.ts'
 import { duration } from '../protocol/key-figure.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
@@ -51,7 +51,7 @@ const readableUs = 2_000_000
 const namedMax = 4
 
 /** The protocol's fact about its nodes, which takes the heading once the event is no longer news. */
-export function stateHeading(event: TraceEvent | null, playhead: Playhead): CatalogueText | null {
+export function stateHeading(event: TraceEvent | null, playhead: Playhead): Headline | null {
   const { info, config, nodes, nowUs, isFast = false } = playhead
   if (event !== null && (isTrouble(event) || nowUs - event.timeUs <= (isFast ? readableUs : recentUs)))
     return null

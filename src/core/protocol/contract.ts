@@ -420,7 +420,7 @@ export interface ProtocolInfo {
   /** The event feed's sentence for a note, or null to hide it. */
   explain(note: Note, node: NodeId): CatalogueText | null
   /** The Cluster view's heading while no event is news: a fact about the nodes' views. By default, the last event stays. */
-  headline?(cluster: WatchedCluster): CatalogueText | null
+  headline?(cluster: WatchedCluster): Headline | null
   /** Its own figures for a run's summary, besides those of shared mechanisms such as failover. */
   readonly keyFigures?: ProtocolFigures
   /** The choices of "Pause when", in the order in which they usually happen. Read them through `keyMomentsOf`. */
@@ -434,6 +434,9 @@ export interface ProtocolInfo {
   /** A row of a node's disk in plain words, or null. Call it through `rowMeaning`, because a row may be corrupt. */
   explainRow?(row: TableRow): CatalogueText | null
 }
+
+/** `subject` is the decree or transaction that it names, as `subjectOf` calls it. */
+export type Headline = CatalogueText & { readonly subject?: string }
 
 /**
  * A `ProtocolInfo` with an implementation, made of values and pure functions. The state may have any shape. Only

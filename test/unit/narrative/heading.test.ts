@@ -2,8 +2,17 @@ import { expect, test } from 'vitest'
 import { inFocus, isCurrent, type Focus } from '../../../src/core/diagram/bubbles.ts'
 import { nodeIds } from '../../../src/core/model/identity.ts'
 import { noWitness, type Verdict } from '../../../src/core/model/verdict.ts'
-import { causeOfRole, currentKeyEvents, headingEvent } from '../../../src/core/narrative/heading-events.ts'
-import { eventHeading, requestsHeading, violationAt } from '../../../src/core/narrative/heading.ts'
+import {
+  causeOfStepDown,
+  currentKeyEvents,
+  headingEvent,
+} from '../../../src/core/narrative/heading-events.ts'
+import {
+  eventHeading,
+  requestsHeading,
+  stateHeading,
+  violationAt,
+} from '../../../src/core/narrative/heading.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
 import { protocolInfos } from '../../../src/core/protocol/protocol-infos.ts'
 import { textFor } from '../../../src/core/text/catalogue-text.ts'
@@ -69,9 +78,9 @@ test('what follows from a fault takes the heading from it, but not from a transa
   expect(headingEvent([crash, blocked], [crash, blocked, terminating])).toBe(blocked)
 })
 
-test('a change of role is explained only by a note of the same step', () => {
+test('stepping down is explained only by a note of the same step', () => {
   const preempted = (ms: number, node: string) => noted(ms, node, { kind: 'preempted' })
-  const causeAfter = (before: TraceEvent) => causeOfRole(stepDown, [before, stepDown])
+  const causeAfter = (before: TraceEvent) => causeOfStepDown(stepDown, [before, stepDown])
   expect(causeAfter(preempted(4299.9, 'n1'))).toEqual(preempted(4299.9, 'n1'))
   expect([preempted(4200, 'n1'), preempted(4299.9, 'n2'), crash].map(causeAfter)).toEqual([null, null, null])
 })
@@ -83,7 +92,9 @@ test('a calm Paxos cluster names the oldest decree that is being proposed, or el
       const facts = ['decree', 'ballot'].map((name) => ({ label: `paxos.fact.${name}`, value: decrees[i] }))
       return { ...node, view: { facts: i < decrees.length ? facts : [], progress: { decided: i } } }
     })
-    return formatText(eventHeading(event, { ...now, nodes, isFast }), 'en')
+    const text = formatText(eventHeading(event, { ...now, nodes, isFast }), 'en')
+    expect(stateHeading(event, { ...now, nodes, isFast })?.subject).toBe(text.match(/d\d+$/)?.[0])
+    return text
   }
   expect(heading(['d10', 'd9'])).toBe('n2 tries to get a value chosen for d9')
   expect(heading(['d3', 'd3'], { ...at(1000), kind: 'resumed', node: 'n2' })).toBe(
@@ -175,6 +186,8 @@ test('bubbles keep to the user’s request, and otherwise to one transaction', (
   const request = { sinceUs: 15, untilUs: 25 }
   expect([times(['T1'], request), times(['T0'], request), times([], request)]).toEqual([[10, 30], [], [20]])
   expect([times(['T1'], null), times(['T0'], null)]).toEqual([[10, 30], [20]])
+  const during = (subject: string) => inFocus(sent, { subjects: [subject], request: null, isOngoing: true })
+  expect([during('T0'), during('T2')]).toEqual([[], [sent[1]]])
 })
 
 test('a message stops speaking for its sender once that has changed its role in a later step', () => {

@@ -8,7 +8,7 @@ import type { TableRow } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { briefName } from '../../text/brief-name.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
-import type { WatchedCluster } from '../contract.ts'
+import type { Headline, WatchedCluster } from '../contract.ts'
 import type { Decided, PaxosMessage, PaxosNote } from './messages.ts'
 import type { AcceptorRow } from './state.ts'
 
@@ -84,12 +84,12 @@ export function explainRow({ table, key, value }: TableRow): CatalogueText | nul
 }
 
 /** Paxos has no leader and no notes on its routine, so its decrees are the news. */
-export function headline({ nodes, isFast, nameList }: WatchedCluster): CatalogueText | null {
+export function headline({ nodes, isFast, nameList }: WatchedCluster): Headline | null {
   const [open] = isFast ? [] : openDecrees(nodes)
   if (open !== undefined) {
     const { key, proposers } = open
     const values = { nodes: nameList(proposers), count: proposers.length, decree: briefName(key) }
-    return textFor('heading.decree.open', values)
+    return { ...textFor('heading.decree.open', values), subject: key }
   }
   const count = Math.max(0, ...nodes.map(({ view }) => view?.progress.decided ?? 0))
   return count === 0 ? null : textFor('heading.decree.learned', { count })

@@ -3,9 +3,10 @@ import { computed, type ComputedRef } from 'vue'
 import type { Focus } from '../../../core/diagram/bubbles.ts'
 import { eventHeading, stateHeading, violationAt } from '../../../core/narrative/heading.ts'
 import {
-  causeOfRole,
+  causeOfStepDown,
   currentKeyEvents,
   headingEvent,
+  isStuck,
   isTrouble,
 } from '../../../core/narrative/heading-events.ts'
 import { handlingOf, quotationOn, type Quotation, type Topic } from '../../../core/narrative/quotation.ts'
@@ -45,6 +46,8 @@ interface Subject {
   readonly title: string
   readonly requests?: readonly string[]
   readonly objection?: string
+  /** The decree or transaction that the title names. By default, it is that of the quotation. */
+  readonly name?: string | undefined
   /** Without it, no node is quoted. */
   readonly topic?: Topic
   /** It stands below the title unless a node is quoted. */
@@ -97,7 +100,7 @@ export function useHeading(): ComputedRef<Heading> {
   )
 
   const cause = computed(() => {
-    const noted = event.value && causeOfRole(event.value, workbench.feedEvents)
+    const noted = event.value && causeOfStepDown(event.value, workbench.feedEvents)
     const text = noted && workbench.protocol?.explain(noted.note, noted.node)
     return text ? localize(text) : ''
   })
@@ -140,7 +143,7 @@ export function useHeading(): ComputedRef<Heading> {
       }
     const shown = event.value
     const fact = stateHeading(shown, playhead.value)
-    if (fact !== null || shown === null) return { id: 'state', title: titleOf(fact!) }
+    if (fact !== null || shown === null) return { id: 'state', title: titleOf(fact!), name: fact!.subject }
     const topic = { kind: 'event', event: shown } as const
     return (
       switchSubject(shown) ?? {
@@ -204,7 +207,7 @@ export function useHeading(): ComputedRef<Heading> {
           names: [...new Set([...(before?.id === requestId ? before.names : []), ...names])],
         }
       }
-      const name = reason.value?.subject
+      const name = subject.value?.name ?? reason.value?.subject
       const isKept =
         topic?.kind === 'event' && isTrouble(topic.event) && (before?.id === id || before?.atUs === atUs)
       return { id, atUs, names: name === undefined ? (isKept ? before.names : []) : [name] }
@@ -219,6 +222,7 @@ export function useHeading(): ComputedRef<Heading> {
       const own = topic?.kind === 'requests' ? request.value : null
       const focus = {
         subjects: about.value.names,
+        isOngoing: topic?.kind !== 'event' || isStuck(topic.event),
         request: own && { sinceUs: own.sinceUs, untilUs: own.untilUs },
       }
       const heading = { ...plain(title, line), requests, objection, focus }

@@ -115,8 +115,8 @@ function useSaid({ topology, inFlight, styles, looks, focus }: BubbleInput): Com
   const operations = useOperations()
   /** A message after an answer still belongs to its request, until a client sends the next one. */
   const extended = stable((): Focus => {
-    const { subjects = [], request = null } = focus() ?? {}
-    if (request === null) return { subjects, request }
+    const { subjects = [], request = null, isOngoing = false } = focus() ?? {}
+    if (request === null) return { subjects, request, isOngoing }
     const { events } = operations
     let next = indexAfter(events, request.untilUs)
     while (next < events.length && events[next]!.kind !== 'invoked') next++
