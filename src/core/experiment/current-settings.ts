@@ -1,5 +1,10 @@
 /** The settings of a run after its interventions before some time. */
-import { interventionsBefore } from '../model/intervention.ts'
+import {
+  addedNodesOf,
+  initialNodesOf,
+  interventionsBefore,
+  type Intervention,
+} from '../model/intervention.ts'
 import type { Config } from '../protocol/contract.ts'
 import type { Experiment } from './experiment.ts'
 
@@ -13,4 +18,14 @@ export function rateAt({ workload, deeds = [] }: Experiment, atMs: number): numb
 export function configAt({ config, deeds = [] }: Experiment, atMs: number): Config {
   const changes = interventionsBefore(deeds, atMs).filter((one) => one.kind === 'configure')
   return changes.reduce((earlier, change) => ({ ...earlier, ...change.config }), config)
+}
+
+/** The experiment with the nodes and the settings that it has after `deeds`, the first of its interventions. */
+export function experimentAfter(experiment: Experiment, deeds: readonly Intervention[]): Experiment {
+  const nodes = initialNodesOf(experiment).length + addedNodesOf({ deeds }).length
+  const mutant = deeds.reduce(
+    (earlier, one) => (one.kind === 'configure' && one.mutant !== undefined ? one.mutant : earlier),
+    experiment.mutant,
+  )
+  return { ...experiment, nodes, deeds, mutant, config: configAt({ ...experiment, deeds }, Infinity) }
 }

@@ -51,6 +51,8 @@ export interface ChartRun {
   readonly curve?: readonly FailureProbability[]
   /** The bounds that a lab's step checks. */
   readonly limits?: readonly ChartLimit[]
+  /** The names of the moves after this many are faded. */
+  readonly pastMoveCount?: number
 }
 
 /** A bound on a figure of the whole run, or of its fault. It is drawn in the row that shows that figure over time. */

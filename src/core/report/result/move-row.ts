@@ -8,7 +8,7 @@ import type { ChartFrame } from './chart-frame.ts'
 import type { ChartRow, ChartRun } from './chart-rows.ts'
 import { element, label, path, steps, type Content } from './markup.ts'
 
-type Move = MoveName & { readonly atUs: number }
+type Move = MoveName & { readonly atUs: number; readonly index: number }
 
 const height = 20
 const nameWidthMax = 200
@@ -32,7 +32,7 @@ export function moveRow(run: ChartRun, frame: ChartFrame): ChartRow {
     guideInset: null,
     draw: ({ top }) => [
       frame.title('moves', top + 14),
-      names(moves.slice(-namedMax), frame, top + 10),
+      names(moves.slice(-namedMax), frame, top + 10, run.pastMoveCount ?? Infinity),
       (['unknown', 'own', 'bad'] as const).map((tone) => diamonds(tone, top + 15)),
     ],
     figuresIn: ({ fromUs, untilUs }) =>
@@ -47,7 +47,8 @@ function movesOf({ experiment, protocol }: ChartRun): readonly Move[] {
   if (!experiment || !protocol) return []
   const moves =
     known.get(experiment) ??
-    interventionsBefore(experiment.deeds ?? [], Infinity).map((move) => ({
+    interventionsBefore(experiment.deeds ?? [], Infinity).map((move, index) => ({
+      index,
       ...moveName(move, experiment, protocol),
       atUs: 1000 * move.atMs,
     }))
@@ -56,17 +57,17 @@ function movesOf({ experiment, protocol }: ChartRun): readonly Move[] {
 }
 
 /** Names keep their order and push each other aside, each with a line to its diamond. The oldest go if room is short. */
-function names(moves: readonly Move[], frame: ChartFrame, y: number): Content {
+function names(moves: readonly Move[], frame: ChartFrame, y: number, pastCount: number): Content {
   let free = frame.left
-  const wanted = moves.map(({ text, tone, atUs }) => {
+  const wanted = moves.map(({ text, tone, atUs, index }) => {
     const name = fitText(formatText(text, frame.language), nameWidthMax, small)
     const [width, at] = [textWidth(name, small), frame.x(atUs)]
     const left = Math.max(free, at - width / 2)
     free = left + width + gap
-    return { name, tone, width, at, left }
+    return { name, tone, width, at, left, isLater: index >= pastCount }
   })
   let end = frame.right
-  const placed = wanted.toReversed().map(({ name, tone, width, at, left }) => {
+  const placed = wanted.toReversed().map(({ name, tone, width, at, left, isLater }) => {
     const x = Math.min(left, end - width)
     end = x - gap
     const foot = Math.max(x + 4, Math.min(at, x + width - 4))
@@ -74,7 +75,7 @@ function names(moves: readonly Move[], frame: ChartFrame, y: number): Content {
       x >= frame.left - 0.5 &&
       element(
         'g',
-        { 'data-testid': 'move' },
+        { 'data-testid': 'move', ...(isLater && { opacity: 0.45 }) },
         path('axis', steps`M${foot} ${y + 3}L${at} ${y + 8}`),
         label(`toned tone-${tone}`, x, y, name),
       )

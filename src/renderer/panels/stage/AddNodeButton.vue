@@ -23,7 +23,7 @@ watch(
 )
 
 function problemNow(): string {
-  const full = workbench.isPast ? null : sizeProblem(workbench.experiment, workbench.protocol!)
+  const full = sizeProblem(workbench.cluster, workbench.protocol!)
   if (full !== null) return localize(full)
   return workbench.nodes.some(({ view }) => view?.leads) ? '' : t('steer.needsLeader')
 }

@@ -137,7 +137,9 @@ async function send(): Promise<void> {
       <span class="soft" aria-hidden="true">{{ t('steer.to') }}</span>
       <select v-model="target.node" :aria-label="t('steer.toHint')">
         <option :value="null">{{ t('steer.anyNode') }}</option>
-        <option v-for="id in workbench.ids" :key="id" :value="id">{{ id }}</option>
+        <option v-for="id in workbench.ids.slice(0, workbench.cluster.nodes)" :key="id" :value="id">
+          {{ id }}
+        </option>
       </select>
     </template>
     <button class="button" type="submit" :title="workbench.isPast ? t('bench.goOnHint') : purpose">

@@ -67,6 +67,7 @@ const latest = useInTurn('chart', () => ({
   run: {
     ...run.value,
     faults: faults.value,
+    ...(workbench.isPast && stage.view === 'cluster' && { pastMoveCount: workbench.moveCount }),
     ...(hasLanes.value && { events: savedEvents.data.value ?? workbench.feedEvents }),
     ...(hasClients.value && { requests: requests.value }),
   },

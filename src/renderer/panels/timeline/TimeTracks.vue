@@ -66,8 +66,14 @@ const options = computed(() => {
 })
 const playheadUs = computed(() => (workbench.hasRun ? workbench.nowUs : null))
 
-function futureOf({ frame, plot }: ChartLayout): CSSProperties {
-  return { left: `${Math.max(plot.left, frame.x(workbench.nowUs) + 2)}px`, height: `${plot.bottom}px` }
+/** The names of moves push each other past the playhead, so their row fades them itself. */
+function futureOf({ frame, plot, rows: places }: ChartLayout): CSSProperties {
+  const top = places.find(({ id }) => id !== 'moves')?.top ?? 0
+  return {
+    top: `${top}px`,
+    left: `${Math.max(plot.left, frame.x(workbench.nowUs) + 2)}px`,
+    height: `${plot.bottom - top}px`,
+  }
 }
 </script>
 
@@ -122,7 +128,7 @@ function futureOf({ frame, plot }: ChartLayout): CSSProperties {
 
 .future {
   position: absolute;
-  inset: 0 0 auto;
+  right: 0;
   background: var(--panel);
   opacity: 0.55;
   pointer-events: none;

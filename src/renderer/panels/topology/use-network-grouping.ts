@@ -8,6 +8,7 @@ import type { RecordedFault } from '../../../core/fault/scope.ts'
 import type { Measures } from '../../../core/measure/measures.ts'
 import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
 import { nodeAppearance } from '../../stores/run/node-appearance.ts'
+import { nodeIdsOf } from '../../../core/model/identity.ts'
 
 interface GroupedRun {
   readonly experiment: Experiment
@@ -24,10 +25,16 @@ export function useNetworkGrouping(
     last: null as { readonly key: string; readonly grouping: Grouping } | null,
   }))
   return (nodes, faults, atUs) => {
+    const ids = nodeIdsOf(run().experiment)
+    const isThere = ({ node }: { readonly node: string }): boolean => ids.includes(node)
     const stopped = nodes
-      .filter((frame) => ['down', 'paused'].includes(nodeAppearance(frame)))
+      .filter((frame) => isThere(frame) && ['down', 'paused'].includes(nodeAppearance(frame)))
       .map(({ node }) => node)
-    const condition = { faults, stopped, changes: memberChangesAt(run().measures ?? { faults: [] }, atUs) }
+    const condition = {
+      faults,
+      stopped,
+      changes: memberChangesAt(run().measures ?? { faults: [] }, atUs).filter(isThere),
+    }
     const key = JSON.stringify(condition)
     const cache = grouper.value
     if (cache.last?.key !== key) cache.last = { key, grouping: cache.groupingOf(condition) }

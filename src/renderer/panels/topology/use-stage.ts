@@ -1,10 +1,11 @@
 /** What the topology has to lay out at the playhead. */
-import { computed, type ComputedRef } from 'vue'
+import { storeToRefs } from 'pinia'
+import { computed, proxyRefs, type ComputedRef } from 'vue'
 import { withClientSides } from '../../../core/diagram/client-places.ts'
 import { formationOf } from '../../../core/diagram/network-grouping.ts'
 import type { Heading } from '../../../core/diagram/grouping.ts'
 import type { Stage } from '../../../core/diagram/stage-layout.ts'
-import { clientIds } from '../../../core/model/identity.ts'
+import { clientIds, nodeIdsOf } from '../../../core/model/identity.ts'
 import { textFor } from '../../../core/text/catalogue-text.ts'
 import { stable } from '../../kit/stable.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
@@ -25,17 +26,11 @@ const briefWorkloads: readonly string[] = [
 /** It keeps its identity while it is equal. A node that is added later is not there yet. */
 export function useStage(): ComputedRef<Stage> {
   const workbench = useWorkbench()
-  const groupingOf = useNetworkGrouping(() => workbench)
+  const { cluster: experiment, protocol, measures } = storeToRefs(workbench)
+  const run = proxyRefs({ experiment, protocol, measures })
+  const groupingOf = useNetworkGrouping(() => run)
   const sides = useClientSides()
   const network = computed(() => groupingOf(workbench.nodes, workbench.faults, workbench.nowUs))
-  const later = stable(() =>
-    (workbench.experiment.deeds ?? []).flatMap((deed) =>
-      deed.kind === 'addNode' &&
-      (deed.atMs * 1000 > workbench.nowUs + 1 || !workbench.experimentSoFar.deeds!.includes(deed))
-        ? [deed.node]
-        : [],
-    ),
-  )
   const formation = computed(() => formationOf(workbench.protocol, workbench.experiment))
   /** Null unless the protocol serves through an elected leader. */
   const leaders = stable(() =>
@@ -51,23 +46,19 @@ export function useStage(): ComputedRef<Stage> {
   }
   return stable(() => {
     const { kind, clients } = workbench.experiment.workload
-    const isThere = (node: string): boolean => !later.value.includes(node)
+    const ids = nodeIdsOf(experiment.value)
     const grouping = withClientSides(network.value, sides.value)
     return {
-      ids: workbench.ids.filter(isThere),
+      ids,
       clients: clientIds(clients),
       hasLongRequests: !briefWorkloads.includes(kind),
       formation: formation.value,
       grouping: {
         ...grouping,
-        heading: withLeadership(grouping.heading, workbench.ids),
+        heading: withLeadership(grouping.heading, ids),
         groups: grouping.groups.map((group) => ({
           ...group,
-          members: group.members.filter(isThere),
-          heading: withLeadership(
-            group.heading,
-            grouping.links?.length === 0 ? group.members : workbench.ids,
-          ),
+          heading: withLeadership(group.heading, grouping.links?.length === 0 ? group.members : ids),
         })),
       },
     }

@@ -129,7 +129,7 @@ export const useOnDisk = defineStore('on-disk', () => {
 
   /** The files that hold each of the user's latest requests. */
   const own = computed(() =>
-    (table.value?.own ?? []).filter(({ client, seq }) =>
+    (isStale.value ? [] : (table.value?.own ?? [])).filter(({ client, seq }) =>
       requests.value.some((request) => request.client === client && request.seq === seq),
     ),
   )

@@ -16,6 +16,8 @@ import { withoutBaseLatency } from './timeline-run.ts'
 import { useShownRun } from './shown-run.ts'
 import type { RunMoment } from '../../../core/debug/replay/segment.ts'
 import { experimentUpTo } from './moment.ts'
+import { experimentAfter } from '../../../core/experiment/current-settings.ts'
+import { interventionsBefore } from '../../../core/model/intervention.ts'
 
 export const useWorkbench = defineStore('workbench', () => {
   const session = useSession()
@@ -49,6 +51,15 @@ export const useWorkbench = defineStore('workbench', () => {
       ? experiment.value
       : experimentUpTo(experiment.value, recordedFaults.value, split.value),
   )
+  const movesSoFar = computed(() => interventionsBefore(experimentSoFar.value.deeds ?? [], Infinity))
+  /** The number of interventions up to the playhead. */
+  const moveCount = computed(
+    () => movesSoFar.value.filter(({ atMs }) => atMs * 1000 <= nowUs.value + 1).length,
+  )
+  /** The experiment with the nodes and the settings at the playhead. */
+  const cluster = computed(() =>
+    experimentAfter(experiment.value, movesSoFar.value.slice(0, moveCount.value)),
+  )
   const protocol = computed<ProtocolInfo | null>(() => findProtocolInfo(experiment.value))
   const explain = computed<Explain>(() => (note, node) => protocol.value?.explain(note, node) ?? null)
   /** The nodes of the shown run or, before a run, of the draft. */
@@ -78,7 +89,16 @@ export const useWorkbench = defineStore('workbench', () => {
   })
 
   const time = { hasRun, moment, isAfterWorkload, isAtNow, isPlayingBack, pastUs, pastRunId }
-  const setUp = { wholeExperiment, experimentSoFar, protocol, explain, ids, isLightRecording }
+  const setUp = {
+    wholeExperiment,
+    experimentSoFar,
+    moveCount,
+    cluster,
+    protocol,
+    explain,
+    ids,
+    isLightRecording,
+  }
   const events = { feedEvents, faultEvents, faults, linkFaults: linkFaultState, lineOf }
   return { ...run, ...time, ...setUp, ...events, measures, coverage, stop }
 })
