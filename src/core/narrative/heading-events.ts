@@ -20,6 +20,8 @@ export function currentKeyEvents(
       for (const [key, earlier] of bySubject)
         if ('node' in earlier && earlier.node === event.node) bySubject.delete(key)
     const stepsDown = isLeading(bySubject.get(subject))
+    // A leader that enters a new view has not become the leader then.
+    if (stepsDown && isLeading(event)) continue
     bySubject.delete(subject)
     if (stepsDown || isNotable(info, event)) bySubject.set(subject, event)
   }

@@ -18,16 +18,13 @@ async function movesOf(change: object) {
   return summaryOf(run, 0, run.events).moves?.en.split(' · ')
 }
 
-test('a sandbox is listed with its first moves in order of time, without the delay of its links', async () => {
+test('a sandbox is listed with its last moves in order of time, without the delay of its links', async () => {
   const crash = { kind: 'crash', target: 'n1', atMs: 300, untilMs: null }
   expect(
     await movesOf({ ...sandbox, faults: [...faults, crash], deeds: [1, 2, 3, 4, 5].map(transfer) }),
   ).toEqual([
-    expect.stringMatching(/^transfer.* 1\b/),
-    'crash of n1 (coordinator)',
-    expect.stringMatching(/^transfer.* 2\b/),
-    expect.stringMatching(/^transfer.* 3\b/),
-    '2 more',
+    '2 earlier',
+    ...[2, 3, 4, 5].map((amount) => expect.stringMatching(new RegExp(`^transfer.* ${amount}\\b`))),
   ])
 })
 

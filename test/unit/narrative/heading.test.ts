@@ -212,3 +212,16 @@ test('the bugs that change a quorum are bugs of their protocol', () => {
   for (const { faultModel, names } of protocolInfos)
     expect(names.mutant).toEqual(expect.arrayContaining([...(faultModel.quorumBugs ?? [])]))
 })
+
+test('a primary that enters a new view keeps the time at which it took over', () => {
+  const role = (seq: number, leads: boolean) => ({
+    kind: 'noted',
+    node: 'n3',
+    seq,
+    timeUs: seq,
+    note: { kind: 'role', role: 'primary', epoch: seq, leads },
+  })
+  const seqsOf = (...events) => currentKeyEvents({}, events).map(({ seq }) => seq)
+  expect(seqsOf(role(1, true), role(2, true))).toEqual([1])
+  expect(seqsOf(role(1, true), role(2, false), role(3, true))).toEqual([3])
+})

@@ -375,6 +375,13 @@ describe('The two curves', () => {
       const texts = textOf({ downtimes: [outage], impact: { ...outage, kind: 'outage' } }).split('|')
       expect(texts.filter((item) => /\d\.\d s/.test(item))).toEqual([text])
     })
+
+    test('do not call a part of an outage the outage, if nobody asks during the rest', () => {
+      const outage = { fromUs: 2e6, untilUs: 7e6 }
+      const curves = { served: [step(0, 1), step(2, 0), step(5, null)], upToDate: null }
+      const text = textOf({ downtimes: [outage], impact: { ...outage, kind: 'outage' }, quorum: [], curves })
+      expect(text).toContain('nobody on time for 3.0 s')
+    })
   })
 
   test.each([

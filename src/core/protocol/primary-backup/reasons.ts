@@ -3,7 +3,12 @@ import type { Guide, RuleDefinition } from '../guide.ts'
 
 export const rules: readonly RuleDefinition[] = [
   { id: 'one-primary', cites: ['PB-1', 'PB-13'] },
-  { id: 'backups-first', cites: ['PB-3', 'PB-7'], change: { mutant: 'acknowledges-before-backups' } },
+  {
+    id: 'backups-first',
+    cites: ['PB-3', 'PB-7'],
+    change: { mutant: 'acknowledges-before-backups' },
+    appliesTo: ({ config }) => config['mode'] !== 'asynchronous',
+  },
   { id: 'silence', cites: ['PB-1'] },
   { id: 'ready-backup', cites: ['PB-2', 'PB-8'], change: { mutant: 'promotes-the-uninitialised' } },
   { id: 'own-view', cites: ['PB-5'], change: { mutant: 'ignores-epochs' } },

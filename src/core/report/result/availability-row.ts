@@ -223,13 +223,17 @@ function notes(
 ): Content {
   const { downtimes, impact, requests } = measures
   const zeros = stretches.filter((stretch) => stretch.value === 0 && frame.shows(stretch))
+  const gaps = stretches.filter(({ value }) => value === null)
   // An outage goes on while nobody asks, but the curve does not. Only an answer that names an outage has any drawn.
   const named = impact?.kind === 'outage' ? downtimes : []
   // A label measures its whole zero, which is longer than the outage if clients asked late or got slow answers.
   const outages = zeros.flatMap((zero) => {
     const parts = overlapping(named, zero).map((outage) => common(zero, outage))
     const whole = parts.find((part) => lengthUs(zero) - lengthUs(part) < labelPrecisionUs)
-    return parts.length === 0 ? [] : { ...(whole ?? zero), isOutage: whole !== undefined }
+    const isPartial = overlapping(named, zero).some((outage) =>
+      gaps.some((gap) => lengthUs(common(gap, outage)) >= labelPrecisionUs),
+    )
+    return parts.length === 0 ? [] : { ...(whole ?? zero), isOutage: whole !== undefined && !isPartial }
   })
   // A label beside its outage stays nearer to it than to the next, so that it cannot be read as that one's length. It
   // comes before its outage only at the edge of the plot.
@@ -254,7 +258,6 @@ function notes(
       .slice(0, notesMax)
   const otherZeros = zeros.flatMap((zero) => outside(outages, zero))
   const start = { fromUs: 0, untilUs: stretches[0]?.fromUs ?? untilUs }
-  const gaps = stretches.filter(({ value }) => value === null)
   const isStartup = requests.atStartup !== undefined
   const isIdle = stretches.length > 0 || requests.onTime + requests.slow + requests.unanswered === 0
   return [

@@ -7,7 +7,7 @@ import { moveName } from './move-name.ts'
 
 const namedMax = 4
 
-/** The first faults and interventions in order of time, and the number of the others. */
+/** The last faults and interventions, in which a continued run differs from its parent, after the number of the others. */
 export function sandboxMoves(run: FaultedRun & { readonly experiment: Experiment }): CatalogueText[] {
   const { experiment } = run
   const info = findProtocolInfo(experiment)
@@ -19,8 +19,8 @@ export function sandboxMoves(run: FaultedRun & { readonly experiment: Experiment
   )
   const moves = [...faults, ...interventions].sort((a, b) => a.atMs - b.atMs)
   if (moves.length === 0) return [textFor('deed.none')]
-  const named = moves.slice(0, namedMax).map(({ name }) => name())
+  const named = moves.slice(-namedMax).map(({ name }) => name())
   return moves.length > namedMax
-    ? [...named, textFor('deed.more', { count: moves.length - namedMax })]
+    ? [textFor('deed.earlier', { count: moves.length - namedMax }), ...named]
     : named
 }

@@ -18,7 +18,7 @@ export interface BranchLabels {
 export function useBranchLabels(): BranchLabels {
   const targetOf = useFaultText()
   const describeFault = (fault: Fault): string =>
-    `${t(`fault.kind.${fault.kind}`)} ${targetOf(targetText(fault))}`
+    `${t(`fault.kind.${fault.kind}`)}${fault.kind === 'partition' ? ':' : ''} ${targetOf(targetText(fault))}`
 
   function describeChange({ added, leftOut, healed = [], deeds: interventions }: BranchDifference): string {
     const parts = [

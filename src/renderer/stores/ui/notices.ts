@@ -63,8 +63,10 @@ export const useNotices = defineStore('notices', () => {
     notices.value = notices.value.filter((notice) => notice.isAboutAddress !== true)
   }
 
+  /** A repeated notice replaces itself. */
   function push(notice: Notice): void {
-    notices.value = [...notices.value, notice].slice(-noticesMax)
+    const others = notices.value.filter(({ text, actions }) => text !== notice.text || actions.length > 0)
+    notices.value = [...others, notice].slice(-noticesMax)
   }
 
   return { notices, notify, offer, showError, attempt, dismiss, dismissAddressErrors }
