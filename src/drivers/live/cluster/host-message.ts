@@ -33,7 +33,7 @@ export interface ClusterCalls {
   act(intervention: InterventionAction, pausedState: PausedState | null): Intervention
   inFlight(pausedState: PausedState | null): InFlight
   restart(node: NodeId): void
-  finish(): number | null
+  finish(): void
   pause(): void
   resume(): void
   step(): boolean

@@ -144,11 +144,8 @@ export class LiveCluster {
     return this.#call('setSpeed', speed)
   }
 
-  /**
-   * Ends the workload phase: faults heal, the clients do their final reads, then `ended` resolves. Returns the
-   * phase's length in microseconds, or null if it had already ended.
-   */
-  finish(): Promise<number | null> {
+  /** Ends the workload phase: faults heal, the clients do their final reads, then `ended` resolves. */
+  finish(): Promise<void> {
     return this.#call('finish')
   }
 

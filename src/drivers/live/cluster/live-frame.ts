@@ -22,6 +22,8 @@ export interface NodeProblem {
 export interface LiveFrame {
   readonly nowUs: number
   readonly phase: 'running' | 'finishing' | 'ended'
+  /** The time at which `finish` has ended the workload, if it has. */
+  readonly finishedUs?: number | undefined
   /** The run is paused. */
   readonly isHalted: boolean
   /** The trace is complete up to this time. A thread that is held up in a turn keeps it behind `nowUs`. */
