@@ -23,6 +23,7 @@ import { textFor } from '../../core/text/catalogue-text.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import type { RunFile } from '../recording/run-file.ts'
 import { sandboxDriver } from '../run/driver-of.ts'
+import { checkCopies } from './copied-code-state.ts'
 import { replayableExperiment } from './replay-setup.ts'
 import { type ReplayOptions, type WrittenRun, reasonsKeptUs } from './replayed-run.ts'
 import { movesOfRun, scheduleEventsOf } from './run-moves.ts'
@@ -74,9 +75,9 @@ function lastMoment(run: WrittenRun): RunMoment {
   const recordedUs = durationUs ?? run.events(run.trace.length - 1, 1)[0]?.timeUs ?? 0
   const workloadUs = Math.round(experiment.durationSeconds * 1_000_000)
   const endUs = manual?.pausedUs ?? Math.min(recordedUs, workloadUs - earlyUsMax)
-  return {
-    atUs: Math.min(workloadUs, Math.max(endUs, parent?.atUs ?? 0, movesOfRun(run).at(-1)?.event.timeUs ?? 0)),
-  }
+  const latestUs = Math.max(endUs, parent?.atUs ?? 0, movesOfRun(run).at(-1)?.event.timeUs ?? 0)
+  // A recovered run ends with its last event, which may be before the pause that it was in.
+  return { atUs: Math.min(latestUs, workloadUs, durationUs ?? Infinity) }
 }
 
 /** The time cannot pass the next event, and an instant of the simulator is not divided. */
@@ -134,6 +135,7 @@ export async function continuedRun(
     watchedFromUs: () => atUs - reasonsKeptUs,
     observer: { fromUs: 0, observe: (event) => cut.observe(event) },
   })
+  await checkCopies(file, replayer)
   const last = { seq: replayer.seq, timeUs: replayer.timeUs }
   replayer.keepDriver()
   const completions = cut.complete(

@@ -14,6 +14,7 @@ import type { ReplayedNode } from '../../core/debug/replay/replayed-node.ts'
 import { openRunFile } from '../recording/run-file.ts'
 import { CodeStates } from './code-states.ts'
 import { continuableMoment } from './continue-run.ts'
+import { checkCopyable } from './copied-code-state.ts'
 import { StateCache } from './state-cache.ts'
 import { runCauses } from './run-causes.ts'
 import { replayRunTo } from './run-snapshot.ts'
@@ -104,8 +105,9 @@ export class DebugService {
       try {
         const run = opened.written()
         const { atUs, seq } = continuableMoment(run, wanted)
-        const { difference } = await replayTo(opened, atUs, seq)
-        if (difference !== null) throw divergenceError(run.record, difference)
+        const replayer = await replayTo(opened, atUs, seq)
+        if (replayer.difference !== null) throw divergenceError(run.record, replayer.difference)
+        checkCopyable(replayer)
         return null
       } catch (error) {
         if (error instanceof UserError) return error.sentence

@@ -9,6 +9,7 @@ import { continuedRun } from '../../../src/host/debug/continue-run.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { openRunFile, writeRunFile } from '../../../src/host/recording/run-file.ts'
 import { temporaryFolder } from '../../../src/platform/node/folders.ts'
+import { loadProtocolCode, registerSource } from '../code/sources.ts'
 import { runExperiment } from './traced-run.ts'
 
 const links = { kind: 'delay', links: 'all', meanMs: 10, jitterMs: 0, atMs: 0 }
@@ -100,3 +101,27 @@ test('a Byzantine node goes on lying', async () => {
   const [, continued] = await futuresOf({ protocol: 'pbft', nodes: 4, faults })
   expect(continued!.find((event) => event.kind === 'healed')!.effect.messagesTwisted).toBeGreaterThan(0)
 })
+
+test.for([
+  { where: 'a Map', handler: 'state.seen = new Map()', refusal: null },
+  {
+    where: 'a class instance',
+    top: 'class Seen {}',
+    handler: 'state.seen = new Seen()',
+    refusal: /n1.*state\.seen/,
+  },
+  {
+    where: 'a module-level variable',
+    top: 'let count = 0',
+    handler: "ctx.persist('count', ++count)",
+    refusal: /n1.*module-level/,
+  },
+])(
+  'a user’s node with data in $where continues only if that can be copied',
+  async ({ refusal, ...parts }) => {
+    const code = await loadProtocolCode(registerSource(parts))
+    const futures = futuresOf({ protocol: 'custom-mine', code, nodes: 1 })
+    if (refusal !== null) await expect(futures).rejects.toThrow(refusal)
+    else expect((await futures)[1]!.find((event) => event.kind === 'completed')?.outcome).toBe('ok')
+  },
+)
