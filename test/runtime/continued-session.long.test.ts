@@ -1,16 +1,21 @@
 import { copyFileSync, readdirSync, renameSync, writeFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
+import { prefixPageLength } from '../../src/core/driver/continuation.ts'
+import { checkRun } from '../../src/core/experiment/run-checker.ts'
+import { sandboxOf, textbookCluster } from '../../src/core/experiment/sandbox.ts'
 import type { Fault } from '../../src/core/model/fault.ts'
 import { formatText } from '../../src/core/text/format.ts'
 import type { EventOf } from '../../src/core/trace/event.ts'
+import { fingerprintOf } from '../../src/core/trace/fingerprint.ts'
 import { branchRun } from '../../src/host/debug/branch.ts'
 import { replay } from '../../src/host/debug/replay.ts'
 import { replayExactly } from '../../src/host/debug/run-snapshot.ts'
 import { recoverRun } from '../../src/host/recording/recovered-run.ts'
-import { readRunFile, writeRunFile } from '../../src/host/recording/run-file.ts'
+import { type RunFile, RunFileWriter, readRunFile, writeRunFile } from '../../src/host/recording/run-file.ts'
 import { openSqlite } from '../../src/platform/node/sqlite.ts'
 import { breadth, everyNth, isSoak } from '../soak.ts'
+import { loadExample } from '../unit/code/sources.ts'
 import { ContinuingHost } from './continuing-host.ts'
 import { frameWith } from './frame-with.ts'
 
@@ -157,6 +162,83 @@ test.runIf(isSoak)(
   },
 )
 
+test('a past of several pages is copied, measured and fingerprinted whole', async () => {
+  const lab = await ContinuingHost.start()
+  const parent = await lab.record({ ...raft, faults: [], workload: { clients: 4, ratePerSecond: 900 } })
+  const { timeUs: atUs, seq } = parent.events(prefixPageLength + 5_000, 1)[0]!
+  await lab.continue(parent.record.id, { atUs })
+  const finishing = frameWith(lab.host, ({ state }) => state.phase === 'finishing')
+  await move(lab, 'session.inject', crash('n2'))
+  const run = await lab.finishAfter(atUs)
+  const events = [...run.trace]
+  expect(fingerprintOf(events.slice(0, seq))).toBe(fingerprintOf(parent.events(0, seq)))
+  expect(run.record.fingerprint).toBe(fingerprintOf(events))
+  expect(run.record.measures.operations).toEqual(checkRun(run.record.experiment, events).measures.operations)
+  // The workload's end is known before n2 has restarted.
+  expect((await finishing).state.experiment.durationSeconds).toBe(run.record.experiment.durationSeconds)
+})
+
+test('after Undo, a coordinator has its decision on disk and unsent: it leaves only if the crash is not repeated', async () => {
+  const lab = await ContinuingHost.start()
+  await lab.host.request('session.start', [
+    { ...sandboxOf(textbookCluster('two-phase-commit')), name: 'commit' },
+  ])
+  await lab.host.api['session.pauseWhen']('decisionOnDisk')
+  const { runId } = (await frameWith(lab.host, ({ state }) => state.phase === 'paused')).state
+  await move(lab, 'session.inject', crash('n1'))
+  const { before } = (await lab.host.api['runs.moves'](runId))[0]!
+  const sentBeforeRestart = (run: RunFile): string[] => {
+    const later = [...run.after(before.seq!)]
+    const restartSeq = later.find(({ kind }) => kind === 'started')?.seq ?? Infinity
+    return later.flatMap((event) =>
+      event.kind === 'sent' && event.from === 'n1' && event.seq < restartSeq ? event.message.type : [],
+    )
+  }
+
+  await lab.continue(runId, before)
+  expect(sentBeforeRestart(lab.open(runId))).toEqual([])
+  await lab.host.api['session.inject'](crash('n1'))
+  expect(sentBeforeRestart(await lab.finishAfter(before.atUs + 100_000))).toEqual([])
+  if (!isSoak) return
+  await lab.continue(runId, before)
+  expect(sentBeforeRestart(await lab.finishAfter(before.atUs))).toContain('Commit')
+})
+
+test.runIf(isSoak)('a live run continues from every event of a crash and its restart', async () => {
+  const lab = await ContinuingHost.start()
+  const faults = [links, { kind: 'crash', target: 'n2', atMs: 600, untilMs: 800 }]
+  const { runId } = await lab.continue((await lab.record({ ...raft, faults })).record.id, { atUs: 500_000 })
+  const restarted = frameWith(lab.host, ({ events, state }) =>
+    events.some((event) => event.kind === 'started' && event.timeUs > 800_000 && state.runId === runId),
+  )
+  await lab.host.api['session.resume']()
+  const parent = await lab.finishAfter((await restarted).state.nowUs + 100_000)
+  const events = [...parent.majorEvents].filter(({ timeUs }) => timeUs > 500_000)
+  for (const kind of ['injected', 'crashed', 'healed', 'started']) {
+    const { timeUs: atUs, seq } = events.find((event) => event.kind === kind)!
+    await lab.continue(runId, { atUs, seq })
+    const run = await lab.finishAfter(atUs + 100_000)
+    const life = [...run.majorEvents].flatMap((event) =>
+      (event.kind === 'started' || event.kind === 'crashed') && event.node === 'n2' ? event.kind : [],
+    )
+    expect(life, kind).toEqual(['started', 'crashed', 'started'])
+  }
+})
+
+test.runIf(isSoak)('a user’s protocol continues live with its leader, and continues again', async () => {
+  const lab = await ContinuingHost.start()
+  const code = await loadExample('raft')
+  let run = await lab.record({ ...raft, protocol: 'custom-small-raft', code })
+  for (const atUs of [1_500_000, 1_550_000]) {
+    const roles = (await lab.host.api['runs.moment'](run.record.id, atUs)).nodes.map(({ view }) => view!.role)
+    expect(roles).toContain('code.role.leader')
+    await lab.continue(run.record.id, { atUs }, { speed: 0.1 })
+    expect((await lab.host.api['session.get']())!.nodes.map(({ view }) => view!.role)).toEqual(roles)
+    run = await lab.finishAfter(atUs + 100_000)
+    expect(run.record.verdicts.filter(({ answer }) => answer === 'illegal')).toEqual([])
+  }
+})
+
 test('requests to continue that overlap are served in turn, and each run is saved or can be recovered', async () => {
   const lab = await ContinuingHost.start()
   const { id } = (await lab.record(raft)).record
@@ -176,12 +258,21 @@ test('requests to continue that overlap are served in turn, and each run is save
   const recovered = lab.open('recovered')
   expect(recovered.record.parent).toEqual(last.parent)
   expect((await replay(recovered, 1, 'en', {})).firstDifference).toBeNull()
+  expect(await lab.host.api['runs.refusal']('recovered', null, undefined)).toBeNull()
+
+  // A run that was killed while its past was being copied has nothing that its parent lacks.
+  const partial = RunFileWriter.begin(join(lab.folder, 'partial'), recovered.record)
+  partial.append(recovered.events(0, 100))
+  partial.flush()
+  partial.close()
+  expect(recoverRun(join(lab.folder, 'partial'), lab.pathOf('partial'), () => undefined)).toBe(false)
 
   // The run in progress cannot be saved.
   const runs = join(lab.folder, 'runs')
   renameSync(runs, `${runs}-away`)
   writeFileSync(runs, '')
-  await expect(lab.continue(last.runId, { atUs: 1_000_000 })).rejects.toThrow('could not be saved')
+  for (let attempt = 0; attempt < 2; attempt++)
+    await expect(lab.continue(last.runId, { atUs: 1_000_000 })).rejects.toThrow('could not be saved')
   rmSync(runs)
   renameSync(`${runs}-away`, runs)
   expect(readRunFile(join(lab.folder, journal)).id).toBe(last.runId)

@@ -4,7 +4,7 @@ import type { ManualRecord } from '../../core/debug/branch/moves.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { DriverEnd } from '../../drivers/driver.ts'
 import { createInProgressQueries } from '../debug/in-progress-queries.ts'
-import { RunRecorder, type RunRecorderSetup } from './run-recorder.ts'
+import { RunRecorder, type PrefixPage, type RunRecorderSetup } from './run-recorder.ts'
 import { serveCalls } from '../../platform/worker-call.ts'
 import { loadCode } from '../../drivers/code/load-code.ts'
 
@@ -15,7 +15,7 @@ const recorder = new RunRecorder(setup, (notice) => port.postMessage(notice))
 
 const calls = {
   amend: (experiment: Experiment, manual?: ManualRecord) => recorder.amend(experiment, manual),
-  takePrefix: (events: string) => recorder.takePrefix(events),
+  takePrefix: (page: PrefixPage) => recorder.takePrefix(page),
   keep: (end: DriverEnd) => recorder.save(end),
   ...createInProgressQueries(recorder),
 }

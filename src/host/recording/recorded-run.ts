@@ -124,3 +124,8 @@ export function summaryOf(run: RunRecord, eventCount: number, majorEvents: Itera
     }),
   }
 }
+
+/** The number of events that a continued run begins with; 0 for any other run. */
+export function prefixLengthOf({ parent }: RunHead): number {
+  return parent?.segments?.at(-1)?.untilSeq ?? 0
+}

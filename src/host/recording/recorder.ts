@@ -11,7 +11,7 @@ import type { InProgressQueries } from '../debug/in-progress-queries.ts'
 import type { CheckerCalls } from './checker.worker.ts'
 import type { RunHead } from './recorded-run.ts'
 import { runFileExtension } from './unfinished-runs.ts'
-import type { CheckerNotice, RunRecorderSetup } from './run-recorder.ts'
+import type { CheckerNotice, PrefixPage, RunRecorderSetup } from './run-recorder.ts'
 import { OverBudget } from '../../platform/thread.ts'
 import { createCaller, type Caller, type Port } from '../../platform/worker-call.ts'
 
@@ -21,8 +21,8 @@ export interface Recorder {
   /** Queries the part of the run that has been recorded so far. */
   readonly soFar: Caller<InProgressQueries>
   amend(experiment: Experiment, manual?: ManualRecord): void
-  /** Records the next events that a continued run begins with, given as a JSON array. */
-  takePrefix(events: string): Promise<void>
+  /** Records the next events that a continued run begins with. */
+  takePrefix(page: PrefixPage): Promise<void>
   save(end: DriverEnd): Promise<RunSummary>
   /** Stops immediately, even while checking, and saves nothing. */
   discard(): Promise<void>
@@ -54,7 +54,7 @@ export function startRecorder(
   return {
     tracePort: driverPort,
     soFar: call,
-    takePrefix: (events) => call('takePrefix', events),
+    takePrefix: (page) => call('takePrefix', page),
     amend: (experiment, manual) => void call('amend', experiment, manual).catch(() => undefined),
     save: (end) => call('keep', end),
     async discard() {

@@ -4,6 +4,7 @@ import type { LibraryProgress } from '../../contract/run.ts'
 import { isRepeatable } from '../../core/debug/branch/branch.ts'
 import { RunChecker } from '../../core/experiment/run-checker.ts'
 import { interruptedFingerprint } from '../../core/report/document.ts'
+import { prefixLengthOf } from './recorded-run.ts'
 import { RunFileWriter } from './run-file.ts'
 
 /** The process ended unexpectedly, or the user pressed Ctrl+C. */
@@ -20,7 +21,8 @@ export function isUnfinishedSimulation(unfinishedPath: string): boolean {
 
 /**
  * Checks an interrupted run as far as it got, finishes its file and moves it to `path`. Returns false, and removes the
- * file, if it had no events. A run that the user stopped keeps its name.
+ * file, if it had no events, or only a part of those that it copies from its parent.
+ * A run that the user stopped keeps its name.
  */
 export function recoverRun(
   unfinishedPath: string,
@@ -38,7 +40,7 @@ export function recoverRun(
     const { experiment } = file.head
     const { name } = experiment
     const trace = file.trace()
-    if (trace.length === 0) {
+    if (trace.length === 0 || trace.length < prefixLengthOf(file.head)) {
       file.close()
       remove(unfinishedPath)
       return false

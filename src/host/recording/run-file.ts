@@ -32,6 +32,7 @@ import {
   type RunContent,
 } from './run-content.ts'
 import { storedMeasures } from './stored-measures.ts'
+import type { PackedParts } from './trace-part.ts'
 import type { TraceStore } from './trace-store.ts'
 import type { Database } from '../../platform/database.ts'
 import { diskProblem, withDiskErrors } from '../../platform/disk-problem.ts'
@@ -84,6 +85,10 @@ export class RunFileWriter {
     withDiskErrors(this.#path, () => this.#draft.trace.append(events))
   }
 
+  appendPacked(parts: PackedParts): void {
+    withDiskErrors(this.#path, () => this.#draft.trace.appendPacked(parts))
+  }
+
   /** Makes the events appended so far survive a crash of the process. */
   flush(): void {
     withDiskErrors(this.#path, () => this.#draft.trace.flush())
@@ -132,6 +137,20 @@ export class RunFileWriter {
   }
 }
 
+/** Whether the file's process ended before it had created the tables. */
+export function isBlankRunFile(path: string): boolean {
+  return withDiskErrors(path, () => {
+    if (fileSize(path) === 0) return true
+    readFormatVersion(path)
+    const database = openDatabase(path, { mode: 'change' })
+    try {
+      return database.rows('SELECT 1 FROM sqlite_schema').length === 0
+    } finally {
+      database.close()
+    }
+  })
+}
+
 /**
  * Writes a complete run. Throws a `UserError` if the disk is full or the folder is not writable; no partial file is
  * left.
@@ -166,6 +185,8 @@ export interface RunFile {
   readonly operationEvents: Iterable<TraceEvent>
   /** Events with `seq` in (after, after + limit]. */
   events(after: number, limit: number): readonly TraceEvent[]
+  /** The leading ones of those events that can be copied without unpacking them. `after` must end a part. */
+  packedParts(after: number, limit: number): PackedParts | null
   /** The events with these sequence numbers, in the order given. */
   eventsAt(seqs: readonly number[]): readonly TraceEvent[]
   /** The latest extra (derived data) of that kind at or before `timeUs`, or null. */
@@ -226,6 +247,7 @@ export function openRunFile(path: string, validation?: 'trusting'): RunFile {
         version === 1 ? null : unlessDamaged(() => latestExtra(database, kind, timeUs), null),
       allExtras: (kind) => (version === 1 ? [] : unlessDamaged(() => allExtras(database, kind), [])),
       events: (after, limit) => withFileErrors(() => content.store().events(after, limit)),
+      packedParts: (after, limit) => withFileErrors(() => content.store().packedParts(after, limit)),
       eventsAt: (seqs) => withFileErrors(() => content.store().eventsAt(seqs)),
       window: (query) => withFileErrors(() => content.store().window(query)),
       at: (timeUs) => withFileErrors(() => content.store().at(timeUs)),

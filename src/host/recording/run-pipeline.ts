@@ -31,14 +31,9 @@ export class RunPipeline {
   }
 
   take(events: readonly TraceEvent[]): void {
-    this.record(events)
-    for (const event of events) this.checker.observe(event)
-  }
-
-  /** Like `take`, for a caller that feeds the checker later, so that slow checks do not delay the file. */
-  record(events: readonly TraceEvent[]): void {
     this.#file?.append(events)
     for (const event of events) this.#fingerprint.observe(event)
+    for (const event of events) this.checker.observe(event)
   }
 
   /** Runs the checks on the history. The checker must have seen every event. */

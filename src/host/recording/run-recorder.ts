@@ -16,10 +16,11 @@ import type { Port } from '../../platform/worker-call.ts'
 import type { WrittenRun } from '../debug/replayed-run.ts'
 import type { RunAssessment, RunChecker } from '../../core/experiment/run-checker.ts'
 import { withBlame } from '../run/run-blame.ts'
-import { summaryOf, type RunHead } from './recorded-run.ts'
+import { prefixLengthOf, summaryOf, type RunHead } from './recorded-run.ts'
 import { runFileExtension } from './unfinished-runs.ts'
 import { RunFileWriter } from './run-file.ts'
 import { RunPipeline } from './run-pipeline.ts'
+import type { PackedParts } from './trace-part.ts'
 
 export interface RunRecorderSetup {
   readonly head: RunHead
@@ -28,6 +29,9 @@ export interface RunRecorderSetup {
   readonly runs: string
   readonly tracePort: Port
 }
+
+/** Some of the events that a continued run begins with. */
+export type PrefixPage = PackedParts | readonly TraceEvent[]
 
 /** The notifications that the recorder pushes. */
 export type CheckerNotice =
@@ -68,7 +72,7 @@ export class RunRecorder {
   readonly #file: RunFileWriter
   readonly #checker: RunChecker
   readonly #pipeline: RunPipeline
-  /** Events that the checker has not seen yet; null if the backlog grew too long. */
+  /** Events that the checker has not seen yet; null if they must be read from the file. */
   #backlog: TraceEvent[] | null = []
   #written = 0
   /** The driver's messages, while they wait for the events that a continued run begins with. */
@@ -102,7 +106,8 @@ export class RunRecorder {
     this.#chosenMoments = head.chosenMoments ?? []
     this.path = joinPath(journals, head.id + runFileExtension)
     this.#file = RunFileWriter.begin(this.path, head)
-    this.#pipeline = new RunPipeline(head, this.#file)
+    // The file is written ahead of the pipeline, so that slow checks do not delay it.
+    this.#pipeline = new RunPipeline(head, null)
     this.#checker = this.#pipeline.checker
     this.#flushTimer = setInterval(() => this.#flush(), flushMs)
     this.#metricsTimer = setTimeout(() => this.#updateMetrics(), measureIntervalMs)
@@ -146,8 +151,13 @@ export class RunRecorder {
     }
   }
 
-  takePrefix(events: string): void {
-    this.#record(events)
+  takePrefix(page: PrefixPage): void {
+    if (!('parts' in page)) this.#record(page)
+    else if (this.#write(() => this.#file.appendPacked(page))) {
+      this.#written = page.next.first - 1
+      this.#backlog = null
+    }
+    if (!this.#hasPrefix) return
     this.#flush()
     for (const message of this.#early.splice(0)) this.#onMessage(message)
   }
@@ -184,21 +194,23 @@ export class RunRecorder {
     return summary
   }
 
+  get #hasPrefix(): boolean {
+    return this.#written >= prefixLengthOf(this.#setup.head)
+  }
+
   #onMessage(message: TracePortMessage): void {
-    const prefixLength = this.#setup.head.parent?.segments?.at(-1)?.untilSeq ?? 0
-    if (this.#written < prefixLength) return void this.#early.push(message)
+    if (!this.#hasPrefix) return void this.#early.push(message)
     if (message.kind === 'end') {
       this.#isEnded = true
       return this.#resolveEnded()
     }
     if (message.wantsReceipt) this.#setup.tracePort.postMessage(message.events.length)
-    this.#record(message.events)
+    this.#record(JSON.parse(message.events) as TraceEvent[])
   }
 
-  #record(text: string): void {
-    const events = JSON.parse(text) as TraceEvent[]
+  #record(events: readonly TraceEvent[]): void {
     for (const event of events) if (event.kind === 'intervened') this.#makeRoom(event)
-    if (!this.#write(() => this.#pipeline.record(events))) return
+    if (!this.#write(() => this.#file.append(events))) return
     this.#written += events.length
     // Timers do not fire while events arrive faster than they are written.
     if (performance.now() - this.#flushedMs >= flushMs) this.#flush()
@@ -258,11 +270,12 @@ export class RunRecorder {
   /** Feeds the checker up to that event, or with one batch from the file. */
   #feedChecker(until: number): void {
     const { length } = this.#checker
+    if (length === until) return
     if (this.#backlog === null && this.#written - length <= backlogMax / 2)
       this.#backlog = [...this.#file.events(length, backlogMax)]
     const count = until - length
     const next = this.#backlog?.splice(0, count) ?? this.#file.events(length, Math.min(count, backlogMax / 2))
-    for (const event of next) this.#checker.observe(event)
+    this.#pipeline.take(next)
   }
 
   #updateMetrics(): void {
@@ -281,7 +294,8 @@ export class RunRecorder {
   }
 
   #scheduleUpdate(): void {
-    this.#settled = this.#written
+    // The user waits for the copy, which measuring would delay.
+    if (this.#hasPrefix) this.#settled = this.#written
     this.#metricsTimer = setTimeout(() => this.#updateMetrics(), measureIntervalMs)
   }
 

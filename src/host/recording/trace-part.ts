@@ -34,6 +34,12 @@ export interface Part extends PartStart {
   readonly hashes: PerLane<string>
 }
 
+/** Consecutive parts as they are stored, and the state after them. */
+export interface PackedParts {
+  readonly parts: readonly { readonly part: Part; readonly packed: PerLane<Uint8Array> }[]
+  readonly next: PartStart
+}
+
 export function firstPartStart(nodes: readonly NodeId[]): PartStart {
   return { first: 1, invoked: 0, cluster: clusterAtStart(nodes) }
 }

@@ -11,7 +11,15 @@ import type { Trace } from '../../core/trace/trace.ts'
 import type { Database } from '../../platform/database.ts'
 import { hashOf, unpackText } from '#platform/bytes.ts'
 import { EventGuard } from './recording-guard.ts'
-import { perLane, lengthOf, partOf, nextPartStart, firstPartStart, type Part } from './trace-part.ts'
+import {
+  perLane,
+  lengthOf,
+  partOf,
+  nextPartStart,
+  firstPartStart,
+  type PackedParts,
+  type Part,
+} from './trace-part.ts'
 import { eventsWithin } from './trace-window.ts'
 
 export const partsTable =
@@ -61,6 +69,20 @@ export class TraceStore {
       .filter((part) => part.first <= after + limit && part.first + lengthOf(part) > after + 1)
       .flatMap((part) => this.#read(part))
       .filter(({ seq }) => seq > after && seq <= after + limit)
+  }
+
+  /** The whole parts among those events, without the trace's last part; null if there are none. */
+  packedParts(after: number, limit: number): PackedParts | null {
+    const parts = this.#parts.filter(({ first }) => first > after && first <= after + limit + 1)
+    if (parts.length < 2) return null
+    const { first, invoked, cluster } = parts.pop()!
+    return {
+      parts: parts.map((part) => {
+        const blobs = this.#readPacked(part, lanes)
+        return { part, packed: perLane((lane) => blobs[lanes.indexOf(lane)]!) }
+      }),
+      next: { first, invoked, cluster },
+    }
   }
 
   window(query: WindowQuery): EventWindow {
@@ -150,14 +172,19 @@ export class TraceStore {
 
   /** The part's events in those lanes, in their order. */
   #read(part: Part, wanted: readonly Lane[] = lanes): TraceEvent[] {
+    return mergeBySeq(
+      this.#readPacked(part, wanted).map((packed) => JSON.parse(unpackText(packed)) as TraceEvent[]),
+    )
+  }
+
+  #readPacked(part: Part, wanted: readonly Lane[]): Uint8Array[] {
     const [row] = this.#database.rows(`SELECT ${wanted.join()} FROM parts WHERE first = ?`, part.first)
-    const events = wanted.map((lane, i) => {
+    return wanted.map((lane, i) => {
       const packed = row?.[i] as Uint8Array | undefined
       if (packed === undefined || hashOf(packed) !== part.hashes[lane])
         throw new UserError(textFor('runFile.eventsHashMismatch', { first: part.first }))
-      return JSON.parse(unpackText(packed)) as TraceEvent[]
+      return packed
     })
-    return mergeBySeq(events)
   }
 }
 

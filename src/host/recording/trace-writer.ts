@@ -4,7 +4,16 @@ import type { TraceEvent } from '../../core/trace/event.ts'
 import { laneOf, lanes } from '../../core/trace/lane.ts'
 import type { Database } from '../../platform/database.ts'
 import { hashOf, pack } from '#platform/bytes.ts'
-import { perLane, partOf, nextPartStart, firstPartStart, type PartStart } from './trace-part.ts'
+import {
+  perLane,
+  partOf,
+  nextPartStart,
+  firstPartStart,
+  type PackedParts,
+  type Part,
+  type PartStart,
+  type PerLane,
+} from './trace-part.ts'
 
 /** The maximum number of events in a part. */
 const eventsMax = 4_096
@@ -29,6 +38,12 @@ export class TraceWriter {
 
   append(events: Iterable<TraceEvent>): void {
     for (const event of events) if (this.#pending.push(event) === eventsMax) this.#writePending()
+  }
+
+  /** Appends the next parts of another trace, of which this one is a copy so far. */
+  appendPacked({ parts, next }: PackedParts): void {
+    for (const { part, packed } of parts) this.#insert(part, packed)
+    this.#nextStart = next
   }
 
   /** Commits everything appended so far, so that it survives a crash of this process. */
@@ -66,10 +81,14 @@ export class TraceWriter {
       byLane,
       perLane((lane) => hashOf(packed[lane])),
     )
+    this.#insert(part, packed)
+    this.#nextStart = nextPartStart(this.#nextStart, byLane)
+  }
+
+  #insert(part: Part, packed: PerLane<Uint8Array>): void {
     if (!this.#isWriting) this.#database.run('BEGIN')
     this.#isWriting = true
     const cells = [part.first, JSON.stringify(part), ...lanes.map((lane) => packed[lane])]
     this.#database.run('INSERT INTO parts VALUES (?, ?, ?, ?, ?)', ...cells)
-    this.#nextStart = nextPartStart(this.#nextStart, byLane)
   }
 }

@@ -15,7 +15,7 @@ export function libraryCalls(library: RunLibrary, folders: LibraryFolders) {
     open: (id: string) => library.open(id),
     events: (...args: ArgsOf<'events'>) => library.events(...args),
     window: (...args: ArgsOf<'window'>) => library.window(...args),
-    eventsText: (...args: ArgsOf<'events'>) => JSON.stringify(library.events(...args)),
+    packedParts: (...args: ArgsOf<'packedParts'>) => library.packedParts(...args),
     snapshot: (...args: ArgsOf<'snapshot'>) => library.snapshot(...args),
     moves: (...args: ArgsOf<'moves'>) => library.moves(...args),
     refusal: (...args: ArgsOf<'refusal'>) => library.refusal(...args),

@@ -19,7 +19,7 @@ import { diskProblem } from '../../platform/disk-problem.ts'
 import type { NamedFile } from '../../platform/file.ts'
 import { convertJournal } from '../recording/legacy-journal.ts'
 import { recoverRun } from '../recording/recovered-run.ts'
-import { dropExtras, openRunFile, type RunFile } from '../recording/run-file.ts'
+import { dropExtras, isBlankRunFile, openRunFile, type RunFile } from '../recording/run-file.ts'
 import { runFileExtension } from '../recording/unfinished-runs.ts'
 import { summarizeAndClose } from './file-summary.ts'
 import type { IndexEntry } from './run-index.ts'
@@ -108,6 +108,7 @@ export class RunImporter {
       if (!pathExists(path)) convertJournal(unfinishedPath, file)
       remove(unfinishedPath)
     }
+    if (pathExists(file) && isBlankRunFile(file)) for (const blank of [file, `${file}-journal`]) remove(blank)
     return pathExists(file) && recoverRun(file, path, this.#notify) ? id : null
   }
 

@@ -40,6 +40,7 @@ import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { Language } from '../../core/text/language.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { type ContinuedRun, continuedSandbox } from '../debug/continue-run.ts'
+import type { PackedParts } from '../recording/trace-part.ts'
 import { movesOfRun } from '../debug/run-moves.ts'
 import { saveAs, type RunProgress } from '../run/run-experiment.ts'
 import type { ExperimentStep, Lab, LabCheckResult } from '../../core/lab/lab.ts'
@@ -199,6 +200,10 @@ export class RunLibrary {
 
   events(id: string, after: number, limit: number): readonly TraceEvent[] {
     return this.#cachedFile(id).events(after, limit)
+  }
+
+  packedParts(id: string, after: number, limit: number): PackedParts | null {
+    return this.#cachedFile(id).packedParts(after, limit)
   }
 
   window(id: string, query: WindowQuery): EventWindow {

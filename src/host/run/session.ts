@@ -24,7 +24,7 @@ import type { DataFolder } from '../data-folder.ts'
 import type { Driver, DriverEnd, DriverFrame, Pace, TableCount } from '../../drivers/driver.ts'
 import type { FrameEvents } from '../../drivers/frame-sampler.ts'
 import type { ContinuedRun } from '../debug/continue-run.ts'
-import type { CheckerNotice } from '../recording/run-recorder.ts'
+import type { CheckerNotice, PrefixPage } from '../recording/run-recorder.ts'
 import { checkSpeed, driverOf } from './driver-of.ts'
 import { FrameWindow, type UnnumberedFrame } from './frame-window.ts'
 import { newRunId } from './run-id.ts'
@@ -228,8 +228,8 @@ export class Session {
     this.#updateState({})
   }
 
-  /** Records the events that a continued run begins with, as JSON arrays. Resolves when its cluster is ready too. */
-  async takePrefix(pages: AsyncIterable<string>): Promise<void> {
+  /** Records the events that a continued run begins with. Resolves when its cluster is ready too. */
+  async takePrefix(pages: AsyncIterable<PrefixPage>): Promise<void> {
     try {
       let recorded = Promise.resolve()
       // The next page is read while the recorder writes the previous one.

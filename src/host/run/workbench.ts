@@ -10,6 +10,7 @@ import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import type { DataFolder } from '../data-folder.ts'
 import { appVersion } from '#platform/shipped.ts'
 import type { ContinuedRun } from '../debug/continue-run.ts'
+import type { PrefixPage } from '../recording/run-recorder.ts'
 import type { LibraryThread } from '../run-store/library-thread.ts'
 import { checkRunnable, checkSpeed, sandboxDriver } from './driver-of.ts'
 import { Session } from './session.ts'
@@ -78,6 +79,9 @@ export class Workbench {
       const currentSpeed = isCurrent ? previous.state.speed : null
       try {
         if (isCurrent) {
+          const { phase, problem } = previous.state
+          if (phase === 'failed')
+            throw new UserError(textFor('run.continue.notSaved', { problem: problem ?? '' }))
           const refusal = await this.refusal(library, id, moment)
           if (refusal !== null) throw new UserError(refusal)
           if (speed !== undefined)
@@ -111,7 +115,7 @@ export class Workbench {
     )
     this.#session = session
     try {
-      await session.takePrefix(prefixTexts(library, id, run))
+      await session.takePrefix(prefixPages(library, id, run))
     } catch (error) {
       // It has nothing that its parent lacks.
       await this.#end('discard')
@@ -151,12 +155,17 @@ export class Workbench {
   }
 }
 
-async function* prefixTexts(
+async function* prefixPages(
   { call }: Library,
   id: string,
   { copiedCount, completions }: ContinuedRun,
-): AsyncGenerator<string> {
-  for (let seq = 0; seq < copiedCount; seq += prefixPageLength)
-    yield await call('eventsText', id, seq, Math.min(prefixPageLength, copiedCount - seq))
-  yield JSON.stringify(completions)
+): AsyncGenerator<PrefixPage> {
+  let seq = 0
+  for (;;) {
+    const page = await call('packedParts', id, seq, Math.min(prefixPageLength, copiedCount - seq))
+    if (page === null) break
+    yield page
+    seq = page.next.first - 1
+  }
+  yield [...(await call('events', id, seq, copiedCount - seq)), ...completions]
 }

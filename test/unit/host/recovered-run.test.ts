@@ -72,6 +72,8 @@ test('opening an incomplete run as a complete one is rejected', async () => {
 test('an interrupted run without events is deleted', async () => {
   const run = await sampleRun()
   RunFileWriter.begin(journalPath(run.id), run).close()
+  writeFileSync(journalPath('empty'), '')
+  expect(() => RunFileWriter.begin(journalPath('without-tables'), run, 1)).toThrow('full')
   expect(library.recover(findUnfinishedRuns(folders.journals))).toEqual([])
   expect(readdirSync(folders.journals)).toEqual([])
 })
