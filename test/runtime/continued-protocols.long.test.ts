@@ -64,9 +64,32 @@ test.for(everyNth(17, cases))(
           ),
       )
       expect(vanished).toEqual([])
+      const arrived = arrivalsAfter(events, seq)
+      // A new fault may overtake a message, because the timing of a live run varies.
+      const faultSeq = later.find(({ kind }) => kind === 'injected')?.seq ?? Infinity
+      const missed = arrived.filter((arrival) => {
+        const ending = later.find((event) => 'id' in event && event.id === arrival)
+        return ending === undefined
+          ? faultSeq === Infinity
+          : ending.kind !== 'delivered' && ending.seq < faultSeq
+      })
+      expect(missed, `from ${atUs} µs`).toEqual([])
     }
   },
 )
+
+/** The messages that were in flight after the event `seq`, and were delivered before any fault began or ended. */
+function arrivalsAfter(events: readonly TraceEvent[], seq: number): number[] {
+  const inFlight = new Set<number>()
+  const arrived: number[] = []
+  for (const event of events)
+    if (event.seq <= seq) {
+      if (event.kind === 'sent') inFlight.add(event.id)
+      if (event.kind === 'delivered' || event.kind === 'dropped') inFlight.delete(event.id)
+    } else if (event.kind === 'injected' || event.kind === 'healed') break
+    else if (event.kind === 'delivered' && inFlight.has(event.id)) arrived.push(event.id)
+  return arrived
+}
 
 /** The targets of the crash faults that are active after these events. */
 function crashedAfter(events: readonly TraceEvent[]): string[] {
