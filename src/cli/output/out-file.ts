@@ -25,7 +25,7 @@ export function checkRunOutputPath(path: string): void {
 
 /** Strings that every report of a format contains. They identify an earlier report, which may be overwritten. */
 const reportMarkers: { readonly [format in ReportFormat]: readonly string[] } = {
-  html: ['<!doctype html><html lang=', '<p class="product">'],
+  html: ['<!doctype html><html lang=', '</h1><p class="setup">', '</footer></main></body></html>'],
   md: ['\n|  |  |\n| --- | --- |\n', '\n\n```\nfaultline ', '\n```\n\n```json\n{\n  "'],
   json: ['"format": 1', '"fingerprint"', '"verdicts"', '"history"'],
   csv: ['index,client,process,f,arguments,call_us,return_us,outcome,result,reason'],
@@ -33,12 +33,15 @@ const reportMarkers: { readonly [format in ReportFormat]: readonly string[] } = 
   edn: ['{:index 0, :type :invoke, :process '],
 }
 
-/** Identify a lab report in Markdown, and the reports of 0.1.0 and of 0.2.0 to 0.4.0, which wrote the command differently. */
-const otherMarkdownMarkers = [
-  ['\n|  |  |\n| --- | --- |\n', 'faultline labs grade'],
-  ['    npm run -s faultline -- run '],
-  ['\n\n    faultline run ', ' --driver ', ' --seed ', '\n\n```json\n{'],
-]
+/** Identify a lab report in Markdown, and the reports of earlier releases, which wrote their head or command differently. */
+const otherMarkers: { readonly [format in ReportFormat]?: readonly (readonly string[])[] } = {
+  html: [['<!doctype html><html lang=', '<p class="product">']],
+  md: [
+    ['\n|  |  |\n| --- | --- |\n', 'faultline labs grade'],
+    ['    npm run -s faultline -- run '],
+    ['\n\n    faultline run ', ' --driver ', ' --seed ', '\n\n```json\n{'],
+  ],
+}
 
 /**
  * Checks the output path of a report. A report never overwrites its run, and overwrites files other than earlier
@@ -50,7 +53,7 @@ export function checkReportOutputPath(path: string, run: string, format: ReportF
   if (existing === undefined) return
   checkNotInputRun(path, run)
   if (!existing.isFile()) throw new UserError(problemAt(path, textFor('cli.notRegularFile')))
-  if (force || (format === 'md' && otherMarkdownMarkers.some((markers) => containsAll(path, markers)))) return
+  if (force || otherMarkers[format]?.some((markers) => containsAll(path, markers))) return
   if (!containsAll(path, reportMarkers[format]))
     throw new UserError(problemAt(path, textFor('cli.wouldOverwriteWithReport', { format })))
 }

@@ -107,6 +107,20 @@ export function resultOf(run: Omit<NarratedRun, 'history'>): Result {
   return answersOf(run, withContext({ ...run, history: () => [] }))
 }
 
+/** Why clients were not served, if `result` explains damaged data instead. */
+export function serviceWhyOf(
+  run: Omit<NarratedRun, 'history'> & Pick<MeasuredRun, 'measures'>,
+  { data, service }: Result,
+): Result['why'] | null {
+  if (
+    (data.state !== 'lost' && data.state !== 'wrong') ||
+    !['outage', 'paused', 'partial'].includes(service.state)
+  )
+    return null
+  const context = withContext({ ...run, history: () => [] })
+  return whyAnswer({ ...context, measures: run.measures }, { data: { ...data, state: 'safe' }, service })
+}
+
 /** The key figure `failoverMs`, which needs only the events of faults, crashes and roles. */
 export function failoverMsOf(
   run: Omit<NarratedRun, 'history'> & Pick<MeasuredRun, 'measures'>,

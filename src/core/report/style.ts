@@ -48,7 +48,7 @@ svg text { fill: var(--text); font-size: 11px; } svg .tick { fill: var(--text-so
 .bar { fill: var(--raised); stroke: var(--text); } .bar.info { stroke-dasharray: 4 3; } .bar.fail { stroke: var(--line-strong); }
 .step { fill: var(--text); } .step .arrow { stroke: var(--text); } .idle { stroke-dasharray: 3 3; } .step.marked, .step.marked text { fill: var(--violation); font-weight: 600; } .step.marked .arrow { stroke: var(--violation); } .step .value { paint-order: stroke; stroke: var(--ground); stroke-width: 3px; } .step.marked .value { stroke: var(--raised); }
 ${resultStyle}
-.three-answers { --lead-size: 15px !important; min-height: 0; margin-bottom: 4px; } .three-answers h2, .three-answers .answer-detail { font-size: 12px; line-height: 17px; } .three-answers .answer-lead { margin: 2px 0; letter-spacing: 0; } figure:has(> .chart) { margin: 6px 0 0; padding-top: 2px; }
+.three-answers { --lead-size: 15px !important; min-height: 0; margin-bottom: 4px; } .three-answers h2, .three-answers .answer-detail { font-size: 12px; line-height: 17px; } .three-answers .answer-lead { margin: 2px 0; letter-spacing: 0; text-wrap: wrap; } figure:has(> .chart) { margin: 6px 0 0; padding-top: 2px; }
 figure.picture { gap: 4px; margin: 5px 0; padding: 5px 10px 6px; font-size: 11px; } figure .face-small { padding-block: 3px; }
 @page { size: A4; margin: 12mm 12mm 14mm; }
 @media print {

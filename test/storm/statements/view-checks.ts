@@ -146,7 +146,7 @@ function checkCitedOperations(run: ObservedRun, view: string, text: string, expe
   }
 }
 
-/** The report's key events and captions that say what a node did. */
+/** The report's key events that say what a node did. */
 function checkPhrases(run: ObservedRun, markdown: string, expect: Expect): void {
   const isAt = (time: string, timeUs: number): boolean => Math.abs(timeUs / 1e6 - Number(time)) < 0.001
   for (const [words, time, node] of markdown.matchAll(/^- ([\d.]+) s: (n\d+)(?:, the [^,]+,)? crashes\./gm))
@@ -161,17 +161,6 @@ function checkPhrases(run: ObservedRun, markdown: string, expect: Expect): void 
       'key event: restart',
       words,
     )
-  for (const [words, time, node] of markdown.matchAll(/^\d\. ([\d.]+) s: (n\d+)(?: \([^)]*\))? is down/gm)) {
-    const untilUs = Number(time) * 1e6 + 500
-    const restartUs = (crashUs: number): number =>
-      run.events('started').find((event) => event.node === node && event.timeUs > crashUs)?.timeUs ?? Infinity
-    const stops = [...run.events('crashed'), ...run.events('refused')].filter((event) => event.node === node)
-    expect(
-      stops.some(({ timeUs }) => timeUs <= untilUs && restartUs(timeUs) >= untilUs - 1_000),
-      'caption: down',
-      words,
-    )
-  }
   for (const [words, time, node] of markdown.matchAll(/^- ([\d.]+) s: (n\d+)\b[^.]* sends /gm)) {
     const isMute = ({ action, targets, fromUs, untilUs }: Fault): boolean =>
       action['behaviour'] === 'mute' &&

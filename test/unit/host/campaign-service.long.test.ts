@@ -33,7 +33,7 @@ test('a campaign reports its progress, a failed seed can be saved to the library
   await expect(host.request('campaigns.keep', [[], 1])).rejects.toThrow('is not a cell of this campaign')
   const { content } = await host.api['campaigns.report']('html', 'en')
   expect(content.match(/<circle class="shape[^>]*data-seed/g), 'a dot per run and column').toHaveLength(18)
-  expect(content.match(/class="plotted chart"/g), 'a chart per row').toHaveLength(2)
+  expect(content.match(/data-row="availability"/g), 'a curve per row').toHaveLength(2)
 
   // A replaced campaign is saved, is not run again, and can be deleted and restored.
   const { id: firstId } = (await host.api['campaigns.get']())!

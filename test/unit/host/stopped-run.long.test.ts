@@ -32,7 +32,7 @@ test('a stopped run says so in every view, and its file keeps the whole experime
   // After Ctrl+C, the run keeps its whole experiment, but no repetition gives its fingerprint.
   const interrupted = { ...run, experiment, plannedSeconds: undefined, fingerprint: 'interrupted' }
   for (const text of [markdown, viewsOf(interrupted, 'en').markdown]) {
-    expect(text).toContain('It runs the whole experiment')
+    expect(text).toContain('That runs the whole experiment')
     expect(text).not.toContain('give the same run')
   }
 })

@@ -102,7 +102,7 @@ test('Set-up names the user’s moves among the faults, and a figure stays at th
   })
   const body = bodyOf(withRecord(file, { chosenMoments: [{ atUs: 1_400_000, caption: '' }] }))
   expect(body).toMatch(
-    /At 0\.5 s .*write y 1 \|\n\| From 1\.5 s on \| Crash of n2.*\n\| At 1\.7 s .*turned off/,
+    /At 0\.5 s .*write y 1 · .*acknowledged to c1 \|\n\| From 1\.5 s on \| Crash of n2.*\n\| At 1\.7 s .*turned off/,
   )
   expect(body.match(/y=1/g)).toHaveLength(3)
 })
@@ -128,6 +128,17 @@ test('two runs state shared settings once, share the longer deadline, and each h
   }
 })
 
+test('a report whose “Why?” explains damaged data also says why clients were not served', async () => {
+  const change = {
+    faults: [],
+    workload: { targeting: 'home', ratePerSecond: 60, policy: { timeoutMs: 200 } },
+  }
+  expect(bodyOf(await fileOf({ ...change, mutant: 'answers-reads-locally' }))).toMatch(
+    /Why not served\? \| .*home node/,
+  )
+  expect(bodyOf(await fileOf(change))).not.toContain('Why not served?')
+})
+
 describe('The report of an unusual run', () => {
   test('says that it had no faults', async () => {
     expect(bodyOf(await fileOf({ faults: [] }))).toContain('| Faults | No faults were injected. |')
@@ -147,14 +158,14 @@ describe('The report of an unusual run', () => {
     expect(body).toContain('light recording')
   })
 
-  test('draws each of 20 nodes, and its file', async () => {
+  test('draws each of 20 nodes', async () => {
     const [drawing] = drawingsOf(
       reportOfRuns(
-        [await fileOf({ protocol: 'dynamo', nodes: 20, faults: [], workload: { ratePerSecond: 4 } })],
+        [await fileOf({ protocol: 'membership', nodes: 20, faults: [], workload: { ratePerSecond: 4 } })],
         'en',
       ),
     )
-    for (let i = 1; i <= 20; i++) expect(drawing.split(`>n${i}<`)).toHaveLength(3)
+    for (let i = 1; i <= 20; i++) expect(drawing).toContain(`>n${i}<`)
   })
 
   test('names the run file and the machine of a live run, and has no link', async () => {

@@ -127,7 +127,13 @@ describe('The pictures of a result', () => {
         }
         for (const client of picture.waiting?.clients ?? []) {
           const countOf = (kind: string): number =>
-            past.filter((event) => event.kind === kind && 'client' in event && event.client === client).length
+            past.filter(
+              (event) =>
+                event.timeUs <= picture.eventUs &&
+                event.kind === kind &&
+                'client' in event &&
+                event.client === client,
+            ).length
           expect(countOf('invoked')).toBeGreaterThan(countOf('completed'))
         }
       }

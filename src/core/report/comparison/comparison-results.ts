@@ -123,7 +123,14 @@ function curveBlocks({ samples, headings }: ComparisonResults, language: Languag
     language,
   })
   if (charts === null) return []
-  const columns = charts.runs.flatMap((run, row) => (run === null ? [] : { run, name: headings[row]! }))
+  const columns = charts.runs.flatMap((run, row) =>
+    run === null
+      ? []
+      : {
+          run: { ...run, faults: run.faults.map((fault) => ({ ...fault, state: 'unblamed' as const })) },
+          name: headings[row]!,
+        },
+  )
   const options = { span: charts.options.span, abreast: Math.min(2, columns.length), language }
   return columns.flatMap(({ run }, i): Block[] => {
     if (i % 2 === 1) return []
@@ -135,7 +142,14 @@ function curveBlocks({ samples, headings }: ComparisonResults, language: Languag
           curveColumns(columns.slice(i, i + 2), options),
         ),
       )
-    const text = wording(language)('report.curve.sample', { seed: run.experiment!.seed })
+    const hasRings = columns
+      .slice(i, i + 2)
+      .some((column) => column.run.measures?.curves?.reads?.wrongUs.length)
+    const keys = ['report.curve.sample', ...(hasRings ? ['report.curve.rings'] : [])]
+    const text = joinSentences(
+      keys.map((key) => wording(language)(key, { seed: run.experiment!.seed })),
+      language,
+    )
     return [
       { kind: 'figure', isDrawing: true, html, text: () => [] },
       caption('figure', 2 + i / 2, { text }, language),

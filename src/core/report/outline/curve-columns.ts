@@ -110,7 +110,7 @@ function rowsOf(run: ChartRun, frame: ChartFrame, isNarrow: boolean): Rows {
   const { measures, endUs } = run
   const data = run.result?.data ?? null
   const verdict = verdictOf(run, frame, false)
-  const curve = { isRunning: false, untilUs: endUs, isCompact: true }
+  const curve = { isRunning: false, untilUs: endUs, isCompact: true, hasCaption: true }
   const checked = {
     measures,
     data,

@@ -15,7 +15,12 @@ import type { RunColumn } from './run-column.ts'
 /** The page scales the drawing down, so that wide files fit beside the ring, and three figures on a page. */
 const drawingWidth = 820
 
-export function momentFigures({ pictures, firstFigure, name }: RunColumn, language: Language): Block[] {
+/** `all` has the pictures of the whole report. */
+export function momentFigures(
+  { pictures, firstFigure, name }: RunColumn,
+  all: readonly Picture[],
+  language: Language,
+): Block[] {
   const say = wording(language)
   return pictures.flatMap((picture, i): Block[] => {
     const time = pictureTime(picture, language)
@@ -39,7 +44,7 @@ export function momentFigures({ pictures, firstFigure, name }: RunColumn, langua
       caption(
         'figure',
         firstFigure + i,
-        { title, text: pictureRemarks(picture, pictures.slice(0, i), language) },
+        { title, text: pictureRemarks(picture, all.slice(0, all.indexOf(picture)), language) },
         language,
       ),
     ]

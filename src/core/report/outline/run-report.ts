@@ -49,7 +49,14 @@ export function runReport(
         ...warnings.map((text): Block => ({ kind: 'warning', text })),
         ...resultBlocks(runs, language),
       ],
-      happened: runs.flatMap((run, i) => [...momentFigures(run, language), ...evidence[i]!.shown]),
+      happened: runs.flatMap((run, i) => [
+        ...momentFigures(
+          run,
+          runs.flatMap(({ pictures }) => pictures),
+          language,
+        ),
+        ...evidence[i]!.shown,
+      ]),
       checks: [checkTable(runs, language), ...repetitionBlocks(runs, language)],
       appendix: [
         ...differenceBlocks(runs, language),
@@ -68,7 +75,7 @@ function setupBlock(runs: readonly RunColumn[], language: Language): Block {
   ])
   const isShared = ({ text }: Fact): boolean => facts.every((own) => own.some((fact) => fact.text === text))
   const steps = stepRows(
-    runs.map(({ page }) => recordedSteps(page, language)),
+    runs.map(({ page, document }) => recordedSteps(page, document.history, language)),
     language,
   )
   const cells = runs.map(({ name }, i) => ({

@@ -2,6 +2,7 @@
 import { upperInitial } from '../../comparison/setting-label.ts'
 import { finiteValue, metrics, type MetricName } from '../../measure/metrics.ts'
 import { questions } from '../../narrative/result/result-text.ts'
+import { formatSummaryLine, serviceWhyOf } from '../../narrative/run-summary.ts'
 import { availabilityDuring } from '../../narrative/summary-phases.ts'
 import { formatText } from '../../text/format.ts'
 import type { Language } from '../../text/language.ts'
@@ -73,6 +74,7 @@ function curveBlocks(runs: readonly RunColumn[], language: Language): Block[] {
   }))
   const sentences = [
     'report.curve.caption',
+    ...(runs.some(({ page }) => page.periods.some(({ isBlamed }) => isBlamed)) ? ['report.curve.bolts'] : []),
     ...(runs.some(({ page }) => page.measures.curves?.reads?.wrongUs.length) ? ['report.curve.rings'] : []),
     ...(runs.some(({ pictures }) => pictures.length > 0) ? ['report.curve.markers'] : []),
   ].map((key) => wording(language)(key))
@@ -114,6 +116,7 @@ function figureRows(language: Language): RowSource[] {
         return say('report.figure.requests', { onTime, slow, unanswered })
       },
     ],
+    [say('report.row.unserved'), (run) => serviceCause(run, language)],
     [
       say('report.row.during'),
       ({ page }) => {
@@ -135,6 +138,13 @@ function figureRows(language: Language): RowSource[] {
       },
     ],
   ]
+}
+
+/** Empty if the three answers give it. */
+function serviceCause({ document, page: { events, result } }: RunColumn, language: Language): string {
+  const why = serviceWhyOf({ ...document, narratedEvents: events, endUs: document.durationUs }, result)
+  const [own, answered] = [why ?? result.why, result.why].map(({ lead }) => formatSummaryLine(lead, language))
+  return own === answered ? '' : own!
 }
 
 /** Null unless the run has one fault, and its clients kept asking: time without requests would count as served. */

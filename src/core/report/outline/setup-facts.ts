@@ -96,7 +96,7 @@ function clusterFacts(experiment: Experiment, info: ProtocolInfo | null, languag
     alike.length > 1
       ? formatFaultLabel(faultTitle(alike.map(plannedFault)), language)
       : fault.kind === 'delay' && fault.links === 'all'
-        ? say('report.linkDelay', {
+        ? say('report.fact.delay', {
             ms: fault.jitterMs ? `${fault.meanMs} ± ${fault.jitterMs}` : fault.meanMs,
           })
         : plannedFaultText(fault, info, language)

@@ -1,5 +1,6 @@
 /** The faults and the user's moves, as the timed steps of Set-up. */
 import { group } from 'd3-array'
+import { jsonDifference } from '../../base/json-difference.ts'
 import type { Experiment } from '../../experiment/experiment.ts'
 import { findFaultKind } from '../../fault/kinds/index.ts'
 import { unreachedFaults } from '../../fault/unreached-faults.ts'
@@ -11,9 +12,11 @@ import { formatFaultLabel, plannedFaultLabel } from '../../narrative/fault-name.
 import { faultSettingTexts } from '../../narrative/fault-settings-text.ts'
 import { interventionResult, interventionTexts } from '../../narrative/intervention-text.ts'
 import { refusalTexts } from '../../narrative/refusal-text.ts'
+import { describeOutcome } from '../../narrative/summary-violations.ts'
 import type { ProtocolInfo } from '../../protocol/contract.ts'
 import { formatText } from '../../text/format.ts'
 import type { Language } from '../../text/language.ts'
+import type { HistoryOperation } from '../../trace/history.ts'
 import type { ResultPage } from '../result/result-page.ts'
 import type { NamedRow } from '../sections.ts'
 import { wording } from './outline.ts'
@@ -72,7 +75,11 @@ export function stepRows(runs: readonly (readonly Step[])[], language: Language)
 }
 
 /** What was done in a run, and the scheduled faults that it never reached. */
-export function recordedSteps(page: ResultPage, language: Language): Step[] {
+export function recordedSteps(
+  page: ResultPage,
+  history: readonly HistoryOperation[],
+  language: Language,
+): Step[] {
   const { experiment, measures, periods, protocol = null } = page
   const say = wording(language)
   const faults = periods
@@ -83,7 +90,7 @@ export function recordedSteps(page: ResultPage, language: Language): Step[] {
         ...(report.refusals === undefined
           ? []
           : refusalTexts(report).map((text) => formatText(text, language))),
-        ...(report.inert === true && report.refusals === undefined ? [say('report.step.inert')] : []),
+        ...(report.inert === true && report.refusals === undefined ? [say('fault.effect.inert')] : []),
       ]
       return {
         fromUs,
@@ -101,7 +108,23 @@ export function recordedSteps(page: ResultPage, language: Language): Step[] {
     (move) => isOwnRequest(move) || measures.interventions === undefined,
   )
   const moves = [...(measures.interventions ?? []), ...unmeasured.map(asPlanned)]
-  return [...faults, ...unreached, ...moves.map((move) => moveStep(move, experiment, language))]
+  const answered = new Set<HistoryOperation>()
+  const withAnswer = (move: Move): Step => {
+    const step = moveStep(move, experiment, language)
+    const { action, atUs } = move
+    if (action.kind !== 'ask' || action.byUser !== true) return step
+    const sent = history.find(
+      (item) =>
+        item.client === action.client &&
+        item.callUs >= atUs &&
+        !answered.has(item) &&
+        jsonDifference(item.operation, action.operation) === null,
+    )
+    if (sent === undefined) return step
+    answered.add(sent)
+    return { ...step, text: remarked(step.text, [formatText(describeOutcome(sent), language)]) }
+  }
+  return [...faults, ...unreached, ...moves.map(withAnswer)]
 }
 
 /** The schedule of an experiment. `info` names the roles of its targets. */

@@ -11,6 +11,8 @@ export interface CurveOptions {
   /** The time up to which the curve is known. */
   readonly untilUs: number
   readonly isRunning: boolean
+  /** A caption explains the curve and its marks, so no words need to cover it. */
+  readonly hasCaption?: boolean
   /** Whether the legend is small. By default it is large if the row has room for that. */
   readonly isCompact: boolean | undefined
 }

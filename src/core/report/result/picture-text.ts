@@ -51,6 +51,7 @@ function legendOf({ disks }: Picture, language: Language): string[] {
       : []
   })
   return [
+    ...(disks.isState ? [] : [textFor('picture.legend.parts')]),
     ...marks,
     ...(cells.some(({ isUnmatched }) => isUnmatched) ? [textFor('picture.legend.unmatched')] : []),
     ...(cells.some(({ isOwn }) => isOwn) ? [textFor('picture.legend.own')] : []),

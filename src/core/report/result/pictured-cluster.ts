@@ -25,9 +25,10 @@ export interface PicturedRun {
 /** The states of the running nodes at one time, as far as they are known. */
 export type NodeViews = ReadonlyMap<NodeId, NodeView>
 
-export interface PicturedCluster extends Pick<ClusterScene, 'nodes' | 'grouping' | 'formation'> {
-  /** The clients whose pending request will be slow or unanswered, and the longest wait so far. */
-  readonly waiting: { readonly clients: readonly ClientId[]; readonly forUs: number } | null
+/** The clients whose pending request will be slow or unanswered, and the longest wait so far. */
+export interface Waiting {
+  readonly clients: readonly ClientId[]
+  readonly forUs: number
 }
 
 const stateColumnsMax = 5
@@ -36,7 +37,7 @@ export function picturedCluster(
   { experiment, measures, events }: PicturedRun,
   { atUs, seq = Infinity }: RunMoment,
   views: NodeViews,
-): PicturedCluster {
+): Pick<ClusterScene, 'nodes' | 'grouping' | 'formation'> {
   const ids = nodeIdsOf(experiment)
   const protocol = findProtocolInfo(experiment)
   const states = nodeStates(
@@ -68,7 +69,7 @@ export function picturedCluster(
     stopped: nodes.filter(({ state }) => state === 'down' || state === 'paused').map(({ node }) => node),
     changes: memberChangesAt(measures, atUs),
   })
-  return { nodes, grouping, formation: formationOf(protocol, experiment), waiting: waitingAt(measures, atUs) }
+  return { nodes, grouping, formation: formationOf(protocol, experiment) }
 }
 
 /** Without a view, a node has the role that it noted last. */
@@ -119,7 +120,7 @@ export function stateTable(views: NodeViews): (SceneDisks & Pick<DiskTable, 'leg
   return columns.length === 0 ? null : { columns, files, legend: {}, isLive: false, isState: true }
 }
 
-function waitingAt({ series }: Measures, atUs: number): PicturedCluster['waiting'] {
+export function waitingAt({ series }: Measures, atUs: number): Waiting | null {
   const pending = (series.requests.misses ?? []).filter(
     ({ fromUs, untilUs }) => fromUs < atUs && atUs < untilUs,
   )

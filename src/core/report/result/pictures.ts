@@ -12,14 +12,17 @@ import {
   picturedCluster,
   stateTable,
   type NodeViews,
-  type PicturedCluster,
+  waitingAt,
+  type Waiting,
   type PicturedRun,
 } from './pictured-cluster.ts'
 
 /** The cluster just after a key event, or at a moment that the author chose. Its title is its caption. */
-export interface Picture extends ClusterScene, PicturedCluster, RunMoment {
+export interface Picture extends ClusterScene, RunMoment {
   /** The time of the event, as the list of key events has it. A live crash and a write show only a little later. */
   readonly eventUs: number
+  /** At `eventUs`, which is the time that the caption states. */
+  readonly waiting: Waiting | null
   readonly disks: (SceneDisks & Pick<DiskTable, 'legend'>) | null
   /** What is wrong with the answer that a client got in this event. */
   readonly anomaly: CatalogueText | null
@@ -94,13 +97,21 @@ export function chosenPictures(
 function pictured(run: PicturedRun, shots: readonly Shot[]): Picture[] {
   const isLive = driverCapabilities[run.experiment.driver].hasNodeThreads
   return shots.map(({ state: { moment, views, disks, reconciled }, ...words }, i) => {
-    const shown = { ...words, ...moment, ...picturedCluster(run, moment, views) }
+    const shown = {
+      ...words,
+      ...moment,
+      ...picturedCluster(run, moment, views),
+      waiting: waitingAt(run.measures, words.eventUs),
+    }
     const before = disputed(shots[i - 1]?.state.disks)
     const isSettled = reconciled?.columns.some(({ subject }) => subject === before) === true
     const table = isSettled ? reconciled : disks
     if (table === undefined || table.columns.length === 0) return { ...shown, disks: stateTable(views) }
     const { columns, files, legend } = table
-    const framed = isSettled ? before : (disputed(table) ?? firstMissing(table))
+    // Beside a wrong answer, ordinary lag would be taken for its cause.
+    const framed = isSettled
+      ? before
+      : (disputed(table) ?? (words.anomaly === null ? firstMissing(table) : undefined))
     return { ...shown, disks: { columns, files, legend, isLive, ...(framed !== undefined && { framed }) } }
   })
 }
@@ -155,7 +166,13 @@ function byDisruption(candidates: readonly Candidate[], { measures }: PicturedRu
   const ofNodes = candidates.filter(({ nodes }) => nodes.length > 0)
   if (impact === null) {
     const firstFaultUs = measures.faults.find(({ fromUs }) => fromUs > 0)?.fromUs ?? 0
-    return [...ofNodes, ...candidates].filter(({ atUs }) => atUs >= firstFaultUs).concat(candidates)
+    const later = ofNodes.filter(({ atUs }) => atUs >= firstFaultUs)
+    return [
+      ...later.slice(0, 2),
+      ...later.toReversed(),
+      ...candidates.filter(({ atUs }) => atUs >= firstFaultUs),
+      ...candidates,
+    ]
   }
   // The first request that waits can be sent a little before the fault.
   const startsUs = measures.faults.map(({ fromUs }) => fromUs)

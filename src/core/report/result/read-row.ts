@@ -49,7 +49,13 @@ export function readRow(
       violation !== null &&
       violation.atUs >= frame.span.fromUs &&
       (showsEnd || violation.atUs <= frame.span.untilUs)
-    const main = isShown ? drawViolation(violation, frame, y) : null
+    const main = isShown
+      ? drawViolation(
+          options.hasCaption && ringXs.length > 0 ? { ...violation, text: '' } : violation,
+          frame,
+          y,
+        )
+      : null
     const others = violationMarks(run, frame, { top: 0, height: 0 }).map((mark) => {
       const x = Math.min(frame.x(mark.atUs) - 7, frame.right - 14)
       if (isShown && Math.abs(frame.x(mark.atUs) - frame.x(violation.atUs)) < 14) return null
@@ -92,6 +98,7 @@ export function readRow(
         reads && [
           showsEnd &&
             reads.wrongFinal > 0 &&
+            !(options.hasCaption && ringXs.length > 0) &&
             plot.caption(
               'toned strong tone-bad',
               frame.text('chart.reads.final', { count: reads.wrongFinal }),
@@ -101,7 +108,7 @@ export function readRow(
             frame.text(curve.length === 0 && reads.count > 0 ? 'chart.reads.onlyFinal' : 'chart.reads.none'),
           ),
           curve.length > 0 &&
-            frame.left > 0 &&
+            !options.hasCaption &&
             plot.caption('soft', frame.text(`chart.reads.${reads.kind}.about`), shown),
         ],
         marked.content,
