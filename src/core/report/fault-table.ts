@@ -80,7 +80,10 @@ export function faultRowsOf(
 }
 
 /** Says why a fault lasted noticeably beyond its healing. */
-function slowRestart({ faults, untilUs }: FaultPeriod, measured: readonly FaultReport[]): CatalogueText[] {
+export function slowRestart(
+  { faults, untilUs }: FaultPeriod,
+  measured: readonly FaultReport[],
+): CatalogueText[] {
   const healedUs = measured.find(({ fault }) => fault === faults[0].fault)?.untilUs ?? null
   if (healedUs === null || untilUs === null || untilUs - healedUs <= shortestOutageUs) return []
   return [

@@ -33,7 +33,7 @@ section { margin: 24px 0 0; } figure.steps { break-inside: auto; } .steps svg { 
 .columns { table-layout: fixed; } .columns tr > :first-child { width: ${namesWidth}px; padding-right: 6px; font-weight: 400; } .columns :is(th, td) { white-space: normal; } .columns td:last-child { padding-right: 0; } .columns td + td, .columns th + th { padding-left: 7px; }
 .columns thead tr > * { border-color: var(--text); color: var(--text); } .columns b { display: block; font-weight: 600; } .columns b.toned { font-size: 13px; }
 .link { display: grid; grid-template-columns: 64px minmax(0, 1fr); color: var(--text-soft); break-inside: avoid; } .link code { font: 8.4px/10.5px var(--mono-family); font-variant-ligatures: none; word-break: break-all; user-select: all; }
-figure.moment { margin: 6px 0 0; padding: 3px 4px; border: 1px solid var(--line); border-radius: 6px; }
+.moment svg { max-height: 900px; } figure.moment { margin: 6px 0 0; padding: 3px 4px; border: 1px solid var(--line); border-radius: 6px; }
 footer { margin-top: 20px; padding-top: 8px; border-top: 1px solid var(--line); color: var(--text-soft); font-size: 11px; }
 .story { padding: 0; list-style: none; } .story li { display: grid; grid-template-columns: 76px 1fr; padding: 1px 0; }
 table { width: 100%; border-collapse: collapse; font-variant-numeric: tabular-nums; } th { color: var(--text-soft); font-weight: 600; text-align: left; } td, th { padding: 4px 12px 4px 0; border-bottom: 1px solid var(--line); vertical-align: top; }
@@ -48,7 +48,7 @@ svg text { fill: var(--text); font-size: 11px; } svg .tick { fill: var(--text-so
 .bar { fill: var(--raised); stroke: var(--text); } .bar.info { stroke-dasharray: 4 3; } .bar.fail { stroke: var(--line-strong); }
 .step { fill: var(--text); } .step .arrow { stroke: var(--text); } .idle { stroke-dasharray: 3 3; } .step.marked, .step.marked text { fill: var(--violation); font-weight: 600; } .step.marked .arrow { stroke: var(--violation); } .step .value { paint-order: stroke; stroke: var(--ground); stroke-width: 3px; } .step.marked .value { stroke: var(--raised); }
 ${resultStyle}
-.three-answers { --lead-size: 15px !important; min-height: 0; margin-bottom: 4px; } .three-answers h2, .three-answers .answer-detail { font-size: 12px; line-height: 17px; } .three-answers .answer-lead { margin: 2px 0; letter-spacing: 0; text-wrap: wrap; } figure:has(> .chart) { margin: 6px 0 0; padding-top: 2px; }
+.three-answers { --lead-size: 14px !important; min-height: 0; margin-bottom: 4px; } .three-answers h2, .three-answers .answer-detail { font-size: 12px; line-height: 17px; } .three-answers .answer-lead { margin: 2px 0; letter-spacing: 0; } figure:has(> .chart) { margin: 6px 0 0; padding-top: 2px; }
 figure.picture { gap: 4px; margin: 5px 0; padding: 5px 10px 6px; font-size: 11px; } figure .face-small { padding-block: 3px; }
 @page { size: A4; margin: 12mm 12mm 14mm; }
 @media print {

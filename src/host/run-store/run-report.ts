@@ -85,7 +85,7 @@ export function documentFor(
   turningPoint?: ReportDocument['decided'],
 ): ReportDocument {
   return format === 'html' || format === 'md'
-    ? illustratedDocument(file, pictureCounts([file])[0]!)
+    ? illustratedDocument(file, pictureCountOf([file]))
     : documentOf(file, turningPoint)
 }
 
@@ -98,8 +98,8 @@ export function reportOfRuns(
   const [first = 0, second] = files.map(({ record }) => record.measures.deadlineMs)
   const { deadlineMs = Math.max(first, second ?? 0), words } = options
   const note = second === undefined ? null : sharedDeadlineNote(deadlineMs, [first, second])
-  const documents = files.map((file, i) =>
-    illustratedDocument(withDeadline(file, deadlineMs), pictureCounts(files)[i]!),
+  const documents = files.map((file) =>
+    illustratedDocument(withDeadline(file, deadlineMs), pictureCountOf(files)),
   )
   return runReport(documents, language, {
     words,
@@ -108,10 +108,9 @@ export function reportOfRuns(
 }
 
 /** The number of each run's key events that are drawn, so that all fit on one page. */
-function pictureCounts(files: readonly RunFile[]): number[] {
-  const nodes = Math.max(...files.map(({ record }) => record.experiment.nodes))
-  if (files.length > 1) return [nodes <= 5 ? 2 : 1, 1]
-  return [nodes <= 7 ? 3 : nodes <= 9 ? 2 : 1]
+function pictureCountOf(files: readonly RunFile[]): number {
+  const { nodes } = files[0]!.record.experiment
+  return files.length > 1 || nodes > 9 ? 1 : nodes > 7 ? 2 : 3
 }
 
 function illustratedDocument(file: RunFile, pictureCount: number): ReportDocument {

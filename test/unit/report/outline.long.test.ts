@@ -102,7 +102,7 @@ test('Set-up names the user’s moves among the faults, and a figure stays at th
   })
   const body = bodyOf(withRecord(file, { chosenMoments: [{ atUs: 1_400_000, caption: '' }] }))
   expect(body).toMatch(
-    /At 0\.5 s .*write y 1 · .*acknowledged to c1 \|\n\| From 1\.5 s on \| Crash of n2.*\n\| At 1\.7 s .*turned off/,
+    /At 0\.5 s .*write y 1 · .*acknowledged to c1\. \|\n\| From 1\.5 s on \| Crash of n2.*\n\| At 1\.7 s .*turned off/,
   )
   expect(body.match(/y=1/g)).toHaveLength(3)
 })
@@ -120,7 +120,7 @@ test('two runs state shared settings once, share the longer deadline, and each h
     'A · Heartbeat interval: 50 ms',
     'B · Heartbeat interval: 30 ms',
   ])
-  expect(bodyOf(...files).match(/(?<=\*\*Figure )\d/g)).toEqual(['1', '2', '3', '4'])
+  expect(bodyOf(...files).match(/(?<=\*\*Figure )\d/g)).toEqual(['1', '2', '3'])
   const links = blocksOf(report).filter((block) => block.kind === 'link')
   for (const [i, { record }] of files.entries()) {
     const again = await runExperiment(parseExperiment(linkedText(links[i]!.lines.join('\n'))!), quick)
@@ -130,8 +130,8 @@ test('two runs state shared settings once, share the longer deadline, and each h
 
 test('a report whose “Why?” explains damaged data also says why clients were not served', async () => {
   const change = {
-    faults: [],
-    workload: { targeting: 'home', ratePerSecond: 60, policy: { timeoutMs: 200 } },
+    faults: [{ kind: 'delay', links: 'all', meanMs: 20, jitterMs: 5, atMs: 0, untilMs: null }],
+    workload: { targeting: 'home', ratePerSecond: 60, policy: { timeoutMs: 200, giveUpMs: 200 } },
   }
   expect(bodyOf(await fileOf({ ...change, mutant: 'answers-reads-locally' }))).toMatch(
     /Why not served\? \| .*home node/,

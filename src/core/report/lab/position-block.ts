@@ -33,8 +33,8 @@ export function positionBlock(
         ]),
       ),
     }))
-  const tableRow = ({ names, title: role, lines, rows }: DrawnFace): string[] => [
-    names.join(' '),
+  const tableRow = ({ node, title: role, lines, rows }: DrawnFace): string[] => [
+    node,
     [role ?? [], lines]
       .flat()
       .map((text) => parts.format(text))

@@ -140,11 +140,12 @@ function figureRows(language: Language): RowSource[] {
   ]
 }
 
-/** Empty if the three answers give it. */
+/** Empty if the three answers give it, or if it would only quote a node. */
 function serviceCause({ document, page: { events, result } }: RunColumn, language: Language): string {
   const why = serviceWhyOf({ ...document, narratedEvents: events, endUs: document.durationUs }, result)
-  const [own, answered] = [why ?? result.why, result.why].map(({ lead }) => formatSummaryLine(lead, language))
-  return own === answered ? '' : own!
+  if (why === null || why.rule === 'quotation') return ''
+  const text = formatSummaryLine(why.lead, language)
+  return text === formatSummaryLine(result.why.lead, language) ? '' : text
 }
 
 /** Null unless the run has one fault, and its clients kept asking: time without requests would count as served. */

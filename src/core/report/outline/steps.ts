@@ -17,6 +17,7 @@ import type { ProtocolInfo } from '../../protocol/contract.ts'
 import { formatText } from '../../text/format.ts'
 import type { Language } from '../../text/language.ts'
 import type { HistoryOperation } from '../../trace/history.ts'
+import { slowRestart } from '../fault-table.ts'
 import type { ResultPage } from '../result/result-page.ts'
 import type { NamedRow } from '../sections.ts'
 import { wording } from './outline.ts'
@@ -84,17 +85,26 @@ export function recordedSteps(
   const say = wording(language)
   const faults = periods
     .filter(({ isBackground }) => !isBackground)
-    .map(({ faults: [report], title, fromUs, untilUs, isBlamed }): Step => {
+    .map((period): Step => {
+      const {
+        faults: [report],
+        title,
+        fromUs,
+        untilUs,
+        isBlamed,
+      } = period
+      const hasEnded = (untilUs ?? Infinity) < page.endUs
       const remarks = [
         ...('action' in report ? remarksOn(report.action, language) : []),
         ...(report.refusals === undefined
           ? []
           : refusalTexts(report).map((text) => formatText(text, language))),
+        ...(hasEnded ? slowRestart(period, measures.faults) : []).map((text) => formatText(text, language)),
         ...(report.inert === true && report.refusals === undefined ? [say('fault.effect.inert')] : []),
       ]
       return {
         fromUs,
-        untilUs: (untilUs ?? Infinity) < page.endUs ? untilUs : null,
+        untilUs: hasEnded ? untilUs : null,
         text: remarked(formatFaultLabel(title, language), remarks),
         isDecisive: isBlamed,
       }

@@ -6,8 +6,7 @@ import type { Language } from '../../text/language.ts'
 import { element, type Content, type Markup } from './markup.ts'
 
 export interface DrawnFace {
-  /** The node, or the nodes that look the same. */
-  readonly names: readonly string[]
+  readonly node: string
   /** Its shape or state, as class names. */
   readonly look: string
   readonly title: CatalogueText | null
@@ -15,25 +14,21 @@ export interface DrawnFace {
   readonly rows: readonly FaceRow[]
 }
 
-/** More nodes or clients than this are counted. */
-const namedMax = 5
-
 /** A node with its whole face. A crashed one has none, unless its disk is shown. */
 export function drawnFace(node: string, face: NodeFace | null, isUp: boolean): DrawnFace {
-  if (face === null)
-    return { names: [node], look: 'down', title: textFor('topology.crashed'), lines: [], rows: [] }
+  if (face === null) return { node, look: 'down', title: textFor('topology.crashed'), lines: [], rows: [] }
   const { title, shape, subtitle, detail = subtitle, rows } = face
   const head = isUp ? { look: shape, title } : { look: 'down', title: textFor('board.crashed') }
-  return { names: [node], ...head, lines: detail === null ? [] : [detail], rows }
+  return { node, ...head, lines: detail === null ? [] : [detail], rows }
 }
 
 export function faceMarkup(face: DrawnFace, size: 'large' | 'small', language: Language): Markup {
-  const { names, look, title, lines, rows } = face
+  const { node, look, title, lines, rows } = face
   const format = (text: CatalogueText): string => formatText(text, language)
   return element(
     'div',
     { class: `face face-${size} ${look}` },
-    element('span', { class: 'face-id', title: names.join(' ') }, namesOf(names)),
+    element('span', { class: 'face-id' }, node),
     element(
       'div',
       { class: 'face-head' },
@@ -59,10 +54,6 @@ export function rowText(row: FaceRow, language: Language): string {
   return row.chips
     .map((chip) => chipText(chip, language) + (chip.mark === null ? '' : marks[chip.mark]))
     .join(formatText(textFor('text.listSeparator'), language))
-}
-
-function namesOf(ids: readonly string[]): string {
-  return ids.length <= namedMax ? ids.join(' ') : `${ids.slice(0, 2).join(' ')} +${ids.length - 2}`
 }
 
 function valueMarkup(row: FaceRow, language: Language): Content {

@@ -32,6 +32,9 @@ export interface Waiting {
 }
 
 const stateColumnsMax = 5
+const stateRowsMax = 9
+/** A shorter wait is not yet worth a remark. */
+const waitUsMin = 100_000
 
 export function picturedCluster(
   { experiment, measures, events }: PicturedRun,
@@ -89,7 +92,7 @@ function sceneNode(node: NodeId, span: NodeStateSpan | undefined, view: NodeView
   }
 }
 
-/** The first things that the nodes' faces list, in the place of their files. Null if they list nothing. */
+/** The first things that the nodes' faces list, in the place of their files. Null if they list nothing, or are too many. */
 export function stateTable(views: NodeViews): (SceneDisks & Pick<DiskTable, 'legend'>) | null {
   const nameOf = ({ label }: FaceItem): string => JSON.stringify(label)
   const nodes = [...views]
@@ -117,14 +120,16 @@ export function stateTable(views: NodeViews): (SceneDisks & Pick<DiskTable, 'leg
     endsAt: null,
     cells: columns.map(({ subject }) => items.filter((item) => nameOf(item) === subject).map(cellOf)),
   }))
-  return columns.length === 0 ? null : { columns, files, legend: {}, isLive: false, isState: true }
+  return columns.length === 0 || views.size > stateRowsMax
+    ? null
+    : { columns, files, legend: {}, isLive: false, isState: true }
 }
 
 export function waitingAt({ series }: Measures, atUs: number): Waiting | null {
   const pending = (series.requests.misses ?? []).filter(
     ({ fromUs, untilUs }) => fromUs < atUs && atUs < untilUs,
   )
-  if (pending.length === 0) return null
+  if (!pending.some(({ fromUs }) => atUs - fromUs >= waitUsMin)) return null
   const clients = [...new Set(pending.map(({ client }) => client))]
   return {
     clients: clients.sort((a, b) => a.length - b.length || (a < b ? -1 : 1)),

@@ -58,6 +58,8 @@ export function picturesOf(
   const looks = new Map<Candidate, string>()
   for (const candidate of ranked) {
     if (looks.size === count) break
+    // At the start, the nodes and their files are still blank.
+    if (candidate.atUs === 0 && candidate.tag === null && moments.some(({ atUs }) => atUs > 0)) continue
     const { moment, views, disks } = candidate.state
     const { nodes, grouping } = picturedCluster(run, moment, views)
     const look = JSON.stringify([
