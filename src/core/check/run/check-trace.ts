@@ -64,7 +64,7 @@ export function checkTrace(
     if (!applicable.includes(check))
       return unknownVerdict(check, undecided('unsupported', 'check.not-fitting', { name: check }))
     if (isUnfinished && needsWholeRun(check, setup))
-      return unknownVerdict(check, undecided('no-evidence', 'check.no-last-reads'))
+      return unknownVerdict(check, undecided('no-evidence', 'check.pending'))
     const input = {
       setup,
       trace: events,
