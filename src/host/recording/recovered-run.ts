@@ -6,6 +6,7 @@ import { RunChecker } from '../../core/experiment/run-checker.ts'
 import { interruptedFingerprint } from '../../core/report/document.ts'
 import { prefixLengthOf } from './recorded-run.ts'
 import { RunFileWriter } from './run-file.ts'
+import { textFor } from '../../core/text/catalogue-text.ts'
 
 /** The process ended unexpectedly, or the user pressed Ctrl+C. */
 export type Interruption = 'exit' | 'user'
@@ -60,9 +61,20 @@ export function recoverRun(
       fingerprint: interruptedFingerprint,
       durationUs: checker.lastEventUs,
     }
-    file.end({ ...file.head, ...end, ...checker.assessment() }, path)
+    file.end({ ...file.head, ...end, ...interruptedAssessment(checker) }, path)
     return true
   } finally {
     file.close()
   }
+}
+
+/** The run never had its final reads, so a violation that takes its latest reads for them is undecided. */
+function interruptedAssessment(checker: RunChecker): ReturnType<RunChecker['assessment']> {
+  const whole = checker.assessment()
+  if (!whole.verdicts.some(({ answer }) => answer === 'illegal')) return whole
+  const soFar = checker.assessment({ isUnfinished: true })
+  const verdicts = soFar.verdicts.map(({ isPending, ...verdict }) =>
+    isPending ? { ...verdict, sentence: textFor('check.interrupted') } : verdict,
+  )
+  return { ...soFar, verdicts }
 }
