@@ -34,6 +34,7 @@ async function openAt(atUs: number | undefined, ready: Promise<unknown> = Promis
       'runs.open': async () => runDetail(),
       'runs.window': async () => ({ before: { nodes: [], faults: [] }, events: [], of: 0 }),
       'runs.branch': () => ready.then(() => ({ ...summary(), session })),
+      'runs.messages': async () => ({ sample: [{ ...accept, endUs: null, fate: null }], of: 1 }),
       'session.inject': async () => 'f1',
       'session.act': async () => undefined,
       'session.resume': async () => undefined,
@@ -74,6 +75,17 @@ test.for([
     ['runs.branch', 'run-1', atUs, {}, {}],
     ['session.act', { kind: 'handle', message: 7, how: { kind: 'drop' } }],
   ])
+})
+
+test('a message that was dropped as it left takes another move once the drop is undone', async () => {
+  const commands = await openAt(accept.sentUs)
+  useSelection().selectMessage({ ...accept, endUs: accept.sentUs, fate: 'hand' })
+  const { canAct, apply } = inSetup(useMessageInterventions)
+  expect(canAct.value).toBe(false)
+  useWorkbench().seek(accept.sentUs, accept.seq)
+  await flushPromises()
+  await apply({ kind: 'hold' })
+  expect(commands()[0]).toEqual(['runs.branch', 'run-1', accept.sentUs, {}, { seq: accept.seq }])
 })
 
 test('the run stays on the screen while its cluster is restored, takes no second move, and remains after a failure', async () => {

@@ -376,12 +376,29 @@ describe('The two curves', () => {
       expect(texts.filter((item) => /\d\.\d s/.test(item))).toEqual([text])
     })
 
-    test('do not call a part of an outage the outage, if nobody asks during the rest', () => {
-      const outage = { fromUs: 2e6, untilUs: 7e6 }
-      const curves = { served: [step(0, 1), step(2, 0), step(5, null)], upToDate: null }
-      const text = textOf({ downtimes: [outage], impact: { ...outage, kind: 'outage' }, quorum: [], curves })
-      expect(text).toContain('nobody on time for 3.0 s')
+    test.each([
+      [7e6, / of the run/],
+      [5e4, / from /],
+    ])('say from when they count if a fault ends at %i µs', (untilUs, text) => {
+      expect(
+        textOf({ availability: 0.5, startupMs: 60, faults: [{ kind: 'crash', fromUs: 1e4, untilUs }] }),
+      ).toMatch(text)
     })
+
+    test.each([{ untilUs: 7e6 }, { untilUs: 5e6, isOpen: true }])(
+      'do not call a part of the outage %j the outage, if nobody asks during the rest',
+      (end) => {
+        const outage = { fromUs: 2e6, ...end }
+        const curves = { served: [step(0, 1), step(2, 0), step(5, null)], upToDate: null }
+        const text = textOf({
+          downtimes: [outage],
+          impact: { ...outage, kind: 'outage' },
+          quorum: [],
+          curves,
+        })
+        expect(text).toContain('nobody on time for 3.0 s')
+      },
+    )
   })
 
   test.each([

@@ -125,7 +125,9 @@ function figureOf(run: ChartRun, frame: ChartFrame, { isRunning, untilUs }: Curv
   const share = shownAvailability(measures)
   if (share === null) return null
   const startUs = measures.startupMs === null ? served[0]!.fromUs : 1000 * measures.startupMs
-  const isPartial = isRunning ? hasFaultInStartup(run) : startUs > visibleShareMin * untilUs
+  // A fault that ends during start-up leaves no trace in the figure.
+  const hidesFault = measures.faults.some((fault) => (fault.untilUs ?? Infinity) <= startUs)
+  const isPartial = isRunning ? hasFaultInStartup(run) : startUs > visibleShareMin * untilUs || hidesFault
   const of = isPartial ? 'from' : isRunning ? 'soFar' : 'run'
   return [
     frame.text('report.percent', { value: percent(share) }),
@@ -231,7 +233,9 @@ function notes(
     const parts = overlapping(named, zero).map((outage) => common(zero, outage))
     const whole = parts.find((part) => lengthUs(zero) - lengthUs(part) < labelPrecisionUs)
     const isPartial = overlapping(named, zero).some((outage) =>
-      gaps.some((gap) => lengthUs(common(gap, outage)) >= labelPrecisionUs),
+      gaps.some(
+        (gap) => lengthUs(common(gap, outage.isOpen ? { ...outage, untilUs } : outage)) >= labelPrecisionUs,
+      ),
     )
     return parts.length === 0 ? [] : { ...(whole ?? zero), isOutage: whole !== undefined && !isPartial }
   })

@@ -12,6 +12,7 @@ import { useInFlight } from '../run/in-flight.ts'
 import { useMoves } from './use-moves.ts'
 import { useInjectionDisabledReason } from './use-injection-disabled-reason.ts'
 import { useContinue } from './use-continue.ts'
+import { useQuery } from '../host/use-query.ts'
 
 interface SelectedMessage {
   /** The message, with its latest known status. */
@@ -36,9 +37,28 @@ export interface MessageInterventionControls extends SelectedMessage {
 export function useSelectedMessage(): SelectedMessage {
   const workbench = useWorkbench()
   const selection = useSelection()
+  // After Undo, the message's recorded end may be the work of the undone move.
+  const { data: beforeMove } = useQuery('runs.messages', () => {
+    const { runId, split } = workbench
+    if (selection.message === null || split?.seq === undefined) return null
+    return [
+      runId!,
+      {
+        fromUs: split.atUs,
+        untilUs: split.atUs,
+        afterSeq: split.seq,
+        node: null,
+        countMax: 1_000,
+        words: true,
+      },
+    ]
+  })
   const mark = computed(() => {
     const { message: selected } = selection
-    return workbench.receivedMessages.findLast(({ id }) => id === selected?.id) ?? selected
+    const isSelected = ({ id }: MessageMark): boolean => id === selected?.id
+    return (
+      beforeMove.value?.sample.find(isSelected) ?? workbench.receivedMessages.findLast(isSelected) ?? selected
+    )
   })
   const isInFlight = computed(() => {
     if (mark.value === null) return false
