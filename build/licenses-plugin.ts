@@ -44,6 +44,7 @@ export function licensesPlugin(root: string): Plugin {
           sections.push(section('Emscripten runtime (MIT)', readFileSync(licensePath('emscripten'), 'utf8')))
         if (Object.values(bundle).some((file) => file.type === 'asset' && file.names.includes(compilerAsset)))
           sections.push(typeScriptSection(root))
+        if (packages.some(({ name }) => name === 'docx')) sections.push(docxSection(root))
         const title = '# Third-party notices\n\nThis folder contains code from the following packages.\n'
         this.emitFile({ type: 'asset', fileName: 'licenses.md', source: [title, ...sections].join('\n') })
       },
@@ -59,6 +60,14 @@ function typeScriptSection(root: string): string {
     `typescript ${version} (${license})`,
     `${read('LICENSE.txt')}\n${read('ThirdPartyNoticeText.txt')}`,
   )
+}
+
+/** The bundle of `docx` has copies of two packages and of Node's events and streams, which its licence file omits. */
+function docxSection(root: string): string {
+  const read = (path: string): string => readFileSync(join(root, 'node_modules', path), 'utf8')
+  const adapted = /@license MIT\n([\s\S]*?)\*\//.exec(read('docx/dist/index.mjs'))![1]!.replace(/^\* ?/gm, '')
+  const notices = [read('fflate/LICENSE'), read('docx/node_modules/nanoid/LICENSE'), adapted]
+  return section('fflate, nanoid, events and stream-browserify, inside docx (MIT)', notices.join('\n\n'))
 }
 
 function section(heading: string, notice: string): string {

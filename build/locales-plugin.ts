@@ -14,6 +14,7 @@ const laterBundles: { readonly [name: string]: readonly string[] } = {
   'lab-steps': ['labStep', 'labReport'],
   nodes: ['says', 'heading', 'reason', 'rule', 'choice', 'fact', 'meaning', 'lie', 'ring', 'timeline'],
   'on-disk': ['onDisk'],
+  'report-dialog': ['reportDialog'],
   requests: ['request'],
   'theory-pages': ['theoryPage'],
 }

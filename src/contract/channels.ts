@@ -27,7 +27,8 @@ import type { Verdict } from '../core/model/verdict.ts'
 import type { RunNarrative } from '../core/narrative/run-summary.ts'
 import type { Sequence } from '../core/narrative/sequence/sequence.ts'
 import type { Picture } from '../core/report/result/pictures.ts'
-import type { ChosenMoment, RunAbout } from '../core/report/run-about.ts'
+import type { ReportDraft } from '../core/report/draft.ts'
+import type { AuthorText, ChosenMoment, RunAbout } from '../core/report/run-about.ts'
 import type { CatalogueText } from '../core/text/catalogue-text.ts'
 import type { TraceEvent } from '../core/trace/event.ts'
 import {
@@ -113,7 +114,7 @@ import {
   windowQuery,
   messageQuery,
 } from './guard/parameter-guards.ts'
-import { chosenMomentsGuard, runDescriptionGuard } from './guard/run-guard.ts'
+import { authorTextGuard, chosenMomentsGuard, runDescriptionGuard } from './guard/run-guard.ts'
 import { settingsChangeGuard } from './guard/settings-guard.ts'
 import { freeTextIdGuard, pointsGuard } from './guard/teacher-points-guard.ts'
 import { theoryBatchGuard, theoryPointGuard } from './guard/theory-guard.ts'
@@ -157,6 +158,7 @@ import {
   eventsAheadMax,
   reportFormats,
 } from './run.ts'
+import type { ReportSubject } from './report-subject.ts'
 import type {
   MessageSample,
   SessionFrame,
@@ -182,6 +184,19 @@ const playState = parameter<PlayState>('state', playStateGuard)
 const playRevision = ['revision', v.optional(v.nullable(text(100)))] as const
 const inlineFile = parameter<FileContent>('file', smallFile)
 const optionalDeadline = ['deadlineMs', v.optional(deadlineGuard)] as const
+
+const reportedRuns = record({
+  run: id,
+  beside: v.exactOptional(id),
+  deadlineMs: v.exactOptional(deadlineGuard),
+})
+const reportedCampaign = record({ campaign: id })
+const reportSubject = parameter<ReportSubject>(
+  'subject',
+  selectVariant([reportedRuns, reportedCampaign], (input) =>
+    isObject(input) && 'campaign' in input ? reportedCampaign : reportedRuns,
+  ),
+)
 
 const labFormatGuard = wholeNumber(2, 1000)
 const labInFormat = record({ id, format: labFormatGuard })
@@ -450,6 +465,10 @@ const channelTable = {
   ).returns<FileContent>(),
   /** The HTML report as a PDF. Null if the shell cannot create one; the renderer then prints the report itself. */
   'runs.pdf': channel(['id', id], ['language', language], optionalDeadline).returns<FileContent | null>(),
+  /** What the author has written. It is stored in the file of the run or campaign. */
+  'reports.text': channel(reportSubject).returns<AuthorText>(),
+  'reports.setText': channel(reportSubject, parameter<AuthorText>('text', authorTextGuard)).returns<void>(),
+  'reports.draft': channel(reportSubject, ['language', language]).returns<ReportDraft>(),
   /** Starts a file upload and returns its id. An earlier upload that has not been imported is discarded. */
   'runs.upload': channel(['name', fileName]).returns<string>(),
   /** The next bytes of the file, base64, in order. */
@@ -669,6 +688,12 @@ const channelTable = {
     ['student', text(200, 1)],
     ['studentId', v.optional(text(200))],
   ).returns<FileContent>(),
+  'labs.reportDraft': channel(
+    labParameter,
+    ['language', language],
+    ['student', text(200, 1)],
+    ['studentId', v.optional(text(200))],
+  ).returns<ReportDraft>(),
   /** Null in a shell that cannot write PDF. */
   'labs.reportPdf': channel(
     labParameter,
@@ -716,6 +741,7 @@ export const savingChannels: ReadonlySet<string> = new Set<Channel>([
   'code.setDraft',
   'code.setPlays',
   'runs.setNotes',
+  'reports.setText',
   'runs.setChosenMoments',
   'runs.delete',
   'runs.restore',

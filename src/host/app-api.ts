@@ -109,6 +109,7 @@ export function createAppApi(
     'experiments.link': async (experiment) => linkOf(validExperiment(experiment)),
     ...sessionApi(workbench, adapter, options.openFolder),
     ...runsApi(library, workbench, uploads, options.pdf),
+    ...reportsApi(library, campaigns),
     ...historiesApi(histories),
     ...playsApi(() => readLabs(warn, undefined, presets)),
     ...campaignsApi(campaigns, library, uploads, options.pdf),
@@ -267,6 +268,21 @@ function runsApi(
       await uploads.drop()
       await call('cancel')
     },
+  }
+}
+
+function reportsApi({ call }: LibraryThread, campaigns: CampaignService): ApiSection<'reports'> {
+  return {
+    'reports.text': (subject) =>
+      'run' in subject ? call('authorText', subject.run) : campaigns.authorText(subject.campaign),
+    'reports.setText': (subject, text) =>
+      'run' in subject
+        ? call('setNotes', subject.run, text.notes, text.about)
+        : campaigns.setAuthorText(subject.campaign, text),
+    'reports.draft': (subject, language) =>
+      'run' in subject
+        ? call('reportDraft', subject, language)
+        : campaigns.reportDraft(subject.campaign, language),
   }
 }
 

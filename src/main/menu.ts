@@ -75,9 +75,7 @@ export function menuTemplate(
       {
         label: labelOf('command.export'),
         submenu: [
-          command('export-html', 'format.html', 'CmdOrCtrl+E'),
-          command('export-pdf', 'format.pdf', 'CmdOrCtrl+P'),
-          command('export-md', 'format.md'),
+          command('export-report', 'format.report', 'CmdOrCtrl+E'),
           command('export-file', 'format.file'),
         ],
       },

@@ -51,7 +51,8 @@ test('Runs can be imported, compared, replayed, exported, deleted and restored',
   await user.open('app.runs')
 
   const row = rows.first()
-  const html = await exportRun(user, row, 'html')
+  await row.getByRole('checkbox').check()
+  const html = await user.saveReport('html')
   const text = html.content.toString('utf8')
   expect(html.name).toMatch(/\.html$/)
   expect(text).toContain('<svg')

@@ -43,6 +43,12 @@ export class User {
     await this.app.getByRole('menuitem', { name: t(item), exact: true }).click()
   }
 
+  async saveReport(format: 'html' | 'md'): ReturnType<App['download']> {
+    await this.choose('runs.export', 'format.report')
+    await this.app.getByRole('dialog').locator(`[data-format=${format}]`).click()
+    return this.app.download()
+  }
+
   async openFiles(button: string, files: Files): Promise<void> {
     await this.button(button).click()
     await this.app.chooseFiles(files)

@@ -124,8 +124,7 @@ test('A finished run that is deleted leaves the workbench, which then exports th
   await expect(app.locator('tr[data-run]')).toHaveCount(0)
   await user.button('app.workbench').click()
   await expect(user.phase).toHaveText(t('bench.preview'))
-  await user.choose('runs.export', 'format.md')
-  expect((await app.download()).name).toMatch(/short.*\.md$/i)
+  expect((await user.saveReport('md')).name).toMatch(/short.*\.md$/i)
   expect(await app.host.request('runs.list')).toEqual([])
   await user.button('bench.keep').click()
   await expect(user.phase).toHaveText(t('bench.recorded'))
@@ -298,11 +297,6 @@ test('A remedy opens in Compare, which concludes, resumes after a reload, and is
 }) => {
   const user = new User(app)
   const conclusion = app.getByTestId('conclusion')
-  const exported = async (format: string): Promise<Buffer> => {
-    await user.button('runs.export').click()
-    await app.locator(`[data-format=${format}]`).click()
-    return (await app.download()).content
-  }
   await user.runPreset('lease-lock-paused-holder')
   await user.untilSaved()
   await user.openTab('summary')
@@ -310,8 +304,9 @@ test('A remedy opens in Compare, which concludes, resumes after a reload, and is
   await app.getByRole('button', { name: /^Open in Compare: .*fencing tokens$/ }).click()
   await expect(conclusion).toContainText('With “Owner check”, writes are lost')
   await expect(app.locator('[data-column=data] circle')).toHaveCount(40)
-  expect(String(await exported('md'))).toContain('With “Owner check”, writes are lost')
-  const saved = await exported('file')
+  expect(String((await user.saveReport('md')).content)).toContain('With “Owner check”, writes are lost')
+  await user.choose('runs.export', 'campaign.export-file')
+  const saved = (await app.download()).content
 
   await user.field('comparison.report.seeds').selectOption('1000')
   const progress = app.getByTestId('comparison-progress')
@@ -335,4 +330,9 @@ test('A remedy opens in Compare, which concludes, resumes after a reload, and is
   await expect(user.notices).toContainText('torn.campaign')
   await openFile('saved.campaign', saved)
   await expect(conclusion).toContainText('of 20 runs')
+
+  await expect(app.locator('[data-testid=compared-row] [data-row=availability]')).toHaveCount(2)
+  await app.getByRole('button', { name: 'Open beside “Owner check”' }).click()
+  await expect(conclusion).toContainText(t('comparison.oneRunEach'))
+  expect(String((await user.saveReport('md')).content)).toMatch(/\| A · .* \| B · /)
 })

@@ -18,14 +18,18 @@ test('An export gets its extension and can be opened, and one that fails says wh
   const { app } = await openWindow(sampleFile(home, 'run'))
   await expect(app.getByTestId('story-head')).toBeVisible()
   const notices = app.getByRole('list', { name: t('app.notices') })
-  async function exportTo(path: string, replace = false) {
+  async function startExport() {
     await expect.poll(() => app.evaluate(() => document.hasFocus())).toBe(true)
     await desktop.press('ctrl+e')
+    await app.locator('[data-format=html]').click()
+  }
+  async function exportTo(path: string, replace = false) {
+    await startExport()
     await desktop.save(path, { replace })
   }
 
   await test.step('a cancelled dialog', async () => {
-    await desktop.press('ctrl+e')
+    await startExport()
     await desktop.cancel()
   })
   await test.step('a name without an extension', async () => {

@@ -18,7 +18,8 @@ export async function doMainJob(
   await expect(bench.verdict).toHaveAttribute('data-answer', 'ok')
 
   if (save !== null) {
-    const report = await save(() => bench.choose('runs.export', 'format.html'))
+    await bench.choose('runs.export', 'format.report')
+    const report = await save(() => app.locator('[data-format=html]').click())
     expect(report).toContain('<svg')
     expect(report).toContain('Crash')
     expect(report).toContain('Linearizability')

@@ -59,7 +59,8 @@ test('Timeline opens on a stale read, its window is dragged, and it exports the 
   await bench.open('app.runs')
   await app.locator('tr[data-run]').getByRole('checkbox').check()
   await app.getByRole('button', { name: t('runs.export') }).click()
-  const report = await downloaded(app.getByRole('menuitem', { name: t('format.html') }))
+  await app.getByRole('menuitem', { name: t('format.report') }).click()
+  const report = await downloaded(app.locator('[data-format=html]'))
   expect([...report.matchAll(/data-figure="\w+">([^<]*)/g)].map(([, value]) => value)).toEqual(figures)
 })
 

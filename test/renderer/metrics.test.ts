@@ -49,7 +49,7 @@ function showRun(phase: SessionState['phase']): FakeApp {
         Promise.resolve(
           summarizeRun({ ...runDetail({ measures }), narratedEvents: [], endUs: 0, history: () => [] }),
         ),
-      'runs.report': async () => ({ name: 'a.html', mediaType: '', encoding: 'utf8', content: '' }),
+      'runs.reportFile': async () => ({ name: 'a.html', address: '' }),
     }),
   )
   useSession().handleFrames(
@@ -81,7 +81,7 @@ describe('The deadline', () => {
     const head = mounted(RunFigures)
     const exported = (): Promise<unknown> =>
       useRuns()
-        .report('run-1', 'html', 'en')
+        .reportFile('run-1', 'html', 'en')
         .then(() => app.calls.at(-1)!.parameters)
     await head.get('input').setValue('0')
     expect(head.get('[role=alert]').text()).toMatch(/1 .* 3600000/)

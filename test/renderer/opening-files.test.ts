@@ -81,6 +81,6 @@ test('every command of the desktop menu is one of the palette', () => {
     submenu: menuTemplate('en', actions, { isPackaged: true, isMac: false, recentRuns: [] }) as Item[],
   })
   const commandOf = inSetup(useMenuCommands)
-  expect(ids).toContain('export-pdf')
+  expect(ids).toContain('export-report')
   expect(ids.map((id) => commandOf(id).id)).toEqual(ids)
 })

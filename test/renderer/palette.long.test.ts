@@ -56,8 +56,8 @@ async function choose(query: string): Promise<void> {
 
 const commandQueries = [
   ['export', '导出', 'export-file'],
-  ['report', '报告', 'export-html'],
-  ['pdf', 'PDF', 'export-pdf'],
+  ['report', '报告', 'export-report'],
+  ['pdf', 'PDF', 'export-report'],
   ['branch', '分支', 'branch'],
   ['shrink', '最小化', 'shrink'],
   ['campaign', '批量实验', 'view-compare'],
@@ -128,8 +128,7 @@ test.each([
 })
 
 test.each([
-  ['pdf', 'runs.report'],
-  ['markdown', 'runs.reportFile'],
+  ['time series', 'runs.reportFile'],
   ['shrink', 'runs.shrink'],
   ['point of no return', 'runs.turningPoints'],
   ['explore', 'runs.lookAhead'],
@@ -139,6 +138,12 @@ test.each([
   await choose(query)
   expect(app.calls.find((request) => request.channel === channel)?.parameters[0]).toBe(violated.summary.id)
   expect(useNavigation().paletteIsOpen).toBe(false)
+})
+
+test.each(['word', 'pdf', 'markdown'])('“%s” opens the report of the shown run', async (query) => {
+  await openPalette(violated)
+  await choose(query)
+  expect(useNavigation().report).toEqual({ run: violated.summary.id })
 })
 
 test('“throughput” opens the Timeline tab of the workbench', async () => {

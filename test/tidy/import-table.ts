@@ -44,6 +44,7 @@ const rendererPackages = [
   '@vueuse/core',
   'cytoscape',
   'd3-array',
+  'docx',
   'dompurify',
   'jsonc-parser',
   'katex',

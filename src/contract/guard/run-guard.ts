@@ -402,6 +402,8 @@ export const runDescriptionGuard = record({
   conclusion: text(10_000),
 }) satisfies v.GenericSchema<unknown, RunAbout>
 
+export const authorTextGuard = record({ about: runDescriptionGuard, notes: text(1_000_000) })
+
 export const chosenMomentsGuard = list(
   record({ atUs: amount, seq: v.exactOptional(count), caption: text(10_000) }),
   6 satisfies typeof chosenMomentsMax,

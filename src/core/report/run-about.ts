@@ -18,6 +18,12 @@ export const aboutFields = [
 
 export const emptyRunAbout: RunAbout = { author: '', question: '', prediction: '', conclusion: '' }
 
+/** All that an author writes for a report. */
+export interface AuthorText {
+  readonly about: RunAbout
+  readonly notes: string
+}
+
 /** A moment that the author has chosen as a figure of the report. */
 export interface ChosenMoment extends RunMoment {
   /** The heading that Cluster showed, unless the author has reworded it. */

@@ -52,6 +52,8 @@ export type Block =
       readonly html: () => string
       readonly text: () => readonly Block[]
       readonly isDrawing?: true
+      /** Its text is a lab's, in which TeX between delimiters is a formula. */
+      readonly hasFormulas?: true
     }
 
 export interface NamedRow {

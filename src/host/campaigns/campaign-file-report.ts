@@ -2,6 +2,7 @@ import type { ComparisonFormat } from '../../contract/campaign.ts'
 import type { SampleRun } from '../../core/comparison/sample-run.ts'
 import type { Language } from '../../core/text/language.ts'
 import { Campaign } from './campaign.ts'
+import { CampaignFile } from './campaign-file.ts'
 import { renderCampaignReport } from './campaign-report.ts'
 import { sampleRun } from './sample-run.ts'
 
@@ -11,13 +12,14 @@ export async function campaignFileReport(
   format: ComparisonFormat,
   language: Language,
 ): Promise<string> {
+  const text = CampaignFile.authorText(path)
   const campaign = Campaign.resume(path)
   try {
     const { plan, result, comparison } = campaign
     const samples: (SampleRun | null)[] = []
     for (const experiment of format === 'html' ? campaign.sampleExperiments(result) : [])
       samples.push(experiment && (await sampleRun(experiment)))
-    return renderCampaignReport({ plan, result, comparison }, samples, format, language)
+    return renderCampaignReport({ plan, result, comparison }, samples, format, language, text)
   } finally {
     campaign.close()
   }

@@ -7,8 +7,10 @@ import { areMeasuresCurrent, measuresVersion, redefinedSince } from '../../core/
 import { campaignMeasures, type CampaignMeasure } from '../../core/measure/metric-keys.ts'
 import type { CampaignPlan, SeedResult } from '../../contract/campaign.ts'
 import { campaignGuard, cellProblemsGuard } from '../../contract/guard/campaign-guard.ts'
+import { authorTextGuard } from '../../contract/guard/run-guard.ts'
 import { validateWith } from '../../contract/guard/validate.ts'
 import { UserError } from '../../contract/user-error.ts'
+import { emptyRunAbout, type AuthorText } from '../../core/report/run-about.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import type { SqlValue, Database } from '../../platform/database.ts'
 import { diskProblem, withDiskErrors } from '../../platform/disk-problem.ts'
@@ -98,6 +100,29 @@ export class CampaignFile {
 
   saveDeadline(deadlineMs: number | null): void {
     this.#write('UPDATE campaign SET deadlineMs = ?', deadlineMs)
+  }
+
+  /** The table for it exists only once the author has written something. */
+  static authorText(path: string): AuthorText {
+    const file = CampaignFile.resume(path)
+    try {
+      const hasTable = file.#database.rows('PRAGMA table_info(notes)').length > 0
+      const [row] = hasTable ? file.#database.rows('SELECT text FROM notes') : []
+      if (row === undefined) return { about: emptyRunAbout, notes: file.plan.experiment.notes }
+      return validateWith(authorTextGuard, JSON.parse(String(row[0])), 'notes')
+    } finally {
+      file.close()
+    }
+  }
+
+  static setAuthorText(path: string, text: AuthorText): void {
+    const file = CampaignFile.resume(path)
+    try {
+      file.#write('CREATE TABLE IF NOT EXISTS notes (place INTEGER PRIMARY KEY, text TEXT NOT NULL)')
+      file.#write('INSERT OR REPLACE INTO notes VALUES (1, ?)', JSON.stringify(text))
+    } finally {
+      file.close()
+    }
   }
 
   /** Creates a campaign file, where there is no file or an empty one. With a null path it is kept in memory only. */

@@ -21,6 +21,8 @@ import { injectedBugOf } from '../../core/model/intervention.ts'
 import { findProtocolInfo } from '../../core/protocol/protocol-info-of.ts'
 import { comparisonBlocks, sampleAnswers } from '../../core/report/comparison/comparison-results.ts'
 import { drawnRowsMax } from '../../core/report/comparison/row-views.ts'
+import { reportDraft, type ReportDraft } from '../../core/report/draft.ts'
+import { safeFileName } from '../run-store/safe-file-name.ts'
 import { writeHtml } from '../../core/report/html.ts'
 import { writeMarkdown } from '../../core/report/markdown.ts'
 import {
@@ -57,13 +59,25 @@ export function renderCampaignReport(
   samples: readonly (SampleRun | null)[],
   format: ComparisonFormat,
   language: Language,
+  words?: AuthorWords,
 ): string {
   return format === 'html'
-    ? writeHtml(campaignReport(campaign, samples, language), language)
-    : writeMarkdown(campaignReport(campaign, [], language))
+    ? writeHtml(campaignReport(campaign, samples, language, words), language)
+    : writeMarkdown(campaignReport(campaign, [], language, words))
 }
 
-export function campaignReport(
+export function campaignDraft(
+  campaign: ReportedCampaign,
+  samples: readonly (SampleRun | null)[],
+  language: Language,
+  words?: AuthorWords,
+): ReportDraft {
+  const name = `${safeFileName(campaign.plan.experiment.name, 'campaign')}.comparison`
+  const draft = reportDraft(name, campaignReport(campaign, samples, language, words), language)
+  return { ...draft, md: renderCampaignReport(campaign, samples, 'md', language, words) }
+}
+
+function campaignReport(
   campaign: ReportedCampaign,
   samples: readonly (SampleRun | null)[],
   language: Language,

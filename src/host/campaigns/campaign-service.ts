@@ -19,10 +19,13 @@ import type {
   SavedCampaign,
   Setting,
 } from '../../contract/campaign.ts'
+import { reportMediaTypes } from '../../contract/run.ts'
 import { UserError } from '../../contract/user-error.ts'
 import type { RemedySearch, RemedySubject } from '../../core/comparison/remedy.ts'
 import type { SampleRun } from '../../core/comparison/sample-run.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
+import type { ReportDraft } from '../../core/report/draft.ts'
+import type { AuthorText } from '../../core/report/run-about.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import type { Language } from '../../core/text/language.ts'
 import { withDiskErrors } from '../../platform/disk-problem.ts'
@@ -164,17 +167,36 @@ export class CampaignService {
     return this.#sampling.runs
   }
 
+  authorText(id: string): Promise<AuthorText> {
+    return this.#enqueue(async () => {
+      await this.#requireIdle(id)
+      return (await import('./campaign-file.ts')).CampaignFile.authorText(this.#path)
+    })
+  }
+
+  setAuthorText(id: string, text: AuthorText): Promise<void> {
+    return this.#enqueue(async () => {
+      await this.#requireIdle(id)
+      const [{ CampaignFile }, saved] = [await import('./campaign-file.ts'), await this.#savedCampaigns()]
+      CampaignFile.setAuthorText(this.#path, text)
+      saved.setAuthorText(id, text)
+    })
+  }
+
+  async reportDraft(id: string, language: Language): Promise<ReportDraft> {
+    const samples = await this.samples()
+    const [state, text] = [await this.state(), await this.authorText(id)]
+    return (await import('./campaign-report.ts')).campaignDraft(state!, samples, language, text)
+  }
+
   async report(format: ComparisonFormat, language: Language): Promise<FileContent> {
     const samples = await this.samples()
     const state = await this.state()
     if (state === null) throw noCampaignError()
-    const { renderCampaignReport } = await import('./campaign-report.ts')
-    return {
-      name: `${safeFileName(state.plan.experiment.name, 'campaign')}.comparison.${format}`,
-      mediaType: format === 'html' ? 'text/html' : 'text/markdown',
-      encoding: 'utf8',
-      content: renderCampaignReport(state, samples, format, language),
-    }
+    const text = state.isRunning ? undefined : await this.authorText(state.id)
+    const { campaignDraft } = await import('./campaign-report.ts')
+    const { name, [format]: content } = campaignDraft(state, samples, language, text)
+    return { name: `${name}.${format}`, mediaType: reportMediaTypes[format], encoding: 'utf8', content }
   }
 
   /** Searches on the campaigns' warm threads. Null if the search was cancelled, or replaced by another. */
@@ -242,6 +264,13 @@ export class CampaignService {
   /** On a full disk, releases up to 0.3.0 left an empty file. */
   get #isStored(): boolean {
     return pathExists(this.#path) && !isEmptyFile(this.#path)
+  }
+
+  /** Another window may have replaced or resumed the campaign. */
+  async #requireIdle(id: string): Promise<void> {
+    const state = await this.#loadedState()
+    if (state?.id !== id) throw new UserError(textFor('campaigns.replaced'))
+    if (state.isRunning) throw new UserError(textFor('campaigns.stopBeforeExport'))
   }
 
   async #loadedState(): Promise<CampaignState | null> {

@@ -17,6 +17,8 @@ import { conclusionOf, joinSentences } from '../../core/comparison/conclusion.ts
 import { textFor } from '../../core/text/catalogue-text.ts'
 import type { Language } from '../../core/text/language.ts'
 import { withDiskErrors } from '../../platform/disk-problem.ts'
+import type { AuthorText } from '../../core/report/run-about.ts'
+import { CampaignFile } from './campaign-file.ts'
 import { Campaign } from './campaign.ts'
 
 const extension = '.campaign'
@@ -50,6 +52,10 @@ export class SavedCampaigns {
     if (found !== null && found.runCount <= keptRuns) return
     withDiskErrors(target, () => makeFolder(this.#folder))
     writeAtomically(target, readBytes(path))
+  }
+
+  setAuthorText(id: string, text: AuthorText): void {
+    if (this.has(id)) CampaignFile.setAuthorText(this.#pathOf(id), text)
   }
 
   /** The newest first. */

@@ -9,7 +9,7 @@ import type { LabRegistry } from './lab-registry.ts'
 import type { LiveSteps } from './live-steps.ts'
 import { submissionName, submissionOf } from './submission.ts'
 
-export type LabReportApi = Pick<AppApi, 'labs.report' | 'labs.reportPdf'>
+export type LabReportApi = Pick<AppApi, 'labs.report' | 'labs.reportDraft' | 'labs.reportPdf'>
 
 export function labReportApi(
   registry: LabRegistry,
@@ -19,20 +19,26 @@ export function labReportApi(
   pdf: HostOptions['pdf'],
 ): LabReportApi {
   // The report is made from a submission, so that it is the one that the teacher gets.
-  const report: LabReportApi['labs.report'] = async (id, format, language, student, studentId = '') => {
+  const draft: LabReportApi['labs.reportDraft'] = async (id, language, student, studentId = '') => {
     await liveSteps.finish(registry.find(id))
     const lab = forStudent(registry.find(id), student)
     const submission = await submissionOf(lab, progress.of(lab.id), { student, studentId }, library)
     const revisions = registry.revisions.filter((revision) => revision.id === lab.id)
-    return {
-      name: `${submissionName(submission)}.${format}`,
-      mediaType: reportMediaTypes[format],
-      encoding: 'utf8',
-      content: await library.call('labReport', JSON.stringify(submission), revisions, { format, language }),
-    }
+    return library.call(
+      'labReport',
+      JSON.stringify(submission),
+      revisions,
+      submissionName(submission),
+      language,
+    )
+  }
+  const report: LabReportApi['labs.report'] = async (id, format, ...rest) => {
+    const { name, [format]: content } = await draft(id, ...rest)
+    return { name: `${name}.${format}`, mediaType: reportMediaTypes[format], encoding: 'utf8', content }
   }
   return {
     'labs.report': report,
+    'labs.reportDraft': draft,
     'labs.reportPdf': async (id, ...rest) =>
       pdf === undefined ? null : pdf(await report(id, 'html', ...rest)),
   }

@@ -44,6 +44,8 @@ export function libraryCalls(library: RunLibrary, folders: LibraryFolders) {
     restore: (id: string) => library.restore(id),
     chosenMoments: (id: string) => library.chosenMoments(id),
     setChosenMoments: (...args: ArgsOf<'setChosenMoments'>) => library.setChosenMoments(...args),
+    authorText: (id: string) => library.authorText(id),
+    reportDraft: (...args: ArgsOf<'reportDraft'>) => library.reportDraft(...args),
     setNotes: (...args: ArgsOf<'setNotes'>) => library.setNotes(...args),
     file: (...args: ArgsOf<'file'>) => library.file(...args),
     writeReport: (...args: ArgsOf<'writeReport'>) => library.writeReport(...args),

@@ -32,6 +32,7 @@ import type {
   WindowQuery,
 } from '../../contract/run.ts'
 import { reportMediaTypes } from '../../contract/run.ts'
+import type { ReportSubject } from '../../contract/report-subject.ts'
 import type { MessageSample } from '../../contract/session.ts'
 import { decodeText, fileBytesMax } from '../../contract/text-file.ts'
 import type { BranchChange } from '../../core/debug/branch/branch.ts'
@@ -51,11 +52,16 @@ import type { RunQuantity } from '../../core/lab/quantity.ts'
 import type { Measures } from '../../core/measure/measures.ts'
 import { noWitness } from '../../core/model/verdict.ts'
 import type { ReportDocument } from '../../core/report/document.ts'
-import type { LabReportOptions } from '../../core/report/lab/lab-report.ts'
 import { isClusterEvent } from '../../core/report/result/node-states.ts'
 import type { Picture } from '../../core/report/result/pictures.ts'
 import { renderReport, reportChunks } from '../../core/report/report.ts'
-import type { ChosenMoment, RunAbout } from '../../core/report/run-about.ts'
+import { reportDraft, type ReportDraft } from '../../core/report/draft.ts'
+import {
+  emptyRunAbout,
+  type AuthorText,
+  type ChosenMoment,
+  type RunAbout,
+} from '../../core/report/run-about.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import type { RunNarrative } from '../../core/narrative/run-summary.ts'
 import type { Sequence } from '../../core/narrative/sequence/sequence.ts'
@@ -79,10 +85,10 @@ import { labRun } from './lab-run.ts'
 import { RunImporter } from './run-importer.ts'
 import { RunIndex, type IndexEntry } from './run-index.ts'
 import { RunAnalyses } from './run-analyses.ts'
-import { runFileName } from './run-file-name.ts'
+import { runFileName, runFileStem } from './run-file-name.ts'
 import { runHistory, type RunHistory } from './run-history.ts'
 import { RunPreviews } from './run-previews.ts'
-import { documentFor } from './run-report.ts'
+import { documentFor, reportOfRuns } from './run-report.ts'
 import { openRunFile, writeChosenMoments, writeNotes, type RunFile } from '../recording/run-file.ts'
 import type { NamedFile } from '../../platform/file.ts'
 import { withDiskErrors } from '../../platform/disk-problem.ts'
@@ -370,6 +376,11 @@ export class RunLibrary {
     for (const name of listFolder(this.#folders.bin)) remove(joinPath(this.#folders.bin, name))
   }
 
+  authorText(id: string): AuthorText {
+    const { about = emptyRunAbout, notes } = this.#cachedFile(id).record
+    return { about, notes }
+  }
+
   setNotes(id: string, notes: string, about?: RunAbout): void {
     this.keep(id)
     const path = this.#existingPath(id)
@@ -424,6 +435,21 @@ export class RunLibrary {
     return documentFor(withDeadline(this.#cachedFile(id), deadlineMs), format, turningPoint)
   }
 
+  reportDraft(
+    { run, beside, deadlineMs }: Extract<ReportSubject, { run: string }>,
+    language: Language,
+  ): ReportDraft {
+    const files: RunFile[] = []
+    try {
+      // Opening the second file could close a cached first one.
+      for (const id of [run, beside ?? []].flat()) files.push(this.#read(this.#existingPath(id)))
+      const name = runFileStem(files[0]!.record) + (beside === undefined ? '' : '.comparison')
+      return reportDraft(name, reportOfRuns(files, language, { deadlineMs }), language)
+    } finally {
+      for (const file of files) file.close()
+    }
+  }
+
   /** Imports a small file that is passed by value. */
   import(file: FileContent): RunSummary {
     return this.#importer.import(file)
@@ -470,10 +496,16 @@ export class RunLibrary {
   }
 
   /** The lab report of a submission; `cancel` stops it. */
-  async labReport(submission: string, labs: readonly Lab[], options: LabReportOptions): Promise<string> {
+  async labReport(
+    submission: string,
+    labs: readonly Lab[],
+    name: string,
+    language: Language,
+  ): Promise<ReportDraft> {
     const { signal } = this.#gradingController
     const { submissionReport } = await import('../labs/submission-report.ts')
-    return (await submissionReport(submission, labs, { ...options, signal })).text
+    const { report } = await submissionReport(submission, labs, { format: 'md', language, signal })
+    return reportDraft(name, report, language)
   }
 
   /** The run as it appears in a submission. */

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useEventListener } from '@vueuse/core'
 import { ConfigProvider, TooltipProvider } from 'reka-ui'
-import { computed, onBeforeUnmount, ref, watch } from 'vue'
+import { computed, defineAsyncComponent, onBeforeUnmount, ref, watch } from 'vue'
 import { currentLanguage, t } from '../kit/text.ts'
 import CommandPalette from './CommandPalette.vue'
 import DesktopShell from './desktop/DesktopShell.vue'
@@ -31,6 +31,7 @@ import { useSettings } from '../stores/ui/settings.ts'
 import { loadWorkbench, screens } from './navigation/screens.ts'
 import { useQuery } from '../stores/host/use-query.ts'
 
+const ReportDialog = defineAsyncComponent(() => import('../panels/report/ReportDialog.vue'))
 const settings = useSettings()
 const draftStorage = useDraftStorage()
 const session = useSession()
@@ -105,6 +106,11 @@ onBeforeUnmount(() => unsubscribers.forEach((unsubscribe) => unsubscribe()))
         <NoticeList />
         <CommandPalette />
         <KeyboardHelp />
+        <ReportDialog
+          v-if="navigation.report"
+          :key="JSON.stringify(navigation.report)"
+          :subject="navigation.report"
+        />
       </div>
     </TooltipProvider>
   </ConfigProvider>

@@ -14,14 +14,19 @@ export function elementToSvg(root: HTMLElement): string {
 }
 
 /** Returns an element's visible content as a base64 PNG at twice the screen size. */
-export async function elementToPng(root: HTMLElement): Promise<string> {
+export function elementToPng(root: HTMLElement): Promise<string> {
   const { width, height } = root.getBoundingClientRect()
+  return svgToPng(elementToSvg(root), width * 2, height * 2)
+}
+
+/** Returns a base64 PNG of that many pixels. */
+export async function svgToPng(svg: string, width: number, height: number): Promise<string> {
   const image = new Image()
-  image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(elementToSvg(root))}`
+  image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`
   await image.decode()
   const canvas = document.createElement('canvas')
-  canvas.width = Math.round(width * 2)
-  canvas.height = Math.round(height * 2)
+  canvas.width = Math.round(width)
+  canvas.height = Math.round(height)
   canvas.getContext('2d')!.drawImage(image, 0, 0, canvas.width, canvas.height)
   return canvas.toDataURL('image/png').replace(/^[^,]*,/, '')
 }

@@ -37,9 +37,16 @@ test('a campaign reports its progress, a failed seed can be saved to the library
 
   // A replaced campaign is saved, is not run again, and can be deleted and restored.
   const { id: firstId } = (await host.api['campaigns.get']())!
+  const subject = { campaign: firstId }
+  const text = {
+    about: { author: 'A', question: 'Q', prediction: '', conclusion: 'Local reads are stale' },
+    notes: '',
+  }
+  await host.request('reports.setText', [subject, text])
   const other = waitForState(host, (state) => state.id !== firstId && !state.isRunning)
   await host.request('campaigns.start', [{ ...plan, grid: [], seeds: { from: 1, upTo: 1 } }])
   await other
+  await expect(host.api['reports.setText'](subject, text)).rejects.toThrow('Another comparison')
   const listed = async () => (await host.api['campaigns.list']('en')).map(({ runs }) => runs)
   expect(await listed()).toEqual([1, 6])
   const again = waitForState(host, (state) => state.id === firstId)
@@ -49,6 +56,7 @@ test('a campaign reports its progress, a failed seed can be saved to the library
   expect([await listed(), await host.api['campaigns.get']()]).toEqual([[1], null])
   await host.request('campaigns.restore', [firstId])
   await host.request('campaigns.show', [firstId])
+  expect((await host.api['reports.draft'](subject, 'en')).md).toContain(text.about.conclusion)
   expect(await host.api['campaigns.get']()).toMatchObject({ id: firstId, result: { runs: 6 } })
   await expect(host.request('campaigns.show', ['../last'])).rejects.toThrow('no longer saved')
   await host.close()

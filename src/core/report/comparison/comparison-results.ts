@@ -28,6 +28,7 @@ export interface ComparisonResults {
 
 const [nameWidth, gap, padding] = [136, 16, 10]
 const cellWidth = Math.floor((pageWidth - nameWidth - 3 * gap - 2 * padding - 2) / 3)
+const rowsPerDrawing = 7
 const printStyle = `
 .compared { --compared-columns: ${nameWidth}fr repeat(3, ${cellWidth}fr); --compared-gap: ${gap}px; --compared-padding: ${padding}px; --cell-size: 14px; margin: 8px 0 0; }
 .compared .compared-head { break-after: avoid; } .compared .compared-head b { font-size: 13px; } h2.conclusion { --conclusion-size: 15px; margin: 6px 0; letter-spacing: 0; }
@@ -55,15 +56,22 @@ export function comparisonBlocks(results: ComparisonResults, language: Language)
         ),
     },
     ...paragraphs(joinSentences(conclusion.details, language)),
-    rowsBlock(results, language),
+    ...rowBlocks(results, language),
     caption('figure', 1, { text: joinSentences(legend, language) }, language),
     ...curveBlocks(results, language),
   ]
 }
 
-function rowsBlock({ comparison, names }: ComparisonResults, language: Language): Block {
-  const heads = columnViews(comparison, language)
+/** In Word a drawing cannot go on to the next page, so many rows make several. */
+function rowBlocks({ comparison, names }: ComparisonResults, language: Language): Block[] {
   const rows = rowViews(comparison, names, language)
+  return rows.flatMap((_, i) =>
+    i % rowsPerDrawing === 0 ? rowsBlock(comparison, rows.slice(i, i + rowsPerDrawing), language) : [],
+  )
+}
+
+function rowsBlock(comparison: Comparison, rows: ReturnType<typeof rowViews>, language: Language): Block {
+  const heads = columnViews(comparison, language)
   const remarked = (text: string, remark: string): string =>
     remark === '' ? text : formatText(textFor('result.remarked', { text, remark }), language)
   const html = (): string => {

@@ -205,6 +205,7 @@ function historyBlocks({ operations, clock }: ShownHistory, parts: ReportParts):
   return [
     {
       kind: 'figure',
+      isDrawing: true,
       html: () =>
         `<figure class="wide" tabindex="0">${renderBars(parts.say('step.history'), rows, unit)}</figure>`,
       text: () =>

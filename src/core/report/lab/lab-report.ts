@@ -29,6 +29,7 @@ export interface LabReportOptions {
 
 export interface RenderedLabReport {
   readonly text: string
+  readonly report: Report
   /** The most points that the report's total can lack. */
   readonly pointsWithheld: number
 }
@@ -42,6 +43,7 @@ export function renderLabReport(
   const report = labReport(steps, new ReportParts(work, language, typeset))
   return {
     text: format === 'html' ? writeHtml(report, language) : writeMarkdown(report),
+    report,
     pointsWithheld: reportedScore(work, steps).pointsWithheld,
   }
 }

@@ -50,11 +50,25 @@ export function labTextBlock(
   })
   const plain = (tokens: readonly Token[]): string =>
     withFormulas(tokens.map(plainTextOf).join(''), ({ source }) => source)
+  const imagesIn = (token: Token): Block[] => {
+    const found: Block[] = []
+    void marked.walkTokens([token], (inner) => {
+      if (inner.type !== 'image' || !Object.hasOwn(images ?? {}, inner.href as string)) return
+      const html = (): string =>
+        `<div class="${className}">${marked.parser([{ type: 'paragraph', raw: '', tokens: [inner] }])}</div>`
+      found.push({ kind: 'figure', isDrawing: true, html, text: () => [] })
+    })
+    return found
+  }
   return {
     kind: 'figure',
+    hasFormulas: true,
     html: () =>
       `<div class="${className}">${withFormulas(marked.parse(markdown, { async: false }), typeset)}</div>`,
-    text: () => marked.lexer(markdown).flatMap((token) => blocksOf(token as MarkedToken, plain)),
+    text: () =>
+      marked
+        .lexer(markdown)
+        .flatMap((token) => [...blocksOf(token as MarkedToken, plain), ...imagesIn(token)]),
   }
 }
 

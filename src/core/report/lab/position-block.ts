@@ -43,6 +43,7 @@ export function positionBlock(
   ]
   return {
     kind: 'figure',
+    isDrawing: true,
     html: () =>
       markupText(
         element(

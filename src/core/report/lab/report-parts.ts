@@ -50,6 +50,7 @@ export class ReportParts {
   paragraph(text: string): Block {
     return {
       kind: 'figure',
+      hasFormulas: true,
       html: () => `<p>${formulaHtml(text, this.#typeset)}</p>`,
       text: () => paragraphs(text),
     }
@@ -84,6 +85,7 @@ export class ReportParts {
     return [
       {
         kind: 'figure',
+        hasFormulas: true,
         html: () => `<ul class="entries ${layout}">${entries.map(html).join('')}</ul>`,
         text: () => list(items),
       },

@@ -12,7 +12,7 @@ const { labelOf, disabledReason, save } = useComparisonExport()
 const reason = computed(() =>
   comparison.pairReport === null && (comparison.pair !== null || comparison.shown === null)
     ? t('campaign.whyNone')
-    : disabledReason('html'),
+    : disabledReason('report'),
 )
 const formats = computed(() =>
   comparisonExports.filter((format) => reason.value !== null || disabledReason(format) === null),

@@ -1,37 +1,31 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { aboutFields, emptyRunAbout, type RunAbout } from '../../../core/report/run-about.ts'
+import { apiClient } from '../../api/api-client.ts'
 import { t } from '../../kit/text.ts'
 import { secondsText } from '../../kit/time-text.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { useReplay } from '../../stores/run/replay.ts'
 import { usePlayhead } from '../../stores/actions/use-playhead.ts'
 import { parseBookmarks } from './bookmarks.ts'
-import { useRuns } from '../../stores/library/runs.ts'
 
-/** Edits a recorded run's author, purpose, notes and bookmarks. They are stored in the run file. */
+/** Edits a recorded run's notes and bookmarks. They are stored in the run file. */
 const replay = useReplay()
-const runs = useRuns()
 const notices = useNotices()
 const seek = usePlayhead()
 const text = ref('')
-const metadata = ref<RunAbout>(emptyRunAbout)
 const bookmarks = computed(() => parseBookmarks(text.value))
 watch(
-  () => replay.detail?.summary.id,
-  () => {
-    text.value = replay.detail?.notes ?? ''
-    metadata.value = { ...emptyRunAbout, ...replay.detail?.about }
-  },
+  [() => replay.detail?.summary.id, () => replay.detail?.notes],
+  ([, notes]) => (text.value = notes ?? ''),
   { immediate: true },
 )
 
 async function save(): Promise<void> {
   if (replay.detail === null) return
   const { id } = replay.detail.summary
-  const edited = { notes: text.value, about: { ...metadata.value } }
+  const edited = { notes: text.value }
   try {
-    await runs.setNotes(id, edited.notes, edited.about)
+    await apiClient().request('runs.setNotes', id, edited.notes)
     replay.applySavedNotes(id, edited)
   } catch (error) {
     notices.showError(error)
@@ -47,11 +41,6 @@ async function addBookmark(): Promise<void> {
 
 <template>
   <div class="notes">
-    <label v-for="field in aboutFields" :key="field">
-      <span class="small soft">{{ t(`report.${field}`) }}</span>
-      <input v-if="field === 'author'" v-model="metadata[field]" type="text" @change="save" />
-      <textarea v-else v-model="metadata[field]" rows="2" @change="save" />
-    </label>
     <label>
       <span class="small soft">{{ t('bench.notesAbout') }}</span>
       <textarea v-model="text" rows="8" @change="save" />

@@ -10,6 +10,7 @@ import { localize, t } from '../../kit/text.ts'
 import { useDiskWatch, useOnDisk } from '../../stores/run/on-disk.ts'
 import { useRules } from '../../stores/run/rules.ts'
 import { useSelection } from '../../stores/run/selection.ts'
+import AddToReport from '../report/AddToReport.vue'
 import { useHeading } from './use-heading.ts'
 
 const heading = useHeading()
@@ -70,6 +71,7 @@ const parts = computed(() => {
         <TermText v-else :text="text" />
       </template>
     </h2>
+    <AddToReport :caption="heading.title" />
     <p data-testid="reason" :title="heading.line">
       <b v-if="heading.speaker !== null">{{ t('heading.speaker', { node: heading.speaker }) }}</b>
       <TermText :text="heading.line" />

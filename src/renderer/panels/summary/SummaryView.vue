@@ -14,6 +14,7 @@ import { useRunLabels } from '../../stores/library/use-run-labels.ts'
 import { useRunSummary } from '../../stores/run/run-summary.ts'
 import { useStageView } from '../../stores/run/stage-views.ts'
 import { useClusterEvents } from '../../stores/run/use-cluster-events.ts'
+import { useMomentEdits } from '../../stores/run/chosen-moments.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import ResultChart from '../result/ResultChart.vue'
 import ResultPicture from '../result/ResultPicture.vue'
@@ -30,6 +31,7 @@ import ReadFailure from '../../kit/ReadFailure.vue'
 import { wasSandbox } from '../../../core/experiment/sandbox.ts'
 import { isOwnRequest } from '../../../core/model/intervention.ts'
 
+const momentEdits = useMomentEdits()
 const workbench = useWorkbench()
 const summaryStore = useRunSummary()
 const stage = useStageView()
@@ -94,7 +96,7 @@ const fetchedPictures = useQuery(
   'runs.pictures',
   () => (savedId.value === null ? null : [savedId.value, ...deadlines.parameter(savedId.value)]),
   // A lab's hidden bug (`secret`) may be revealed while its run is open.
-  { revision: () => workbench.experiment.secret },
+  { revision: () => [workbench.experiment.secret, momentEdits.revision] },
 )
 const pictures = computed(() => (stage.showsCounterexample ? [] : (fetchedPictures.data.value ?? [])))
 const isLoading = computed(

@@ -25,7 +25,7 @@ defineProps<{ lab: Lab }>()
 <style scoped>
 .export {
   z-index: 20;
-  width: 380px;
+  width: 414px;
   max-width: calc(100vw - 16px);
   padding: 0 16px 8px;
   border: 1px solid var(--line-strong);

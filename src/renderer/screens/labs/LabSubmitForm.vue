@@ -9,14 +9,15 @@ import { labReference } from '../../stores/library/labs.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { useSettings } from '../../stores/ui/settings.ts'
 import Icon from '../../kit/Icon.vue'
-import { useSaveFile, useSavePdf } from '../../stores/ui/use-save-file.ts'
+import { useSaveFile } from '../../stores/ui/use-save-file.ts'
+import { draftFormats, useSaveReport, type DraftFormat } from '../../stores/ui/use-save-report.ts'
 import './messages.ts'
 
 /** Saves the learner's work as a submission file, or as a lab report. */
 const { lab } = defineProps<{ lab: Lab }>()
 const notices = useNotices()
 const saveFile = useSaveFile()
-const savePdf = useSavePdf()
+const saveReport = useSaveReport()
 const settings = useSettings()
 const student = ref(settings.getPreference(studentSetting, ''))
 const studentId = ref(settings.getPreference(studentIdSetting, ''))
@@ -25,7 +26,6 @@ const fieldId = useId()
 const form = useTemplateRef<HTMLFormElement>('form')
 /** A personalized lab's runs are derived from the name, so only its own form changes that. */
 const isNameFixed = isPersonalized(lab) && student.value !== ''
-const formats = { pdf: 'PDF', html: 'HTML', md: 'Markdown' } as const
 const isExporting = ref(false)
 
 async function rememberStudent(): Promise<[student: string, studentId: string]> {
@@ -41,14 +41,13 @@ async function submit(): Promise<void> {
   })
 }
 
-async function exportReport(format: keyof typeof formats): Promise<void> {
+async function exportReport(format: DraftFormat): Promise<void> {
   if (isExporting.value || form.value?.reportValidity() === false) return
   isExporting.value = true
   await notices.attempt(async () => {
     const reference = labReference(lab.id)
     const rest = [currentLanguage.value, ...(await rememberStudent())] as const
-    if (format !== 'pdf') return saveFile(await host().request('labs.report', reference, format, ...rest))
-    return savePdf(await host().request('labs.report', reference, 'html', ...rest))
+    await saveReport(await host().request('labs.reportDraft', reference, ...rest), format)
   })
   isExporting.value = false
 }
@@ -81,7 +80,7 @@ async function exportReport(format: keyof typeof formats): Promise<void> {
       <span :id="`${fieldId}-report`">{{ t('labReport.name') }}</span>
       <div class="formats" role="group" :aria-labelledby="`${fieldId}-report`">
         <button
-          v-for="(name, format) in formats"
+          v-for="(name, format) in draftFormats"
           :key="format"
           class="button"
           type="button"
@@ -108,7 +107,7 @@ async function exportReport(format: keyof typeof formats): Promise<void> {
 .form {
   display: grid;
   grid-template-columns: max-content minmax(0, 1fr);
-  max-width: 340px;
+  max-width: 380px;
   align-items: center;
   gap: 8px;
   margin-top: 8px;

@@ -1,8 +1,7 @@
 import { defineStore } from 'pinia'
 import { computed, shallowRef } from 'vue'
 import type { Language } from '../../../core/text/language.ts'
-import type { RunAbout } from '../../../core/report/run-about.ts'
-import type { Download, FileContent } from '../../../contract/api.ts'
+import type { Download } from '../../../contract/api.ts'
 import type { LibraryProgress, ReportFormat, RunSummary, UnreadableRun } from '../../../contract/run.ts'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
 import { apiClient } from '../../api/api-client.ts'
@@ -111,12 +110,8 @@ export const useRuns = defineStore('runs', () => {
 
   const deadlines = useDeadlines()
   const file = (id: string): Promise<Download> => apiClient().request('runs.file', id, false)
-  const report = (id: string, format: ReportFormat, language: Language): Promise<FileContent> =>
-    apiClient().request('runs.report', id, format, language, ...deadlines.parameter(id))
   const reportFile = (id: string, format: ReportFormat, language: Language): Promise<Download> =>
     apiClient().request('runs.reportFile', id, format, language, ...deadlines.parameter(id))
-  const setNotes = (id: string, notes: string, about: RunAbout): Promise<void> =>
-    apiClient().request('runs.setNotes', id, notes, about)
 
   const state = { runs, unreadable, isLoaded, task, removedId }
   return {
@@ -130,9 +125,7 @@ export const useRuns = defineStore('runs', () => {
     simulate,
     cancel,
     file,
-    report,
     reportFile,
-    setNotes,
   }
 })
 

@@ -2,11 +2,11 @@
 import { defineStore } from 'pinia'
 import { computed, ref, shallowRef } from 'vue'
 import type { CampaignPlan } from '../../../contract/campaign.ts'
+import type { ReportSubject } from '../../../contract/report-subject.ts'
 import { canonicalJson } from '../../../core/base/canonical-json.ts'
 import { hashOf } from '../../../core/base/hash.ts'
 import type { Json } from '../../../core/base/json.ts'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
-import type { ReportedComparison } from '../../../core/report/comparison/comparison-report.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { useStoredForm } from '../../kit/use-stored-form.ts'
 import { useDraft } from '../experiment/draft.ts'
@@ -65,8 +65,8 @@ export const useComparison = defineStore('comparison', () => {
     readonly problem: string | null
   } | null>(null)
   const busyCount = ref(0)
-  /** What Export writes for two runs, once they are loaded. */
-  const pairReport = shallowRef<ReportedComparison | null>(null)
+  /** The two runs for Export, with their shared deadline, once they are loaded. */
+  const pairReport = shallowRef<ReportSubject | null>(null)
 
   const pair = computed((): RunPair | null =>
     place.compared?.kind === 'run' && replay.id !== null

@@ -20,7 +20,7 @@ export interface Cue {
 }
 
 type RecordedSource = Extract<Source, { kind: 'recorded' }>
-type Notes = Required<Pick<RunDetail, 'notes' | 'about'>>
+type Notes = Pick<RunDetail, 'notes'>
 
 /** Null if the user has cancelled. */
 function make(run: RequestedRun): Promise<string | null> {

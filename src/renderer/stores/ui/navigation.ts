@@ -1,5 +1,6 @@
 import { defineStore } from 'pinia'
-import { computed, ref } from 'vue'
+import { computed, ref, shallowRef } from 'vue'
+import type { ReportSubject } from '../../../contract/report-subject.ts'
 import { useNotices } from './notices.ts'
 import { usePlace, type ScreenRoute, type StageView } from './place.ts'
 
@@ -26,6 +27,8 @@ export const useNavigation = defineStore('navigation', () => {
   )
   const paletteIsOpen = ref(false)
   const helpIsOpen = ref(false)
+  /** The subject of the open Report dialog. */
+  const report = shallowRef<ReportSubject | null>(null)
 
   function go(to: ScreenRoute, tab: StageView | null = place.tab): void {
     if (to.view !== route.value.view) notices.dismissAddressErrors()
@@ -33,5 +36,5 @@ export const useNavigation = defineStore('navigation', () => {
     paletteIsOpen.value = false
   }
 
-  return { route, runAccess, isRunHidden, paletteIsOpen, helpIsOpen, go }
+  return { route, runAccess, isRunHidden, paletteIsOpen, helpIsOpen, report, go }
 })

@@ -1,6 +1,6 @@
 import type { Download, FileContent } from '../../../contract/api.ts'
 import { apiClient } from '../../api/api-client.ts'
-import { download, printReport } from '../../kit/download.ts'
+import { download } from '../../kit/download.ts'
 import { t } from '../../kit/text.ts'
 import { useNotices, type NoticeAction } from './notices.ts'
 import { useSettings } from './settings.ts'
@@ -34,15 +34,5 @@ export function useSaveFile(): (file: FileContent | Download) => Promise<boolean
       notices.showError(error)
       return false
     }
-  }
-}
-
-/** Returns the function that saves an HTML report as PDF. A browser can do that only in its print dialog. */
-export function useSavePdf(): (report: FileContent) => Promise<void> {
-  const settings = useSettings()
-  const saveFile = useSaveFile()
-  return async (report) => {
-    if (settings.isDesktopApp) await saveFile(await apiClient().request('window.pdf', report))
-    else printReport(report)
   }
 }

@@ -80,10 +80,14 @@ const titles = computed(() =>
     return origin ?? differenceText(experiment, pages.value![1 - i]!.experiment) ?? titleOf(experiment.name)
   }),
 )
-const report = computed(
-  () => pages.value && pairComparison(pages.value, titleOf(pages.value[0].experiment.name), titles.value),
-)
-watchEffect(() => (comparison.pairReport = report.value))
+const report = computed(() => pages.value && pairComparison(pages.value, titles.value))
+watchEffect(() => {
+  comparison.pairReport = pages.value && {
+    run: left,
+    beside: right,
+    deadlineMs: pages.value[0].measures.deadlineMs,
+  }
+})
 const canSimulate = computed(() =>
   pages.value?.every(({ experiment }) => findProtocolInfo(experiment)?.external === undefined),
 )

@@ -1,18 +1,24 @@
 /** Two saved runs as a comparison of two rows, with one run each. */
-import { compareRows } from '../../../../core/comparison/comparison.ts'
+import { compareRows, type Comparison } from '../../../../core/comparison/comparison.ts'
+import type { Conclusion } from '../../../../core/comparison/conclusion.ts'
 import { assumptionOf, checksFreshness } from '../../../../core/comparison/guarantees.ts'
 import { runFacts } from '../../../../core/comparison/run-facts.ts'
+import type { SampleRun } from '../../../../core/comparison/sample-run.ts'
 import { rowLabel } from '../../../../core/comparison/setting-label.ts'
 import { changesBetween } from '../../../../core/comparison/varied-settings.ts'
 import type { Experiment } from '../../../../core/experiment/experiment.ts'
 import { changesPath } from '../../../../core/experiment/setting-value.ts'
 import { campaignValues } from '../../../../core/measure/metric-keys.ts'
-import { answerText, questions } from '../../../../core/narrative/result/result-text.ts'
-import { comparedFigures } from '../../../../core/report/compared-figures.ts'
-import type { ReportedComparison } from '../../../../core/report/comparison/comparison-report.ts'
+import type { RowName } from '../../../../core/report/comparison/row-views.ts'
 import type { ResultPage } from '../../../../core/report/result/result-page.ts'
-import { table } from '../../../../core/report/sections.ts'
-import { currentLanguage, localize, t } from '../../../kit/text.ts'
+import { currentLanguage, t } from '../../../kit/text.ts'
+
+export interface PairComparison {
+  readonly comparison: Comparison
+  readonly conclusion: Conclusion
+  readonly names: readonly RowName[]
+  readonly samples: readonly SampleRun[]
+}
 
 /** The settings in which the experiment differs from the other, by their titles; null if more than settings differ. */
 export function differenceText(experiment: Experiment, other: Experiment): string | null {
@@ -26,9 +32,8 @@ export function differenceText(experiment: Experiment, other: Experiment): strin
 /** `titles` tell the runs apart. */
 export function pairComparison(
   pages: readonly [ResultPage, ResultPage],
-  title: string,
   titles: readonly string[],
-): ReportedComparison {
+): PairComparison {
   const [a, b] = pages
   const facts = pages.map(({ experiment, measures, result }) => runFacts(experiment, measures, result.data))
   const comparison = compareRows(
@@ -43,10 +48,7 @@ export function pairComparison(
   )
   const loadOf = ({ experiment: { workload, durationSeconds } }: ResultPage): string =>
     JSON.stringify([workload.kind, workload.clients, workload.ratePerSecond, workload.mix, durationSeconds])
-  const headings = ['', 'A', 'B']
   return {
-    title,
-    subtitle: titles.map((text, i) => `${'AB'[i]}: ${text}`).join(' · '),
     comparison,
     conclusion: {
       headline: [{ text: t('comparison.oneRunEach') }],
@@ -57,7 +59,6 @@ export function pairComparison(
       ],
     },
     names: titles.map((gloss, i) => ({ name: 'AB'[i]!, gloss })),
-    exportedAt: new Date().toISOString(),
     samples: pages.map(({ experiment, measures, verdicts, result, periods }) => ({
       experiment,
       measures,
@@ -65,30 +66,5 @@ export function pairComparison(
       data: result.data,
       periods,
     })),
-    sections: [
-      {
-        title: t('comparison.pair.answers'),
-        blocks: table(
-          headings,
-          questions.map((question) => [
-            t(`result.question.${question}`),
-            ...pages.map(({ result }) => answerText(result[question], currentLanguage.value)),
-          ]),
-        ),
-      },
-      {
-        title: t('comparison.metrics'),
-        blocks: table(
-          [...headings, t('compare.difference')],
-          comparedFigures(a.measures, b.measures)
-            .filter(({ figures }) => figures.some(({ isMeasured }) => isMeasured))
-            .map(({ id, figures, difference }) => [
-              t(`metric.name.${id}`),
-              ...figures.map(({ isMeasured, value }) => (isMeasured ? localize(value) : '–')),
-              difference === null ? '' : localize(difference),
-            ]),
-        ),
-      },
-    ],
   }
 }

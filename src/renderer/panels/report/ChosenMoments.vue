@@ -1,0 +1,60 @@
+<script setup lang="ts">
+/** The moments that were added to a run's report, to reword or remove. */
+import type { ChosenMoment } from '../../../core/report/run-about.ts'
+import Icon from '../../kit/Icon.vue'
+import { t } from '../../kit/text.ts'
+import { secondsText } from '../../kit/time-text.ts'
+import { isSameMoment, useChosenMoments, useMomentEdits } from '../../stores/run/chosen-moments.ts'
+import './messages.ts'
+
+const { runId } = defineProps<{ runId: string; title: string }>()
+const moments = useChosenMoments(() => runId)
+const edits = useMomentEdits()
+
+function replace(old: ChosenMoment, by: readonly ChosenMoment[]): void {
+  edits.edit(runId, (before) => before.flatMap((moment) => (isSameMoment(moment, old) ? by : moment)))
+}
+
+function reword(moment: ChosenMoment, { target }: Event): void {
+  replace(moment, [{ ...moment, caption: (target as HTMLInputElement).value }])
+}
+</script>
+
+<template>
+  <div role="group" :aria-label="title">
+    <p class="small">{{ title }}</p>
+    <p v-if="moments.length === 0" class="small soft">{{ t('reportDialog.keyMoments') }}</p>
+    <div v-for="moment in moments" :key="`${moment.atUs} ${moment.seq}`" class="moment">
+      <span class="mono small soft">{{ secondsText(moment.atUs) }}</span>
+      <input
+        type="text"
+        :defaultValue.prop="moment.caption"
+        :aria-label="t('reportDialog.caption', { time: secondsText(moment.atUs) })"
+        @change="reword(moment, $event)"
+      />
+      <button
+        class="button quiet narrow"
+        type="button"
+        :aria-label="t('reportDialog.remove', { time: secondsText(moment.atUs) })"
+        @click="replace(moment, [])"
+      >
+        <Icon name="close" />
+      </button>
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.moment {
+  display: flex;
+  gap: 6px;
+  align-items: center;
+  margin-top: 4px;
+}
+
+.moment input {
+  flex: 1;
+  min-width: 0;
+  text-overflow: ellipsis;
+}
+</style>

@@ -1,0 +1,68 @@
+/** The author's text for a report, which is stored while it is typed. */
+import { onScopeDispose, ref, type Ref } from 'vue'
+import type { ReportSubject } from '../../../contract/report-subject.ts'
+import type { RunAbout } from '../../../core/report/run-about.ts'
+import { apiClient } from '../../api/api-client.ts'
+import { onPageUnload } from '../../kit/page-unload.ts'
+import { debounced } from '../../kit/scoped-timing.ts'
+import { useQuery, type Query } from '../../stores/host/use-query.ts'
+import { useReplay } from '../../stores/run/replay.ts'
+import { useNotices } from '../../stores/ui/notices.ts'
+
+type Fields = Record<keyof RunAbout | 'notes', string>
+
+export interface AuthorForm {
+  /** Null until they are read. */
+  readonly fields: Ref<Fields | null>
+  readonly error: Query<unknown>['error']
+  /** Why the latest text is not stored. */
+  readonly problem: Ref<string | null>
+  /** Changes whenever text has been stored. */
+  readonly revision: Ref<number>
+  readonly onInput: () => void
+  /** Resolves to whether all text is stored. */
+  readonly store: () => Promise<boolean>
+}
+
+const typingPauseMs = 700
+
+export function useAuthorText(subject: ReportSubject): AuthorForm {
+  const replay = useReplay()
+  const notices = useNotices()
+  const fields = ref<Fields | null>(null)
+  const problem = ref<string | null>(null)
+  const revision = ref(0)
+  const { error } = useQuery('reports.text', () => [subject], {
+    onData: ({ about, notes }) => (fields.value = { ...about, notes }),
+  })
+  let isEdited = false
+  let latest = Promise.resolve(true)
+
+  async function send({ notes, ...about }: Fields): Promise<boolean> {
+    isEdited = false
+    try {
+      await apiClient().request('reports.setText', subject, { about, notes })
+      if ('run' in subject) replay.applySavedNotes(subject.run, { notes })
+      problem.value = null
+      revision.value++
+    } catch (cause) {
+      problem.value = (cause as Error).message
+      isEdited = true
+    }
+    return problem.value === null
+  }
+
+  const store = (): Promise<boolean> => (isEdited ? (latest = send(fields.value!)) : latest)
+  const storeSoon = debounced(typingPauseMs, store)
+  onPageUnload(store)
+  onScopeDispose(() => {
+    if (problem.value === null) void store().then((isStored) => isStored || notices.showError(problem.value))
+  })
+
+  function onInput(): void {
+    isEdited = true
+    storeSoon()
+  }
+
+  return { fields, error, problem, revision, onInput, store }
+}

@@ -1,0 +1,49 @@
+import type { FileContent } from '../../../contract/api.ts'
+import { reportMediaTypes } from '../../../contract/run.ts'
+import type { ReportDraft } from '../../../core/report/draft.ts'
+import { apiClient } from '../../api/api-client.ts'
+import { printReport } from '../../kit/download.ts'
+import { useSettings } from './settings.ts'
+import { useSaveFile } from './use-save-file.ts'
+
+export const draftFormats = { docx: 'Word', pdf: 'PDF', html: 'HTML', md: 'Markdown' } as const
+export type DraftFormat = keyof typeof draftFormats
+
+/** Returns the function that saves a report, and resolves like that of `useSaveFile`. A browser makes a PDF only in its print dialog. */
+export function useSaveReport(): (draft: ReportDraft, format: DraftFormat) => Promise<boolean> {
+  const settings = useSettings()
+  const saveFile = useSaveFile()
+  return async (draft, format) => {
+    if (format === 'docx') return saveFile(await wordFileOf(draft))
+    if (format !== 'pdf') return saveFile(textFileOf(draft, format))
+    const html = textFileOf(draft, 'html')
+    if (settings.isDesktopApp) return saveFile(await apiClient().request('window.pdf', html))
+    printReport(html)
+    return true
+  }
+}
+
+function textFileOf(draft: ReportDraft, format: 'html' | 'md'): FileContent {
+  return {
+    name: `${draft.name}.${format}`,
+    mediaType: reportMediaTypes[format],
+    encoding: 'utf8',
+    content: draft[format],
+  }
+}
+
+async function wordFileOf({ name, html, editable }: ReportDraft): Promise<FileContent> {
+  const [{ wordFile }, { drawingPictures }] = await Promise.all([
+    import('../../kit/word/word-file.ts'),
+    import('../../kit/word/drawing-pictures.ts'),
+  ])
+  const drawings = editable.sections.flatMap(({ blocks }) =>
+    blocks.flatMap((block) => (block.kind === 'drawing' ? block.html : [])),
+  )
+  return {
+    name: `${name}.docx`,
+    mediaType: 'application/vnd.openxmlformats-officedocument.wordprocessingml.document',
+    encoding: 'base64',
+    content: await wordFile(editable, await drawingPictures(drawings, html)),
+  }
+}
