@@ -151,7 +151,10 @@ function including<T extends ConfigValue>(own: T, values: readonly T[]): T[] {
   return typeof own === 'number' ? all.sort((a, b) => Number(a) - Number(b)) : all
 }
 
-/** The experiment's system and the nearest that can run it: those of its family, then those that guarantee safe data. */
+/**
+ * The experiment's system and the nearest that can run it: those of its family, then those that guarantee safe data. If it
+ * guarantees that itself, the third is one that does not, which shows the price of the guarantee.
+ */
 function systemsOf(experiment: Experiment, { id, family }: ProtocolInfo): string[] {
   const { code: _, ...rest } = experiment
   const others = protocolInfos
@@ -166,7 +169,9 @@ function systemsOf(experiment: Experiment, { id, family }: ProtocolInfo): string
       rank: other.family === family ? 0 : guaranteeOf(switched) === 'guaranteed' ? 1 : 2,
     }))
     .sort((a, b) => a.rank - b.rank)
-  return [id, ...others.map((other) => other.id)].slice(0, listedRowsMax - 1)
+  const contrast = guaranteeOf(experiment) === 'guaranteed' ? others.filter(({ rank }) => rank === 2) : []
+  const ordered = new Set([...others.slice(0, 1), ...contrast.slice(0, 1), ...others])
+  return [id, ...[...ordered].map((other) => other.id)].slice(0, listedRowsMax - 1)
 }
 
 /** The experiment's own placement, its nodes spread evenly over the sites, and all of them in the first site. */

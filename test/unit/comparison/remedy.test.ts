@@ -113,3 +113,13 @@ test('the bug of a lab is not offered as a setting to vary, whose values would n
   expect(paths({})).toContain('mutant')
   expect(paths({ secret: 'a-lab' })).not.toContain('mutant')
 })
+
+test('Raft is offered beside its family and a system without its guarantee, and that system beside Raft', () => {
+  const systems = (protocol: string) => {
+    const experiment = raft({ protocol, workload: { kind: 'register' } })
+    return offeredSettings(experiment, protocolInfoOf(experiment)).find(({ path }) => path === 'protocol')!
+      .values
+  }
+  expect(systems('raft').slice(0, 3)).toEqual(['raft', 'multi-paxos', 'dynamo'])
+  expect(systems('dynamo')).toContain('raft')
+})

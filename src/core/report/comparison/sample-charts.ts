@@ -1,9 +1,9 @@
-/** The charts of one run of each row, on one scale. */
+/** The charts of one run of each row, on shared axes. */
 import type { SampleRun } from '../../comparison/sample-run.ts'
 import { findProtocolInfo } from '../../protocol/protocol-info-of.ts'
 import { formatKey } from '../../text/format.ts'
 import type { Language } from '../../text/language.ts'
-import { commonScale, layoutChart, type ChartOptions, type ChartRun } from '../result/chart.ts'
+import { layoutChart, type ChartOptions, type ChartRun } from '../result/chart.ts'
 import { chartFaults } from '../result/chart-faults.ts'
 import { isNetwork } from '../result/result-page.ts'
 
@@ -12,12 +12,9 @@ export interface SampleCharts {
   readonly runs: readonly (ChartRun | null)[]
   /** Whether all runs have the same kinds of fault at the same times, so that these need to be drawn only once. */
   readonly haveSameFaults: boolean
-  /** The span and the scale of every chart. */
-  readonly options: Required<Pick<ChartOptions, 'span' | 'scale' | 'columnWidthMin'>>
+  /** The same for every chart. */
+  readonly options: Required<Pick<ChartOptions, 'span' | 'faultRows'>>
 }
-
-/** Narrow enough for a brick per request in a row's chart. */
-const columnWidthMin = 5
 
 /** Null without any run. `plotWidth` is without the legend. With `isBrief`, a fault is named only by its kind. */
 export function sampleCharts(
@@ -32,8 +29,9 @@ export function sampleCharts(
   const present = runs.filter((run) => run !== null)
   if (present.length === 0) return null
   const span = { fromUs: 0, untilUs: Math.max(...present.map(({ endUs }) => endUs)) }
-  const scales = present.map(
-    (run) => layoutChart(run, { width: plotWidth, gutter: 0, span, columnWidthMin, language }).scale,
+  const faultRows = present.map(
+    (run) =>
+      layoutChart(run, { width: plotWidth, gutter: 0, span, rows: ['faults'], language }).scale.faultRows,
   )
   const schedules = present.map(({ faults }) =>
     faults.map(({ label, fromUs }) => `${label} ${fromUs}`).join(),
@@ -41,7 +39,7 @@ export function sampleCharts(
   return {
     runs,
     haveSameFaults: new Set(schedules).size === 1,
-    options: { span, columnWidthMin, scale: scales.reduce((a, b) => commonScale(a, b)) },
+    options: { span, faultRows: Math.max(...faultRows) },
   }
 }
 

@@ -21,12 +21,12 @@ export interface FrameOptions {
   readonly gutter: number
   readonly span: Span
   readonly windowUs: number
-  readonly columnWidthMin?: number | undefined
   /** The time up to which the run is known. */
   readonly knownUs: number
 }
 
 const columnCountMax = 85
+const columnWidthMin = 7
 /** The space between the legend and the plot. */
 const legendGap = 12
 
@@ -40,7 +40,7 @@ export class ChartFrame {
   readonly knownUs: number
   readonly #scale: ScaleLinear<number, number>
 
-  constructor({ width, language, gutter, span, windowUs, knownUs, columnWidthMin = 7 }: FrameOptions) {
+  constructor({ width, language, gutter, span, windowUs, knownUs }: FrameOptions) {
     this.left = gutter
     this.right = Math.max(width, gutter + 100)
     this.span = span

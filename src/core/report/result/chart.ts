@@ -61,10 +61,8 @@ export interface ChartOptions {
   readonly hasAxis?: boolean
   /** The width of the legend; 0 for none. */
   readonly gutter?: number
-  /** The narrowest column of requests, in pixels. */
-  readonly columnWidthMin?: number
-  /** The smallest scale, for charts that are compared. */
-  readonly scale?: ChartScale
+  /** The least number of lines of faults, for charts that are compared. */
+  readonly faultRows?: number
   /** A remark below the title of a row. */
   readonly hints?: { readonly nodes?: string }
   /** Whether each node has a lane, however many there are. */
@@ -134,27 +132,20 @@ export function layoutChart(run: ChartRun, options: ChartOptions): ChartLayout {
     span,
     windowUs,
     knownUs,
-    columnWidthMin: options.columnWidthMin,
   })
   const ids = [...new Set(wanted)]
     .map((id) => (id === 'reads' && !hasRow(id, run) ? 'verdict' : id))
     .filter((id) => hasRow(id, run))
   const data = result?.data ?? null
-  const faultLines = faultRows(
-    ids.includes('faults') ? faults : [],
-    frame,
-    nowUs ?? endUs,
-    options.scale?.faultRows,
-  )
+  const faultLines = faultRows(ids.includes('faults') ? faults : [], frame, nowUs ?? endUs, options.faultRows)
   const stacks = requestStacks(measures, frame)
   const anomalies = anomaliesOf(measures, data, frame)
-  const own = {
+  const scale = {
     faultRows: faultLines.count,
     requestPeak: stacks.peak,
     hasBricks: stacks.bricks !== null,
     anomalyPeak: anomalies.peak,
   }
-  const scale = commonScale(own, options.scale ?? own)
   const lanes = ids.includes('nodes')
     ? nodeLanes(run, frame, { hint: options.hints?.nodes, unfolded: options.unfolded })
     : null
@@ -371,16 +362,6 @@ export function bands(
       return outline({ x, y: top, width: frame.x(untilUs) - x, height: bottom - top })
     })
   return boxes.length <= bandsMax && path('fault-band', boxes.join(''))
-}
-
-/** The scale on which both charts fit. */
-export function commonScale(a: ChartScale, b: ChartScale): ChartScale {
-  return {
-    faultRows: Math.max(a.faultRows, b.faultRows),
-    requestPeak: Math.max(a.requestPeak, b.requestPeak),
-    hasBricks: a.hasBricks && b.hasBricks,
-    anomalyPeak: Math.max(a.anomalyPeak, b.anomalyPeak),
-  }
 }
 
 export const patterns = element(

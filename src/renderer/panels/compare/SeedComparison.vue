@@ -10,11 +10,14 @@ import { withChangesExpanded } from '../../../core/experiment/setting-value.ts'
 import { drawnRowsMax } from '../../../core/report/comparison/row-views.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { currentLanguage, t } from '../../kit/text.ts'
+import { useOpenComparison } from '../../stores/actions/use-open-comparison.ts'
 import { useOpenRun } from '../../stores/actions/use-open-run.ts'
 import { useCampaigns } from '../../stores/library/campaigns.ts'
 import { useComparison } from '../../stores/run/comparison.ts'
 import type { Cue } from '../../stores/run/replay.ts'
+import { useNavigation } from '../../stores/ui/navigation.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
+import { usePlace } from '../../stores/ui/place.ts'
 import DetailsFold from '../result/DetailsFold.vue'
 import ComparisonRows from './rows/ComparisonRows.vue'
 import ConclusionText from './rows/ConclusionText.vue'
@@ -29,7 +32,10 @@ import ReadFailure from '../../kit/ReadFailure.vue'
 
 const campaigns = useCampaigns()
 const comparison = useComparison()
+const navigation = useNavigation()
 const notices = useNotices()
+const place = usePlace()
+const openComparison = useOpenComparison()
 const openRun = useOpenRun()
 const { plan, offered, blocker, isSettled } = usePlan()
 const detailsAreOpen = ref(false)
@@ -108,6 +114,23 @@ async function open(settings: readonly Setting[], seed: number, check?: string):
     if (await openRun(keep, violationUs, null)) await nextTick(() => comparison.anchor())
   })
 }
+
+const firstRow = computed(() => state.value?.comparison.rows.findIndex((row) => row.problem === null) ?? 0)
+const isOpening = ref(false)
+
+/** Saves one seed of two rows, and opens the runs side by side. */
+async function openPair(left: number, right: number, seed: number): Promise<void> {
+  const { cells } = state.value!.result
+  const save = (row: number): Promise<string> =>
+    apiClient().request('campaigns.keep', cells[row]!.settings, seed)
+  isOpening.value = true
+  const isLast = place.claim()
+  await notices.attempt(async () => {
+    const pair = { left: await save(left), right: await save(right) }
+    if (isLast()) await openComparison.pair(pair)
+  })
+  isOpening.value = false
+}
 </script>
 
 <template>
@@ -155,6 +178,18 @@ async function open(settings: readonly Setting[], seed: number, check?: string):
           :samples="samples"
           @open="(row, seed) => open(state!.result.cells[row]!.settings, seed)"
         >
+          <template #action="{ row }">
+            <button
+              v-if="row !== firstRow && navigation.route.view === 'workbench'"
+              class="beside"
+              type="button"
+              data-no-picture
+              :disabled="isOpening"
+              @click="openPair(firstRow, row, state.plan.seeds.from)"
+            >
+              {{ t('comparison.openBeside', { name: names[firstRow]!.name }) }}
+            </button>
+          </template>
           {{ t(state.comparison.seeds > dotsMax ? 'comparison.hint.bars' : 'comparison.hint.dots') }}
           <template v-if="names.length > drawnRowsMax">{{
             t('comparison.moreRows', { count: names.length - drawnRowsMax })
@@ -169,7 +204,14 @@ async function open(settings: readonly Setting[], seed: number, check?: string):
         <div class="details">
           <PlanFields :plan="plan" :offered="offered" @change="comparison.start" />
           <template v-if="state !== null && state.result.runs > 0">
-            <FirstDifference v-if="names.length > 1" :key="state.id" :state="state" :names="names" />
+            <FirstDifference
+              v-if="names.length > 1"
+              :key="state.id"
+              :state="state"
+              :names="names"
+              :is-opening="isOpening"
+              @open="openPair"
+            />
             <CampaignGroups
               v-if="state.result.groups.length > 0"
               :state="state"
@@ -199,6 +241,21 @@ async function open(settings: readonly Setting[], seed: number, check?: string):
 
 .content > :not(.rows) {
   margin-inline: 12px;
+}
+
+.beside {
+  min-height: 24px;
+  padding: 0;
+  border: 0;
+  background: none;
+  color: var(--accent);
+  font-size: 12px;
+  text-align: left;
+  overflow-wrap: anywhere;
+}
+
+.beside:disabled {
+  color: var(--text-soft);
 }
 
 .blocker {

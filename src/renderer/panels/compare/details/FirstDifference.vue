@@ -4,18 +4,16 @@ import { computed, ref } from 'vue'
 import type { CampaignState } from '../../../../contract/campaign.ts'
 import type { RowLabel } from '../../../../core/comparison/setting-label.ts'
 import { drawnRowsMax } from '../../../../core/report/comparison/row-views.ts'
-import { apiClient } from '../../../api/api-client.ts'
 import ChoiceField from '../../../kit/ChoiceField.vue'
 import NumberField from '../../../kit/NumberField.vue'
 import { t } from '../../../kit/text.ts'
-import { useOpenComparison } from '../../../stores/actions/use-open-comparison.ts'
-import { useNotices } from '../../../stores/ui/notices.ts'
-import { usePlace } from '../../../stores/ui/place.ts'
 
-const { state, names } = defineProps<{ state: CampaignState; names: readonly RowLabel[] }>()
-const place = usePlace()
-const notices = useNotices()
-const openComparison = useOpenComparison()
+const { state, names } = defineProps<{
+  state: CampaignState
+  names: readonly RowLabel[]
+  isOpening: boolean
+}>()
+const emit = defineEmits<{ open: [left: number, right: number, seed: number] }>()
 const choices = computed(() =>
   names
     .slice(0, drawnRowsMax)
@@ -25,19 +23,6 @@ const choices = computed(() =>
 )
 const rows = ref([choices.value[0]?.value ?? '', choices.value[1]?.value ?? ''])
 const seed = ref(state.plan.seeds.from)
-const isOpening = ref(false)
-
-async function open(): Promise<void> {
-  const save = (row: string): Promise<string> =>
-    apiClient().request('campaigns.keep', state.result.cells[Number(row)]!.settings, seed.value)
-  isOpening.value = true
-  const isLast = place.claim()
-  await notices.attempt(async () => {
-    const pair = { left: await save(rows.value[0]!), right: await save(rows.value[1]!) }
-    if (isLast()) await openComparison.pair(pair)
-  })
-  isOpening.value = false
-}
 </script>
 
 <template>
@@ -60,7 +45,12 @@ async function open(): Promise<void> {
         whole
         @change="seed = $event!"
       />
-      <button class="button" type="button" :disabled="isOpening" @click="open">
+      <button
+        class="button"
+        type="button"
+        :disabled="isOpening"
+        @click="emit('open', Number(rows[0]), Number(rows[1]), seed)"
+      >
         {{ t(isOpening ? 'campaign.keeping' : 'comparison.sideBySide') }}
       </button>
     </div>

@@ -1,12 +1,12 @@
 <script setup lang="ts">
-/** A row per value, with a column each for data, service and cost, and the chart of one run. */
+/** A row per value, with a column each for data, service and cost, and the two curves of one run. */
 import { useWindowSize } from '@vueuse/core'
 import { computed, useTemplateRef } from 'vue'
 import type { Comparison } from '../../../../core/comparison/comparison.ts'
 import type { SampleRun } from '../../../../core/comparison/sample-run.ts'
 import { columnViews, rowViews, type RowName } from '../../../../core/report/comparison/row-views.ts'
 import { sampleCharts } from '../../../../core/report/comparison/sample-charts.ts'
-import { layoutChart } from '../../../../core/report/result/chart.ts'
+import { compactGutter as gutter, layoutChart } from '../../../../core/report/result/chart.ts'
 import type { ChartRowId } from '../../../../core/report/result/chart-rows.ts'
 import { useElementSize } from '../../../kit/element-size.ts'
 import { MarkupView } from '../../../kit/markup-view.ts'
@@ -27,7 +27,7 @@ const { width } = useElementSize(useTemplateRef<HTMLElement>('root'), { width: 1
 const { height: windowHeight } = useWindowSize()
 
 /** In a narrower tab, the charts follow the rows. */
-const sideBySideWidthMin = 1040
+const sideBySideWidthMin = 1180
 /** The height of the title bar and of everything in the tab but the rows. */
 const otherHeight = 350
 const headingHeight = 36
@@ -37,12 +37,12 @@ const rows = computed(() => rowViews(comparison, names, currentLanguage.value))
 const sizes = computed(() => {
   const hasCharts = samples === null || samples.some(Boolean)
   const isBeside = hasCharts && width.value >= sideBySideWidthMin
-  const gap = Math.round(Math.max(16, width.value / 36))
+  const gap = Math.round(Math.max(16, width.value / 56))
   const inner = Math.max(560, width.value) - 2 * 13 - (isBeside ? 4 : 3) * gap
-  const name = Math.round(inner * (isBeside ? 0.16 : 0.22))
-  const cell = Math.floor((inner - name) / (isBeside ? 4.6 : 3))
+  const name = Math.round(inner * (isBeside ? 0.13 : 0.22))
+  const cell = Math.floor((inner - name) / (isBeside ? 5.6 : 3))
   const rowHeight = (windowHeight.value - otherHeight) / Math.max(3, rows.value.length) - 20
-  const height = Math.round(Math.max(isBeside ? 104 : 86, Math.min(isBeside ? 200 : 120, rowHeight)))
+  const height = Math.round(Math.max(isBeside ? 120 : 86, Math.min(isBeside ? 200 : 120, rowHeight)))
   const chart = isBeside ? inner - name - 3 * cell : 3 * cell + 2 * gap
   return { isBeside, gap, name, cell, chart, height }
 })
@@ -55,7 +55,7 @@ const style = computed(() => {
 })
 const charts = computed(() =>
   sampleCharts(samples ?? [], {
-    plotWidth: sizes.value.chart,
+    plotWidth: sizes.value.chart - gutter,
     isBrief: true,
     language: currentLanguage.value,
   }),
@@ -63,16 +63,14 @@ const charts = computed(() =>
 /** Faults that all rows share are drawn once, above the charts, and so is the time axis below them. */
 const sharesFaults = computed(() => sizes.value.isBeside && charts.value?.haveSameFaults === true)
 const chartOptions = computed(() => {
-  const ids: ChartRowId[] = sharesFaults.value
-    ? ['requests', 'consistency']
-    : ['faults', 'requests', 'consistency']
+  const curves: ChartRowId[] = ['availability', 'reads', 'damage']
   return {
     ...charts.value?.options,
-    rows: ids,
-    gutter: 0,
+    rows: sharesFaults.value ? curves : ['faults' as const, ...curves],
+    gutter,
     isCompact: true,
     hasAxis: !sizes.value.isBeside,
-    height: sizes.value.isBeside ? sizes.value.height - 4 : 160,
+    height: sizes.value.isBeside ? sizes.value.height - 4 : 180,
   }
 })
 const edges = computed(() => {
@@ -81,13 +79,12 @@ const edges = computed(() => {
   const options = {
     ...charts.value!.options,
     width: sizes.value.chart,
-    gutter: 0,
+    gutter,
     language: currentLanguage.value,
   }
   // Without the mark of a blamed fault, a name fits into its bar.
   const plain = { ...run, faults: run.faults.map((fault) => ({ ...fault, state: 'unblamed' as const })) }
-  const scale = { ...options.scale, faultRows: 1 }
-  const faults = layoutChart(plain, { ...options, scale, rows: ['faults'], hasAxis: false })
+  const faults = layoutChart(plain, { ...options, faultRows: 1, rows: ['faults'], hasAxis: false })
   const hasFaults = sharesFaults.value && run.faults.length > 0
   return {
     faults: hasFaults ? faults.draw() : null,
@@ -129,6 +126,7 @@ function onSeek(row: number, timeUs: number): void {
       <div>
         <h3 class="row-name">{{ name }}</h3>
         <p class="row-gloss">{{ gloss }}</p>
+        <slot v-if="problem === null" name="action" :row="index" />
       </div>
       <p v-if="problem !== null" class="row-problem">{{ problem }}</p>
       <template v-else>
@@ -223,7 +221,7 @@ function onSeek(row: number, timeUs: number): void {
 }
 
 .caption {
-  max-width: 70%;
+  max-width: 62%;
   min-height: 18px;
   padding-inline: 13px;
   font-size: 12px;
