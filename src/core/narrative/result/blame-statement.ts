@@ -87,6 +87,16 @@ export function blameStatement<R>(
     return { state: 'unknown', faults: [], effects, sentences: [textFor('why.slight')] }
   const relation = relationOf(blame)
   const state = relation === 'together' && areSeparate ? 'several' : relation
+  // Only a re-run without a fault shows that it has contributed. Each set is known to suffice, though.
+  const contributes = (id: string): boolean => without.some(({ fault, share }) => fault === id && share < 1)
+  if (relation === 'several' && !faults.every(contributes)) {
+    const isShown = faults.some(contributes)
+    const named = reports.filter(({ fault }) => (isShown ? contributes(fault) : sets[0]!.includes(fault)))
+    const sentence = textFor(isShown ? 'why.several.one' : 'why.several.enough', {
+      faults: faultList(named, run),
+    })
+    return { state, faults: named.map(({ fault }) => fault), effects, sentences: [sentence] }
+  }
   const remainder = without.find(({ fault }) => fault === faults[0])
   const isSole = remainder === undefined || outcomeOf(remainder).isGone === true
   const areSingle = sets.every(({ length }) => length === 1)
