@@ -26,6 +26,7 @@ test('a node whose addition is undone is neither drawn nor counted', () => {
   expect(stage.value.ids).toEqual([...ids, 'n6'])
   useWorkbench().seek(1_000_000, events.at(-2)!.seq)
   expect([stage.value.ids, stage.value.grouping.groups, useWorkbench().moveCount]).toEqual([ids, [], 0])
+  expect(useWorkbench().nodes.map(({ node }) => node)).toEqual(ids)
 })
 
 test.for([

@@ -113,6 +113,8 @@ function subjectOf(event: TraceEvent): string | null {
 
 function isNotable(info: ProtocolInfo, event: TraceEvent): boolean {
   if (event.kind === 'started') return event.incarnation > 1
+  // A node that is still there to resume has an event for that.
+  if (event.kind === 'healed' && event.faultKind === 'pause') return false
   // A crash fault is shown by the node's crash and start, which in a live run come a moment later.
   if (event.kind === 'injected' || event.kind === 'healed') return event.faultKind !== 'crash'
   if (event.kind !== 'noted') return true

@@ -37,7 +37,7 @@ const titleOf = useRunTitle()
 const name = computed(() => titleOf(workbench.experiment.name) || t('bench.unnamed'))
 const subtitle = computed(() => {
   const protocolTitle = workbench.protocol === null ? '' : t(workbench.protocol.title)
-  const { nodes, driver, faults } = workbench.experiment
+  const { nodes, driver, faults } = workbench.isPast ? workbench.cluster : workbench.experiment
   const links = faults.filter(isBaseLatency).map(({ meanMs }) => t('bench.links', { count: meanMs }))
   const isUnnamedSandbox =
     workbench.isInProgress &&

@@ -27,7 +27,8 @@ export function sharedFaultRow(
   const bars = barsOf(faults, frame, activeUntilUs).sort((a, b) => a.from - b.from)
   const ends = Array.from({ length: lane.count }, () => -Infinity)
   const lanes = bars.map(({ from, plannedUntil }) => {
-    const free = ends.findIndex((end) => end < from)
+    // Bars that touch would look like one.
+    const free = ends.findIndex((end) => end + lane.height < from)
     const i = free < 0 ? ends.indexOf(Math.min(...ends)) : free
     ends[i] = Math.max(ends[i]!, plannedUntil)
     return i

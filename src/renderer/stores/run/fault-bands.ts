@@ -50,7 +50,7 @@ export function plannedBands(
 ): FaultBand[] {
   const planned = schedule
     // Faults after the end of the run are not drawn; the editor warns about them.
-    .filter((fault) => fault.atMs * 1000 < endUs && (fault.atMs * 1000 > nowUs || nowUs === 0))
+    .filter((fault) => fault.atMs * 1000 < endUs && (Math.floor(fault.atMs * 1000) > nowUs || nowUs === 0))
     .map((fault, i) => ({
       ...plannedFault(fault),
       fault: `planned ${i}`,

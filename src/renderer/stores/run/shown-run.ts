@@ -6,7 +6,7 @@ import type { Experiment } from '../../../core/experiment/experiment.ts'
 import { isOpenEnded, shownSeconds } from '../../../core/experiment/sandbox.ts'
 import type { RecordedFault } from '../../../core/fault/scope.ts'
 import type { Measures } from '../../../core/measure/measures.ts'
-import { nodeIdsOf } from '../../../core/model/identity.ts'
+import { initialNodesOf } from '../../../core/model/intervention.ts'
 import type { Verdict } from '../../../core/model/verdict.ts'
 import { narrate, type Explain } from '../../../core/narrative/narration.ts'
 import { findProtocolInfo } from '../../../core/protocol/protocol-info-of.ts'
@@ -176,7 +176,7 @@ function fromFrames(): Partial<Fields> {
   const past = computed(() =>
     pastUs.value === null
       ? null
-      : replayed(clusterAt(events.value, nodeIdsOf(experiment.value), pastUs.value), experiment.value),
+      : replayed(clusterAt(events.value, initialNodesOf(experiment.value), pastUs.value), experiment.value),
   )
   return {
     runId: () => session.state!.runId,
