@@ -13,14 +13,14 @@ const laterBundles: { readonly [name: string]: readonly string[] } = {
   explanations: ['setting', 'role', 'moment'],
   'lab-steps': ['labStep', 'labReport'],
   nodes: ['says', 'heading', 'reason', 'rule', 'choice', 'fact', 'meaning', 'lie', 'ring', 'timeline'],
-  'on-disk': ['onDisk'],
+  'on-disk': ['onDisk', 'picture'],
   'report-dialog': ['reportDialog'],
   requests: ['request'],
   'theory-pages': ['theoryPage'],
 }
 
-/** No screen formats the command line's help, the main process's dialogs or the text of the reference pages. */
-const areasOfNoScreen = ['help', 'desktop', 'reference']
+/** No screen formats the command line's help, the main process's dialogs, the reference pages or a report's outline. */
+const areasOfNoScreen = ['help', 'desktop', 'reference', 'outline']
 
 /** Provides `virtual:messages/<name>` for each of `laterBundles`, for `first-screen` and for `all`. */
 export function localesPlugin(root: string): Plugin {

@@ -62,7 +62,7 @@ test('In Chinese no view has missing, English or clipped text, and the light the
   const chooser = page.waitForEvent('filechooser')
   await page.getByRole('button', { name: zh('runs.import'), exact: true }).click()
   await (await chooser).setFiles(await recordedFile('duelling-leaders', 1, dataFolder))
-  await page.locator('tr[data-run]').getByRole('button').click()
+  await page.locator('tr[data-run]').getByRole('button').first().click()
   await expect(new Workbench(page).phase).toHaveText(zh('bench.recorded'))
   await new Workbench(page).verdict.click()
   await expect(page.getByTestId('story-head')).toBeVisible()

@@ -24,6 +24,8 @@ async function problemsOf(page: Page, experiment: Experiment, addRun = simulate)
   await expect(bench.phase).toHaveText(t('bench.recorded'))
   await bench.verdict.click()
   await expect(page.getByTestId('result')).toHaveAttribute('aria-busy', 'false')
+  // The files' messages are loaded on demand, and Cluster has not been open.
+  await expect(page.getByTestId('result')).not.toContainText(/\b(onDisk|picture)\.\w/)
   return page.evaluate(overlappingTexts, ['[data-testid=result]'] as const)
 }
 

@@ -17,6 +17,7 @@ import { campaignReport, cellProblems } from '../../host/campaigns/campaign-text
 import { cellCountOf, cellsMax, runCountOf } from '../../host/campaigns/cells.ts'
 import { parseAxis } from '../../host/campaigns/setting-text.ts'
 import { formatText } from '../../core/text/format.ts'
+import { linkedText } from '../../host/experiments/experiment-link.ts'
 import { readPresets } from '../../host/presets/presets.ts'
 import { campaignLines } from './campaign-lines.ts'
 import {
@@ -198,7 +199,8 @@ async function createCampaign(
       ...(await loadExperiment(sourceName, presets)),
       ...(deadline !== undefined && { deadlineMs: validateWith(deadlineGuard, deadline, '--deadline') }),
     },
-    source: sourceName,
+    // A link that was copied from a report has line breaks, which the printed commands cannot keep.
+    source: linkedText(sourceName) === null ? sourceName : sourceName.replace(/\s+/g, ' '),
     grid: axes,
     seeds: toSeedRange(seeds),
     swarm,

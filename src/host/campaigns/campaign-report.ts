@@ -121,8 +121,8 @@ function campaignReport(
     link === null
       ? source
       : [
-          linkBlock(say('report.row.link'), link),
-          ...paragraphs(say('report.repeat.campaign')),
+          linkBlock(say('outline.row.link'), link),
+          ...paragraphs(say('outline.repeat.campaign')),
           { kind: 'code', text: commandOf(plan, '"LINK"') },
         ]
   return outlinedReport(
@@ -147,7 +147,7 @@ function campaignReport(
         ...(violations.length > 0
           ? violations
           : paragraphs(
-              result.cells.some((cell) => cell.violations.length > 0) ? '' : say('report.noViolation'),
+              result.cells.some((cell) => cell.violations.length > 0) ? '' : say('outline.noViolation'),
             )),
         ...paragraphs(say('comparison.report.method')),
         ...repetition,
@@ -251,10 +251,10 @@ function setupBlock(
     !paths.some((varied) => `${varied}.`.startsWith(`${path}.`))
   const run = {
     runs: say('comparison.report.runs', { count: result.runs }),
-    durationSeconds: say('report.fact.each', {
+    durationSeconds: say('outline.fact.each', {
       seconds: Math.round(1000 * experiment.durationSeconds) / 1000,
     }),
-    seed: say('report.fact.seeds', { from: seeds.from, to: seeds.upTo }),
+    seed: say('outline.fact.seeds', { from: seeds.from, to: seeds.upTo }),
     deadlineMs:
       result.deadlineMs !== null &&
       say('page.deadline', { deadline: say('text.milliseconds', { value: result.deadlineMs }) }),
@@ -284,7 +284,7 @@ function setupBlock(
   const row = (name: string, text: string | null): NamedRow[] => (text ? [{ name, cells: [{ text }] }] : [])
   const rows = [
     ...factRows([...facts.filter(isShared), ...fixed], language),
-    ...row(say('report.row.differs'), differences),
+    ...row(say('outline.row.differs'), differences),
     ...row(rowLabel(experiment, [], language).name, factsText(own)),
     ...row(say('chart.row.faults'), isRandom ? say('campaign.randomFaults') : null),
     ...(steps.length === 0 && (isRandom || paths.includes('loss') || paths.includes('delay'))

@@ -64,7 +64,7 @@ export function filesMarkup(disks: SceneDisks, box: Box, options: DrawingOptions
     textAt(
       box.left,
       box.top + 12,
-      formatKey(disks.isState ? 'report.row.state' : 'onDisk.title', language),
+      formatKey(disks.isState ? 'picture.state' : 'onDisk.title', language),
       name,
     ),
     stroked(files.map((_, row) => steps`M${box.left} ${topOf(row)}h${box.width}`).join(''), colours.line),

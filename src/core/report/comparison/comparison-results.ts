@@ -153,7 +153,7 @@ function curveBlocks({ samples, headings }: ComparisonResults, language: Languag
     const hasRings = columns
       .slice(i, i + 2)
       .some((column) => column.run.measures?.curves?.reads?.wrongUs.length)
-    const keys = ['report.curve.sample', ...(hasRings ? ['report.curve.rings'] : [])]
+    const keys = ['outline.curve.sample', ...(hasRings ? ['outline.curve.rings'] : [])]
     const text = joinSentences(
       keys.map((key) => wording(language)(key, { seed: run.experiment!.seed })),
       language,
@@ -179,6 +179,6 @@ export function sampleAnswers(
   const { seed } = samples.find((sample) => sample !== null)!.experiment
   return [
     { kind: 'columns', header: null, rows },
-    caption('table', 1, { text: wording(language)('report.sampleAnswers', { seed }) }, language),
+    caption('table', 1, { text: wording(language)('outline.sampleAnswers', { seed }) }, language),
   ]
 }

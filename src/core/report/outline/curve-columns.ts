@@ -148,7 +148,7 @@ function curveLegend(
   const say = wording(language)
   const meanings = new Set(
     columns.flatMap(({ run: { measures } }) => {
-      if (id === 'availability') return say('report.curve.served', { ms: measures?.deadlineMs ?? 0 })
+      if (id === 'availability') return say('outline.curve.served', { ms: measures?.deadlineMs ?? 0 })
       return measures?.curves?.reads ? say(`chart.reads.${measures.curves.reads.kind}`) : []
     }),
   )

@@ -24,7 +24,7 @@ export function momentFigures(
   const say = wording(language)
   return pictures.flatMap((picture, i): Block[] => {
     const time = pictureTime(picture, language)
-    const place = name === null ? say('report.moment', { time }) : say('report.momentOf', { name, time })
+    const place = name === null ? say('outline.moment', { time }) : say('outline.momentOf', { name, time })
     const clause = captionText(picture, language)
     const title =
       clause === ''
@@ -65,7 +65,7 @@ function pictureTable({ nodes, disks }: Picture, language: Language): Block[] {
   return table(
     [
       say('report.history.node'),
-      say('report.row.state'),
+      say('picture.state'),
       ...(disks?.columns ?? []).map(({ title }) => formatText(title, language)),
     ],
     nodes.map((node) => {

@@ -32,16 +32,16 @@ export function outlinedReport(outline: Outline, language: Language): Report {
   const written = (text: string, lead?: string): Block[] =>
     text.trim() === '' ? [] : [{ kind: 'prose', text, ...(lead !== undefined && { lead }) }]
   const section = (name: string, blocks: readonly Block[]): Section => ({
-    title: say(`report.section.${name}`),
+    title: say(`outline.section.${name}`),
     blocks,
   })
-  const question = [...written(about.question), ...written(about.prediction, say('report.predictionLead'))]
+  const question = [...written(about.question), ...written(about.prediction, say('outline.predictionLead'))]
   return {
     title,
     byline: about.author,
-    subtitle: say('report.dated', { date: date.slice(0, 10) }),
+    subtitle: say('outline.dated', { date: date.slice(0, 10) }),
     footer: title,
-    numerals: say('report.numerals').split(' '),
+    numerals: say('outline.numerals').split(' '),
     sections: [
       { ...section('question', question), isNumbered: true, role: 'author' },
       { ...section('setup', outline.setup), isNumbered: true },
@@ -65,7 +65,7 @@ export function caption(
   { title = '', text }: { readonly title?: string; readonly text: string },
   language: Language,
 ): Block {
-  const name = formatText(textFor(`report.caption.${kind}`, { number }), language)
+  const name = formatText(textFor(`outline.caption.${kind}`, { number }), language)
   return {
     kind: 'caption',
     lead: `${name} ${title && title + formatKey('text.sentenceSeparator', language)}`,

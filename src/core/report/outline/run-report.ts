@@ -85,7 +85,7 @@ function setupBlock(runs: readonly RunColumn[], language: Language): Block {
   const differs = !facts.flat().every(isShared) || steps.some((row) => row.cells.length > 1)
   const rows = [
     ...factRows(facts[0]!.filter(isShared), language),
-    ...(differs ? [{ name: wording(language)('report.row.differs'), cells }] : []),
+    ...(differs ? [{ name: wording(language)('outline.row.differs'), cells }] : []),
     ...steps,
   ]
   return { kind: 'columns', header: null, rows }
@@ -97,11 +97,11 @@ function runFacts({ document, page, shrinkNote }: RunColumn, language: Language)
   const labels = documentLabels(document).filter(({ kind }) => clockLabels.includes(kind))
   const isMixed = labels.some(({ kind }) => kind === 'continued')
   const run = {
-    driver: say(`report.fact.${isMixed ? 'mixed' : driver}`),
+    driver: say(`outline.fact.${isMixed ? 'mixed' : driver}`),
     durationSeconds: say('text.seconds', { value: Math.round(page.endUs / 1000) / 1000 }),
     seed: say('report.seedOf', { seed }),
     storm: storm && say('campaign.randomFaults'),
-    recording: recording === 'light' && say('report.fact.light'),
+    recording: recording === 'light' && say('outline.fact.light'),
     faults: shrinkNote,
   }
   const clock = joinSentences(
@@ -140,19 +140,19 @@ function checkTable(runs: readonly RunColumn[], language: Language): Block {
     const count = all.length - named.length
     return [
       ...named.map((verdict) => nameOf(run, verdict)),
-      ...(count === 0 ? [] : [say('report.invariants', { count })]),
+      ...(count === 0 ? [] : [say('outline.invariants', { count })]),
     ].join(say('text.listSeparator'))
   }
   return runTable(runs, [
-    [say('report.row.violated'), (run) => violated(run) || say('page.faults.none')],
-    [say('report.row.undecided'), undecided],
-    [say('report.row.held'), held],
+    [say('outline.row.violated'), (run) => violated(run) || say('page.faults.none')],
+    [say('outline.row.undecided'), undecided],
+    [say('outline.row.held'), held],
     [
       say('report.fingerprint'),
       ({ document }) => `${document.fingerprint} · Faultline ${document.appVersion}`,
     ],
     [
-      say('report.row.file'),
+      say('outline.row.file'),
       ({ document }) => (document.link === undefined ? (document.fileName ?? '') : ''),
     ],
     [say('report.machine'), ({ document }) => document.machine ?? ''],
@@ -163,15 +163,15 @@ function checkTable(runs: readonly RunColumn[], language: Language): Block {
 function repetitionBlocks(runs: readonly RunColumn[], language: Language): Block[] {
   const say = wording(language)
   const sentences = runs.flatMap(({ document }) => [
-    say(document.link === undefined ? 'report.repeat.file' : 'report.repeat.link'),
-    say(`report.limit.${limitOf(document)}`),
+    say(document.link === undefined ? 'outline.repeat.file' : 'outline.repeat.link'),
+    say(`outline.limit.${limitOf(document)}`),
   ])
   return [
     ...runs.flatMap(({ name, document: { link } }) =>
       link === undefined
         ? []
         : linkBlock(
-            name === null ? say('report.row.link') : say('report.row.linkOf', { letter: name.charAt(0) }),
+            name === null ? say('outline.row.link') : say('outline.row.linkOf', { letter: name.charAt(0) }),
             link,
           ),
     ),

@@ -42,7 +42,7 @@ export function resultBlocks(runs: readonly RunColumn[], language: Language): Bl
   const hasFinalReads = runs.some(
     ({ document }) => document.measures.curves?.reads && finalReadsNote(document, language) !== null,
   )
-  const remarks = [say('report.limit.one'), ...(hasFinalReads ? [say('report.figure.finalReads')] : [])]
+  const remarks = [say('outline.limit.one'), ...(hasFinalReads ? [say('outline.figure.finalReads')] : [])]
   return [
     ...warnings,
     runs.length === 1 ? answersBlock(runs[0]!.page, language) : runTable(runs, answers),
@@ -73,10 +73,12 @@ function curveBlocks(runs: readonly RunColumn[], language: Language): Block[] {
     markers: { timesUs: pictures.map(({ eventUs }) => eventUs), first: firstFigure },
   }))
   const sentences = [
-    'report.curve.caption',
-    ...(runs.some(({ page }) => page.periods.some(({ isBlamed }) => isBlamed)) ? ['report.curve.bolts'] : []),
-    ...(runs.some(({ page }) => page.measures.curves?.reads?.wrongUs.length) ? ['report.curve.rings'] : []),
-    ...(runs.some(({ pictures }) => pictures.length > 0) ? ['report.curve.markers'] : []),
+    'outline.curve.caption',
+    ...(runs.some(({ page }) => page.periods.some(({ isBlamed }) => isBlamed))
+      ? ['outline.curve.bolts']
+      : []),
+    ...(runs.some(({ page }) => page.measures.curves?.reads?.wrongUs.length) ? ['outline.curve.rings'] : []),
+    ...(runs.some(({ pictures }) => pictures.length > 0) ? ['outline.curve.markers'] : []),
   ].map((key) => wording(language)(key))
   return [
     {
@@ -113,25 +115,25 @@ function figureRows(language: Language): RowSource[] {
       say('chart.row.requests'),
       ({ page }) => {
         const { onTime, slow, unanswered } = page.measures.requests
-        return say('report.figure.requests', { onTime, slow, unanswered })
+        return say('outline.figure.requests', { onTime, slow, unanswered })
       },
     ],
-    [say('report.row.unserved'), (run) => serviceCause(run, language)],
+    [say('outline.row.unserved'), (run) => serviceCause(run, language)],
     [
-      say('report.row.during'),
+      say('outline.row.during'),
       ({ page }) => {
         const share = availabilityInFault(page)
-        return share === null ? '' : say('report.figure.availability', { value: quantity(share, 'share') })
+        return share === null ? '' : say('outline.figure.availability', { value: quantity(share, 'share') })
       },
     ],
     [
       say('chart.row.latency'),
-      (run) => worded('report.figure.latency', 'p50', run, { max: valueOf('max', run) }),
+      (run) => worded('outline.figure.latency', 'p50', run, { max: valueOf('max', run) }),
     ],
-    [say('report.row.messages'), (run) => worded('report.figure.messages', 'messagesPerAnswer', run)],
-    [say('report.row.own'), ({ keyFigures }) => keyFigures],
+    [say('outline.row.messages'), (run) => worded('outline.figure.messages', 'messagesPerAnswer', run)],
+    [say('outline.row.own'), ({ keyFigures }) => keyFigures],
     [
-      say('report.row.live'),
+      say('outline.row.live'),
       ({ page }) => {
         const line = liveLine(page.experiment, page.measures)
         return line === null ? '' : formatText(line, language)

@@ -31,7 +31,7 @@ export function factRows(facts: readonly Fact[], language: Language): NamedRow[]
   return topics
     .map((topic) => ({ topic, text: factsText(facts.filter((fact) => fact.topic === topic)) }))
     .filter(({ text }) => text !== '')
-    .map(({ topic, text }) => ({ name: wording(language)(`report.row.${topic}`), cells: [{ text }] }))
+    .map(({ topic, text }) => ({ name: wording(language)(`outline.row.${topic}`), cells: [{ text }] }))
 }
 
 export function factsText(facts: readonly Fact[]): string {
@@ -96,7 +96,7 @@ function clusterFacts(experiment: Experiment, info: ProtocolInfo | null, languag
     alike.length > 1
       ? formatFaultLabel(faultTitle(alike.map(plannedFault)), language)
       : fault.kind === 'delay' && fault.links === 'all'
-        ? say('report.fact.delay', {
+        ? say('outline.fact.delay', {
             ms: fault.jitterMs ? `${fault.meanMs} ± ${fault.jitterMs}` : fault.meanMs,
           })
         : plannedFaultText(fault, info, language)
@@ -117,7 +117,7 @@ function clusterFacts(experiment: Experiment, info: ProtocolInfo | null, languag
     ...[...links.values()].map((alike) =>
       fact(`faults[${experiment.faults.indexOf(alike[0]!)}]`, linkText(alike[0]!, alike)),
     ),
-    fact('supervisor', supervisor ? say('report.fact.supervisor') : ''),
+    fact('supervisor', supervisor ? say('outline.fact.supervisor') : ''),
     fact('launched', launched),
   ]
 }
@@ -129,14 +129,14 @@ function clientFacts({ workload }: Experiment, language: Language): Fact[] {
   const shares = (['read', 'write', 'cas'] as const)
     .filter((name) => mix[name] > 0)
     .map((name) =>
-      say(`report.fact.${name}`, {
+      say(`outline.fact.${name}`, {
         percent: Number(((100 * mix[name]) / (mix.read + mix.write + mix.cas)).toFixed(1)),
       }),
     )
   return [
     fact('clients', say('comparison.value.clients', { value: clients })),
-    fact('ratePerSecond', rate === null ? say('report.fact.unlimited') : say('report.fact.rate', { rate })),
-    fact('kind', say('report.fact.workload', { kind: `workload.${kind}` })),
+    fact('ratePerSecond', rate === null ? say('outline.fact.unlimited') : say('outline.fact.rate', { rate })),
+    fact('kind', say('outline.fact.workload', { kind: `workload.${kind}` })),
     ...(kind === 'kv' ? [fact('keys', say('metric.keys', { value: keys }))] : []),
     // Only for these two are the weights the shares of the requests.
     ...(kind === 'register' || kind === 'kv'

@@ -32,7 +32,7 @@ export interface Step {
 }
 
 /** Further steps are only counted. */
-const stepsMax = 14
+const stepsMax = 15
 
 /** A row for each time, with one cell if all runs have the same steps then. */
 export function stepRows(runs: readonly (readonly Step[])[], language: Language): NamedRow[] {
@@ -40,10 +40,10 @@ export function stepRows(runs: readonly (readonly Step[])[], language: Language)
   const seconds = (us: number): number => Math.round(us / 1000) / 1000
   const timeOf = ({ fromUs, untilUs }: Step): string =>
     untilUs === null
-      ? say('report.step.from', { from: seconds(fromUs) })
+      ? say('outline.step.from', { from: seconds(fromUs) })
       : seconds(untilUs) === seconds(fromUs)
-        ? say('report.step.at', { from: seconds(fromUs) })
-        : say('report.step.during', { from: seconds(fromUs), until: seconds(untilUs) })
+        ? say('outline.step.at', { from: seconds(fromUs) })
+        : say('outline.step.during', { from: seconds(fromUs), until: seconds(untilUs) })
   const row = (name: string, texts: readonly string[]): NamedRow => ({
     name,
     cells: (new Set(texts).size === 1 ? texts.slice(0, 1) : texts).map((text) => ({ text: text || '–' })),
@@ -70,9 +70,9 @@ export function stepRows(runs: readonly (readonly Step[])[], language: Language)
     ),
   )
   const rests = runs.map(({ length }) =>
-    length > stepsMax ? say('report.step.more', { count: length - stepsMax }) : '',
+    length > stepsMax ? say('outline.step.more', { count: length - stepsMax }) : '',
   )
-  return rests.some(Boolean) ? [...rows, row(say('report.row.unlisted'), rests)] : rows
+  return rests.some(Boolean) ? [...rows, row(say('outline.row.unlisted'), rests)] : rows
 }
 
 /** What was done in a run, and the scheduled faults that it never reached. */
@@ -179,7 +179,7 @@ function spanOf({ kind, atMs, untilMs }: Fault): Pick<Step, 'fromUs' | 'untilUs'
 /** The settings that a fault's name does not have. */
 function remarksOn(action: FaultAction, language: Language): string[] {
   if (action.kind === 'partition')
-    return action.clients === 'home' ? [wording(language)('report.step.clientsCutOff')] : []
+    return action.clients === 'home' ? [wording(language)('outline.step.clientsCutOff')] : []
   return ['loss', 'delay', 'byzantine', 'action'].includes(action.kind)
     ? []
     : faultSettingTexts(action, language)

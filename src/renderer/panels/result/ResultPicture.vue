@@ -7,6 +7,7 @@ import type { Picture } from '../../../core/report/result/pictures.ts'
 import { useElementSize } from '../../kit/element-size.ts'
 import { MarkupView } from '../../kit/markup-view.ts'
 import { currentLanguage } from '../../kit/text.ts'
+import '../on-disk/messages.ts'
 
 const { picture, earlier } = defineProps<{ picture: Picture; earlier: readonly Picture[] }>()
 const { width } = useElementSize(useTemplateRef<HTMLElement>('head'))
