@@ -465,7 +465,7 @@ const channelTable = {
   ).returns<FileContent>(),
   /** The HTML report as a PDF. Null if the shell cannot create one; the renderer then prints the report itself. */
   'runs.pdf': channel(['id', id], ['language', language], optionalDeadline).returns<FileContent | null>(),
-  /** What the author has written. It is stored in the file of the run or campaign. */
+  /** The author's text. It is stored in the file of the run or campaign. */
   'reports.text': channel(reportSubject).returns<AuthorText>(),
   'reports.setText': channel(reportSubject, parameter<AuthorText>('text', authorTextGuard)).returns<void>(),
   'reports.draft': channel(reportSubject, ['language', language]).returns<ReportDraft>(),

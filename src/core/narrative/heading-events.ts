@@ -56,7 +56,7 @@ export function isStuck(event: TraceEvent): boolean {
 /** The events of one step of a live node are this close. */
 const stepUs = 1_000
 
-/** What a node noted just before it stepped down, such as the ballot that preempted it. */
+/** A node's note just before it stepped down, such as the ballot that preempted it. */
 export function causeOfStepDown(
   event: TraceEvent,
   narratedEvents: readonly TraceEvent[],

@@ -234,7 +234,7 @@ function metricBlocks(result: CampaignResult, headings: readonly string[], langu
   return tables.length === 0 ? [] : [...paragraphs(formatKey('campaign.interval', language)), ...tables]
 }
 
-/** What all rows share, and then what is varied. */
+/** The shared settings, and then the varied ones. */
 function setupBlock(
   { plan, result }: ReportedCampaign,
   differences: string | null,

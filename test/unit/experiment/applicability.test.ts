@@ -64,7 +64,7 @@ test.each([
       applies: false,
     })
     const document = { ...run, history: [], proof: [] }
-    const texts = evidenceBlocks(document, { data: { checks: [] } }, 'en').map((block) =>
+    const texts = evidenceBlocks(document, { data: { checks: [] } }, 'en').others.map((block) =>
       block.kind === 'paragraph' ? block.text : '',
     )
     const switchedOff = texts.find((text) => text.startsWith(`Switched off by ${setting}: `))!

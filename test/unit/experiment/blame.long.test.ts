@@ -11,6 +11,7 @@ import { withoutListedFaults } from '../../../src/host/experiments/without-fault
 import { withBlame, type RunBlameOptions } from '../../../src/host/run/run-blame.ts'
 import { experimentFile } from './experiment-file.ts'
 import { everyNth } from '../../soak.ts'
+import { textbookCluster } from '../../../src/core/experiment/sandbox.ts'
 
 async function run(experiment: Experiment, options?: RunBlameOptions) {
   const events: TraceEvent[] = []
@@ -209,6 +210,18 @@ describe('blame by re-running', () => {
       expect((await run(await withoutListedFaults(experiment, fault))).disruptions).toHaveLength(1)
     expect(why).toMatchObject({ state: 'several', faults: ['f1', 'f2'] })
     expect(why.text).toMatch(/ and .* each contribute\.$/)
+  })
+
+  it('says that not every node counts towards a quorum of acceptors', async () => {
+    const cluster = textbookCluster('paxos')
+    const { why } = await run({
+      ...cluster,
+      durationSeconds: 4,
+      faults: [crash('n3', 1_000), crash('n4', 1_000)],
+    })
+    expect(why.text).toMatch(
+      /^No quorum: it needs 2 nodes, and only 1 was available \(not every node counts\)\./,
+    )
   })
 
   it('blames the promotion without which a later disruption does not occur', async () => {

@@ -54,7 +54,7 @@ test('an axis has a tick in its middle, unless that would be a fraction of a los
   expect(columnAxis(four, 'data', 'en').ticks).toEqual([0, 2, 4])
 })
 
-test('the dots of many equally bad runs stay inside their plot, and do not cover each other', () => {
+test('the dots of many equally bad runs stay inside their plot, and at their value', () => {
   const dots = Array.from(
     { length: 40 },
     (_, seed) => ({ value: seed < 20 ? 7.5 : 8, seed, count: 1, data: 'safe' }) as const,
@@ -64,5 +64,9 @@ test('the dots of many equally bad runs stay inside their plot, and do not cover
   const { marks } = layoutDots({ ...plot, dots, axis, width: 160, height: 74 })
   // A dot is 7 pixels wide.
   expect(Math.max(...marks.map(({ x }) => x))).toBeLessThanOrEqual(160 - 7 / 2)
-  for (const a of marks) expect(marks.filter((b) => Math.hypot(a.x - b.x, a.y - b.y) < 7)).toEqual([a])
+  expect(Math.min(...marks.map(({ y }) => y))).toBeGreaterThanOrEqual(7 / 2)
+  expect(new Set(marks.map(({ x, y }) => `${x} ${y}`)).size).toBe(40)
+  // The axis has 12 pixels of margin, and a stack collects the values within 4 pixels.
+  for (const { x, dot } of marks)
+    expect(Math.abs(x - 12 - (136 * dot.value) / axis.ticks.at(-1)!)).toBeLessThanOrEqual(4)
 })

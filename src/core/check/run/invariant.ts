@@ -131,7 +131,7 @@ export class InvariantFolds {
   verdicts(stopped: Undecided | null = null, { isUnfinished = false } = {}): Verdict[] {
     return this.#folds.map(({ invariant, fold, violation, atUs }) => {
       const found = violation ?? (stopped === null ? fold.end() : null)
-      // What has not happened yet may still happen.
+      // A missing event may still happen.
       if (isUnfinished && violation === null && found?.omission !== undefined)
         return {
           check: invariant.id,

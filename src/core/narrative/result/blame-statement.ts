@@ -88,7 +88,8 @@ export function blameStatement<R>(
   const relation = relationOf(blame)
   const state = relation === 'together' && areSeparate ? 'several' : relation
   // Only a re-run without a fault shows that it has contributed. Each set is known to suffice, though.
-  const contributes = (id: string): boolean => without.some(({ fault, share }) => fault === id && share < 1)
+  const contributes = (id: string): boolean =>
+    without.some(({ fault, share = 1 }) => fault === id && share < 1)
   if (relation === 'several' && !faults.every(contributes)) {
     const isShown = faults.some(contributes)
     const named = reports.filter(({ fault }) => (isShown ? contributes(fault) : sets[0]!.includes(fault)))

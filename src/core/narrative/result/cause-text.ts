@@ -23,7 +23,12 @@ export function missingQuorumText({ affects, evidence }: Disruption, run: Measur
   const sizes = textFor(`why.quorum.${variant}`, { subject, needed, size, nodes: nameList(silent ?? []) })
   if (shard !== undefined)
     return textFor('why.cause.noQuorum.among', { sizes, nodes: nameList(shard.members) })
-  return textFor('why.cause.noQuorum', { sizes, affects })
+  // A proposer or a worker, for example, runs without being a member of the quorum.
+  const hasOthers = variant === 'few' && nodes.length + max < run.nodes.length
+  return textFor('why.cause.noQuorum', {
+    sizes: hasOthers ? textFor('why.quorum.members', { sizes }) : sizes,
+    affects,
+  })
 }
 
 export function neededNodesText(item: Disruption, run: MeasuredRun): CatalogueText {

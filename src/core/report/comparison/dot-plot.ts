@@ -127,22 +127,15 @@ interface Drawing {
   readonly shapes: readonly Markup[]
 }
 
-/** A stack that would be too high becomes a block, and pushes its neighbours aside. */
+/** The dots of a stack that would be too high overlap, because a dot beside it would show another value. */
 function stacks(bins: readonly Bin[], setup: DotPlotSetup, bottom: number): Drawing {
   const pitch = pitchOf(setup)
   const [stackPitch, dotRadius] = [pitch - 1, (pitch - 1) / 2]
-  const capacity = Math.max(1, Math.floor((bottom - 3) / stackPitch))
-  const widths = bins.map(({ dots }) => Math.ceil(dots.length / capacity))
-  const lefts = bins.map(({ x }, i) => x - ((widths[i]! - 1) * pitch) / 2)
-  for (const i of bins.keys())
-    lefts[i] = Math.max(lefts[i]!, i === 0 ? dotRadius : lefts[i - 1]! + widths[i - 1]! * pitch)
-  for (const i of [...bins.keys()].reverse())
-    lefts[i] = Math.min(lefts[i]!, (lefts[i + 1] ?? setup.width + pitch / 2) - widths[i]! * pitch)
-  const marks = bins.flatMap(({ dots }, i) => {
-    const perStack = Math.ceil(dots.length / widths[i]!)
+  const marks = bins.flatMap(({ x, dots }) => {
+    const step = Math.min(stackPitch, (bottom - 3 - stackPitch) / Math.max(1, dots.length - 1))
     return dots.map((dot, j) => ({
-      x: lefts[i]! + Math.floor(j / perStack) * pitch,
-      y: bottom - 2 - dotRadius - (j % perStack) * stackPitch,
+      x,
+      y: bottom - 2 - dotRadius - j * step,
       dot,
     }))
   })

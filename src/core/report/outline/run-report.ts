@@ -34,7 +34,7 @@ export function runReport(
     const named = counterexample.map((block) =>
       block.kind === 'heading' ? { ...block, text: ofRun(run, block.text, language) } : block,
     )
-    // What the settings allow is no bug to trace, and needs no more than a figure that shows it.
+    // A violation that the settings allow is no bug to trace, and needs no more than a figure that shows it.
     const isPictured =
       !showsSequence(run.document.verdicts) && run.pictures.some(({ anomaly }) => anomaly !== null)
     return isPictured ? { shown: [], folded: [...others, ...named] } : { shown: named, folded: others }
@@ -67,7 +67,7 @@ export function runReport(
   )
 }
 
-/** What the runs share is stated once. */
+/** Shared settings are stated once. */
 function setupBlock(runs: readonly RunColumn[], language: Language): Block {
   const facts = runs.map((run, i) => [
     ...experimentFacts(run.document.experiment, (runs[1 - i] ?? run).document.experiment, language),

@@ -75,7 +75,7 @@ export function stepRows(runs: readonly (readonly Step[])[], language: Language)
   return rests.some(Boolean) ? [...rows, row(say('outline.row.unlisted'), rests)] : rows
 }
 
-/** What was done in a run, and the scheduled faults that it never reached. */
+/** The faults and moves of a run, and the scheduled faults that it never reached. */
 export function recordedSteps(
   page: ResultPage,
   history: readonly HistoryOperation[],

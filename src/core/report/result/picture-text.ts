@@ -20,7 +20,7 @@ export function captionText({ title }: Picture, language: Language): string {
   return formatText(title, language, { initial: 'upper', fullStop: true, shortTimes: true })
 }
 
-/** What the clients saw, and the meaning of the marks that no earlier picture has. */
+/** The clients' observations, and the meaning of the marks that no earlier picture has. */
 export function pictureRemarks(picture: Picture, earlier: readonly Picture[], language: Language): string {
   const { anomaly, waiting } = picture
   const count = waiting?.clients.length ?? 0

@@ -14,6 +14,8 @@ import { textFor } from '../../text/catalogue-text.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import type { ClusterScene, SceneDisks, SceneNode } from '../cluster/scene.ts'
 import { nodeStates, type NodeStateSpan } from './node-states.ts'
+import { experimentAfter } from '../../experiment/current-settings.ts'
+import { interventionsBefore } from '../../model/intervention.ts'
 
 export interface PicturedRun {
   readonly experiment: Experiment
@@ -37,14 +39,15 @@ const stateRowsMax = 9
 const waitUsMin = 100_000
 
 export function picturedCluster(
-  { experiment, measures, events }: PicturedRun,
+  { experiment: whole, measures, events }: PicturedRun,
   { atUs, seq = Infinity }: RunMoment,
   views: NodeViews,
 ): Pick<ClusterScene, 'nodes' | 'grouping' | 'formation'> {
+  const experiment = experimentAfter(whole, interventionsBefore(whole.deeds ?? [], (atUs + 1) / 1000))
   const ids = nodeIdsOf(experiment)
   const protocol = findProtocolInfo(experiment)
   const states = nodeStates(
-    ids,
+    nodeIdsOf(whole),
     events.filter((event) => event.seq <= seq),
     false,
   )

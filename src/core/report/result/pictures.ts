@@ -28,7 +28,7 @@ export interface Picture extends ClusterScene, RunMoment {
   readonly anomaly: CatalogueText | null
 }
 
-/** What a replay knows of a moment. */
+/** The replayed state at a moment. */
 export interface ReplayedMoment {
   readonly moment: RunMoment
   readonly views: NodeViews
