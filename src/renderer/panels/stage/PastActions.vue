@@ -91,7 +91,10 @@ const hint = computed(
 }
 
 .sentence {
-  max-height: 2.2em;
+  display: -webkit-box;
+  -webkit-box-orient: vertical;
+  -webkit-line-clamp: 2;
+  text-overflow: ellipsis;
   overflow: hidden;
   line-height: 1.1;
   white-space: normal;
