@@ -72,7 +72,7 @@ function lostService(run: ObservedRun, measures: Measures, service: ResultText['
   return [
     about(String.raw`${noQuorum}the largest group had (?:\d+–)?(\d+) nodes? and needs (\d+)`, lackedQuorum),
     about(
-      String.raw`${noQuorum}(?:it needs|they need) (\d+) nodes?,? and (?:only |had )?(?:\d+–)?(\d+|none)(?: w\w+ available|; nothing from .* arrived)`,
+      String.raw`${noQuorum}(?:it needs|they need) (\d+) nodes?,? and (?:only |had )?(?:\d+–)?(\d+|none)(?: w\w+ available(?: \(not every node counts\))?|; nothing from .* arrived)`,
       (row, needed, size) => lackedQuorum(row, size, needed),
     ),
     about(
