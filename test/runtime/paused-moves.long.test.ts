@@ -32,7 +32,11 @@ test('every move of a live pause can be undone before the run resumes, also afte
   await frameWith(lab.host, ({ state }) => state.experiment.deeds?.length === 3)
 
   const moves = await api['runs.moves'](runId)
-  expect(moves.map(({ event }) => event.deed?.kind ?? event.kind)).toEqual(['injected', 'ask', 'administer'])
+  expect(moves.map(({ event }) => (event.kind === 'intervened' ? event.deed : event).kind)).toEqual([
+    'injected',
+    'ask',
+    'administer',
+  ])
   const requestsAt = async ({ atUs, seq }) => {
     const { sample } = await api['runs.messages'](runId, {
       fromUs: atUs,
