@@ -20,7 +20,6 @@ import { runCauses } from './run-causes.ts'
 import { replayRunTo } from './run-snapshot.ts'
 import { divergenceError } from './run-version.ts'
 import { type SnapshotStore, type WrittenRun, reasonsKeptUs } from './replayed-run.ts'
-import { initialNodesOf } from '../../core/model/intervention.ts'
 
 /** The maximum number of rows shown per table. For a log, they are the last ones. */
 const rowsMax = 200
@@ -71,13 +70,8 @@ export class DebugService {
   /** What the nodes' disks held at a time. The trace has every write, so this also works where the replay diverges. */
   disksAt(path: string, timeUs: number, query: DiskQuery, seq?: number): Promise<DiskTable> {
     return this.#enqueue(path, async (opened) => {
-      const { protocol, nodes, diskActivity } = await replayTo(opened, timeUs, seq)
-      // A node that is added later has no file yet.
-      const initial = initialNodesOf(opened.written().record.experiment)
-      const present = [...nodes].filter(
-        ([node, { replayState }]) => initial.includes(node) || replayState.incarnation > 0,
-      )
-      const disks = present.map(([node, replayed]) => ({
+      const { protocol, presentNodes, diskActivity } = await replayTo(opened, timeUs, seq)
+      const disks = presentNodes.map(([node, replayed]) => ({
         node,
         view: replayed.view(),
         disk: replayed.replayState.disk,

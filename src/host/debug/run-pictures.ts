@@ -173,7 +173,7 @@ function replayingViewer(file: RunFile, key: string | null): Viewer {
       requests = [{ client, seq, operation, subject: null }]
     },
     stateAt(atUs) {
-      const nodes = [...replayer.nodes].map(([node, replayed]) => ({
+      const nodes = replayer.presentNodes.map(([node, replayed]) => ({
         node,
         view: replayed.view(atUs),
         disk: replayed.replayState.disk,

@@ -61,6 +61,19 @@ test.each(['raft', 'paxos', 'two-phase-commit', 'dynamo', 'sharding'])(
 )
 
 describe('Chosen moments', () => {
+  test('have a node and its file only once it is added', async () => {
+    const file = await fileOf({
+      nodes: 4,
+      config: { initialVoters: 3 },
+      durationSeconds: 2,
+      faults: [],
+      deeds: [{ kind: 'addNode', node: 'n4', atMs: 1000 }],
+    })
+    const chosenMoments = [900_000, 1_900_000].map((atUs) => ({ atUs, caption: '' }))
+    const pictures = picturesOfRun(withRecord(file, { chosenMoments }))
+    expect(pictures.flatMap(({ nodes, disks }) => [nodes.length, disks!.files.length])).toEqual([3, 3, 4, 4])
+  })
+
   test('show an entry on which the files disagree, and then what has replaced it', async () => {
     const file = await fileOf({
       durationSeconds: 4,

@@ -68,6 +68,7 @@ export class Replayer {
   readonly #runState: RunState
   readonly #interventions: InterventionState
   #run: SegmentedRun
+  readonly #initialNodes: readonly NodeId[]
   #driver: DriverKind
   #seq: number
   #timeUs: number
@@ -79,8 +80,9 @@ export class Replayer {
     this.#driver = driverAt(setup, saved ?? { seq: 0, timeUs: 0 })
     const driver = (): DriverKind => this.#driver
     const nodes = nodeIds(setup.nodes)
+    this.#initialNodes = initialNodesOf(setup)
     const common = {
-      nodes: initialNodesOf(setup),
+      nodes: this.#initialNodes,
       config: completeConfig(protocol.configFields, setup.config),
       workload: workload.kind,
       accounts: workload.accounts,
@@ -117,6 +119,13 @@ export class Replayer {
 
   get nodes(): ReadonlyMap<NodeId, ReplayedNode> {
     return this.#nodes
+  }
+
+  /** The nodes that have a file, which one that is added later has not. */
+  get presentNodes(): [NodeId, ReplayedNode][] {
+    return [...this.#nodes].filter(
+      ([node, { replayState }]) => this.#initialNodes.includes(node) || replayState.incarnation > 0,
+    )
   }
 
   get inFlight(): SentMessage[] {

@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { apiClient } from '../../api/api-client.ts'
 import { t } from '../../kit/text.ts'
 import { secondsText } from '../../kit/time-text.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
@@ -20,17 +19,7 @@ watch(
   { immediate: true },
 )
 
-async function save(): Promise<void> {
-  if (replay.detail === null) return
-  const { id } = replay.detail.summary
-  const edited = { notes: text.value }
-  try {
-    await apiClient().request('runs.setNotes', id, edited.notes)
-    replay.applySavedNotes(id, edited)
-  } catch (error) {
-    notices.showError(error)
-  }
-}
+const save = (): Promise<boolean> => notices.attempt(() => replay.saveNotes(text.value))
 
 async function addBookmark(): Promise<void> {
   const name = t('bench.momentName')

@@ -125,6 +125,13 @@ export const useReplay = defineStore('replay', () => {
     keptId.value = previewId
   }
 
+  async function saveNotes(notes: string): Promise<void> {
+    const runId = detail.value?.summary.id
+    if (runId === undefined) return
+    await apiClient().request('runs.setNotes', runId, notes)
+    applySavedNotes(runId, { notes })
+  }
+
   /** Updates the open run after its notes were saved. */
   function applySavedNotes(runId: string, saved: Notes): void {
     if (detail.value?.summary.id !== runId) return
@@ -150,6 +157,6 @@ export const useReplay = defineStore('replay', () => {
   const status = { id, isOpen, isPreview, isLoading, isCancelled, error, makeAgain: made.retry }
   const playback = { timeUs, endUs, isPlaying, speed, messages, seek }
   const open = (run: string, atUs?: Cue['atUs']): Promise<boolean> => show({ run }, { atUs })
-  const commands = { show, open, derive, keep, applySavedNotes, close }
+  const commands = { show, open, derive, keep, saveNotes, applySavedNotes, close }
   return { detail, feedWindow, faultEvents, beside, ...status, ...playback, ...commands }
 })
