@@ -13,12 +13,14 @@ test.runIf(isSoak)(
     await user.simulate()
     await user.runToEnd()
 
-    // Crashing a node at an earlier time creates a branch.
+    // Crashing a node at an earlier time continues the run.
     await app.getByRole('radio', { name: t('stage.cluster'), exact: true }).click()
     await user.playhead.fill('3000000')
     await expect(user.phase).toHaveText(t('bench.recorded'))
     await user.chooseFromNodeMenu(await user.leaderId(), 'faults.crash')
+    await expect(user.phase).toHaveText(t('phase.paused'))
     await expect(user.crashedNodes).toHaveCount(1)
+    await user.finish()
     await user.button('compare.beside').click()
 
     await expect(app.getByRole('heading', { name: t('comparison.oneRunEach') })).toBeVisible()
@@ -36,7 +38,7 @@ test.runIf(isSoak)(
   },
 )
 
-test('While a run is in progress, its past shows the causes of a message, and a crash there creates a branch', async ({
+test('While a run is in progress, its past shows the causes of a message, and a crash there continues it', async ({
   app,
 }) => {
   const user = new User(app)
@@ -58,6 +60,9 @@ test('While a run is in progress, its past shows the causes of a message, and a 
 
   await app.getByRole('radio', { name: t('stage.cluster'), exact: true }).click()
   await user.chooseFromNodeMenu(leader, 'faults.crash')
+  await expect(user.phase).toHaveText(t('phase.paused'))
+  await expect(user.crashedNodes).toHaveCount(1)
+  await user.finish()
   await user.button('compare.beside').click()
   await user.unfold('details')
   await expect(app.getByText(/^The runs diverge at 1\.20\d s\. .*Crash injected on/)).toBeVisible()

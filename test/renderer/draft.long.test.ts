@@ -117,7 +117,7 @@ describe('The draft', () => {
     await start()
     await control.run()
     await endRun()
-    expect(useWorkbench().isInProgress).toBe(true)
+    expect(useWorkbench().phase).toBe('done')
     await enter('Nodes', '3')
     expect(useWorkbench()).toMatchObject({ hasRun: false, ids: ['n1', 'n2', 'n3'] })
   })
