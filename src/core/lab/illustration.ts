@@ -1,4 +1,4 @@
-/** A text or a question may have a board or a comparison beside it, in place of a run. */
+/** A text or a question may have a board, a comparison or the review of an incident beside it, in place of a run. */
 import type { Experiment } from '../experiment/experiment.ts'
 import type { SettingValue } from '../experiment/setting-value.ts'
 import type { LabStep } from './lab.ts'
@@ -9,6 +9,8 @@ export const illustratedKinds = ['story', 'prediction', 'question', 'free-text',
 export interface Illustrated {
   readonly position?: LabPosition
   readonly comparison?: LabComparison
+  /** The id of an earlier step with an incident, whose causes and attempts are shown. */
+  readonly whatHappened?: string
 }
 
 /** A position on the board of a built-in play. The student cannot move in it. */
@@ -30,7 +32,7 @@ export interface LabComparison {
 }
 
 export function illustrationOf(step: LabStep | null): Illustrated {
-  return step !== null && ('position' in step || 'comparison' in step) ? step : {}
+  return step !== null && ('position' in step || 'comparison' in step || 'whatHappened' in step) ? step : {}
 }
 
 /** A play that starts at the position. Its only click makes the decision. */

@@ -3,6 +3,7 @@ import type { GeneratorVersion } from '../model/settings/generator.ts'
 import type { Language } from '../text/language.ts'
 import type { CatalogueText } from '../text/catalogue-text.ts'
 import type { Illustrated } from './illustration.ts'
+import type { LabIncident } from './incident/incident.ts'
 import type { Requirements, SeedRange } from './program.ts'
 import type { PuzzleStep } from './puzzle.ts'
 import type { FaultQuantity, MeasureQuantity, NoteFilter, NoteQuantity, Quantity } from './quantity.ts'
@@ -11,7 +12,7 @@ import type { PlayStep } from './saved-play.ts'
 /** Markdown. A language that the lab lacks holds the text of its first language. */
 export type LocalizedText = { readonly [language in Language]: string }
 
-/** The newest format of `lab.json`. Formats 5 and 6 differ from 4 in their experiments, and in the `liars` of a board. */
+/** The newest format of `lab.json`. Formats 5 and 6 differ from 4 in their experiments, and in the `liars` of a board. Format 6 adds incidents. */
 export const labFormat = 6
 
 /**
@@ -180,6 +181,8 @@ export interface ExperimentStep {
   readonly secret: boolean
   /** The seed is derived from the learner's name, so that each student has a different run. */
   readonly perStudent: boolean
+  /** If present, its goals decide the step. `checks` and `free` are then empty, and `hint` is its first hint. */
+  readonly incident?: LabIncident
 }
 
 /** Questions about the student's own run of the experiment `about`. The step passes when all figures are right. */

@@ -1,0 +1,63 @@
+/** The state of an attempt at an incident, as its trace shows it. */
+import type { Fault } from '../../model/fault.ts'
+import type { NodeId } from '../../model/identity.ts'
+import type { InterventionAction } from '../../model/intervention.ts'
+import type { OperatorAction } from '../../model/operator-action.ts'
+import type { CatalogueText } from '../../text/catalogue-text.ts'
+import type { IncidentGoal, WayOutcome } from './incident.ts'
+
+export interface AttemptState {
+  /** One for each of the incident's goals, in order. */
+  readonly goals: readonly GoalState[]
+  readonly actions: readonly TakenAction[]
+  /** `ready` while the other goals hold. Null if the incident has no drill. */
+  readonly drill: 'waiting' | 'ready' | 'begun' | null
+  /** One for each of the incident's causes, in order. `untilUs` is null if the fault outlasted the attempt. */
+  readonly causes: readonly { readonly fromUs: number; readonly untilUs: number | null }[]
+  /** The clients' view, such as "No client has had an answer for 13 s". */
+  readonly symptom: CatalogueText
+  readonly facts: AttemptFacts
+  /** Null while the attempt goes on. Nothing changes once it is set. */
+  readonly outcome: AttemptOutcome | null
+}
+
+export interface GoalState {
+  readonly kind: IncidentGoal['kind']
+  /** `open`: not known yet, which is no pass. */
+  readonly status: 'met' | 'unmet' | 'open'
+  readonly sentence: CatalogueText
+}
+
+export interface TakenAction {
+  readonly action: OperatorAction
+  readonly atUs: number
+  /** `refused`: it had no effect. */
+  readonly status: 'pending' | 'done' | 'refused'
+  readonly result: CatalogueText
+}
+
+export interface AttemptOutcome {
+  /** `void`: the run has a change that is neither in the lab's schedule nor an allowed action. */
+  readonly kind: WayOutcome | 'void'
+  readonly atUs: number
+  readonly sentence: CatalogueText
+}
+
+/** A fact is null if the attempt does not have it. */
+export interface AttemptFacts {
+  /** The number of confirmed writes that a read did not find. */
+  readonly lost: number | null
+  /** The share of the recent requests that were answered on time. */
+  readonly percent: number | null
+  /** The median latency of the recent answers. */
+  readonly medianMs: number | null
+  /** The time from the last action that had an effect, which may be the drill, to the next answer on time. */
+  readonly servedAfterMs: number | null
+  readonly leader: NodeId | null
+}
+
+/** A call that the driver of an attempt must make on its run. */
+export type AttemptMove =
+  | { readonly kind: 'inject'; readonly fault: Fault }
+  | { readonly kind: 'heal'; readonly fault: string }
+  | { readonly kind: 'act'; readonly intervention: InterventionAction }
