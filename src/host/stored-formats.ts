@@ -12,6 +12,7 @@ export const storedFormats = {
   lab: labFormat,
   progress: 3,
   progressBackup: 1,
+  checkedRuns: 1,
   settings: 2,
   draft: 4,
   code: 1,

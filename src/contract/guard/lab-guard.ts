@@ -416,6 +416,11 @@ export const progressGuard = record({
   firstAnswers: v.exactOptional(mapOf(mapOf(v.nullable(answerGuard)))),
 }) satisfies v.GenericSchema<unknown, { readonly labs: { readonly [lab: string]: LabProgress } }>
 
+export const checkedRunsGuard = record({
+  runs: list(record({ lab: name, step: name, runId: name, passed: v.nullable(flag()) }), 1_000_000),
+  revealed: list(record({ lab: name, step: name }), 1_000_000),
+})
+
 /** Format 2. Only the migration from format 1 supplies `revisions`. */
 export const progressV2Guard = record({ labs: mapOf(progress), revisions: v.exactOptional(mapOf(name)) })
 

@@ -1,4 +1,4 @@
-import { parentFolder } from '#platform/files.ts'
+import { joinPath, parentFolder } from '#platform/files.ts'
 import { validateWith } from '../../contract/guard/validate.ts'
 import { progressV1Guard, progressGuard, progressV2Guard } from '../../contract/guard/lab-guard.ts'
 import type { LabInfo, LabProgress, ProgressImport } from '../../contract/lab.ts'
@@ -23,6 +23,7 @@ import type { StoredPlay } from '../../core/lab/puzzle.ts'
 import { isScored } from '../../core/lab/score.ts'
 import { currentLabId, firstRelease, secondRelease } from '../../core/lab/revision.ts'
 import { VersionedFile, type StoredFormat } from '../versioned-file.ts'
+import { CheckedRuns } from './checked-runs.ts'
 import { KeptWork } from './kept-work.ts'
 
 interface AllProgress {
@@ -54,10 +55,12 @@ const noProgress: AllProgress = { labs: {}, revisions: {} }
 export class LabProgressStore {
   readonly file: VersionedFile<AllProgress>
   readonly kept: KeptWork<AllProgress>
+  readonly checkedRuns: CheckedRuns
 
   constructor(path: string) {
     this.file = new VersionedFile(path, progressFormat)
     this.kept = new KeptWork(parentFolder(path), progressFormat)
+    this.checkedRuns = new CheckedRuns(joinPath(parentFolder(path), 'lab-runs.json'))
     if (this.file.content !== null) this.#tryToCopy()
   }
 
@@ -78,6 +81,21 @@ export class LabProgressStore {
   isBugRevealed({ id, steps }: Lab): boolean {
     const { passed } = this.of(id)
     return steps.every((step) => step.kind !== 'question' || passed.includes(step.id))
+  }
+
+  /** Whether the hidden faults of an incident may be shown. */
+  isRevealed(lab: string, step: string): boolean {
+    return this.of(lab).passed.includes(step) || this.checkedRuns.isRevealed({ lab, step })
+  }
+
+  /** The checked runs of a step, oldest first. An earlier release, or a backup, has only the one that counts. */
+  runsOf(lab: string, step: string): { readonly runId: string; readonly passed: boolean }[] {
+    const listed = this.checkedRuns
+      .of({ lab, step })
+      .flatMap(({ runId, passed }) => (passed === null ? [] : [{ runId, passed }]))
+    const counted = this.of(lab).runs[step]
+    if (counted === undefined || listed.some(({ runId }) => runId === counted)) return listed
+    return [...listed, { runId: counted, passed: this.of(lab).passed.includes(step) }]
   }
 
   info(lab: Lab, isShipped: boolean): LabInfo {
@@ -164,12 +182,16 @@ export class LabProgressStore {
   ): LabProgress {
     const before = this.of(lab.id)
     const after = runId === before.runs[stepId] ? before : withAttemptCounted(before, stepId, passed)
-    if ((keepsRun || !passed) && before.passed.includes(stepId)) return this.#set(lab, after)
-    return this.#set(lab, {
+    // The latest one is not in the list yet if an earlier release has checked it.
+    const checked = [...this.runsOf(lab.id, stepId).slice(-1), { runId, passed }]
+    const isCounted = (passed && !keepsRun) || !before.passed.includes(stepId)
+    const updated = this.#set(lab, {
       ...after,
-      runs: { ...before.runs, [stepId]: runId },
+      runs: isCounted ? { ...before.runs, [stepId]: runId } : before.runs,
       passed: passed ? withStep(before.passed, stepId) : before.passed,
     })
+    for (const run of checked) this.checkedRuns.set({ lab: lab.id, step: stepId, ...run })
+    return updated
   }
 
   saveDraft(lab: Lab, { skeleton }: ProgrammingStep, source: string): LabProgress {
@@ -204,6 +226,7 @@ export class LabProgressStore {
     const { answers, runs } = before
     const { firstAnswers } = this.all
     const finalAnswers = { ...finalFirstAnswers(lab, answers, (id) => id in runs), ...firstAnswers?.[lab.id] }
+    this.checkedRuns.clear(lab.id)
     return this.#set(lab, replacing(before, emptyProgress), {
       firstAnswers: { ...firstAnswers, [lab.id]: finalAnswers },
     })

@@ -12,6 +12,7 @@ export const guardsOf: Record<StoredKind, readonly string[]> = {
   lab: ['lab:labGuard', 'experiment:experimentGuard'],
   progress: ['lab:progressGuard'],
   progressBackup: ['lab:progressGuard'],
+  checkedRuns: ['lab:checkedRunsGuard'],
   settings: ['settings:settingsGuard'],
   draft: ['draft:draftGuard', 'experiment:experimentGuard'],
   code: ['code:codeDraftGuard'],

@@ -107,3 +107,30 @@ describe('a progress file', () => {
     expect(readFileSync(path, 'utf8')).toBe(newer)
   })
 })
+
+describe('the checked runs of a step', () => {
+  const runs = () => new LabProgressStore(path).runsOf(bugLab.id, 'power-cut')
+
+  test('include the failed ones, once each, until the lab is reset', () => {
+    const store = new LabProgressStore(path)
+    for (const runId of ['a', 'b', 'c', 'a']) store.onChecked(bugLab, 'power-cut', runId, runId === 'b')
+    expect(runs()).toEqual([
+      { runId: 'a', passed: false },
+      { runId: 'b', passed: true },
+      { runId: 'c', passed: false },
+    ])
+    expect(store.of(bugLab.id).runs).toEqual({ 'power-cut': 'b' })
+    store.reset(bugLab)
+    expect(runs()).toEqual([])
+  })
+
+  test('begin with the run that an earlier release has checked', () => {
+    const work = { [bugLab.id]: { passed: [], answers: {}, runs: { 'power-cut': 'old' } } }
+    writeFileSync(path, JSON.stringify({ format: 3, labs: work, revisions: { [bugLab.id]: bugLab.hash } }))
+    new LabProgressStore(path).onChecked(bugLab, 'power-cut', 'new', true)
+    expect(runs()).toEqual([
+      { runId: 'old', passed: false },
+      { runId: 'new', passed: true },
+    ])
+  })
+})
