@@ -258,3 +258,18 @@ test.each(['commit', 'new-decrees', 'raft-live'])(
     }
   },
 )
+
+test.each([
+  [true, ['n3']],
+  [false, []],
+])('a node that has missed no write is behind only if its crash is permanent: %s', (permanent, behind) => {
+  const { upToDate, events } = simulate('raft', [{ kind: 'crash', target: 'n3', atMs: 2_000, permanent }], {
+    deeds: [{ kind: 'traffic', ratePerSecond: 0, atMs: 1_000 }],
+  })
+  expect([1_999_999, 2_000_000, 2_900_000].map((atUs) => stepAt(upToDate, atUs)!.behind)).toEqual([
+    [],
+    behind,
+    behind,
+  ])
+  expect(events.some(({ kind, timeUs }) => kind === 'started' && timeUs > 2_000_000)).toBe(!permanent)
+})

@@ -35,7 +35,8 @@ export function faultProblem(
       'untilMs',
       textFor('experiment.endNotAfterStart', { untilMs: fault.untilMs, atMs: fault.atMs }),
     )
-  if (isPermanent(fault) && (info.id !== systemProtocol || fault.untilMs !== null))
+  const canLast = info.id === systemProtocol || (fault.kind === 'crash' && info.external === undefined)
+  if (isPermanent(fault) && (!canLast || fault.untilMs !== null))
     return problemAt('permanent', textFor('adapter.permanentNeedsSystem'))
   if (isPermanent(fault) && fault.kind === 'partition' && ['bridge', 'ring'].includes(fault.shape))
     return problemAt('permanent', textFor('adapter.permanentNeedsSides'))

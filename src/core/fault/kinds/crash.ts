@@ -4,8 +4,8 @@ import type { FaultDefinition } from './fault-definition.ts'
 declare module '../../model/fault.ts' {
   interface FaultSettings {
     /**
-     * Without `sync`, the seed decides whether a sync that is in progress completes. With `permanent`, a node of a real
-     * system stays down for the final reads.
+     * Without `sync`, the seed decides whether a sync that is in progress completes. With `permanent`, the node is gone
+     * with its disk: it stays down for the final reads, and is not up to date.
      */
     crash: { readonly target: Target; readonly sync?: 'lost'; readonly permanent?: boolean }
   }

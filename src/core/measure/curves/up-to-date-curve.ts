@@ -1,6 +1,7 @@
 /** Counts, at each time, the replicas whose disks hold every write that is old enough. */
 import { damageOf } from '../../model/damage.ts'
 import type { DurableWrite } from '../../model/durable.ts'
+import { isPermanent } from '../../model/fault.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import { isAcknowledgedWrite } from '../../model/operation.ts'
 import { onDurableWrites } from '../../trace/durable-writes.ts'
@@ -33,7 +34,7 @@ export class UpToDateCurve implements WriteListener {
   /** The number of writes whose time to replicate has passed. */
   #dueCount = 0
   readonly #heldCounts = new Map<NodeId, number>()
-  /** The nodes that cannot read their disks. */
+  /** The nodes that cannot read their disks, or are gone for good. */
   readonly #unreadable = new Set<NodeId>()
   readonly #pending = new Map<ClientId, EventOf<'invoked'>>()
   readonly #steps: ReplicaStep[] = []
@@ -106,6 +107,9 @@ export class UpToDateCurve implements WriteListener {
       this.lost(event.node)
     } else if (event.kind === 'refused') {
       this.#unreadable.add(event.node)
+      this.#isChanged = true
+    } else if (event.kind === 'injected' && 'action' in event && isPermanent(event.action)) {
+      for (const node of event.targets) this.#unreadable.add(node)
       this.#isChanged = true
     } else if (event.kind === 'started')
       this.#isChanged = this.#unreadable.delete(event.node) || this.#isChanged
