@@ -94,8 +94,7 @@ test.each([
   ['api', 'en', 'own-protocols-api'],
   ['教程：多副本寄存器', 'zh-CN', 'own-protocols'],
   ['exit codes', 'en', 'cli.exit-codes'],
-  ['last digit of Math.log', 'en', 'own-protocols-api.the-sandbox'],
-] as const)('“%s” opens the manual at its heading or text', async (query, language, id) => {
+] as const)('“%s” opens the manual at its heading', async (query, language, id) => {
   await openPalette(null, language)
   await choose(query)
   expect(useNavigation().route).toEqual({ view: 'manual', id, query })

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { SearchIndex } from '../../src/renderer/kit/search-index.ts'
 import { search } from '../../src/renderer/kit/search.ts'
 
 const found = (query: string, ...names: string[]): string[] =>
@@ -41,4 +42,24 @@ test('an equal name ranks first, then a containing name, scattered words and des
     { names: ['stale read'], details: [] },
   ]
   expect(search('stale read', items, (item) => item).map(({ item }) => item)).toEqual(items.toReversed())
+})
+
+function indexOf(texts: readonly string[], index = new SearchIndex()): SearchIndex {
+  Array.from(index.update(texts.map((text, i) => ({ id: `${i}`, names: [], details: [text] }))))
+  return index
+}
+
+test.each([
+  ['a rare word outranks a common one', 'which node votes', ['node one', 'node two', 'it votes'], '2'],
+  ['another form of a word matches', 'retries please', ['retro', 'retried'], '1'],
+  ['an unfinished last word matches', 'what is byzan', ['crash', 'Byzantine'], '1'],
+  ['a Chinese sentence is split into words', '为什么ＲＡＦＴ需要选举', ['Raft 的日志', '选举在Raft中'], '1'],
+  ['unknown words match nothing', 'constructor [', ['anything'], undefined],
+])('in the index, %s', (_title, query, texts, first) => {
+  expect(indexOf(texts).search(query)[0]).toBe(first)
+})
+
+test('the index forgets texts that have changed or gone', () => {
+  const index = indexOf(['lease'], indexOf(['clock', 'disk']))
+  expect([index.search('clock disk'), index.search('lease')]).toEqual([[], ['0']])
 })

@@ -152,6 +152,8 @@ export interface PlayEntry {
   readonly label: LocalizedText
   /** Further texts by which a search finds it. */
   readonly keywords: readonly LocalizedText[]
+  /** The texts of its script's steps. */
+  readonly captions?: readonly LocalizedText[]
   readonly refutes: readonly Refutation[]
   /** Identifies the board and the script, to which the steps and moves of a link refer. A puzzle has none. */
   readonly revision?: string

@@ -147,6 +147,7 @@ function parsePlayFile(protocol: string, text: string): PlayFile {
           title,
           label,
           keywords: keywords === undefined ? headings : [keywords, ...headings],
+          captions: script.flatMap((step) => [step.ask?.text ?? [], step.text ?? []].flat()),
           refutes: refutes.map(({ withoutRule, ...words }, i) => ({
             ...words,
             proof: withoutRule

@@ -13,7 +13,7 @@ import {
   ListboxItem,
   ListboxRoot,
 } from 'reka-ui'
-import { computed, ref, watch } from 'vue'
+import { computed, ref, useTemplateRef, watch } from 'vue'
 import { t } from '../kit/text.ts'
 import type { Command } from './commands/command.ts'
 import { useCommandSearch, type CommandGroup } from './commands/use-command-search.ts'
@@ -34,13 +34,20 @@ const runs = useRuns()
 const followLink = useFollowLink()
 const notices = useNotices()
 const query = ref('')
-const matches = useCommandSearch(query)
+const { matches, isPending } = useCommandSearch(query)
 const groups = computed((): readonly CommandGroup[] => {
   const address = query.value
   if (parseLink(address) === null) return matches.value
   const open = { id: 'link', label: t('link.open'), run: () => followLink(address) }
   return [{ title: t('command.go'), commands: [open] }]
 })
+const listbox = useTemplateRef<{ highlightFirstItem: () => void }>('listbox')
+// Results may arrive after the last keystroke, and Enter must still take the first.
+watch(
+  () => groups.value[0]?.commands[0]?.id,
+  () => query.value !== '' && listbox.value?.highlightFirstItem(),
+  { flush: 'post' },
+)
 watch(
   () => navigation.paletteIsOpen,
   (isOpen) => {
@@ -68,7 +75,7 @@ async function choose(command: Command, event: Event): Promise<void> {
       <DialogContent class="dialog">
         <DialogTitle class="hidden-text">{{ t('app.palette') }}</DialogTitle>
         <DialogDescription class="hidden-text">{{ t('command.about') }}</DialogDescription>
-        <ListboxRoot highlight-on-hover>
+        <ListboxRoot ref="listbox" highlight-on-hover>
           <ListboxFilter v-model="query" auto-focus class="filter" :placeholder="t('command.about')" />
           <ListboxContent class="list" :aria-label="t('command.results')">
             <ListboxGroup v-for="group in groups" :key="group.title">
@@ -87,10 +94,13 @@ async function choose(command: Command, event: Event): Promise<void> {
                 <span v-else-if="command.description" class="about truncate soft">{{
                   command.description
                 }}</span>
+                <span v-if="command.origin" class="origin soft small">{{ command.origin }}</span>
                 <span v-if="command.keys" class="key" aria-hidden="true">{{ command.keys }}</span>
               </ListboxItem>
             </ListboxGroup>
-            <p v-if="groups.length === 0" class="empty">{{ t('command.none') }}</p>
+            <p v-if="groups.length === 0" class="empty">
+              {{ t(isPending ? 'app.loading' : 'command.none') }}
+            </p>
           </ListboxContent>
         </ListboxRoot>
       </DialogContent>
@@ -112,6 +122,11 @@ async function choose(command: Command, event: Event): Promise<void> {
 .key {
   flex: none;
   max-width: 70%;
+}
+
+.origin {
+  flex: none;
+  margin-left: auto;
 }
 
 .menu-item[aria-disabled='true'] {

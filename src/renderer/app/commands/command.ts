@@ -12,6 +12,8 @@ export interface Command {
   readonly keys?: string
   /** A description, shown beside the label. */
   readonly description?: string
+  /** The title of its own group, while it is shown in another. */
+  readonly origin?: string
   /** The reason why the command is unavailable; null or absent if the command can run. */
   readonly disabledReason?: string | null
   /** Additional searchable texts. */

@@ -40,7 +40,7 @@ export function usePlayCommands(): ComputedRef<readonly Command[]> {
   const navigation = useNavigation()
   return computed(() =>
     plays.protocols.flatMap(({ name, plays: entries }) =>
-      entries.map(({ id, kind, title, label, keywords }) => ({
+      entries.map(({ id, kind, title, label, keywords, captions = [] }) => ({
         id: `play ${id}`,
         label: title[settings.language],
         description: `${name[settings.language]} · ${t(`play.kind.${kind}`)}`,
@@ -49,7 +49,7 @@ export function usePlayCommands(): ComputedRef<readonly Command[]> {
             ...translations([title, label, name]),
             ...languages.map((language) => formatKey(`play.kind.${kind}`, language)),
           ],
-          details: translations(keywords),
+          details: [...translations(keywords), ...captions.map((caption) => caption[settings.language])],
         },
         run: () => navigation.go({ view: 'play', id }),
       })),

@@ -2,8 +2,9 @@ import { computed, type ComputedRef, type Ref } from 'vue'
 import { hasMessage } from '../../../core/text/catalogue.ts'
 import { languages } from '../../../core/text/language.ts'
 import { formatKey } from '../../../core/text/format.ts'
-import { search, type SearchTexts } from '../../kit/search.ts'
+import { search, type SearchHit, type SearchTexts } from '../../kit/search.ts'
 import { t } from '../../kit/text.ts'
+import { useRankedSearch } from '../../kit/use-search.ts'
 import type { Command } from './command.ts'
 import {
   useGlossaryCommands,
@@ -29,12 +30,21 @@ export interface CommandGroup {
 /** Without a query, the long lists show only their first entries. */
 const previewCount = 4
 
-/** The manual mentions nearly every word. It lists its best matches only, after every group that matches by name. */
+/** The manual mentions nearly every word. It lists few headings, after the other names, and its text counts less. */
 const manualCountMax = 8
-const manualRankMin = 2
+const manualWeight = 0.5
 
-/** The commands that match a query, by group. The group with the best match comes first; actions win ties. */
-export function useCommandSearch(query: Ref<string>): ComputedRef<readonly CommandGroup[]> {
+/** The worst rank of a hit in the names. */
+const namesRankMax = 2
+
+/**
+ * The commands that a query names, by group. The group with the best match comes first; actions win ties. A last group
+ * ranks the other entries of all lists by their whole text.
+ */
+export function useCommandSearch(query: Ref<string>): {
+  readonly matches: ComputedRef<readonly CommandGroup[]>
+  readonly isPending: ComputedRef<boolean>
+} {
   const textsOf = useCommandTexts()
   const actions = {
     run: useRunCommands(),
@@ -56,32 +66,60 @@ export function useCommandSearch(query: Ref<string>): ComputedRef<readonly Comma
     recorded: useSavedRunCommands(),
   }
 
+  const manual = useManualCommands()
+  const isBlank = computed(() => query.value.trim() === '')
+  const titleOf = (name: string): string => t(name === 'manual' ? 'app.manual' : `command.${name}`)
+
   // One computed per group, so that a run in progress does not repeat the search of the long lists.
-  const groups = Object.entries({ ...actions, ...lists }).map(([name, commands]) =>
-    computed(() => {
-      const title = t(`command.${name}`)
-      const hits = search(query.value, commands.value, (command) => textsOf(command, title))
-      const shown = query.value.trim() === '' && name in lists ? hits.slice(0, previewCount) : hits
-      return { title, rank: hits[0]?.rank ?? 0, commands: shown.map(({ item }) => item) }
-    }),
+  const actionGroups = Object.entries(actions).map(([name, commands]) =>
+    computed(() =>
+      groupOf(
+        titleOf(name),
+        search(query.value, commands.value, (command) => textsOf(command, titleOf(name))),
+      ),
+    ),
   )
-  const manualCommands = useManualCommands()
-  const manual = computed(() => {
-    const title = t('app.manual')
-    const commands = query.value.trim() === '' ? [] : manualCommands.value
-    const hits = search(query.value, commands, (command) => textsOf(command, '')).slice(0, manualCountMax)
-    return {
-      title,
-      rank: Math.max(manualRankMin, hits[0]?.rank ?? 0),
-      commands: hits.map(({ item }) => item),
-    }
-  })
-  return computed(() =>
-    [...groups, manual]
-      .map(({ value }) => value)
+  const named = (commands: readonly Command[]): SearchHit<Command>[] =>
+    search(query.value, commands, (command) => ({ names: textsOf(command, '').names, details: [] }))
+  const listGroups = Object.entries(lists).map(([name, commands]) =>
+    computed(() =>
+      groupOf(titleOf(name), named(commands.value).slice(0, isBlank.value ? previewCount : undefined)),
+    ),
+  )
+  const manualGroup = computed(() => ({
+    ...groupOf(titleOf('manual'), isBlank.value ? [] : named(manual.value).slice(0, manualCountMax)),
+    rank: namesRankMax,
+  }))
+
+  const entries = computed(() =>
+    Object.entries({ ...lists, manual }).flatMap(([name, commands]) =>
+      commands.value.map((command) => ({ id: command.id, name, command })),
+    ),
+  )
+  const ranked = useRankedSearch(
+    query,
+    () => entries.value,
+    ({ name, command }) => ({ ...textsOf(command, ''), weight: name === 'manual' ? manualWeight : 1 }),
+  )
+
+  const matches = computed(() => {
+    const groups = [...actionGroups, ...listGroups, manualGroup].map(({ value }) => value)
+    const shown = new Set(groups.flatMap(({ commands }) => commands.map(({ id }) => id)))
+    const related = (ranked.value ?? [])
+      .filter(({ id }) => !shown.has(id))
+      .map(({ name, command }) => ({ ...command, origin: titleOf(name) }))
+    return [...groups, { title: t('command.related'), rank: namesRankMax + 1, commands: related }]
       .filter(({ commands }) => commands.length > 0)
-      .sort((a, b) => a.rank - b.rank),
-  )
+      .sort((a, b) => a.rank - b.rank)
+  })
+  return { matches, isPending: computed(() => ranked.value === null) }
+}
+
+function groupOf(
+  title: string,
+  hits: readonly SearchHit<Command>[],
+): CommandGroup & { readonly rank: number } {
+  return { title, rank: hits[0]?.rank ?? 0, commands: hits.map(({ item }) => item) }
 }
 
 /** Keywords count in every language, whichever is displayed. */

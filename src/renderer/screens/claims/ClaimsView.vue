@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import Icon from '../../kit/Icon.vue'
-import { search } from '../../kit/search.ts'
+import { useFilter } from '../../kit/use-search.ts'
 import { currentLanguage, t } from '../../kit/text.ts'
 import { falseClaims } from '../../stores/library/false-claims.ts'
 import { usePlays } from '../../stores/library/plays.ts'
@@ -14,7 +14,11 @@ const navigation = useNavigation()
 
 const query = ref('')
 const claims = computed(() => falseClaims(plays.protocols))
-const found = computed(() => search(query.value, claims.value, ({ texts }) => texts).map(({ item }) => item))
+const found = useFilter(
+  query,
+  () => claims.value,
+  ({ texts }) => texts,
+)
 const topics = computed(() =>
   [...new Set(found.value.map(({ topic }) => topic[currentLanguage.value]))].map((name) => ({
     name,

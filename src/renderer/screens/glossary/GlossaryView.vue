@@ -3,7 +3,7 @@ import { computed, ref, watchEffect } from 'vue'
 import type { Preset } from '../../../contract/preset.ts'
 import { usePresets } from '../../stores/library/presets.ts'
 import Icon from '../../kit/Icon.vue'
-import { search } from '../../kit/search.ts'
+import { useFilter } from '../../kit/use-search.ts'
 import { currentLanguage, t } from '../../kit/text.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 import { useRunControl } from '../../stores/actions/use-run-control.ts'
@@ -20,7 +20,11 @@ const query = ref('')
 watchEffect(() => {
   if (navigation.route.view === 'glossary') query.value = navigation.route.query ?? ''
 })
-const entries = computed(() => search(query.value, glossary.value, (entry) => entry).map(({ item }) => item))
+const entries = useFilter(
+  query,
+  () => glossary.value,
+  (entry) => entry,
+)
 
 function presetsOf(term: string): readonly Preset[] {
   return (relatedPresets[term] ?? []).flatMap((id) => presets.presets.filter((preset) => preset.id === id))

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, nextTick, ref } from 'vue'
 import { presetTopics, type PresetTopic } from '../../../contract/preset.ts'
-import { search } from '../../kit/search.ts'
+import { useFilter } from '../../kit/use-search.ts'
 import { t } from '../../kit/text.ts'
 import { presetsFor } from '../../stores/library/preset-topics.ts'
 import { useRunControl } from '../../stores/actions/use-run-control.ts'
@@ -31,8 +31,9 @@ const icons = {
   published: 'book',
 } as const satisfies { readonly [topic in PresetTopic]: string }
 const isSearching = computed(() => query.value.trim() !== '')
+const found = useFilter(query, () => presets.presets, textsOf)
 const shown = computed(() => {
-  if (isSearching.value) return search(query.value, presets.presets, textsOf).map(({ item }) => item)
+  if (isSearching.value) return found.value
   return openTopic.value === null ? [] : presetsFor(openTopic.value, presets.presets)
 })
 

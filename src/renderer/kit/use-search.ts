@@ -1,0 +1,62 @@
+import { useTimeoutFn } from '@vueuse/core'
+import { computed, shallowRef, watch, type ComputedRef, type Ref } from 'vue'
+import type { IndexedTexts, SearchIndex } from './search-index.ts'
+import { search, type SearchTexts } from './search.ts'
+
+const rankedCountMax = 12
+
+/**
+ * The items that best match the words of a query, best first; null until they are indexed. The first query loads the
+ * search library, and the index is built between keystrokes.
+ */
+export function useRankedSearch<T extends { readonly id: string }>(
+  query: Readonly<Ref<string>>,
+  items: () => readonly T[],
+  textsOf: (item: T) => Omit<IndexedTexts, 'id'>,
+): ComputedRef<readonly T[] | null> {
+  const isWanted = computed(() => query.value.trim() !== '')
+  const texts = computed(() => items().map((item) => ({ ...textsOf(item), id: item.id })))
+  const indexed = shallowRef<ReadonlyMap<string, T> | null>(null)
+  let index: SearchIndex | null = null
+  const slices = useTimeoutFn(advance, 0, { immediate: false })
+
+  function advance(work: Generator<void> | undefined): void {
+    if (work?.next().done === false) slices.start(work)
+    else indexed.value = new Map(items().map((item) => [item.id, item]))
+  }
+
+  watch(
+    () => (isWanted.value ? texts.value : null),
+    async (wanted, _before, onCleanup) => {
+      if (wanted === null) return
+      let isCurrent = true
+      onCleanup(() => {
+        isCurrent = false
+        slices.stop()
+      })
+      // If this fails, items are still found by their names.
+      const loaded = await import('./search-index.ts').catch(() => null)
+      index ??= loaded && new loaded.SearchIndex()
+      if (isCurrent) advance(index?.update(wanted))
+    },
+    { immediate: true },
+  )
+  return computed(() => {
+    const byId = indexed.value
+    if (!isWanted.value) return []
+    if (byId === null) return null
+    return (index?.search(query.value) ?? []).flatMap((id) => byId.get(id) ?? []).slice(0, rankedCountMax)
+  })
+}
+
+/** Narrows a list to the items that have every word of the query or, if there are none, to the best matches. */
+export function useFilter<T extends { readonly id: string }>(
+  query: Ref<string>,
+  items: () => readonly T[],
+  textsOf: (item: T) => SearchTexts,
+): ComputedRef<readonly T[]> {
+  const hits = computed(() => search(query.value, items(), textsOf).map(({ item }) => item))
+  const unmatched = computed(() => (hits.value.length === 0 ? query.value : ''))
+  const ranked = useRankedSearch(unmatched, items, textsOf)
+  return computed(() => [...hits.value, ...(ranked.value ?? [])])
+}

@@ -1,0 +1,54 @@
+/** A search in a learner's words, and the ids of the entries that answer it. A false claim counts as its proof. */
+export type LearnerSearch = readonly [english: string, chinese: string, answers: RegExp]
+
+/** Model-labelled. */
+export const learnerSearches: readonly LearnerSearch[] = [
+  ['PBFT how many prepares', 'PBFT 需要多少个 prepare', /pbft-normal/],
+  ['leader commits then partition', '领导者提交之后发生分区', /raft-crash-after-commit|raft-two-leaders/],
+  ['two transactions same time', '两个事务同时执行', /2pc-two-transfers|write-skew/],
+  ['what happens when the coordinator dies', '协调者挂了会怎么样', /coordinator-(crashes|dies)|bank-without/],
+  ['why do we need 3f+1 nodes', '为什么需要3f+1个节点', /pbft-three-nodes|byzantine-replicas/],
+  ['can there be two leaders at once', '会不会同时有两个领导者', /raft-two-leaders|backup-old-primary/],
+  ['nobody wins the election, votes are tied', '选举平票了怎么办', /raft-split-vote/],
+  [
+    'client retries and the write happens twice',
+    '客户端重试导致重复执行',
+    /raft-lost-reply|no-answer|retried-transaction/,
+  ],
+  [
+    'how many keys move when I add a server',
+    '加一台机器要迁移多少数据',
+    /ring-join|ring-mod-n|rebalancing|one-machine-more|sharding-(ring|mod-n)/,
+  ],
+  [
+    'lock expires while the process is paused',
+    '进程暂停期间锁过期了',
+    /lock-holder-pauses|paused-holder|holding-the-lock/,
+  ],
+  [
+    'how to tell a slow node from a dead one',
+    '怎么区分节点是慢还是死了',
+    /heartbeat-slow|swim-slow|dead-or-slow|pause-is-not-death/,
+  ],
+  ['subscriber missed messages while offline', '订阅者离线时的消息会丢吗', /pubsub-offline/],
+  ['proposers keep interrupting each other', '两个提议者互相打断', /paxos-duel|two-proposers/],
+  ['reading old data from the old leader', '从旧领导者读到旧数据', /stale-read/],
+  ['how do I calculate availability', '可用性怎么计算', /theory (availability|downtime)|nines/],
+  [
+    'follower log is different from the leader',
+    '跟随者的日志和领导者不一致',
+    /raft-repair|raft-minority-entry|catching-up/,
+  ],
+  [
+    'is data lost after failover to the backup',
+    '主备切换后数据会丢吗',
+    /backup-lost-write|asynchronous|lab acknowledged/,
+  ],
+  ['one key gets all the traffic', '某个键的访问量特别大', /ring-hot-key/],
+  [
+    'does 3PC survive a network split',
+    '三阶段提交遇到网络分区',
+    /3pc-partition|partition-splits|one-phase-more/,
+  ],
+  ['whole cluster loses power', '整个集群断电重启', /raft-all-restart/],
+]
