@@ -58,6 +58,8 @@ export interface ListedMove {
   /** Only the first few. */
   readonly changes: readonly NodeChange[]
   readonly changeCount: number
+  /** The time of the latest event when the move is over, on the clock that a violation cites. */
+  readonly endUs: number
 }
 
 /** Everything that the screen shows of a play of a user's protocol. */

@@ -3,8 +3,9 @@ import { expect, test } from 'vitest'
 import type { FoundPlay } from '../../src/contract/code-board.ts'
 import { stateChanges, stateTree } from '../../src/core/code/node-state.ts'
 import { createStateCodec } from '../../src/core/code/state-codec.ts'
-import { verbatim } from '../../src/core/text/catalogue-text.ts'
+import { textFor, verbatim } from '../../src/core/text/catalogue-text.ts'
 import { changeText, stateRows } from '../../src/renderer/kit/state-rows.ts'
+import { citeMoves, linkedPieces } from '../../src/renderer/panels/code-board/cited-moves.ts'
 import {
   answerOf,
   noPlays,
@@ -56,6 +57,30 @@ test('a collection with many changes stays closed, and the change after it is li
 
 test('a field that one move adds and deletes is not called new', () => {
   expect(changeText({ before: null, after: null }, 40)).toBe('deleted')
+})
+
+test('a time becomes a link to its move, unless it is after the last one or is a user’s value', () => {
+  // The second move is impossible, and takes no time.
+  const listed = [1_004, 1_004, 2_008].map((endUs) => ({ endUs }))
+  const cited = (time2: string) =>
+    linkedPieces(
+      citeMoves(
+        textFor('linearizable.read-before-write', {
+          reader: 'c1',
+          writer: 'c2',
+          key: 'x',
+          value: '0.002 s',
+          time: '0.001004 s',
+          time2,
+        }),
+        listed,
+      ),
+    )
+      .map(({ text, move }) => (move === undefined ? text : `[${text}](${move})`))
+      .join('')
+  const start = 'c1 observed 0.002 s in x at [move 1](1), before c2 invoked its write at'
+  expect(cited('0.002 s')).toBe(`${start} [move 3](3).`)
+  expect(cited('3.000 s')).toBe(`${start} 3.000 s.`)
 })
 
 function failure(run: string, moves: string[]): FoundPlay {

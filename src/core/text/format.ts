@@ -13,6 +13,8 @@ import { literalText, textFor, type CatalogueText } from './catalogue-text.ts'
 export interface TextStyle {
   /** Times to the millisecond, or finer if that would make two of them equal, and long durations in seconds. */
   readonly shortTimes?: true
+  /** Words an argument of type `time` in place of its seconds, unless it returns null. */
+  readonly nameTime?: (timeUs: number) => CatalogueText | null
   readonly initial?: 'upper' | 'lower'
   /** Whether the text ends with a full stop. If omitted, the message's own ending is kept. */
   readonly fullStop?: boolean
@@ -29,11 +31,12 @@ interface Part {
 interface Context {
   readonly language: Language
   readonly timeDigits: number | null
+  readonly nameTime?: TextStyle['nameTime']
 }
 
 export function formatText(text: CatalogueText, language: Language, style: TextStyle = {}): string {
   const timeDigits = style.shortTimes === true ? timeDigitsOf(text) : null
-  const parts = styled(partsOf(text, { language, timeDigits }), style, language)
+  const parts = styled(partsOf(text, { language, timeDigits, nameTime: style.nameTime }), style, language)
   const { escape } = style
   if (escape === undefined) return joined(parts)
   return joined(parts.map((part) => (part.isValue ? { ...part, text: escape(part.text) } : part)))
@@ -74,6 +77,10 @@ function tokenParts(token: Token, values: CatalogueText['values'], context: Cont
       if (token.key === 'sentence')
         return styled(valueParts(value, context), { initial: 'upper', fullStop: true }, context.language)
       if (token.key === 'lines') return valueParts(value, context).flatMap(lineParts)
+      if (token.key === 'time' && typeof value === 'string' && value.endsWith(' s')) {
+        const name = context.nameTime?.(Math.round(Number.parseFloat(value) * 1_000_000)) ?? null
+        if (name !== null) return partsOf(name, context)
+      }
       const interpret = typeof value === 'object' ? undefined : argumentTypes[token.key]
       return valueParts(interpret?.(`${value as string}`, context.timeDigits) ?? value, context)
     }

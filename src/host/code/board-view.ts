@@ -37,6 +37,7 @@ interface MoveRecord {
   readonly made: CodeMadeMove | null
   readonly steps: readonly CodeStep[]
   readonly changes: readonly NodeChange[]
+  readonly endUs: number
 }
 
 /** A play that can be continued. The first record is that of the start. */
@@ -173,7 +174,7 @@ function endingOf(
 function begin(loaded: Loaded): Recording {
   const play = loaded.start()
   const disks = new Map(nodeIds(loaded.board.nodes).map((node) => [node, diskOf(play, node)]))
-  const records = [{ made: null, steps: play.start, changes: changesOf(play.start) }]
+  const records = [{ made: null, steps: play.start, changes: changesOf(play.start), endUs: 0 }]
   return { loaded, play, moves: [], records, disks }
 }
 
@@ -194,7 +195,12 @@ function record({ play, moves, records, disks }: Recording, move: string, linksL
     })
   })
   moves.push(made?.name ?? move)
-  records.push({ made, steps, changes: [...changesOf(steps), ...writes] })
+  records.push({
+    made,
+    steps,
+    changes: [...changesOf(steps), ...writes],
+    endUs: play.play.trace.at(-1)!.timeUs,
+  })
 }
 
 function changesOf(steps: readonly CodeStep[]): NodeChange[] {
@@ -206,12 +212,13 @@ function diskOf({ play }: CodePlay, node: NodeId): string {
   return createStateCodec().encode(rows, 'disk')
 }
 
-function listed({ made, changes }: MoveRecord): ListedMove {
+function listed({ made, changes, endUs }: MoveRecord): ListedMove {
   return {
     move: made?.move ?? null,
     count: made?.count ?? 1,
     changes: changes.slice(0, listedChangesMax),
     changeCount: changes.length,
+    endUs,
   }
 }
 

@@ -56,6 +56,12 @@ test('a move shows its lines, and its changes to the state and the disk', async 
   ])
 })
 
+test('the events of a move lie after the end of the move before it, and not after its own', async () => {
+  const { listed, latest } = await view({ moves, at: 2 })
+  expect(latest!.events[0]!.timeUs).toBeGreaterThan(listed[0]!.endUs)
+  expect(latest!.events.at(-1)!.timeUs).toBeLessThanOrEqual(listed[1]!.endUs)
+})
+
 test('the next move of a play keeps the rest, and any other replaces it', async () => {
   expect(await view({ moves, next: 'fire n1 tick' })).toMatchObject({ moves, at: 1 })
   expect(await view({ moves, next: 'crash n2' })).toMatchObject({ moves: ['crash n2'], at: 1 })

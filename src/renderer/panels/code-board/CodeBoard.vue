@@ -96,7 +96,9 @@ watch([shown, pane], async () => {
           :has-menus="detail.hasMenus && shown.view.board.nodes > 3"
           @move="board.take"
         >
-          <template #facts><CodeVerdict :shown="shown" :shows-before="board.showsBefore" /></template>
+          <template #facts
+            ><CodeVerdict :shown="shown" :shows-before="board.showsBefore" @go="showMove"
+          /></template>
           <template #node="{ node }"
             ><CodeNodeState :node="node" :view="shown.view" :fields-max="detail.fieldsMax"
           /></template>
