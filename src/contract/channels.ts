@@ -647,11 +647,15 @@ const channelTable = {
   'labs.figures': channel(labParameter, ['step', id], ['runId', v.nullable(id)]).returns<StepFigures>(),
   /** Saves the editor's text for a programming step, whether or not it loads. */
   'labs.saveCode': channel(labParameter, ['step', id], ['source', editedText]).returns<LabProgress>(),
-  /** Runs the step's seeds as `code.test` does, and records the result. Null if `code.stop` ended it. */
+  /**
+   * Runs the step's seeds as `code.test` does, and records the result. Null if `code.stop` ended it. The source also
+   * becomes the draft, unless `keepDraft` is set.
+   */
   'labs.testCode': channel(
     labParameter,
     ['step', id],
     ['source', editedText],
+    parameter<boolean | undefined>('keepDraft', v.optional(flag())),
   ).returns<ProgramResult | null>(),
   /** The student's own version of a puzzle, with their stored moves. */
   'labs.puzzle': channel(labParameter, ['step', id]).returns<PuzzleView>(),

@@ -49,7 +49,14 @@ export interface CodeTestResult {
 }
 
 export type CodeProgress =
-  | { readonly kind: 'testing'; readonly done: number; readonly of: number }
+  | {
+      readonly kind: 'testing'
+      readonly done: number
+      readonly of: number
+      /** Present if the test has short runs: their number so far, and the finished share of both kinds of run. */
+      readonly shortRuns?: number
+      readonly part?: number
+    }
   | { readonly kind: 'shrinking'; readonly first: CodeFinding }
 
 /** The editor's content. */

@@ -144,7 +144,7 @@ test('a test shows its progress and can be cancelled, and undecided seeds do not
   await flushPromises()
   expect(requestsTo('code.test').at(-1)).toEqual([
     codeOf(stored.source),
-    { seeds: 100, config: {}, mutant: 'forgets' },
+    { seeds: 40, config: {}, mutant: 'forgets' },
   ])
   expect(view.text()).toContain('2 of 100 seeds are undecided. Seed 7:')
 })

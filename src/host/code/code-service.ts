@@ -16,6 +16,7 @@ import type { ProgrammingStep } from '../../core/lab/lab.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
 import { CodeTester, testedTexts, type CodeTest } from './code-tester.ts'
 import { stepTester, testStep } from './step-test.ts'
+import { testProgress } from './test-progress.ts'
 
 /** A request resolves to null if it is stopped or replaced by a newer request. */
 export class CodeService {
@@ -42,8 +43,7 @@ export class CodeService {
       const test = await this.#tester.test(code, {
         ...request,
         signal,
-        onProgress: ({ seeds: done, replaced = [] }) =>
-          this.#report({ kind: 'testing', done, of: total + replaced.length }),
+        onProgress: (partial, seedCount) => this.#report(testProgress(partial, seedCount)),
       })
       return this.#resultOf(test, this.#tester, signal)
     })
@@ -54,7 +54,7 @@ export class CodeService {
     return this.#runExclusive(async (signal): Promise<ProgramResult> => {
       const result = await testStep(this.#stepTester, step, source, {
         signal,
-        onProgress: (done, total) => this.#report({ kind: 'testing', done, of: total }),
+        onProgress: (partial, seedCount) => this.#report(testProgress(partial, seedCount)),
       })
       if (result.kind !== 'tested') return result
       return { kind: 'tested', ...(await this.#resultOf(result.test, this.#stepTester, signal)) }

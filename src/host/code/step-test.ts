@@ -1,7 +1,7 @@
 /** Tests a source against a lab's programming step. The student's screen and the grader share this. */
 import type { ProgramResult } from '../../contract/lab.ts'
 import type { ProgrammingStep } from '../../core/lab/lab.ts'
-import { furtherTests, generatorOf, seedCountOf, withRequirements } from '../../core/lab/program.ts'
+import { furtherTests, generatorOf, withRequirements } from '../../core/lab/program.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
 import { CodeTester, UnfinishedTest, type CodeTest } from './code-tester.ts'
 
@@ -12,8 +12,8 @@ export type StepTest =
 export interface StepTestOptions {
   readonly signal?: AbortSignal | undefined
   readonly threadsMax?: number | undefined
-  /** Called with the number of seeds that are done, and of all. */
-  readonly onProgress?: ((done: number, total: number) => void) | undefined
+  /** Called with the test so far, and the number of all its seeds. */
+  readonly onProgress?: ((partial: CodeTest, total: number) => void) | undefined
 }
 
 /** A tester for `testStep`. A seed of the model Raft takes under a second on an idle core. */
@@ -37,8 +37,7 @@ export async function testStep(
       generator: generatorOf(step),
       signal,
       threadsMax,
-      onProgress: ({ seeds: done, replaced = [] }) =>
-        onProgress?.(done, seedCountOf(seeds) + replaced.length),
+      onProgress: (partial, total) => onProgress?.(partial, total),
     })
     for (const options of test.verdict === 'ok' ? furtherTests(step) : []) {
       const further = await tester.test(code, { ...options, signal })

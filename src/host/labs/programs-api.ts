@@ -16,9 +16,9 @@ export function programsApi(
       const { lab, step } = registry.step(id, stepId, ['programming'])
       return progress.saveDraft(lab, step, source)
     },
-    'labs.testCode': async (id, stepId, source) => {
+    'labs.testCode': async (id, stepId, source, keepDraft) => {
       const { lab, step } = registry.step(id, stepId, ['programming'])
-      progress.saveDraft(lab, step, source)
+      if (keepDraft !== true) progress.saveDraft(lab, step, source)
       const result = await service.testStep(step, source)
       if (result?.kind === 'tested') progress.onTested(lab, stepId, source, result.verdict === 'ok')
       return result

@@ -510,7 +510,7 @@ async function gradeProgram(step: ProgrammingStep, work: StudentWork): Promise<G
   const { passed, sentence, isUnfinished } = await testProgram(work.tester, step, source, {
     signal: work.signal,
     threadsMax: work.threadsMax,
-    onProgress: (done, total) => work.onProgress?.(done / total),
+    onProgress: ({ seeds: done }, total) => work.onProgress?.(done / total),
   })
   const graded = {
     ...checkedStep(step, { run: null, items: [{ passed, sentence: problemAt(name, sentence) }] }, work),

@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import type { CodeProgress, WatchedCode } from '../../../src/contract/code.ts'
@@ -23,6 +23,22 @@ test('a newer request replaces the one in progress, and a test can be stopped', 
   expect(newer.code.file).toBe('new.ts')
   expect(await service.test(newer.code, { seeds: [5, 1_004] })).toBeNull()
   expect(reports).toEqual([{ kind: 'testing', done: 1, of: 1_000 }])
+})
+
+test('progress rises with every short run and seed, from before the first seed to the whole', async () => {
+  const reports: CodeProgress[] = []
+  const service = new CodeService(scratchFolder(), (progress) => reports.push(progress))
+  onTestFinished(() => service.close())
+  const source = readFileSync('resources/labs/write-abd/solution.ts', 'utf8')
+  const read = await service.read({ file: 'abd.ts', source })
+  if (read?.kind !== 'code') throw new Error('The source did not load.')
+  await service.test(read.code, { seeds: 2 })
+  expect(reports).toMatchObject([
+    { done: 0, part: 0.25 },
+    { done: 0, part: 0.5 },
+    { done: 1, part: 0.75 },
+    { done: 2, part: 1 },
+  ])
 })
 
 test('the watcher returns a file and reports its next save, also after it was given a wrong path', async () => {

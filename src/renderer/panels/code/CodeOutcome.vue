@@ -17,9 +17,10 @@ const icons = { ok: 'check', illegal: 'cross', unknown: 'question' } as const
 const problem = computed(() => problemOf(outcome))
 const progress = computed(() => {
   if (outcome.kind === 'testing') {
-    const { done, of: total } = outcome
-    return { text: t('code.testing', { done, of: total }), part: done / total }
+    const { done, of: total, shortRuns = 0, part = done / total } = outcome
+    return { text: t('code.testing', { done, of: total, shortRuns }), part }
   }
+  if (outcome.kind === 'waiting') return { text: t('code.waiting'), part: null }
   if (outcome.kind === 'reading') return { text: t('code.reading'), part: null }
   return outcome.kind === 'shrinking' ? { text: t('code.shrinking'), part: null } : null
 })
@@ -27,7 +28,7 @@ const heading = computed((): { answer: keyof typeof icons; text: string } | null
   if (outcome.kind === 'refused') return { answer: 'illegal', text: t('code.refused') }
   if (outcome.kind === 'stopped') return { answer: 'unknown', text: t('code.stopped') }
   if (outcome.kind === 'unfinished') return { answer: 'unknown', text: t('program.unfinished') }
-  if (outcome.kind === 'reading' || outcome.kind === 'testing') return null
+  if (outcome.kind === 'waiting' || outcome.kind === 'reading' || outcome.kind === 'testing') return null
   if (outcome.kind === 'tested' && outcome.verdict !== 'illegal') {
     const { verdict, seeds, unknown, first } = outcome
     if (verdict === 'ok' && unknown > 0)

@@ -22,7 +22,7 @@ import { useEditor } from '../../stores/run/editor.ts'
 import { useStageView } from '../../stores/run/stage-views.ts'
 import { useRunExceptions } from './use-run-exceptions.ts'
 
-const seedCounts = [20, 100, 200, 1_000]
+const seedCounts = [20, 40, 100, 200, 1_000]
 
 const { draft } = defineProps<{ draft: CodeDraft }>()
 const userCode = useUserCode()

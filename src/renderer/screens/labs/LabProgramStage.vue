@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, nextTick, useTemplateRef, watch } from 'vue'
+import { computed, nextTick, useTemplateRef } from 'vue'
 import type { CodeTestResult } from '../../../contract/code.ts'
 import { fileBytesMax } from '../../../contract/text-file.ts'
 import type { ProgrammingStep } from '../../../core/lab/lab.ts'
@@ -21,15 +21,15 @@ const hasBoard = defineModel<boolean>('hasBoard', { required: true })
 const notices = useNotices()
 const saveFile = useSaveFile()
 const editor = useTemplateRef('editor')
-const { source, progress, outcome, test, stop } = useProgram(lab, () => step)
+const { source, latestTest, test: runTest, stop } = useProgram(lab, () => step)
 const board = useCodeBoard(() => {
   const { skeleton, requirements } = step
   const code = { owner: `lab ${lab} ${skeleton.file}`, file: skeleton.file, source: source.value }
   return hasBoard.value ? { ...code, requirements, isEditable: true } : null
 })
 
-const isOutdated = computed(() => outcome.value !== null && outcome.value.source !== source.value)
-const shownOutcome = computed(() => progress.value ?? outcome.value?.result ?? null)
+const isOutdated = computed(() => latestTest.value !== undefined && latestTest.value.source !== source.value)
+const shownOutcome = computed(() => latestTest.value?.outcome ?? null)
 const problems = computed(() => {
   const problem = problemOf(shownOutcome.value)
   return problem === null || problem.line === null
@@ -37,7 +37,10 @@ const problems = computed(() => {
     : [{ line: problem.line, message: localize(problem.sentence) }]
 })
 
-watch(outcome, (tested) => tested?.result.kind === 'tested' && showFailure(tested.result))
+async function test(): Promise<void> {
+  const outcome = await runTest()
+  if (outcome?.kind === 'tested') await showFailure(outcome)
+}
 
 async function showFailure({ run, first }: CodeTestResult): Promise<void> {
   if (run === null || first === null) return

@@ -11,10 +11,14 @@ export function noteOpenStep(lab: string, step: string | null): void {
   else sessionStorage.setItem(keyOf(lab), step)
 }
 
+export function openStepOf(lab: string): string | null {
+  return sessionStorage.getItem(keyOf(lab))
+}
+
 /** The step before a reload; or else a puzzle in progress, or the first of the texts and plays before the next task. */
 export function startingStep({ id, steps }: Lab, { passed, plays }: LabProgress): number {
   const isPending = (step: LabStep): boolean => isScored(step) && !passed.includes(step.id)
-  const open = steps.findIndex((step) => step.id === sessionStorage.getItem(keyOf(id)))
+  const open = steps.findIndex((step) => step.id === openStepOf(id))
   if (open !== -1) return open
   const inPlay = steps.findIndex((step) => isPending(step) && (plays?.[step.id]?.moves.length ?? 0) > 0)
   if (inPlay !== -1) return inPlay

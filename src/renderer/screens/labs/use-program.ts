@@ -1,14 +1,14 @@
 /** The student's file in a programming step: its text, which is saved as it changes, and the test of it. */
-import { onScopeDispose, ref, shallowRef, watch } from 'vue'
-import type { CodeProgress } from '../../../contract/code.ts'
-import type { ProgramResult } from '../../../contract/lab.ts'
+import { computed, onScopeDispose, ref, watch } from 'vue'
 import type { ProgrammingStep } from '../../../core/lab/lab.ts'
-import { seedCountOf } from '../../../core/lab/program.ts'
-import { apiClient as host } from '../../api/api-client.ts'
 import { onPageUnload } from '../../kit/page-unload.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { useLabs } from '../../stores/library/labs.ts'
 import { debounced } from '../../kit/scoped-timing.ts'
+import { currentLanguage, t } from '../../kit/text.ts'
+import { useProgramTests } from '../../stores/library/program-tests.ts'
+import type { CodeOutcome } from '../../stores/run/code-outcome.ts'
+import { openStepOf } from './open-step.ts'
 
 /** `step` may change to another step with the same skeleton. */
 export function useProgram(lab: string, step: () => ProgrammingStep) {
@@ -16,11 +16,10 @@ export function useProgram(lab: string, step: () => ProgrammingStep) {
   const notices = useNotices()
   const { file, source: skeleton } = step().skeleton
   const source = ref(labs.progress.drafts?.[file] ?? skeleton)
-  /** Null unless a test is running. */
-  const progress = shallowRef<CodeProgress | null>(null)
-  const outcome = shallowRef<{ readonly result: ProgramResult; readonly source: string } | null>(null)
+  const tests = useProgramTests()
+  const latestTest = computed(() => tests.testOf(lab, step().id))
   let isEdited = false
-  let testCount = 0
+  let isShown = true
 
   async function save(): Promise<void> {
     if (!isEdited) return
@@ -33,44 +32,27 @@ export function useProgram(lab: string, step: () => ProgrammingStep) {
     }
   }
 
-  async function test(): Promise<void> {
-    const [testId, text] = [++testCount, source.value]
-    outcome.value = null
-    progress.value = { kind: 'testing', done: 0, of: seedCountOf(step().seeds) }
-    try {
-      const result = await labs.testCode(lab, step().id, text)
-      if (testId === testCount && result !== null) outcome.value = { result, source: text }
-    } catch (error) {
-      notices.showError(error)
-    }
-    if (testId === testCount) progress.value = null
-  }
-
-  function stop(): void {
-    if (progress.value === null) return
-    testCount++
-    progress.value = null
-    host().request('code.stop').catch(notices.showError)
+  /** Resolves to the outcome if the student is still on the same step. One who has gone on gets a notice instead. */
+  async function test(): Promise<CodeOutcome | null> {
+    const { title, steps } = labs.opened!
+    const [{ id }, startedOn] = [step(), openStepOf(lab)]
+    isEdited = true
+    void save()
+    const outcome = await labs.testCode(lab, id, source.value)
+    if (outcome === null || (isShown && openStepOf(lab) === startedOn)) return outcome
+    const number = steps.findIndex((other) => other.id === id) + 1
+    const verdict = outcome.kind === 'tested' ? outcome.verdict : outcome.kind
+    notices.notify(t('program.ended', { lab: title[currentLanguage.value], number, verdict }))
+    return null
   }
 
   watch(source, () => (isEdited = true), { flush: 'sync' })
   watch(source, debounced(300, save, 2_000))
   onPageUnload(save)
-  watch(
-    () => step().id,
-    () => {
-      stop()
-      outcome.value = null
-    },
-  )
-  const stopListening = host().listen('code', (update) => {
-    if (progress.value !== null) progress.value = update
-  })
   onScopeDispose(() => {
-    stopListening()
-    stop()
+    isShown = false
     void save()
   })
 
-  return { source, progress, outcome, test, stop }
+  return { source, latestTest, test, stop: (): void => tests.discard(lab, step().id) }
 }

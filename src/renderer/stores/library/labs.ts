@@ -5,8 +5,10 @@ import { coveredLabs } from '../../../core/lab/course.ts'
 import type { FileContent } from '../../../contract/api.ts'
 import { labFormat, type Lab, type LabCheckResult } from '../../../core/lab/lab.ts'
 import { lastReadableStep } from '../../../core/lab/spoilers.ts'
-import type { LabInfo, LabProgress, ProgramResult, LabReference } from '../../../contract/lab.ts'
+import type { LabInfo, LabProgress, LabReference } from '../../../contract/lab.ts'
 import { apiClient } from '../../api/api-client.ts'
+import type { CodeOutcome } from '../run/code-outcome.ts'
+import { useProgramTests } from './program-tests.ts'
 import { useSettings } from '../ui/settings.ts'
 import { usePlace } from '../ui/place.ts'
 import { useQuery } from '../host/use-query.ts'
@@ -35,6 +37,7 @@ export const useLabs = defineStore('labs', () => {
   const summaries = shallowRef<readonly LabInfo[]>([])
   /** The labs that the course lists for this student. Links and the palette reach all of them. */
   const listed = computed(() => summaries.value.filter((lab) => !coveredLabs.has(lab.id) || isStarted(lab)))
+  const programTests = useProgramTests()
   const place = usePlace()
   const isListWanted = shallowRef(false)
   const listing = useQuery('labs.list', () => (isListWanted.value ? [] : null), {
@@ -114,14 +117,17 @@ export const useLabs = defineStore('labs', () => {
     setProgress(id, await apiClient().request('labs.saveCode', labReference(id), step, source))
   }
 
-  async function testCode(id: string, step: string, source: string): Promise<ProgramResult | null> {
-    noteWork(id)
-    const result = await apiClient().request('labs.testCode', labReference(id), step, source)
-    await load()
-    return result
+  /** The draft is left alone, since the student may edit it while the test waits for its turn. */
+  function testCode(id: string, step: string, source: string): Promise<CodeOutcome | null> {
+    return programTests.start({ lab: id, step, source }, async () => {
+      const result = await apiClient().request('labs.testCode', labReference(id), step, source, true)
+      await load()
+      return result
+    })
   }
 
   async function reset(id: string): Promise<void> {
+    programTests.discard(id)
     setProgress(id, await apiClient().request('labs.reset', labReference(id)))
     if (opened.value?.earlier !== undefined) await reopen()
   }

@@ -6,6 +6,7 @@ import type { CatalogueText } from '../../../core/text/catalogue-text.ts'
 
 export type CodeOutcome =
   | { readonly kind: 'reading' }
+  | { readonly kind: 'waiting' }
   | CodeProgress
   | { readonly kind: 'stopped' }
   | ProgramResult

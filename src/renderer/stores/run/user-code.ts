@@ -21,7 +21,7 @@ export const useUserCode = defineStore('user-code', () => {
   const outcome = shallowRef<CodeOutcome | null>(null)
   /** The source that `outcome` is about. */
   const outcomeSource = ref<string | null>(null)
-  const seeds = ref(100)
+  const seeds = ref(40)
   /** Incremented on every load or test, so that stale responses are ignored. */
   const latestRequestId = ref(0)
   /** The watched file was saved and has not been tested since. */
