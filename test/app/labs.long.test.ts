@@ -274,11 +274,11 @@ test('A lab that was begun in release 0.4.0 can be finished, shows its key point
   await app.getByTestId('keep-guess').click()
   await app.getByRole('combobox', { name: 'Placement' }).selectOption('consistent hashing (ring)')
   await runAndSubmit(user, true)
-  // The step is about the keys that move, and not about availability.
   await expect(app.getByTestId('step-figures')).toContainText(
     /Keys moved \(%\).*Step \d · Placement: .*[\d.]+This run · Placement: consistent hashing[\d.]+/,
   )
-  await expect(app.locator('[data-row=availability]')).toHaveCount(0)
+  for (const row of ['availability', 'replicas'])
+    await expect(app.locator(`[data-row=${row}]`).first()).toBeVisible()
   await user.button('labs.next').click()
   await expect(app.getByText('and consistent hashing about 1/n.')).toBeVisible()
   await expect(app.getByRole('button', { name: /^Next: You hold the lock/ })).toBeVisible()
@@ -371,7 +371,7 @@ test('A lab with a free text is taken, submitted, graded from a zip archive and 
   for (const option of ['one', 'two']) {
     await app.locator(`[data-option=${option}]`).click()
     await user.button('labs.checkAnswer').click()
-    await expect(app.locator('.now').getByRole('status')).toBeVisible()
+    await expect(app.getByTestId('lab-panel').getByRole('status')).toBeVisible()
   }
   await user.button('labs.next').click()
   await app.getByRole('textbox', { name: t('step.free-text') }).fill(text)

@@ -28,7 +28,10 @@ const side = useSideContent()
 const rules = useRules()
 const heading = useTemplateRef<InstanceType<typeof StageHeading>>('heading')
 const messageAt = shallowRef<Point | null>(null)
-const details = computed(() => (side.value === 'code' || messageAt.value !== null ? null : side.value))
+/** Details would cover a lab's events while the student chooses one. */
+const details = computed(() =>
+  side.value === 'code' || messageAt.value !== null || selection.eventPicker !== null ? null : side.value,
+)
 
 const panel = computed(() => {
   if (workbench.isSaved) return 'notes'
@@ -44,7 +47,7 @@ const pauseNote = computed(() => {
 </script>
 
 <template>
-  <div class="cluster-tab" :style="{ '--scale': scale }">
+  <div class="cluster-tab" :class="{ guided: $slots.beside }" :style="{ '--scale': scale }">
     <div class="main">
       <NoRun v-if="navigation.runAccess === 'full' && !workbench.hasRun" class="heading" />
       <StageHeading v-else ref="heading" class="heading" />
@@ -68,14 +71,23 @@ const pauseNote = computed(() => {
           {{ t(panel === 'notes' ? 'bench.notes' : 'bench.nextSteps') }}
         </button>
       </ClusterView>
-      <PlaybackPanel v-if="navigation.runAccess === 'full'" class="time" is-bar-above />
+      <PlaybackPanel class="time" is-bar-above />
     </div>
     <div class="beside">
-      <div class="part disks"><OnDisk :is-brief="details !== null || rules.all.length > 0" /></div>
+      <div class="part disks">
+        <OnDisk :is-brief="details !== null || rules.all.length > 0 || !!$slots.beside" />
+      </div>
       <div v-if="details !== null" class="part lower opened">
         <RunDetails class="details" :content="details" />
       </div>
-      <RuleList v-else-if="rules.all.length > 0" class="part lower" :quoted="heading?.rule?.id" />
+      <RuleList
+        v-else-if="rules.all.length > 0 && !$slots.beside"
+        class="part lower"
+        :quoted="heading?.rule?.id"
+      />
+      <div v-if="$slots.beside" v-show="details === null" class="part lower added">
+        <slot name="beside" />
+      </div>
     </div>
   </div>
 </template>
@@ -85,9 +97,13 @@ const pauseNote = computed(() => {
   --px: calc(1px * var(--scale));
 
   display: grid;
-  grid-template: minmax(0, 1fr) / minmax(0, 1fr) max(290px, 36.5%);
+  grid-template: minmax(0, 1fr) / minmax(0, 1fr) max(290px, var(--beside, 36.5%));
   column-gap: calc(12 * var(--px));
   padding: 0 16px;
+}
+
+.guided {
+  --beside: 41%;
 }
 
 .main {
@@ -150,7 +166,8 @@ const pauseNote = computed(() => {
   flex: 1 0 30%;
 }
 
-.opened {
+.opened,
+.added {
   flex-basis: 50%;
 }
 
@@ -161,6 +178,10 @@ const pauseNote = computed(() => {
 
 .disks:has(> .expanded) + .rules {
   display: none;
+}
+
+.disks:has(> .expanded) + .added {
+  flex: 0 0 25%;
 }
 
 .details {

@@ -21,7 +21,9 @@ onBeforeUnmount(() => {
 <template>
   <div ref="root" class="stage stack" :data-tab="stage.view">
     <NoRun v-if="lacksRun" class="nothing" />
-    <component :is="tabs[stage.view].component" v-else class="fill" />
+    <component :is="tabs[stage.view].component" v-else class="fill"
+      ><template v-if="$slots.beside" #beside><slot name="beside" /></template
+    ></component>
   </div>
 </template>
 

@@ -20,7 +20,7 @@ import { optionalRows, useOptionalTracks } from './use-optional-tracks.ts'
 import { useStepView, useWorkbenchChart } from './use-workbench-chart.ts'
 import type { ChartLayout } from '../../../core/report/result/chart.ts'
 
-/** The strip below the cluster: the run's two curves or those of a lab's step, and the rows that the user has added, or in which that step sets a limit. */
+/** The strip below the cluster: the run's two curves, and the rows that the user has added, or in which a lab's step sets a limit. */
 const workbench = useWorkbench()
 const isShown = useOptionalTracks()
 const settings = useSettings()
@@ -43,7 +43,7 @@ const rows = computed((): ChartRowId[] => {
   if (stage.view === 'summary' && workbench.hasRun) return [...rate]
   if (!workbench.hasRun) return ['faults']
   if (isFolded.value) return ['faults', 'verdict']
-  return [...(stepView()?.curves ?? ['moves' as const, ...curveRows]), ...added.value, ...rate]
+  return [...(stepView() === null ? ['moves' as const] : []), ...curveRows, ...added.value, ...rate]
 })
 /** The curves take this share of the window, and each added row some more, as far as the rows can shrink. */
 const heightShare = 0.27

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The disk of a crashed node, beside its memory before the crash and after the restart. */
+/** A crashed node's memory before the crash and after the restart, and the rows that its disk held in between. */
 import { computed, ref, watch } from 'vue'
 import type { LiveStepView } from '../../../contract/lab.ts'
 import type { ExperimentStep } from '../../../core/lab/lab.ts'
@@ -36,11 +36,10 @@ const crash = computed(() => crashes.at(chosen.value ?? initial ?? -1))
 <template>
   <div class="crashes" data-testid="crashes">
     <ReadFailure v-if="error" :error="error" />
-    <p v-else-if="crash === undefined" class="empty">{{ t('restart.noCrash') }}</p>
-    <template v-else>
-      <section class="disk" tabindex="0" :aria-label="t('restart.disk', { node: crash.node })">
+    <template v-else-if="crash">
+      <section class="memory" tabindex="0" :aria-label="t('restart.memory', { node: crash.node })">
         <header>
-          <h2>{{ t('restart.disk', { node: crash.node }) }}</h2>
+          <h2>{{ t('restart.memory', { node: crash.node }) }}</h2>
           <template v-if="crashes.length > 1">
             <button
               v-for="(other, i) in crashes"
@@ -53,27 +52,6 @@ const crash = computed(() => crashes.at(chosen.value ?? initial ?? -1))
               {{ t('restart.crashNumber', { number: i + 1, node: other.node }) }}
             </button>
           </template>
-        </header>
-        <p class="about small soft" :data-source="crash.source">
-          {{ t(`restart.source.${crash.source}`, { node: crash.node }) }}
-        </p>
-        <DiskRows v-for="page in crash.tables" :key="page.table" :page="page" :protocol="protocol">
-          <template #head>
-            <th colspan="2">
-              {{ t('restart.table', { table: page.table, count: page.rowCount }) }}
-              <template v-if="page.rows.length < page.rowCount">{{
-                t('restart.lastRows', { shown: page.rows.length })
-              }}</template>
-            </th>
-          </template>
-        </DiskRows>
-        <p v-if="crash.tables.length === 0" class="empty">
-          {{ t('restart.noRows', { tables: tableNames }) }}
-        </p>
-      </section>
-      <section class="memory" tabindex="0" :aria-label="t('restart.memory', { node: crash.node })">
-        <header>
-          <h2>{{ t('restart.memory', { node: crash.node }) }}</h2>
         </header>
         <p v-if="crash.memory === null" class="about soft">
           {{ t(crash.isDown ? 'restart.memoryGone' : 'restart.memoryUnknown', { node: crash.node }) }}
@@ -102,26 +80,38 @@ const crash = computed(() => crashes.at(chosen.value ?? initial ?? -1))
           </table>
         </template>
       </section>
+      <section class="disk" tabindex="0" :aria-label="t('restart.disk', { node: crash.node })">
+        <header>
+          <h2>{{ t('restart.disk', { node: crash.node }) }}</h2>
+        </header>
+        <p class="about small soft" :data-source="crash.source">
+          {{ t(`restart.source.${crash.source}`, { node: crash.node }) }}
+        </p>
+        <DiskRows v-for="page in crash.tables" :key="page.table" :page="page" :protocol="protocol">
+          <template #head>
+            <th colspan="2">
+              {{ t('restart.table', { table: page.table, count: page.rowCount }) }}
+              <template v-if="page.rows.length < page.rowCount">{{
+                t('restart.lastRows', { shown: page.rows.length })
+              }}</template>
+            </th>
+          </template>
+        </DiskRows>
+        <p v-if="crash.tables.length === 0" class="empty">
+          {{ t('restart.noRows', { tables: tableNames }) }}
+        </p>
+      </section>
     </template>
   </div>
 </template>
 
 <style scoped>
 .crashes {
-  display: flex;
-  min-width: 0;
-  min-height: 0;
-}
-
-.disk,
-.memory {
-  flex: 1;
-  min-width: 0;
   overflow: auto;
 }
 
-.memory {
-  border-left: 1px solid var(--line);
+.disk {
+  border-top: 1px solid var(--line);
 }
 
 header {
@@ -168,17 +158,5 @@ h2 {
 
 .forgotten .change {
   color: var(--fault);
-}
-
-@container (width < 620px) {
-  .crashes {
-    flex-direction: column;
-    overflow: auto;
-  }
-
-  .disk,
-  .memory {
-    flex: none;
-  }
 }
 </style>

@@ -7,7 +7,6 @@ import { t } from '../../kit/text.ts'
 import PlayScreen, { type PlaySource } from '../../panels/play/PlayScreen.vue'
 import { labReference } from '../../stores/library/labs.ts'
 import { formatPlayState, parsePlayState } from '../../stores/library/play-address.ts'
-import LabStepBar from './LabStepBar.vue'
 import LabSubmitForm from './LabSubmitForm.vue'
 
 /** A play step. It has no points and is no part of the student's progress, so only the tab remembers the place in it. */
@@ -28,7 +27,6 @@ const source: PlaySource = {
 
 <template>
   <div class="stack">
-    <LabStepBar v-model="index" :lab="lab" :caption="t('step.play')" />
     <PlayScreen class="fill" :source="source">
       <template #end="{ isPrimary }">
         <button

@@ -1,5 +1,7 @@
 <script setup lang="ts">
+import { PopoverContent, PopoverPortal, PopoverRoot, PopoverTrigger } from 'reka-ui'
 import { computed } from 'vue'
+import { isPersonalized } from '../../../core/lab/for-student.ts'
 import type { Lab } from '../../../core/lab/lab.ts'
 import { progressScore } from '../../../core/lab/progress-score.ts'
 import { isScored, scoreText, stepScore, totalScore } from '../../../core/lab/score.ts'
@@ -21,14 +23,29 @@ const score = computed(() =>
 </script>
 
 <template>
-  <details v-if="score.pointsMax > 0" class="points soft small">
-    <summary data-testid="lab-points">{{ localize(scoreText(score)) }}</summary>
-    <p>{{ t('grading.rule') }}</p>
-  </details>
+  <PopoverRoot v-if="score.pointsMax > 0 || isPersonalized(lab)">
+    <PopoverTrigger class="button quiet small" data-testid="lab-points">{{
+      localize(scoreText(score))
+    }}</PopoverTrigger>
+    <PopoverPortal>
+      <PopoverContent :side-offset="4" :collision-padding="8" as-child>
+        <div class="rule">
+          <p>{{ t('grading.rule') }}</p>
+          <slot />
+        </div>
+      </PopoverContent>
+    </PopoverPortal>
+  </PopoverRoot>
 </template>
 
 <style scoped>
-.points {
-  margin: -8px 0 12px;
+.rule {
+  z-index: 20;
+  width: 360px;
+  max-width: calc(100vw - 16px);
+  padding: 12px;
+  border: 1px solid var(--line-strong);
+  border-radius: 6px;
+  background: var(--panel);
 }
 </style>

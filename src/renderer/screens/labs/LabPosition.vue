@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, onBeforeUnmount } from 'vue'
+import { computed } from 'vue'
 import type { LabPosition } from '../../../core/lab/illustration.ts'
 import type { LabStep } from '../../../core/lab/lab.ts'
 import { startOfPlay } from '../../../core/lab/saved-play.ts'
@@ -8,17 +8,12 @@ import { addressColour } from '../../panels/board/address-colour.ts'
 import BoardTerms from '../../panels/board/BoardTerms.vue'
 import ClusterBoard from '../../panels/board/ClusterBoard.vue'
 import { labReference, useLabs } from '../../stores/library/labs.ts'
-import { useNavigation } from '../../stores/ui/navigation.ts'
 import { useQuery } from '../../stores/host/use-query.ts'
 import ReadFailure from '../../kit/ReadFailure.vue'
 
 /** The position that a text or a question is about. After the right answer, the node decides and gives its reason. */
 const { lab, step, position } = defineProps<{ lab: string; step: LabStep; position: LabPosition }>()
 const labs = useLabs()
-const navigation = useNavigation()
-
-navigation.isRunHidden = true
-onBeforeUnmount(() => (navigation.isRunHidden = false))
 
 const isPassed = computed(() => labs.progress.passed.includes(step.id))
 const isDecided = computed(() => position.decision !== undefined && isPassed.value)

@@ -1,15 +1,12 @@
 <script setup lang="ts">
 import type { Lab } from '../../../core/lab/lab.ts'
-import { progressScore } from '../../../core/lab/progress-score.ts'
 import type { PuzzleStep, PuzzleView } from '../../../core/lab/puzzle.ts'
-import { pointsOf } from '../../../core/lab/score.ts'
 import { apiClient as host } from '../../api/api-client.ts'
 import { t } from '../../kit/text.ts'
 import PuzzleScreen, { type PuzzleSource } from '../../panels/puzzle/PuzzleScreen.vue'
 import { useOpenRun } from '../../stores/actions/use-open-run.ts'
 import { labReference, useLabs } from '../../stores/library/labs.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
-import LabStepBar from './LabStepBar.vue'
 import LabSubmitForm from './LabSubmitForm.vue'
 
 /** A puzzle step. */
@@ -45,17 +42,7 @@ async function openAsRun(): Promise<void> {
 
 <template>
   <div class="stack">
-    <LabStepBar v-model="index" :lab="lab" :caption="t('board.title')">
-      <span class="soft small points" data-testid="puzzle-points">
-        {{
-          t('board.points', {
-            points: progressScore(lab, step, labs.progress)?.points ?? '–',
-            max: pointsOf(step),
-          })
-        }}
-      </span>
-    </LabStepBar>
-    <PuzzleScreen :key="step.id" v-slot="{ isWon }" class="fill" :source="source" is-graded>
+    <PuzzleScreen v-slot="{ isWon }" class="fill" :source="source" is-graded>
       <button v-if="index < lab.steps.length - 1" class="button primary" type="button" @click="index++">
         {{ t('labs.next') }}
       </button>
@@ -66,10 +53,3 @@ async function openAsRun(): Promise<void> {
     </PuzzleScreen>
   </div>
 </template>
-
-<style scoped>
-.points {
-  flex: none;
-  margin: 0 10px;
-}
-</style>

@@ -1,22 +1,24 @@
 <script setup lang="ts">
-import { onBeforeUnmount } from 'vue'
+import { computed } from 'vue'
 import type { Lab } from '../../../core/lab/lab.ts'
 import Icon from '../../kit/Icon.vue'
 import { currentLanguage, t } from '../../kit/text.ts'
 import { useLabs } from '../../stores/library/labs.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 import LabReportButton from './LabReportButton.vue'
+import LabPoints from './LabPoints.vue'
+import StartOverButton from './StartOverButton.vue'
 import StepMark from './StepMark.vue'
-import { stepState } from './step-state.ts'
+import { stepPointsText, stepState } from './step-state.ts'
 
-/** A lab's steps in one row, above a board. The board needs the whole screen, and takes the place of the run. */
-defineProps<{ lab: Lab; caption: string }>()
+/** A lab's title, points and steps in one row. The slot follows the scoring rule. */
+const { lab } = defineProps<{ lab: Lab }>()
+defineEmits<{ reset: [] }>()
 const index = defineModel<number>({ required: true })
 const labs = useLabs()
 const navigation = useNavigation()
-
-navigation.isRunHidden = true
-onBeforeUnmount(() => (navigation.isRunHidden = false))
+/** Starting over may lead to a revision with fewer steps. */
+const step = computed(() => lab.steps[index.value] ?? lab.steps[0]!)
 </script>
 
 <template>
@@ -24,10 +26,16 @@ onBeforeUnmount(() => (navigation.isRunHidden = false))
     <button class="button quiet small" type="button" @click="navigation.go({ view: 'labs' })">
       <Icon name="back" />{{ t('labs.back') }}
     </button>
-    <strong class="truncate">{{ lab.title[currentLanguage] }}</strong>
-    <span class="kind soft truncate">{{ caption }}</span>
-    <slot />
+    <h1 class="truncate">{{ lab.title[currentLanguage] }}</h1>
+    <span class="kind soft truncate"
+      >{{ t(`step.${step.kind}`)
+      }}<span v-if="step.kind === 'puzzle'" class="points small" data-testid="puzzle-points">{{
+        stepPointsText(lab, step, labs.progress)
+      }}</span></span
+    >
+    <LabPoints :lab="lab"><slot /></LabPoints>
     <LabReportButton :lab="lab" />
+    <StartOverButton @confirmed="$emit('reset')" />
     <button
       v-for="({ id, kind }, i) in lab.steps"
       :key="id"
@@ -50,14 +58,26 @@ onBeforeUnmount(() => (navigation.isRunHidden = false))
   flex: none;
   align-items: center;
   gap: 2px;
-  height: 36px;
+  flex-wrap: wrap;
+  min-height: 36px;
   padding: 0 16px 0 8px;
   border-bottom: 1px solid var(--line);
   background: var(--panel);
 }
 
+h1 {
+  flex: 100 1 120px;
+  max-width: max-content;
+  color: var(--text);
+  font-size: var(--size-text);
+}
+
 .kind {
   flex: 1;
+  margin-left: 10px;
+}
+
+.points {
   margin-left: 10px;
 }
 

@@ -3,7 +3,6 @@ import { SplitterGroup, SplitterPanel, SplitterResizeHandle } from 'reka-ui'
 import { computed, onBeforeUnmount, provide, ref, watch, watchEffect } from 'vue'
 import { studentSetting } from '../../../contract/api.ts'
 import { isPrediction } from '../../../core/lab/answers.ts'
-import { course, coveredLabs } from '../../../core/lab/course.ts'
 import { isPersonalized } from '../../../core/lab/for-student.ts'
 import { illustrationOf } from '../../../core/lab/illustration.ts'
 import type { ExperimentStep } from '../../../core/lab/lab.ts'
@@ -16,7 +15,7 @@ import { proseImages } from '../../kit/prose-images.ts'
 import { stepViewKey } from '../../panels/timeline/use-workbench-chart.ts'
 import { useStoredForm } from '../../kit/use-stored-form.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
-import { currentLanguage, t } from '../../kit/text.ts'
+import { t } from '../../kit/text.ts'
 import { useRunTitle } from '../../stores/library/use-run-title.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
@@ -35,24 +34,21 @@ import { provideLiveStep } from './use-live-step.ts'
 import { useLabComparison } from './use-lab-comparison.ts'
 import { labReference, useLabs } from '../../stores/library/labs.ts'
 import ReadFailure from '../../kit/ReadFailure.vue'
-import Icon from '../../kit/Icon.vue'
 import LabBench from './LabBench.vue'
-import LabCoveredNote from './LabCoveredNote.vue'
 import LabHistoryStage from './LabHistoryStage.vue'
 import StudentNameForm from './StudentNameForm.vue'
 import LabPlay from './LabPlay.vue'
-import LabPoints from './LabPoints.vue'
 import LabPosition from './LabPosition.vue'
 import LabPuzzle from './LabPuzzle.vue'
 import LabProgramStage from './LabProgramStage.vue'
-import LabReportButton from './LabReportButton.vue'
 import LabStepBar from './LabStepBar.vue'
-import LabStepList from './LabStepList.vue'
-import StartOverButton from './StartOverButton.vue'
-import FormulaText from '../../kit/FormulaText.vue'
+import LabStepBody from './LabStepBody.vue'
+import LabLocked from './LabLocked.vue'
+import LabPanel from './LabPanel.vue'
+import LabSection from './LabSection.vue'
 import { usePlace } from '../../stores/ui/place.ts'
 
-/** A lab: its steps on the left, and the cluster that they refer to on the right. */
+/** A lab: the bar of its steps, the stage, and beside it the panel of the open step. */
 const { id } = defineProps<{ id: string }>()
 const labs = useLabs()
 const draft = useDraft()
@@ -67,7 +63,7 @@ const place = usePlace()
 const control = useRunControl()
 const settings = useSettings()
 const titleOf = useRunTitle()
-const columns = usePanes('lab', [34, 66])
+const columns = usePanes('labColumns', [75, 25])
 
 const selected = ref(0)
 const resetCount = ref(0)
@@ -81,6 +77,7 @@ const index = computed(() => Math.min(selected.value, labs.lastReadable))
 const lab = computed(() => labs.opened)
 provide(proseImages, () => lab.value?.images)
 const step = computed(() => lab.value?.steps[index.value] ?? null)
+const panelKey = computed(() => `${resetCount.value} ${step.value?.id}`)
 const student = computed(() => settings.getPreference(studentSetting, ''))
 const isChangingName = ref(false)
 /** The name is asked for at the first step that depends on it, so that anyone can look into a lab. */
@@ -130,7 +127,6 @@ const figures = computed(() =>
     ? null
     : { lab: lab.value!.id, step: askedAbout.value, focus: focus.value! },
 )
-const coveringPlay = computed(() => coveredLabs.get(lab.value?.id ?? ''))
 watchEffect(() => {
   const steps = lab.value?.steps ?? []
   labs.isStageLocked = steps.findIndex((candidate) => candidate === subject.value) > labs.lastReadable
@@ -148,12 +144,13 @@ const hasBoard = computed({
     boardStep.value.id === lab.value?.steps[selected.value]?.id,
   set: (isShown) => (boardStep.value = { id: (isShown && lab.value?.steps[selected.value]?.id) || '' }),
 })
-const subtitle = computed(() => {
-  if (lab.value === null) return ''
-  const minutes = t('labs.minutes', { count: lab.value.minutes })
-  const part = course.find(({ labs: ids }) => (ids as readonly string[]).includes(lab.value!.id))
-  return part === undefined ? minutes : `${t(`subject.${part.subject}`)} · ${minutes}`
+/** A puzzle and a play bring their own side panel. */
+const boardOnly = computed(() => {
+  if (selected.value !== index.value || isChangingName.value) return null
+  const shown = step.value
+  return shown?.kind === 'play' || (shown?.kind === 'puzzle' && !needsStudentName.value) ? shown : null
 })
+const hidesRun = computed(() => boardOnly.value !== null || hasBoard.value || position.value !== undefined)
 /** The name of the run on the workbench, if it does not belong to this step. */
 const unrelatedRunName = computed(() => {
   const name = session.state?.experiment.name
@@ -178,6 +175,9 @@ watchEffect(() => {
   if (isOpen.value && shown !== undefined) noteOpenStep(currentLabId(id), shown.id)
 })
 onBeforeUnmount(() => noteOpenStep(currentLabId(id), null))
+
+watchEffect(() => (navigation.isRunHidden = hidesRun.value))
+onBeforeUnmount(() => (navigation.isRunHidden = false))
 
 // While a board hides the run, the draft is the user's own, so this waits until the step is on the screen.
 watch(
@@ -271,124 +271,105 @@ async function reset(): Promise<void> {
 </script>
 
 <template>
-  <LabPuzzle
-    v-if="lab && step?.kind === 'puzzle' && selected === index && !needsStudentName"
-    v-model="selected"
-    :lab="lab"
-    :step="step"
-  />
-  <LabPlay
-    v-else-if="lab && step?.kind === 'play' && selected === index"
-    :key="step.id"
-    v-model="selected"
-    :lab="lab"
-    :step="step"
-  />
-  <SplitterGroup v-else-if="lab && step" class="lab" direction="horizontal" @layout="columns.onLayout">
-    <SplitterPanel v-show="!hasBoard" class="text" :default-size="columns.size(0)" :min-size="26">
-      <header class="head">
-        <button class="button quiet small back" type="button" @click="navigation.go({ view: 'labs' })">
-          <Icon name="back" />{{ t('labs.back') }}
-        </button>
-        <LabReportButton :lab="lab" />
-        <StartOverButton @confirmed="reset" />
-      </header>
-      <p class="soft small">{{ subtitle }}</p>
-      <h1 class="title">{{ lab.title[currentLanguage] }}</h1>
-      <p v-if="lab.subtitle" class="subtitle soft"><FormulaText :text="lab.subtitle[currentLanguage]" /></p>
-      <LabPoints v-if="!needsStudentName" :lab="lab" />
-      <p v-if="lab.earlier" class="soft small">{{ t('labs.earlierRevision') }}</p>
-      <LabCoveredNote v-if="coveringPlay" :play="coveringPlay" />
-      <p v-if="isPersonalized(lab) && student !== '' && !needsStudentName" class="student soft small">
+  <div v-if="lab && step" class="stack">
+    <LabStepBar v-model="selected" :lab="lab" @reset="reset">
+      <p v-if="isPersonalized(lab) && !needsStudentName && student !== ''" class="student">
         {{ t('labs.seededFor', { student }) }}
-        <button class="button quiet small" type="button" @click="isChangingName = true">
+        <button class="button small" type="button" @click="isChangingName = true">
           {{ t('labs.changeName') }}
         </button>
       </p>
-      <StudentNameForm v-if="needsStudentName" @submitted="onNameEntered" />
-      <LabStepList v-else :key="resetCount" v-model="selected" :lab="lab" />
-    </SplitterPanel>
-    <SplitterResizeHandle v-show="!hasBoard" class="handle" :aria-label="t('bench.resize')" />
-    <SplitterPanel class="shown" :class="{ stack: hasBoard }" :default-size="columns.size(1)" :min-size="40">
-      <LabStepBar v-if="hasBoard" v-model="selected" :lab="lab" :caption="t('step.programming')" />
-      <LabPosition v-if="position" :key="step.id" :lab="lab.id" :step="step" :position="position" />
-      <LabHistoryStage
-        v-else-if="subject?.kind === 'history'"
-        :key="`${lab.hash} ${subject.id}`"
-        :lab="lab.id"
-        :step="subject"
-        :is-current="subject.id === step.id && !needsStudentName"
-      />
-      <p v-else-if="subject?.kind === 'programming' && labs.isStageLocked" class="taken soft">
-        {{ t('labs.editorLocked', { number: labs.lastReadable + 1 }) }}
-      </p>
-      <LabProgramStage
-        v-else-if="subject?.kind === 'programming'"
-        :key="`${lab.hash} ${subject.skeleton.file}`"
-        v-model:has-board="hasBoard"
-        class="fill"
-        :lab="lab.id"
-        :step="subject"
-        :number="lab.steps.indexOf(subject) + 1"
-      />
-      <div v-else-if="staged === undefined" />
-      <LabBench
-        v-else-if="unrelatedRunName === null"
-        :figures="figures"
-        :needs-events="step.kind === 'observation'"
-      />
-      <div v-else class="taken">
-        <strong>{{ t('labs.benchTaken', { name: titleOf(unrelatedRunName) }) }}</strong>
-        <p class="soft">{{ t('labs.benchTakenAbout') }}</p>
-        <p class="choices">
-          <button
-            v-if="experiment && !labs.isStageLocked"
-            class="button primary"
-            type="button"
-            @click="control.run(experiment.experiment)"
-          >
-            {{ t('labs.takeBench') }}
-          </button>
-          <button class="button" type="button" @click="navigation.go({ view: 'workbench' })">
-            {{ t('labs.seeOther') }}
-          </button>
+    </LabStepBar>
+    <LabPuzzle
+      v-if="boardOnly?.kind === 'puzzle'"
+      :key="panelKey"
+      v-model="selected"
+      class="fill"
+      :lab="lab"
+      :step="boardOnly"
+    />
+    <LabPlay
+      v-else-if="boardOnly"
+      :key="boardOnly.id"
+      v-model="selected"
+      class="fill"
+      :lab="lab"
+      :step="boardOnly"
+    />
+    <SplitterGroup v-else class="lab fill" direction="horizontal" @layout="columns.onLayout">
+      <SplitterPanel class="shown" :default-size="columns.size(0)" :min-size="40">
+        <LabPosition v-if="position" :key="step.id" :lab="lab.id" :step="step" :position="position" />
+        <LabHistoryStage
+          v-else-if="subject?.kind === 'history'"
+          :key="`${lab.hash} ${subject.id}`"
+          :lab="lab.id"
+          :step="subject"
+          :is-current="subject.id === step.id && !needsStudentName"
+        />
+        <p v-else-if="subject?.kind === 'programming' && labs.isStageLocked" class="taken soft">
+          {{ t('labs.editorLocked', { number: labs.lastReadable + 1 }) }}
         </p>
-      </div>
-    </SplitterPanel>
-  </SplitterGroup>
+        <LabProgramStage
+          v-else-if="subject?.kind === 'programming'"
+          :key="`${lab.hash} ${subject.skeleton.file}`"
+          v-model:has-board="hasBoard"
+          class="fill"
+          :lab="lab.id"
+          :step="subject"
+          :number="lab.steps.indexOf(subject) + 1"
+        />
+        <div v-else-if="staged === undefined" />
+        <LabBench
+          v-else-if="unrelatedRunName === null"
+          :figures="figures"
+          :needs-events="step.kind === 'observation'"
+        />
+        <div v-else class="taken">
+          <strong>{{ t('labs.benchTaken', { name: titleOf(unrelatedRunName) }) }}</strong>
+          <p class="soft">{{ t('labs.benchTakenAbout') }}</p>
+          <p class="choices">
+            <button
+              v-if="experiment && !labs.isStageLocked"
+              class="button primary"
+              type="button"
+              @click="control.run(experiment.experiment)"
+            >
+              {{ t('labs.takeBench') }}
+            </button>
+            <button class="button" type="button" @click="navigation.go({ view: 'workbench' })">
+              {{ t('labs.seeOther') }}
+            </button>
+          </p>
+        </div>
+      </SplitterPanel>
+      <SplitterResizeHandle v-show="!hasBoard" class="handle" :aria-label="t('bench.resize')" />
+      <SplitterPanel v-show="!hasBoard" class="text" :default-size="columns.size(1)" :min-size="20">
+        <LabPanel v-if="needsStudentName" :title="t(`step.${step.kind}`)"
+          ><StudentNameForm @submitted="onNameEntered"
+        /></LabPanel>
+        <LabPanel
+          v-else-if="selected !== index"
+          :key="selected"
+          :title="t(`step.${(lab.steps[selected] ?? step).kind}`)"
+        >
+          <LabLocked :number="index + 1" @go="selected = index" />
+        </LabPanel>
+        <LabStepBody v-else :key="panelKey" v-model="selected" :lab="lab" :step="step">
+          <LabSection v-if="lab.earlier" class="soft small">{{ t('labs.earlierRevision') }}</LabSection>
+        </LabStepBody>
+      </SplitterPanel>
+    </SplitterGroup>
+  </div>
   <ReadFailure v-else :error="labs.error" />
 </template>
 
 <style scoped>
 .text {
-  overflow: auto !important;
-  padding: 12px 24px 32px 32px;
-  background: var(--panel);
-}
-
-.head {
-  display: flex;
-  flex-wrap: wrap;
-  margin: 0 -8px 12px;
-}
-
-.back {
-  margin-right: auto;
-}
-
-.title {
-  margin: 4px 0 16px;
-  color: var(--text);
-  font-size: 24px;
-  line-height: 30px;
-}
-
-.subtitle {
-  margin: -12px 0 16px;
+  min-width: 270px;
 }
 
 .student {
-  margin: -8px 0 8px;
+  margin-top: 8px;
   overflow-wrap: anywhere;
 }
 
@@ -418,6 +399,7 @@ async function reset(): Promise<void> {
   }
 
   .lab > .shown {
+    order: 1;
     height: 760px;
   }
 

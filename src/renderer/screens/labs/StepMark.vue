@@ -2,7 +2,10 @@
 import Icon from '../../kit/Icon.vue'
 
 /** A step's marker: a number, filled for the current step, a tick once it is done, and a padlock while it is locked. */
-const { number, state } = defineProps<{ number: number; state: 'open' | 'now' | 'done' | 'locked' }>()
+const { number, state } = defineProps<{
+  number: number
+  state: 'open' | 'now' | 'done' | 'answered' | 'locked'
+}>()
 </script>
 
 <template>
@@ -32,6 +35,10 @@ const { number, state } = defineProps<{ number: number; state: 'open' | 'now' | 
   border-color: var(--accent);
   background: var(--accent);
   color: var(--on-accent);
+}
+
+.answered {
+  background: var(--line);
 }
 
 .done {

@@ -1,0 +1,69 @@
+<script setup lang="ts">
+import { onMounted, useTemplateRef } from 'vue'
+
+/** The side panel of the open step. Its body scrolls, and its footer stays in sight. */
+const { title, note = '' } = defineProps<{ title: string; note?: string }>()
+
+// The keyboard continues here, so that no button of the previous step captures the run's shortcuts.
+const body = useTemplateRef<HTMLElement>('body')
+onMounted(() => {
+  if (!body.value?.contains(document.activeElement)) body.value?.focus({ preventScroll: true })
+})
+</script>
+
+<template>
+  <div class="lab-panel stack" data-testid="lab-panel">
+    <div ref="body" class="body fill" role="group" tabindex="0" :aria-label="title">
+      <div class="head">
+        <h2>{{ title }}</h2>
+        <span v-if="note" class="note soft small" data-testid="step-points">{{ note }}</span>
+      </div>
+      <slot />
+    </div>
+    <div class="foot"><slot name="footer" /></div>
+  </div>
+</template>
+
+<style scoped>
+.lab-panel {
+  background: var(--panel);
+}
+
+.body {
+  overflow: auto;
+  padding: 12px 16px;
+  outline-offset: -2px;
+}
+
+.head {
+  display: flex;
+  align-items: baseline;
+  justify-content: space-between;
+  gap: 8px;
+  margin-bottom: 8px;
+}
+
+h2 {
+  color: var(--text);
+  font-size: var(--size-title);
+}
+
+.note {
+  flex: none;
+}
+
+.foot {
+  display: flex;
+  flex: none;
+  flex-wrap: wrap;
+  align-items: center;
+  justify-content: space-between;
+  gap: 8px;
+  padding: 9px 16px;
+  border-top: 1px solid var(--line);
+}
+
+.foot:empty {
+  display: none;
+}
+</style>
