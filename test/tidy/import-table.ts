@@ -254,6 +254,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
       'core/protocol',
       'core/check',
       'core/measure',
+      'core/simulator',
       'core/theory',
       'core/experiment',
     ],

@@ -10,6 +10,7 @@ import type {
 import { commandGuard } from './command-guard.ts'
 import { mapOf, numberWithin, problem, record, describeValue, text, wholeNumber } from './field.ts'
 import { operationGuard } from './operation-guard.ts'
+import { operatorActionGuard, settingValueGuard } from './operator-action-guard.ts'
 
 /** A day in milliseconds: no run is longer. */
 const dayMs = 86_400_000
@@ -19,13 +20,7 @@ const count = wholeNumber(1, 1_000_000)
 const milliseconds = numberWithin(0, dayMs)
 const members = withSortedKeys(mapOf(v.unknown() as v.GenericSchema<unknown, Json>))
 
-export const configGuard = withSortedKeys(
-  mapOf(
-    v.union([v.number(), v.boolean(), v.string()], (issue) =>
-      problem('validation.notScalar', { input: describeValue(issue.input) }),
-    ),
-  ),
-)
+export const configGuard = withSortedKeys(mapOf(settingValueGuard))
 
 export const handlingGuard = v.variant(
   'kind',
@@ -72,6 +67,7 @@ const actions = {
   fire: { node: address, timer: text(100, 1) },
   handle: { message: messageSelectorGuard, how: handlingGuard },
   intercept: { next: patternGuard, how: handlingGuard },
+  operate: { action: operatorActionGuard },
 } satisfies { readonly [K in InterventionAction['kind']]: v.ObjectEntries }
 
 /** Sorts the keys as run files do: an intervention is part of the trace, and a rerun must have the same fingerprint. */

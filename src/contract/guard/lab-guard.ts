@@ -24,6 +24,7 @@ import {
 import { generatorGuard } from './generator-guard.ts'
 import { scriptFields } from './play-guard.ts'
 import { boardFields, movesGuard, playsGuard, puzzleFields } from './puzzle-guard.ts'
+import { incidentGuard } from './incident-guard.ts'
 
 const textLengthMax = 20_000
 const name = text(100, 1)
@@ -160,6 +161,7 @@ const wrongAttempt = record({ name: text(200, 1), ...attempt, feedback: v.exactO
 /** A copy, because the JSON Schema generator turns every use of a variant's default member into a reference. */
 const optionId = { ...id }
 const illustration = {
+  whatHappened: v.exactOptional(name),
   position: v.exactOptional(
     record({ play: id, moves: v.optional(movesGuard, []), decision: v.exactOptional(text(200, 1)) }),
   ),
@@ -276,7 +278,16 @@ const ownPlay = record({
   ...scriptFields(localised),
 })
 
-const stepGuard = v.variant(
+const incidentStep = record({
+  kind: v.literal('experiment'),
+  id,
+  points,
+  text: localised,
+  experiment: labExperimentGuard,
+  incident: incidentGuard(localised),
+})
+
+const plainStep = v.variant(
   'kind',
   [
     record({ kind: v.literal('story'), id, text: localised, ...illustration }),
@@ -359,6 +370,9 @@ const stepGuard = v.variant(
     }),
   ],
   (issue) => problem('labFile.unknownStepKind', { input: describeValue(issue.input) }),
+)
+const stepGuard = selectVariant([plainStep, incidentStep], (input) =>
+  isObject(input) && 'incident' in input ? incidentStep : plainStep,
 )
 
 /**

@@ -72,7 +72,7 @@ export function withExperimentDefaults(file: ExperimentFile, protocol: ProtocolI
  */
 export function experimentFormatOf(file: ExperimentFile): Experiment['format'] {
   const { faults = [], deeds = [], storm, workload, system } = file
-  if (deeds.some((one) => one.kind === 'ask' && one.once)) return 4
+  if (deeds.some((one) => (one.kind === 'ask' && one.once) || one.kind === 'operate')) return 4
   const isSteered = deeds.some((one) => one.kind === 'traffic' || one.kind === 'addNode' || isOwnRequest(one))
   if (workload?.decrees !== undefined || workload?.finalReadRetries !== undefined || isSteered) return 3
   const kinds = [...faults.map(({ kind }) => kind), ...(storm?.kinds ?? [])]

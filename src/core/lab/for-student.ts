@@ -2,15 +2,23 @@
 import { hashOf } from '../base/hash.ts'
 import type { Lab } from './lab.ts'
 import { differsByStudent } from './puzzle.ts'
+import { illustrationOf } from './illustration.ts'
+import { isIncidentStep } from './incident/incident.ts'
+import { shufflesOf, withShuffle } from './incident/shuffle.ts'
 
 /**
- * The lab for one student: per-student experiments and puzzles derive their seed from the name. The grader derives the same
- * seed from the submission.
+ * The lab for one student: per-student experiments and puzzles derive their seed from the name, and incidents the
+ * order of their nodes. The grader derives the same from the submission.
  */
 export function forStudent(lab: Lab, student: string): Lab {
   if (!isPersonalized(lab)) return lab
   const seed = studentSeed(lab.id, student)
   const steps = lab.steps.map((step) => {
+    const subject = lab.steps.find(({ id }) => id === (illustrationOf(step).whatHappened ?? step.id))
+    if (isIncidentStep(subject)) {
+      const orders = shufflesOf(subject.incident)
+      return withShuffle(step, subject.incident, orders[seed % orders.length]!)
+    }
     if (step.kind === 'puzzle') return differsByStudent(step) ? { ...step, seed } : step
     return step.kind === 'experiment' && step.perStudent
       ? { ...step, experiment: { ...step.experiment, seed } }
@@ -29,7 +37,9 @@ const seedMax = 999_999
 /** Whether the lab needs the student's name. */
 export function isPersonalized({ steps }: Pick<Lab, 'steps'>): boolean {
   return steps.some((step) =>
-    step.kind === 'puzzle' ? differsByStudent(step) : step.kind === 'experiment' && step.perStudent,
+    step.kind === 'puzzle'
+      ? differsByStudent(step)
+      : step.kind === 'experiment' && (step.perStudent || (step.incident?.shuffled.length ?? 0) > 1),
   )
 }
 

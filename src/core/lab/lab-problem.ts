@@ -6,6 +6,9 @@ import { prefixed, problemAt, textFor, type CatalogueText } from '../text/catalo
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import { selectedIn } from './answers.ts'
 import { factNames, placeholdersIn, parseFactReference } from './facts.ts'
+import { illustrationOf } from './illustration.ts'
+import { incidentProblem } from './incident/incident-problem.ts'
+import { isIncidentStep } from './incident/incident.ts'
 import type {
   EstimateStep,
   ExperimentStep,
@@ -35,7 +38,7 @@ export function labProblems(lab: Lab, notesOf: NotesOf): CatalogueText[] {
     const isDuplicate = ids.indexOf(step.id) < index
     const problem = isDuplicate
       ? problemAt('id', textFor('labFile.duplicateStepId', { id: step.id }))
-      : stepProblem(step, lab, notesOf)
+      : (whatHappenedProblem(step, lab) ?? stepProblem(step, lab, notesOf))
     return problem === null ? [] : [prefixed(`steps[${index}].`, problem)]
   })
 }
@@ -55,7 +58,7 @@ function stepProblem(step: LabStep, lab: Lab, notesOf: NotesOf): CatalogueText |
     case 'estimate':
       return estimateProblem(step, lab, notesOf)
     case 'experiment':
-      return experimentProblem(step, lab, notesOf)
+      return isIncidentStep(step) ? incidentProblem(step) : experimentProblem(step, lab, notesOf)
     case 'observation':
       return observationProblem(step, lab, notesOf)
     case 'programming':
@@ -74,6 +77,14 @@ function stepProblem(step: LabStep, lab: Lab, notesOf: NotesOf): CatalogueText |
         )
       return placeholdersProblem('text', step.text, step.about, lab)
   }
+}
+
+function whatHappenedProblem(step: LabStep, { steps }: Lab): CatalogueText | null {
+  const { whatHappened: id, position, comparison } = illustrationOf(step)
+  if (id === undefined) return null
+  const isKnown = isIncidentStep(experimentOf({ steps: steps.slice(0, steps.indexOf(step)) }, id))
+  if (isKnown && position === undefined && comparison === undefined) return null
+  return problemAt('whatHappened', textFor('labFile.incident.invalidReview'))
 }
 
 function observationProblem(step: ObservationStep, lab: Lab, notesOf: NotesOf): CatalogueText | null {

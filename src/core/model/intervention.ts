@@ -4,6 +4,7 @@ import { nodeIdsOf, without, type Address, type ClientId, type NamedNodes, type 
 import type { AdminCommand } from './input.ts'
 import type { Operation } from './operation.ts'
 import { writtenKeysOf } from './results/need.ts'
+import type { OperatorAction } from './operator-action.ts'
 
 /** An intervention's action on a message. Delays count from its delivery time, or from now if it is held. */
 export type Handling =
@@ -58,6 +59,8 @@ export type InterventionAction =
   | { readonly kind: 'traffic'; readonly ratePerSecond: number | null }
   /** Starts a node that did not exist until now, with an empty disk, and asks the leader to make it a member. */
   | { readonly kind: 'addNode'; readonly node: NodeId }
+  /** Records a student's action in a lab's incident. It does nothing itself: the moves that follow it do. */
+  | { readonly kind: 'operate'; readonly action: OperatorAction }
   /** Fires a pending timer now. */
   | { readonly kind: 'fire'; readonly node: NodeId; readonly timer: string }
   /** Handles messages in flight: one by its id, or those that match, in sending order. */
@@ -90,9 +93,9 @@ export function ownKeysOf(intervention: InterventionAction): readonly string[] {
   return isOwnRequest(intervention) ? writtenKeysOf(intervention.operation) : []
 }
 
-/** Whether it changes only what the clients request, and leaves the nodes and the network alone. */
+/** Whether it changes at most what the clients request, and leaves the nodes and the network alone. */
 export function isWorkloadChange({ kind }: InterventionAction): boolean {
-  return kind === 'ask' || kind === 'traffic'
+  return kind === 'ask' || kind === 'traffic' || kind === 'operate'
 }
 
 /** The interventions before that time, earliest first. */

@@ -5,6 +5,7 @@ import type { InterventionAction, MessagePattern } from '../model/intervention.t
 import { operationText } from '../model/display/operation-text.ts'
 import { hasMessage } from '../text/catalogue.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
+import { operatorActionText } from './operator-action-text.ts'
 
 /** Describes an intervention, and says so if it had no effect. Without `protocol`, bugs and settings keep their ids. */
 export function interventionTexts(
@@ -49,6 +50,8 @@ function actionText(intervention: InterventionAction, protocol: string | undefin
       })
     case 'addNode':
       return textFor('deed.addNode', { node: intervention.node })
+    case 'operate':
+      return textFor('deed.operator', { action: operatorActionText(intervention.action, protocol) })
     case 'traffic':
       return intervention.ratePerSecond === null
         ? textFor('deed.trafficUnlimited')

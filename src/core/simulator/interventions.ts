@@ -62,6 +62,7 @@ export class Interventions {
       case 'addNode':
       case 'ask':
       case 'traffic':
+      case 'operate':
       case 'intercept':
         return null
       default:
@@ -90,6 +91,8 @@ export class Interventions {
       case 'traffic':
         for (const client of clients.values())
           client.feed({ kind: 'throttled', ratePerSecond: intervention.ratePerSecond })
+        return
+      case 'operate':
         return
       case 'fire':
         return nodes.get(intervention.node)!.fireEarly(intervention.timer)

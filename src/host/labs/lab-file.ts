@@ -8,15 +8,18 @@ import { canonicalJson } from '../../core/base/canonical-json.ts'
 import { hashOf } from '../../core/base/hash.ts'
 import type { Json } from '../../core/base/json.ts'
 import { offeredSettings } from '../../core/comparison/varied-settings.ts'
+import { withAnotherNode } from '../../core/experiment/added-nodes.ts'
 import { migrateClockFaults } from '../../core/experiment/clock-migration.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { runSetup } from '../../core/experiment/run-setup.ts'
 import { selectionOf } from '../../core/lab/answers.ts'
 import type { Illustrated, illustratedKinds } from '../../core/lab/illustration.ts'
+import type { IncidentStep } from '../../core/lab/incident/incident.ts'
 import type { HistoryStep, Lab, LabCheck, LabStep } from '../../core/lab/lab.ts'
 import { labProblems } from '../../core/lab/lab-problem.ts'
 import { defaultFreeFields } from '../../core/lab/run-match.ts'
 import type { PlayStep } from '../../core/lab/saved-play.ts'
+import { durationSecondsMax } from '../../core/model/settings/run-length.ts'
 import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
 import { languages as supportedLanguages } from '../../core/text/language.ts'
 import { prefixed, problemAt, textFor } from '../../core/text/catalogue-text.ts'
@@ -117,6 +120,7 @@ function completeStep(step: FileStep, path: string, file: CompleteFile, sources:
     case 'observation':
       return file.format === 2 ? step : { ...step, isMarkedByFigure: true }
     case 'experiment': {
+      if ('incident' in step) return completeIncident(step, path, file, sources)
       const { solution: _solution, wrongAttempts: _wrongAttempts, ...visible } = step
       const { experiment, against = null } = step
       const defaultFree = step.perStudent
@@ -153,6 +157,41 @@ function completeStep(step: FileStep, path: string, file: CompleteFile, sources:
     }
     default:
       return step
+  }
+}
+
+/** An incident is live unless the lab names a driver, and lasts for as long as the student needs. */
+function completeIncident(
+  { incident, ...step }: Extract<FileStep, { incident: unknown }>,
+  path: string,
+  { format, title }: CompleteFile,
+  sources: LabSources,
+): IncidentStep {
+  if (format < 6) throw new UserError(problemAt(`${path}.incident`, textFor('labFile.incident.needsFormat')))
+  for (const [index, play] of incident.plays.entries())
+    chosenFrom(playIds(), play, `${path}.incident.plays[${index}]`)
+  const raw = { driver: 'live', ...step.experiment, durationSeconds: durationSecondsMax }
+  const experiment = resolveExperiment(`${path}.experiment`, raw, title.en, sources)
+  // Adding a node fixes the initial members in the settings, which must still match the step's afterwards.
+  const { config } = incident.actions.includes('add-node')
+    ? withAnotherNode(experiment, protocolInfoOf(experiment))
+    : experiment
+  const faults = experiment.faults.map((fault) =>
+    fault.kind === 'crash' && fault.untilMs === null && incident.gone.includes(fault.target)
+      ? { ...fault, permanent: true }
+      : fault,
+  )
+  return {
+    ...step,
+    experiment: validExperiment({ ...experiment, config, faults }),
+    incident: { ...incident, shuffled: incident.shuffled.toSorted() },
+    hint: incident.hints[0]!,
+    checks: [],
+    free: [],
+    against: null,
+    facts: {},
+    secret: false,
+    perStudent: false,
   }
 }
 
@@ -220,7 +259,7 @@ function chosenFrom(options: readonly string[], input: string, path: string): st
 }
 
 /** Lab files may write `violated`, as the screen does, for the verdict `illegal`. */
-function completeCheck(check: (FileStep & { kind: 'experiment' })['checks'][number]): LabCheck {
+function completeCheck(check: Extract<FileStep, { checks: unknown }>['checks'][number]): LabCheck {
   return check.kind === 'verdict' ? { ...check, answer: check.answer === 'ok' ? 'ok' : 'illegal' } : check
 }
 
@@ -286,6 +325,8 @@ function finalExperimentOf(
   if (yourWay !== undefined)
     return resolveExperiment('yourWay', { driver: 'live', ...yourWay }, name, sources)
   const last = steps.findLast((step) => step.kind === 'experiment')
+  // The experiment of an incident would reveal its causes.
+  if (last?.incident !== undefined) return null
   if (last === undefined) {
     if (steps.some(({ kind }) => ['history', 'programming', 'puzzle', 'play'].includes(kind))) return null
     throw new UserError(problemAt('steps', textFor('labFile.noPracticalStep')))

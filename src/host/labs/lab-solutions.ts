@@ -31,7 +31,7 @@ export function solutionsOf(text: string, lab: Lab): Map<string, StepSolutions> 
   const solutions = new Map<string, StepSolutions>()
   for (const [index, spec] of validateWith(labGuard, migrateLab(parseJson(text))).steps.entries()) {
     const step = lab.steps[index]!
-    if (spec.kind !== 'experiment' || step.kind !== 'experiment') continue
+    if (spec.kind !== 'experiment' || step.kind !== 'experiment' || 'incident' in spec) continue
     const { solution, wrongAttempts = [] } = spec
     solutions.set(step.id, {
       solution:

@@ -44,7 +44,7 @@ export interface SeedCounts {
   readonly wrongAttempt: number
 }
 
-/** One entry for each experiment step. */
+/** One entry for each experiment step without an incident. */
 export function verifyExperiments(
   lab: Lab,
   solutions: ReadonlyMap<string, StepSolutions>,
@@ -52,6 +52,7 @@ export function verifyExperiments(
 ): StepVerification[] {
   const results = lab.steps
     .filter((step) => step.kind === 'experiment')
+    .filter(({ incident }) => incident === undefined)
     .map((step): StepVerification => ({
       step,
       problems: [],

@@ -4,6 +4,7 @@ import { isLiveStep } from '../../../src/core/lab/restart-check.ts'
 import type { Language } from '../../../src/core/text/language.ts'
 import { readLabs } from '../../../src/host/labs/labs.ts'
 import { messagesOf } from '../../catalogue.ts'
+import { isIncidentStep } from '../../../src/core/lab/incident/incident.ts'
 
 const labs = readLabs((problem) => expect.fail(problem))
 
@@ -46,7 +47,8 @@ describe.each(['en', 'zh-CN'] as const)('the shipped labs in %s', (language) => 
       expect(lab).toHaveProperty('systemModel')
       const terms = (lab.terms ?? []).map(({ term }) => term[language].toLowerCase())
       const taught = lessonsOf(lab).map((text) => text[language].toLowerCase())
-      expect(terms.length).toBeGreaterThanOrEqual(4)
+      // An incident applies what earlier labs have taught.
+      if (!lab.steps.some(isIncidentStep)) expect(terms.length).toBeGreaterThanOrEqual(4)
       expect(terms.filter((term) => !taught.some((text) => text.includes(term)))).toEqual([])
     })
   })

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { corePath, coveredLabs } from '../../../src/core/lab/course.ts'
 import { operandsOf } from '../../../src/core/lab/observation.ts'
 import { evaluateChecks } from '../../../src/core/lab/evaluate.ts'
+import { isIncidentStep } from '../../../src/core/lab/incident/incident.ts'
 import { isLiveStep } from '../../../src/core/lab/restart-check.ts'
 import { runMismatchProblem } from '../../../src/core/lab/run-match.ts'
 import { stepFocus } from '../../../src/core/lab/step-focus.ts'
@@ -17,11 +18,14 @@ const solutionsIn = (id: string): ReturnType<typeof solutionsOf> =>
   solutionsOf(readFileSync(`resources/labs/${id}/lab.json`, 'utf8'), findLab(labs, id))
 
 describe.each(labs.map((lab) => [lab.id, lab] as const))('the lab %s', (id, lab) => {
-  test('is in both languages, asks for a prediction, and follows its prerequisites', () => {
+  test('is in both languages, asks for a prediction or a post-mortem, and follows its prerequisites', () => {
     expect(lab.languages).toEqual(['en', 'zh-CN'])
     const kinds = lab.steps.map(({ kind }) => kind)
-    expect(kinds).toContain('explanation')
-    expect(kinds.some((kind) => kind === 'prediction' || kind === 'estimate')).toBe(true)
+    if (lab.steps.some(isIncidentStep)) expect(kinds).toEqual(['experiment', 'question', 'free-text'])
+    else {
+      expect(kinds).toContain('explanation')
+      expect(kinds.some((kind) => kind === 'prediction' || kind === 'estimate')).toBe(true)
+    }
     const before = labs.slice(0, labs.indexOf(lab)).map((item) => item.id)
     expect(before).toEqual(expect.arrayContaining([...lab.needs]))
   })
@@ -58,7 +62,7 @@ describe('the core path', () => {
     expect(live.length).toBeGreaterThanOrEqual(6)
   })
 
-  test.each(core)(
+  test.each(core.filter(({ steps }) => !steps.some(isIncidentStep)))(
     '$id has no story beside empty cards, no search for an event, and a conclusion',
     ({ steps }) => {
       const bare = steps.filter((step) => step.kind === 'story' && !step.position && !step.comparison)
@@ -134,7 +138,9 @@ test('in the dead-or-slow lab a paused node is suspected as quickly as a crashed
 test('only steps that need one particular run have a fixed seed, and they reject any other seed', () => {
   const fixed = labs.flatMap(({ id, steps }) =>
     steps.flatMap((step) =>
-      step.kind === 'experiment' && hasFixedSeed(step) && !isLiveStep(step) ? [{ id, step }] : [],
+      step.kind === 'experiment' && hasFixedSeed(step) && !isLiveStep(step) && !step.incident
+        ? [{ id, step }]
+        : [],
     ),
   )
   expect(fixed.map(({ id, step }) => `${id}/${step.id}`).sort()).toEqual([

@@ -94,6 +94,7 @@ export function storedInterventionProblem(
         : problemAt('kind', problem)
     }
     case 'traffic':
+    case 'operate':
       return null
     case 'fire':
       return unknownAddressProblem('node', intervention.node, nodes)

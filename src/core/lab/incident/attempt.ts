@@ -37,7 +37,7 @@ export interface TakenAction {
 }
 
 export interface AttemptOutcome {
-  /** `void`: the run has a change that is neither in the lab's schedule nor an allowed action. */
+  /** `void`: the run proves nothing about a repair, for example because it has a move that the lab does not allow. */
   readonly kind: WayOutcome | 'void'
   readonly atUs: number
   readonly sentence: CatalogueText

@@ -7,6 +7,7 @@ import { interventionsBefore, type Intervention } from '../../model/intervention
 import type { ProtocolInfo } from '../../protocol/contract.ts'
 import { textFor, verbatim, type CatalogueText } from '../../text/catalogue-text.ts'
 import { changesText } from '../../narrative/intervention-text.ts'
+import { operatorActionText } from '../../narrative/operator-action-text.ts'
 
 export interface MoveName {
   readonly text: CatalogueText
@@ -35,6 +36,8 @@ export function moveName(move: Intervention, experiment: Experiment, info: Proto
       return plain(textFor(`deed.name.${move.kind}`, { node: move.node }))
     case 'administer':
       return plain(verbatim(`${move.command.kind} ${move.node}`))
+    case 'operate':
+      return { text: operatorActionText(move.action, info.id), tone: 'own' }
     case 'traffic':
       return plain(
         move.ratePerSecond === null

@@ -76,6 +76,9 @@ export class InterventionController {
       case 'traffic':
         postToClients({ kind: 'act', intervention })
         return intervention
+      case 'operate':
+        this.#setup.emit({ kind: 'intervened', deed: intervention })
+        return intervention
       case 'handle':
       case 'intercept': {
         const { result } = await this.#requestFromSwitch<'acted'>((number) => ({

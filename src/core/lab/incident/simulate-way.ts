@@ -1,0 +1,118 @@
+/** Simulates an attempt at an incident, with the fold that drives a live one. */
+import { withAnotherNode } from '../../experiment/added-nodes.ts'
+import { experimentFormatOf } from '../../experiment/experiment-of.ts'
+import type { Experiment } from '../../experiment/experiment.ts'
+import { runSetup } from '../../experiment/run-setup.ts'
+import type { OperatorAction } from '../../model/operator-action.ts'
+import { Simulation } from '../../simulator/simulation.ts'
+import type { TraceEvent } from '../../trace/event.ts'
+import { AttemptFold } from './attempt-fold.ts'
+import type { AttemptMove } from './attempt.ts'
+import type { IncidentStep } from './incident.ts'
+import type { EndedAttempt } from './recorded-attempt.ts'
+
+/** A finished run, whose experiment has all moves in its schedule. */
+export interface SimulatedWay {
+  readonly experiment: Experiment
+  readonly events: TraceEvent[]
+  readonly state: EndedAttempt
+}
+
+export interface WayOptions {
+  /** The time of the first action. */
+  readonly actAtMs?: number
+  /** Reseeds the run at the call, from where a live run goes its own way. */
+  readonly seed?: number
+}
+
+const tickMs = 50
+const thinkingMs = 4_000
+const betweenActionsMs = 3_000
+/** After the last action, the time within which the goals must hold or the drill must become possible. */
+const waitingMs = 12_000
+
+/** Takes the actions in turn, and then begins the drill as soon as it is ready. */
+export function simulateWay(
+  step: IncidentStep,
+  actions: readonly OperatorAction[],
+  { actAtMs = step.incident.calledAtMs + thinkingMs, seed }: WayOptions = {},
+): SimulatedWay {
+  const attempt = new SimulatedAttempt(step, seed)
+  attempt.wait(actAtMs - step.incident.calledAtMs)
+  for (const [index, action] of actions.entries()) {
+    if (index > 0) attempt.wait(betweenActionsMs)
+    attempt.take(action)
+  }
+  const isReady = (): boolean => attempt.fold.state.drill === 'ready'
+  attempt.wait(waitingMs, isReady)
+  if (isReady()) attempt.take({ kind: 'drill' })
+  attempt.wait(Infinity, () => attempt.fold.state.drill !== 'begun')
+  return attempt.finish()
+}
+
+/** It begins at the student's call, and stands still once it has an outcome. */
+export class SimulatedAttempt {
+  readonly fold: AttemptFold
+  readonly #simulation: Simulation
+  readonly #events: TraceEvent[] = []
+  #experiment: Experiment
+
+  constructor(step: IncidentStep, seed?: number) {
+    this.fold = new AttemptFold(step)
+    this.#experiment = { ...step.experiment, driver: 'simulated' }
+    this.#simulation = new Simulation({ ...runSetup(this.#experiment), fingerprinted: false }, (event) => {
+      this.#events.push(event)
+      this.fold.observe(event)
+    })
+    this.#simulation.advance(step.incident.calledAtMs * 1000)
+    if (seed !== undefined) this.#simulation.reseed(seed)
+  }
+
+  take(action: OperatorAction): void {
+    this.make({ kind: 'act', intervention: { kind: 'operate', action } })
+  }
+
+  wait(forMs: number, isOver = (): boolean => false): void {
+    const simulation = this.#simulation
+    const untilUs = simulation.nowUs + Math.round(forMs * 1000)
+    while (simulation.nowUs < untilUs && !simulation.isFinishing && this.fold.outcome === null && !isOver()) {
+      simulation.advance(Math.min(untilUs, simulation.nowUs + tickMs * 1000))
+      for (const move of this.fold.takeMoves()) this.make(move)
+    }
+  }
+
+  make(move: AttemptMove): void {
+    if (this.fold.outcome !== null) return
+    const [simulation, before] = [this.#simulation, this.#experiment]
+    const atMs = simulation.nowUs / 1000
+    if (move.kind === 'inject') {
+      const fault = { ...move.fault, atMs }
+      this.#experiment = { ...before, faults: [...before.faults, fault] }
+      simulation.inject(fault)
+    } else if (move.kind === 'heal') {
+      const healed = JSON.stringify(simulation.activeFaults.get(move.fault)?.fault)
+      const faults = before.faults.map((one) =>
+        JSON.stringify(one) === healed ? { ...one, untilMs: atMs } : one,
+      )
+      this.#experiment = { ...before, faults }
+      simulation.heal(move.fault)
+    } else {
+      const { intervention } = move
+      const grown =
+        intervention.kind === 'addNode' ? withAnotherNode(before, simulation.setup.protocol) : before
+      this.#experiment = { ...grown, deeds: [...(before.deeds ?? []), { ...intervention, atMs }] }
+      simulation.act(intervention)
+    }
+  }
+
+  finish(): SimulatedWay {
+    const { nowUs } = this.#simulation
+    const outcome = this.fold.end(nowUs)
+    this.#simulation.finish()
+    this.#simulation.run()
+    this.#simulation.release()
+    const format = experimentFormatOf(this.#experiment)
+    const experiment = { ...this.#experiment, format, durationSeconds: nowUs / 1_000_000 }
+    return { experiment, events: this.#events, state: { ...this.fold.state, outcome } }
+  }
+}
