@@ -22,6 +22,7 @@ import type { DiskQuery, DiskTable } from '../core/model/display/disk-table.ts'
 import type { Fault } from '../core/model/fault.ts'
 import type { AdminCommand } from '../core/model/input.ts'
 import type { InterventionAction } from '../core/model/intervention.ts'
+import type { OperatorAction } from '../core/model/operator-action.ts'
 import { simulatedSpeedMax, speedMin } from '../core/model/settings/speed.ts'
 import type { Verdict } from '../core/model/verdict.ts'
 import type { RunNarrative } from '../core/narrative/run-summary.ts'
@@ -100,6 +101,7 @@ import {
 } from './guard/history-guard.ts'
 import { interventionActionGuard } from './guard/intervention-guard.ts'
 import { answerGuard, seedRangeGuard } from './guard/lab-guard.ts'
+import { operatorActionGuard } from './guard/operator-action-guard.ts'
 import { playStateGuard } from './guard/play-guard.ts'
 import { moveNumberGuard, movesGuard } from './guard/puzzle-guard.ts'
 import { maelstromFormGuard } from './guard/maelstrom-guard.ts'
@@ -130,6 +132,7 @@ import type {
 } from './history.ts'
 import type {
   LabInfo,
+  AttemptView,
   LabHistory,
   LabProgress,
   LabReference,
@@ -643,6 +646,17 @@ const channelTable = {
    * checked when it ends, and recorded if it passes.
    */
   'labs.liveStep': channel(labParameter, ['step', id], ['runId', id]).returns<LiveStepView>(),
+  /** Saves the run in progress, and starts an attempt at an incident. The host finishes, checks and records it. */
+  'labs.startAttempt': channel(labParameter, ['step', id]).returns<SessionState>(),
+  /** Refuses an action that the incident does not offer. Its result appears in the session's `attempt`. */
+  'labs.takeAction': channel(
+    ['runId', id],
+    parameter<OperatorAction>('action', operatorActionGuard),
+  ).returns<void>(),
+  /** The latest attempt at an incident, in progress or saved. */
+  'labs.attempt': channel(labParameter, ['step', id]).returns<AttemptView | null>(),
+  /** Ends an attempt in progress, and stops hiding the incident's faults although it is not passed. */
+  'labs.reveal': channel(labParameter, ['step', id]).returns<void>(),
   /** The figures that a step checks, in that run if one is given, and in the student's run of the step's baseline. */
   'labs.figures': channel(labParameter, ['step', id], ['runId', v.nullable(id)]).returns<StepFigures>(),
   /** Saves the editor's text for a programming step, whether or not it loads. */

@@ -1,5 +1,6 @@
 import type { AttemptsByStep, GivenAnswer } from '../core/lab/answers.ts'
 import type { RecordedHistory } from '../core/history/recorded-history.ts'
+import type { AttemptState } from '../core/lab/incident/attempt.ts'
 import type { MemoryChange } from '../core/lab/memory-changes.ts'
 import type { StoredPlay } from '../core/lab/puzzle.ts'
 import type { TeacherPoints } from '../core/lab/teacher-points.ts'
@@ -90,6 +91,25 @@ export interface LiveStepView {
   readonly crashes: readonly CrashView[]
   /** The position of the latest crash that a check has accepted; null if there is none. */
   readonly accepted: number | null
+}
+
+/** An attempt at an incident, in progress or saved. */
+export interface AttemptView {
+  readonly lab: string
+  readonly step: string
+  readonly runId: string
+  /** Counts the step's attempts, from 1. */
+  readonly number: number
+  /** Its `causes` are empty. */
+  readonly status: AttemptState
+  readonly gone: readonly NodeId[]
+  /** Null while the student is on call. */
+  readonly endUs: number | null
+  /** The run is saved and checked, and the progress has it. Only then can it have `passed`. */
+  readonly isRecorded: boolean
+  readonly passed: boolean
+  /** Why the host has slowed the clock or ended the attempt. */
+  readonly note: CatalogueText | null
 }
 
 export interface CrashView {

@@ -12,6 +12,7 @@ import type { Measures } from '../core/measure/measures.ts'
 import type { CatalogueText } from '../core/text/catalogue-text.ts'
 import type { DropReason, TraceEvent } from '../core/trace/event.ts'
 import type { LogicalTimestamp } from '../core/trace/logical-clocks.ts'
+import type { AttemptView } from './lab.ts'
 
 export type { InFlight } from '../core/driver/run-snapshot.ts'
 
@@ -33,6 +34,8 @@ export interface SessionState extends PaceState {
   readonly databases?: Databases
   /** The run that this one continues. */
   readonly parent?: RunParent
+  /** Set if the run is an attempt at a lab's incident. Its state and frames then lack the faults. */
+  readonly attempt?: AttemptView
   readonly nowUs: number
   readonly activeFaults: readonly ActiveFault[]
 }

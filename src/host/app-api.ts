@@ -30,6 +30,8 @@ import { LabRegistry } from './labs/lab-registry.ts'
 import { labsApi } from './labs/labs-api.ts'
 import { readAllLabs, readLabs } from './labs/labs.ts'
 import type { LabRuns } from './labs/live-steps.ts'
+import { Attempts } from './labs/on-call/attempts.ts'
+import { guardedApi } from './labs/on-call/guarded-api.ts'
 import type { LibraryThread } from './run-store/library-thread.ts'
 import { runDownload } from './run-store/run-download.ts'
 import { playsApi } from './plays/plays-api.ts'
@@ -45,7 +47,7 @@ export function createAppApi(
   files: UserFiles,
   library: LibraryThread,
   uploads: Uploads,
-  labRuns: LabRuns,
+  labRuns: Omit<LabRuns, 'attempts'>,
   histories: HistoryService,
   campaigns: CampaignService,
   theory: TheoryService,
@@ -69,7 +71,8 @@ export function createAppApi(
     ...addresses,
     dataFolder: folder.path,
   }
-  return {
+  const attempts = new Attempts(workbench, labRuns.recovered, library, files.progress, labs)
+  const api: ReturnType<typeof createAppApi> = {
     'about.get': async () => about,
     'settings.get': async () => settings.get(),
     'settings.set': async (change) => settings.set(change),
@@ -117,8 +120,9 @@ export function createAppApi(
     'theory.stop': () => theory.stop(),
     'theory.keep': async (point, seed) =>
       library.call('simulateAndSave', await theory.experimentOf(point, seed)),
-    ...labsApi(labs, files, library, code, labRuns, uploads, options.pdf),
+    ...labsApi(labs, files, library, code, { ...labRuns, attempts }, uploads, options.pdf),
   }
+  return guardedApi(api, attempts)
 }
 
 function sessionApi(

@@ -17,6 +17,8 @@ export type Topic =
   | { readonly kind: 'requests'; readonly requests: readonly RequestId[]; readonly hasEnded: boolean }
   /** The steps since that time, of one node or of any. */
   | { readonly kind: 'steps'; readonly sinceUs: number; readonly node?: NodeId }
+  /** Any node's important step since that time, or else why one is stuck. */
+  | { readonly kind: 'symptom'; readonly sinceUs: number }
   | { readonly kind: 'event'; readonly event: TraceEvent }
 
 type Cluster = Pick<Playhead, 'nodes' | 'nowUs' | 'isFast'>
@@ -45,6 +47,10 @@ export function quotationOn(topic: Topic, cluster: Cluster): Quotation | null {
         reasonsSince(topic.sinceUs, cluster).filter(({ node }) => node === (topic.node ?? node)),
         false,
       )
+    case 'symptom': {
+      const reasons = reasonsSince(topic.sinceUs, cluster).filter(({ rank }) => rank === 'key')
+      return latestOf(reasons, false) ?? troubleIn(cluster)
+    }
     case 'event':
       return onEvent(topic.event, cluster)
     default:
@@ -80,8 +86,12 @@ function onEvent(event: TraceEvent, cluster: Cluster): Quotation | null {
   const timeouts = since.filter(
     ({ rank, isTimeout, atUs }) => isTimeout && rank === 'key' && cluster.nowUs - atUs <= recentUs,
   )
-  const stuck = cluster.nodes.find(({ paused, view }) => !paused && view?.trouble)
-  if (timeouts.length > 0 || stuck === undefined) return latestOf(timeouts, false)
+  return latestOf(timeouts, false) ?? troubleIn(cluster)
+}
+
+function troubleIn({ nodes }: Cluster): Quotation | null {
+  const stuck = nodes.find(({ paused, view }) => !paused && view?.trouble)
+  if (stuck === undefined) return null
   return { node: stuck.node, atUs: 0, text: stuck.view!.trouble!, isDecisive: false }
 }
 

@@ -14,7 +14,7 @@ import {
 } from '../../core/debug/replay/segment.ts'
 import type { Continuation } from '../../core/driver/continuation.ts'
 import { withoutLivenessMonitor } from '../../core/experiment/all-faults.ts'
-import { type Experiment, driverCapabilities } from '../../core/experiment/experiment.ts'
+import { type DriverKind, type Experiment, driverCapabilities } from '../../core/experiment/experiment.ts'
 import { withoutEnd } from '../../core/experiment/sandbox.ts'
 import { plannedExperiment } from '../../core/experiment/stopped-run.ts'
 import { scriptEndOf } from '../../core/model/settings/script-end.ts'
@@ -95,7 +95,7 @@ function wholeMoment(run: WrittenRun, { atUs, seq }: RunMoment): RunMoment {
 export async function continuedSandbox(
   file: RunFile,
   wanted: RunMoment | null,
-  options: ReplayOptions = {},
+  options: ReplayOptions & { readonly driver?: DriverKind } = {},
 ): Promise<ContinuedRun> {
   const moment = continuableMoment(file, wanted)
   const events = scheduleEventsOf(file)
@@ -105,7 +105,7 @@ export async function continuedSandbox(
     events,
     seq,
   )
-  const driver = sandboxDriver(experiment)
+  const { driver = sandboxDriver(experiment) } = options
   const sandbox = replayableExperiment({
     experiment: withoutEnd({ ...withoutLivenessMonitor(experiment), driver }),
   })

@@ -7,6 +7,7 @@ import { isKey, selectedIn, type QuestionStep, type LabAnswer } from '../../core
 import type { Facts } from '../../core/lab/facts.ts'
 import { forStudent } from '../../core/lab/for-student.ts'
 import { illustratedKinds } from '../../core/lab/illustration.ts'
+import { isIncidentStep } from '../../core/lab/incident/incident.ts'
 import type { ExperimentStep, HistoryStep, Lab } from '../../core/lab/lab.ts'
 import { numbersOf, withEventTimes } from '../../core/lab/observation.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
@@ -29,6 +30,8 @@ import { defaultLabFormat, type LabRegistry } from './lab-registry.ts'
 import { labReportApi, type LabReportApi } from './lab-report-api.ts'
 import { findLab, isShipped, stepOf } from './labs.ts'
 import { LiveSteps, type LabRuns } from './live-steps.ts'
+import type { Attempts } from './on-call/attempts.ts'
+import { attemptsApi, withIncidentsHidden, type AttemptsApi } from './on-call/attempts-api.ts'
 import { programsApi, type ProgramsApi } from './programs-api.ts'
 import { exportProgress, importProgress } from './progress-backup.ts'
 import { puzzlesApi, type PuzzlesApi } from './puzzles-api.ts'
@@ -57,6 +60,7 @@ export function labsApi(
   )
   return {
     ...studentApi(registry, progress, library, liveSteps),
+    ...attemptsApi(registry, progress, runs.attempts),
     ...programsApi(registry, progress, code),
     ...puzzlesApi(registry, progress),
     ...labReportApi(registry, progress, library, liveSteps, pdf),
@@ -76,7 +80,12 @@ function studentApi(
   liveSteps: LiveSteps,
 ): Omit<
   LabsApi,
-  TeacherChannel | keyof ProgramsApi | keyof PuzzlesApi | keyof LabPlaysApi | keyof LabReportApi
+  | TeacherChannel
+  | keyof AttemptsApi
+  | keyof ProgramsApi
+  | keyof PuzzlesApi
+  | keyof LabPlaysApi
+  | keyof LabReportApi
 > {
   const histories = new CheckedHistories()
   const runFacts = new RunFacts(library)
@@ -102,7 +111,8 @@ function studentApi(
       const lab = registry.open(id, format)
       await liveSteps.settled(lab)
       const facts = await runFacts.of(lab, progress.of(lab.id).runs)
-      const filled = withFactsFilledIn(progress.isBugRevealed(lab) ? withoutSecrets(lab) : lab, facts)
+      const shown = withIncidentsHidden(progress.isBugRevealed(lab) ? withoutSecrets(lab) : lab, progress)
+      const filled = withFactsFilledIn(shown, facts)
       return format < lab.format ? withEventTimes(filled) : filled
     },
     'labs.answer': async (id, stepId, answer) => {
@@ -128,6 +138,7 @@ function studentApi(
     },
     'labs.check': async (id, stepId, runId) => {
       const { lab, step } = registry.step(id, stepId, ['experiment'])
+      if (isIncidentStep(step)) throw new UserError(textFor('run.attempt.checksItself'))
       const baselineRunId = step.against === null ? null : (progress.of(lab.id).runs[step.against] ?? null)
       const result = await library.call('evaluate', runId, step, baselineRunId)
       const { answers } = await recordCheckedRun(
@@ -152,7 +163,7 @@ function studentApi(
       const { lab, step } = registry.step(id, stepId, ['experiment'])
       return liveSteps.view(lab, step, runId)
     },
-    ...progressApi(registry, progress, publishRevealed),
+    ...progressApi(registry, progress, liveSteps.attempts, publishRevealed),
     'labs.handIn': async (id, student, studentId = '') => {
       await liveSteps.finish(registry.find(id))
       const lab = forStudent(registry.find(id), student)
@@ -164,6 +175,7 @@ function studentApi(
 function progressApi(
   registry: LabRegistry,
   progress: LabProgressStore,
+  attempts: Attempts,
   onChanged: () => Promise<void>,
 ): Pick<LabsApi, 'labs.openStep' | 'labs.reset' | 'labs.exportProgress' | 'labs.importProgress'> {
   return {
@@ -173,6 +185,7 @@ function progressApi(
       progress.onOpened(lab, stepOf(lab, stepId, kinds).id)
     },
     'labs.reset': async (id) => {
+      await attempts.end(registry.find(id))
       const updated = progress.reset(registry.find(id))
       await onChanged()
       return updated

@@ -4,6 +4,7 @@
  */
 import type { LiveStepView } from '../../contract/lab.ts'
 import { driverCapabilities, type Experiment } from '../../core/experiment/experiment.ts'
+import { isIncidentStep } from '../../core/lab/incident/incident.ts'
 import type { ExperimentStep, Lab } from '../../core/lab/lab.ts'
 import { restartChecksOf } from '../../core/lab/restart-check.ts'
 import { runMismatchProblem } from '../../core/lab/run-match.ts'
@@ -11,9 +12,11 @@ import type { Workbench } from '../run/workbench.ts'
 import type { LibraryThread } from '../run-store/library-thread.ts'
 import type { LabProgressStore } from './lab-progress.ts'
 import { LiveRunWatch, liveStepView } from './live-run-watch.ts'
+import type { Attempts } from './on-call/attempts.ts'
 
 export interface LabRuns {
   readonly workbench: Workbench
+  readonly attempts: Attempts
   /** The ids of the runs that the previous process left unfinished, once they are in the library. */
   readonly recovered: Promise<readonly string[]>
 }
@@ -26,6 +29,7 @@ interface WatchedRun {
 }
 
 export class LiveSteps {
+  readonly attempts: Attempts
   readonly #workbench: Workbench
   readonly #library: LibraryThread
   readonly #progress: LabProgressStore
@@ -34,11 +38,12 @@ export class LiveSteps {
 
   /** `labs` returns the labs as the student has them. */
   constructor(
-    { workbench, recovered }: LabRuns,
+    { workbench, attempts, recovered }: LabRuns,
     library: LibraryThread,
     progress: LabProgressStore,
     labs: () => readonly Lab[],
   ) {
+    this.attempts = attempts
     this.#workbench = workbench
     this.#library = library
     this.#progress = progress
@@ -74,6 +79,7 @@ export class LiveSteps {
 
   /** Resolves when the progress includes every run of this lab that has ended. */
   async settled(lab: Lab): Promise<void> {
+    if (lab.steps.some(isIncidentStep)) await this.attempts.settled()
     if (!lab.steps.some((step) => restartChecksOf(step).length > 0)) return
     await this.#recovery
     if (this.#watched?.watch.session.state.phase === 'done') await this.#watched.recorded

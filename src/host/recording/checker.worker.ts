@@ -15,6 +15,8 @@ const recorder = new RunRecorder(setup, (notice) => port.postMessage(notice))
 
 const calls = {
   amend: (experiment: Experiment, manual?: ManualRecord) => recorder.amend(experiment, manual),
+  follow: () => recorder.follow(),
+  flush: () => recorder.flush(),
   takePrefix: (page: PrefixPage) => recorder.takePrefix(page),
   keep: (end: DriverEnd) => recorder.save(end),
   ...createInProgressQueries(recorder),

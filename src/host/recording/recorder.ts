@@ -21,6 +21,10 @@ export interface Recorder {
   /** Queries the part of the run that has been recorded so far. */
   readonly soFar: Caller<InProgressQueries>
   amend(experiment: Experiment, manual?: ManualRecord): void
+  /** Asks for `recorded` notices from now on. */
+  follow(): void
+  /** Makes the events so far durable. A failure is reported as a notice. */
+  flush(): Promise<void>
   /** Records the next events that a continued run begins with. */
   takePrefix(page: PrefixPage): Promise<void>
   save(end: DriverEnd): Promise<RunSummary>
@@ -41,7 +45,8 @@ export function startRecorder(
   const { call, abandon } = createCaller<CheckerCalls>(thread)
   thread.on('message', (message) => {
     const notice = message as CheckerNotice
-    if (['measured', 'judged', 'progress', 'full', 'failed'].includes(notice.kind)) onNotice(notice)
+    if (['measured', 'judged', 'progress', 'recorded', 'full', 'failed'].includes(notice.kind))
+      onNotice(notice)
   })
   thread.onFailure((error) => {
     abandon(error)
@@ -54,6 +59,8 @@ export function startRecorder(
   return {
     tracePort: driverPort,
     soFar: call,
+    follow: () => void call('follow').catch(() => undefined),
+    flush: () => call('flush').catch(() => undefined),
     takePrefix: (page) => call('takePrefix', page),
     amend: (experiment, manual) => void call('amend', experiment, manual).catch(() => undefined),
     save: (end) => call('keep', end),

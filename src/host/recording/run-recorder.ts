@@ -11,6 +11,7 @@ import { nodeIdsOf } from '../../core/model/identity.ts'
 import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
 import type { ChosenMoment } from '../../core/report/run-about.ts'
 import type { EventOf, TraceEvent } from '../../core/trace/event.ts'
+import { isRecorded } from '../../core/trace/recording.ts'
 import type { DriverEnd, TracePortMessage } from '../../drivers/driver.ts'
 import type { Port } from '../../platform/worker-call.ts'
 import type { WrittenRun } from '../debug/replayed-run.ts'
@@ -42,6 +43,8 @@ export type CheckerNotice =
    * `isChecked`: the verdicts cover as much as the measures.
    */
   | { readonly kind: 'progress'; readonly pendingUs: number | null; readonly isChecked: boolean }
+  /** After `follow`, the events that have just been written, without messages, timers and writes. */
+  | { readonly kind: 'recorded'; readonly events: readonly TraceEvent[] }
   /** The run must end now, or checking it would exceed the memory budget. Sent once. */
   | { readonly kind: 'full' }
   | { readonly kind: 'failed'; readonly problem: string; readonly isOverBudget?: boolean }
@@ -97,6 +100,7 @@ export class RunRecorder {
   #checkedLength = 0
   readonly #exceedsMemory = memoryGuard(budgetFractionMax * memoryBudgetMb)
   #isFull = false
+  #isFollowed = false
 
   constructor(setup: RunRecorderSetup, notify: (notice: CheckerNotice) => void) {
     const { head, journals, tracePort } = setup
@@ -149,6 +153,14 @@ export class RunRecorder {
       events: (after, limit) => store.events(after, limit),
       window: (query) => store.window(query),
     }
+  }
+
+  follow(): void {
+    this.#isFollowed = true
+  }
+
+  flush(): void {
+    if (!this.#isSaved) this.#flush()
   }
 
   takePrefix(page: PrefixPage): void {
@@ -212,6 +224,11 @@ export class RunRecorder {
     for (const event of events) if (event.kind === 'intervened') this.#makeRoom(event)
     if (!this.#write(() => this.#file.append(events))) return
     this.#written += events.length
+    if (this.#isFollowed)
+      this.#notify({
+        kind: 'recorded',
+        events: events.filter((event) => event.kind === 'noted' || isRecorded(event, 'light')),
+      })
     // Timers do not fire while events arrive faster than they are written.
     if (performance.now() - this.#flushedMs >= flushMs) this.#flush()
     if (this.#backlog === null) return

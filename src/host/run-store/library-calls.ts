@@ -1,5 +1,6 @@
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { recordedSchedule } from '../campaigns/recorded-schedule.ts'
+import { beginningOf } from '../labs/on-call/beginning.ts'
 import type { LibraryFolders, RunLibrary } from './run-library.ts'
 import { simulateAndSave } from './simulate-and-save.ts'
 
@@ -12,6 +13,7 @@ export function libraryCalls(library: RunLibrary, folders: LibraryFolders) {
   return {
     list: () => library.list(),
     unreadable: () => library.unreadable(),
+    has: (id: string) => library.has(id),
     open: (id: string) => library.open(id),
     events: (...args: ArgsOf<'events'>) => library.events(...args),
     window: (...args: ArgsOf<'window'>) => library.window(...args),
@@ -56,6 +58,9 @@ export function libraryCalls(library: RunLibrary, folders: LibraryFolders) {
     cancel: () => library.cancel(),
     setRevealedLabs: (labs: readonly string[]) => library.setRevealedLabs(labs),
     evaluate: (...args: ArgsOf<'evaluate'>) => library.evaluate(...args),
+    beginning: (experiment: Experiment, calledAtMs: number) =>
+      beginningOf(experiment, calledAtMs, folders.bin),
+    attempt: (...args: ArgsOf<'attempt'>) => library.attempt(...args),
     crashes: (id: string) => library.crashes(id),
     facts: (...args: ArgsOf<'facts'>) => library.facts(...args),
     grade: (...args: ArgsOf<'grade'>) => library.grade(...args),

@@ -48,10 +48,13 @@ import type { ExperimentStep, Lab, LabCheckResult } from '../../core/lab/lab.ts'
 import type { SubmittedRun, SubmissionGrade } from '../../core/lab/submission.ts'
 import { evaluateStep } from '../../core/lab/evaluate.ts'
 import { factsOf, type Facts } from '../../core/lab/facts.ts'
+import type { AttemptState } from '../../core/lab/incident/attempt.ts'
+import type { IncidentStep } from '../../core/lab/incident/incident.ts'
+import { attemptOf } from '../../core/lab/incident/recorded-attempt.ts'
 import type { RunQuantity } from '../../core/lab/quantity.ts'
 import type { Measures } from '../../core/measure/measures.ts'
 import { noWitness } from '../../core/model/verdict.ts'
-import type { ReportDocument } from '../../core/report/document.ts'
+import { interruptedFingerprint, type ReportDocument } from '../../core/report/document.ts'
 import { isClusterEvent } from '../../core/report/result/node-states.ts'
 import type { Picture } from '../../core/report/result/pictures.ts'
 import { renderReport, reportChunks } from '../../core/report/report.ts'
@@ -167,6 +170,10 @@ export class RunLibrary {
       const { problem } = this.#indexEntry(id)
       return problem === null ? [] : { id, problem }
     })
+  }
+
+  has(id: string): boolean {
+    return this.#savedPath(id) !== null
   }
 
   open(id: string): RunDetail {
@@ -477,6 +484,15 @@ export class RunLibrary {
       return evaluateStep(step, labRun(this.#cachedFile(id)), other === null ? null : labRun(other))
     } finally {
       other?.close()
+    }
+  }
+
+  /** How an attempt at an incident has ended. */
+  attempt(id: string, step: IncidentStep): { status: AttemptState; isInterrupted: boolean } {
+    const file = this.#cachedFile(id)
+    return {
+      status: attemptOf(step, labRun(file)),
+      isInterrupted: file.record.fingerprint === interruptedFingerprint,
     }
   }
 

@@ -9,7 +9,7 @@ import { fileOutput } from '../recording/run-output.ts'
 /** The event limit of a run, because the web edition holds its files in memory. */
 const eventsMax = 2_000_000
 
-interface SimulationOptions extends Pick<RunOptions, 'signal' | 'onProgress'> {
+interface SimulationOptions extends Pick<RunOptions, 'signal' | 'onProgress' | 'skipsBlame'> {
   /** The run's id on the machine that shared it; an existing run with that id is reused. */
   readonly knownId?: string | undefined
 }
@@ -18,7 +18,7 @@ interface SimulationOptions extends Pick<RunOptions, 'signal' | 'onProgress'> {
 export async function simulateAndSave(
   experiment: Experiment,
   runsFolder: string,
-  { knownId, signal, onProgress: report }: SimulationOptions = {},
+  { knownId, signal, onProgress: report, skipsBlame = false }: SimulationOptions = {},
 ): Promise<string> {
   if (knownId !== undefined && pathExists(joinPath(runsFolder, knownId + runFileExtension))) return knownId
   const tooLong = new AbortController()
@@ -32,6 +32,7 @@ export async function simulateAndSave(
   const options = {
     output,
     onProgress,
+    skipsBlame,
     signal: signal ? AbortSignal.any([signal, tooLong.signal]) : tooLong.signal,
   }
   await runExperiment(simulated, options).catch((error: unknown) => {

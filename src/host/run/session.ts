@@ -36,6 +36,17 @@ const omittedKinds: readonly TraceEvent['kind'][] = ['fired', 'woke', 'wrote', '
 
 const noEvents: FrameEvents = { events: [], messages: { sample: [], of: 0 }, retold: [] }
 
+/** Steers a run in the user's place, and decides what the screen gets of it. */
+export interface SessionOwner {
+  /** Called when the cluster is ready, and paused. */
+  begin(): Promise<void>
+  /** Unlike the events of frames, these are not sampled. Messages, timers and writes are left out. */
+  onEvents(events: readonly TraceEvent[]): void
+  /** Called before the run is finished early, and when it fails. */
+  onFinishing(): void
+  shown(frame: UnnumberedFrame): UnnumberedFrame
+}
+
 /** One interactive run, from its start until it is saved in the library. Frames are sent through `notify`. */
 export class Session {
   readonly #runId: string
@@ -55,6 +66,9 @@ export class Session {
   #nodes: readonly NodeFrame[] = []
   #recent: TraceEvent[] = []
   #isOver = false
+  #owner: SessionOwner | null = null
+  /** The events on which an owner has finished the run must survive an exit. */
+  #flushed = Promise.resolve()
   #manual: ManualRecord | undefined
   /** The planned ends of the user's faults, which the latest frame may not have yet. */
   readonly #injectedUntilMs = new Map<string, number | null>()
@@ -126,6 +140,21 @@ export class Session {
 
   get state(): SessionState {
     return this.#state
+  }
+
+  get isOwned(): boolean {
+    return this.#owner !== null
+  }
+
+  /** Must be called before `takePrefix`. */
+  setOwner(owner: SessionOwner): void {
+    this.#owner = owner
+    this.#recorder.follow()
+  }
+
+  /** Sends a frame, because the owner has something new to show. */
+  refresh(): void {
+    if (!this.#isOver) this.#updateState({})
   }
 
   get soFar(): Recorder['soFar'] {
@@ -201,6 +230,8 @@ export class Session {
     this.#requirePhase(['starting', 'running', 'paused', 'finishing'], textFor('run.action.finish'))
     const { phase, nowUs } = this.#state
     if (phase === 'paused') this.#amendManual(({ pausedUs = nowUs }) => ({ pausedUs }))
+    this.#owner?.onFinishing()
+    if (this.isOwned) this.#flushed = this.#recorder.flush()
     await this.#driver.finish()
   }
 
@@ -211,12 +242,12 @@ export class Session {
     if (phase === 'done' || phase === 'failed') return
     this.#isHidden = true
     // A driver that fails reports that itself.
-    if (phase !== 'judging') await this.#finishQuickly().catch(() => undefined)
+    if (phase !== 'judging') await this.finishQuickly().catch(() => undefined)
     if (!(await this.saved))
       throw new UserError(textFor('run.continue.notSaved', { problem: this.#state.problem ?? '' }))
   }
 
-  async #finishQuickly(): Promise<void> {
+  async finishQuickly(): Promise<void> {
     await this.finish()
     if (driverCapabilities[this.#started.driver].hasVirtualTime) await this.setSpeed(simulatedSpeedMax)
   }
@@ -229,7 +260,7 @@ export class Session {
   }
 
   /** Records the events that a continued run begins with. Resolves when its cluster is ready too. */
-  async takePrefix(pages: AsyncIterable<PrefixPage>): Promise<void> {
+  async takePrefix(pages: AsyncIterable<PrefixPage> | Iterable<PrefixPage>): Promise<void> {
     try {
       let recorded = Promise.resolve()
       // The next page is read while the recorder writes the previous one.
@@ -271,6 +302,7 @@ export class Session {
   /** Stops the run immediately, but leaves the file of an unfinished run for recovery. */
   async leave(): Promise<void> {
     await this.#stop()
+    await this.#flushed
     await this.#recorder.close()
   }
 
@@ -308,6 +340,7 @@ export class Session {
 
   #onCheckerNotice(notice: CheckerNotice): void {
     if (this.#isOver) return
+    if (notice.kind === 'recorded') return this.#owner?.onEvents(notice.events)
     if (notice.kind === 'full') return this.#onMemoryFull()
     if (notice.kind === 'failed') {
       if (notice.isOverBudget === true && this.#state.phase !== 'done')
@@ -331,6 +364,7 @@ export class Session {
   #onMemoryFull(): void {
     if (!['starting', 'running', 'paused'].includes(this.#state.phase)) return
     this.#updateState({ warning: textFor('run.endedForMemory') })
+    this.#owner?.onFinishing()
     // A driver that fails reports that itself.
     this.#driver.finish().catch(() => undefined)
   }
@@ -358,6 +392,7 @@ export class Session {
   #onFailure(problem: string): void {
     // The threads outlive the run, and their end does not undo a saved one.
     if (this.#isOver || this.#state.phase === 'failed' || this.#state.phase === 'done') return
+    this.#owner?.onFinishing()
     this.#updateState({ phase: 'failed', problem })
     this.#setBegun()
     this.#setSaved(false)
@@ -371,7 +406,7 @@ export class Session {
   }
 
   #frameWith({ events, messages, retold }: FrameEvents): UnnumberedFrame {
-    return {
+    const frame = {
       state: this.#state,
       events,
       messages,
@@ -383,6 +418,7 @@ export class Session {
       measuredUs: this.#measuredUs,
       takenAtMs: this.#takenAtMs,
     }
+    return this.#owner?.shown(frame) ?? frame
   }
 
   #requirePhase(phases: readonly SessionState['phase'][], action: CatalogueText): void {

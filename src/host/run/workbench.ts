@@ -13,7 +13,7 @@ import type { ContinuedRun } from '../debug/continue-run.ts'
 import type { PrefixPage } from '../recording/run-recorder.ts'
 import type { LibraryThread } from '../run-store/library-thread.ts'
 import { checkRunnable, checkSpeed, sandboxDriver } from './driver-of.ts'
-import { Session } from './session.ts'
+import { Session, type SessionOwner } from './session.ts'
 
 type Library = Pick<LibraryThread, 'call'>
 
@@ -95,14 +95,46 @@ export class Workbench {
         const chosen = speed ?? Math.min(1, currentSpeed ?? run.from.speed)
         checkSpeed(run.experiment, chosen)
         await previous?.retire()
-        return { ...summary, session: await this.#startFrom(library, id, run, chosen) }
+        const session = await this.#startFrom(run, chosen, (started) =>
+          started.takePrefix(prefixPages(library, id, run)),
+        )
+        // The note only adds to the tree of branches, and the app may be closing.
+        session.saved
+          .then((isSaved) => (isSaved ? library.call('noteBranch', session.state.runId) : undefined))
+          .catch(() => undefined)
+        return { ...summary, session: session.state }
       } finally {
         if (this.#session === previous) previous?.reveal()
       }
     })
   }
 
-  async #startFrom(library: Library, id: string, run: ContinuedRun, speed: number): Promise<SessionState> {
+  /** Starts a run from a prepared beginning, for an owner to steer. The current run is saved meanwhile. */
+  startOwned(
+    prepare: () => Promise<{ readonly run: ContinuedRun; readonly events: PrefixPage }>,
+    ownerOf: (session: Session) => SessionOwner,
+  ): Promise<Session> {
+    return this.#enqueue(async () => {
+      const previous = this.#session
+      try {
+        const [{ run, events }] = await Promise.all([prepare(), previous?.retire()])
+        return await this.#startFrom(run, 1, async (session) => {
+          const owner = ownerOf(session)
+          session.setOwner(owner)
+          await session.takePrefix([events])
+          await owner.begin()
+        })
+      } finally {
+        if (this.#session === previous) previous?.reveal()
+      }
+    })
+  }
+
+  async #startFrom(
+    run: ContinuedRun,
+    speed: number,
+    begin: (session: Session) => Promise<void>,
+  ): Promise<Session> {
     await this.#makeRoom()
     const session = new Session(
       run.experiment,
@@ -115,26 +147,24 @@ export class Workbench {
     )
     this.#session = session
     try {
-      await session.takePrefix(prefixPages(library, id, run))
+      await begin(session)
     } catch (error) {
       // It has nothing that its parent lacks.
       await this.#end('discard')
       throw error
     }
-    // The note only adds to the tree of branches, and the app may be closing.
-    session.saved
-      .then((isSaved) => (isSaved ? library.call('noteBranch', session.state.runId) : undefined))
-      .catch(() => undefined)
-    return session.state
+    return session
   }
 
-  #makeRoom(): Promise<void> {
+  async #makeRoom(): Promise<void> {
+    // If saving fails, the run is left for recovery.
+    if (this.#session?.isOwned) await this.#session.retire().catch(() => undefined)
     return this.#end(this.#session?.state.phase === 'failed' ? 'leave' : 'discard')
   }
 
-  /** Discards the current run. */
+  /** Discards the current run. One with an owner is saved instead. */
   clear(): Promise<void> {
-    return this.#enqueue(() => this.#end('discard'))
+    return this.#enqueue(() => (this.#session?.isOwned ? this.#makeRoom() : this.#end('discard')))
   }
 
   /** Called when the app closes. A run in progress is recovered at the next start. */

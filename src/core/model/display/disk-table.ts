@@ -35,6 +35,8 @@ export interface DiskQuery {
   readonly about?: string | null
   /** A file to list. Without a table, the one with the most rows is listed. */
   readonly file: { readonly node: NodeId; readonly table: string | null; readonly offset: number } | null
+  /** The nodes that are gone for good, whose files are not read. Only the host sets it. */
+  readonly destroyed?: readonly NodeId[]
 }
 
 export interface DiskTable {
@@ -73,7 +75,7 @@ export interface DiskColumn {
 }
 
 /** `empty`: there is no file, or no row in it. `locked`: another program keeps readers out. */
-export type FileState = 'readable' | 'empty' | 'unreadable' | 'locked'
+export type FileState = 'readable' | 'empty' | 'unreadable' | 'locked' | 'destroyed'
 
 export interface DiskFileRow {
   readonly node: NodeId

@@ -1,5 +1,5 @@
 /** Answers a query of On disk from the nodes' files. It reads only the rows that it shows or compares. */
-import type { DiskReader } from './disk-reader.ts'
+import { imageReader, type DiskReader } from './disk-reader.ts'
 import { listedRowsMax } from '../../model/display/disk-table.ts'
 import type {
   DiskCell,
@@ -44,10 +44,14 @@ const widthStep = 0.25
 /** A longer value ends in an ellipsis, and leaves room for other columns. */
 const widthMax = 3
 const commitLegend = { done: textFor('onDisk.legend.done'), open: textFor('onDisk.legend.open') }
+const destroyedReader: DiskReader = { ...imageReader(new Map(), {}, () => []), state: 'destroyed' }
 
 export function readDisks({ protocol, nodes, recent }: DiskSource, query: DiskQuery): DiskTable {
   const layout = protocol.disk ?? defaultLayout(protocol.tables)
-  const files = nodes.map(({ node, view, reader }) => new DiskFile(node, view, reader))
+  const files = nodes.map(
+    ({ node, view, reader }) =>
+      new DiskFile(node, view, query.destroyed?.includes(node) ? destroyedReader : reader),
+  )
   const disks = { files, recent }
   const located = query.requests.map((request) => layout.subjectOf(request, disks))
   const own = query.requests.map((request, i) =>

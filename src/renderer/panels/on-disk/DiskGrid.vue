@@ -70,12 +70,13 @@ const rows = computed(() =>
       file.syncCount === null
         ? ''
         : t('onDisk.syncs', { count: file.syncCount, shown: formatNumber(file.syncCount) })
+    const downText = t(isLive.value ? 'onDisk.noThread' : 'onDisk.crashed')
     const hasCells = file.cells.some((cells) => cells.length > 0)
     return {
       ...file,
       isDown,
       colour: isDown ? 'var(--fault)' : look,
-      below: isDown ? t(isLive.value ? 'onDisk.noThread' : 'onDisk.crashed') : syncs,
+      below: file.state === 'destroyed' ? t('onDisk.destroyed') : isDown ? downText : syncs,
       // A node that has only just started has written nothing yet.
       problem:
         file.state === 'readable' || (file.state === 'empty' && !isDown) || hasCells ? null : file.state,

@@ -58,6 +58,8 @@ interface Subject {
 const momentUs = 50_000
 /** A key event is still news for this long: on the wall clock, and at least in run time. */
 const news = { wallUs: 2_000_000, runUs: 150_000 }
+/** On call, a node's reason and the answer to the user's request are shown for this long. */
+const onCallUs = 4_000_000
 
 const titleOf = (text: CatalogueText): string => localize(text, { fullStop: false })
 
@@ -118,7 +120,17 @@ export function useHeading(): ComputedRef<Heading> {
     const pauseUs = isAtMoment ? workbench.nowUs : (step?.sinceUs ?? 0)
     // A heading that calls its answer wrong says more than the violation that follows from it.
     const violatedUs = own?.objection ? 0 : (violation?.atUs ?? 0)
-    if (own !== null && own.untilUs >= keyUs && own.untilUs > Math.max(pauseUs, violatedUs)) {
+    // On call, the latest event would be misleading, because the faults are not among them.
+    const { symptom } = workbench
+    if (symptom !== null && (own === null || workbench.nowUs - own.untilUs > onCallUs)) {
+      const topic = { kind: 'symptom', sinceUs: workbench.nowUs - onCallUs } as const
+      return { id: 'symptom', title: titleOf(symptom), topic }
+    }
+    if (
+      own !== null &&
+      (symptom !== null || own.untilUs >= keyUs) &&
+      own.untilUs > Math.max(pauseUs, violatedUs)
+    ) {
       const { text: title, requests, objection, ids, untilUs } = own
       const topic = { kind: 'requests', requests: ids, hasEnded: untilUs < Infinity } as const
       return { id: `request ${own.sinceUs} ${topic.hasEnded}`, title, requests, objection, topic }
@@ -173,7 +185,9 @@ export function useHeading(): ComputedRef<Heading> {
   function contextOf(id: string): string {
     const view = workbench.nodes.find(({ node, up }) => up && node === id)?.view
     const decided = playhead.value?.isFast ? null : view?.progress.decided
-    return [subject.value?.id, subject.value?.title, view?.role, view?.epoch, decided].join()
+    // A symptom's figures change all the time.
+    const title = subject.value?.id === 'symptom' ? '' : subject.value?.title
+    return [subject.value?.id, title, view?.role, view?.epoch, decided].join()
   }
   const subjectId = computed(() => `${workbench.runId} ${subject.value?.id}`)
   // A node reports only its latest reasons, so the decisive one is kept for as long as its subject.

@@ -1,0 +1,146 @@
+/** Removes an incident's causes from what a page receives, and leaves what an operator could observe. */
+import type { EventWindow, RunDetail, RunSnapshot } from '../../../contract/run.ts'
+import type { ActiveFault, MessageMark, MessageSample, NodeFrame } from '../../../contract/session.ts'
+import type { Experiment } from '../../../core/experiment/experiment.ts'
+import { isBaseLatency } from '../../../core/fault/base-latency.ts'
+import { kindOfFault } from '../../../core/fault/kinds/index.ts'
+import type { LabIncident } from '../../../core/lab/incident/incident.ts'
+import type { Measures } from '../../../core/measure/measures.ts'
+import type { DiskQuery } from '../../../core/model/display/disk-table.ts'
+import type { NodeId } from '../../../core/model/identity.ts'
+import { isOwnRequest, type InterventionAction } from '../../../core/model/intervention.ts'
+import type { DropReason, TraceEvent } from '../../../core/trace/event.ts'
+import type { UnnumberedFrame } from '../../run/frame-window.ts'
+
+export class Symptoms {
+  readonly #incident: LabIncident
+  /** The end of the attempt. Finishing the run heals its faults, so nothing later is shown. */
+  readonly endUs: number
+
+  constructor(incident: LabIncident, endUs = Infinity) {
+    this.#incident = incident
+    this.endUs = endUs
+  }
+
+  isGone(node: NodeId): boolean {
+    return this.#incident.gone.includes(node)
+  }
+
+  experiment(experiment: Experiment): Experiment {
+    const isCause = (index: number): boolean => this.#incident.causes.some(({ fault }) => fault === index)
+    return {
+      ...experiment,
+      notes: '',
+      faults: experiment.faults.filter((fault, index) => isBaseLatency(fault) && !isCause(index)),
+      deeds: (experiment.deeds ?? []).filter(isObservable),
+    }
+  }
+
+  frame(frame: UnnumberedFrame): UnnumberedFrame {
+    const { state, nodes, events, messages, retold, measures } = frame
+    return {
+      ...frame,
+      state: {
+        ...state,
+        experiment: this.experiment(state.experiment),
+        nowUs: Math.min(state.nowUs, this.endUs),
+        activeFaults: diskErrors(state.activeFaults, nodes),
+      },
+      events: this.events(events),
+      messages: this.messages(messages),
+      retold: this.#marks(retold),
+      measures: measures && this.measures(measures),
+    }
+  }
+
+  events(events: readonly TraceEvent[]): TraceEvent[] {
+    return events.flatMap((event) => {
+      if (event.timeUs > this.endUs || event.kind === 'injected' || event.kind === 'healed') return []
+      if (event.kind === 'intervened' && !isObservable(event.deed)) return []
+      return event.kind === 'dropped' ? { ...event, reason: observedReason(event.reason) } : event
+    })
+  }
+
+  window({ before, events, of }: EventWindow): EventWindow {
+    const shown = this.events(events)
+    return { before: { ...before, faults: [] }, events: shown, of: of - events.length + shown.length }
+  }
+
+  messages({ sample, of }: MessageSample): MessageSample {
+    const shown = this.#marks(sample)
+    return { sample: shown, of: of - sample.length + shown.length }
+  }
+
+  measures(measures: Measures): Measures {
+    const {
+      dataBlame: _data,
+      serviceBlame: _service,
+      interventions: _interventions,
+      curves,
+      ...rest
+    } = measures
+    return {
+      ...rest,
+      faults: [],
+      recoveries: [],
+      disruptions: [],
+      // Whether a quorum is connected is computed from the faults.
+      quorum: null,
+      ...(curves && { curves: { ...curves, noQuorum: [] } }),
+      series: { ...measures.series, bands: [] },
+    }
+  }
+
+  detail(detail: RunDetail): RunDetail {
+    const { moves: _moves, origin: _origin, labels: _labels, ...summary } = detail.summary
+    const { title } = this.#incident
+    return {
+      ...detail,
+      summary: { ...summary, headline: title, durationUs: Math.min(summary.durationUs, this.endUs) },
+      experiment: this.experiment(detail.experiment),
+      measures: this.measures(detail.measures),
+      notes: '',
+    }
+  }
+
+  diskQuery(query: DiskQuery): DiskQuery {
+    return { ...query, destroyed: this.#incident.gone }
+  }
+
+  snapshot(snapshot: RunSnapshot): RunSnapshot {
+    const nodes = snapshot.nodes.map((node) => (this.isGone(node.node) ? { ...node, tables: [] } : node))
+    return { ...snapshot, nodes }
+  }
+
+  #marks(marks: readonly MessageMark[]): MessageMark[] {
+    return marks
+      .filter(({ sentUs }) => sentUs <= this.endUs)
+      .map((mark) =>
+        mark.fate === null || mark.fate === 'delivered' ? mark : { ...mark, fate: observedReason(mark.fate) },
+      )
+  }
+}
+
+/** An operator knows their own actions and requests, the cluster's nodes and its settings. */
+function isObservable(intervention: InterventionAction): boolean {
+  return ['operate', 'addNode', 'configure'].includes(intervention.kind) || isOwnRequest(intervention)
+}
+
+/** The network does not say why it has lost a message. */
+function observedReason(reason: DropReason): DropReason {
+  return reason === 'down' || reason === 'stale' ? reason : 'loss'
+}
+
+/** The disk faults that have stopped their nodes, which report the error themselves. */
+function diskErrors(faults: readonly ActiveFault[], nodes: readonly NodeFrame[]): ActiveFault[] {
+  const hasStopped = (id: NodeId): boolean =>
+    nodes.some(({ node, up }) => node === id && !up) &&
+    !faults.some(({ fault, targets }) => targets.includes(id) && kindOfFault(fault.kind).keepsDown)
+  return faults.flatMap((active) => {
+    const { group, unavailability } = kindOfFault(active.fault.kind)
+    const targets = active.targets.filter(hasStopped)
+    return group === 'disk' && unavailability === 'temporary' && targets.length > 0
+      ? { ...active, targets }
+      : []
+  })
+}
