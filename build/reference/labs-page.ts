@@ -1,6 +1,10 @@
-import { course, coveredLabs } from '../../src/core/lab/course.ts'
+import { course, coveredLabs, type Lesson } from '../../src/core/lab/course.ts'
+import { isIncidentStep } from '../../src/core/lab/incident/incident.ts'
 import type { Lab } from '../../src/core/lab/lab.ts'
 import { isScored, pointsOf } from '../../src/core/lab/score.ts'
+import { formatKey } from '../../src/core/text/format.ts'
+import type { Language } from '../../src/core/text/language.ts'
+import { theoryPages } from '../../src/core/theory/pages.ts'
 import { findPlay } from '../../src/host/plays/saved-plays.ts'
 import { code, escaped } from './markdown.ts'
 import type { Writer } from './writer.ts'
@@ -31,15 +35,23 @@ function subjectOf({ id }: Lab): string | undefined {
 
 function labRow(lab: Lab, { text, labelled, language }: Writer): string[] {
   const { id, title, subtitle, summary, minutes, steps } = lab
-  const play = coveredLabs.get(id)
+  const lesson = coveredLabs.get(id)
   return [
-    `${escaped(title[language])} ${code(id)}`,
+    steps.some(isIncidentStep) ? escaped(title[language]) : `${escaped(title[language])} ${code(id)}`,
     // A lab's texts are Markdown already.
     subtitle === undefined ? summary[language] : labelled(`**${subtitle[language]}**`, summary[language]),
     String(minutes),
     String(steps.filter(isScored).reduce((sum, step) => sum + pointsOf(step), 0)),
-    play === undefined
+    lesson === undefined
       ? text(subjectOf(lab) === undefined ? 'reference.no' : 'reference.yes')
-      : text('reference.labs.covered', { play: escaped(findPlay(play).title[language]) }),
+      : text('reference.labs.covered', { view: lesson.view, lesson: escaped(titleOf(lesson, language)) }),
   ]
+}
+
+function titleOf({ view, id }: Lesson, language: Language): string {
+  if (view === 'play') return findPlay(id).title[language]
+  return formatKey(
+    view === 'theory' ? theoryPages.find((page) => page.id === id)!.title : `terms.${id}`,
+    language,
+  )
 }

@@ -315,7 +315,7 @@ test.runIf(isSoak)(
     ).toBeVisible()
 
     await user.open('app.labs')
-    await app.locator('[data-lab=nines]').click()
+    await user.openLab('nines')
     await expect(user.button('bench.run')).toBeVisible()
   },
 )

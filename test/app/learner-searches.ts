@@ -52,3 +52,19 @@ export const learnerSearches: readonly LearnerSearch[] = [
   ],
   ['whole cluster loses power', '整个集群断电重启', /raft-all-restart/],
 ]
+
+/** The subjects of labs that the course does not list. */
+export const subjectSearches: readonly LearnerSearch[] = [
+  ['three fault models', '三种故障模型', /term faultModel/],
+  ['availability formula', '可用性公式', /theory availability/],
+  ['failure detection', '故障检测', /theory false-suspicion|term failureDetector|play heartbeat/],
+  ['automatic restart', '自动重启', /term automaticRestart/],
+  ['election timeout', '选举超时', /term electionTimeout/],
+  ['Figure 8', '图 8', /raft-old-entry/],
+  ['stable storage', '稳定存储', /term stableStorage/],
+  ['lease clock drift', '租约 时钟漂移', /term lease/],
+  ['replicated coordinator', '多副本协调者', /term replicatedCoordinator/],
+  ['retry storm', '重试风暴', /term retryStorm/],
+  ['post-mortem', '故障复盘', /term postMortem/],
+  ['injected bug', '注入的缺陷', /term mutant/],
+]

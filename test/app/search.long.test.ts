@@ -1,12 +1,12 @@
 import { test, type App } from './harness/app.ts'
 import { expect } from './harness/expect.ts'
-import { learnerSearches } from './learner-searches.ts'
+import { learnerSearches, subjectSearches } from './learner-searches.ts'
 import { User } from './user.ts'
 
-async function firstFour(app: App, query: string): Promise<string> {
+async function resultsFor(app: App, query: string, count: number): Promise<string> {
   await app.getByRole('dialog').locator('input').fill(query)
   await app.tick()
-  const options = [...document.querySelectorAll('[data-command]')].slice(0, 4)
+  const options = [...document.querySelectorAll('[data-command]')].slice(0, count)
   return options.map((option) => option.getAttribute('data-command')).join()
 }
 
@@ -14,17 +14,20 @@ for (const [column, name] of [
   [0, 'English'],
   [1, '中文'],
 ] as const)
-  test(`In ${name}, four in five searches in a learner’s words have an answer among the first four results`, async ({
+  test(`In ${name}, search answers most learners’ questions, finds unlisted subjects, and hides an incident’s cause`, async ({
     app,
   }) => {
     await (await new User(app).typeInPalette(name)).locator('[data-command^=language]').first().click()
     await app.press('Control+k')
-    await firstFour(app, name)
+    await resultsFor(app, name, 0)
     await app.settle()
     const missed: string[] = []
     for (const search of learnerSearches)
-      if (!search[2].test(await firstFour(app, search[column]))) missed.push(search[column])
+      if (!search[2].test(await resultsFor(app, search[column], 4))) missed.push(search[column])
     expect(missed.length, missed.join('; ')).toBeLessThanOrEqual(learnerSearches.length / 5)
+    for (const search of subjectSearches) expect(await resultsFor(app, search[column], 10)).toMatch(search[2])
+    expect(await resultsFor(app, ['on call', '值班'][column]!, 4)).toContain('lab full-disk')
+    expect(await resultsFor(app, ['full disk', '磁盘已满'][column]!, Infinity)).not.toContain('lab full-disk')
   })
 
 test('Words from the manual’s text select their section, although they were typed before the index was ready', async ({

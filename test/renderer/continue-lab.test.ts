@@ -41,8 +41,11 @@ test.each([
 test('a lab that a play covers is listed and offered only once it is started', async () => {
   const labs = await courseWith([])
   const lab = (id, work) => ({ id, stepCount: 2, progress: { ...progress(0), ...work } })
-  labs.summaries = [lab('two-proposers'), lab('nines'), lab('fourth-node')]
-  expect([labs.listed.map(({ id }) => id), labs.next.id]).toEqual([['nines'], 'nines'])
-  labs.summaries = [lab('two-proposers'), lab('nines'), lab('fourth-node', { runs: { four: 'failed' } })]
-  expect([labs.listed.map(({ id }) => id), labs.next.id]).toEqual([['nines', 'fourth-node'], 'fourth-node'])
+  labs.summaries = [lab('two-proposers'), lab('redundancy'), lab('fourth-node')]
+  expect([labs.listed.map(({ id }) => id), labs.next.id]).toEqual([['redundancy'], 'redundancy'])
+  labs.summaries = [lab('two-proposers'), lab('redundancy'), lab('fourth-node', { runs: { four: 'failed' } })]
+  expect([labs.listed.map(({ id }) => id), labs.next.id]).toEqual([
+    ['redundancy', 'fourth-node'],
+    'fourth-node',
+  ])
 })

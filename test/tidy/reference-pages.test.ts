@@ -58,7 +58,12 @@ describe.each(languages)('the reference in %s', (language) => {
     const idsIn = (path: string, pattern: RegExp): string[] =>
       pathsBelow(path).flatMap((one) => pattern.exec(one) ?? [])
     expect(missingIn(page('presets'), idsIn('resources/presets', /[\w-]+(?=\.json$)/))).toEqual([])
-    expect(missingIn(page('labs'), idsIn('resources/labs', /[\w-]+(?=\/lab\.json$)/))).toEqual([])
+    const labs = idsIn('resources/labs', /[\w-]+(?=\/lab\.json$)/)
+    // The id of an incident gives its cause away, and the app searches this page.
+    const incidents = labs.filter((id) =>
+      fileIfAny(`resources/labs/${id}/lab.json`)[0]!.text.includes('"incident":'),
+    )
+    expect(missingIn(page('labs'), labs)).toEqual(incidents)
   })
 
   test('shows no message key or missing value in place of a text', () => {

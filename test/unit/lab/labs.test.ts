@@ -72,12 +72,12 @@ describe('the core path', () => {
   )
 })
 
-test('a lab that the course does not list still exists, and so does a play of its protocol that covers it', () => {
-  for (const [id, play] of coveredLabs) {
+test('a lab that the course does not list still exists, and a play that covers it has its protocol', () => {
+  for (const [id, lesson] of coveredLabs) {
     const protocols = findLab(labs, id).steps.flatMap((step) =>
       step.kind === 'experiment' ? step.experiment.protocol : [],
     )
-    expect(protocols, id).toContain(findPlay(play).experiment.protocol)
+    if (lesson.view === 'play') expect(protocols, id).toContain(findPlay(lesson.id).experiment.protocol)
   }
 })
 

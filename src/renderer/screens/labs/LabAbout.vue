@@ -11,7 +11,7 @@ import LabSection from './LabSection.vue'
 /** What the first step says about the whole lab: its system model, its topic and its place in the course. */
 const { lab } = defineProps<{ lab: Lab }>()
 
-const coveringPlay = computed(() => coveredLabs.get(lab.id))
+const lesson = computed(() => coveredLabs.get(lab.id))
 const place = computed(() => {
   const minutes = t('labs.minutes', { count: lab.minutes })
   const part = course.find(({ labs: ids }) => (ids as readonly string[]).includes(lab.id))
@@ -26,6 +26,6 @@ const place = computed(() => {
   <LabSection class="soft small">
     <p v-if="lab.subtitle"><FormulaText :text="lab.subtitle[currentLanguage]" /></p>
     <p>{{ place }}</p>
-    <LabCoveredNote v-if="coveringPlay" :play="coveringPlay" />
+    <LabCoveredNote v-if="lesson" :lesson="lesson" />
   </LabSection>
 </template>

@@ -74,6 +74,7 @@ export const movedHeadings: ReadonlyMap<string, string> = new Map(
     'getting-started.cards': 'workbench.read-the-cluster',
     'getting-started.puzzles': 'board.puzzles',
     'getting-started.the-first-lab': 'teaching.taking-the-course',
+    'teaching.labs-that-plays-cover': 'teaching.unlisted-labs',
     'own-protocols.fix-it': 'own-protocols.2-persist-the-value',
     'own-protocols.start': 'own-protocols.1-one-server',
     'own-protocols.write-a-protocol': 'own-protocols.1-one-server',
