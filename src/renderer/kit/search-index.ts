@@ -68,9 +68,9 @@ export class SearchIndex {
   }
 }
 
-const segmenter = new Intl.Segmenter('zh', { granularity: 'word' })
+const segmenter = new Intl.Segmenter(undefined, { granularity: 'word' })
 
-/** Chinese has no spaces, so the browser's dictionary finds its words. */
+/** Chinese has no spaces, so the browser's dictionary finds its words, in any locale. */
 function wordsOf(text: string): string[] {
   const runs =
     text

@@ -6,7 +6,7 @@ import Icon from '../../kit/Icon.vue'
 import ProgressBar from '../../kit/ProgressBar.vue'
 import { localize, t } from '../../kit/text.ts'
 import { useCheckTitle } from '../../stores/ui/use-check-title.ts'
-import { problemOf, type CodeOutcome } from '../../stores/run/code-outcome.ts'
+import { problemOf, type CodeOutcome } from '../../stores/library/code-outcome.ts'
 import { lineName } from './line-name.ts'
 
 const { outcome } = defineProps<{ outcome: CodeOutcome; source: string; isOutdated?: boolean }>()

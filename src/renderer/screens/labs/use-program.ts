@@ -7,7 +7,7 @@ import { useLabs } from '../../stores/library/labs.ts'
 import { debounced } from '../../kit/scoped-timing.ts'
 import { currentLanguage, t } from '../../kit/text.ts'
 import { useProgramTests } from '../../stores/library/program-tests.ts'
-import type { CodeOutcome } from '../../stores/run/code-outcome.ts'
+import type { CodeOutcome } from '../../stores/library/code-outcome.ts'
 import { openStepOf } from './open-step.ts'
 
 /** `step` may change to another step with the same skeleton. */

@@ -7,7 +7,7 @@ import { labFormat, type Lab, type LabCheckResult } from '../../../core/lab/lab.
 import { lastReadableStep } from '../../../core/lab/spoilers.ts'
 import type { LabInfo, LabProgress, LabReference } from '../../../contract/lab.ts'
 import { apiClient } from '../../api/api-client.ts'
-import type { CodeOutcome } from '../run/code-outcome.ts'
+import type { CodeOutcome } from './code-outcome.ts'
 import { useProgramTests } from './program-tests.ts'
 import { useSettings } from '../ui/settings.ts'
 import { usePlace } from '../ui/place.ts'

@@ -3,7 +3,7 @@ import { defineStore } from 'pinia'
 import { shallowReactive } from 'vue'
 import type { ProgramResult } from '../../../contract/lab.ts'
 import { apiClient } from '../../api/api-client.ts'
-import type { CodeOutcome } from '../run/code-outcome.ts'
+import type { CodeOutcome } from './code-outcome.ts'
 import { useNotices } from '../ui/notices.ts'
 
 export interface ProgramTest {

@@ -10,7 +10,7 @@ import { localize } from '../../kit/text.ts'
 import { useStoredForm } from '../../kit/use-stored-form.ts'
 import { useNotices } from '../ui/notices.ts'
 import { useWorkbench } from './workbench.ts'
-import type { CodeOutcome } from './code-outcome.ts'
+import type { CodeOutcome } from '../library/code-outcome.ts'
 import { useQuery } from '../host/use-query.ts'
 
 export const useUserCode = defineStore('user-code', () => {
