@@ -1,5 +1,4 @@
 import * as v from 'valibot'
-import { wayOutcomes } from '../../core/lab/incident/incident.ts'
 import { nodeActionKinds } from '../../core/model/operator-action.ts'
 import { choice, describeValue, id, list, problem, record, text, wholeNumber } from './field.ts'
 import { operatorActionGuard, settingValueGuard } from './operator-action-guard.ts'
@@ -29,7 +28,7 @@ export function incidentGuard<T extends v.GenericSchema>(localised: T) {
   const way = record({
     title: localised,
     actions: list(operatorActionGuard, 10),
-    outcome: choice(wayOutcomes),
+    outcome: choice(['repaired', 'harmed', 'fragile', 'unrepaired']),
     text: localised,
     quote: v.exactOptional(record({ node: v.exactOptional(name), reason: name })),
   })

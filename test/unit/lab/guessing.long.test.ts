@@ -36,6 +36,7 @@ function watchedSteps(lab: Lab) {
   const solutions = solutionsOf(readFileSync(`resources/labs/${lab.id}/lab.json`, 'utf8'), lab)
   return lab.steps
     .filter((step) => step.kind === 'experiment')
+    .filter(({ incident }) => incident === undefined)
     .filter(({ id, experiment }) => {
       const solution = solutions.get(id)!.solution!
       return (

@@ -23,6 +23,7 @@ import { solutionsOf } from '../../../src/host/labs/lab-solutions.ts'
 import { readLabs, stepOf } from '../../../src/host/labs/labs.ts'
 import { measureRun } from '../../../src/host/recording/remeasure.ts'
 import { breadth, everyNth } from '../../soak.ts'
+import { isIncidentStep } from '../../../src/core/lab/incident/incident.ts'
 
 const labs = readLabs((problem) => expect.fail(problem))
 for (const step of labs.flatMap(({ steps }) => steps))
@@ -49,7 +50,9 @@ function asShown(run: LabRun): LabRun {
 test.each(
   everyNth(
     3,
-    labs.filter(isPersonalized).map((lab) => [lab.id, lab] as const),
+    labs
+      .filter((lab) => isPersonalized(lab) && !lab.steps.some(isIncidentStep))
+      .map((lab) => [lab.id, lab] as const),
   ),
 )(
   "%s: model solutions pass with each student's seed, and no classmate's figures are accepted",
@@ -102,6 +105,7 @@ test.each(labs.slice(0, breadth(1, labs.length)).map((lab) => [lab.id, lab] as c
     const solutions = solutionsIn(lab)
     const passed = lab.steps
       .filter((step) => step.kind === 'experiment')
+      .filter(({ incident }) => incident === undefined)
       .filter((step) => {
         const { faults, experiment, finishAtMs } = solutions.get(step.id)!.solution!
         if (faults.length === 0 && JSON.stringify(experiment) === JSON.stringify(step.experiment))

@@ -24,7 +24,7 @@ import { RecentService } from './recent-service.ts'
 type Ask = InterventionAction & { readonly kind: 'ask' }
 
 /** The time from the drill's crash until a request must be answered on time, and until all goals must hold. */
-const drillSeconds = { silent: 10, unsteady: 20 }
+const drillSeconds = { silent: 8, unsteady: 20 }
 
 /** After damage is found, the time that the service has to return, so that the attempt shows both. */
 const aftermathUs = 6_000_000

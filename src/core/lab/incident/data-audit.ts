@@ -116,5 +116,5 @@ function isViolation({ answer }: Verdict): boolean {
 }
 
 export function isSameOperation(a: Operation, b: Operation): boolean {
-  return a.f === b.f && canonicalJson(a as Json) === canonicalJson(b as Json)
+  return a.f === b.f && canonicalJson(a) === canonicalJson(b)
 }

@@ -48,8 +48,7 @@ export type IncidentGoal = { readonly label: LocalizedText } & (
  * `repaired`: all goals held. `harmed`: data was lost, or a guarantee violated. `fragile`: the service did not survive
  * the drill. `unrepaired`: the attempt ended before any of these.
  */
-export const wayOutcomes = ['repaired', 'harmed', 'fragile', 'unrepaired'] as const
-export type WayOutcome = (typeof wayOutcomes)[number]
+export type WayOutcome = 'repaired' | 'harmed' | 'fragile' | 'unrepaired'
 
 /** A right or wrong repair. It is simulated, with the drill at its end if the incident has one. */
 export interface IncidentWay {

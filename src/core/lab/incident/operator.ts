@@ -246,6 +246,6 @@ export class Operator {
 
 /** Whether the fault is one of this node's machine alone, and not of the network. */
 function isOfMachine({ faultKind, targets }: EventOf<'injected'>, node: NodeId): boolean {
-  const { network, command } = kindOfFault(faultKind as FaultKind)
-  return targets.join() === node && network === undefined && command === undefined
+  const kind = kindOfFault(faultKind as FaultKind)
+  return targets.join() === node && kind.network === undefined && kind.command === undefined
 }
