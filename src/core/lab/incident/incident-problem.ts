@@ -2,8 +2,10 @@
 import { clientChecks } from '../../check/run/check-names.ts'
 import { growthProblem } from '../../experiment/added-nodes.ts'
 import { configProblem } from '../../experiment/validation/config-problem.ts'
-import { faultProblem, formatNodeRange } from '../../experiment/validation/fault-problem.ts'
+import { formatNodeRange } from '../../experiment/validation/fault-problem.ts'
+import { runningConfigProblem } from '../../experiment/validation/settings-change-problem.ts'
 import { nodeIds, type NodeId } from '../../model/identity.ts'
+import type { AdminCommand } from '../../model/input.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { problemAt, textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { placeholdersIn } from '../facts.ts'
@@ -64,37 +66,32 @@ function* unknownNode(path: string, node: NodeId, count: number): Problems {
     yield problemAt(path, textFor('experiment.unknownNode', { node, nodes: formatNodeRange(nodes) }))
 }
 
-const faultKindsOfActions = {
-  restart: 'crash',
-  stop: 'crash',
-  'replace-copied': 'crash',
-  'replace-empty': 'wipe',
-  promote: 'promote',
-  'make-leader': 'transfer-leadership',
-  remove: 'remove-member',
-} as const
+const commandsOfActions = new Map<string, AdminCommand['kind']>([
+  ['promote', 'promote'],
+  ['make-leader', 'transferLeadership'],
+  ['remove', 'removeMember'],
+])
 
 function* actionProblems({ experiment, incident: { actions, settings } }: IncidentStep): Problems {
   const info = protocolInfoOf(experiment)
   for (const [index, action] of actions.entries()) {
-    const problem =
+    const command = commandsOfActions.get(action)
+    const isSupported =
       action === 'add-node'
-        ? growthProblem(experiment, info)
-        : faultProblem(
-            { kind: faultKindsOfActions[action], target: 'n1', atMs: 0, untilMs: null },
-            experiment,
-            info,
-          )
-    if (problem !== null)
+        ? growthProblem(experiment, info) === null
+        : command === undefined || info.administers?.includes(command) === true
+    if (!isSupported)
       yield at(`incident.actions[${index}]`, 'impossibleAction', { action, protocol: info.id })
     if (actions.indexOf(action) < index) yield at('incident.actions', 'twice', { name: action })
   }
   for (const [index, { setting, values }] of settings.entries())
     for (const value of values) {
-      const problem = configProblem(
-        { ...experiment, config: { ...experiment.config, [setting]: value } },
-        info,
-      )
+      const change = { [setting]: value }
+      // A user's protocol runs only in the sandbox.
+      const problem =
+        experiment.code === undefined
+          ? runningConfigProblem(experiment, Infinity, change)
+          : configProblem({ ...experiment, config: { ...experiment.config, ...change } }, info)
       if (problem !== null) yield problemAt(`incident.settings[${index}]`, problem)
     }
 }
