@@ -20,11 +20,15 @@ function backgroundLatency({ run, faults }: LabRunData): FaultSpan[] {
   return faults.filter(({ kind }) => kind === 'delay').slice(0, scheduled.length)
 }
 
-/** The first leadership of another node after a fault began, or null. */
+/**
+ * The first leadership of another node after a fault began; null if there is none, or if nobody led before. Releases up to
+ * 0.6.0 took the first leader for a successor, and the work that was done with them keeps its points.
+ */
 export function findNextLeader(
   fault: FaultSpan,
   runData: LabRunData,
 ): LabRunData['leaderships'][number] | null {
+  if (fault.leader === null && !/^0\.[0-6]\./.test(runData.run.appVersion ?? '')) return null
   return (
     runData.leaderships.find(
       (leadership) => leadership.timeUs > fault.fromUs && leadership.node !== fault.leader,

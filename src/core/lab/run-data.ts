@@ -17,6 +17,8 @@ export interface LabRun {
   readonly measures: Measures
   readonly events: Iterable<TraceEvent>
   readonly verdicts: readonly Verdict[]
+  /** The version that the student made the run with. By default, the current one. */
+  readonly appVersion?: string
 }
 
 /** A fault of the run: its start, end and targets, and the leader when it started. */

@@ -15,7 +15,7 @@ export interface Attempt {
   readonly finishAtMs: number | null
 }
 
-/** The trace, and the experiment as the app would record it: with the injected faults in its schedule. */
+/** The trace, and the experiment as the app would record it: with the injected faults in its schedule, and its actual length. */
 export function simulateAttempt({ experiment, faults, finishAtMs }: Attempt): {
   experiment: Experiment
   events: TraceEvent[]
@@ -38,7 +38,11 @@ export function simulateAttempt({ experiment, faults, finishAtMs }: Attempt): {
     simulation.finish()
   }
   simulation.run()
-  return { experiment: { ...experiment, faults: [...experiment.faults, ...injected] }, events }
+  const durationSeconds = Math.min(experiment.durationSeconds, (finishAtMs ?? Infinity) / 1000)
+  return {
+    experiment: { ...experiment, durationSeconds, faults: [...experiment.faults, ...injected] },
+    events,
+  }
 }
 
 /** Replaces `leader` and `follower` in a partition's groups. Each `follower` is the next node that no group names. */

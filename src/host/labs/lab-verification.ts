@@ -6,6 +6,7 @@ import { formatText } from '../../core/text/format.ts'
 import { simulateAttempt, type Attempt } from './lab-attempt.ts'
 import { evaluateStep } from '../../core/lab/evaluate.ts'
 import type { LabRun } from '../../core/lab/run-data.ts'
+import { runMismatchProblem } from '../../core/lab/run-match.ts'
 import { factsOf, factsUsedBy, type Facts } from '../../core/lab/facts.ts'
 import type { ExperimentStep, Lab, LabCheckItem, ObservationStep } from '../../core/lab/lab.ts'
 import {
@@ -44,11 +45,32 @@ export interface SeedCounts {
   readonly wrongAttempt: number
 }
 
-/** One entry for each experiment step without an incident. */
+/** The delay that a live step must allow a student who acts by hand. */
+const hesitationMs = 60_000
+
+/** One entry for each experiment step without an incident. In a lab that release 0.6.0 accepted, problems are only warnings. */
 export function verifyExperiments(
   lab: Lab,
   solutions: ReadonlyMap<string, StepSolutions>,
   counts: SeedCounts = { solution: 10, wrongAttempt: 10 },
+): StepVerification[] {
+  const isValid = (results: StepVerification[]): boolean =>
+    results.every(({ problems }) => problems.length === 0)
+  const results = verifyBy('current', lab, solutions, counts)
+  if (isValid(results) || lab.format > 5 || !isValid(verifyBy('0.6.0', lab, solutions, counts)))
+    return results
+  return results.map((result) => ({
+    ...result,
+    problems: [],
+    warnings: [...result.problems, ...result.warnings],
+  }))
+}
+
+function verifyBy(
+  rules: Trial['rules'],
+  lab: Lab,
+  solutions: ReadonlyMap<string, StepSolutions>,
+  counts: SeedCounts,
 ): StepVerification[] {
   const results = lab.steps
     .filter((step) => step.kind === 'experiment')
@@ -76,6 +98,7 @@ export function verifyExperiments(
       const { solution, wrongAttempts } = solutions.get(step.id)!
       const against = step.against === null ? null : (baselines.get(step.against) ?? null)
       const trial = {
+        rules,
         lab,
         path: `steps[${lab.steps.indexOf(step)}]`,
         seed: seedOf(step, round),
@@ -93,6 +116,8 @@ export function verifyExperiments(
         baselines.set(step.id, run)
         recordPass(run, trial)
         recordFigures(run, trial)
+        if (round === 0 && solution !== null)
+          result.warnings.push(...tryIdle(solution, trial), ...tryLate(solution, trial))
       }
       if (round < counts.wrongAttempt)
         for (const [index, wrong] of wrongAttempts.entries()) tryWrongAttempt(wrong, index, trial)
@@ -125,6 +150,8 @@ function seedOf({ experiment: { seed } }: ExperimentStep, round: number): number
 
 /** One step with one seed. */
 interface Trial {
+  /** Release 0.6.0 kept the planned length of a run that was finished early, and took any first leader for a successor. */
+  readonly rules: 'current' | '0.6.0'
   readonly lab: Lab
   readonly path: string
   readonly seed: number
@@ -134,16 +161,24 @@ interface Trial {
 
 function evaluate(
   attempt: Attempt,
-  { seed, against, result }: Trial,
+  { rules, seed, against, result }: Trial,
 ): { run: LabRun; failed: LabCheckItem[] } {
   const step = { ...result.step, experiment: { ...result.step.experiment, seed } }
   // An attempt that chooses a seed keeps it.
   const keepsSeed = attempt.experiment.seed !== result.step.experiment.seed
-  const { experiment, events } = simulateAttempt(
+  const { experiment: recorded, events } = simulateAttempt(
     keepsSeed ? attempt : { ...attempt, experiment: { ...attempt.experiment, seed } },
   )
+  const { durationSeconds } = rules === 'current' ? recorded : attempt.experiment
+  const experiment = { ...recorded, durationSeconds }
   const verdicts = checkTrace(checkSetup(experiment), events)
-  const run = { experiment, events, verdicts, measures: measureRun(experiment, events) }
+  const run = {
+    experiment,
+    events,
+    verdicts,
+    measures: measureRun(experiment, events),
+    ...(rules !== 'current' && { appVersion: rules }),
+  }
   return { run, failed: evaluateStep(step, run, against).items.filter(({ passed }) => !passed) }
 }
 
@@ -157,6 +192,36 @@ function trySolution(solution: Attempt, trial: Trial): LabRun | null {
       ),
     )
   return failed.length === 0 ? run : null
+}
+
+/** Warns if the step passes without the solution's settings and faults. */
+function tryIdle(solution: Attempt, trial: Trial): CatalogueText[] {
+  const { experiment } = trial.result.step
+  const hasActions =
+    solution.faults.length > 0 || runMismatchProblem({ experiment, free: [] }, solution.experiment) !== null
+  const isNeedless =
+    hasActions && evaluate({ ...solution, experiment, faults: [] }, trial).failed.length === 0
+  return isNeedless ? [problemAt(`${trial.path}.solution`, textFor('labFile.solutionNotNeeded'))] : []
+}
+
+/** Warns if a live step that needs a fault by hand leaves the student no time to think. */
+function tryLate({ experiment, faults, finishAtMs }: Attempt, trial: Trial): CatalogueText[] {
+  if (isDeterministic(trial.result.step) || faults.length === 0) return []
+  const later = (ms: number | null): number | null => (ms === null ? null : ms + hesitationMs)
+  const delayed = faults.map((fault) => ({
+    ...fault,
+    atMs: fault.atMs + hesitationMs,
+    untilMs: later(fault.untilMs),
+  }))
+  const seconds = experiment.durationSeconds
+  if (delayed.some(({ atMs }) => atMs >= seconds * 1000))
+    return [
+      problemAt(`${trial.path}.experiment.durationSeconds`, textFor('labFile.liveStepTooShort', { seconds })),
+    ]
+  return evaluate({ experiment, faults: delayed, finishAtMs: later(finishAtMs) }, trial).failed.map(
+    ({ sentence }) =>
+      problemAt(`${trial.path}.solution`, textFor('labFile.solutionFailsLate', { reason: sentence })),
+  )
 }
 
 /**

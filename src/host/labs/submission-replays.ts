@@ -60,7 +60,10 @@ export class SubmissionReplays {
     return file
   }
 
-  async #rerun(step: string, { experiment, fingerprint, protocolVersion: version }: SubmittedRun) {
+  async #rerun(
+    step: string,
+    { experiment, fingerprint, appVersion, protocolVersion: version }: SubmittedRun,
+  ) {
     const stop = new AbortController()
     const signal = this.#signal === undefined ? stop.signal : AbortSignal.any([this.#signal, stop.signal])
     const path = this.#temporaryPath()
@@ -78,7 +81,7 @@ export class SubmissionReplays {
     const file = this.#closeLater(openRunFile(path, 'trusting'))
     const isSame = file.record.fingerprint === fingerprint
     const proof = isSame ? 'repeated' : version === buildId() ? 'changed' : 'other-version'
-    return { file, run: labRun(file), proof } as const
+    return { file, run: { ...labRun(file), appVersion }, proof } as const
   }
 
   /** A run that was submitted as a whole file is still replayed if it can be. */

@@ -34,6 +34,17 @@ describe('lab checks on a recorded run', () => {
     expect(passes({ kind: 'fault', fault: 'crash', target: 'leader' }, former.run())).toBe(false)
   })
 
+  test('the first election is no failover, except in work done with a release that accepted it', () => {
+    const run = new RunBuilder().injectFault(0, 'f1', 'delay', []).addElection(200, 'n1', 1).run()
+    const versions = ['0.1.0', '0.6.0', '0.7.0', '0.10.0']
+    expect(versions.filter((appVersion) => passes({ kind: 'fail-over' }, { ...run, appVersion }))).toEqual([
+      '0.1.0',
+      '0.6.0',
+    ])
+    expect(passes({ kind: 'fail-over' }, run)).toBe(false)
+    expect(factsOf(run, {})).toMatchObject({ newLeader: null, failoverMs: null })
+  })
+
   test('nodes count as down together only while their crashes overlap', () => {
     const twoDown = { kind: 'down', count: 2, minMs: 300 } as const
     const crashes = (...spans: [node: string, fromMs: number, untilMs: number][]): LabRun => {

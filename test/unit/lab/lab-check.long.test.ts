@@ -97,6 +97,53 @@ test('a step without a solution is only a warning if a student could still pass 
   expect((await checkLabWith({ free: [], experiment, checks })).problems).toEqual([])
 })
 
+const sandbox = {
+  protocol: 'raft',
+  driver: 'live',
+  nodes: 3,
+  durationSeconds: 600,
+  workload: { kind: 'set', clients: 2, ratePerSecond: 5 },
+  faults: [{ kind: 'delay', links: 'all', meanMs: 20, jitterMs: 0, atMs: 0 }],
+}
+const finishedEarly = {
+  free: ['faults'],
+  experiment: sandbox,
+  solution: { faults: [crash], finishAtMs: 2000 },
+}
+const withCrash = (check: object): object[] => [{ kind: 'fault', fault: 'crash' }, check]
+
+test.each([
+  [
+    'counts lost writes in a run that is finished early',
+    { checks: withCrash({ kind: 'measure', measure: 'lostWrites', max: 0 }) },
+    /^$/,
+  ],
+  [
+    'ends before a student can act',
+    { experiment: { ...sandbox, durationSeconds: 2.9 } },
+    /^steps\[1\]\.experiment\.durationSeconds: the run ends after 2\.9 s/,
+  ],
+  [
+    'fails a student who hesitates',
+    { checks: withCrash({ kind: 'measure', measure: 'operations', max: 50 }) },
+    /^steps\[1\]\.solution: fails if the student acts a minute later/,
+  ],
+  [
+    'passes without its solution',
+    { checks: [{ kind: 'verdict', check: 'R1', answer: 'ok' }] },
+    /^steps\[1\]\.solution: the step also passes without/,
+  ],
+  [
+    'took the first election for a failover in 0.6.0',
+    { checks: [{ kind: 'fail-over' }], solution: { finishAtMs: 2000 } },
+    /^steps\[1\]\.solution: fails with seed 1/,
+  ],
+])('a live step that %s is valid, with the warnings that it deserves', async (_, change, warning) => {
+  const { problems, warnings } = await checkLabWith({ ...finishedEarly, ...change })
+  expect(english(problems)).toBe('')
+  expect(english(warnings)).toMatch(warning)
+})
+
 test('the answer "violated" is an alias of "illegal"', async () => {
   const labWith = async (answer: string): Promise<unknown> =>
     (await checkLabWith({ checks: [{ kind: 'verdict', check: 'any', answer }] })).lab
