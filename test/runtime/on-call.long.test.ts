@@ -2,7 +2,7 @@ import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { beforeEach, describe, expect, onTestFinished, test } from 'vitest'
+import { describe, expect, onTestFinished, test } from 'vitest'
 import type { SessionFrame } from '../../src/contract/session.ts'
 import { textbookCluster } from '../../src/core/experiment/sandbox.ts'
 import { isIncidentStep } from '../../src/core/lab/incident/incident.ts'
@@ -11,6 +11,7 @@ import type { OperatorAction } from '../../src/core/model/operator-action.ts'
 import { formatText } from '../../src/core/text/format.ts'
 import { lanes } from '../../src/core/trace/lane.ts'
 import { drivers } from '../../src/drivers/drivers.ts'
+import { createHost, type Host } from '../../src/host/host.ts'
 import { breadth, isSoak } from '../soak.ts'
 import { scratchFolder } from '../unit/host/scratch-folder.ts'
 import { incidentLabs, OnCallStudent, startHost } from './on-call-student.ts'
@@ -21,10 +22,18 @@ const diskQuery = { width: 5, upTo: null, stops: [], requests: [], file: null }
 const lab = 'full-disk'
 const cause = /partition|isolate|"cut"|"injected"|"healed"/
 
-async function onCall(id = lab, folder?: string): Promise<OnCallStudent> {
-  const student = new OnCallStudent(await startHost(folder), id)
+async function onCall(host: Promise<Host>, id = lab): Promise<OnCallStudent> {
+  const student = new OnCallStudent(await host, id)
   await student.start()
   return student
+}
+
+/** A host without the live driver, as in the web edition. */
+function simulatingHost(folder?: string): Promise<Host> {
+  const { live } = drivers
+  Object.assign(drivers, { live: undefined })
+  onTestFinished(() => void Object.assign(drivers, { live }))
+  return startHost(folder, createHost)
 }
 
 async function expectUnrepaired(student: OnCallStudent, count = 1): Promise<void> {
@@ -37,15 +46,9 @@ async function expectUnrepaired(student: OnCallStudent, count = 1): Promise<void
   expect(await student.progress()).toMatchObject({ passed: [], attempts: { repair: { count } } })
 }
 
-describe('an attempt in an edition without the live driver', () => {
-  beforeEach(() => {
-    const { live } = drivers
-    Object.assign(drivers, { live: undefined })
-    return () => void Object.assign(drivers, { live })
-  })
-
+describe('a simulated attempt', () => {
   test('shows symptoms, and no cause until the student asks for it', async () => {
-    const host = await startHost()
+    const host = await simulatingHost()
     const frames: SessionFrame[] = []
     host.listen('session', (frame) => frames.push(frame))
     const student = new OnCallStudent(host, lab)
@@ -78,6 +81,7 @@ describe('an attempt in an edition without the live driver', () => {
     expect((await answers()).join()).not.toMatch(cause)
 
     await student.ask('session.finish')
+    await student.ask('session.pause')
     await student.recorded()
     expect(frames.at(-1)!.nodes.filter(({ up }) => up)).toHaveLength(1)
     expect(await destroyed()).toEqual(step.incident.gone)
@@ -98,7 +102,7 @@ describe('an attempt in an edition without the live driver', () => {
   })
 
   test('refuses all other steering, and passes after Send, a pause and a change of speed', async () => {
-    const student = await onCall()
+    const student = await onCall(simulatingHost())
     const { runId } = student
     const refusal = "only the lab's actions"
     const crash = { kind: 'crash', target: 'n1', atMs: 0, untilMs: null } as const
@@ -125,7 +129,7 @@ describe('an attempt in an edition without the live driver', () => {
   })
 
   test('is recorded as unrepaired when the student starts again, or starts another run', async () => {
-    const student = await onCall()
+    const student = await onCall(simulatingHost())
     await student.start()
     await student.ask('session.start', { ...textbookCluster('raft'), name: 'Other', driver: 'simulated' })
     await expectUnrepaired(student, 2)
@@ -133,7 +137,7 @@ describe('an attempt in an edition without the live driver', () => {
   })
 
   test.runIf(isSoak)('can still be repaired after ten minutes', async () => {
-    const student = await onCall()
+    const student = await onCall(simulatingHost())
     await student.ask('session.setSpeed', 100)
     expect(await student.wait(600_000_000)).toMatchObject({ endUs: null })
     await student.ask('session.setSpeed', 5)
@@ -141,7 +145,7 @@ describe('an attempt in an edition without the live driver', () => {
   })
 
   test.runIf(isSoak)('ends at the limit on the length of a run, and says so', async () => {
-    const student = await onCall()
+    const student = await onCall(simulatingHost())
     await student.ask('session.setSpeed', 100)
     expect(formatText((await student.recorded()).note!, 'en')).toContain('at most 60 minutes')
     await expectUnrepaired(student)
@@ -149,7 +153,7 @@ describe('an attempt in an edition without the live driver', () => {
 
   test('keeps a pass if the app quits as soon as the goals hold', async () => {
     const folder = scratchFolder()
-    const host = await startHost(folder)
+    const host = await simulatingHost(folder)
     const student = new OnCallStudent(host, lab)
     await student.start()
     await student.ask('session.setSpeed', 5)
@@ -165,8 +169,8 @@ describe('an attempt in an edition without the live driver', () => {
 })
 
 describe('a live attempt', () => {
-  test.each(breadth([], incidentLabs))('at %s gives every action a result', async (id) => {
-    const student = await onCall(id)
+  test.each(breadth(['which-backup'], incidentLabs))('at %s gives every action a result', async (id) => {
+    const student = await onCall(startHost(), id)
     const { incident, experiment } = student.step
     const actions = [
       ...incident.actions.flatMap((kind): OperatorAction[] =>
@@ -189,7 +193,7 @@ describe('a live attempt', () => {
   })
 
   test('goes on with all nodes stopped, and is void once a file is deleted', async () => {
-    const student = await onCall('slow-leader')
+    const student = await onCall(startHost(), 'slow-leader')
     for (const node of nodeIdsOf(student.step.experiment)) await student.take({ kind: 'stop', node })
     const { state } = await student.frameWith(({ status }) =>
       formatText(status.symptom, 'en').startsWith('No client'),

@@ -91,7 +91,7 @@ export class Attempts {
   /** Ends and records an attempt of this lab that is in progress. */
   async end({ id }: Lab): Promise<void> {
     const { current } = this
-    if (current?.view.lab === id && current.view.endUs === null) await current.session.finishQuickly()
+    if (current?.view.lab === id && !current.hasEnded()) await current.session.finishQuickly()
     await this.settled()
   }
 
@@ -99,7 +99,7 @@ export class Attempts {
   async settled(): Promise<void> {
     await this.#recovery
     for (const [attempt, recorded] of this.#unrecorded)
-      if (attempt.view.endUs !== null || attempt.session.state.phase === 'done') await recorded
+      if (attempt.hasEnded() || attempt.session.state.phase === 'done') await recorded
   }
 
   /** Whether the run is an attempt whose causes must not be shown. */

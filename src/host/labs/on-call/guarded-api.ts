@@ -64,13 +64,21 @@ function sessionApi(api: Api, attempts: Attempts): Partial<Api> {
     if (attempts.current !== null) throw new UserError(textFor('run.attempt.onlyActions'))
     return steer()
   }
+  /** The student waits for the result of an attempt that has ended, so a late click must not hold up its run. */
+  const unlessEnded = async (steer: () => Promise<void>): Promise<void> => {
+    if (attempts.current?.hasEnded() !== true) await steer()
+  }
   return {
     'session.inject': (fault) => unlessOnCall(() => api['session.inject'](fault)),
     'session.heal': (fault) => unlessOnCall(() => api['session.heal'](fault)),
     'session.administer': (node, command) => unlessOnCall(() => api['session.administer'](node, command)),
     'session.act': (action) =>
       isOwnRequest(action) ? api['session.act'](action) : unlessOnCall(() => api['session.act'](action)),
-    'session.setSpeed': (speed) => attempts.current?.setSpeed(speed) ?? api['session.setSpeed'](speed),
+    'session.setSpeed': (speed) =>
+      unlessEnded(() => attempts.current?.setSpeed(speed) ?? api['session.setSpeed'](speed)),
+    'session.pause': () => unlessEnded(api['session.pause']),
+    'session.finish': () =>
+      unlessEnded(() => attempts.current?.session.finishQuickly() ?? api['session.finish']()),
     'session.disks'(query) {
       if (attempts.current === null) return api['session.disks'](query)
       const { symptoms, session } = attempts.current

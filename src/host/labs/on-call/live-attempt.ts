@@ -92,14 +92,14 @@ export class LiveAttempt implements SessionOwner {
   }
 
   onEvents(events: readonly TraceEvent[]): void {
-    if (this.#hasEnded()) return
+    if (this.hasEnded()) return
     const limit = this.#limit.speed
     for (const event of events) {
       if (event.timeUs >= limitUs) this.#fold.end(limitUs)
       this.#fold.observe(event)
       this.#limit.observe(event)
     }
-    if (this.#hasEnded()) return this.#finish()
+    if (this.hasEnded()) return this.#finish()
     if (this.#limit.speed !== limit) this.#enqueue(() => this.setSpeed(this.#chosenSpeed))
     for (const move of this.#fold.takeMoves()) this.#enqueue(() => this.#make(move))
   }
@@ -120,7 +120,7 @@ export class LiveAttempt implements SessionOwner {
   }
 
   shown(frame: UnnumberedFrame): UnnumberedFrame {
-    if (!this.#hasEnded() && ['running', 'paused'].includes(frame.state.phase)) this.#lastFrame = frame
+    if (!this.hasEnded() && ['running', 'paused'].includes(frame.state.phase)) this.#lastFrame = frame
     const { nodes, state } = this.#lastFrame ?? frame
     return this.symptoms.frame({
       ...frame,
@@ -129,7 +129,7 @@ export class LiveAttempt implements SessionOwner {
     })
   }
 
-  #hasEnded(): boolean {
+  hasEnded(): boolean {
     return this.#fold.outcome !== null
   }
 
@@ -140,9 +140,9 @@ export class LiveAttempt implements SessionOwner {
 
   #enqueue(work: () => Promise<unknown>): void {
     this.#moves = this.#moves
-      .then(async () => void (this.#hasEnded() || (await work())))
+      .then(async () => void (this.hasEnded() || (await work())))
       .catch((error: Error) => {
-        if (this.#hasEnded() || !['running', 'paused'].includes(this.session.state.phase)) return
+        if (this.hasEnded() || !['running', 'paused'].includes(this.session.state.phase)) return
         this.onProblem(textFor('run.attempt.moveFailed', { problem: error.message }))
         this.#finish()
       })
