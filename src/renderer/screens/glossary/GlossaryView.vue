@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, watchEffect } from 'vue'
+import { ref, watchEffect } from 'vue'
 import type { Preset } from '../../../contract/preset.ts'
 import { usePresets } from '../../stores/library/presets.ts'
 import Icon from '../../kit/Icon.vue'
