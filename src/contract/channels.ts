@@ -137,6 +137,7 @@ import type {
   LabProgress,
   LabReference,
   LiveStepView,
+  StepGoalsView,
   ProgramResult,
   ProgressImport,
   StoredTeacherPoints,
@@ -657,6 +658,8 @@ const channelTable = {
   'labs.attempt': channel(labParameter, ['step', id]).returns<AttemptView | null>(),
   /** Ends an attempt in progress, and stops hiding the incident's faults although it is not passed. */
   'labs.reveal': channel(labParameter, ['step', id]).returns<void>(),
+  /** The goals of a step in a run, which may be in progress; with null, in the step's checked run. Records nothing. */
+  'labs.goals': channel(labParameter, ['step', id], ['runId', v.nullable(id)]).returns<StepGoalsView>(),
   /** The figures that a step checks, in that run if one is given, and in the student's run of the step's baseline. */
   'labs.figures': channel(labParameter, ['step', id], ['runId', v.nullable(id)]).returns<StepFigures>(),
   /** Saves the editor's text for a programming step, whether or not it loads. */

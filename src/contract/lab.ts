@@ -3,6 +3,7 @@ import type { RecordedHistory } from '../core/history/recorded-history.ts'
 import type { AttemptState } from '../core/lab/incident/attempt.ts'
 import type { MemoryChange } from '../core/lab/memory-changes.ts'
 import type { StoredPlay } from '../core/lab/puzzle.ts'
+import type { StepGoal } from '../core/lab/step-goals.ts'
 import type { TeacherPoints } from '../core/lab/teacher-points.ts'
 import type { Language } from '../core/text/language.ts'
 import type { CatalogueText } from '../core/text/catalogue-text.ts'
@@ -79,6 +80,14 @@ export interface LabHistory {
   readonly clock: RecordedHistory['clock']
   /** Empty until the step is passed, because the verdicts reveal the answer. */
   readonly verdicts: readonly Verdict[]
+}
+
+/** The goals of an experiment step in a run. */
+export interface StepGoalsView {
+  readonly runId: string | null
+  /** Null until the run has ended. */
+  readonly passed: boolean | null
+  readonly goals: readonly StepGoal[]
 }
 
 /** How far the student has come in a run of a step with `restarted` checks. */

@@ -37,7 +37,7 @@ async function enterStudentName(user: User): Promise<void> {
 
 /** Run is there before the experiment step is, but refuses until the predictions are stored. */
 async function runStep(user: User): Promise<void> {
-  await expect(user.button('labs.handIn')).toBeVisible()
+  await expect(user.app.getByTestId('goals')).toBeVisible()
   await user.run()
 }
 
@@ -64,7 +64,7 @@ async function open(app: App, lab: string, prediction: string, estimate?: string
   }
   // The first experiment of happens-before has the same seed for everyone.
   if (lab !== 'happens-before') await enterStudentName(user)
-  await expect(user.button('labs.handIn')).toBeVisible()
+  await expect(user.app.getByTestId('goals')).toBeVisible()
   return user
 }
 
@@ -124,20 +124,19 @@ async function run(user: User): Promise<void> {
   await expect(user.phase).toHaveAttribute('data-phase', 'running')
 }
 
-/** Runs the step unchanged to its end and submits the result. */
-async function runAndSubmit(user: User, passes: boolean): Promise<void> {
+/** Runs the step unchanged to its end. */
+async function runAndExpect(user: User, passes: boolean): Promise<void> {
   await user.run()
   await user.runToEnd()
-  await submitAndExpect(user, passes)
+  await expectResult(user, passes)
 }
 
-async function finishAndSubmit(user: User, passes: boolean): Promise<void> {
+async function finishAndExpect(user: User, passes: boolean): Promise<void> {
   await user.finish()
-  await submitAndExpect(user, passes)
+  await expectResult(user, passes)
 }
 
-async function submitAndExpect(user: User, passes: boolean): Promise<void> {
-  await user.button('labs.handIn').click()
+async function expectResult(user: User, passes: boolean): Promise<void> {
   await expect(user.app.getByTestId('lab-result')).toHaveAttribute('data-passed', String(passes))
 }
 
@@ -147,7 +146,7 @@ test('A lab on failover fails a run without a crash, passes one with a failover,
   const user = await open(app, (await app.host.request('labs.openFile', failoverLab)).id, 'pause', '0.8')
   await run(user)
   await user.leaderId()
-  await finishAndSubmit(user, false)
+  await finishAndExpect(user, false)
 
   await run(user)
   await user.leaderId()
@@ -155,7 +154,7 @@ test('A lab on failover fails a run without a crash, passes one with a failover,
   const leader = (await user.crashedNodes.getAttribute('data-node'))!
   const next = await user.leaderId(leader)
   await user.runFor(2)
-  await finishAndSubmit(user, true)
+  await finishAndExpect(user, true)
   await user.button('labs.next').click()
   await expect(user.phase).toHaveText(t('bench.recorded'))
   await findFailover(user, next)
@@ -191,14 +190,14 @@ test.runIf(isSoak)(
     const user = await open(app, 'minority-cut-off', 'larger')
     await run(user)
     await user.leaderId()
-    await finishAndSubmit(user, false)
+    await finishAndExpect(user, false)
 
     await run(user)
     const leader = await user.leaderId()
     await user.command('command.isolateLeader')
     await user.leaderId(leader)
     await user.runFor(2)
-    await finishAndSubmit(user, true)
+    await finishAndExpect(user, true)
   },
 )
 
@@ -215,16 +214,14 @@ test.runIf(isSoak)(
     const { experiment } = steps.find((step) => step.kind === 'experiment')!
     await app.host.request('session.start', { ...experiment, durationSeconds: 3 })
     await user.runToEnd()
-    await submitAndExpect(user, false)
+    await expectResult(user, false)
     const result = app.getByTestId('lab-result')
     await expect(result).toContainText('Linearizability held')
 
     await user.run()
     await user.runToEnd()
     await expect(user.verdict).toHaveAttribute('data-answer', 'illegal')
-    await expect(result).toContainText(t('labs.otherRunResult'))
-    await submitAndExpect(user, true)
-    await expect(result).not.toContainText(t('labs.otherRunResult'))
+    await expectResult(user, true)
     await failObservation(user)
     await app.locator('[data-option]:not([data-option=keeps-log-in-memory])').first().click()
     await user.button('labs.checkAnswer').click()
@@ -241,15 +238,15 @@ test.runIf(isSoak)(
   'The two-proposers lab fails unchanged settings, passes randomized backoff, and explains both runs',
   async ({ app }) => {
     const user = await open(app, 'two-proposers', 'soon')
-    await runAndSubmit(user, true)
+    await runAndExpect(user, true)
     await failObservation(user)
-    await runAndSubmit(user, false)
+    await runAndExpect(user, false)
     await expect(app.getByTestId('lab-result')).toContainText(
       'What should a proposer do after it is preempted?',
     )
 
     await app.getByRole('combobox', { name: 'Backoff after preemption' }).selectOption('randomized backoff')
-    await runAndSubmit(user, true)
+    await runAndExpect(user, true)
     await user.button('labs.next').click()
     await expect(app.getByRole('main')).toContainText(/That happened \d+ times in your first run/)
     await expect(app.getByRole('main')).toContainText(/preempted \d+ times and .* it was \d+ times/)
@@ -264,7 +261,7 @@ test('A lab that was begun in release 0.4.0 can be finished, shows its key point
   await user.open('app.labs')
   await app.locator('[data-lab=one-machine-more]').click()
   await enterStudentName(user)
-  await runAndSubmit(user, true)
+  await runAndExpect(user, true)
   await user.button('labs.next').click()
   await expect(user.phase).toHaveText(t('bench.recorded'))
   await findMigration(app)
@@ -273,11 +270,11 @@ test('A lab that was begun in release 0.4.0 can be finished, shows its key point
   await user.button('labs.next').click()
   await app.getByTestId('keep-guess').click()
   await app.getByRole('combobox', { name: 'Placement' }).selectOption('consistent hashing (ring)')
-  await runAndSubmit(user, true)
+  await runAndExpect(user, true)
   await expect(app.getByTestId('step-figures')).toContainText(
     /Keys moved \(%\).*Step \d · Placement: .*[\d.]+This run · Placement: consistent hashing[\d.]+/,
   )
-  for (const row of ['availability', 'replicas'])
+  for (const row of ['availability', 'reads'])
     await expect(app.locator(`[data-row=${row}]`).first()).toBeVisible()
   await user.button('labs.next').click()
   await expect(app.getByText('and consistent hashing about 1/n.')).toBeVisible()
@@ -303,7 +300,7 @@ test.runIf(isSoak)(
   'The happens-before lab keeps vector timestamps visible for its question, and its run does not block the next lab',
   async ({ app }) => {
     const user = await open(app, 'happens-before', 'not-after')
-    await runAndSubmit(user, true)
+    await runAndExpect(user, true)
     await app.getByText('n1 commits T1-1.').click()
     await expect(app.getByRole('button', { name: t('bench.play'), exact: true })).toBeVisible()
     await user.openTab('timeline')
@@ -365,7 +362,6 @@ test('A lab with a free text is taken, submitted, graded from a zip archive and 
   await app.getByTestId('keep-guess').click()
   await runStep(user)
   await user.runToEnd()
-  await user.button('labs.handIn').click()
   await expect(app.getByTestId('lab-points')).toHaveText('4 of 13 points')
   await user.button('labs.next').click()
   for (const option of ['one', 'two']) {
@@ -450,7 +446,6 @@ test('The report of an unfinished lab is exported with its run, and as PDF', asy
   await app.getByTestId('keep-guess').click()
   await runStep(user)
   await user.runToEnd()
-  await app.getByTestId('hand-in').click()
   await expect(app.getByTestId('lab-points')).toHaveText('4 of 13 points')
 
   await app.getByTestId('lab-report').click()

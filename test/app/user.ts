@@ -114,7 +114,7 @@ export class User {
 
   /** Clicks the main button, which outside a lab starts a live run. */
   run(): Promise<void> {
-    return this.#start(() => this.app.getByTestId('main-button').or(this.button('bench.run')).click())
+    return this.#start(() => this.app.getByTestId('main-button').or(this.button('bench.run')).first().click())
   }
 
   simulate(): Promise<void> {

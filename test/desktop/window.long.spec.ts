@@ -46,7 +46,6 @@ test("A lab's run is checked, its report is saved as PDF, and its progress is st
   await bench.button('labs.next').click()
   await bench.runStep()
   await bench.runToEnd()
-  await bench.button('labs.handIn').click()
   await expect(app.getByTestId('lab-result')).toHaveAttribute('data-passed', 'true')
   if (desktopIfAny !== null) {
     await app.getByTestId('lab-report').click()

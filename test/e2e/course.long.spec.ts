@@ -23,7 +23,8 @@ async function expectFullPoints(app: Page, player: LabPlayer): Promise<void> {
   for (const [position, step] of lab.steps.entries()) {
     await test.step(step.id, () => player.answer(step))
     // A note says that the explanation is locked, or lacks its figures.
-    if (step.kind === 'explanation') await expect(app.locator('.now .note')).toHaveCount(0)
+    if (step.kind === 'explanation')
+      await expect(app.getByTestId('lab-panel').locator('p.note')).toHaveCount(0)
     if (pictures !== undefined) {
       await expect(app.locator('section[aria-busy=true]')).toHaveCount(0)
       const name = `${lab.id}-${String(position + 1).padStart(2, '0')}-${step.kind}-${language}.png`

@@ -158,8 +158,8 @@ export class LabPlayer {
   /** The checklist offers one thing at a time. */
   async #crashAndRestart(step: ExperimentStep): Promise<void> {
     const tasks = this.#page.getByTestId('restart-tasks')
-    await tasks.getByRole('button').click()
-    for (let task = 1; task <= 2 * restartChecksOf(step).length + 1; task++)
+    await this.#page.getByTestId('run-step').click()
+    for (let task = 0; task <= 2 * restartChecksOf(step).length; task++)
       await tasks.getByRole('listitem').nth(task).getByRole('button').first().click()
     await expect(this.#page.getByTestId('lab-result')).toContainText(this.#t('labs.stepPassed'))
     this.#runs.set(step.id, (await request(this.#page, 'session.get'))!.state.runId)
@@ -188,8 +188,8 @@ export class LabPlayer {
     this.#runs.set(step.id, runId)
     await expect(page.getByTestId('phase')).toHaveAttribute('data-bench-run', runId)
     await expect(page.getByTestId('phase')).toHaveText(this.#t('bench.recorded'))
-    await page.getByTestId('hand-in').click()
     await expect(page.getByTestId('lab-result')).toContainText(this.#t('labs.stepPassed'))
+    await expect(page.getByTestId('lab-result')).toBeInViewport({ ratio: 1 })
   }
 
   async #solvedExperiment(step: ExperimentStep): Promise<Attempt['experiment']> {

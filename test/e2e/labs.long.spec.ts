@@ -62,10 +62,7 @@ test(
     await bench.runFor(2)
     await keyboard.press('f')
     await bench.untilSaved()
-    await goTo(bench.button('labs.handIn'))
-    await keyboard.press('Enter')
     await expect(app.getByTestId('lab-result')).toHaveAttribute('data-passed', 'true')
-    await expect(bench.button('labs.handIn')).toBeFocused()
 
     await next('observation')
     await expect(bench.phase).toHaveText(t('bench.recorded'))

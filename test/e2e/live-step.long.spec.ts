@@ -14,20 +14,20 @@ test(
     const isWeb = shell === 'page'
     await expect(app.getByTestId('live-note')).toContainText(isWeb ? 'simulates this step' : 'is live')
 
-    await tasks.getByRole('button', { name: 'Run' }).click()
+    await app.getByTestId('run-step').click()
     await tasks.getByRole('button', { name: 'Crash n2' }).click()
     await expect(crashes).toContainText(isWeb ? 'The simulated disk of n2' : 'its SQLite file, n2.db')
     await expect(crashes).toContainText('a1 100 → 70')
     await tasks.getByRole('button', { name: 'Restart n2' }).click()
     await expect(crashes.getByRole('row', { name: /^Locks held/ })).toContainText('kept')
 
-    await expect(tasks.getByRole('button', { name: 'Finish and check' })).toBeVisible()
+    await expect(tasks.getByRole('button', { name: 'Finish the run' })).toBeVisible()
     await app.getByRole('main').getByRole('button', { name: 'Next', exact: true }).click()
     await expect(app.getByTestId('lab-points')).toHaveText('3 of 3 points')
 
     await app.getByRole('button', { name: 'Start over', exact: true }).click()
     await app.getByRole('button', { name: 'Clear progress', exact: true }).click()
-    await expect(tasks.getByRole('button', { name: 'Run', exact: true })).toBeVisible()
+    await expect(tasks.locator('[data-state=open]')).toHaveCount(3)
     await expect(app.getByText('a1 100 → 70')).toHaveCount(0)
   },
 )

@@ -47,7 +47,7 @@ export class Workbench {
 
   /** Clicks Run in a lab. The button is there before the experiment step is, but refuses until the predictions are stored. */
   async runStep(): Promise<void> {
-    await expect(this.button('labs.handIn')).toBeVisible()
+    await expect(this.page.getByTestId('run-step')).toBeVisible()
     await this.runLive()
   }
 
@@ -64,7 +64,9 @@ export class Workbench {
 
   /** Clicks the main button, and waits until the new run has replaced the one before it. */
   async runLive(): Promise<void> {
-    await this.#untilOtherRun(() => this.page.getByTestId('main-button').or(this.button('bench.run')).click())
+    await this.#untilOtherRun(() =>
+      this.page.getByTestId('main-button').or(this.button('bench.run')).first().click(),
+    )
   }
 
   async #untilOtherRun(start: () => Promise<void>): Promise<void> {

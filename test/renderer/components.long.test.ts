@@ -7,7 +7,6 @@ import TransportRow from '../../src/renderer/panels/stage/TransportRow.vue'
 import SettingsColumn from '../../src/renderer/panels/set-up/SettingsColumn.vue'
 import AddFaultButton from '../../src/renderer/panels/faults/AddFaultButton.vue'
 import ActiveFaults from '../../src/renderer/panels/faults/ActiveFaults.vue'
-import LabSubmission from '../../src/renderer/screens/labs/LabExperiment.vue'
 import LabQuestion from '../../src/renderer/screens/labs/LabQuestion.vue'
 import NoticeList from '../../src/renderer/app/NoticeList.vue'
 import Prose from '../../src/renderer/kit/Prose.vue'
@@ -279,69 +278,6 @@ describe('The counterexample panel', () => {
 })
 
 describe('A lab', () => {
-  test('accepts a submission only when the run is finished, and shows the result', async () => {
-    const passed = {
-      passed: true,
-      items: [{ passed: true, sentence: { key: 'trace.started', values: { node: 'n3' } } }],
-    }
-    installApp(
-      fakeApp({
-        'labs.open': () => Promise.resolve(oneLab),
-        'labs.list': () => Promise.resolve([{ ...labListing, progress: noProgress }]),
-        'labs.check': () => Promise.resolve(passed),
-      }),
-    )
-    useNavigation().go({ view: 'lab', id: 'lab' })
-    await useLabs().reopen()
-    const session = useSession()
-    session.handleFrames(frame({ state: state({ experiment: experimentStep.experiment }) }))
-    const page = mounted(LabSubmission, { lab: 'lab', step: experimentStep })
-    const button = page.find('[data-testid=hand-in]')
-    expect(button.attributes('disabled')).toBeDefined()
-    session.handleFrames(frame({ state: state({ experiment: experimentStep.experiment, phase: 'done' }) }))
-    await flushPromises()
-    await button.trigger('click')
-    await flushPromises()
-    expect(page.find('[data-testid=lab-result]').attributes('data-passed')).toBe('true')
-    expect(page.find('[data-testid=lab-result]').text()).toContain('n3 starts')
-  })
-
-  test('marks the result of a check once another run is shown', async () => {
-    installApp(
-      fakeApp({
-        'labs.open': () => Promise.resolve(oneLab),
-        'labs.list': () => Promise.resolve([{ ...labListing, progress: noProgress }]),
-        'labs.check': () => Promise.resolve({ passed: false, items: [] }),
-      }),
-    )
-    const page = mounted(LabSubmission, { lab: 'lab', step: experimentStep })
-    const show = (runId: string, phase: 'running' | 'done') => {
-      useSession().handleFrames(
-        frame({ state: state({ experiment: experimentStep.experiment, runId, phase }) }),
-      )
-      return flushPromises()
-    }
-    const check = () => page.find('[data-testid=hand-in]').trigger('click').then(flushPromises)
-    const isMarked = () => page.find('[data-testid=lab-result]').text().includes('another run')
-
-    await show('first', 'done')
-    await check()
-    expect(isMarked()).toBe(false)
-    await show('second', 'running')
-    expect(isMarked()).toBe(true)
-    await show('second', 'done')
-    expect(isMarked()).toBe(true)
-    await check()
-    expect(isMarked()).toBe(false)
-  })
-
-  test('does not accept a run of another experiment', async () => {
-    installApp()
-    useSession().handleFrames(frame({ state: state({ phase: 'done' }) }))
-    const page = mounted(LabSubmission, { lab: 'lab', step: experimentStep })
-    expect(page.find('[data-testid=hand-in]').attributes('disabled')).toBeDefined()
-  })
-
   test('shows the explanation of a wrong option', async () => {
     const progress = { passed: [], answers: { why: { first: 'a', last: 'a' } }, runs: {} }
     installApp(

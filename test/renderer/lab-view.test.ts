@@ -78,6 +78,7 @@ async function openLab(step: LabStep): Promise<{ page: VueWrapper; host: FakeApp
         answers: { [id]: { first: last, last } },
         runs: {},
       }),
+      'labs.goals': async () => ({ runId: null, passed: null, goals: [] }),
       'labs.openStep': async () => undefined,
       'settings.set': async () => useSettings().settings,
       'session.start': async () => state(),
@@ -119,6 +120,7 @@ test.each([crash, programming])(
     await click(page, '[data-testid=go-to-prediction]')
     await click(page, '[data-option=no]')
     await click(page, `[data-step=${step.kind}]`)
+    expect(page.find('[data-step=prediction]').text(), 'its number, and no tick').toBe('1')
     expect(page.text()).toContain('it fail over.')
     expect(page.text().includes('The skeleton.')).toBe(step === programming)
     expect(requests(host, 'labs.openStep')).toMatchObject([[{ id: 'lab' }, step.id]])

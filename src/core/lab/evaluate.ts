@@ -1,4 +1,5 @@
 /** Evaluates the checks of a lab's experiment steps against recorded runs. */
+import type { Experiment } from '../experiment/experiment.ts'
 import { propertyKeys } from '../model/results/property-keys.ts'
 import { literal, textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { unreachable } from '../base/unreachable.ts'
@@ -95,6 +96,7 @@ function checkFaultInjected(kind: string, target: 'leader' | 'any', runData: Lab
   const hit = target === 'leader' ? ofKind.find(hitLeader) : ofKind[0]
   const reported = hit ?? ofKind[0]
   const values = {
+    kind,
     fault: `fault.kind.${kind}`,
     // A partition has no targets, so the nodes on its smaller side are reported.
     node: reported?.targets.join(' ') || reported?.sides[0]?.join(' ') || 'lab.somebody',
@@ -175,8 +177,17 @@ function checkVerdict(name: string, answer: 'ok' | 'illegal', { run }: LabRunDat
   const isViolated = chosen.some((candidate) => candidate.answer === 'illegal')
   const hasHeld = chosen.length > 0 && chosen.every((candidate) => candidate.answer === 'ok')
   const passed = answer === 'illegal' ? isViolated : hasHeld
-  if (name === 'any') return createItem(passed, `all-${answer}`)
-  const info = protocolInfoOf(run.experiment)
+  const outcome = isViolated || hasHeld ? `verdict-${answer}` : 'verdict-open'
+  if (name !== 'any') return createItem(passed, outcome, guaranteeOf(name, run.experiment))
+  const deciding = chosen.find((candidate) => candidate.answer === (isViolated ? 'illegal' : 'unknown'))
+  return deciding === undefined
+    ? createItem(passed, `all-${answer}`)
+    : createItem(passed, outcome, guaranteeOf(deciding.check, run.experiment))
+}
+
+/** The name and the definition of a check or an invariant, as the values of a sentence. */
+export function guaranteeOf(name: string, experiment: Experiment): CatalogueText['values'] {
+  const info = protocolInfoOf(experiment)
   const keys = propertyKeys(
     info.code === undefined && info.names.invariant.includes(name) ? info.id : null,
     name,
@@ -185,8 +196,7 @@ function checkVerdict(name: string, answer: 'ok' | 'illegal', { run }: LabRunDat
   const [check, guarantee] = info.code?.manifest.invariants.includes(name)
     ? [literal(name), literal(name)]
     : keys
-  const values = { check, promise: guarantee }
-  return createItem(passed, isViolated || hasHeld ? `verdict-${answer}` : 'verdict-open', values)
+  return { check, promise: guarantee }
 }
 
 function seconds(timeUs: number): string {

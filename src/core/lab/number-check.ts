@@ -5,6 +5,9 @@ import type { LabRunData } from './run-data.ts'
 import type { Bounds, LabCheckItem } from './lab.ts'
 import { quantityOf, formatQuantity, measureTitle, type NoteQuantity, type Quantity } from './quantity.ts'
 
+/** Stands for the value in a sentence about a run that has none. */
+export const unmeasured = '–'
+
 /** Checks that a quantity of the run lies within bounds. */
 export function numberCheck(check: Quantity & Bounds, runData: LabRunData): LabCheckItem {
   const value = numberOf(check, runData)
@@ -47,7 +50,7 @@ function withinBounds(
 }
 
 function formatValue(value: number | null): string {
-  return value === null ? '–' : formatQuantity(value)
+  return value === null ? unmeasured : formatQuantity(value)
 }
 
 /** A quantity's name, node and period, as the values of a sentence. */

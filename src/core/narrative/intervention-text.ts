@@ -4,8 +4,8 @@ import type { InterventionReport } from '../measure/intervention-log.ts'
 import type { InterventionAction, MessagePattern } from '../model/intervention.ts'
 import { operationText } from '../model/display/operation-text.ts'
 import { hasMessage } from '../text/catalogue.ts'
-import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { operatorActionText } from './operator-action-text.ts'
+import { literal, textFor, type CatalogueText } from '../text/catalogue-text.ts'
 
 /** Describes an intervention, and says so if it had no effect. Without `protocol`, bugs and settings keep their ids. */
 export function interventionTexts(
@@ -43,6 +43,13 @@ function actionText(intervention: InterventionAction, protocol: string | undefin
       if (intervention.byUser === true && intervention.node !== undefined) {
         const { client, operation, node } = intervention
         return textFor('deed.ownRequest.to', { client, operation: operationText(operation), node })
+      }
+      if (intervention.byUser !== true && intervention.operation.f === 'write') {
+        const { key, value } = intervention.operation
+        return textFor('deed.write', {
+          client: intervention.client,
+          assignment: literal(`${key} = ${JSON.stringify(value)}`),
+        })
       }
       return textFor(intervention.byUser === true ? 'deed.ownRequest' : 'deed.ask', {
         client: intervention.client,

@@ -4,6 +4,9 @@ import type { MessageSample } from '../../contract/session.ts'
 import type { ManualMove } from '../../core/debug/branch/moves.ts'
 import type { RunMoment } from '../../core/debug/replay/segment.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
+import { ChecksSoFar } from '../../core/lab/checks-so-far.ts'
+import type { LabCheck, LabCheckItem } from '../../core/lab/lab.ts'
+import type { LabRun } from '../../core/lab/run-data.ts'
 import type { DiskQuery, DiskTable } from '../../core/model/display/disk-table.ts'
 import type { ChosenMoment } from '../../core/report/run-about.ts'
 import type { CatalogueText } from '../../core/text/catalogue-text.ts'
@@ -25,6 +28,10 @@ export type InProgressQueries = {
   readonly setChosenMoments: (moments: readonly ChosenMoment[], isPaused: boolean) => true | null
   readonly causes: (seq: number) => Promise<RunCauses | null>
   readonly crashes: (experiment: Experiment) => Promise<RunCrashes | null>
+  readonly checks: (
+    checks: readonly LabCheck[],
+    run: Omit<LabRun, 'events'>,
+  ) => Promise<readonly (LabCheckItem | null)[] | null>
   readonly messages: (request: MessageQuery) => Promise<MessageSample | null>
   readonly window: (request: WindowQuery) => Promise<EventWindow | null>
 }
@@ -40,6 +47,7 @@ interface Writer {
 /** Runs on the writer's thread, because a reader on another thread would lock the writer out. */
 export function createInProgressQueries(writer: Writer): InProgressQueries {
   const service = new DebugService(() => ({ written: () => writer.written(), states: new RecentStates() }))
+  const followed = new Map<string, ChecksSoFar>()
   async function unlessSaved<T>(query: () => T | Promise<T>): Promise<T | null> {
     try {
       return await query()
@@ -67,6 +75,12 @@ export function createInProgressQueries(writer: Writer): InProgressQueries {
     },
     causes: (seq) => unlessSaved(() => service.causes(writer.path, seq)),
     crashes: (experiment) => unlessSaved(() => runCrashes(writer.written(), experiment)),
+    checks: (checks, run) =>
+      unlessSaved(() => {
+        const key = JSON.stringify(checks)
+        if (!followed.has(key)) followed.set(key, new ChecksSoFar(checks))
+        return followed.get(key)!.items(run, (seq) => writer.written().after(seq))
+      }),
     messages: (request) => unlessSaved(() => messageMarks(writer.written(), request)),
     window: (request) => unlessSaved(() => writer.written().window(request)),
   }

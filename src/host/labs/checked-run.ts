@@ -23,18 +23,22 @@ export async function recordCheckedRun(
   store: LabProgressStore,
   library: LibraryThread,
 ): Promise<LabProgress> {
-  const keepsRun =
-    passed && (await wouldLosePoints(step, runId, { lab, progress: store.of(lab.id), library }))
+  const keepsRun = await wouldLosePoints(step, runId, passed, { lab, progress: store.of(lab.id), library })
   store.onChecked(lab, step.id, runId, passed, { keepsRun })
   await recheckObservations(lab, step.id, store, library)
   return store.of(lab.id)
 }
 
-async function wouldLosePoints(step: ExperimentStep, runId: string, work: Work): Promise<boolean> {
+async function wouldLosePoints(
+  step: ExperimentStep,
+  runId: string,
+  passed: boolean,
+  work: Work,
+): Promise<boolean> {
   const earlierId = work.progress.runs[step.id]
   if (earlierId === undefined || earlierId === runId) return false
-  // A run that has been deleted, or was made under another name, cannot be submitted.
-  if (!(await passes(step, work.progress.runs, work))) return false
+  // A run that has been deleted, or was made under another name, cannot be submitted. A pass replaces any failure.
+  if ((await passes(step, work.progress.runs, work)) !== passed) return false
   for (const dependent of work.lab.steps) {
     const before = await marksUnder(dependent, step, earlierId, work)
     if (!before.includes(true)) continue
@@ -53,7 +57,7 @@ async function marksUnder(
 ): Promise<boolean[]> {
   const { progress, library } = work
   if (step.kind === 'experiment' && step.against === experiment.id && step.id in progress.runs)
-    return [await passes(step, { ...progress.runs, [experiment.id]: runId }, work)]
+    return [(await passes(step, { ...progress.runs, [experiment.id]: runId }, work)) === true]
   const answer = progress.answers[step.id]
   if (answer === undefined) return []
   if (step.kind === 'observation' && step.about === experiment.id)
@@ -65,12 +69,17 @@ async function marksUnder(
   return [typeof measured === 'number' && isClose(step, answer.first, measured)]
 }
 
-async function passes(step: ExperimentStep, runs: LabProgress['runs'], { library }: Work): Promise<boolean> {
+/** Null if a run has been deleted. */
+async function passes(
+  step: ExperimentStep,
+  runs: LabProgress['runs'],
+  { library }: Work,
+): Promise<boolean | null> {
   const baselineId = step.against === null ? null : (runs[step.against] ?? null)
   try {
     return (await library.call('evaluate', runs[step.id]!, step, baselineId)).passed
   } catch (error) {
-    if (error instanceof UserError) return false
+    if (error instanceof UserError) return null
     throw error
   }
 }

@@ -184,7 +184,7 @@ export class LabProgressStore {
     const after = runId === before.runs[stepId] ? before : withAttemptCounted(before, stepId, passed)
     // The latest one is not in the list yet if an earlier release has checked it.
     const checked = [...this.runsOf(lab.id, stepId).slice(-1), { runId, passed }]
-    const isCounted = (passed && !keepsRun) || !before.passed.includes(stepId)
+    const isCounted = before.passed.includes(stepId) ? passed && !keepsRun : passed || !keepsRun
     const updated = this.#set(lab, {
       ...after,
       runs: isCounted ? { ...before.runs, [stepId]: runId } : before.runs,

@@ -21,6 +21,7 @@ import type { LibraryThread } from '../run-store/library-thread.ts'
 import type { Uploads } from '../run-store/uploads.ts'
 import { withFactsFilledIn, withoutSecrets } from './lab-explanation.ts'
 import { stepFiguresOf } from './lab-figures.ts'
+import { goalsOfStep } from './lab-goals.ts'
 import { isCorrectAnswer, isDecided, checkedHistory } from './lab-history.ts'
 import { submissionFile } from './submission.ts'
 import { recordCheckedRun } from './checked-run.ts'
@@ -61,6 +62,10 @@ export function labsApi(
   return {
     ...studentApi(registry, progress, library, liveSteps),
     ...attemptsApi(registry, progress, runs.attempts),
+    'labs.goals': async (id, stepId, runId) => {
+      const { lab, step } = registry.step(id, stepId, ['experiment'])
+      return goalsOfStep(step, runId, progress.of(lab.id), runs.workbench, library)
+    },
     ...programsApi(registry, progress, code),
     ...puzzlesApi(registry, progress),
     ...labReportApi(registry, progress, library, liveSteps, pdf),
@@ -82,6 +87,7 @@ function studentApi(
   LabsApi,
   | TeacherChannel
   | keyof AttemptsApi
+  | 'labs.goals'
   | keyof ProgramsApi
   | keyof PuzzlesApi
   | keyof LabPlaysApi

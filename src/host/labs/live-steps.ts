@@ -99,7 +99,7 @@ export class LiveSteps {
     await this.settled(lab)
   }
 
-  /** A run that fails is not recorded: the student has not asked for a check, so it is no attempt. */
+  /** A run that fails is not recorded: it may have ended without the student, so it is no attempt. */
   async #recordIfPassed(lab: Lab, step: ExperimentStep, runId: string): Promise<void> {
     if (await this.#isFirstPass(lab, step, runId)) this.#progress.onChecked(lab, step.id, runId, true)
   }

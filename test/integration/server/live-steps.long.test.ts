@@ -95,3 +95,17 @@ test.runIf(isSoak)('a run that the app’s exit interrupts before the crash is n
   await once(first.server.child, 'exit')
   expect(await (await openStep(folder)).progress()).toEqual({ passed: [], answers: {}, runs: {} })
 })
+
+test('a live step keeps its points, in the grader too, if the student sends a request', async () => {
+  const player = await openStep(scratchFolder())
+  await player.run()
+  await player.crashAndRestart()
+  await player.server.ask('session.act', {
+    kind: 'ask',
+    client: 'c1',
+    operation: { f: 'read-balances' },
+    byUser: true,
+  })
+  expect((await player.finishAndCheck()).passed).toBe(true)
+  expect((await gradeOf(player)).points).toBe(3)
+})

@@ -48,3 +48,17 @@ test.each([
     expect((await check(slow, work['second'])).runs['slow']).toBe(kept)
   },
 )
+
+test('a failed run that has earned an estimate its point stays until a run passes', async () => {
+  const store = new LabProgressStore(join(scratchFolder(), 'labs.json'))
+  const guess = { ...estimate, fact: 'fast.outageMs' }
+  const own = { ...lab, steps: [slow, guess, fast] }
+  const kept = async (step: ExperimentStep, runId: string, passed: boolean) =>
+    (await recordCheckedRun(own, step, { runId, passed }, store, library)).runs[step.id]
+  await kept(slow, '1000', true)
+  store.answer(own, guess, 900, true)
+  expect(await kept(fast, '9000', false)).toBe('9000')
+  expect(await kept(fast, '800', false)).toBe('800')
+  expect(await kept(fast, '7000', false)).toBe('800')
+  expect(await kept(fast, '100', true)).toBe('100')
+})

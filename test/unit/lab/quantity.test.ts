@@ -75,7 +75,7 @@ describe('a numeric lab check', () => {
     )
     expect(checkResult({ ...ratio, max: 0.5 }, baselineRun)).toMatch(/^\+/)
     const withoutBaseline = evaluateChecks([ratio], failoverRun().run())
-    expect(formatText(withoutBaseline.items[0]!.sentence, 'en')).toContain('Check the baseline run first.')
+    expect(formatText(withoutBaseline.items[0]!.sentence, 'en')).toContain('Do the baseline run first.')
   })
 
   test("includes the lab's help text only for failed checks", () => {

@@ -5,6 +5,7 @@ import type { ExperimentStep } from '../../lab/lab.ts'
 import { restartChecksOf } from '../../lab/restart-check.ts'
 import { defaultFreeFields } from '../../lab/run-match.ts'
 import { stepFocus } from '../../lab/step-focus.ts'
+import { ensuresWholeRun } from '../../lab/step-goals.ts'
 import type { ReportDocument } from '../document.ts'
 import { reportOverviewOf } from '../report-overview.ts'
 import { element, markupText } from '../result/markup.ts'
@@ -27,7 +28,9 @@ export function runBlocks(
   const { language } = parts
   const task = parts.labText(step.text, 'task')
   const checks = parts.entries(
-    graded.items.map(({ passed, sentence }) => ({ text: parts.sentence(sentence), isRight: passed })),
+    graded.items
+      .filter(({ passed }, index) => !(passed && ensuresWholeRun(step.checks[index])))
+      .map(({ passed, sentence }) => ({ text: parts.sentence(sentence), isRight: passed })),
   )
   const run = parts.work.runs[step.id]
   if (run === undefined) return [task, ...checks]

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import ChoiceField from '../../kit/ChoiceField.vue'
 import { useFieldState } from './use-field-state.ts'
+import { useIsFree } from './free-fields.ts'
 
 /** A select field of the draft, which shows the validation problem at its `path` in the experiment. */
 const { path } = defineProps<{
@@ -12,10 +13,12 @@ const { path } = defineProps<{
 }>()
 const emit = defineEmits<{ change: [value: string] }>()
 const { error, lockReason } = useFieldState(() => path)
+const isFree = useIsFree()
 </script>
 
 <template>
   <ChoiceField
+    v-if="isFree(path)"
     :label="label"
     :value="value"
     :choices="choices"

@@ -5,6 +5,7 @@ import { parseNumberField, type NumberBounds } from '../../kit/number-text.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
 import { useEditor } from '../../stores/run/editor.ts'
 import { useFieldState } from './use-field-state.ts'
+import { useIsFree } from './free-fields.ts'
 
 interface Props extends NumberBounds {
   /** The value's path in the experiment. */
@@ -38,10 +39,12 @@ watchEffect(
   },
   { flush: 'post' },
 )
+const isFree = useIsFree()
 </script>
 
 <template>
   <NumberField
+    v-if="isFree(path)"
     :data-field="path"
     :label="label"
     :value="value"

@@ -40,6 +40,7 @@ export function useNodeActions(nodeOf: () => NodeId): ComputedRef<NodeActions> {
   const notices = useNotices()
   const faults = useFaults()
   const moves = useMoves()
+  const interventionReason = useInjectionDisabledReason('interventions')
   const { allows } = useFaultLimit()
 
   const state = useNodeState(nodeOf)
@@ -102,7 +103,7 @@ export function useNodeActions(nodeOf: () => NodeId): ComputedRef<NodeActions> {
     const all: readonly [AdminCommand['kind'], NodeAction][] = [
       ['promote', injectAction(t('faults.promote'), { kind: 'promote', target }, reasonIfDown())],
       ['transferLeadership', injectAction(t('faults.handOver'), { kind: 'transfer-leadership', target })],
-      ['snapshot', createAction(t('faults.snapshot'), snapshot, reasonIfDown())],
+      ['snapshot', createAction(t('faults.snapshot'), snapshot, interventionReason.value ?? reasonIfDown())],
     ]
     const ofAdapter = (workbench.experiment.system?.actions ?? []).map((name) =>
       injectAction(name, { kind: 'action', target, name }, reasonIfDown()),

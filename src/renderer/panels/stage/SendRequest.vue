@@ -27,7 +27,7 @@ const workbench = useWorkbench()
 const selection = useSelection()
 const own = useOwnRequest()
 const { sendOperation } = useFaults()
-const disabledReason = useInjectionDisabledReason()
+const disabledReason = useInjectionDisabledReason('requests')
 const sides = useClientSides()
 
 const purpose = computed(() =>

@@ -25,6 +25,7 @@ import { useEventNavigation } from '../../stores/actions/use-event-navigation.ts
 import { useRunControl } from '../../stores/actions/use-run-control.ts'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
+import { useLabs } from '../../stores/library/labs.ts'
 import { useUndo } from '../../stores/run/undo.ts'
 
 /** The playback bar. A lab has no main button, so its run is also started and finished here. */
@@ -40,6 +41,7 @@ const eventNavigation = useEventNavigation()
 const control = useRunControl()
 const navigation = useNavigation()
 const moves = useUndo()
+const labs = useLabs()
 
 const isLab = computed(() => navigation.runAccess === 'guided')
 const isOnWorkbench = computed(() => navigation.runAccess === 'full')
@@ -52,12 +54,14 @@ const isMainRow = computed(() => isSteering && isOnWorkbench.value)
 const canSteer = computed(() => isMainRow.value && hasPace.value && isOwnSystem.value)
 /** A simulation finds key moments in its trace. */
 const hasMoments = computed(() => !hasVirtualTime.value || !workbench.isLightRecording)
-/** In a lab, the field appears when a client is selected. */
+/** A lab has the field if its step accepts requests. Elsewhere it also appears when a client is selected. */
 const canSend = computed(
   () =>
     canSteer.value ||
     (isMainRow.value && workbench.isAtNow) ||
-    (selection.client !== null && workbench.hasRun),
+    (labs.offered === null
+      ? selection.client !== null && workbench.hasRun
+      : labs.offered.requests && workbench.isInProgress),
 )
 const canGrow = computed(
   () => workbench.protocol !== null && growthProblem(workbench.experiment, workbench.protocol) === null,

@@ -35,7 +35,9 @@ const verb = computed(() =>
   t(isDown.value ? 'faults.restart' : isPaused.value ? 'bench.resume' : 'faults.crash'),
 )
 /** It names its node, because it may stand as near to another. */
-const action = computed(() => `${verb.value} ${look.id}`)
+const action = computed(() =>
+  isDown.value || isPaused.value ? `${verb.value} ${look.id}` : t('faults.crashNode', { node: look.id }),
+)
 const root = useTemplateRef<HTMLElement>('root')
 const circle = (): HTMLElement => root.value!.querySelector('.node')!
 

@@ -5,15 +5,15 @@ import type { ExperimentStep } from '../../../core/lab/lab.ts'
 import { restartChecksOf, restartTargetText } from '../../../core/lab/restart-check.ts'
 import { commaList } from '../../../core/narrative/name-list.ts'
 import { textFor } from '../../../core/text/catalogue-text.ts'
-import Icon from '../../kit/Icon.vue'
 import { localize, t } from '../../kit/text.ts'
 import { useFaults } from '../../stores/actions/use-faults.ts'
 import { useRunControl } from '../../stores/actions/use-run-control.ts'
-import { useLabs } from '../../stores/library/labs.ts'
 import { usePendingFaults } from '../../stores/run/pending-faults.ts'
 import { useReplay } from '../../stores/run/replay.ts'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useSession } from '../../stores/run/session.ts'
+import type { Goal } from './goal.ts'
+import LabGoals from './LabGoals.vue'
 import { liveStepKey } from './use-live-step.ts'
 
 interface Action {
@@ -31,7 +31,6 @@ interface Task {
 
 const { step } = defineProps<{ step: ExperimentStep }>()
 const { view } = inject(liveStepKey)!
-const labs = useLabs()
 const session = useSession()
 const selection = useSelection()
 const replay = useReplay()
@@ -57,17 +56,13 @@ function inPresent(act: () => unknown): () => unknown {
 }
 
 const crashAction = (node: string): Action => ({
-  label: t('restart.crashNode', { node }),
+  label: t('faults.crashNode', { node }),
   run: inPresent(() => faults.inject({ kind: 'crash', target: node })),
 })
 const restartAction = (node: string): Action => ({
   label: t('restart.restartNode', { node }),
   run: inPresent(() => faults.healNode(node, ['crash'])),
 })
-const runAction = computed<Action>(() => ({
-  label: t(view.value === null ? 'bench.run' : 'restart.runAgain'),
-  run: () => control.run(),
-}))
 
 /** Crashed nodes that no task is waiting for. */
 const strays = computed(() =>
@@ -102,7 +97,6 @@ const restartTasks = computed(() =>
   }),
 )
 const tasks = computed((): Task[] => [
-  { text: t('restart.task.start'), isDone: acceptsFaults.value || view.value !== null, actions: [] },
   ...restartTasks.value,
   {
     text: t('restart.task.finish'),
@@ -111,6 +105,9 @@ const tasks = computed((): Task[] => [
   },
 ])
 const current = computed(() => (acceptsFaults.value ? tasks.value.find(({ isDone }) => !isDone) : undefined))
+const goals = computed(() =>
+  tasks.value.map(({ text, isDone }): Goal => ({ title: text, state: isDone ? 'met' : 'open' })),
+)
 
 // A button disappears when it is used, and the keyboard continues with the next one.
 const root = useTemplateRef<HTMLElement>('root')
@@ -124,88 +121,31 @@ watch(
 </script>
 
 <template>
-  <div ref="root" class="restart-tasks" data-testid="restart-tasks">
-    <ol>
-      <li
-        v-for="(task, i) in tasks"
-        :key="i"
-        class="task"
-        :class="{ done: task.isDone, current: task === current }"
-      >
-        <Icon
-          v-if="task.isDone"
-          name="check"
-          role="img"
-          aria-hidden="false"
-          :aria-label="t('restart.done')"
-        />
-        <span v-else class="number">{{ i + 1 }}</span>
-        <div>
-          {{ task.text }}
-          <p v-if="task === current" class="actions" role="status">
-            <button
-              v-for="{ label, run } in task.actions"
-              :key="label"
-              class="button primary"
-              type="button"
-              @click="run()"
-            >
-              {{ label }}
-            </button>
-            <span v-if="task.actions.length === 0" class="small soft">{{ task.waitsFor }}</span>
-          </p>
-        </div>
-      </li>
-    </ol>
+  <div ref="root" data-testid="restart-tasks">
+    <LabGoals v-slot="{ index }" :goals="goals">
+      <p v-if="current && tasks[index] === current" class="actions" role="status">
+        <button
+          v-for="{ label, run } in current.actions"
+          :key="label"
+          class="button primary"
+          type="button"
+          @click="run()"
+        >
+          {{ label }}
+        </button>
+        <span v-if="current.actions.length === 0" class="small soft">{{ current.waitsFor }}</span>
+      </p>
+    </LabGoals>
     <p v-for="{ node, isEarly } in strays" :key="node" class="actions">
       <span class="small soft">{{ t(isEarly ? 'restart.early' : 'restart.stray', { node }) }}</span>
       <button class="button" type="button" @click="restartAction(node).run()">
         {{ restartAction(node).label }}
       </button>
     </p>
-    <p v-if="!acceptsFaults" class="actions">
-      <span v-if="isRunning" class="small soft" role="status">{{
-        t(session.state!.phase === 'starting' ? 'bench.whyStarting' : 'bench.whyStopping')
-      }}</span>
-      <button
-        v-else
-        class="button"
-        :class="{ primary: !labs.progress.passed.includes(step.id) }"
-        type="button"
-        @click="runAction.run()"
-      >
-        <Icon name="run" />{{ runAction.label }}
-      </button>
-    </p>
   </div>
 </template>
 
 <style scoped>
-.restart-tasks {
-  margin: 8px 0 12px;
-}
-
-.task {
-  display: grid;
-  grid-template-columns: 24px minmax(0, 1fr);
-  padding: 2px 0;
-  color: var(--text-soft);
-}
-
-.task .icon {
-  margin-top: 3px;
-  color: var(--ok);
-}
-
-.current {
-  color: var(--text);
-  font-weight: 600;
-}
-
-.number {
-  padding-left: 4px;
-}
-
 .actions {
   display: flex;
   flex-wrap: wrap;
@@ -213,6 +153,5 @@ watch(
   gap: 8px;
   min-height: 32px;
   margin: 4px 0;
-  font-weight: 400;
 }
 </style>

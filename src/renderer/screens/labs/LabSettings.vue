@@ -1,9 +1,10 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, provide } from 'vue'
 import ClientPolicyFields from '../../panels/experiment/ClientPolicyFields.vue'
 import ConfigFields from '../../panels/experiment/ConfigFields.vue'
 import DiskFields from '../../panels/experiment/DiskFields.vue'
 import DraftChoiceField from '../../panels/experiment/DraftChoiceField.vue'
+import { freeFieldsKey } from '../../panels/experiment/free-fields.ts'
 import NodeCountField from '../../panels/experiment/NodeCountField.vue'
 import SupervisorFields from '../../panels/experiment/SupervisorFields.vue'
 import { useDraft } from '../../stores/experiment/draft.ts'
@@ -15,6 +16,7 @@ import { t } from '../../kit/text.ts'
  * them does not count.
  */
 const { free } = defineProps<{ free: readonly string[] }>()
+provide(freeFieldsKey, () => free)
 const draft = useDraft()
 const config = computed(() =>
   free.flatMap((path) => (path.startsWith('config.') ? [path.slice('config.'.length)] : [])),
@@ -69,14 +71,14 @@ function setProtocol(id: string): void {
 .settings {
   max-width: 420px;
   margin: 4px 0 12px;
-  padding: 10px 12px;
+  padding: 4px 10px;
   border: 1px solid var(--line);
   border-radius: 6px;
   background: var(--ground);
 }
 
 /* The choices are full sentences that the student must be able to read. */
-.config :deep(.field) {
+.settings :deep(.field) {
   grid-template-columns: 1fr;
   padding: 4px 0;
 }

@@ -14,14 +14,20 @@ import LabNumber from './LabNumber.vue'
 import LabObservation from './LabObservation.vue'
 import LabProgramming from './LabProgramming.vue'
 import LabQuestion from './LabQuestion.vue'
+import LabRunFooter from './LabRunFooter.vue'
 import LabSubmitForm from './LabSubmitForm.vue'
 import Prose from '../../kit/Prose.vue'
 import { stepPointsText } from './step-state.ts'
+import { useStepGoals } from './use-step-goals.ts'
 
 /** The panel of a step. The slots add sections and buttons. */
 const { lab, step } = defineProps<{ lab: Lab; step: LabStep }>()
 const index = defineModel<number>({ required: true })
 const labs = useLabs()
+const { goals, result, error } = useStepGoals(
+  () => lab.id,
+  () => step,
+)
 </script>
 
 <template>
@@ -34,7 +40,11 @@ const labs = useLabs()
     />
     <LabNumber v-else-if="step.kind === 'number'" :lab="lab.id" :step="step" />
     <LabEstimate v-else-if="step.kind === 'estimate'" :lab="lab.id" :step="step" @saved="index++" />
-    <LabExperiment v-else-if="step.kind === 'experiment'" :lab="lab.id" :step="step" />
+    <LabExperiment
+      v-else-if="step.kind === 'experiment'"
+      v-bind="{ step, goals, error }"
+      :has-failed="result?.passed === false"
+    />
     <LabObservation v-else-if="step.kind === 'observation'" :lab="lab" :step="step" />
     <LabHistory v-else-if="step.kind === 'history'" :step="step" />
     <LabProgramming v-else-if="step.kind === 'programming'" :step="step" />
@@ -44,6 +54,7 @@ const labs = useLabs()
     <LabAbout v-if="index === 0" :lab="lab" />
     <LabSubmitForm v-if="index === lab.steps.length - 1 && step.kind !== 'explanation'" :lab="lab" />
     <template #footer>
+      <LabRunFooter v-if="step.kind === 'experiment'" :step="step" :result="result" />
       <slot name="footer" />
       <LabNextButton v-model="index" :lab="lab" />
     </template>

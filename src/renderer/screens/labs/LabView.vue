@@ -8,6 +8,7 @@ import { illustrationOf } from '../../../core/lab/illustration.ts'
 import type { ExperimentStep } from '../../../core/lab/lab.ts'
 import { restartChecksOf } from '../../../core/lab/restart-check.ts'
 import { currentLabId } from '../../../core/lab/revision.ts'
+import { offeredMoves } from '../../../core/lab/run-match.ts'
 import { stepFocus } from '../../../core/lab/step-focus.ts'
 import { stepView } from '../../../core/report/lab/step-view.ts'
 import { apiClient as host } from '../../api/api-client.ts'
@@ -31,6 +32,7 @@ import { firstFaultUs } from './first-fault-time.ts'
 import { noteOpenStep, startingStep } from './open-step.ts'
 import { experimentAskedAbout, subjectOf } from './step-subject.ts'
 import { provideLiveStep } from './use-live-step.ts'
+import { useRunChecks } from './use-run-checks.ts'
 import { useLabComparison } from './use-lab-comparison.ts'
 import { labReference, useLabs } from '../../stores/library/labs.ts'
 import ReadFailure from '../../kit/ReadFailure.vue'
@@ -134,6 +136,11 @@ watchEffect(() => {
 watchEffect(() => {
   labs.stageShowsRun = subject.value?.kind === 'experiment' || comparison.value !== undefined
 })
+watchEffect((onCleanup) => {
+  const isOrdinary = view.value !== null && experiment.value!.incident === undefined
+  labs.offered = isOrdinary ? offeredMoves(experiment.value!) : null
+  onCleanup(() => (labs.offered = null))
+})
 /** The step whose code is on the board, which takes the place of the text. */
 const boardStep = useStoredForm(`board of ${id}`, { id: '' })
 const hasBoard = computed({
@@ -176,12 +183,21 @@ watchEffect(() => {
 })
 onBeforeUnmount(() => noteOpenStep(currentLabId(id), null))
 
+useRunChecks(
+  () => (isOpen.value ? lab.value : null),
+  () => index.value,
+)
+
 watchEffect(() => (navigation.isRunHidden = hidesRun.value))
 onBeforeUnmount(() => (navigation.isRunHidden = false))
 
 // While a board hides the run, the draft is the user's own, so this waits until the step is on the screen.
 watch(
-  [() => step.value?.id, () => navigation.isRunHidden],
+  [
+    () => step.value?.id,
+    () => navigation.isRunHidden,
+    () => step.value !== null && 'about' in step.value && labs.progress.runs[step.value.about],
+  ],
   async () => {
     if (navigation.isRunHidden) return
     if (step.value?.kind === 'explanation') await showRunOf(step.value.about, step.value.atMs)

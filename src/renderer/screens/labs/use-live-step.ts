@@ -21,7 +21,6 @@ export interface LiveStep {
 export const liveStepKey: InjectionKey<LiveStep> = Symbol('live step')
 
 interface Subject {
-  readonly lab: string
   readonly step: string
   readonly runId: string
 }
@@ -37,6 +36,7 @@ export function provideLiveStep(
   const labs = useLabs()
   const session = useSession()
   const workbench = useWorkbench()
+  const notices = useNotices()
   const step = computed(() => (restartChecksOf(staged.value).length > 0 ? staged.value : null))
   const runId = computed(() => {
     if (step.value === null) return null
@@ -54,45 +54,22 @@ export function provideLiveStep(
         : [labReference(lab.value.id), step.value.id, runId.value],
     {
       revision: () => [session.isActive, polls.value],
-      onData: (view) =>
-        (latest.value = { lab: lab.value!.id, step: step.value!.id, runId: runId.value!, view }),
+      onData: (view) => (latest.value = { step: step.value!.id, runId: runId.value!, view }),
     },
   )
   useIntervalFn(() => session.isActive && session.state?.runId === runId.value && polls.value++, refreshMs)
 
   const positionOf = ({ step: id }: Subject): number =>
     lab.value?.steps.findIndex((other) => other.id === id) ?? -1
-  finishWhenPassedBy(
-    computed(() => {
-      const isComplete = latest.value?.view.tasks.every(({ isRestarted }) => isRestarted) ?? false
-      return isComplete && latest.value?.runId === session.state?.runId ? latest.value : null
-    }),
-    (subject) => index.value - positionOf(subject),
-  )
-  provide(liveStepKey, { step, view: computed(() => data.value ?? null), error })
-}
-
-/**
- * A student who goes on without finishing a complete run has it finished and checked. `distanceOf` is the number of
- * steps by which the open step is ahead of the run's. The run's own step does the check itself, to show the result.
- */
-function finishWhenPassedBy(
-  complete: ComputedRef<Subject | null>,
-  distanceOf: (subject: Subject) => number,
-): void {
-  const labs = useLabs()
-  const session = useSession()
-  const notices = useNotices()
+  // A student who goes on without finishing a complete run has it finished, and so checked.
   watch(
-    () => complete.value !== null && distanceOf(complete.value) > 0 && session.acceptsFaults,
+    () =>
+      latest.value !== null &&
+      latest.value.runId === session.state?.runId &&
+      latest.value.view.tasks.every(({ isRestarted }) => isRestarted) &&
+      index.value > positionOf(latest.value) &&
+      session.acceptsFaults,
     (isLeft) => isLeft && void notices.attempt(session.finish),
   )
-  watch(
-    () => session.state?.phase === 'done',
-    (isDone) => {
-      const subject = complete.value
-      if (isDone && subject !== null && distanceOf(subject) !== 0)
-        void notices.attempt(() => labs.check(subject.lab, subject.step, subject.runId))
-    },
-  )
+  provide(liveStepKey, { step, view: computed(() => data.value ?? null), error })
 }

@@ -1,5 +1,7 @@
 /** Explains why a move, or continuing the run, is unavailable. */
 import { computed, type ComputedRef } from 'vue'
+import type { OfferedMoves } from '../../../core/lab/run-match.ts'
+import { useLabs } from '../library/labs.ts'
 import { useNavigation } from '../ui/navigation.ts'
 import { t } from '../../kit/text.ts'
 import { useWorkbench } from '../run/workbench.ts'
@@ -21,12 +23,17 @@ export function useContinueDisabledReason(): ComputedRef<string | null> {
   })
 }
 
-/** Why no move can be made at `atUs`, by default the playhead; null if one can. */
-export function useInjectionDisabledReason(atUs?: () => number): ComputedRef<string | null> {
+/** Why no move of a kind can be made at `atUs`, by default the playhead; null if one can. */
+export function useInjectionDisabledReason(
+  kind: keyof OfferedMoves = 'faults',
+  atUs?: () => number,
+): ComputedRef<string | null> {
   const workbench = useWorkbench()
   const session = useSession()
   const continueReason = useContinueDisabledReason()
+  const labs = useLabs()
   return computed(() => {
+    if (labs.offered?.[kind] === false) return t('bench.whyNotInStep')
     const { isPast, phase, experiment } = workbench
     if (isPast || phase === 'done' || session.isContinuing) {
       const isOver = atUs ? atUs() >= experiment.durationSeconds * 1_000_000 : workbench.isAfterWorkload

@@ -83,7 +83,7 @@ export function useMessageInterventions(): MessageInterventionControls {
     const { sentUs, endUs } = mark.value ?? { sentUs: 0, endUs: 0 }
     return isInFlight.value ? workbench.nowUs : Math.floor((sentUs + (endUs ?? sentUs)) / 2)
   })
-  const runDisabledReason = useInjectionDisabledReason(() => interventionAtUs.value)
+  const runDisabledReason = useInjectionDisabledReason('interventions', () => interventionAtUs.value)
   const disabledReason = computed(() => {
     if (mark.value === null) return null
     const wasInFlight = (mark.value.endUs ?? Infinity) - mark.value.sentUs > 1

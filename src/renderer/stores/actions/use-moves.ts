@@ -28,7 +28,7 @@ export function useMoves(): Moves {
   const workbench = useWorkbench()
   const session = useSession()
   const inFlight = useInFlight()
-  const disabledReason = useInjectionDisabledReason()
+  const disabledReason = useInjectionDisabledReason('interventions')
   const continuing = useContinue()
   const activities = useActivities()
   const timerOf = (node: NodeId): string | undefined => activities.value.get(node)?.activity?.timer?.name

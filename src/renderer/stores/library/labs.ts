@@ -4,6 +4,7 @@ import type { LabAnswer } from '../../../core/lab/answers.ts'
 import { coveredLabs } from '../../../core/lab/course.ts'
 import type { FileContent } from '../../../contract/api.ts'
 import { labFormat, type Lab, type LabCheckResult } from '../../../core/lab/lab.ts'
+import type { OfferedMoves } from '../../../core/lab/run-match.ts'
 import { lastReadableStep } from '../../../core/lab/spoilers.ts'
 import type { LabInfo, LabProgress, LabReference } from '../../../contract/lab.ts'
 import { apiClient } from '../../api/api-client.ts'
@@ -67,6 +68,9 @@ export const useLabs = defineStore('labs', () => {
   const isStageLocked = shallowRef(false)
   /** False while the stage shows something else, such as a history. */
   const stageShowsRun = shallowRef(false)
+  /** The moves that the experiment on the stage accepts; null if no step restricts them. */
+  const offered = shallowRef<OfferedMoves | null>(null)
+  const lastCheckedRun = shallowRef<string | null>(null)
 
   /** The lab to continue with: the one last worked on or, if that is passed, the next one that is not. */
   const next = computed(() => {
@@ -109,6 +113,7 @@ export const useLabs = defineStore('labs', () => {
     noteWork(id)
     const result = await apiClient().request('labs.check', labReference(id), step, runId)
     await Promise.all([opening.retry(), load()])
+    lastCheckedRun.value = runId
     return result
   }
 
@@ -158,6 +163,8 @@ export const useLabs = defineStore('labs', () => {
     lastReadable,
     isStageLocked,
     stageShowsRun,
+    offered,
+    lastCheckedRun,
   }
   return { ...state, noteWork, load, reopen, answer, check, saveCode, testCode, reset, openFile }
 })

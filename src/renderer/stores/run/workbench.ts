@@ -10,6 +10,7 @@ import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
 import { narrate, type Explain } from '../../../core/narrative/narration.ts'
 import type { CatalogueText } from '../../../core/text/catalogue-text.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
+import { useLabs } from '../library/labs.ts'
 import { useDeadlines } from '../library/deadlines.ts'
 import { useSession } from './session.ts'
 import { withoutBaseLatency } from './timeline-run.ts'
@@ -22,6 +23,7 @@ import { interventionsBefore } from '../../../core/model/intervention.ts'
 export const useWorkbench = defineStore('workbench', () => {
   const session = useSession()
   const deadlines = useDeadlines()
+  const labs = useLabs()
   const { activeFaults, narratedEvents, recordedFaults, plannedSeconds, isInterrupted, ...run } =
     useShownRun()
   const { runId, experiment, phase, isInProgress, split, elapsedUs, nowUs, isPast } = run
@@ -85,6 +87,8 @@ export const useWorkbench = defineStore('workbench', () => {
   /** Says that a finished run was stopped before its time. */
   const stop = computed(() => {
     if (phase.value !== 'done' || measures.value === null) return null
+    // A step in which the student injects the faults ends with Finish.
+    if (labs.offered?.faults && !isInterrupted.value) return null
     return stopText(planned.value, measures.value.faults, isInterrupted.value ? elapsedUs.value : null)
   })
 

@@ -1,0 +1,66 @@
+/** Decides those checks of a step for which the beginning of a run is enough. Only the finished run earns points. */
+import type { TraceEvent } from '../trace/event.ts'
+import { laneOf } from '../trace/lane.ts'
+import { evaluateChecks } from './evaluate.ts'
+import type { LabCheck, LabCheckItem } from './lab.ts'
+import { noteKindsFor } from './quantity.ts'
+import type { LabRun } from './run-data.ts'
+
+/** These ask that something happens. The checklist of `restarted` follows the nodes' files instead. */
+const eventChecks: readonly LabCheck['kind'][] = [
+  'fault',
+  'fail-over',
+  'served-after-fault',
+  'majority-served',
+  'blocked',
+  'down',
+]
+
+/** Keeps the few events that the checks read, so that a growing trace is read only once. */
+export class ChecksSoFar {
+  readonly #checks: readonly LabCheck[]
+  readonly #noteKinds: ReadonlySet<string>
+  readonly #events: TraceEvent[] = []
+  #last: TraceEvent | null = null
+
+  constructor(checks: readonly LabCheck[]) {
+    this.#checks = checks
+    this.#noteKinds = noteKindsFor(checks)
+  }
+
+  /** One item for each check, or null while it is open. `after` returns the events that follow a `seq`. */
+  items(run: Omit<LabRun, 'events'>, after: (seq: number) => Iterable<TraceEvent>): (LabCheckItem | null)[] {
+    for (const event of after(this.#last?.seq ?? 0)) {
+      this.#last = event
+      if (this.#isRead(event)) this.#events.push(event)
+    }
+    // The last event tells how long the active faults have lasted.
+    const events =
+      this.#last === null || this.#isRead(this.#last) ? this.#events : [...this.#events, this.#last]
+    const early = this.#checks.filter((check) => earlyOutcome(check, run) !== null)
+    const { items } = evaluateChecks(early, { ...run, events })
+    return this.#checks.map((check) => {
+      const item = items[early.indexOf(check)]
+      return item?.passed === earlyOutcome(check, run) ? item : null
+    })
+  }
+
+  #isRead(event: TraceEvent): boolean {
+    if (event.kind === 'sent') return event.message.type === 'Response'
+    return laneOf(event, () => event.kind === 'noted' && this.#noteKinds.has(event.note.kind)) !== 'details'
+  }
+}
+
+/** The outcome that waiting cannot undo once the check has it: true for a pass. Null if only the end decides. */
+function earlyOutcome(check: LabCheck, { verdicts }: Pick<LabRun, 'verdicts'>): boolean | null {
+  if (check.kind === 'verdict') {
+    const isViolated = verdicts.some(
+      ({ check: name, answer }) => answer === 'illegal' && ['any', name].includes(check.check),
+    )
+    return isViolated ? check.answer === 'illegal' : null
+  }
+  // A count only grows.
+  if (check.kind === 'noted' && (check.take ?? 'count') === 'count')
+    return check.max === undefined ? true : check.min === undefined ? false : null
+  return eventChecks.includes(check.kind) ? true : null
+}

@@ -1,0 +1,113 @@
+/** An experiment's checks as the student reads them: before a run, while it is in progress, and after it. */
+import { unreachable } from '../base/unreachable.ts'
+import { leaderWord } from '../protocol/leader-word.ts'
+import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
+import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
+import { guaranteeOf } from './evaluate.ts'
+import type { Bounds, ExperimentStep, LabCheck, LabCheckItem, LocalizedText } from './lab.ts'
+import { describeQuantity, unmeasured } from './number-check.ts'
+import { formatQuantity } from './quantity.ts'
+import { restartTargetText } from './restart-check.ts'
+import type { NumberCheck } from './step-focus.ts'
+
+export interface StepGoal {
+  /** `experiment` stands for the requirement that the run is of the step's experiment. */
+  readonly kind: LabCheck['kind'] | 'experiment'
+  readonly state: 'open' | 'met' | 'failed'
+  readonly title: CatalogueText
+  readonly detail: CatalogueText | null
+  readonly help?: LocalizedText
+}
+
+type Wording = Pick<StepGoal, 'title' | 'detail'>
+
+/** `items` are the results of the step's checks, in their order. A check without one is open. */
+export function stepGoals(step: ExperimentStep, items: readonly (LabCheckItem | null)[] = []): StepGoal[] {
+  return step.checks.flatMap((check, index): StepGoal[] => {
+    const item = items[index] ?? null
+    const state = item === null ? 'open' : item.passed ? 'met' : 'failed'
+    if (ensuresWholeRun(check) && state !== 'failed') return []
+    return [
+      { kind: check.kind, state, ...wordingOf(check, item, step), ...(item?.help && { help: item.help }) },
+    ]
+  })
+}
+
+/** The goals after a run of another experiment, which decides none of them. */
+export function goalsOfOtherRun(step: ExperimentStep, problem: CatalogueText): StepGoal[] {
+  return [
+    { kind: 'experiment', state: 'failed', title: textFor('goals.experiment'), detail: problem },
+    ...stepGoals(step),
+  ]
+}
+
+/** Whether the check only rules out a run that was cut short. A student sees it only if it fails. */
+export function ensuresWholeRun(check: LabCheck | undefined): boolean {
+  return check?.kind === 'measure' && check.measure === 'operations' && check.max === undefined
+}
+
+function wordingOf(check: LabCheck, item: LabCheckItem | null, step: ExperimentStep): Wording {
+  const titled = (title: CatalogueText): Wording => ({ title, detail: item?.sentence ?? null })
+  const role = leaderWord(protocolInfoOf(step.experiment))
+  switch (check.kind) {
+    case 'fault': {
+      const values = { kind: check.fault, fault: `fault.kind.${check.fault}`, role }
+      return titled(textFor(check.target === 'leader' ? 'goals.faultOfLeader' : 'goals.fault', values))
+    }
+    case 'fail-over':
+      return titled(textFor('goals.failover', { role }))
+    case 'served-after-fault':
+      return titled(textFor('goals.served'))
+    case 'minority-silent':
+      return titled(textFor('goals.minoritySilent'))
+    case 'majority-served':
+      return titled(textFor('goals.majorityServed'))
+    case 'no-inert-fault':
+      return titled(textFor('goals.noInertFault'))
+    case 'blocked':
+      return titled(textFor('goals.blocked', { min: check.minMs }))
+    case 'down':
+      return titled(textFor('goals.down', { count: check.count, min: check.minMs }))
+    case 'restarted':
+      return titled(textFor('goals.restarted', { who: restartTargetText(check, step.experiment) }))
+    case 'verdict': {
+      const isOk = check.answer === 'ok'
+      if (check.check === 'any') {
+        const title = textFor(isOk ? 'goals.allHold' : 'goals.anyViolated')
+        return isOk && item?.passed ? { title, detail: null } : titled(title)
+      }
+      // The guarantee's name would give a hidden bug away before the run.
+      if (step.secret && !isOk && item === null) return titled(textFor('goals.anyViolated'))
+      const values = guaranteeOf(check.check, step.experiment)
+      const title = textFor(isOk ? 'goals.holds' : 'goals.violated', values)
+      return item?.passed === false ? titled(title) : { title, detail: textFor('goals.definition', values) }
+    }
+    case 'measure':
+    case 'noted':
+    case 'ratio':
+      return numberWording(check, item)
+    default:
+      return unreachable(check)
+  }
+}
+
+function numberWording(check: NumberCheck, item: LabCheckItem | null): Wording {
+  const values = { ...item?.sentence.values, ...describeQuantity(check), ...boundValues(check) }
+  const worded = (title: string, detail: string): Wording => ({
+    title: textFor(title, values),
+    detail: item && (item.sentence.values['value'] === unmeasured ? item.sentence : textFor(detail, values)),
+  })
+  if (check.kind === 'ratio') return worded('goals.ratio', 'goals.ratioValue')
+  if (ensuresWholeRun(check)) return worded('goals.wholeRun', 'goals.tooFewRequests')
+  // The bound is the size that the student has to find.
+  if (check.kind === 'measure' && check.measure === 'nodes' && check.min === undefined)
+    return worded('goals.smallCluster', 'goals.nodes')
+  return worded('goals.number', 'goals.value')
+}
+
+function boundValues({ min, max }: Bounds): CatalogueText['values'] {
+  const kind =
+    max === undefined ? 'min' : max === (min ?? 0) ? 'exactly' : min === undefined ? 'max' : 'between'
+  const [low, high] = [formatQuantity(min ?? 0), formatQuantity(max ?? 0)]
+  return { min: low, bound: textFor('goals.bound', { kind, min: low, max: high }) }
+}

@@ -1,0 +1,39 @@
+/** The goals of an experiment step in one of the student's runs. Reading them records nothing. */
+import type { LabProgress, StepGoalsView } from '../../contract/lab.ts'
+import type { ExperimentStep } from '../../core/lab/lab.ts'
+import { runMismatchProblem } from '../../core/lab/run-match.ts'
+import { goalsOfOtherRun, stepGoals } from '../../core/lab/step-goals.ts'
+import { UserError } from '../../contract/user-error.ts'
+import type { Workbench } from '../run/workbench.ts'
+import type { LibraryThread } from '../run-store/library-thread.ts'
+
+/** Without `runId`, they are those of the step's checked run, and all open if there is none or it has been deleted. */
+export async function goalsOfStep(
+  step: ExperimentStep,
+  runId: string | null,
+  { runs }: LabProgress,
+  { session }: Workbench,
+  { call }: LibraryThread,
+): Promise<StepGoalsView> {
+  const id = runId ?? runs[step.id] ?? null
+  const open = { runId: id, passed: null, goals: stepGoals(step) }
+  if (id === null) return open
+  if (session?.state.runId === id && session.state.phase !== 'done') {
+    const { state, measures, verdicts } = session.frame
+    if (state.phase === 'failed' || measures === null) return open
+    const run = { experiment: state.experiment, measures, verdicts: verdicts ?? [] }
+    const items = await session.soFar('checks', step.checks, run)
+    if (items !== null) return { ...open, goals: stepGoals(step, items) }
+    if (!(await session.saved)) return open
+  }
+  try {
+    const problem = runMismatchProblem(step, (await call('open', id)).experiment)
+    if (problem !== null) return { runId: id, passed: false, goals: goalsOfOtherRun(step, problem) }
+    const baseline = step.against === null ? null : (runs[step.against] ?? null)
+    const { passed, items } = await call('evaluate', id, step, baseline)
+    return { runId: id, passed, goals: stepGoals(step, items) }
+  } catch (error) {
+    if (runId === null && error instanceof UserError) return open
+    throw error
+  }
+}

@@ -1,0 +1,62 @@
+import { t } from '../e2e/screen-text.ts'
+import { crashStep, labText, text } from '../unit/lab/small-lab.ts'
+import { test, type App } from './harness/app.ts'
+import { expect } from './harness/expect.ts'
+import { User } from './user.ts'
+
+/** n1 crashes at 0.3 s of a minute. */
+async function open(app: App, change: object): Promise<User> {
+  const step = {
+    ...crashStep,
+    experiment: { ...crashStep.experiment, protocol: 'raft', durationSeconds: 60 },
+    checks: [...crashStep.checks, { kind: 'verdict', check: 'linearizable', answer: 'ok' }],
+    ...change,
+  }
+  const content = labText(step, { kind: 'story', id: 'end', text })
+  await app.host.request('labs.openFile', { name: 'lab.json', mediaType: '', encoding: 'utf8', content })
+  await app.goto('#lab=small')
+  return new User(app)
+}
+
+test('Goals are shown before a run and tick during it, and Finish checks the run without a warning', async ({
+  app,
+}) => {
+  const user = await open(app, {})
+  const goals = app.getByTestId('goals')
+  await expect(goals.locator('[data-state=open] strong')).toHaveText([
+    'A node crashes',
+    'Linearizability holds',
+  ])
+  await user.run()
+  await user.runFor(2)
+  await expect(goals.locator('[data-state=met] strong')).toHaveText(['A node crashes'])
+  await expect(app.getByRole('button', { name: 'Send', exact: true })).toBeVisible()
+  await expect(app.getByTestId('lab-points')).toHaveText('0 of 3 points')
+  await user.finish()
+  await expect(app.getByTestId('lab-result')).toHaveAttribute('data-passed', 'true')
+  await expect(goals.locator('[data-state=met]')).toHaveCount(2)
+  await expect(app.getByRole('banner')).not.toContainText(t('label.stopped'))
+
+  await user.button('labs.reset').click()
+  await user.button('labs.resetConfirm').click()
+  await expect(goals.locator('[data-state=open]')).toHaveCount(2)
+  await expect(app.getByTestId('lab-points')).toHaveText('0 of 3 points')
+})
+
+test('A step offers no setting, fault or request that it would refuse, and is checked if its run ends at a later step', async ({
+  app,
+}) => {
+  const user = await open(app, { free: ['workload.policy.retries'] })
+  await expect(user.field('policy.retries')).toBeVisible()
+  await expect(user.field('policy.balance')).toHaveCount(0)
+  await user.run()
+  await user.runFor(2)
+  await expect(app.getByRole('button', { name: 'Send', exact: true })).toHaveCount(0)
+  await user.node('n2').click()
+  await app.press('c')
+  await expect(user.notices).toContainText(t('bench.whyNotInStep'))
+  await user.button('labs.next').click()
+  await user.finish()
+  await expect(app.getByTestId('lab-points')).toHaveText('3 of 3 points')
+  await expect(app.getByRole('banner')).toContainText(t('label.stopped'))
+})
