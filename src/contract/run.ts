@@ -194,6 +194,8 @@ export interface RunCounterexample {
 
 /** An opened run. Its events are fetched in windows. */
 export interface RunDetail {
+  /** It is an attempt at an incident whose faults are not revealed yet. */
+  readonly hidesCauses?: true
   readonly summary: RunSummary
   readonly experiment: Experiment
   /** Set only if the run was stopped: the length with which it was started. */

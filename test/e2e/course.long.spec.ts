@@ -12,6 +12,7 @@ import { isSoak } from '../soak.ts'
 import { request } from './app-request.ts'
 import { expect, test } from './app.fixture.ts'
 import { LabPlayer } from './lab-player.ts'
+import { isIncidentStep } from '../../src/core/lab/incident/incident.ts'
 
 /** A folder that gets a picture of every step. */
 const pictures = process.env.FAULTLINE_LAB_PICTURES
@@ -48,7 +49,8 @@ const labs = isSoak
   ? readLabs((problem) => expect(problem).toBeUndefined())
   : [readLab(`resources/labs/${cheapLab}/lab.json`)]
 
-for (const lab of labs) {
+// test/desktop/on-call.long.spec.ts plays the incidents.
+for (const lab of labs.filter(({ steps }) => !steps.some(isIncidentStep))) {
   // A test of a solution costs many seeds. programming.long.spec.ts plays one lab that is all programming.
   if (lab.steps.every(({ kind }) => ['story', 'prediction', 'programming', 'explanation'].includes(kind)))
     continue

@@ -24,6 +24,7 @@ import { useSession } from '../stores/run/session.ts'
 import { isCodeCounterexample, useStageView } from '../stores/run/stage-views.ts'
 import { useNavigation } from '../stores/ui/navigation.ts'
 import { simulatedPartLabels } from '../../core/report/document.ts'
+import { useOnCall } from '../stores/run/on-call.ts'
 
 /** The experiment's name, the origin, phase and labels of its run, the tabs, and the main actions. */
 const workbench = useWorkbench()
@@ -31,6 +32,7 @@ const replay = useReplay()
 const editor = useEditor()
 const selection = useSelection()
 const session = useSession()
+const onCall = useOnCall()
 const stage = useStageView()
 const navigation = useNavigation()
 const titleOf = useRunTitle()
@@ -38,7 +40,10 @@ const name = computed(() => titleOf(workbench.experiment.name) || t('bench.unnam
 const subtitle = computed(() => {
   const protocolTitle = workbench.protocol === null ? '' : t(workbench.protocol.title)
   const { nodes, driver, faults } = workbench.isPast ? workbench.cluster : workbench.experiment
-  const links = faults.filter(isBaseLatency).map(({ meanMs }) => t('bench.links', { count: meanMs }))
+  // In an incident, the links may be slower than they were at first.
+  const links = (onCall.isShown ? [] : faults)
+    .filter(isBaseLatency)
+    .map(({ meanMs }) => t('bench.links', { count: meanMs }))
   const isUnnamedSandbox =
     workbench.isInProgress &&
     navigation.runAccess !== 'guided' &&
@@ -72,7 +77,7 @@ const branch = computed(() => {
     const { title: label, change } = originText(origin)
     return { label, change }
   }
-  if (origin === undefined) return null
+  if (origin === undefined || onCall.isShown) return null
   if (origin.atUs === 0 && !origin.isContinued && originText(origin).change === '')
     return { label: t('bench.rerun'), change: t('bench.rerunNote') }
   const treeNode = branchTree.tree?.branches.find(({ id }) => id === workbench.runId)
@@ -115,7 +120,7 @@ function close(): void {
       <h1 class="name truncate" :title="name">{{ name }}</h1>
       <div class="facts">
         <LagNote v-if="workbench.isInProgress" />
-        <RunLabels :labels="labels" />
+        <RunLabels v-if="!onCall.isShown" :labels="labels" />
         <span
           v-if="branch !== null"
           class="branch truncate"
@@ -150,7 +155,7 @@ function close(): void {
     <div class="actions">
       <StageTabs />
       <MainButton v-if="isOnWorkbench" />
-      <ExportButton />
+      <ExportButton v-if="!onCall.isShown" />
     </div>
   </div>
 </template>

@@ -1,5 +1,6 @@
 /** The rows that a run's chart can have, and what the chart needs of each. */
 import { unreachable } from '../../base/unreachable.ts'
+import type { TakenAction } from '../../lab/incident/attempt.ts'
 import type { FailureProbability } from '../../debug/turning-point/turning-point.ts'
 import { hasQuorumBug } from '../../diagram/quorum-text.ts'
 import type { Experiment } from '../../experiment/experiment.ts'
@@ -53,6 +54,8 @@ export interface ChartRun {
   readonly limits?: readonly ChartLimit[]
   /** The names of the moves after this many are faded. */
   readonly pastMoveCount?: number
+  /** At an incident, the operator's actions take the place of the moves. */
+  readonly attempt?: { readonly calledUs: number; readonly actions: readonly TakenAction[] }
 }
 
 /** A bound on a figure of the whole run, or of its fault. It is drawn in the row that shows that figure over time. */
@@ -130,7 +133,7 @@ export function hasRow(id: ChartRowId, run: ChartRun): boolean {
     case 'replicas':
       return measures === null || Boolean(measures.curves?.upToDate)
     case 'moves':
-      return (experiment?.deeds?.length ?? 0) > 0
+      return run.attempt !== undefined || (experiment?.deeds?.length ?? 0) > 0
     case 'damage':
       return hasLostWrites(measures, run.result?.data ?? null)
     case 'nodes':

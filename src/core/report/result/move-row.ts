@@ -7,6 +7,7 @@ import { fitText, small, textWidth } from '../../text/text-width.ts'
 import type { ChartFrame } from './chart-frame.ts'
 import type { ChartRow, ChartRun } from './chart-rows.ts'
 import { element, label, path, steps, type Content } from './markup.ts'
+import { operatorActionText } from '../../narrative/operator-action-text.ts'
 
 type Move = MoveName & { readonly atUs: number; readonly index: number }
 
@@ -23,6 +24,9 @@ export function moveRow(run: ChartRun, frame: ChartFrame): ChartRow {
   const moves = movesOf(run).filter(
     ({ atUs }) => atUs <= frame.knownUs + 1 && frame.shows({ fromUs: atUs, untilUs: atUs }),
   )
+  const calledX = run.attempt
+    ? Math.min(frame.right, Math.max(frame.left, frame.x(run.attempt.calledUs)))
+    : frame.left
   const diamonds = (tone: Move['tone'], y: number): Content => {
     const xs = new Set(moves.flatMap((move) => (move.tone === tone ? Math.round(frame.x(move.atUs)) : [])))
     return path(`shape tone-${tone}`, [...xs].map((x) => steps`M${x} ${y}l4 4l-4 4l-4-4z`).join(''))
@@ -32,7 +36,8 @@ export function moveRow(run: ChartRun, frame: ChartFrame): ChartRow {
     guideInset: null,
     draw: ({ top }) => [
       frame.title('moves', top + 14),
-      names(moves.slice(-namedMax), frame, top + 10, run.pastMoveCount ?? Infinity),
+      beforeCall(calledX, frame, top),
+      names(moves.slice(-namedMax), frame, { x: calledX, y: top + 10 }, run.pastMoveCount ?? Infinity),
       (['unknown', 'own', 'bad'] as const).map((tone) => diamonds(tone, top + 15)),
     ],
     figuresIn: ({ fromUs, untilUs }) =>
@@ -43,7 +48,24 @@ export function moveRow(run: ChartRun, frame: ChartFrame): ChartRow {
   }
 }
 
-function movesOf({ experiment, protocol }: ChartRun): readonly Move[] {
+function beforeCall(right: number, frame: ChartFrame, top: number): Content {
+  const [text, width] = [frame.text('chart.beforeCall'), right - frame.left]
+  return (
+    width >= 1 && [
+      path('lane', steps`M${frame.left} ${top}H${right}v${height - 2}H${frame.left}z`),
+      textWidth(text, small) + 8 <= width && label('soft', frame.left + 4, top + 13, text),
+    ]
+  )
+}
+
+function movesOf({ experiment, protocol, attempt }: ChartRun): readonly Move[] {
+  if (attempt !== undefined)
+    return attempt.actions.map(({ action, atUs, status }, index) => ({
+      index,
+      atUs,
+      text: operatorActionText(action, protocol?.id),
+      tone: status === 'refused' ? 'unknown' : 'own',
+    }))
   if (!experiment || !protocol) return []
   const moves =
     known.get(experiment) ??
@@ -57,8 +79,13 @@ function movesOf({ experiment, protocol }: ChartRun): readonly Move[] {
 }
 
 /** Names keep their order and push each other aside, each with a line to its diamond. The oldest go if room is short. */
-function names(moves: readonly Move[], frame: ChartFrame, y: number, pastCount: number): Content {
-  let free = frame.left
+function names(
+  moves: readonly Move[],
+  frame: ChartFrame,
+  { x: start, y }: { x: number; y: number },
+  pastCount: number,
+): Content {
+  let free = start
   const wanted = moves.map(({ text, tone, atUs, index }) => {
     const name = fitText(formatText(text, frame.language), nameWidthMax, small)
     const [width, at] = [textWidth(name, small), frame.x(atUs)]
@@ -72,7 +99,7 @@ function names(moves: readonly Move[], frame: ChartFrame, y: number, pastCount: 
     end = x - gap
     const foot = Math.max(x + 4, Math.min(at, x + width - 4))
     return (
-      x >= frame.left - 0.5 &&
+      x >= start - 0.5 &&
       element(
         'g',
         { 'data-testid': 'move', ...(isLater && { opacity: 0.45 }) },

@@ -96,6 +96,7 @@ export class Symptoms {
     const { title } = this.#incident
     return {
       ...detail,
+      hidesCauses: true,
       summary: { ...summary, headline: title, durationUs: Math.min(summary.durationUs, this.endUs) },
       experiment: this.experiment(detail.experiment),
       measures: this.measures(detail.measures),

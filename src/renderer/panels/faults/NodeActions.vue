@@ -9,9 +9,11 @@ import NodeMenu from './NodeMenu.vue'
 import { openContextMenu } from './open-context-menu.ts'
 import { useInjectionDisabledReason } from '../../stores/actions/use-injection-disabled-reason.ts'
 import { useNodeActions } from './use-node-actions.ts'
+import { useOnCall } from '../../stores/run/on-call.ts'
 
 /** Buttons for the most common faults of a node, and one that opens the full menu. */
 const { node } = defineProps<{ node: string }>()
+const onCall = useOnCall()
 const workbench = useWorkbench()
 const disabledReason = useInjectionDisabledReason()
 const actions = useNodeActions(() => node)
@@ -23,7 +25,7 @@ const note = computed(() => {
 </script>
 
 <template>
-  <div class="actions" role="group" :aria-label="t('bench.nodeActions', { node })">
+  <div v-if="!onCall.isOnStage" class="actions" role="group" :aria-label="t('bench.nodeActions', { node })">
     <!-- Keyed by position, so that a button keeps the focus when Crash becomes Restart. -->
     <button
       v-for="(action, index) in actions.main"

@@ -10,15 +10,18 @@ import {
 } from 'reka-ui'
 import { computed } from 'vue'
 import { t } from '../../kit/text.ts'
+import OperatorMenuItems from './OperatorMenuItems.vue'
 import NodeMenuItems from './NodeMenuItems.vue'
 import DisabledReasonLabel from './DisabledReasonLabel.vue'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useFaultLimit } from '../../stores/actions/use-fault-limit.ts'
 import { useInjectionDisabledReason } from '../../stores/actions/use-injection-disabled-reason.ts'
 import { useNodeActions } from './use-node-actions.ts'
+import { useOnCall } from '../../stores/run/on-call.ts'
 
 /** The entries of a node's menu. They are computed only while the menu is open. */
 const { node } = defineProps<{ node: string }>()
+const onCall = useOnCall()
 const selection = useSelection()
 const disabledReason = useInjectionDisabledReason()
 const { reason } = useFaultLimit()
@@ -33,21 +36,24 @@ const submenus = computed(() =>
 
 <template>
   <ContextMenuLabel class="menu-label mono">{{ node }}</ContextMenuLabel>
-  <DisabledReasonLabel :text="disabledReason" />
-  <NodeMenuItems :actions="[...actions.main, ...actions.more]" />
-  <ContextMenuSub v-for="{ label, entries } in submenus" :key="label">
-    <ContextMenuSubTrigger class="menu-item" :disabled="disabledReason !== null" :title="disabledReason">
-      {{ label }}<span class="key" aria-hidden="true">›</span>
-    </ContextMenuSubTrigger>
-    <ContextMenuPortal>
-      <ContextMenuSubContent class="menu" :collision-padding="8">
-        <NodeMenuItems :actions="entries" />
-      </ContextMenuSubContent>
-    </ContextMenuPortal>
-  </ContextMenuSub>
-  <DisabledReasonLabel :text="reason" />
-  <ContextMenuSeparator v-if="actions.commands.length > 0" class="menu-line" />
-  <NodeMenuItems :actions="actions.commands" />
+  <OperatorMenuItems v-if="onCall.isOnStage" :node="node" />
+  <template v-else>
+    <DisabledReasonLabel :text="disabledReason" />
+    <NodeMenuItems :actions="[...actions.main, ...actions.more]" />
+    <ContextMenuSub v-for="{ label, entries } in submenus" :key="label">
+      <ContextMenuSubTrigger class="menu-item" :disabled="disabledReason !== null" :title="disabledReason">
+        {{ label }}<span class="key" aria-hidden="true">›</span>
+      </ContextMenuSubTrigger>
+      <ContextMenuPortal>
+        <ContextMenuSubContent class="menu" :collision-padding="8">
+          <NodeMenuItems :actions="entries" />
+        </ContextMenuSubContent>
+      </ContextMenuPortal>
+    </ContextMenuSub>
+    <DisabledReasonLabel :text="reason" />
+    <ContextMenuSeparator v-if="actions.commands.length > 0" class="menu-line" />
+    <NodeMenuItems :actions="actions.commands" />
+  </template>
   <ContextMenuSeparator class="menu-line" />
   <ContextMenuItem class="menu-item" @select="selection.inspect(node)">{{
     t('faults.inspect')

@@ -12,8 +12,10 @@ import { useRules } from '../../stores/run/rules.ts'
 import { useSelection } from '../../stores/run/selection.ts'
 import AddToReport from '../report/AddToReport.vue'
 import { useHeading } from './use-heading.ts'
+import { useOnCall } from '../../stores/run/on-call.ts'
 
 const heading = useHeading()
+const onCall = useOnCall()
 const rules = useRules()
 const selection = useSelection()
 const onDisk = useOnDisk()
@@ -71,7 +73,7 @@ const parts = computed(() => {
         <TermText v-else :text="text" />
       </template>
     </h2>
-    <AddToReport :caption="heading.title" />
+    <AddToReport v-if="!onCall.isShown" :caption="heading.title" />
     <p data-testid="reason" :title="heading.line">
       <b v-if="heading.speaker !== null">{{ t('heading.speaker', { node: heading.speaker }) }}</b>
       <TermText :text="heading.line" />

@@ -27,6 +27,7 @@ import { useSelection } from '../../stores/run/selection.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { useLabs } from '../../stores/library/labs.ts'
 import { useUndo } from '../../stores/run/undo.ts'
+import { useOnCall } from '../../stores/run/on-call.ts'
 
 /** The playback bar. A lab has no main button, so its run is also started and finished here. */
 const { isSteering } = defineProps<{
@@ -39,6 +40,7 @@ const selection = useSelection()
 const notices = useNotices()
 const eventNavigation = useEventNavigation()
 const control = useRunControl()
+const onCall = useOnCall()
 const navigation = useNavigation()
 const moves = useUndo()
 const labs = useLabs()
@@ -50,13 +52,14 @@ const hasVirtualTime = computed(() => driverCapabilities[workbench.experiment.dr
 const isOwnSystem = computed(() => !driverCapabilities[workbench.experiment.driver].needsLaunch)
 const hasPace = computed(() => workbench.isSaved || (workbench.isInProgress && isOwnSystem.value))
 /** The row is the same now, in the past and for a saved run. */
-const isMainRow = computed(() => isSteering && isOnWorkbench.value)
+const isMainRow = computed(() => isSteering && isOnWorkbench.value && !onCall.isShown)
 const canSteer = computed(() => isMainRow.value && hasPace.value && isOwnSystem.value)
 /** A simulation finds key moments in its trace. */
 const hasMoments = computed(() => !hasVirtualTime.value || !workbench.isLightRecording)
 /** A lab has the field if its step accepts requests. Elsewhere it also appears when a client is selected. */
 const canSend = computed(
   () =>
+    onCall.canAct ||
     canSteer.value ||
     (isMainRow.value && workbench.isAtNow) ||
     (labs.offered === null
@@ -74,7 +77,8 @@ const hasSpeed = computed(
 const { width } = useElementSize(useTemplateRef<HTMLElement>('row'))
 /** The speeds lie side by side where the other controls leave room for that. */
 const listsSpeeds = computed(
-  () => isSteering && (width.value === 0 || width.value >= (canSteer.value ? 1640 : 720)),
+  () =>
+    isSteering && (width.value === 0 || width.value >= (canSteer.value ? 1640 : onCall.isShown ? 1200 : 720)),
 )
 
 /** The action of the play and pause button. */
@@ -150,7 +154,7 @@ const panel = computed(() => {
         <Icon name="undo" /><span class="word">{{ t('editor.undo') }}</span>
       </button>
     </Hint>
-    <Hint v-if="isLab && workbench.isInProgress" :text="t('bench.finishHint')">
+    <Hint v-if="isLab && workbench.isInProgress && !onCall.isShown" :text="t('bench.finishHint')">
       <button
         class="button"
         type="button"
@@ -185,7 +189,15 @@ const panel = computed(() => {
       </button>
       <CompareButton />
     </template>
-    <DebugMenu v-if="workbench.isSaved && !isMainRow" />
+    <button
+      v-if="isOnWorkbench && onCall.shown"
+      class="button primary"
+      type="button"
+      @click="navigation.go({ view: 'lab', id: onCall.shown.lab })"
+    >
+      {{ t('bench.toLab') }}
+    </button>
+    <DebugMenu v-if="workbench.isSaved && !isMainRow && !onCall.isShown" />
     <AddNodeButton v-if="canSteer && canGrow" />
     <AddFaultButton v-if="isMainRow && workbench.hasRun && workbench.phase !== 'failed'" />
   </div>

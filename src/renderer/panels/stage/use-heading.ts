@@ -24,6 +24,7 @@ import { momentName } from '../experiment/explanations.ts'
 import { useActivities } from '../../stores/run/use-activities.ts'
 import { useHeld } from './use-held.ts'
 import { useRequestHeading } from './use-request-heading.ts'
+import { useOnCall } from '../../stores/run/on-call.ts'
 
 export interface Heading {
   readonly title: string
@@ -65,6 +66,7 @@ const titleOf = (text: CatalogueText): string => localize(text, { fullStop: fals
 
 export function useHeading(): ComputedRef<Heading> {
   const workbench = useWorkbench()
+  const onCall = useOnCall()
   const editor = useEditor()
   const data = useDataAnswer()
   const inFlight = useInFlight()
@@ -121,7 +123,7 @@ export function useHeading(): ComputedRef<Heading> {
     // A heading that calls its answer wrong says more than the violation that follows from it.
     const violatedUs = own?.objection ? 0 : (violation?.atUs ?? 0)
     // On call, the latest event would be misleading, because the faults are not among them.
-    const { symptom } = workbench
+    const { symptom } = onCall
     if (symptom !== null && (own === null || workbench.nowUs - own.untilUs > onCallUs)) {
       const topic = { kind: 'symptom', sinceUs: workbench.nowUs - onCallUs } as const
       return { id: 'symptom', title: titleOf(symptom), topic }

@@ -67,7 +67,9 @@ const latest = useInTurn('chart', () => ({
   run: {
     ...run.value,
     faults: faults.value,
-    ...(workbench.isPast && stage.view === 'cluster' && { pastMoveCount: workbench.moveCount }),
+    ...(workbench.isPast &&
+      stage.view === 'cluster' &&
+      !run.value.attempt && { pastMoveCount: workbench.moveCount }),
     ...(hasLanes.value && { events: savedEvents.data.value ?? workbench.feedEvents }),
     ...(hasClients.value && { requests: requests.value }),
   },

@@ -5,6 +5,7 @@ import type { ChartRun } from '../../../core/report/result/chart.ts'
 import { useDataAnswer } from '../../stores/run/data-answer.ts'
 import { useTurningPointStore } from '../../stores/run/turning-point.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
+import { useOnCall } from '../../stores/run/on-call.ts'
 
 /** A lab provides the view of the experiment step on its stage. */
 export const stepViewKey: InjectionKey<() => StepView | null> = Symbol('step view')
@@ -19,11 +20,13 @@ export function useWorkbenchChart(): ComputedRef<ChartRun> {
   const workbench = useWorkbench()
   const data = useDataAnswer()
   const turningPoints = useTurningPointStore()
+  const onCall = useOnCall()
   const stepView = useStepView()
   return computed(() => {
     const { hasRun, phase, measures, verdicts, protocol, experiment, runId } = workbench
     const endUs = Math.min(
       experiment.durationSeconds * 1_000_000,
+      onCall.shown?.endUs ?? Infinity,
       phase === 'done' ? workbench.elapsedUs : Infinity,
     )
     const { latest } = turningPoints
@@ -36,6 +39,9 @@ export function useWorkbenchChart(): ComputedRef<ChartRun> {
       faults: [],
       limits: stepView()?.limits ?? [],
       result: hasRun ? { data: data.answer } : null,
+      ...(onCall.isOnStage && {
+        attempt: { calledUs: 1000 * onCall.step!.incident.calledAtMs, actions: onCall.shown!.status.actions },
+      }),
       ...(latest?.runId === runId && { curve: latest.curve }),
     }
   })

@@ -39,6 +39,7 @@ import { useShownNodes } from './use-shown-nodes.ts'
 import { useStage } from './use-stage.ts'
 import { useStroke } from './use-stroke.ts'
 import { useTopology, type LinkClick, type RegionClick } from './use-topology.ts'
+import { useOnCall } from '../../stores/run/on-call.ts'
 
 const {
   scale,
@@ -54,6 +55,7 @@ const {
 const openAt = defineModel<Point | null>('openAt', { default: null })
 const control = useRunControl()
 const workbench = useWorkbench()
+const onCall = useOnCall()
 const faults = useFaults()
 const selection = useSelection()
 const own = useOwnRequest()
@@ -93,7 +95,7 @@ const asideOf = computed(() => {
 
 /** The last clicked message, so that the click does not also select the link below it. */
 let clickedMessage: { readonly mark: MessageMark; readonly at: Point } | null = null
-const isPlainClick = (): boolean => stroke.value.length === 0 && clickedMessage === null
+const isPlainClick = (): boolean => stroke.value.length === 0 && clickedMessage === null && !onCall.isShown
 const topology = useTopology(
   graph,
   { stage, looks, linkFaults, theme, isStill, scale: toRef(() => scale), asideOf },
@@ -134,7 +136,11 @@ const { samplingRatio, perSecond, hasTimers, markAt } = useMessageCanvas(
 /** A narrower stage has room for one hint. */
 const twoHintsPx = 700
 const hint = computed(() =>
-  [...(canInject.value ? [t('stage.clusterHint')] : []), ...(hasTimers.value ? [t('stage.timerHint')] : [])]
+  [
+    ...(onCall.canAct ? [t('stage.onCallHint')] : []),
+    ...(canInject.value ? [t('stage.clusterHint')] : []),
+    ...(hasTimers.value ? [t('stage.timerHint')] : []),
+  ]
     .slice(0, size.value.width < twoHintsPx ? 1 : 2)
     .join(t('text.sentenceSeparator')),
 )

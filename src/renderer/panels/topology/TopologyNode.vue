@@ -14,6 +14,7 @@ import NodeBadges from './NodeBadges.vue'
 import NodeMoves from './NodeMoves.vue'
 import { actionBox, badgesBox, fittedLabel, hasCompactBadges, movesBox } from './node-label.ts'
 import type { NodeLook } from './use-node-looks.ts'
+import { useOnCall } from '../../stores/run/on-call.ts'
 
 const { look, place, size } = defineProps<{
   look: NodeLook
@@ -24,6 +25,7 @@ const { look, place, size } = defineProps<{
   hasAction?: boolean
 }>()
 const emit = defineEmits<{ toggle: [fault: 'crash' | 'pause', node: string] }>()
+const onCall = useOnCall()
 const selection = useSelection()
 const pendingFaults = usePendingFaults()
 
@@ -65,13 +67,14 @@ function toggle({ detail: clickCount }: MouseEvent): void {
           :data-look="look.appearance"
           :aria-busy="pendingFaults.nodes.has(look.id)"
           :aria-label="look.name"
+          :aria-haspopup="onCall.canAct ? 'menu' : undefined"
           :title="look.tooltip"
           :style="{
             ...boxStyle(boxAround({ x: 0, y: 0 }, size.radius)),
             fontSize: scaled(Math.max(12, Math.round((size.radius * 2) / 3))),
           }"
-          @click="selection.inspect(look.id)"
-          @contextmenu="selection.node = look.id"
+          @click="onCall.canAct ? openContextMenu($event) : selection.inspect(look.id)"
+          @contextmenu="onCall.canAct || (selection.node = look.id)"
           @keydown.f10.shift.prevent="openContextMenu"
           @pointerdown.stop
         >

@@ -5,6 +5,7 @@ import { durationText } from '../../kit/time-text.ts'
 import { t } from '../../kit/text.ts'
 import { isStoppedByDisk, nodeBadges, type BadgeContext, type NodeBadge } from './node-badges.ts'
 import { useNodeLabels } from './use-node-labels.ts'
+import { useOnCall } from '../../stores/run/on-call.ts'
 
 export interface BadgeDisplay {
   readonly icon: 'disk' | 'wait' | 'bolt' | 'mask' | 'lock' | 'fork' | 'eye'
@@ -23,6 +24,7 @@ export interface NodeStatus {
 const icons = { node: 'bolt', disk: 'disk', clock: 'wait' } as const
 
 export function useNodeStatus(): (frame: NodeFrame | undefined, context: BadgeContext) => NodeStatus {
+  const onCall = useOnCall()
   const labels = useNodeLabels()
 
   function displayOf(badge: NodeBadge): BadgeDisplay {
@@ -70,6 +72,7 @@ export function useNodeStatus(): (frame: NodeFrame | undefined, context: BadgeCo
 
   return (frame, context) => {
     if (frame === undefined) return { role: '', badges: [] }
+    if (!frame.up && onCall.shown?.gone.includes(frame.node)) return { role: t('topology.gone'), badges: [] }
     const badges = nodeBadges(frame, context)
     const isStopped = !frame.up && isStoppedByDisk(frame.node, badges, context)
     return { role: isStopped ? t('topology.stopped') : labels.role(frame), badges: badges.map(displayOf) }

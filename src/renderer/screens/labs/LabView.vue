@@ -47,8 +47,12 @@ import LabStepBar from './LabStepBar.vue'
 import LabStepBody from './LabStepBody.vue'
 import LabLocked from './LabLocked.vue'
 import LabPanel from './LabPanel.vue'
+import OnCallPanel from './on-call/OnCallPanel.vue'
+import OnCallStage from './on-call/OnCallStage.vue'
 import LabSection from './LabSection.vue'
 import { usePlace } from '../../stores/ui/place.ts'
+import { useOnCall } from '../../stores/run/on-call.ts'
+import { isIncidentStep } from '../../../core/lab/incident/incident.ts'
 
 /** A lab: the bar of its steps, the stage, and beside it the panel of the open step. */
 const { id } = defineProps<{ id: string }>()
@@ -64,6 +68,7 @@ const navigation = useNavigation()
 const place = usePlace()
 const control = useRunControl()
 const settings = useSettings()
+const onCall = useOnCall()
 const titleOf = useRunTitle()
 const columns = usePanes('labColumns', [75, 25])
 
@@ -79,6 +84,9 @@ const index = computed(() => Math.min(selected.value, labs.lastReadable))
 const lab = computed(() => labs.opened)
 provide(proseImages, () => lab.value?.images)
 const step = computed(() => lab.value?.steps[index.value] ?? null)
+const incident = computed(() => (isIncidentStep(step.value) ? step.value : null))
+watchEffect(() => (onCall.step = incident.value))
+onBeforeUnmount(() => (onCall.step = null))
 const panelKey = computed(() => `${resetCount.value} ${step.value?.id}`)
 const student = computed(() => settings.getPreference(studentSetting, ''))
 const isChangingName = ref(false)
@@ -157,12 +165,18 @@ const boardOnly = computed(() => {
   const shown = step.value
   return shown?.kind === 'play' || (shown?.kind === 'puzzle' && !needsStudentName.value) ? shown : null
 })
-const hidesRun = computed(() => boardOnly.value !== null || hasBoard.value || position.value !== undefined)
+const hidesRun = computed(
+  () =>
+    boardOnly.value !== null ||
+    hasBoard.value ||
+    position.value !== undefined ||
+    (incident.value !== null && !onCall.isOnStage),
+)
 /** The name of the run on the workbench, if it does not belong to this step. */
 const unrelatedRunName = computed(() => {
   const name = session.state?.experiment.name
   if (name === undefined || workbench.runId !== session.state?.runId || lab.value === null) return null
-  return name === staged.value?.name ? null : name
+  return name === staged.value?.name || onCall.isOnStage ? null : name
 })
 
 // The instructions refer to the nodes, whichever view the previous lab left open.
@@ -250,7 +264,9 @@ async function keyTimeOf(stepId: string, run: string): Promise<number | null> {
 function prepareStage(): void {
   // The step's own run stays, with the playhead and the zoom at which the student examined it.
   // A programming step has none, and an earlier step's run would cover its editor.
-  const isOwnRun = subject.value?.kind !== 'programming' && workbench.experiment.name === staged.value?.name
+  const isOwnRun =
+    onCall.isOnStage ||
+    (subject.value?.kind !== 'programming' && workbench.experiment.name === staged.value?.name)
   const isLoadingOther = place.source.kind === 'recorded' && !replay.isOpen
   if (replay.isPreview || isLoadingOther || (replay.isOpen && !isOwnRun)) replay.close()
   if (staged.value !== undefined) draft.load(staged.value)
@@ -334,6 +350,7 @@ async function reset(): Promise<void> {
           :step="subject"
           :number="lab.steps.indexOf(subject) + 1"
         />
+        <OnCallStage v-else-if="incident" :step="incident" :needs-name="needsStudentName" />
         <div v-else-if="staged === undefined" />
         <LabBench
           v-else-if="unrelatedRunName === null"
@@ -370,6 +387,13 @@ async function reset(): Promise<void> {
         >
           <LabLocked :number="index + 1" @go="selected = index" />
         </LabPanel>
+        <OnCallPanel
+          v-else-if="incident"
+          :key="`on call ${panelKey}`"
+          v-model="selected"
+          :lab="lab"
+          :step="incident"
+        />
         <LabStepBody v-else :key="panelKey" v-model="selected" :lab="lab" :step="step">
           <LabSection v-if="lab.earlier" class="soft small">{{ t('labs.earlierRevision') }}</LabSection>
         </LabStepBody>

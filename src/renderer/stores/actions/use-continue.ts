@@ -9,6 +9,8 @@ import { useSession } from '../run/session.ts'
 import { useWorkbench } from '../run/workbench.ts'
 import { useNavigation } from '../ui/navigation.ts'
 import { usePlace } from '../ui/place.ts'
+import { apiClient } from '../../api/api-client.ts'
+import type { SessionState } from '../../../contract/session.ts'
 
 /** Each rejects with the host's reason. */
 export interface Continue {
@@ -35,7 +37,11 @@ export function useContinue(): Continue {
     const { source } = place
     const isLast = place.claim()
     replay.isPlaying = false
-    await session.continueRun([id, atUs, {}, options], id === replay.id ? replay.keep() : undefined, () => {
+    const begin = async (): Promise<SessionState> => {
+      if (id === replay.id) await replay.keep()
+      return (await apiClient().request('runs.branch', id, atUs, {}, options)).session!
+    }
+    await session.continueRun(id, begin, () => {
       if (place.source !== source) return
       replay.close()
       selection.pinnedUs = null

@@ -6,6 +6,7 @@ import { useNavigation } from '../ui/navigation.ts'
 import { t } from '../../kit/text.ts'
 import { useWorkbench } from '../run/workbench.ts'
 import { useSession } from '../run/session.ts'
+import { useOnCall } from '../run/on-call.ts'
 
 /** Why the shown run cannot be continued, as far as the page knows; null if the host is to decide. */
 export function useContinueDisabledReason(): ComputedRef<string | null> {
@@ -32,7 +33,9 @@ export function useInjectionDisabledReason(
   const session = useSession()
   const continueReason = useContinueDisabledReason()
   const labs = useLabs()
+  const onCall = useOnCall()
   return computed(() => {
+    if (onCall.isShown && kind !== 'requests') return t('bench.whyOnCall')
     if (labs.offered?.[kind] === false) return t('bench.whyNotInStep')
     const { isPast, phase, experiment } = workbench
     if (isPast || phase === 'done' || session.isContinuing) {

@@ -94,6 +94,11 @@ export const useLabs = defineStore('labs', () => {
     return listing.retry()
   }
 
+  /** Reads the progress and the open lab again, after the host has checked a run. */
+  async function refresh(): Promise<void> {
+    await Promise.all([opening.retry(), load()])
+  }
+
   /** Reads the open lab anew, as one whose steps may be others. */
   function reopen(): Promise<void> {
     reopenCount.value++
@@ -112,7 +117,7 @@ export const useLabs = defineStore('labs', () => {
   async function check(id: string, step: string, runId: string): Promise<LabCheckResult> {
     noteWork(id)
     const result = await apiClient().request('labs.check', labReference(id), step, runId)
-    await Promise.all([opening.retry(), load()])
+    await refresh()
     lastCheckedRun.value = runId
     return result
   }
@@ -166,5 +171,5 @@ export const useLabs = defineStore('labs', () => {
     offered,
     lastCheckedRun,
   }
-  return { ...state, noteWork, load, reopen, answer, check, saveCode, testCode, reset, openFile }
+  return { ...state, noteWork, load, refresh, reopen, answer, check, saveCode, testCode, reset, openFile }
 })

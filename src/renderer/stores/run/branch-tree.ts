@@ -3,13 +3,17 @@ import { computed } from 'vue'
 import type { RunFamily } from '../../../contract/run.ts'
 import { useReplay } from './replay.ts'
 import { useQuery } from '../host/use-query.ts'
+import { useOnCall } from './on-call.ts'
 
 /**
  * The branch tree that the workbench's recorded run belongs to; null if no run is open or the tree has not loaded yet.
  */
 export const useBranchTree = defineStore('branch-tree', () => {
+  const onCall = useOnCall()
   const replay = useReplay()
-  const { data } = useQuery('runs.family', () => replay.detail && [replay.detail.summary.id])
+  const { data } = useQuery('runs.family', () =>
+    replay.detail === null || onCall.isShown ? null : [replay.detail.summary.id],
+  )
   // The tree stays while another of its runs is opened.
   const tree = computed((before: RunFamily | null = null) => {
     const members = before === null ? [] : [before.root, ...before.branches]

@@ -71,9 +71,9 @@ export const useReplay = defineStore('replay', () => {
   /** With two runs side by side, the longer one sets the end. */
   const endUs = computed(() => Math.max(opened.endUs.value, beside.endUs))
 
-  /** A session that has just been saved opens at the time that was shown. */
+  /** A session that has just been saved opens at the time that was shown, or at which its attempt was judged. */
   function initialUs(run: RunDetail): number {
-    const atUs = source.value === null ? selection.pinnedUs : cue.atUs
+    const atUs = source.value === null ? (session.state?.attempt?.endUs ?? selection.pinnedUs) : cue.atUs
     return (typeof atUs === 'function' ? atUs(run) : atUs) ?? run.summary.durationUs
   }
 

@@ -4,9 +4,11 @@ import { computed, ref, watch } from 'vue'
 import { ruleSwitches } from '../../../core/experiment/rule-switches.ts'
 import { useNavigation } from '../ui/navigation.ts'
 import { useWorkbench } from './workbench.ts'
+import { useOnCall } from './on-call.ts'
 
 export const useRules = defineStore('rules', () => {
   const workbench = useWorkbench()
+  const onCall = useOnCall()
   const navigation = useNavigation()
   const changes = computed(() =>
     (workbench.experiment.deeds ?? []).filter(({ kind }) => kind === 'configure'),
@@ -18,7 +20,7 @@ export const useRules = defineStore('rules', () => {
   /** Empty in a lab and for a hidden bug, where the switches would give answers away. */
   const all = computed(() => {
     const { protocol, experimentSoFar: experiment } = workbench
-    const isHidden = navigation.runAccess === 'guided' || experiment.secret !== undefined
+    const isHidden = navigation.runAccess === 'guided' || experiment.secret !== undefined || onCall.isShown
     return protocol === null || isHidden ? [] : ruleSwitches(protocol, experiment, nextChangeMs.value)
   })
   /** The rule whose explanation the user has opened. */

@@ -9,6 +9,7 @@ import { useWorkbench } from './workbench.ts'
 import { useStageView } from './stage-views.ts'
 import { useSummaryEvents } from './use-summary-events.ts'
 import { useQuery } from '../host/use-query.ts'
+import { useOnCall } from './on-call.ts'
 
 /**
  * The summary of a stored run comes from the host, which has the whole trace. Before the run is stored, the summary is
@@ -16,6 +17,7 @@ import { useQuery } from '../host/use-query.ts'
  */
 export const useRunSummary = defineStore('run-summary', () => {
   const workbench = useWorkbench()
+  const onCall = useOnCall()
   const stage = useStageView()
   const deadlines = useDeadlines()
   const firstNoticedViolation = computed(() =>
@@ -23,7 +25,7 @@ export const useRunSummary = defineStore('run-summary', () => {
       ? null
       : clientVisibleViolation(violatedChecks(workbench.protocol, workbench.verdicts ?? [])),
   )
-  const storedId = computed(() => (workbench.phase === 'done' ? workbench.runId : null))
+  const storedId = computed(() => (workbench.phase === 'done' && !onCall.isShown ? workbench.runId : null))
   const {
     data: stored,
     error,

@@ -28,7 +28,6 @@ import { recentMessages } from './retention.ts'
 import { createSessionEvents } from './session-events.ts'
 import { isOpenEnded } from '../../../core/experiment/sandbox.ts'
 import { whileInScope } from '../../kit/scoped-timing.ts'
-import type { AppApi } from '../../../contract/channels.ts'
 
 const shownPhases: readonly SessionState['phase'][] = ['starting', 'running', 'paused', 'finishing']
 
@@ -247,29 +246,29 @@ export const useSession = defineStore('session', () => {
   }
 
   /**
-   * Has the host save its run and continue that or another, once `isSaved` resolves. `onStarted` is called in the tick in
+   * `begin` has the host save its run, and continue that or another. `onStarted` is called in the tick in
    * which the new run becomes the session. Rejects with `Cancelled` if the user has asked for yet another run.
    */
   function continueRun(
-    parameters: Parameters<AppApi['runs.branch']>,
-    isSaved: Promise<void> | undefined,
-    onStarted: () => void,
+    parentId: string | undefined,
+    begin: () => Promise<SessionState>,
+    onStarted?: () => void,
   ): Promise<void> {
     if (isContinuing.value) return Promise.reject(new Error(t('bench.continuing')))
     const number = ++startCount
     const held: SessionFrame[] = (heldFrames.value = [])
     async function request(): Promise<void> {
       try {
-        await Promise.all([lastChange, isSaved])
-        const { session } = await apiClient().request('runs.branch', ...parameters)
-        if (isActive.value && state.value!.runId !== parameters[0]) useNotices().notify(t('editor.runSaved'))
-        showStarted(session!, state.value?.runId)
+        await lastChange
+        const started = await begin()
+        if (isActive.value && state.value!.runId !== parentId) useNotices().notify(t('editor.runSaved'))
+        showStarted(started, state.value?.runId)
       } finally {
         heldFrames.value = null
         handleFrames(...held)
       }
       if (number !== startCount) throw new Cancelled()
-      onStarted()
+      onStarted?.()
     }
     return asLastChange(request())
   }

@@ -10,7 +10,6 @@ import { initialNodesOf } from '../../../core/model/intervention.ts'
 import type { Verdict } from '../../../core/model/verdict.ts'
 import { narrate, type Explain } from '../../../core/narrative/narration.ts'
 import { findProtocolInfo } from '../../../core/protocol/protocol-info-of.ts'
-import type { CatalogueText } from '../../../core/text/catalogue-text.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 import { injectionOf } from '../../../core/trace/injection.ts'
 import { clusterAfter, clusterAt } from '../../../core/trace/playback.ts'
@@ -46,8 +45,6 @@ export interface ShownRun {
   readonly sleptUs: number
   /** The faults that have not ended yet, with their plans. */
   readonly openFaults: SessionState['activeFaults']
-  /** What the clients see now, if the run is an attempt at an incident. */
-  readonly symptom: CatalogueText | null
   readonly verdicts: readonly Verdict[] | null
   readonly measures: Measures | null
 
@@ -152,7 +149,6 @@ function fromDraft(): Fields {
     setSpeed: () => () => undefined,
     nodes: () => none,
     activeFaults: () => none,
-    symptom: () => null,
     narratedEvents: () => none,
     partialFeedOf: () => null,
     recordedFaults: () => none,
@@ -195,7 +191,6 @@ function fromFrames(): Partial<Fields> {
     pausedAt: () => (pastUs.value === null ? session.state!.pausedAt : null),
     sleptUs: () => session.state!.sleptUs ?? 0,
     openFaults: () => session.state!.activeFaults,
-    symptom: () => (pastUs.value === null ? (session.state!.attempt?.status.symptom ?? null) : null),
     verdicts: () => session.verdicts,
     measures: () => session.measures,
     elapsedUs,

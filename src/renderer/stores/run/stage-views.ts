@@ -9,6 +9,7 @@ import { useSelection } from './selection.ts'
 import { useWorkbench } from './workbench.ts'
 import { stageViews, usePlace, type StageView } from '../ui/place.ts'
 import { useReplay } from './replay.ts'
+import { useOnCall } from './on-call.ts'
 
 /** The tabs that show a run. The others show its experiment, which in a lab the step chooses. */
 const runViews: readonly StageView[] = ['cluster', 'summary', 'timeline']
@@ -34,11 +35,13 @@ export const useStageView = defineStore('stage-views', () => {
   const selection = useSelection()
   const workbench = useWorkbench()
   const place = usePlace()
+  const onCall = useOnCall()
   const replay = useReplay()
   const chosen = computed(() => place.tab ?? (isCodeCounterexample(replay.detail) ? 'board' : 'summary'))
   /** Set while a lab shows a step that has a comparison. */
   const comparesInLab = ref(false)
   const views = computed((): readonly StageView[] => {
+    if (onCall.isShown) return ['cluster', 'timeline']
     // The editor's code is no part of the experiment until it loads.
     const hasBoard =
       workbench.experiment.code !== undefined || (chosen.value === 'board' && !workbench.hasRun)

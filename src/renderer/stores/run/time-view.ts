@@ -4,6 +4,7 @@ import { computed, watch, type ComputedRef } from 'vue'
 import { createTimeAxis } from '../../kit/time-axis.ts'
 import { slidingWindowUs } from './shown-run.ts'
 import { useWorkbench } from './workbench.ts'
+import { useOnCall } from './on-call.ts'
 
 export interface Span {
   readonly fromUs: number
@@ -27,6 +28,7 @@ export const useTimeView = defineStore('time-view', createTimeView)
 
 function createTimeView(): TimeViewState {
   const workbench = useWorkbench()
+  const onCall = useOnCall()
   const axis = createTimeAxis(
     () => ({ from: 0, to: workbench.endUs }),
     () => shortestUs,
@@ -43,9 +45,9 @@ function createTimeView(): TimeViewState {
   function revealPlayhead(): void {
     if (!axis.isShown(workbench.nowUs, workbench.nowUs)) showPlayhead(lengthUs.value)
   }
-  /** Shows the sliding window of a run in progress, or else the whole run. */
+  /** Shows the sliding window of a run in progress, or else the whole run. An incident's beginning stays in view. */
   function reset(): void {
-    if (workbench.isAtNow) showPlayhead(slidingWindowUs)
+    if (workbench.isAtNow && !onCall.isShown) showPlayhead(slidingWindowUs)
     else axis.showAll()
   }
 
@@ -62,7 +64,7 @@ function createTimeView(): TimeViewState {
       const isRelated = run.parentId === before.id || before.parentId === run.id
       if (run.id !== before.id && !isRelated) return reset()
       const outgrew = before.endUs <= slidingWindowUs && run.endUs > slidingWindowUs
-      if (outgrew && run.isActive && axis.isWhole.value) showPlayhead(slidingWindowUs)
+      if (outgrew && run.isActive && axis.isWhole.value && !onCall.isShown) showPlayhead(slidingWindowUs)
       const ended = before.isActive && !run.isActive && !workbench.isPast
       if (ended && lengthUs.value === slidingWindowUs) axis.showAll()
     },
