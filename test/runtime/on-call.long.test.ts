@@ -14,6 +14,7 @@ import { drivers } from '../../src/drivers/drivers.ts'
 import { createHost, type Host } from '../../src/host/host.ts'
 import { breadth, isSoak } from '../soak.ts'
 import { scratchFolder } from '../unit/host/scratch-folder.ts'
+import { frameWith } from './frame-with.ts'
 import { incidentLabs, OnCallStudent, startHost } from './on-call-student.ts'
 
 const wholeRun = { fromUs: 0, untilUs: 1e9, node: null }
@@ -97,13 +98,21 @@ describe('a simulated attempt', () => {
     for (const answer of await answers()) expect(answer).toMatch(cause)
     expect((await openStep()).incident).toEqual({ ...step.incident, ways: [] })
     expect(await student.ask('runs.list')).toMatchObject([{ id: runId }])
+    const statesAt = async (atUs: number) =>
+      (await student.ask('runs.disks', runId, atUs, diskQuery)).files.map((file) => file.state)
+    expect(await statesAt(step.incident.calledAtMs * 1000)).toContain('destroyed')
+    expect(await statesAt(1_000_000)).not.toContain('destroyed')
     expect((await student.ask('runs.report', runId, 'md', 'en')).content).toMatch(cause)
     await expectUnrepaired(student)
   })
 
   test('refuses all other steering, and passes after Send, a pause and a change of speed', async () => {
-    const student = await onCall(simulatingHost())
+    const host = simulatingHost()
+    const student = await onCall(host)
     const { runId } = student
+    const opened = frameWith(await host, ({ state }) => state.phase === 'done').then(() =>
+      student.ask('runs.open', runId),
+    )
     const refusal = "only the lab's actions"
     const crash = { kind: 'crash', target: 'n1', atMs: 0, untilMs: null } as const
     const [full] = (await student.ask('session.get'))!.state.activeFaults
@@ -119,6 +128,7 @@ describe('a simulated attempt', () => {
     await student.ask('session.pause')
     expect(await student.ask('runs.moves', runId)).toEqual([])
     expect(await student.follow(student.way('repaired'))).toMatchObject({ passed: true, note: null })
+    expect(JSON.stringify((await opened).experiment)).toMatch(cause)
     await expect(student.take({ kind: 'restart', node: 'n1' })).rejects.toThrow('has ended')
     expect((await student.ask('labs.open', student.lab)).steps[0]).toEqual(student.step)
 

@@ -4,6 +4,8 @@ import type { SessionState } from '../../../contract/session.ts'
 import { reasonOf, UserError } from '../../../contract/user-error.ts'
 import { isIncidentStep, type IncidentStep } from '../../../core/lab/incident/incident.ts'
 import { labFormat, type Lab } from '../../../core/lab/lab.ts'
+import { isPermanent } from '../../../core/model/fault.ts'
+import type { NodeId } from '../../../core/model/identity.ts'
 import { textFor } from '../../../core/text/catalogue-text.ts'
 import { sandboxDriver } from '../../run/driver-of.ts'
 import type { Workbench } from '../../run/workbench.ts'
@@ -110,9 +112,23 @@ export class Attempts {
   /** Null if the run hides nothing. */
   async symptomsOf(runId: string): Promise<Symptoms | null> {
     const attempt = this.#unrecordedAttempt(runId)
-    if (attempt !== undefined) return attempt.symptoms
+    if (attempt !== undefined && attempt.session.state.phase !== 'done') return attempt.symptoms
+    // Whether a saved attempt is hidden depends on its result.
+    await (attempt === undefined ? this.#recovery : this.#unrecorded.get(attempt))
     const incident = this.#hiddenIncident(runId)
     return incident && new Symptoms(incident.step.incident, (await this.#savedView(incident, runId)).endUs!)
+  }
+
+  /** The nodes that are gone for good at that time, if the run is an attempt. */
+  goneAt(runId: string, timeUs: number): NodeId[] {
+    const run = this.#progress.checkedRuns.all.find((checked) => checked.runId === runId)
+    const step = run && this.#incidentOf(run)?.step
+    const crashes = step?.experiment.faults.filter(
+      (fault) => isPermanent(fault) && fault.atMs * 1000 <= timeUs,
+    )
+    return (step?.incident.gone ?? []).filter((node) =>
+      crashes?.some((fault) => 'target' in fault && fault.target === node),
+    )
   }
 
   #unrecordedAttempt(runId: string): LiveAttempt | undefined {

@@ -11,7 +11,9 @@ type Handler = (...parameters: unknown[]) => Promise<unknown>
 
 /** A route that reads a hidden run is refused, unless `hiddenRunApi` has it. */
 export function guardedApi<A extends Api>(api: A, attempts: Attempts): A {
-  const guarded = Object.entries(api as unknown as Record<string, Handler>)
+  const disks: Api['runs.disks'] = (id, timeUs, query, seq) =>
+    api['runs.disks'](id, timeUs, { ...query, destroyed: attempts.goneAt(id, timeUs) }, seq)
+  const guarded = Object.entries({ ...api, 'runs.disks': disks } as unknown as Record<string, Handler>)
     .filter(([channel]) => /^(runs\.|reports\.|histories\.open$)/.test(channel))
     .map(([channel, handler]): [string, Handler] => [
       channel,
