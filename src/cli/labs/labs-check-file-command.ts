@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { formatText } from '../../core/text/format.ts'
 import type { Language } from '../../core/text/language.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
+import type { IncidentVerification } from '../../host/labs/incident-verification.ts'
 import { checkLabFile, type LabFileCheck } from '../../host/labs/lab-check.ts'
 import { withFactsFilledIn } from '../../host/labs/lab-explanation.ts'
 import { LabError } from '../../host/labs/lab-error.ts'
@@ -25,7 +26,7 @@ import { escapeLine } from '../output/visible-text.ts'
 export async function checkFile(inputPath: string, language: Language, terminal: Terminal): Promise<number> {
   const path = isFolder(inputPath) ? join(inputPath, labFileName) : inputPath
   try {
-    const { lab, experiments, programs, problems, warnings } = await checkLabFile(path)
+    const { lab, experiments, incidents, programs, problems, warnings } = await checkLabFile(path)
     const { id, steps, languages, needs } = lab
     const installedIds = loadLabs(terminal, language).map((item) => item.id)
     for (const missing of needs.filter((item) => !installedIds.includes(item)))
@@ -38,6 +39,7 @@ export async function checkFile(inputPath: string, language: Language, terminal:
         language,
       ),
       ...experiments.flatMap((result) => experimentLines(result, language)),
+      ...incidents.flatMap((result) => incidentLines(result, language)),
       ...steps.flatMap((step) =>
         step.kind === 'puzzle'
           ? [
@@ -80,6 +82,15 @@ function experimentLines({ step, seeds, rejected, figures }: StepVerification, l
         problemAt(id, textFor('labFile.figuresWithSeed', { seed, figures: answer })),
       ),
     ),
+  ]
+  return ['', formatText(headline, language), ...details.map((detail) => `  ${formatText(detail, language)}`)]
+}
+
+function incidentLines({ step, runCount, texts }: IncidentVerification, language: Language): string[] {
+  const headline = problemAt(step.id, textFor('labFile.incident.verified', { count: runCount }))
+  const details = [
+    ...(isDeterministic(step) ? [] : [textFor('labFile.simulatedInsteadOfLive')]),
+    ...step.incident.ways.map(({ title }, index) => problemAt(title[language], texts[index]![language])),
   ]
   return ['', formatText(headline, language), ...details.map((detail) => `  ${formatText(detail, language)}`)]
 }

@@ -9,6 +9,7 @@ import { problemAt, type CatalogueText } from '../../core/text/catalogue-text.ts
 import { loadCode } from '../../drivers/code/load-code.ts'
 import { findPlay } from '../plays/saved-plays.ts'
 import { readTextFile } from '../user-json.ts'
+import { verifyIncidents, type IncidentVerification } from './incident-verification.ts'
 import { historyProblem } from './lab-history.ts'
 import { solutionsOf } from './lab-solutions.ts'
 import { checkTexts } from './lab-text-check.ts'
@@ -19,6 +20,7 @@ import { verifyPrograms, type ProgramVerification } from './program-verification
 export interface LabFileCheck {
   readonly lab: Lab
   readonly experiments: readonly StepVerification[]
+  readonly incidents: readonly IncidentVerification[]
   readonly programs: readonly ProgramVerification[]
   /** Each problem makes the lab invalid, and begins with its path in the file. */
   readonly problems: readonly CatalogueText[]
@@ -49,13 +51,15 @@ export async function checkLabFile(
     )
     for (const step of lab.steps) if (step.kind === 'experiment') await loadCode(step.experiment)
     const experiments = verifyExperiments(lab, solutions, counts)
+    const incidents = verifyIncidents(lab, counts?.solution)
     const programs = testsCode ? await verifyPrograms(lab, text, joinPath(path, '..')) : []
     const results = [...experiments, ...programs]
     return {
       lab,
       experiments,
+      incidents,
       programs,
-      problems: [...problems, ...results.flatMap((result) => result.problems)],
+      problems: [...problems, ...[...results, ...incidents].flatMap((result) => result.problems)],
       warnings: [...warnings, ...results.flatMap((result) => result.warnings)],
     }
   } catch (error) {

@@ -58,7 +58,7 @@ export interface IncidentWay {
   /** Explains the outcome. It may contain the facts of `AttemptFacts`, such as `{lost}`. */
   readonly text: LocalizedText
   /** The id of a reason, quoted from the first time that the node, or any node, gives it after the first action. */
-  readonly quote?: { readonly node?: NodeId; readonly reason: string }
+  readonly quote?: { readonly node?: NodeId; readonly reason: string } | undefined
 }
 
 export type IncidentStep = ExperimentStep & { readonly incident: LabIncident }
