@@ -126,7 +126,7 @@ const boardFields: Fields = {
 export const labFields: Descriptions = {
   lab: {
     format:
-      '4 for a new lab, 5 if it has liars or an experiment of format 3, or 6 for one of format 4. Earlier formats lack plays, positions, comparisons and the check restarted.',
+      '4 for a new lab, 5 if it has liars or an experiment of format 3, or 6 for an incident or an experiment of format 4. Earlier formats lack plays, positions, comparisons and the check restarted.',
     id: "The name of the lab's folder. It must differ from those of the built-in labs.",
     needs: 'The labs to take first.',
     systemModel: 'The assumptions about nodes, network and timing, in Markdown.',
@@ -155,6 +155,30 @@ export const labFields: Descriptions = {
     facts: 'Further facts, each a measure or a number from notes.',
     secret: 'Hides the name of the injected bug until all questions are passed.',
     solution: 'With {}, the student only clicks Run and waits. If seeds can differ, check-file tries ten.',
+  },
+  incident: {
+    title: 'The symptom. The student sees it from the start, so it must not name the cause.',
+    calledAtMs:
+      "The student takes over at this time. The run then lasts up to an hour, whatever the experiment's durationSeconds.",
+    actions:
+      'They are offered on every node. A restart keeps the faults of its node, including a crash. replace-empty and replace-copied end them, but no fault of the network.',
+    settings: "The protocol's settings that the student may change, each with the values on offer.",
+    gone: 'The nodes that no action brings back. Each needs a crash without an end.',
+    plays: 'The ids of built-in plays, which are offered afterwards.',
+  },
+  served: {
+    percent:
+      'The share of the requests of the last 4 s that must be answered within deadlineMs. Requests from Send do not count.',
+  },
+  guarantee: {
+    check:
+      "A checker of the clients' history, such as bank or linearizable. It runs once all data has been read.",
+  },
+  causes: { fault: "The fault's position in the experiment's faults, from 0." },
+  ways: {
+    actions: 'They are taken 3 s apart. The drill follows by itself.',
+    text: 'It may contain {lost}, {percent}, {medianMs}, {servedAfterMs} and {leader}.',
+    quote: 'A reason that a node gives after the first action. For an unknown one, check-file lists the ids.',
   },
   wrongAttempts: {
     feedback: 'Words that the student must get from a failed check.',
