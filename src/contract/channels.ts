@@ -28,6 +28,7 @@ import type { Verdict } from '../core/model/verdict.ts'
 import type { RunNarrative } from '../core/narrative/run-summary.ts'
 import type { Sequence } from '../core/narrative/sequence/sequence.ts'
 import type { Picture } from '../core/report/result/pictures.ts'
+import type { IncidentAccount } from '../core/report/happened/account.ts'
 import type { ReportDraft } from '../core/report/draft.ts'
 import type { AuthorText, ChosenMoment, RunAbout } from '../core/report/run-about.ts'
 import type { CatalogueText } from '../core/text/catalogue-text.ts'
@@ -662,6 +663,8 @@ const channelTable = {
   'labs.goals': channel(labParameter, ['step', id], ['runId', v.nullable(id)]).returns<StepGoalsView>(),
   /** The figures that a step checks, in that run if one is given, and in the student's run of the step's baseline. */
   'labs.figures': channel(labParameter, ['step', id], ['runId', v.nullable(id)]).returns<StepFigures>(),
+  /** The latest attempts at an incident. Its faults and other ways are included once the student has earned them. */
+  'labs.whatHappened': channel(labParameter, ['step', id], ['language', language]).returns<IncidentAccount>(),
   /** Saves the editor's text for a programming step, whether or not it loads. */
   'labs.saveCode': channel(labParameter, ['step', id], ['source', editedText]).returns<LabProgress>(),
   /**

@@ -21,6 +21,7 @@ import { detectorsBench } from './detectors-bench.ts'
 import { failoverBench } from './failover-bench.ts'
 import { figureTable, isMet, type Figure } from './figure.ts'
 import { gradingBench } from './grading-bench.ts'
+import { incidentGradingBench } from './incident-grading-bench.ts'
 import { isolationBench } from './isolation-bench.ts'
 import { liveBench } from './live-bench.ts'
 import { maelstromBench } from './maelstrom-bench.ts'
@@ -88,6 +89,7 @@ const benches: { readonly [name: string]: Bench } = {
   sandbox: sandboxBench,
   'sandbox-page': sandboxPageBench,
   grading: gradingBench,
+  'incident-grading': incidentGradingBench,
   detectors: detectorsBench,
   theory: theoryBench,
   transactions: transactionsBench,
@@ -97,7 +99,15 @@ const benches: { readonly [name: string]: Bench } = {
 }
 
 /** These take minutes, so they run only when named. */
-const slowBenches = ['anomalies', 'episodes', 'sandbox', 'sandbox-page', 'slowed-busy', 'grading']
+const slowBenches = [
+  'anomalies',
+  'episodes',
+  'sandbox',
+  'sandbox-page',
+  'slowed-busy',
+  'grading',
+  'incident-grading',
+]
 
 const { values, positionals } = parseArgs({
   options: { json: { type: 'boolean', default: false }, help: { type: 'boolean', default: false } },

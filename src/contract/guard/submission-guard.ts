@@ -2,16 +2,17 @@
 import * as v from 'valibot'
 import { submissionKind } from '../submission-file.ts'
 import { experimentGuard } from './experiment-guard.ts'
-import { id, mapOf, problem, record, describeValue, text } from './field.ts'
+import { id, mapOf, problem, record, describeValue, text, wholeNumber } from './field.ts'
 import { storedAnswersGuard, attemptsGuard, sourcesGuard } from './lab-guard.ts'
 import { playsGuard } from './puzzle-guard.ts'
+import { catalogueTextGuard } from './run-guard.ts'
 
 /** A live run is submitted as a whole file. */
 const fileLengthMax = 200_000_000
 
 /** The submitted runs are verified later, by rerunning them. */
 export const submissionGuard = record({
-  // Formats 2 to 4 differ only in their experiments. No lab has those, so a submission is written as format 1.
+  // Only an incident needs format 4. Any other submission is written as format 1, which every release grades.
   format: v.picklist([1, 2, 3, 4], (issue) =>
     problem('validation.expectedFormat', { input: describeValue(issue.input) }),
   ),
@@ -33,6 +34,8 @@ export const submissionGuard = record({
       fingerprint: text(100, 1),
       experiment: experimentGuard,
       file: v.nullable(text(fileLengthMax)),
+      attempt: v.exactOptional(wholeNumber(1, 1e9)),
+      excerpt: v.exactOptional(record({ quote: v.nullable(record({ node: id, text: catalogueTextGuard })) })),
     }),
   ),
 })

@@ -21,11 +21,11 @@ import { checkRestart } from './restart-check.ts'
 import { runMismatchProblem } from './run-match.ts'
 import { noteKindsFor } from './quantity.ts'
 import { isIncidentStep } from './incident/incident.ts'
-import { evaluateIncident } from './incident/recorded-attempt.ts'
+import { attemptOf, resultOfAttempt } from './incident/recorded-attempt.ts'
 
 /** Checks a step against a recorded run, and against the run of its comparison step if it has one. */
 export function evaluateStep(step: ExperimentStep, run: LabRun, baselineRun: LabRun | null): LabCheckResult {
-  if (isIncidentStep(step)) return evaluateIncident(step, run)
+  if (isIncidentStep(step)) return resultOfAttempt(attemptOf(step, run))
   const problem = runMismatchProblem(step, run.experiment)
   if (problem !== null) return { passed: false, items: [{ passed: false, sentence: problem }] }
   return evaluateChecks(step.checks, run, baselineRun)

@@ -1,5 +1,6 @@
 /** A student's submission file, and the result of grading it. */
 import type { Experiment } from '../experiment/experiment.ts'
+import type { Reason } from '../model/display/guide.ts'
 import type { CatalogueText } from '../text/catalogue-text.ts'
 import type { AttemptsByStep, GivenAnswer, LabAnswer } from './answers.ts'
 import type { LabCheckItem, LabStep } from './lab.ts'
@@ -21,6 +22,7 @@ export interface Submission {
   readonly madeAt: string
   readonly answers: { readonly [step: string]: GivenAnswer }
   readonly attempts?: AttemptsByStep
+  /** The run that counts for each step, and the runs of failed-runs.ts. */
   readonly runs: { readonly [step: string]: SubmittedRun }
   /** The source for each programming step. */
   readonly programs?: { readonly [step: string]: string }
@@ -37,6 +39,10 @@ export interface SubmittedRun {
   readonly experiment: Experiment
   /** The run file as base64 if the run cannot be replayed, otherwise null. */
   readonly file: string | null
+  /** The number of the attempt, for the run that counts in an incident. */
+  readonly attempt?: number
+  /** Present if `file` has only an excerpt of an attempt's events. `quote` is a reason that a node gave in the attempt. */
+  readonly excerpt?: { readonly quote: Pick<Reason, 'node' | 'text'> | null }
 }
 
 /**

@@ -187,7 +187,8 @@ function completeIncident(
     incident: { ...incident, shuffled: incident.shuffled.toSorted() },
     hint: incident.hints[0]!,
     checks: [],
-    free: [],
+    // Actions change these fields, so the attempt's fold checks them in the trace.
+    free: ['faults', 'deeds', 'nodes'],
     against: null,
     facts: {},
     secret: false,

@@ -156,6 +156,8 @@ function checkStep(
   folder: string,
   answers: { readonly [step: string]: LabAnswer } | null,
 ): readonly LabCheckItem[] | null {
+  // Its opening depends on the student's name, which a folder does not have.
+  if ('incident' in step) return [{ passed: false, sentence: textFor('grades.incidentNeedsSubmission') }]
   if (step.kind === 'experiment') return checkRun(withAnyStudent(step), folder)
   if (step.kind === 'programming') return [{ passed: false, sentence: textFor('labProgram.needsSubmission') }]
   if (step.kind === 'puzzle') return [{ passed: false, sentence: textFor('puzzle.needsSubmission') }]

@@ -22,13 +22,15 @@ export function labReportApi(
   const draft: LabReportApi['labs.reportDraft'] = async (id, language, student, studentId = '') => {
     await liveSteps.finish(registry.find(id))
     const lab = forStudent(registry.find(id), student)
-    const submission = await submissionOf(lab, progress.of(lab.id), { student, studentId }, library)
+    const submission = await submissionOf(lab, progress.of(lab.id), { student, studentId }, library, (step) =>
+      progress.runsOf(lab.id, step),
+    )
     const revisions = registry.revisions.filter((revision) => revision.id === lab.id)
     return library.call(
       'labReport',
       JSON.stringify(submission),
       revisions,
-      submissionName(submission),
+      submissionName(lab, submission),
       language,
     )
   }

@@ -165,6 +165,14 @@ function studentApi(
       const { lab, step } = registry.step(id, stepId, ['experiment'])
       return stepFiguresOf(lab, step, runId, progress.of(lab.id), library)
     },
+    'labs.whatHappened': async (id, stepId, language) => {
+      const { lab, step } = registry.step(id, stepId, ['experiment'])
+      if (!isIncidentStep(step)) throw new UserError(textFor('run.attempt.noIncident', { step: stepId }))
+      await liveSteps.settled(lab)
+      const isPassed = progress.of(lab.id).passed.includes(stepId)
+      const reveals = isPassed ? 'ways' : progress.isRevealed(lab.id, stepId) ? 'faults' : 'nothing'
+      return library.call('incidentAccount', step, progress.runsOf(lab.id, stepId), { language, reveals })
+    },
     'labs.liveStep': async (id, stepId, runId) => {
       const { lab, step } = registry.step(id, stepId, ['experiment'])
       return liveSteps.view(lab, step, runId)
@@ -173,7 +181,9 @@ function studentApi(
     'labs.handIn': async (id, student, studentId = '') => {
       await liveSteps.finish(registry.find(id))
       const lab = forStudent(registry.find(id), student)
-      return submissionFile(lab, progress.of(lab.id), { student, studentId }, library)
+      return submissionFile(lab, progress.of(lab.id), { student, studentId }, library, (step) =>
+        progress.runsOf(lab.id, step),
+      )
     },
   }
 }

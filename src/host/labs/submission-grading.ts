@@ -7,7 +7,7 @@ import { storedFormats } from '../stored-formats.ts'
 import type { LabHistory } from '../../contract/lab.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { submissionKind } from '../../contract/submission-file.ts'
-import type { Experiment } from '../../core/experiment/experiment.ts'
+import { driverCapabilities, type Experiment } from '../../core/experiment/experiment.ts'
 import {
   isClose,
   isKey,
@@ -22,6 +22,8 @@ import { evaluateStep } from '../../core/lab/evaluate.ts'
 import { factsOf, parseFactReference } from '../../core/lab/facts.ts'
 import { forStudent } from '../../core/lab/for-student.ts'
 import { writtenLength } from '../../core/lab/identical-work.ts'
+import { isIncidentStep, type IncidentStep } from '../../core/lab/incident/incident.ts'
+import { resultOfAttempt } from '../../core/lab/incident/recorded-attempt.ts'
 import { stepName } from '../../core/lab/lab-names.ts'
 import type {
   EstimateStep,
@@ -73,10 +75,13 @@ import { studentPuzzle } from '../../core/puzzle/student-puzzle.ts'
 import { interruptedFingerprint } from '../../core/report/document.ts'
 import type { LabWork } from '../../core/report/lab/lab-work.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
+import { loadCode } from '../../drivers/code/load-code.ts'
 import { recordedExperiment } from '../recording/recording-guard.ts'
 import { parseJson, TruncatedJson } from '../user-json.ts'
 import type { CodeTester } from '../code/code-tester.ts'
 import { stepTester } from '../code/step-test.ts'
+import { versionMismatchOf } from '../debug/run-version.ts'
+import { hasOtherOpening, verifiedAttempt } from './incident-recording.ts'
 import { isCorrectAnswer, isDecided, checkedHistory } from './lab-history.ts'
 import { isFormerFile, isGradedAsCurrent } from './lab-revisions.ts'
 import { findLab, isShipped, stepOf } from './labs.ts'
@@ -337,6 +342,9 @@ function remarksOn(steps: readonly GradedStep[], lab: Lab): CatalogueText[] {
       return lab.steps.some((other) => other.id === step && isLiveStep(other))
         ? [textFor('lab.hand-in.simulated', { step: stepName(lab, step) })]
         : []
+    // Unlike other live runs, that of an incident has been verified.
+    const isInDoubt = run.proof === 'changed' || run.proof === 'other-version'
+    if (!isInDoubt && isIncidentStep(lab.steps.find(({ id }) => id === step))) return []
     // Under another build, the node that the learner crashed by hand may not be the leader.
     const remark = run.proof === 'other-version' && !passed ? 'other-version-failed' : run.proof
     return [textFor(`lab.hand-in.${remark}`, { step: stepName(lab, step) })]
@@ -483,7 +491,11 @@ async function replayOf(
 }
 
 async function gradeExperiment(step: ExperimentStep, work: StudentWork): Promise<GradedStep> {
-  return checkedStep(step, await checkRun(step, work), work)
+  const checked = await checkRun(step, work)
+  const graded = checkedStep(step, checked, work)
+  // A recording cannot be made again with this build, as a simulated run is.
+  const isUnverified = isIncidentStep(step) && checked.run?.proof === 'other-version' && !graded.passed
+  return isUnverified ? undecided(graded, checked.items[0]!.sentence) : graded
 }
 
 function gradePuzzle(step: PuzzleStep, { lab, submission }: StudentWork): GradedStep {
@@ -558,6 +570,7 @@ async function checkRun(step: ExperimentStep, work: StudentWork): Promise<Pick<G
         : problemAt(name, problem)
     return { run: null, items: [failedItem(reason)] }
   }
+  if (isIncidentStep(step)) return checkAttempt(step, submitted, work)
   const { run, proof } = await work.replays.of(step.id)
   const baseline = await replayOf(step.against, work)
   const { items } = evaluateStep(step, run, baseline?.run ?? null)
@@ -567,6 +580,36 @@ async function checkRun(step: ExperimentStep, work: StudentWork): Promise<Pick<G
     run: { id, fingerprint, isHandmade, proof },
     items: proof === 'changed' ? [...items, failedItem(textFor('grades.runEdited', { name }))] : items,
   }
+}
+
+async function checkAttempt(
+  step: IncidentStep,
+  { id, excerpt }: SubmittedRun,
+  { lab, submission, replays }: StudentWork,
+): Promise<Pick<GradedStep, 'run' | 'items'>> {
+  const name = stepName(lab, step.id)
+  const { file, proof } = await replays.of(step.id)
+  const { fingerprint, experiment } = file.record
+  const run = { id, fingerprint, isHandmade: fingerprint !== interruptedFingerprint, proof }
+  if (proof === 'changed') return { run, items: [failedItem(textFor('grades.runEdited', { name }))] }
+  await loadCode(step.experiment)
+  const { attempt, problem } = verifiedAttempt(step, file, excerpt !== undefined)
+  if (hasOtherOpening(step, attempt))
+    return {
+      run: null,
+      items: [failedItem(textFor('grades.otherOpening', { name, student: submission.student }))],
+    }
+  if (problem === null) {
+    const isSimulated = proof !== 'other-version' && driverCapabilities[experiment.driver].hasVirtualTime
+    return { run: { ...run, proof: isSimulated ? 'repeated' : proof }, items: resultOfAttempt(attempt).items }
+  }
+  const values = { name, problem }
+  return versionMismatchOf(file.record) === null
+    ? { run: { ...run, proof: 'changed' }, items: [failedItem(textFor('grades.recording.refused', values))] }
+    : {
+        run: { ...run, proof: 'other-version' },
+        items: [failedItem(textFor('grades.recording.otherVersion', values))],
+      }
 }
 
 function failedItem(reason: CatalogueText): LabCheckItem {

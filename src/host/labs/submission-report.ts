@@ -1,11 +1,16 @@
 /** The lab report of a submission. The student's export and `faultline report` both come from here. */
 import { parseFactReference, factsOf } from '../../core/lab/facts.ts'
+import { evaluateStep } from '../../core/lab/evaluate.ts'
+import { failedRunsOf } from '../../core/lab/failed-runs.ts'
 import { katexOptions } from '../../core/lab/formulas.ts'
 import { illustrationOf, positionPlay } from '../../core/lab/illustration.ts'
-import type { Lab, LabStep, ObservationStep } from '../../core/lab/lab.ts'
+import { isIncidentStep, type IncidentStep } from '../../core/lab/incident/incident.ts'
+import type { ExperimentStep, Lab, LabStep, ObservationStep } from '../../core/lab/lab.ts'
 import { numbersOf } from '../../core/lab/observation.ts'
 import { shownSeconds } from '../../core/lab/quantity.ts'
 import { restartChecksOf } from '../../core/lab/restart-check.ts'
+import type { LabRun } from '../../core/lab/run-data.ts'
+import { runMismatchProblem } from '../../core/lab/run-match.ts'
 import { figureFacts, runFigures, type RunFigures } from '../../core/lab/step-figures.ts'
 import { stepFocus } from '../../core/lab/step-focus.ts'
 import { narrate } from '../../core/narrative/narration.ts'
@@ -16,15 +21,19 @@ import {
   type LabReportOptions,
   type RenderedLabReport,
 } from '../../core/report/lab/lab-report.ts'
-import type { GivenFigure, LabWork, ShownHistory } from '../../core/report/lab/lab-work.ts'
+import type { IncidentAccount } from '../../core/report/happened/account.ts'
+import type { FailedRun, GivenFigure, LabWork, ShownHistory } from '../../core/report/lab/lab-work.ts'
 import type { CatalogueText } from '../../core/text/catalogue-text.ts'
 import { runCrashes } from '../debug/run-crashes.ts'
 import { findPlay } from '../plays/saved-plays.ts'
 import type { RunFile } from '../recording/run-file.ts'
 import { documentOf } from '../run-store/run-report.ts'
+import { incidentAccount, type NumberedRecording } from './incident-account.ts'
+import { verifiedAttempt } from './incident-recording.ts'
 import { checkedHistory } from './lab-history.ts'
 import { stepOf } from './labs.ts'
 import { withGradedWork, type GradedWork, type SubmissionOptions } from './submission-grading.ts'
+import type { SubmissionReplay } from './submission-replays.ts'
 
 /** Grades the submission `text` and renders its report. `labs`: current revisions first. */
 export async function submissionReport(
@@ -32,7 +41,7 @@ export async function submissionReport(
   labs: readonly Lab[],
   options: LabReportOptions & SubmissionOptions,
 ): Promise<RenderedLabReport> {
-  const work = await withGradedWork('', text, labs, options, labWorkOf)
+  const work = await withGradedWork('', text, labs, options, (graded) => labWorkOf(graded, options))
   const { default: katex } = await import('katex')
   // MathML needs neither KaTeX's style sheet nor its fonts.
   return renderLabReport(work, options, ({ tex, display }) =>
@@ -45,7 +54,8 @@ export async function submissionReport(
   )
 }
 
-async function labWorkOf({ replays, ...graded }: GradedWork): Promise<LabWork> {
+async function labWorkOf(work: GradedWork, options: LabReportOptions): Promise<LabWork> {
+  const { replays, ...graded } = work
   const { lab, grade, submission } = graded
   const isReplayed = (id: string | null): id is string =>
     grade.steps.some(({ step, run }) => step === id && run !== null)
@@ -61,9 +71,17 @@ async function labWorkOf({ replays, ...graded }: GradedWork): Promise<LabWork> {
   return {
     ...graded,
     runs: await byStep(async (step) => {
-      if (step.kind !== 'experiment' || !isReplayed(step.id)) return null
+      if (step.kind !== 'experiment' || step.incident || !isReplayed(step.id)) return null
       return runDocument((await replays.of(step.id)).file, isBugRevealed ? undefined : step.experiment.secret)
     }),
+    failedRuns: await byStep(async (step) => {
+      if (step.kind !== 'experiment' || step.incident) return null
+      const baseline = isReplayed(step.against) ? (await replays.of(step.against)).run : null
+      return failedRuns(step, baseline, isBugRevealed ? undefined : step.experiment.secret, work)
+    }),
+    accounts: await byStep(async (step) =>
+      isIncidentStep(step) && isReplayed(step.id) ? submittedAccount(step, work, options) : null,
+    ),
     checked: await byStep(async (step) => {
       if (step.kind !== 'experiment' || !isReplayed(step.id)) return null
       const focus = stepFocus(lab.steps, step)
@@ -107,6 +125,56 @@ async function labWorkOf({ replays, ...graded }: GradedWork): Promise<LabWork> {
       return (typeof step.play === 'string' ? findPlay(step.play) : step.play).title
     }),
   }
+}
+
+async function failedRuns(
+  step: ExperimentStep,
+  baseline: LabRun | null,
+  secret: string | undefined,
+  work: GradedWork,
+): Promise<FailedRun[]> {
+  const failed: FailedRun[] = []
+  for (const { key, attempt } of failedRunsOf(step, work.submission)) {
+    const replay = await unchangedReplay(step, key, work)
+    const failures = replay
+      ? evaluateStep(step, replay.run, baseline).items.filter(({ passed }) => !passed)
+      : []
+    failed.push({
+      attempt,
+      replay: replay && failures.length > 0 ? { run: runDocument(replay.file, secret), failures } : null,
+    })
+  }
+  return failed
+}
+
+/** It draws only recordings that this build confirms, and is null if the run that counts is not one. */
+async function submittedAccount(
+  step: IncidentStep,
+  work: GradedWork,
+  { language, isRevealed }: LabReportOptions,
+): Promise<IncidentAccount | null> {
+  const { submission, grade } = work
+  const counted = { key: step.id, attempt: submission.runs[step.id]!.attempt ?? 1 }
+  const recordings: NumberedRecording[] = []
+  for (const { key, attempt } of [counted, ...failedRunsOf(step, submission)]) {
+    const file = (await unchangedReplay(step, key, work))?.file
+    const { excerpt } = submission.runs[key]!
+    if (file !== undefined && verifiedAttempt(step, file, excerpt !== undefined).problem === null)
+      recordings.push({ attempt, file, excerpt })
+    else if (key === step.id) return null
+  }
+  const isPassed = grade.steps.some((graded) => graded.step === step.id && graded.passed)
+  return incidentAccount(step, recordings, { language, reveals: isPassed || isRevealed ? 'ways' : 'nothing' })
+}
+
+async function unchangedReplay(
+  step: ExperimentStep,
+  key: string,
+  { submission, replays }: GradedWork,
+): Promise<SubmissionReplay | null> {
+  if (runMismatchProblem(step, submission.runs[key]!.experiment) !== null) return null
+  const replay = await replays.of(key)
+  return replay.proof === 'changed' ? null : replay
 }
 
 /** `secret` hides the run's injected bug. It comes from the lab, because the run may have been recorded at another stage. */

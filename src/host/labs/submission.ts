@@ -3,13 +3,17 @@ import type { LabProgress } from '../../contract/lab.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { submissionExtension, submissionKind } from '../../contract/submission-file.ts'
 import type { SubmittedRun, Submission } from '../../core/lab/submission.ts'
-import type { Lab } from '../../core/lab/lab.ts'
+import { failedRunKey, failedRunsMax } from '../../core/lab/failed-runs.ts'
+import { isIncidentStep } from '../../core/lab/incident/incident.ts'
+import type { ExperimentStep, Lab } from '../../core/lab/lab.ts'
+import { runMismatchProblem } from '../../core/lab/run-match.ts'
 import { tasksOf } from '../../core/lab/tasks.ts'
 import { winProblem } from '../../core/puzzle/puzzle-result.ts'
 import { studentPuzzle } from '../../core/puzzle/student-puzzle.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import type { LibraryThread } from '../run-store/library-thread.ts'
 import { safeFileName } from '../run-store/safe-file-name.ts'
+import type { LabProgressStore } from './lab-progress.ts'
 import { isShipped } from './labs.ts'
 
 interface Student {
@@ -18,19 +22,22 @@ interface Student {
   readonly studentId: string
 }
 
+type CheckedRunsOf = (step: string) => ReturnType<LabProgressStore['runsOf']>
+
 /** A student's answers, runs and code for a lab, as one file. */
 export async function submissionFile(
   lab: Lab,
   progress: LabProgress,
   student: Student,
   library: LibraryThread,
+  runsOf?: CheckedRunsOf,
 ): Promise<FileContent> {
-  const submission = await submissionOf(lab, progress, student, library)
+  const submission = await submissionOf(lab, progress, student, library, runsOf)
   const { answers, runs, programs, plays } = submission
   if (Object.keys({ ...answers, ...runs, ...programs, ...plays }).length === 0)
     throw new UserError(problemAt(lab.id, textFor('lab.nothingToSubmit')))
   return {
-    name: submissionName(submission) + submissionExtension,
+    name: submissionName(lab, submission) + submissionExtension,
     mediaType: 'application/json',
     encoding: 'utf8',
     content: `${JSON.stringify(submission)}\n`,
@@ -38,8 +45,10 @@ export async function submissionFile(
 }
 
 /** The name of its file, without an extension. */
-export function submissionName({ lab, student, studentId = '' }: Submission): string {
-  return `${lab.id}-${safeFileName(`${student} ${studentId}`.trim(), 'student')}`
+export function submissionName(lab: Lab, { student, studentId = '' }: Submission): string {
+  // The id of an incident's lab may name the cause.
+  const name = lab.steps.some(isIncidentStep) ? safeFileName(lab.title.en, 'lab') : lab.id
+  return `${name}-${safeFileName(`${student} ${studentId}`.trim(), 'student')}`
 }
 
 /** The work so far, which may be none. Refuses runs and wins that would not count under this name. */
@@ -48,6 +57,7 @@ export async function submissionOf(
   progress: LabProgress,
   { student, studentId }: Student,
   { call }: LibraryThread,
+  runsOf: CheckedRunsOf = () => [],
 ): Promise<Submission> {
   const { answers, attempts, runs, plays } = progress
   const programs = submittedPrograms(lab, progress)
@@ -57,17 +67,23 @@ export async function submissionOf(
     const run = runs[id]
     if (step.kind !== 'experiment' || run === undefined) continue
     try {
-      submitted[id] = await call('submittedRun', run)
+      submitted[id] = await call('submittedRun', run, step)
     } catch (error) {
       if (!(error instanceof UserError)) throw error
       throw new UserError(problemAt(id, textFor('lab.rerunBeforeSubmitting', { problem: error.sentence })))
     }
-    if (
-      step.perStudent &&
-      !step.free.includes('seed') &&
-      submitted[id].experiment.seed !== step.experiment.seed
-    )
+    const isOfOtherName = isIncidentStep(step)
+      ? progress.passed.includes(id) && !(await call('evaluate', run, step, null)).passed
+      : step.perStudent &&
+        !step.free.includes('seed') &&
+        submitted[id].experiment.seed !== step.experiment.seed
+    if (isOfOtherName)
       throw new UserError(textFor('lab.runOfOtherName', { number: lab.steps.indexOf(step) + 1, student }))
+    const checked = runsOf(id).map((one, index) => ({ ...one, attempt: index + 1 }))
+    if (isIncidentStep(step))
+      submitted[id] = { ...submitted[id], attempt: checked.find(({ runId }) => runId === run)?.attempt ?? 1 }
+    const failed = checked.filter(({ runId, passed }) => !passed && runId !== run)
+    Object.assign(submitted, await failedRuns(step, failed, call))
   }
   for (const [index, step] of lab.steps.entries()) {
     const best = plays?.[step.id]?.best
@@ -76,7 +92,7 @@ export async function submissionOf(
   }
   return {
     kind: submissionKind,
-    format: 1,
+    format: lab.steps.some(isIncidentStep) ? 4 : 1,
     student,
     ...(studentId === '' ? {} : { studentId }),
     lab: { id: lab.id, hash: lab.hash },
@@ -88,6 +104,25 @@ export async function submissionOf(
     ...(Object.keys(programs).length === 0 ? {} : { programs }),
     ...(plays === undefined ? {} : { plays }),
   }
+}
+
+/** They earn nothing, so one that was deleted, interrupted or made for another experiment does not hold up the submission. */
+async function failedRuns(
+  step: ExperimentStep,
+  failed: readonly { readonly runId: string; readonly attempt: number }[],
+  call: LibraryThread['call'],
+): Promise<Submission['runs']> {
+  const kept: [string, SubmittedRun][] = []
+  for (const { runId, attempt } of failed.toReversed()) {
+    if (kept.length === failedRunsMax(step)) break
+    try {
+      const run = await call('submittedRun', runId, step)
+      if (runMismatchProblem(step, run.experiment) === null) kept.unshift([failedRunKey(step, attempt), run])
+    } catch (error) {
+      if (!(error instanceof UserError)) throw error
+    }
+  }
+  return Object.fromEntries(kept)
 }
 
 /** For each programming step, the source that passed it, or else the text in the editor. */

@@ -65,7 +65,8 @@ export function libraryCalls(library: RunLibrary, folders: LibraryFolders) {
     facts: (...args: ArgsOf<'facts'>) => library.facts(...args),
     grade: (...args: ArgsOf<'grade'>) => library.grade(...args),
     labReport: (...args: ArgsOf<'labReport'>) => library.labReport(...args),
-    submittedRun: (id: string) => library.submittedRun(id),
+    incidentAccount: (...args: ArgsOf<'incidentAccount'>) => library.incidentAccount(...args),
+    submittedRun: (...args: ArgsOf<'submittedRun'>) => library.submittedRun(...args),
     simulateAndSave: async (experiment: Experiment, id?: string) =>
       simulateAndSave(await recordedSchedule(experiment), folders.runs, { knownId: id }),
     recover: (unfinished: readonly string[]) => library.recover(unfinished),

@@ -49,7 +49,6 @@ import type { SubmittedRun, SubmissionGrade } from '../../core/lab/submission.ts
 import { evaluateStep } from '../../core/lab/evaluate.ts'
 import { factsOf, type Facts } from '../../core/lab/facts.ts'
 import type { AttemptState } from '../../core/lab/incident/attempt.ts'
-import type { IncidentStep } from '../../core/lab/incident/incident.ts'
 import { attemptOf } from '../../core/lab/incident/recorded-attempt.ts'
 import type { RunQuantity } from '../../core/lab/quantity.ts'
 import type { Measures } from '../../core/measure/measures.ts'
@@ -81,6 +80,10 @@ import { branchRun } from '../debug/branch.ts'
 import { fileDebugService, type DebugService } from '../debug/debug-service.ts'
 import { runFileExtension } from '../recording/unfinished-runs.ts'
 import { GraderPool, type PoolGradingOptions } from '../labs/grader-pool.ts'
+import { isIncidentStep, type IncidentStep } from '../../core/lab/incident/incident.ts'
+import type { IncidentAccount } from '../../core/report/happened/account.ts'
+import type { AccountOptions, NumberedRecording } from '../labs/incident-account.ts'
+import { loadCode } from '../../drivers/code/load-code.ts'
 import { submittedRun } from '../labs/submitted-run.ts'
 import { narrativeOfRecord } from '../recording/run-narrative.ts'
 import { withResolvedOrigins } from './file-summary.ts'
@@ -524,9 +527,36 @@ export class RunLibrary {
     return reportDraft(name, report, language)
   }
 
+  /** `runs`: all attempts, in order. Of those that are still saved, it shows the last pass and the last failures. */
+  async incidentAccount(
+    step: IncidentStep,
+    runs: readonly { readonly runId: string; readonly passed: boolean }[],
+    options: AccountOptions,
+  ): Promise<IncidentAccount> {
+    const { incidentAccount } = await import('../labs/incident-account.ts')
+    await loadCode(step.experiment)
+    const saved = runs.filter(({ runId }) => pathExists(this.#pathFor(runId)))
+    const shown = [
+      ...saved.filter(({ passed }) => !passed),
+      ...saved.filter(({ passed }) => passed).slice(-1),
+    ]
+    const recordings: NumberedRecording[] = []
+    try {
+      for (const run of shown.slice(-2))
+        recordings.push({
+          attempt: runs.indexOf(run) + 1,
+          file: openRunFile(this.#existingPath(run.runId), 'trusting'),
+        })
+      return incidentAccount(step, recordings, options)
+    } finally {
+      for (const { file } of recordings) file.close()
+    }
+  }
+
   /** The run as it appears in a submission. */
-  submittedRun(id: string): SubmittedRun {
-    return submittedRun(this.#existingPath(id))
+  async submittedRun(id: string, step?: ExperimentStep): Promise<SubmittedRun> {
+    if (isIncidentStep(step)) await loadCode(step.experiment)
+    return submittedRun(this.#existingPath(id), isIncidentStep(step) ? step : undefined)
   }
 
   /** Grades one submission. Calls that overlap share the cores, and `cancel` stops them all. */

@@ -4,6 +4,8 @@ import { join } from 'node:path'
 import { selectedIn, type LabAnswer } from '../../../src/core/lab/answers.ts'
 import { factsOf } from '../../../src/core/lab/facts.ts'
 import { forStudent } from '../../../src/core/lab/for-student.ts'
+import { isIncidentStep } from '../../../src/core/lab/incident/incident.ts'
+import { simulateWay } from '../../../src/core/lab/incident/simulate-way.ts'
 import { legalHistory, type ExperimentStep, type Lab, type LabStep } from '../../../src/core/lab/lab.ts'
 import {
   answerOf,
@@ -18,6 +20,7 @@ import { loadCode } from '../../../src/drivers/code/load-code.ts'
 import { simulateAttempt } from '../../../src/host/labs/lab-attempt.ts'
 import { checkedHistory, isCorrectAnswer } from '../../../src/host/labs/lab-history.ts'
 import { solutionsOf } from '../../../src/host/labs/lab-solutions.ts'
+import { submittedRecording, wayWith } from '../grading/submitted-recording.ts'
 import { runExperiment } from '../host/traced-run.ts'
 
 export interface Plan {
@@ -87,6 +90,9 @@ export async function submissionsByStep(base: Lab, plan: Plan = {}): Promise<Sub
       const move = correct && !isWrong(step) ? correctReplay(puzzle, correct, moves).differsAt : null
       const play = { moves, best: moves, ...(move !== null && { prediction: { moves, move } }) }
       work = { ...work, plays: { ...work.plays, [step.id]: play } }
+    } else if (isIncidentStep(step) && folder !== undefined) {
+      const run = submittedRecording(simulateWay(step, wayWith(step, 'repaired').actions), step)
+      work = { ...work, runs: { ...work.runs, [step.id]: run } }
     } else if (step.kind === 'experiment') {
       if (folder !== undefined) runs.set(step.id, await solvedRun(step, lab, folder))
       const other = { experiment: { ...step.experiment, deadlineMs: 12_345 }, fingerprint: '0' }

@@ -11,14 +11,11 @@ import type { IncidentStep } from './incident.ts'
 export type EndedAttempt = AttemptState & { readonly outcome: AttemptOutcome }
 type Recording = Pick<LabRun, 'experiment' | 'events'>
 
-/** The fields that actions change. The fold checks them in the trace. */
-const changedFields = ['faults', 'deeds', 'nodes']
-
 /** Reads the events only up to the outcome, or to the end of the workload, where all faults are healed. */
 export function attemptOf(step: IncidentStep, { experiment, events }: Recording): EndedAttempt {
   const fold = new AttemptFold(step)
   const problem =
-    runMismatchProblem({ ...step, free: changedFields }, experiment) ??
+    runMismatchProblem(step, experiment) ??
     (initialNodesOf(experiment).length === step.experiment.nodes ? null : textFor('incident.void.opening'))
   if (problem !== null) return { ...fold.state, outcome: { kind: 'void', atUs: 0, sentence: problem } }
   const endUs = Math.round(experiment.durationSeconds * 1_000_000)
@@ -35,8 +32,7 @@ export function attemptOf(step: IncidentStep, { experiment, events }: Recording)
 }
 
 /** One item for each goal, or a single one if the attempt is void or its goals do not explain the failure. */
-export function evaluateIncident(step: IncidentStep, run: Recording): LabCheckResult {
-  const { goals, outcome } = attemptOf(step, run)
+export function resultOfAttempt({ goals, outcome }: EndedAttempt): LabCheckResult {
   const passed = outcome.kind === 'repaired'
   const items = goals.map(({ status, sentence }) => ({ passed: status === 'met', sentence }))
   const isExplained = outcome.kind !== 'void' && items.every((item) => item.passed) === passed

@@ -1,7 +1,9 @@
 /**
- * The report of a student's work on a lab. It says no more than the student's screen: hints, explanations and
- * solutions are never printed, nor is the key of a question, nor any text of a step that has no work.
+ * The report of a student's work on a lab. It says no more than the student's screen: hints and explanations are never
+ * printed, nor is the key of a question, nor any text of a step that has no work, nor an incident's cause before a pass.
  */
+import { failedRunsOf } from '../../lab/failed-runs.ts'
+import { isIncidentStep } from '../../lab/incident/incident.ts'
 import type { ProgrammingStep } from '../../lab/lab.ts'
 import { lastReadableStep } from '../../lab/spoilers.ts'
 import { isUndecided, studentLabel } from '../../lab/submission.ts'
@@ -16,14 +18,14 @@ import type { Typesetter } from './lab-text.ts'
 import { reportedScore, reportedSteps, type LabWork, type ReportedStep } from './lab-work.ts'
 import { playBlocks } from './play-blocks.ts'
 import { ReportParts } from './report-parts.ts'
-import { runBlocks } from './run-blocks.ts'
+import { failedRunBlocks, runBlocks } from './run-blocks.ts'
 import { coverBlock, stepHeading, stripBlock } from './score-blocks.ts'
 import { labReportStyle } from './style.ts'
 
 export interface LabReportOptions {
   readonly format: 'html' | 'md'
   readonly language: Language
-  /** Shows the results and points of predictions that the student's screen still withholds. */
+  /** Shows the results and points of predictions, and the faults of incidents, that the student's report withholds. */
   readonly isRevealed?: boolean | undefined
 }
 
@@ -152,7 +154,8 @@ function stepBlocks(reported: ReportedStep, parts: ReportParts): Block[] {
     ]
   }
   const heading = stepHeading(reported, null, parts)
-  if (step.kind === 'experiment') return [heading, ...runBlocks({ ...reported, step }, parts)]
+  if (step.kind === 'experiment')
+    return [heading, ...runBlocks({ ...reported, step }, parts), ...failedRunBlocks(step, parts)]
   const findings = graded.items.map(({ passed, sentence }) => ({
     text: parts.sentence(sentence),
     isRight: graded.pointsPending > 0 ? null : passed,
@@ -182,12 +185,16 @@ function takeawayBlocks(parts: ReportParts): Block[] {
 /** Work for steps that the graded revision does not have, as it was submitted. */
 function otherWorkBlocks(steps: readonly ReportedStep[], parts: ReportParts): Block[] {
   const { answers, runs, programs = {}, plays = {} } = parts.work.submission
+  const failedKeys = steps.flatMap(({ step }) =>
+    step.kind === 'experiment' ? failedRunsOf(step, parts.work.submission).map(({ key }) => key) : [],
+  )
   const others = <T>(
     work: { readonly [step: string]: T },
     belongs: (reported: ReportedStep) => boolean,
   ): [string, T][] =>
     Object.entries(work).filter(
-      ([id]) => !steps.some((reported) => reported.step.id === id && belongs(reported)),
+      ([id]) =>
+        !failedKeys.includes(id) && !steps.some((reported) => reported.step.id === id && belongs(reported)),
     )
   return [
     ...table(null, [
@@ -225,8 +232,10 @@ function codeBlocks(steps: readonly ReportedStep[], parts: ReportParts): Block[]
 }
 
 function gradingBlocks(parts: ReportParts): Block[] {
-  const { grade, remarks } = parts.work
-  const method = parts.say('labReport.method', { lab: grade.lab, revision: grade.revision })
+  const { lab, grade, remarks } = parts.work
+  // The id of an incident's lab may name the cause.
+  const name = lab.steps.some(isIncidentStep) ? `“${lab.title[parts.language]}”` : grade.lab
+  const method = parts.say('labReport.method', { lab: name, revision: grade.revision })
   const sentences = [method, ...remarks.map((remark) => parts.sentence(remark))]
   return [parts.note(sentences.join(parts.say('text.sentenceSeparator')))]
 }

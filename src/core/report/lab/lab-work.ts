@@ -3,7 +3,7 @@ import type { RecordedHistory, RecordedOperation } from '../../history/recorded-
 import { isPrediction } from '../../lab/answers.ts'
 import type { BoardRules } from '../../lab/board.ts'
 import type { Crash } from '../../lab/crashes.ts'
-import type { Lab, LocalizedText } from '../../lab/lab.ts'
+import type { Lab, LabCheckItem, LocalizedText } from '../../lab/lab.ts'
 import type { MemoryChange } from '../../lab/memory-changes.ts'
 import { progressScore } from '../../lab/progress-score.ts'
 import { isScored, totalScore, type Score, type ScoredStep } from '../../lab/score.ts'
@@ -11,6 +11,7 @@ import type { StepFigures } from '../../lab/step-figures.ts'
 import type { GradedStep, Submission, SubmissionGrade } from '../../lab/submission.ts'
 import type { CatalogueText } from '../../text/catalogue-text.ts'
 import type { ReportDocument } from '../document.ts'
+import type { IncidentAccount } from '../happened/account.ts'
 
 type ByStep<T> = { readonly [step: string]: T }
 
@@ -27,6 +28,9 @@ export interface LabWork {
   readonly runs: ByStep<ReportDocument>
   /** For each of these runs, the figures that its step checks. */
   readonly checked: ByStep<StepFigures>
+  readonly failedRuns: ByStep<readonly FailedRun[]>
+  /** An incident has this in place of its runs. */
+  readonly accounts: ByStep<IncidentAccount>
   /** For each step that asks for a crash and a restart. */
   readonly crashes: ByStep<readonly ShownCrash[]>
   /** For each estimate, the value in the student's run. */
@@ -37,6 +41,12 @@ export interface LabWork {
   /** For each step with a position, the board that opens there. A node's decision is not yet made on it. */
   readonly boards: ByStep<BoardRules>
   readonly playTitles: ByStep<LocalizedText>
+}
+
+export interface FailedRun {
+  readonly attempt: number
+  /** Null if the replay is not the failed run that was submitted. */
+  readonly replay: { readonly run: ReportDocument; readonly failures: readonly LabCheckItem[] } | null
 }
 
 export type ShownCrash = Crash & { readonly memory: readonly MemoryChange[] | null }

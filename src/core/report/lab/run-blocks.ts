@@ -10,10 +10,11 @@ import type { ReportDocument } from '../document.ts'
 import { reportOverviewOf } from '../report-overview.ts'
 import { element, markupText } from '../result/markup.ts'
 import { answersBlock, chartBlock } from '../result-blocks.ts'
-import { table, type Block } from '../sections.ts'
+import { paragraphs, table, type Block } from '../sections.ts'
 import { labelLines, setupLine } from '../table.ts'
 import { crashBlocks } from './crash-blocks.ts'
 import { barValueText, figureBars, figureBarsMarkup, type FigureBars } from './figure-bars.ts'
+import { incidentBlocks } from './incident-blocks.ts'
 import type { ReportedStep } from './lab-work.ts'
 import type { ReportParts } from './report-parts.ts'
 import { stepView } from './step-view.ts'
@@ -32,6 +33,8 @@ export function runBlocks(
       .filter(({ passed }, index) => !(passed && ensuresWholeRun(step.checks[index])))
       .map(({ passed, sentence }) => ({ text: parts.sentence(sentence), isRight: passed })),
   )
+  const account = parts.work.accounts[step.id]
+  if (account !== undefined) return [task, ...checks, ...incidentBlocks(account, parts)]
   const run = parts.work.runs[step.id]
   if (run === undefined) return [task, ...checks]
   const focus = stepFocus(parts.work.lab.steps, step)
@@ -73,6 +76,29 @@ export function runBlocks(
     // In characters, the chart has only the curves.
     { ...chart, html: () => caption + chart.html(), text: () => (hasCurves ? chart.text() : []) },
   ]
+}
+
+/** A failed run can be the evidence for the choice that passed. */
+export function failedRunBlocks(step: ExperimentStep, parts: ReportParts): Block[] {
+  const { language, work } = parts
+  return (work.failedRuns[step.id] ?? []).flatMap(({ attempt, replay }): Block[] => {
+    if (replay === null) return [parts.note(parts.say('labReport.failedRunChanged', { attempt }))]
+    const { run, failures } = replay
+    const view = stepView(step, stepFocus(work.lab.steps, step))
+    const { page, questions } = view.narrowed(reportOverviewOf(run, language).page)
+    const title = parts.say('labReport.failedRun', { attempt, setup: setupText(step, run, parts) })
+    return [
+      {
+        kind: 'figure',
+        html: () => markupText(element('p', { class: 'failed-run' }, title)),
+        text: () => paragraphs(title),
+      },
+      ...(questions.length === 0 || restartChecksOf(step).length > 0
+        ? []
+        : [answersBlock(page, language, questions)]),
+      ...parts.entries(failures.map(({ sentence }) => ({ text: parts.sentence(sentence), isRight: false }))),
+    ]
+  })
 }
 
 function figureBlocks(figures: readonly FigureBars[]): Block[] {

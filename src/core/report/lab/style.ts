@@ -1,3 +1,4 @@
+import { accountStyle } from '../happened/picture.ts'
 import { figureBarsStyle } from './figure-bars.ts'
 
 /**
@@ -22,6 +23,8 @@ section > h3.lab-step { display: flex; gap: 16px; justify-content: space-between
 section > .notes { padding: 6px 10px; border: 1px solid var(--line); border-radius: 6px; background: var(--panel); }
 section > .three-answers { --lead-size: 13px !important; min-height: 0; margin: 6px 0 0; break-inside: avoid; } section > .three-answers h2, section > .three-answers .answer-detail { font-size: 11px; line-height: 16px; } .three-answers .answer-lead { margin: 0; line-height: 18px; letter-spacing: 0; } .three-answers .answer-lead > .state-icon { margin-top: 3px; }
 ${figureBarsStyle}
+${accountStyle}
+.account { font-size: 11px; } .account .plotted text { font-size: 11px; } .failed-run { margin-top: 10px; font-weight: 600; break-after: avoid; }
 section > .step-figures { padding: 6px 10px 8px; border: 1px solid var(--line); border-radius: 6px; background: var(--panel); break-inside: avoid; }
 section > figure:has(> .chart) { margin: 6px 0 4px; } .caption, .note:has(+ .three-answers, + .step-figures) { break-after: avoid; }
 .moves { padding-left: 0; columns: 2; column-gap: 24px; list-style-position: inside; } .moves .differs { font-weight: 700; }

@@ -28,7 +28,7 @@ const step = computed(() => lab.steps[index.value] ?? lab.steps[0]!)
     </button>
     <h1 class="truncate">{{ lab.title[currentLanguage] }}</h1>
     <span class="kind soft truncate"
-      >{{ t(`step.${step.kind}`)
+      >{{ t('whatHappened' in step ? 'happened.name' : `step.${step.kind}`)
       }}<span v-if="step.kind === 'puzzle'" class="points small" data-testid="puzzle-points">{{
         stepPointsText(lab, step, labs.progress)
       }}</span></span

@@ -36,6 +36,9 @@ import { useRunChecks } from './use-run-checks.ts'
 import { useLabComparison } from './use-lab-comparison.ts'
 import { labReference, useLabs } from '../../stores/library/labs.ts'
 import ReadFailure from '../../kit/ReadFailure.vue'
+import HappenedPanel from './HappenedPanel.vue'
+import HappenedStage from './HappenedStage.vue'
+import { useWhatHappened } from './use-what-happened.ts'
 import LabBench from './LabBench.vue'
 import LabHistoryStage from './LabHistoryStage.vue'
 import StudentNameForm from './StudentNameForm.vue'
@@ -165,8 +168,12 @@ const boardOnly = computed(() => {
   const shown = step.value
   return shown?.kind === 'play' || (shown?.kind === 'puzzle' && !needsStudentName.value) ? shown : null
 })
+const happened = useWhatHappened(() => step.value)
+const pastIncident = happened.incident
+const showsAccount = computed(() => pastIncident.value !== undefined && happened.openRunId.value === null)
 const hidesRun = computed(
   () =>
+    showsAccount.value ||
     boardOnly.value !== null ||
     hasBoard.value ||
     position.value !== undefined ||
@@ -213,7 +220,7 @@ watch(
     () => step.value !== null && 'about' in step.value && labs.progress.runs[step.value.about],
   ],
   async () => {
-    if (navigation.isRunHidden) return
+    if (navigation.isRunHidden || pastIncident.value !== undefined) return
     if (step.value?.kind === 'explanation') await showRunOf(step.value.about, step.value.atMs)
     // The figures are those of the checked run, which need not be the last one on the stage.
     else if (step.value?.kind === 'observation') await showRunOf(step.value.about)
@@ -331,6 +338,7 @@ async function reset(): Promise<void> {
     <SplitterGroup v-else class="lab fill" direction="horizontal" @layout="columns.onLayout">
       <SplitterPanel class="shown" :default-size="columns.size(0)" :min-size="40">
         <LabPosition v-if="position" :key="step.id" :lab="lab.id" :step="step" :position="position" />
+        <HappenedStage v-else-if="pastIncident" :happened="happened" />
         <LabHistoryStage
           v-else-if="subject?.kind === 'history'"
           :key="`${lab.hash} ${subject.id}`"
@@ -393,6 +401,15 @@ async function reset(): Promise<void> {
           v-model="selected"
           :lab="lab"
           :step="incident"
+        />
+        <HappenedPanel
+          v-else-if="pastIncident"
+          :key="`after ${panelKey}`"
+          v-model="selected"
+          :lab="lab"
+          :step="step"
+          :incident="pastIncident"
+          :happened="happened"
         />
         <LabStepBody v-else :key="panelKey" v-model="selected" :lab="lab" :step="step">
           <LabSection v-if="lab.earlier" class="soft small">{{ t('labs.earlierRevision') }}</LabSection>
