@@ -3,14 +3,14 @@ import { test, type App } from './harness/app.ts'
 import { expect } from './harness/expect.ts'
 import { User } from './user.ts'
 
-/** Starts an attempt, and returns the node that is gone for good. */
+/** Starts and pauses an attempt, and returns the node that is gone for good. */
 async function takeCall(app: App): Promise<{ user: User; gone: string }> {
   const user = new User(app)
   await user.openLab('full-disk')
   await app.getByLabel(t('labs.yourName')).fill('Student 1')
   await user.button('labs.begin').click()
   await user.button('onCall.start').click()
-  await expect(user.topology).toBeVisible()
+  await user.button('bench.pause').click()
   const gone = await user.topology.getByRole('button', { name: t('topology.gone') }).getAttribute('data-node')
   return { user, gone: gone! }
 }
