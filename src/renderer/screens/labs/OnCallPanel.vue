@@ -1,19 +1,19 @@
 <script setup lang="ts">
 /** The side panel of an incident: its story, the goals, the student's actions and the hints. */
 import { computed, nextTick, useTemplateRef } from 'vue'
-import type { IncidentStep } from '../../../../core/lab/incident/incident.ts'
-import type { Lab } from '../../../../core/lab/lab.ts'
-import { operatorActionText } from '../../../../core/narrative/operator-action-text.ts'
-import Prose from '../../../kit/Prose.vue'
-import { currentLanguage, localize, t } from '../../../kit/text.ts'
-import { useStoredForm } from '../../../kit/use-stored-form.ts'
-import { useLabs } from '../../../stores/library/labs.ts'
-import { useOnCall } from '../../../stores/run/on-call.ts'
-import { useSession } from '../../../stores/run/session.ts'
-import type { Goal } from '../goal.ts'
-import LabGoals from '../LabGoals.vue'
-import LabPanel from '../LabPanel.vue'
-import LabSection from '../LabSection.vue'
+import type { IncidentStep } from '../../../core/lab/incident/incident.ts'
+import type { Lab } from '../../../core/lab/lab.ts'
+import { operatorActionText } from '../../../core/narrative/operator-action-text.ts'
+import Prose from '../../kit/Prose.vue'
+import { currentLanguage, localize, t } from '../../kit/text.ts'
+import { useStoredForm } from '../../kit/use-stored-form.ts'
+import { useLabs } from '../../stores/library/labs.ts'
+import { useOnCall } from '../../stores/run/on-call.ts'
+import { useSession } from '../../stores/run/session.ts'
+import type { Goal } from './goal.ts'
+import LabGoals from './LabGoals.vue'
+import LabPanel from './LabPanel.vue'
+import LabSection from './LabSection.vue'
 
 const { lab, step } = defineProps<{ lab: Lab; step: IncidentStep }>()
 const index = defineModel<number>({ required: true })

@@ -10,12 +10,12 @@ import {
   DropdownMenuTrigger,
 } from 'reka-ui'
 import { computed } from 'vue'
-import type { LabIncident } from '../../../../core/lab/incident/incident.ts'
-import { completeConfig } from '../../../../core/protocol/contract.ts'
-import { t } from '../../../kit/text.ts'
-import { configLabel } from '../../../stores/experiment/config-label.ts'
-import { useOnCall } from '../../../stores/run/on-call.ts'
-import { useWorkbench } from '../../../stores/run/workbench.ts'
+import type { LabIncident } from '../../../core/lab/incident/incident.ts'
+import { completeConfig } from '../../../core/protocol/contract.ts'
+import { t } from '../../kit/text.ts'
+import { configLabel } from '../../stores/experiment/config-label.ts'
+import { useOnCall } from '../../stores/run/on-call.ts'
+import { useWorkbench } from '../../stores/run/workbench.ts'
 
 defineProps<{ incident: LabIncident }>()
 const onCall = useOnCall()
