@@ -2,7 +2,6 @@ import '../catalogue.ts'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { corePath } from '../../src/core/lab/course.ts'
-import { isIncidentStep } from '../../src/core/lab/incident/incident.ts'
 import { isScored, pointsOf, roundedPoints, scoreText } from '../../src/core/lab/score.ts'
 import { formatText } from '../../src/core/text/format.ts'
 import { languages } from '../../src/core/text/language.ts'
@@ -54,8 +53,6 @@ for (const lab of labs.filter(({ steps }) => !steps.some(isIncidentStep))) {
   // A test of a solution costs many seeds. programming.long.spec.ts plays one lab that is all programming.
   if (lab.steps.every(({ kind }) => ['story', 'prediction', 'programming', 'explanation'].includes(kind)))
     continue
-  // The player knows answers and settings, but not an operator's actions.
-  if (lab.steps.some(isIncidentStep)) continue
   const isCore = corePath.some((id) => id === lab.id)
   for (const language of isCore && isSoak ? languages : (['en'] as const))
     test(
