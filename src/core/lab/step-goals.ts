@@ -92,7 +92,8 @@ function wordingOf(check: LabCheck, item: LabCheckItem | null, step: ExperimentS
 }
 
 function numberWording(check: NumberCheck, item: LabCheckItem | null): Wording {
-  const values = { ...item?.sentence.values, ...describeQuantity(check), ...boundValues(check) }
+  const since = 'since' in check && check.since !== 'run' && { when: 'goals.sinceFault' }
+  const values = { ...item?.sentence.values, ...describeQuantity(check), ...since, ...boundValues(check) }
   const worded = (title: string, detail: string): Wording => ({
     title: textFor(title, values),
     detail: item && (item.sentence.values['value'] === unmeasured ? item.sentence : textFor(detail, values)),

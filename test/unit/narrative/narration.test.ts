@@ -300,3 +300,9 @@ test.each([
   expect(formatText(text!, 'en')).toBe(`Move: ${english} is dropped`)
   expect(formatText(text!, 'zh-CN')).toBe(`手动操作：${chinese}被丢弃`)
 })
+
+test('a scheduled write is described in plain words', () => {
+  const deed = { kind: 'ask', client: 'c1', operation: { f: 'write', key: 'x', value: 7 } } as const
+  const [text] = narrate(event({ kind: 'intervened', deed }), noProtocolText, 'raft')
+  expect(formatText(text!, 'en')).toBe('c1 writes x = 7')
+})
