@@ -3,7 +3,7 @@ import { forStudent } from '../../../../src/core/lab/for-student.ts'
 import { isAttemptEvent } from '../../../../src/core/lab/incident/attempt-fold.ts'
 import type { AttemptMove } from '../../../../src/core/lab/incident/attempt.ts'
 import { isIncidentStep } from '../../../../src/core/lab/incident/incident.ts'
-import { attemptOf, evaluateIncident } from '../../../../src/core/lab/incident/recorded-attempt.ts'
+import { attemptOf, resultOfAttempt } from '../../../../src/core/lab/incident/recorded-attempt.ts'
 import { withShuffle } from '../../../../src/core/lab/incident/shuffle.ts'
 import { SimulatedAttempt, simulateWay } from '../../../../src/core/lab/incident/simulate-way.ts'
 import { wayOf } from '../../../../src/core/lab/incident/ways.ts'
@@ -44,7 +44,7 @@ describe('the recording of an attempt', () => {
 
   test('gives the state that the attempt ended in, also without its messages', () => {
     expect(attemptOf(step, { ...run, events: run.events.filter(isAttemptEvent) })).toEqual(run.state)
-    expect(evaluateIncident(step, run).passed).toBe(true)
+    expect(resultOfAttempt(attemptOf(step, run)).passed).toBe(true)
     expect(wayOf(step.incident, run.state)?.actions).toEqual([repair])
   })
 
@@ -81,7 +81,7 @@ describe('the recording of an attempt', () => {
     attempt.wait(1000)
     attempt.make(move)
     const { events } = attempt.finish()
-    const { passed, items } = evaluateIncident(step, { experiment: step.experiment, events })
+    const { passed, items } = resultOfAttempt(attemptOf(step, { experiment: step.experiment, events }))
     expect([passed, english(items[0]!.sentence)]).toEqual([false, expect.stringContaining('At 9.0 s')])
     expect(attempt.fold.outcome?.kind).toBe('void')
   })
