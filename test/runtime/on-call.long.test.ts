@@ -179,7 +179,7 @@ describe('a simulated attempt', () => {
 })
 
 describe('a live attempt', () => {
-  test.each(breadth(['which-backup'], incidentLabs))('at %s gives every action a result', async (id) => {
+  test.each(breadth(['dead-member'], incidentLabs))('at %s gives every action a result', async (id) => {
     const student = await onCall(startHost(), id)
     const { incident, experiment } = student.step
     const actions = [
@@ -204,7 +204,8 @@ describe('a live attempt', () => {
 
   test('goes on with all nodes stopped, and is void once a file is deleted', async () => {
     const student = await onCall(startHost(), 'slow-leader')
-    for (const node of nodeIdsOf(student.step.experiment)) await student.take({ kind: 'stop', node })
+    // Stopping only the leader would repair the cluster.
+    await Promise.all(nodeIdsOf(student.step.experiment).map((node) => student.take({ kind: 'stop', node })))
     const { state } = await student.frameWith(({ status }) =>
       formatText(status.symptom, 'en').startsWith('No client'),
     )

@@ -140,7 +140,9 @@ export class LiveAttempt implements SessionOwner {
 
   #enqueue(work: () => Promise<unknown>): void {
     this.#moves = this.#moves
-      .then(async () => void (this.hasEnded() || (await work())))
+      .then(async () => {
+        if (!this.hasEnded()) await work()
+      })
       .catch((error: Error) => {
         if (this.hasEnded() || !['running', 'paused'].includes(this.session.state.phase)) return
         this.onProblem(textFor('run.attempt.moveFailed', { problem: error.message }))
