@@ -71,11 +71,6 @@ export function isOpenEnded({ durationSeconds }: Experiment): boolean {
   return durationSeconds >= durationSecondsMax
 }
 
-/** A finished sandbox has an ordinary duration, but still repeats its final reads. */
-export function wasSandbox({ workload }: Experiment): boolean {
-  return workload.finalReadRetries !== undefined
-}
-
 /** The opening of a sandbox goes on for at least this long after its schedule, and is a multiple of it. */
 const openingStepSeconds = 5
 

@@ -44,6 +44,11 @@ export interface WorkloadSettings {
   readonly policy: ClientPolicy
 }
 
+/** A finished sandbox has an ordinary duration, but still repeats its final reads. */
+export function wasSandbox({ workload }: { readonly workload: WorkloadSettings }): boolean {
+  return workload.finalReadRetries !== undefined
+}
+
 export const workloadDefaults: WorkloadSettings = {
   kind: 'register',
   clients: 5,

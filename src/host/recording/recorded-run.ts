@@ -17,7 +17,7 @@ import { formatText } from '../../core/text/format.ts'
 import { formatHeadline } from '../../core/narrative/result/result-text.ts'
 import { resultOf } from '../../core/narrative/run-summary.ts'
 import { sandboxMoves } from '../../core/report/result/sandbox-moves.ts'
-import { wasSandbox } from '../../core/experiment/sandbox.ts'
+import { wasSandbox } from '../../core/workload/workload.ts'
 import { originOf } from './run-origin.ts'
 
 /** A run's metadata at its start. */

@@ -8,6 +8,7 @@ import { interventionResult } from '../intervention-text.ts'
 import type { MeasuredRun } from '../key-figures/figure-source.ts'
 import type { WhyAnswer } from './result.ts'
 import type { InterventionReport } from '../../measure/intervention-log.ts'
+import { wasSandbox } from '../../workload/workload.ts'
 
 export interface BlameStatement extends Pick<WhyAnswer, 'state' | 'faults' | 'effects'> {
   /** At least one. */
@@ -125,8 +126,7 @@ function interventionSentences({
   measures: { interventions = [] },
 }: MeasuredRun): CatalogueText[] {
   const acting = interventions.filter(hasActed)
-  // Only a sandbox repeats its final reads.
-  const namedMax = experiment.workload.finalReadRetries === undefined ? 1 : namedMovesMax
+  const namedMax = wasSandbox(experiment) ? namedMovesMax : 1
   if (acting.length > 0 && acting.length <= namedMax && experiment.secret === undefined)
     return acting.map((one) => interventionResult(one, experiment.protocol))
   return interventions.length === 0 ? [] : [textFor('why.interventions', { count: interventions.length })]

@@ -28,7 +28,7 @@ import { useDeadlines } from '../../stores/library/deadlines.ts'
 import { verdictState } from '../../kit/verdict-state.ts'
 import { useQuery } from '../../stores/host/use-query.ts'
 import ReadFailure from '../../kit/ReadFailure.vue'
-import { wasSandbox } from '../../../core/experiment/sandbox.ts'
+import { wasSandbox } from '../../../core/workload/workload.ts'
 import { isOwnRequest } from '../../../core/model/intervention.ts'
 
 const momentEdits = useMomentEdits()
