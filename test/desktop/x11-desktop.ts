@@ -131,15 +131,6 @@ export class X11Desktop {
     return this.answer('Escape')
   }
 
-  /** The file name that the save dialog proposes. */
-  async proposedName(): Promise<string> {
-    await this.dialog()
-    await this.#copy('')
-    await this.press('ctrl+a', 'ctrl+c')
-    await expect.poll(() => this.clipboardText(), polling).not.toBe('')
-    return this.clipboardText()
-  }
-
   /** Answers the save dialog. With `replace`, it must ask whether to replace the file, and is told to. */
   async save(path: string, { replace = false } = {}): Promise<void> {
     const id = await this.dialog()

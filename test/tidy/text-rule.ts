@@ -90,6 +90,7 @@ const chineseTerms = {
   挂钟: '墙上时钟',
   操作员: '运维人员',
   后备协调者: '备用协调者',
+  轻量记录: '精简记录',
 }
 
 /** Lines that use a synonym, other than to say what else a term is called (也称). */
