@@ -176,7 +176,7 @@ describe('Raft', () => {
   })
 })
 
-test('among slow answers, the curve and the figure follow the two sentences of docs/results.md', () => {
+test('among slow answers, the curve and the figure follow their definitions in docs/metrics.md', () => {
   const { events, measures } = simulate('two-phase-commit', [], {
     seed: 210,
     mutant: 'commits-on-vote-timeout',
