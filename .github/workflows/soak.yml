@@ -20,3 +20,17 @@ jobs:
       - uses: actions/checkout@v6
       # Firefox refuses to run as root in the runner's home folder, which belongs to another user.
       - run: HOME=/root FAULTLINE_SYSTEM_INSTALL=1 npm run test:soak
+
+  pictures:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm ci --ignore-scripts
+      - run: node build/bootstrap/electron-download.mjs
+      - run: sudo apt-get update && sudo apt-get install -y xvfb openbox xdotool wmctrl xclip x11-utils x11-apps fonts-noto-cjk
+      - run: FAULTLINE_DESKTOP=electron npm run test:soak -- desktop pictures

@@ -23,7 +23,8 @@ export const commands = {
   faultline,
   bench,
   'new-protocol': (args) => runSource('build/new-protocol.ts', args),
-  pictures: () => soak(['e2e', 'pictures.long.spec.ts', '--project=browser', '--update-snapshots=all']),
+  // One at a time, because a live cluster shows an overloaded machine.
+  pictures: (args) => soak(['desktop', 'pictures', '--workers=1', '--update-snapshots=all', ...args]),
 }
 
 /** `test/soak.ts` reads the variable. */

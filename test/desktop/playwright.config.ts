@@ -6,6 +6,7 @@ import base from '../playwright.config.ts'
 export default defineConfig({
   ...base,
   testDir: '.',
+  snapshotPathTemplate: '{testDir}/pictures/{arg}{ext}',
   outputDir: fileURLToPath(new URL('../../node_modules/.tmp/e2e/desktop', import.meta.url)),
   // Chromium stops drawing a covered window, and only on Linux has each test a screen of its own.
   workers: process.platform === 'linux' ? 2 : 1,

@@ -1,6 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import type { Experiment } from '../../src/core/experiment/experiment.ts'
 import { formatKey } from '../../src/core/text/format.ts'
+import type { Language } from '../../src/core/text/language.ts'
 import type { StageView } from '../../src/renderer/stores/ui/place.ts'
 import { request } from './app-request.ts'
 import { t } from './screen-text.ts'
@@ -11,10 +12,13 @@ import { t } from './screen-text.ts'
  */
 export class Workbench {
   readonly page: Page
+  readonly #language: Language
   #driver: 'live' | 'simulated' = 'live'
 
-  constructor(page: Page) {
+  /** `language` is that of the topology and its leader; the other parts are found by their English names. */
+  constructor(page: Page, language: Language = 'en') {
     this.page = page
+    this.#language = language
   }
 
   button(key: string): Locator {
@@ -127,7 +131,7 @@ export class Workbench {
   }
 
   get topology(): Locator {
-    return this.page.getByRole('region', { name: t('topology.title'), exact: true })
+    return this.page.getByRole('region', { name: formatKey('topology.title', this.#language), exact: true })
   }
 
   /** Locates a node by id; its accessible name continues with its role and epoch. */
@@ -141,7 +145,7 @@ export class Workbench {
   }
 
   get leader(): Locator {
-    return this.nodesWithStatus(formatKey('raft.role.leader', 'en'))
+    return this.nodesWithStatus(formatKey('raft.role.leader', this.#language))
   }
 
   async leaderId(): Promise<string> {
@@ -150,7 +154,7 @@ export class Workbench {
 
   /** Waits until a node other than `id` is leader, and returns it. */
   async anotherLeaderThan(id: string): Promise<string> {
-    const role = formatKey('raft.role.leader', 'en')
+    const role = formatKey('raft.role.leader', this.#language)
     const other = this.topology.getByRole('button', { name: new RegExp(`^(?!${id},).*, ${role}`) })
     return idOf(other)
   }
@@ -278,7 +282,10 @@ export class Workbench {
     const last = first + ids.length - 1
     const to = middle(centreAt(last), centreAt(last + 1))
     const overshoot = { x: (to.x - from.x) * 0.35, y: (to.y - from.y) * 0.35 }
-    await this.page.mouse.move(from.x - overshoot.x, from.y - overshoot.y)
+    // A line may end outside the topology, but must begin inside it.
+    const { y: top, height } = (await this.topology.boundingBox())!
+    const startY = Math.min(top + height - 2, Math.max(top + 2, from.y - overshoot.y))
+    await this.page.mouse.move(from.x - overshoot.x, startY)
     await this.page.mouse.down()
     await this.page.mouse.move(to.x + overshoot.x, to.y + overshoot.y, { steps: 20 })
     if (release) await this.page.mouse.up()

@@ -1,0 +1,216 @@
+/**
+ * Makes the pictures of the README and the manual from the desktop app. `npm run pictures` saves them, and the text of
+ * each screen beside this file. `npm run test:soak -- desktop` fails when a screen no longer has that text, so its
+ * picture is stale. A live run never repeats, so only the controls and the labels of its screens are compared.
+ */
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Locator, Page } from '@playwright/test'
+import type { Experiment } from '../../src/core/experiment/experiment.ts'
+import { languages, type Language } from '../../src/core/text/language.ts'
+import { request } from '../e2e/app-request.ts'
+import { presets } from '../e2e/preset-link.ts'
+import { uiTexts } from '../e2e/screen-text.ts'
+import { Workbench } from '../e2e/workbench.ts'
+import { isSoak } from '../soak.ts'
+import { Camera } from './camera.ts'
+import { expect, test as base } from './desktop.fixture.ts'
+
+interface Screen {
+  readonly app: Page
+  readonly language: Language
+  readonly t: ReturnType<typeof uiTexts>
+  readonly bench: Workbench
+  readonly camera: Camera
+  readonly button: (key: string) => Locator
+}
+
+const test = base.extend<{ open: (language: Language) => Promise<Screen> }>({
+  screenSize: { width: 1600, height: 1200 },
+  open: ({ desktop, program, openWindow }, use) =>
+    use(async (language) => {
+      const settings = { format: 2, language, theme: 'dark', layout: {} }
+      writeFileSync(join(program.dataFolder, 'settings.json'), JSON.stringify(settings))
+      const { app } = await openWindow()
+      const camera = new Camera(app, desktop, language)
+      await camera.frame(720)
+      const t = uiTexts(language)
+      const button = (key: string): Locator => app.getByRole('button', { name: t(key), exact: true })
+      return { app, language, t, bench: new Workbench(app, language), camera, button }
+    }),
+})
+
+const nodes = ['n1', 'n2', 'n3', 'n4', 'n5']
+const clusterLabels = ['onDisk.title', 'chart.served', 'chart.row.replicas']
+const comparisonLabels = ['comparison.question.data', 'comparison.question.service']
+
+// A stale picture must not hold back an installer, so the long tier has none of these tests.
+for (const language of isSoak ? languages : []) {
+  test(`The pictures of Getting started (${language}) show today's screens`, async ({ open }) => {
+    test.slow()
+    const screen = await open(language)
+    const { app, t, bench, camera, button } = screen
+    const controls = app.getByRole('toolbar', { name: t('bench.controls') })
+    const rule = app.getByRole('switch', { name: t('rule.raft.confirm-read.title') })
+    const send = async (text: string, node: string): Promise<void> => {
+      await app.getByLabel(t('clients.askIdle'), { exact: true }).fill(text)
+      await app.getByLabel(t('steer.toHint'), { exact: true }).selectOption(node)
+      await button('clients.send').click()
+    }
+    const answered = app.locator('.clients .own:not(.pending, .waiting)')
+
+    await camera.frame(840)
+    await button('start.liveSandbox').first().click()
+    const oldLeader = await bench.leaderId()
+    await bench.runFor(0.3)
+    await button('clients.send').click()
+    await expect(answered).toContainText('42')
+
+    await bench.dragPartition([oldLeader, nodes.at(nodes.indexOf(oldLeader) - 1)!], nodes)
+    const newLeader = await bench.anotherLeaderThan(oldLeader)
+    await send('x=100', newLeader)
+    await expect(answered.filter({ hasText: '100' })).toBeVisible()
+
+    await rule.click()
+    await send('get x', oldLeader)
+    await expect(app.locator('.clients .own.misled')).toBeVisible()
+    await bench.runFor(0.2)
+    await button('bench.pause').click()
+    await expect(bench.phase).toHaveText(t('phase.paused'))
+    await takeLive(screen, 'cluster', [...clusterLabels, 'chart.row.moves'], controls)
+
+    await button('editor.undo').click()
+    await button('editor.undo').click()
+    await expect(rule).toBeChecked()
+    await send('get x', oldLeader)
+    await expect(app.getByTestId('past')).toBeHidden()
+    await button('bench.resume').click()
+    await expect(app.locator('.clients .own:is(.pending, .waiting)')).toBeVisible()
+    await bench.runFor(0.6)
+    await app.locator('button.heal').click()
+    await expect(bench.leader).toHaveCount(1)
+    await bench.runFor(0.6)
+    await app.getByTestId('main-button').click()
+    await expect(bench.verdict).toHaveAttribute('data-final', 'true')
+    await expect(bench.verdict).toHaveAttribute('data-answer', 'ok')
+    await takeLive(screen, 'summary', ['page.question.data', 'page.question.service', 'page.question.why'])
+
+    await bench.openTab('compare', t)
+    await vary(screen, 'protocol')
+    await bench.openTab('summary', t)
+    await button('compare.beside').click()
+    await expect(app.getByRole('main').getByText(t('page.question.why')).first()).toBeVisible()
+    await takeLive(screen, 'compare', comparisonLabels)
+
+    await bench.choose('runs.export', 'format.report', t)
+    await expect(app.locator('[data-format=docx]')).toBeEnabled()
+  })
+
+  test(`The moving picture of a failover (${language}) shows today's screen`, async ({ open }) => {
+    const screen = await open(language)
+    const { app, bench, camera, button } = screen
+    await app.emulateMedia({ reducedMotion: 'no-preference' })
+    await button('start.liveSandbox').first().click()
+    const leader = await bench.leaderId()
+    await bench.runFor(0.6)
+    await expectLabels(screen, 'failover', clusterLabels)
+    await camera.film('failover', async () => {
+      await bench.runFor(0.15)
+      // Only a leader shows its button without being pointed at.
+      await app.locator('.cluster-view .action.shown:not(.primary)').click()
+      await app.mouse.move(0, 0)
+      await bench.anotherLeaderThan(leader)
+      await bench.runFor(1)
+    })
+  })
+
+  test(`The pictures of simulations (${language}) show today's screens`, async ({ open }) => {
+    const screen = await open(language)
+    const { app, bench, camera } = screen
+    await app.evaluate(() => void (location.hash = '#play=raft-election'))
+    for (const moves of ['0', '1', '2']) {
+      await expect(app.getByTestId('play')).toHaveAttribute('data-moves', moves)
+      await app.getByTestId('forward').click()
+    }
+    await expect(app.getByTestId('play')).toHaveAttribute('data-moves', '3')
+    await take(screen, 'board')
+
+    await camera.frame(1040)
+    await openSummary(screen, preset('redis-split-brain'))
+    await take(screen, 'result')
+    // The other pages have no translation.
+    if (language !== 'en') return
+
+    await camera.frame(900)
+    await openSummary(screen, { ...preset('overwritten-entry'), seed: 27 })
+    await take(screen, 'counterexample')
+
+    await openSummary(screen, preset('leader-dies'))
+    await bench.openTab('compare')
+    await vary(screen, 'loss')
+    await take(screen, 'message-loss')
+
+    await camera.frame(720)
+    await bench.open('app.analysis')
+    await app.locator('[data-sample=stale-read]').click()
+    await expect(app.getByTestId('evidence-table')).toBeVisible()
+    await take(screen, 'history')
+  })
+}
+
+async function take({ app, language, camera }: Screen, name: string): Promise<void> {
+  await settle(app)
+  expect.soft(await app.getByRole('main').innerText()).toMatchSnapshot(`${name}-${language}.txt`)
+  await camera.take(name)
+}
+
+async function takeLive(
+  screen: Screen,
+  name: string,
+  keys: readonly string[],
+  controls?: Locator,
+): Promise<void> {
+  await expectLabels(screen, name, keys, controls)
+  await screen.camera.take(name)
+}
+
+/** Expects these messages on the screen, and compares their wording and that of the controls, without figures. */
+async function expectLabels(
+  { app, language, t }: Screen,
+  name: string,
+  keys: readonly string[],
+  controls?: Locator,
+): Promise<void> {
+  const labels = keys.map((key) => t(key))
+  for (const label of labels)
+    await expect(app.getByRole('main').getByText(label).filter({ visible: true }).first()).toBeVisible()
+  await settle(app)
+  const text = [...labels, (await controls?.innerText()) ?? ''].join('\n')
+  expect.soft(text.replace(/\d+/g, '#')).toMatchSnapshot(`${name}-${language}.txt`)
+}
+
+async function settle(page: Page): Promise<void> {
+  await page.mouse.move(0, 0)
+  await expect(page.locator('main [aria-busy=true]')).toHaveCount(0)
+}
+
+function preset(name: string): Experiment {
+  return presets.find(({ id }) => id === name)!.experiment
+}
+
+async function openSummary({ app, bench }: Screen, experiment: Experiment): Promise<void> {
+  const id = await request(app, 'runs.carryOut', { ...experiment, driver: 'simulated' }, null)
+  await app.evaluate((run) => void (location.hash = `#run=${run}`), id)
+  await expect(bench.phase).toHaveAttribute('data-bench-run', id)
+  await expect(bench.verdict).toHaveAttribute('data-final', 'true')
+  await bench.verdict.click()
+  await expect(app.getByTestId('result')).toHaveAttribute('aria-busy', 'false')
+}
+
+async function vary({ app, t }: Screen, setting: string): Promise<void> {
+  const menu = app.getByLabel(t('comparison.vary'), { exact: true })
+  await expect(app.getByTestId('comparison-progress')).toContainText(/\d/)
+  await menu.selectOption(setting)
+  await expect(menu).toHaveValue(setting)
+  await expect(app.getByTestId('comparison')).toHaveAttribute('aria-busy', 'false')
+}
