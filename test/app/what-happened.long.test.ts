@@ -12,7 +12,7 @@ const lab = { id: 'full-disk', format: labFormat }
 
 async function openQuestion(app: App): Promise<User> {
   const user = new User(app)
-  await user.openLab(lab.id)
+  await app.goto(`#lab=${lab.id}`)
   await app.locator('[data-step=question]').click()
   await user.field('labs.yourName').fill('Ada')
   await user.button('labs.begin').click()
