@@ -35,6 +35,11 @@ onMounted(() => {
   outline-offset: -2px;
 }
 
+/* A label can be a whole sentence, such as the title of the next lab. */
+.body :deep(:is(.button, .answer)) {
+  white-space: normal;
+}
+
 .head {
   display: flex;
   align-items: baseline;
