@@ -54,6 +54,8 @@ test.each([
   ['another form of a word matches', 'retries please', ['retro', 'retried'], '1'],
   ['an unfinished last word matches', 'what is byzan', ['crash', 'Byzantine'], '1'],
   ['a Chinese sentence is split into words', '为什么ＲＡＦＴ需要选举', ['Raft 的日志', '选举在Raft中'], '1'],
+  ['the form of a question counts for nothing', 'what is a quorum', ['What is a leader?', 'quorum'], '1'],
+  ['a query of such words alone still matches', 'what if', ['quorum', 'What if'], '1'],
   ['unknown words match nothing', 'constructor [', ['anything'], undefined],
 ])('in the index, %s', (_title, query, texts, first) => {
   expect(indexOf(texts).search(query)[0]).toBe(first)

@@ -20,6 +20,15 @@ interface Entry {
 const scoreShareMin = 0.2
 const sliceLength = 10_000
 
+/**
+ * Articles, pronouns and the words that make a sentence a question. Many titles are questions, so these would outweigh a
+ * query's subject. The usual lists of stop words also drop "same", "many" and "before", which matter in this field.
+ */
+const stopWords = new Set(
+  `a an the i my me we you it its this that there is are was be do does did can how what why when which who
+  of in on to for but and or if 的 了 是 吗 呢 我 会 什么 为什么 怎么 怎么办 怎么样 如何`.split(/\s+/),
+)
+
 export class SearchIndex {
   readonly #entries = new Map<string, Entry>()
   readonly #index = new MiniSearch<Entry>({
@@ -61,7 +70,8 @@ export class SearchIndex {
 
   /** The ids of the best matches, best first. */
   search(query: string): string[] {
-    const results = this.#index.search(query)
+    const words = wordsOf(query).filter((word) => !stopWords.has(word))
+    const results = this.#index.search(words.join(' ') || query)
     return results
       .filter(({ score }) => score >= scoreShareMin * results[0]!.score)
       .map(({ id }) => id as string)

@@ -16,13 +16,14 @@ export function useRankedSearch<T extends { readonly id: string }>(
 ): ComputedRef<readonly T[] | null> {
   const isWanted = computed(() => query.value.trim() !== '')
   const texts = computed(() => items().map((item) => ({ ...textsOf(item), id: item.id })))
-  const indexed = shallowRef<ReadonlyMap<string, T> | null>(null)
+  const byId = computed(() => new Map(items().map((item) => [item.id, item])))
+  const updateCount = shallowRef(0)
   let index: SearchIndex | null = null
   const slices = useTimeoutFn(advance, 0, { immediate: false })
 
   function advance(work: Generator<void> | undefined): void {
     if (work?.next().done === false) slices.start(work)
-    else indexed.value = new Map(items().map((item) => [item.id, item]))
+    else updateCount.value++
   }
 
   watch(
@@ -42,10 +43,11 @@ export function useRankedSearch<T extends { readonly id: string }>(
     { immediate: true },
   )
   return computed(() => {
-    const byId = indexed.value
     if (!isWanted.value) return []
-    if (byId === null) return null
-    return (index?.search(query.value) ?? []).flatMap((id) => byId.get(id) ?? []).slice(0, rankedCountMax)
+    if (updateCount.value === 0) return null
+    return (index?.search(query.value) ?? [])
+      .flatMap((id) => byId.value.get(id) ?? [])
+      .slice(0, rankedCountMax)
   })
 }
 
