@@ -35,7 +35,7 @@ onBeforeUnmount(save)
     <Prose :text="step.question[currentLanguage]" />
     <textarea
       v-model="text"
-      class="answer"
+      class="written"
       rows="8"
       required
       :maxlength="freeTextLengthMax"
@@ -51,7 +51,7 @@ onBeforeUnmount(save)
 </template>
 
 <style scoped>
-.answer {
+.written {
   display: block;
   width: 100%;
   height: auto;
