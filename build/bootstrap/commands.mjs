@@ -42,8 +42,7 @@ async function faultline(args) {
 /** Some benchmarks measure the build output, so it must be up to date. */
 async function bench(args) {
   if (!(await ensureBuilt())) return 1
-  const needsWebEdition =
-    args.includes('page') || args.includes('board') || args.every((arg) => arg === '--json')
+  const needsWebEdition = args.includes('board') || args.every((arg) => arg === '--json')
   if (needsWebEdition && (await buildWebEdition()) !== 0) return 1
   return runSource('test/bench/index.ts', args)
 }

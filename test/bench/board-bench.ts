@@ -21,7 +21,7 @@ export async function boardBench(report: (figure: Figure) => void): Promise<void
         name: `${name} is drawn, median`,
         value: quantile(sorted, 0.5),
         unit: 'ms',
-        limit: { is: 'below', value: 100 },
+        limit: null,
         detail: `${times.length} moves, 95th percentile ${numberText(quantile(sorted, 0.95))} ms, slowest ${numberText(sorted.at(-1)!)} ms`,
       })
     }

@@ -28,7 +28,7 @@ export async function campaignBench(report: Report): Promise<void> {
   try {
     await compare(
       'two threads, of one',
-      1.8,
+      0.9,
       [() => rate({ workers: 2 }), () => rate({ workers: 1 })],
       report,
     )
@@ -54,7 +54,7 @@ async function compareWarmThreads(report: Report): Promise<void> {
       report({ name: `cores busy with one ${name} thread`, value, unit: '', limit: null, detail: '' })
     }
     await warm(2)()
-    await compare('two warm threads, of one', null, [warm(2), warm(1)], report)
+    await compare('two warm threads, of one', 1.3, [warm(2), warm(1)], report)
   } finally {
     await threads.close()
   }
@@ -73,10 +73,10 @@ async function compareWithRedis(folder: string, report: Report): Promise<void> {
   const queued = (): Promise<number> => rate({ pool: queue.pool })
   const fresh = (): Promise<number> => withWorkers(redis.address, queued)
   try {
-    await compare('two threads, of two new Redis workers', 1, [local, fresh], report)
+    await compare('two threads, of two new Redis workers', 0.7, [local, fresh], report)
     await withWorkers(redis.address, async () => {
       await queued()
-      await compare('two threads, of two warm Redis workers', null, [local, queued], report)
+      await compare('two threads, of two warm Redis workers', 0.45, [local, queued], report)
     })
   } finally {
     queue.close()
@@ -138,8 +138,8 @@ async function measureBranches(report: Report): Promise<void> {
   })
 }
 
-async function compare(name: string, minimum: number | null, rates: Pair, report: Report): Promise<void> {
-  const limit = minimum === null ? null : ({ is: 'above', value: minimum } as const)
+async function compare(name: string, minimum: number, rates: Pair, report: Report): Promise<void> {
+  const limit = { is: 'above', value: minimum } as const
   report({ name, ...(await ratioInTurns(rates, rounds)), unit: '', limit })
 }
 

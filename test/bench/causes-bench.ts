@@ -15,7 +15,7 @@ export async function causesBench(report: (figure: Figure) => void): Promise<voi
     name: 'exactly a minimal set',
     value: percent(({ isExact }) => isExact),
     unit: '%',
-    limit: { is: 'above', value: 92 },
+    limit: { is: 'above', value: 88 },
     detail: `of ${findings.length} disruptions; ${vanished} do not occur under the perturbed timing, and count as wrong`,
   })
   report({
@@ -32,14 +32,14 @@ export async function causesBench(report: (figure: Figure) => void): Promise<voi
     name: 'exactly a minimal set, if only inferred',
     value: percent(({ isInferredExact }) => isInferredExact),
     unit: '%',
-    limit: null,
+    limit: { is: 'above', value: 64 },
     detail: '',
   })
   report({
     name: 'weaker statements',
     value: percent(({ disruption }) => disruption.isWeakened === true || disruption.cause === 'unexplained'),
     unit: '%',
-    limit: { is: 'below', value: 10 },
+    limit: null,
     detail: '',
   })
 }

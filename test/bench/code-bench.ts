@@ -32,14 +32,14 @@ export async function codeBench(report: (figure: Figure) => void): Promise<void>
     name: 'example Raft, native, against built-in Raft',
     value: native! / builtIn!,
     unit: 'times the seeds/s',
-    limit: { is: 'above', value: 0.9 },
+    limit: { is: 'above', value: 0.45 },
     detail: `${native!.toFixed(1)} and ${builtIn!.toFixed(1)} seeds/CPU s, each with its own schedules`,
   })
   report({
     name: 'example Raft, sandbox against native',
     value: native! / sandbox!,
     unit: 'times the time',
-    limit: { is: 'below', value: 7 },
+    limit: { is: 'below', value: 20 },
     detail: `${sandbox!.toFixed(1)} seeds/CPU s in the sandbox`,
   })
   report(shortRunSpeed(code))

@@ -36,7 +36,7 @@ export async function codeBoardBench(report: (figure: Figure) => void): Promise<
       name: `an edit is replayed over ${moveCount} moves, against a move on a built-in board`,
       value: editMs / moveMs,
       unit: 'times the time',
-      limit: { is: 'below', value: 3 },
+      limit: { is: 'below', value: 7 },
       detail: `medians of ${numberText(editMs)} and ${numberText(moveMs)} ms`,
     })
   } finally {

@@ -44,7 +44,7 @@ export async function continueBench(
         name: `continuing a ${kind} run at minute ${minutes}`,
         value: medianOf(kind) / medianOf('start'),
         unit: '× a start',
-        limit: { is: 'below', value: 2 },
+        limit: { is: 'below', value: kind === 'saved' ? 4.5 : 9 },
         detail: `${numberText(medianOf(kind))} ms against ${numberText(medianOf('start'))} ms`,
       })
 

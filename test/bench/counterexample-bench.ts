@@ -6,9 +6,8 @@ import { runSetup } from '../../src/core/experiment/run-setup.ts'
 import type { Sequence } from '../../src/core/narrative/sequence/sequence.ts'
 import { Simulation } from '../../src/core/simulator/simulation.ts'
 import type { TraceEvent } from '../../src/core/trace/event.ts'
-import { sandboxEventsMax } from '../../src/host/code/counterexample.ts'
 import { sequenceOfFailure } from '../unit/code/counterexample.ts'
-import { enginesOf, type EngineName } from '../unit/code/sources.ts'
+import { enginesOf } from '../unit/code/sources.ts'
 import { quantile, sortAscending, type Figure } from './figure.ts'
 import { defaultSearch, realBugs } from './real-bugs-bench.ts'
 
@@ -17,23 +16,15 @@ const pageSteps = 40
 const stepUs = 2_000
 
 /** The counterexample of each real bug that the default test finds, and the CPU time to it, in one thread. */
-export async function counterexampleBench(
-  report: (figure: Figure) => void,
-  engineName: EngineName,
-): Promise<void> {
+export async function counterexampleBench(report: (figure: Figure) => void): Promise<void> {
   const rows: { name: string; seconds: number; steps: number; showsFault: boolean }[] = []
   for (const bug of await realBugs()) {
-    const { test, cpuSeconds } = await defaultSearch(bug, 1, engineName)
+    const { test, cpuSeconds } = await defaultSearch(bug)
     if (test.verdict !== 'illegal') continue
-    const { reference, fast = reference } = enginesOf(bug.code, engineName)
+    const { reference, fast = reference } = enginesOf(bug.code, 'native')
     const [engine, before] = [await fast(), process.cpuUsage()]
     const failure = { ...test.first!, check: test.first!.finding!.check }
-    const shrunk = await shrinkSeed(
-      failure,
-      engine,
-      undefined,
-      engineName === 'sandbox' ? sandboxEventsMax : Infinity,
-    )
+    const shrunk = await shrinkSeed(failure, engine, undefined, Infinity)
     const { experiment } = shrunk ?? failure
     const sequence = sequenceOfFailure(experiment, failure.check, engine)
     const { user, system } = process.cpuUsage(before)

@@ -1,6 +1,4 @@
-/**
- * A target value. Only machine-independent figures have one, such as a ratio to a baseline measured in the same run.
- */
+/** A bound on regression: the measured value with room for noise. Only a ratio or a count has one, since times depend on the machine. */
 export interface Limit {
   readonly is: 'above' | 'below'
   readonly value: number

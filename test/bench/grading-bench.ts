@@ -5,7 +5,6 @@ import { assert } from '../../src/core/base/assert.ts'
 import type { SubmissionGrade } from '../../src/core/lab/submission.ts'
 import { temporaryFolder } from '../../src/platform/node/folders.ts'
 import { rootFolder } from '../../src/platform/node/shipped.ts'
-import { baselineRelease, timeLimit } from './baseline-release.ts'
 import { commandSeconds } from './command-seconds.ts'
 import { numberText, type Figure } from './figure.ts'
 
@@ -15,29 +14,29 @@ const seeds = process.env.FAULTLINE_GRADING_SEEDS
 const options = ['--json', ...(seeds === undefined ? [] : ['--seeds', seeds])]
 
 /**
- * Grades eight different, correct Rafts with this checkout and with the release that FAULTLINE_BASELINE
+ * Grades eight different, correct Rafts with this checkout and with the one that FAULTLINE_BASELINE
  * names. Both must be built, and the wall time needs an idle machine.
  */
 export function gradingBench(report: (figure: Figure) => void): void {
-  const baseline = baselineRelease('0.4.0 or later')
-  if (baseline === undefined) return
-  const release = baseline.folder
+  const baseline = process.env.FAULTLINE_BASELINE
+  if (baseline === undefined)
+    return console.error('skipped: set FAULTLINE_BASELINE to another built checkout')
   const [submissions, data] = [temporaryFolder(), temporaryFolder()]
   try {
-    writeSubmissions(submissions.path, release)
+    writeSubmissions(submissions.path, baseline)
     const gradeIn = (root: string) =>
       commandSeconds(root, ['labs', 'check', submissions.path, ...options, '--data', data.path])
-    const [now, then] = [gradeIn(rootFolder), gradeIn(release)]
+    const [now, then] = [gradeIn(rootFolder), gradeIn(baseline)]
     assert(
       isDeepStrictEqual(resultsIn(now.stdout), resultsIn(then.stdout)),
-      `The grades differ from those of ${baseline.version}.`,
+      `The grades differ from those of ${baseline}.`,
     )
     for (const clock of ['wall', 'cpu'] as const)
       report({
         name: `grading ${submissionCount} submissions of write-raft, ${clock === 'cpu' ? 'CPU' : clock} s`,
         value: now[clock] / then[clock],
-        unit: `of ${baseline.version}`,
-        limit: timeLimit(baseline, clock, 0.65),
+        unit: 'of the baseline',
+        limit: clock === 'cpu' ? { is: 'below', value: 1.2 } : null,
         detail: `${numberText(now[clock])} : ${numberText(then[clock])}`,
       })
   } finally {
@@ -47,8 +46,8 @@ export function gradingBench(report: (figure: Figure) => void): void {
 }
 
 /** The timers differ, so that no two programs have a run in common. All are for the revision that both checkouts have. */
-function writeSubmissions(folder: string, release: string): void {
-  const solution = readFileSync(join(release, 'resources/labs/write-raft/solution.ts'), 'utf8')
+function writeSubmissions(folder: string, baseline: string): void {
+  const solution = readFileSync(join(baseline, 'resources/labs/write-raft/solution.ts'), 'utf8')
   const revisions = readFileSync(join(rootFolder, 'test/released/79d9bcb0/revisions.json'), 'utf8')
   const hash = (JSON.parse(revisions) as { labs: Record<string, string> }).labs['write-raft']
   for (let number = 1; number <= submissionCount; number++) {

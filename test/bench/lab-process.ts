@@ -18,13 +18,12 @@ export interface AppProcess {
   end(): Promise<void>
 }
 
-/** Starts the server of a built checkout on `folder`, by default a new empty one. */
+/** Starts the built server on `folder`, by default a new empty one. */
 export function startApp(
   folder = mkdtempSync(join(tmpdir(), 'faultline-bench-')),
   nodeFlags: readonly string[] = [],
-  checkout = thisCheckout,
 ): AppProcess {
-  const built = join(checkout, 'out/main/server.js')
+  const built = join(thisCheckout, 'out/main/server.js')
   const child = spawn(process.execPath, [...nodeFlags, built, '--data', folder], {
     stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
   })

@@ -9,15 +9,15 @@ type Load = Pick<BenchClusterSetup, 'protocol' | 'nodes' | 'clients' | 'recordin
 
 const raft = { protocol: 'raft', nodes: 3 } as const
 
-/** `minFraction` is the target throughput, as a fraction of the bare quorum's with as many writes in flight. */
-const loads: readonly (readonly [load: Load, shareMin?: number])[] = [
-  [{ ...raft, clients: 1, recording: 'light' }],
-  [{ ...raft, clients: 1, recording: 'full' }],
-  [{ ...raft, clients: 64, recording: 'light' }, 0.4],
-  [{ ...raft, clients: 64, recording: 'full' }, 0.3],
-  [{ ...raft, clients: 256, recording: 'light' }],
-  [{ ...raft, nodes: 5, clients: 64, recording: 'light' }],
-  [{ protocol: 'multi-paxos', nodes: 3, clients: 64, recording: 'light' }],
+/** `minFraction` is the least throughput, as a fraction of the bare quorum's with as many writes in flight. */
+const loads: readonly (readonly [load: Load, minFraction: number])[] = [
+  [{ ...raft, clients: 1, recording: 'light' }, 0.22],
+  [{ ...raft, clients: 1, recording: 'full' }, 0.25],
+  [{ ...raft, clients: 64, recording: 'light' }, 0.15],
+  [{ ...raft, clients: 64, recording: 'full' }, 0.1],
+  [{ ...raft, clients: 256, recording: 'light' }, 0.11],
+  [{ ...raft, nodes: 5, clients: 64, recording: 'light' }, 0.13],
+  [{ protocol: 'multi-paxos', nodes: 3, clients: 64, recording: 'light' }, 0.14],
 ]
 
 /** Measures the throughput of live clusters, as a fraction of a bare quorum's throughput in the same run. */
@@ -35,16 +35,8 @@ export async function liveBench(report: (figure: Figure) => void): Promise<void>
       name,
       value: result.perSecond / ceilings.get(load.clients)!.perSecond,
       unit: 'of the bare quorum',
-      limit: minFraction === undefined ? null : { is: 'above', value: minFraction },
+      limit: { is: 'above', value: minFraction },
       detail: `${numberText(result.perSecond)} writes/s, ${liveDetail(result)}`,
     })
-    if (load.nodes === 5)
-      report({
-        name: `${name}: host event loop p99`,
-        value: result.loopDelayMsP99,
-        unit: 'ms',
-        limit: null,
-        detail: '',
-      })
   }
 }

@@ -1,4 +1,3 @@
-import { monitorEventLoopDelay } from 'node:perf_hooks'
 import type { TraceEvent } from '../../src/core/trace/event.ts'
 import { withCluster, type BenchClusterSetup } from './bench-cluster.ts'
 import { quantile, sortAscending } from './figure.ts'
@@ -6,13 +5,11 @@ import { quantile, sortAscending } from './figure.ts'
 export interface LiveResult {
   readonly perSecond: number
   readonly latenciesMs: readonly number[]
-  /** Event loop delay of the thread that owns the cluster handle and unpacks every frame. */
-  readonly loopDelayMsP99: number
   readonly cpuUsPerOperation: number
 }
 
 /** The warm-up period, which covers the first election and JIT compilation and is not measured. */
-export const warmUpUs = 1_000_000
+const warmUpUs = 1_000_000
 
 /** `p50 0.42 ms, p99 1.90 ms, 120 us CPU each` */
 export function liveDetail({ latenciesMs, cpuUsPerOperation }: LiveResult): string {
@@ -23,7 +20,6 @@ export function liveDetail({ latenciesMs, cpuUsPerOperation }: LiveResult): stri
 /** Runs a cluster at full speed and measures throughput and latency after the warm-up. */
 export async function measureLive(setup: BenchClusterSetup): Promise<LiveResult> {
   return withCluster(setup, async (cluster) => {
-    const delay = monitorEventLoopDelay({ resolution: 5 })
     const cpu = process.cpuUsage()
     const invokedUs = new Map<string, number>()
     const latenciesMs: number[] = []
@@ -37,15 +33,12 @@ export async function measureLive(setup: BenchClusterSetup): Promise<LiveResult>
       lastUs = event.timeUs
       latenciesMs.push((event.timeUs - (invokedUs.get(event.client) ?? 0)) / 1000)
     }
-    delay.enable()
     cluster.onFrame((frame) => frame.events.forEach(onEvent))
     await cluster.ended
-    delay.disable()
     const { user, system } = process.cpuUsage(cpu)
     return {
       perSecond: latenciesMs.length / ((lastUs - warmUpUs) / 1_000_000),
       latenciesMs: sortAscending(latenciesMs),
-      loopDelayMsP99: delay.percentile(99) / 1e6,
       cpuUsPerOperation: (user + system) / completedCount,
     }
   })

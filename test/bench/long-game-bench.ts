@@ -92,14 +92,14 @@ async function gameFigures(
       name: 'move 400 against move 20',
       value: lateMs / earlyMs,
       unit: '×',
-      limit: { is: 'below', value: 2 },
+      limit: { is: 'below', value: 2.4 },
       detail: `${numberText(lateMs)} and ${numberText(earlyMs)} ms of CPU time`,
     },
     {
       name: `a link with ${numberText(freeMovesMax)} moves opens`,
       value: openingMs / earlyMs,
       unit: 'clicks',
-      limit: { is: 'below', value: 30 },
+      limit: { is: 'below', value: 15 },
       detail: `${numberText(openingMs)} ms of CPU time`,
     },
   ]

@@ -36,7 +36,7 @@ export async function maelstromBench(report: (figure: Figure) => void): Promise<
     name: `${nodeCount} echo nodes, recorded, messages/s`,
     ...(await ratioInTurns([hostedRate, () => relayRate(sample('echo.mjs'))], 3)),
     unit: 'of a bare pipe relay',
-    limit: null,
+    limit: { is: 'above', value: 0.24 },
   })
   const echo = echoes[0]!
   report({

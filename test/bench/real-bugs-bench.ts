@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url'
 import { checkSeed } from '../../src/core/campaign/code-seed.ts'
 import { testSeeds, type CodeTest, type CodeTestOptions } from '../../src/core/campaign/code-test.ts'
 import type { ProtocolCode } from '../../src/core/code/manifest.ts'
-import { enginesOf, loadExample, loadProtocolCode, type EngineName } from '../unit/code/sources.ts'
+import { enginesOf, loadExample, loadProtocolCode } from '../unit/code/sources.ts'
 import type { Figure } from './figure.ts'
 
 /** The choices of the short runs were tuned on the first group only. Tuning on the second would end its use as a measure. */
@@ -75,14 +75,9 @@ export async function realBugsBench(report: (figure: Figure) => void): Promise<v
 const searches = new Map<string, Search>()
 
 /** Only the search from seed 1 shrinks its failure. `counterexamples` uses it too, so it is made once. */
-export async function defaultSearch(
-  { name, code, mutant }: RealBug,
-  firstSeed = 1,
-  engine: EngineName = 'native',
-): Promise<Search> {
-  const key = `${name} ${firstSeed} ${engine}`
-  if (!searches.has(key))
-    searches.set(key, await search(code, { mutant, firstSeed, engine }, firstSeed === 1))
+export async function defaultSearch({ name, code, mutant }: RealBug, firstSeed = 1): Promise<Search> {
+  const key = `${name} ${firstSeed}`
+  if (!searches.has(key)) searches.set(key, await search(code, { mutant, firstSeed }, firstSeed === 1))
   return searches.get(key)!
 }
 
@@ -126,7 +121,7 @@ function load(file: string): Promise<ProtocolCode> {
 
 /** It runs in one engine, and so leaves out the time of the audit in the sandbox. */
 async function search(code: ProtocolCode, options: CodeTestOptions, shrinks = false): Promise<Search> {
-  const { reference, fast = reference } = enginesOf(code, options.engine ?? 'native')
+  const { reference, fast = reference } = enginesOf(code, 'native')
   const before = process.cpuUsage()
   const test = await testSeeds(code, options, (work) =>
     checkSeed(work, { reference: fast }, shrinks ? 'on failure' : 'never'),

@@ -24,7 +24,7 @@ export async function systemsBench(report: (figure: Figure) => void): Promise<vo
       name: '3 etcd members through the proxy, writes/s',
       ...(await ratioInTurns([() => etcdRate(), () => etcdRate('none')], 3)),
       unit: 'of direct',
-      limit: { is: 'above', value: 0.8 },
+      limit: { is: 'above', value: 0.6 },
     })
   if (!(await ensureEngines(['redis'])).has('redis')) return
   const busy = await runRedis(null)
@@ -32,7 +32,7 @@ export async function systemsBench(report: (figure: Figure) => void): Promise<vo
     name: 'Redis with Sentinel, recorded and checked',
     value: busy.operations / (seconds + busy.checkSeconds),
     unit: 'ops/s',
-    limit: { is: 'above', value: 2_000 },
+    limit: null,
     detail: `${busy.operations} in ${seconds} s, and ${numberText(busy.checkSeconds)} s to check`,
   })
   report({

@@ -19,13 +19,16 @@ export interface AppWindow {
 
 /** Starts the program, and returns when it shows a screen. */
 export async function openWindow(program: DesktopProgram, args: readonly string[]): Promise<AppWindow> {
-  const port = await freePort()
   // Message animations keep a CPU busy.
-  const exitCode = program.start([
-    `--remote-debugging-port=${port}`,
-    '--force-prefers-reduced-motion',
-    ...args,
-  ])
+  const window = await attachedStart(program, ['--force-prefers-reduced-motion', ...args])
+  await expect(window.app.getByRole('main').getByRole('button', { disabled: false }).first()).toBeVisible()
+  return window
+}
+
+/** Starts the program, and returns as soon as it has a page. */
+export async function attachedStart(program: DesktopProgram, args: readonly string[]): Promise<AppWindow> {
+  const port = await freePort()
+  const exitCode = program.start([`--remote-debugging-port=${port}`, ...args])
   const browser = await Promise.race([
     connect(port),
     exitCode.then((code) => Promise.reject(new Error(`The app ended with ${code} before it had a window.`))),
@@ -33,7 +36,6 @@ export async function openWindow(program: DesktopProgram, args: readonly string[
   const context = browser.contexts()[0]!
   const app = context.pages()[0] ?? (await context.waitForEvent('page'))
   app.setDefaultTimeout(scaledTimeout(40_000))
-  await expect(app.getByRole('main').getByRole('button', { disabled: false }).first()).toBeVisible()
   return {
     app,
     exitCode,

@@ -8,11 +8,16 @@ import { rootFolder } from '../../src/platform/node/shipped.ts'
 import { handOver, ordinaryUser } from './ordinary-user.ts'
 import { ownLines, requestsIn } from './program-logs.ts'
 
+type Command = readonly [file: string, ...args: string[]]
+
 /** `FAULTLINE_DESKTOP` is the path of a packaged app. The default, `electron`, is this checkout. */
-function commandOf(name = 'electron'): readonly [file: string, ...args: string[]] {
-  if (name !== 'electron') return [resolve(name)]
+function commandOf(name = 'electron'): Command {
+  return name === 'electron' ? electronCommand(rootFolder) : [resolve(name)]
+}
+
+export function electronCommand(appPath: string): Command {
   const electron = createRequire(import.meta.url)('electron') as string
-  return [electron, ...(areUserNamespacesRestricted() ? ['--no-sandbox'] : []), rootFolder]
+  return [electron, ...(areUserNamespacesRestricted() ? ['--no-sandbox'] : []), appPath]
 }
 
 interface CommandOptions {
@@ -26,7 +31,7 @@ interface CommandOptions {
  * only records its argument.
  */
 export class DesktopProgram {
-  readonly #command = commandOf(process.env.FAULTLINE_DESKTOP)
+  readonly #command: Command
   readonly #home: string
   readonly #logs: string
   readonly #children: ChildProcess[] = []
@@ -36,10 +41,12 @@ export class DesktopProgram {
   /** The environment of the next start. */
   readonly env: NodeJS.ProcessEnv
   readonly dataFolder: string
-  readonly isPortable = this.#command[0].endsWith('-portable.exe')
+  readonly isPortable: boolean
 
   /** `display` is the X server, on Linux. */
-  constructor(home: string, display: string | undefined) {
+  constructor(home: string, display: string | undefined, command = commandOf(process.env.FAULTLINE_DESKTOP)) {
+    this.#command = command
+    this.isPortable = command[0].endsWith('-portable.exe')
     this.#home = home
     this.#logs = join(home, '.logs')
     this.dataFolder = join(home, 'data')
@@ -69,6 +76,11 @@ export class DesktopProgram {
   /** The folder from which the program resolves relative paths. */
   get workingFolder(): string {
     return this.isPortable ? dirname(this.#command[0]) : this.#home
+  }
+
+  /** The process of the latest start. */
+  get pid(): number {
+    return this.#children.at(-1)!.pid!
   }
 
   /** Starts it with a display, and returns its exit code. */

@@ -41,7 +41,7 @@ export function keepHeapsSmall(): void {
 }
 
 /** Returns the check that `keepHeapsSmall` calls periodically. */
-export function heapWatch(): () => void {
+function heapWatch(): () => void {
   let isSaving = false
   return () => {
     const bytes = process.memoryUsage.rss()

@@ -1,0 +1,118 @@
+import type { Page } from '@playwright/test'
+import { temporaryFolder } from '../../src/platform/node/folders.ts'
+import { rootFolder } from '../../src/platform/node/shipped.ts'
+import { attachedStart } from '../desktop/app-window.ts'
+import { DesktopProgram, electronCommand } from '../desktop/desktop-program.ts'
+import { X11Desktop } from '../desktop/x11-desktop.ts'
+import { writeBareWindow } from './bare-window.ts'
+import { numberText, quantile, sortAscending, type Figure } from './figure.ts'
+import { usageOf } from './process-usage.ts'
+import { waitInPage } from './wait-in-page.ts'
+
+const turnCount = Number(process.env.FAULTLINE_BENCH_TURNS ?? 3)
+const settleMs = { running: 12_000, paused: 5_000 }
+const watchMs = 15_000
+
+/** Each figure with the app's cost, the bare window's cost by which that is divided, their unit, and the limit. */
+const ratios = [
+  ['from the start to Home', 'start', 'start', 's', 2.8],
+  ['from the click to a running cluster', 'running', 'start', 's', 3.1],
+  ['from the click to the first leader', 'leader', 'start', 's', 6],
+  ['CPU of the slowed Raft sandbox', 'cores', 'cores', 'cores', 4.4],
+  ['its memory', 'memoryMb', 'memoryMb', 'MiB', 2.4],
+  ['CPU of the paused sandbox', 'pausedCores', 'cores', 'cores', 0.5],
+] as const
+
+type AppCost = Record<(typeof ratios)[number][1], number>
+type BareCost = Record<(typeof ratios)[number][2], number>
+
+interface Started {
+  readonly page: Page
+  readonly pid: number
+  readonly startMs: number
+}
+
+/** The desktop app against a bare Electron window, in turns. Every start has a new data folder, and so no cache. */
+export async function desktopBench(report: (figure: Figure) => void): Promise<void> {
+  if (process.platform !== 'linux') throw new Error('This benchmark needs Linux, with Xvfb and openbox.')
+  const bare: BareCost[] = []
+  const app: AppCost[] = []
+  for (let turn = 0; turn < turnCount; turn++) {
+    bare.push(await withWindow(writeBareWindow, bareCost))
+    app.push(await withWindow(() => rootFolder, appCost))
+  }
+  const median = (values: readonly number[]): number => quantile(sortAscending(values), 0.5)
+  for (const [name, own, other, unit, ratioMax] of ratios) {
+    const [value, baseline] = [median(app.map((cost) => cost[own])), median(bare.map((cost) => cost[other]))]
+    report({
+      name,
+      value: value / baseline,
+      unit: 'of a bare window',
+      limit: { is: 'below', value: ratioMax },
+      detail: `${value.toPrecision(3)} : ${numberText(baseline)} ${unit}`,
+    })
+  }
+}
+
+async function bareCost(started: Started): Promise<BareCost> {
+  const start = await secondsUntil(started.page, 'canvas', started.startMs)
+  return { start, ...(await steadyUsage(started, settleMs.running)) }
+}
+
+async function appCost(started: Started): Promise<AppCost> {
+  const { page, startMs } = started
+  const start = await secondsUntil(page, 'main button:enabled', startMs)
+  await page.getByRole('button', { name: 'Start a live Raft cluster' }).first().focus()
+  const clickMs = performance.now()
+  await page.keyboard.press('Enter')
+  const running = await secondsUntil(page, '[data-testid=phase][data-phase=running]', clickMs)
+  const leader = await secondsUntil(page, '[data-node][data-look=leader]', clickMs)
+  const slowed = await steadyUsage(started, settleMs.running)
+  await page
+    .getByRole('button', { name: /^Pause/ })
+    .first()
+    .click()
+  await page.locator('[data-testid=phase][data-phase=paused]').waitFor({ state: 'attached' })
+  return {
+    start,
+    running,
+    leader,
+    ...slowed,
+    pausedCores: (await steadyUsage(started, settleMs.paused)).cores,
+  }
+}
+
+/** A locator would look only twice a second. */
+async function secondsUntil(page: Page, selector: string, fromMs: number): Promise<number> {
+  await page.waitForFunction((wanted) => document.querySelector(wanted) !== null, selector, { polling: 20 })
+  return (performance.now() - fromMs) / 1000
+}
+
+async function steadyUsage({ page, pid }: Started, afterMs: number): Promise<Omit<BareCost, 'start'>> {
+  await waitInPage(page, afterMs)
+  const [fromMs, before] = [performance.now(), usageOf(pid)]
+  await waitInPage(page, watchMs)
+  const [untilMs, { cpuSeconds, memoryMb }] = [performance.now(), usageOf(pid)]
+  return { cores: (1000 * (cpuSeconds - before.cpuSeconds)) / (untilMs - fromMs), memoryMb }
+}
+
+async function withWindow<T>(
+  appIn: (home: string) => string,
+  measure: (started: Started) => Promise<T>,
+): Promise<T> {
+  const home = temporaryFolder()
+  const command = electronCommand(appIn(home.path))
+  const desktop = await X11Desktop.start(home.path, { width: 1600, height: 1000 })
+  const program = new DesktopProgram(home.path, desktop.display, command)
+  try {
+    const startMs = performance.now()
+    const { app: page, quit } = await attachedStart(program, [])
+    const cost = await measure({ page, pid: program.pid, startMs })
+    await quit()
+    return cost
+  } finally {
+    await program.kill()
+    await desktop.stop()
+    home.remove()
+  }
+}
