@@ -28,7 +28,7 @@ import { historyModelInfos } from './histories/history-result.ts'
 import type { HostOptions } from './host.ts'
 import { LabRegistry } from './labs/lab-registry.ts'
 import { labsApi } from './labs/labs-api.ts'
-import { readAllLabs, readLabs } from './labs/labs.ts'
+import { readLabs } from './labs/labs.ts'
 import type { LabRuns } from './labs/live-steps.ts'
 import { Attempts } from './labs/on-call/attempts.ts'
 import { guardedApi } from './labs/on-call/guarded-api.ts'
@@ -58,12 +58,7 @@ export function createAppApi(
   const { workbench } = labRuns
   const { settings, draft: drafts } = files
   const adapter = new ChosenAdapter(options.adapter, options.chooseFile)
-  const labs = new LabRegistry(
-    folder.path,
-    () => readAllLabs(folder.path, warn, presets),
-    () => settings.get(),
-    files.progress,
-  )
+  const labs = new LabRegistry(folder.path, presets, () => settings.get(), files.progress)
   const about: About = {
     version: appVersion(),
     shell: options.shell,

@@ -43,13 +43,16 @@ export function openUserFiles(folder: DataFolder, language: Settings['language']
 
 export function filesApi(
   files: UserFiles,
-  labs: Pick<LabRegistry, 'current' | 'restorableWork'>,
+  labs: Pick<LabRegistry, 'current' | 'problems' | 'restorableWork'>,
 ): ApiSection<'files'> {
   /** A whole file of progress is restored first, since it may have that work too. */
   const replacedWork = (name: UserFileName): ReplacedWork[] =>
     name === 'progress' && files.progress.file.restorablePath() === null ? labs.restorableWork() : []
   return {
-    'files.problems': async () => [files.settings, files.progress].flatMap(({ file }) => file.problem ?? []),
+    'files.problems': async () => [
+      ...[files.settings, files.progress].flatMap(({ file }) => file.problem ?? []),
+      ...labs.problems,
+    ],
     'files.restorable': async () =>
       userFileNames.flatMap((name) => {
         const titles = replacedWork(name).map(({ lab }) => findLab(labs.current, lab).title)

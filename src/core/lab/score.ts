@@ -26,7 +26,7 @@ const defaultPoints: { readonly [kind in ScoredStep['kind']]: number } = {
   programming: 5,
 }
 
-export function isScored(step: LabStep): step is ScoredStep {
+export function isScored(step: Pick<LabStep, 'kind'>): step is ScoredStep {
   return step.kind in defaultPoints
 }
 

@@ -25,6 +25,7 @@ import { currentLabId, firstRelease, secondRelease } from '../../core/lab/revisi
 import { VersionedFile, type StoredFormat } from '../versioned-file.ts'
 import { CheckedRuns } from './checked-runs.ts'
 import { KeptWork } from './kept-work.ts'
+import type { LabOutline } from './labs.ts'
 
 interface AllProgress {
   readonly labs: { readonly [lab: string]: LabProgress }
@@ -98,7 +99,7 @@ export class LabProgressStore {
     return [...listed, { runId: counted, passed: this.of(lab).passed.includes(step) }]
   }
 
-  info(lab: Lab, isShipped: boolean): LabInfo {
+  info(lab: LabOutline, isShipped: boolean): LabInfo {
     const { id, title, belief, summary, minutes, languages, needs, steps } = lab
     // Story and explanation steps are only read; they cannot be passed.
     const stepCount = steps.filter(isScored).length

@@ -1,23 +1,39 @@
 import { studentSetting, type Settings } from '../../contract/api.ts'
 import type { LabReference } from '../../contract/lab.ts'
+import type { Preset } from '../../contract/preset.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { forStudent } from '../../core/lab/for-student.ts'
 import { labFormat, type Lab, type LabStep } from '../../core/lab/lab.ts'
 import { findRevision, hasSameGrading } from '../../core/lab/revision.ts'
+import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
+import { formatText } from '../../core/text/format.ts'
 import type { Language } from '../../core/text/language.ts'
 import type { LabProgressStore, ReplacedWork } from './lab-progress.ts'
 import { archiveTeacherLab, earlierRevisions, isGradedAsCurrent } from './lab-revisions.ts'
-import { findLab, installLab, isShipped, stepOf, teacherLabsStamp } from './labs.ts'
+import {
+  findLab,
+  installLab,
+  isShipped,
+  readShippedLab,
+  readTeacherLabs,
+  shippedOutlines,
+  stepOf,
+  teacherLabsStamp,
+  type LabOutline,
+  type TeacherLabs,
+} from './labs.ts'
 
 /** The format that a caller reads unless it names one. Up to release 0.3.0, none could. */
 export const defaultLabFormat = 2
 
 const labFormats = Array.from({ length: labFormat - defaultLabFormat + 1 }, (_, i) => defaultLabFormat + i)
 
-/** The labs that are available while the app runs. */
+const warn = (sentence: string): void => console.warn(`faultline: skipped: ${sentence}`)
+
+/** The labs that are available while the app runs. A built-in lab is validated when it is first needed. */
 export class LabRegistry {
   readonly #dataFolder: string
-  readonly #read: () => readonly Lab[]
+  readonly #presets: Preset[]
   readonly #settings: () => Settings
   readonly #progress: LabProgressStore
   /**
@@ -25,18 +41,15 @@ export class LabRegistry {
    * lab, and then work on that revision by its id. The app neither sets nor reads this.
    */
   readonly #programFormats = new Map<string, number>()
+  readonly #shippedOutlines = shippedOutlines(warn)
+  readonly #shipped = new Map<string, Lab>()
   #stamp = ''
-  #current: readonly Lab[] = []
+  #teacher: TeacherLabs = { labs: [], problems: [] }
   #earlier: readonly Lab[] | null = null
 
-  constructor(
-    dataFolder: string,
-    read: () => readonly Lab[],
-    settings: () => Settings,
-    progress: LabProgressStore,
-  ) {
+  constructor(dataFolder: string, presets: Preset[], settings: () => Settings, progress: LabProgressStore) {
     this.#dataFolder = dataFolder
-    this.#read = read
+    this.#presets = presets
     this.#settings = settings
     this.#progress = progress
     this.#load()
@@ -47,21 +60,56 @@ export class LabRegistry {
    * changed.
    */
   get labs(): Lab[] {
-    return this.#current.map((lab) => {
-      const revision = this.#progress.revisionOf(lab.id)
-      if (revision === null || revision === lab.hash) return lab
-      const started = findRevision(this.revisions, lab.id, revision)
-      return started === undefined || isGradedAsCurrent(started, lab) ? lab : started
-    })
+    return this.#outlines.map(({ id }) => this.#inUse(id))
+  }
+
+  /** Like `labs`, but validates only those that have work. */
+  get listed(): LabOutline[] {
+    return this.#outlines.map((lab) =>
+      this.#progress.revisionOf(lab.id) === null ? lab : this.#inUse(lab.id),
+    )
+  }
+
+  /** Those of `labs` whose injected bug may be revealed: a teacher's, and the built-in ones that have a secret and work. */
+  get revealable(): Lab[] {
+    const shipped = this.#shippedOutlines.filter(
+      ({ id, steps }) => steps.some(({ secret }) => secret) && this.#progress.of(id).passed.length > 0,
+    )
+    return [...shipped, ...this.#teacher.labs].map(({ id }) => this.#inUse(id))
   }
 
   get current(): readonly Lab[] {
-    return this.#current
+    return this.#outlines.map(({ id }) => this.#currentOf(id))
+  }
+
+  /** Names each lab of the data folder that was skipped. */
+  get problems(): CatalogueText[] {
+    return this.#teacher.problems.map((problem) => textFor('storage.labSkipped', { problem }))
+  }
+
+  get #outlines(): LabOutline[] {
+    return [...this.#shippedOutlines, ...this.#teacher.labs]
+  }
+
+  #currentOf(id: string): Lab {
+    const known = this.#shipped.get(id) ?? this.#teacher.labs.find((lab) => lab.id === id)
+    if (known !== undefined) return known
+    const lab = readShippedLab(id, this.#presets)
+    this.#shipped.set(id, lab)
+    return lab
+  }
+
+  #inUse(id: string): Lab {
+    const lab = this.#currentOf(id)
+    const revision = this.#progress.revisionOf(id)
+    if (revision === null || revision === lab.hash) return lab
+    const started = findRevision(this.revisions, id, revision)
+    return started === undefined || isGradedAsCurrent(started, lab) ? lab : started
   }
 
   /** The current labs, followed by their earlier revisions. */
   get revisions(): Lab[] {
-    return [...this.#current, ...(this.#earlier ??= earlierRevisions(this.#dataFolder))]
+    return [...this.current, ...(this.#earlier ??= earlierRevisions(this.#dataFolder))]
   }
 
   /**
@@ -72,8 +120,10 @@ export class LabRegistry {
     const candidates = this.#progress
       .replacedWork()
       .sort((a, b) => b.progress.passed.length - a.progress.passed.length)
-    return this.#current.flatMap(
-      (lab) => candidates.find((work) => work.lab === lab.id && this.#isRestorable(work, lab)) ?? [],
+    return this.#outlines.flatMap(
+      (lab) =>
+        candidates.find((work) => work.lab === lab.id && this.#isRestorable(work, this.#currentOf(lab.id))) ??
+        [],
     )
   }
 
@@ -100,7 +150,7 @@ export class LabRegistry {
 
   find(reference: LabReference): Lab {
     if (typeof reference !== 'string') return this.#inFormat(reference.id, reference.format)
-    const { id } = findLab(this.#current, reference)
+    const { id } = findLab(this.#outlines, reference)
     return this.#inFormat(id, this.#programFormats.get(id) ?? defaultLabFormat)
   }
 
@@ -139,7 +189,7 @@ export class LabRegistry {
    * such a format, its oldest format counts.
    */
   #inFormat(id: string, format: number): Lab {
-    const lab = findLab(this.labs, id)
+    const lab = this.#inUse(findLab(this.#outlines, id).id)
     if (lab.format <= format || !isShipped(lab.id) || this.#progress.revisionOf(lab.id) !== null)
       return forStudent(lab, this.student)
     const revisions = this.revisions.filter((revision) => revision.id === lab.id)
@@ -170,10 +220,11 @@ export class LabRegistry {
 
   #load(): void {
     this.#stamp = teacherLabsStamp(this.#dataFolder)
-    this.#current = this.#read()
+    this.#teacher = readTeacherLabs(this.#dataFolder, this.#presets)
+    for (const problem of this.#teacher.problems) warn(formatText(problem, 'en'))
     this.#earlier = null
     try {
-      for (const lab of this.#current) if (!isShipped(lab.id)) archiveTeacherLab(lab, this.#dataFolder)
+      for (const lab of this.#teacher.labs) archiveTeacherLab(lab, this.#dataFolder)
     } catch (error) {
       // A full disk must not keep the app from starting.
       if (!(error instanceof UserError)) throw error

@@ -96,7 +96,7 @@ function studentApi(
   const histories = new CheckedHistories()
   const runFacts = new RunFacts(library)
   const revealedLabs = (): string[] =>
-    registry.labs.filter((lab) => hasSecret(lab) && progress.isBugRevealed(lab)).map(({ id }) => id)
+    registry.revealable.filter((lab) => hasSecret(lab) && progress.isBugRevealed(lab)).map(({ id }) => id)
   /**
    * Tells the library which labs' injected bugs may be named in lists and reports: those whose questions are all
    * passed.
@@ -110,7 +110,7 @@ function studentApi(
   return {
     'labs.list': async () => {
       registry.refresh()
-      return registry.labs.map((lab) => progress.info(lab, isShipped(lab.id)))
+      return registry.listed.map((lab) => progress.info(lab, isShipped(lab.id)))
     },
     'labs.open': async (id, named = defaultLabFormat) => {
       const format = typeof id === 'string' ? named : id.format

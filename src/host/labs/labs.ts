@@ -12,14 +12,16 @@ import {
 } from '#platform/files.ts'
 import { resourcesFolder } from '#platform/shipped.ts'
 import type { Preset } from '../../contract/preset.ts'
-import { UserError } from '../../contract/user-error.ts'
+import { reasonOf, UserError } from '../../contract/user-error.ts'
 import { fileBytesMax } from '../../contract/text-file.ts'
 import { course } from '../../core/lab/course.ts'
 import type { Lab, LabStep, LocalizedText } from '../../core/lab/lab.ts'
 import { currentLabId } from '../../core/lab/revision.ts'
 import { positionProblems } from '../../core/puzzle/position-problem.ts'
 import { playProblems } from '../../core/puzzle/puzzle-problem.ts'
-import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
+import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
+import { formatText } from '../../core/text/format.ts'
+import { languages } from '../../core/text/language.ts'
 import { withDiskErrors } from '../../platform/disk-problem.ts'
 import { findPlay } from '../plays/saved-plays.ts'
 import { readPresets } from '../presets/presets.ts'
@@ -72,14 +74,58 @@ export function readAllLabs(
   presets = readPresets(onProblem),
 ): Lab[] {
   const shipped = readLabs(onProblem, shippedFolder, presets)
-  const teacherLabs = readLabs(onProblem, teacherLabsFolder(dataFolder), presets).filter(({ id }) => {
-    if (!isShipped(id)) return true
-    onProblem(
-      `${joinPath(teacherLabsFolder(dataFolder), id)}: a built-in lab has this id, expected another id`,
-    )
-    return false
+  const { labs, problems } = readTeacherLabs(dataFolder, presets)
+  for (const problem of problems) onProblem(formatText(problem, 'en'))
+  return [...shipped, ...labs]
+}
+
+export interface TeacherLabs {
+  readonly labs: Lab[]
+  /** Why each of the others was skipped. */
+  readonly problems: CatalogueText[]
+}
+
+export function readTeacherLabs(dataFolder: string, presets: Preset[]): TeacherLabs {
+  const folder = teacherLabsFolder(dataFolder)
+  const found: TeacherLabs = { labs: [], problems: [] }
+  for (const id of labNamesIn(folder))
+    try {
+      if (isShipped(id))
+        found.problems.push(problemAt(joinPath(folder, id), textFor('labFile.idTakenByBuiltIn', { id })))
+      else found.labs.push(readLab(joinPath(folder, id, labFileName), presets))
+    } catch (error) {
+      found.problems.push(reasonOf(error))
+    }
+  return found
+}
+
+/** What a list needs of a lab. Every `Lab` is one. */
+export type LabOutline = Pick<
+  Lab,
+  'id' | 'title' | 'subtitle' | 'belief' | 'summary' | 'minutes' | 'languages' | 'needs'
+> & {
+  readonly steps: readonly { readonly kind: LabStep['kind']; readonly secret?: boolean }[]
+}
+
+/** The built-in labs as their files have them. Validating and completing all of them takes a second. */
+export function shippedOutlines(onProblem: (sentence: string) => void): LabOutline[] {
+  return labNamesIn(shippedFolder).flatMap((id) => {
+    const path = joinPath(shippedFolder, id, labFileName)
+    try {
+      return {
+        needs: [],
+        languages,
+        ...(JSON.parse(readText(path)) as Omit<LabOutline, 'needs' | 'languages'>),
+      }
+    } catch (error) {
+      onProblem(`${path}: ${(error as Error).message}`)
+      return []
+    }
   })
-  return [...shipped, ...teacherLabs]
+}
+
+export function readShippedLab(id: string, presets: Preset[]): Lab {
+  return readLab(joinPath(shippedFolder, id, labFileName), presets)
 }
 
 /** The folder of a teacher's own labs, with a subfolder for each. */
@@ -105,10 +151,7 @@ export function isShipped(id: string): boolean {
 /** The title of the built-in lab after which a run is named, as `title: step`; null if there is none. */
 export function labTitleOfRun(name: string): LocalizedText | null {
   if (!name.includes(': ')) return null
-  // Validating all labs would take longer than the report.
-  const titles = labNamesIn(shippedFolder).map(
-    (id) => (JSON.parse(readText(joinPath(shippedFolder, id, labFileName))) as Pick<Lab, 'title'>).title,
-  )
+  const titles = shippedOutlines(() => undefined).map(({ title }) => title)
   return titles.find(({ en }) => name.startsWith(`${en}: `)) ?? null
 }
 
@@ -151,7 +194,7 @@ function coursePosition(id: string): number {
 }
 
 /** The first lab with that id, which may be the former id of a renamed lab. */
-export function findLab(labs: readonly Lab[], id: string): Lab {
+export function findLab<L extends Pick<Lab, 'id'>>(labs: readonly L[], id: string): L {
   const found = labs.find((lab) => lab.id === id) ?? labs.find((lab) => lab.id === currentLabId(id))
   if (found === undefined)
     throw new UserError(textFor('lab.unknownLab', { id, labs: labIds(labs).join(', ') }))
@@ -159,7 +202,7 @@ export function findLab(labs: readonly Lab[], id: string): Lab {
 }
 
 /** Returns the distinct lab ids; `labs` may hold several revisions of a lab. */
-export function labIds(labs: readonly Lab[]): string[] {
+export function labIds(labs: readonly Pick<Lab, 'id'>[]): string[] {
   return [...new Set(labs.map(({ id }) => id))]
 }
 

@@ -28,7 +28,7 @@ describe("a teacher's own labs", () => {
     writeFileSync(join(copied, 'lab.json'), text)
     const errors: string[] = []
     expect(readAllLabs(folder, (message) => errors.push(message))).toHaveLength(shipped.length)
-    expect(errors).toEqual([`${copied}: a built-in lab has this id, expected another id`])
+    expect(errors).toEqual([`${copied}: a built-in lab has the id leader-dies, expected another id`])
   })
 
   test('are still listed when another one is invalid', () => {

@@ -15,7 +15,7 @@ function opened(path: string) {
   const folder = openDataFolder(path)
   folder.release()
   const files = openUserFiles(folder, 'en')
-  return { files, api: filesApi(files, { current: [], restorableWork: () => [] }) }
+  return { files, api: filesApi(files, { current: [], problems: [], restorableWork: () => [] }) }
 }
 
 function dataWithBroken(name: string): string {
