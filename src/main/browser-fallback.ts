@@ -2,13 +2,14 @@
 import { clipboard, dialog, shell, type BrowserWindow } from 'electron'
 import { formatKey } from '../core/text/format.ts'
 import type { Language } from '../core/text/language.ts'
-import { createHost, type HostOptions } from '../host/host.ts'
+import type { HostOptions } from '../host/host.ts'
 import { rendererFolder } from '../platform/node/shipped.ts'
 import type { AppServer } from '../server/app-server.ts'
 
 /** Closing the server also closes its host. */
 export async function startFallbackServer(options: Omit<HostOptions, 'shell'>): Promise<AppServer> {
   const { startAppServer } = await import('../server/app-server.ts')
+  const { createHost } = await import('../host/host.ts')
   const host = await createHost({ ...options, shell: 'browser' })
   const server = await startAppServer(host, { port: 0, pages: rendererFolder })
   return { ...server, close: () => server.close().then(() => host.close()) }

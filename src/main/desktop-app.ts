@@ -1,18 +1,20 @@
 import { app, nativeTheme, protocol, session } from 'electron'
 import type { Settings } from '../contract/api.ts'
+import { UserError } from '../contract/user-error.ts'
 import { textFor } from '../core/text/catalogue-text.ts'
 import { nearestLanguage } from '../core/text/language.ts'
 import { exitProcess } from '../platform/node/exit.ts'
 import { defaultDataFolder } from '../platform/node/folders.ts'
-import { createHost } from '../host/host.ts'
 import { rendererFolder } from '../platform/node/shipped.ts'
 import { startFallbackServer, useBrowser } from './browser-fallback.ts'
+import { deferredHost } from './deferred-host.ts'
+import { earlySettings } from './early-settings.ts'
 import { showFailedStart } from './failed-start.ts'
 import { bindHost } from './ipc.ts'
 import { createAppWindow, loadPage } from './app-window.ts'
 import { chooseFile } from './file-dialogs.ts'
 import { pageAddress, pageScheme } from './page-address.ts'
-import { pageResponse } from './page-response.ts'
+import { pageResponse, watchPageFiles } from './page-response.ts'
 import { failureOf, type StartFailure, type StartWatch } from './start-watch.ts'
 import { printPdf, windowService } from './window-service.ts'
 import { openInSystem } from './system-open.ts'
@@ -23,27 +25,36 @@ export interface DesktopApp {
   readonly openFiles: (paths: readonly string[]) => void
 }
 
-/** Starts the host and its window. */
+/** Opens the window, and then starts its host. */
 export async function openDesktopApp(start: StartWatch, adapter: string | undefined): Promise<DesktopApp> {
   // Chromium would download a dictionary from Google, although no page checks spelling (electron/electron#22995).
   session.defaultSession.setSpellCheckerLanguages([])
   const page = pageAddress(process.env.ELECTRON_RENDERER_URL, app.isPackaged)
   const hostOptions = { dataFolder: defaultDataFolder(), language: nearestLanguage(app.getLocale()), adapter }
-  const host = await createHost({
-    ...hostOptions,
-    shell: 'window',
-    pdf: printPdf,
-    chooseFile: (): Promise<string | null> => chooseFile(window),
-    openFolder: async (path) => (await openInSystem(path)) === '',
-  })
-  const settings = await host.api['settings.get']()
-  let { language } = settings
+  const host = deferredHost(
+    async () => {
+      const { createHost } = await import('../host/host.ts')
+      return createHost({
+        ...hostOptions,
+        shell: 'window',
+        pdf: printPdf,
+        chooseFile: (): Promise<string | null> => chooseFile(window),
+        openFolder: async (path) => (await openInSystem(path)) === '',
+      })
+    },
+    (error) => start.fail(failureOf(error instanceof UserError ? 'dataFolder' : 'installation', error)),
+  )
+  const settings = earlySettings()
+  let language = settings.language ?? hostOptions.language
   nativeTheme.themeSource = settings.theme
   const window = createAppWindow(page, () => language)
+  // Loading the host blocks the thread that serves the page's files, so it begins when the page has them.
+  const onServed = watchPageFiles(page.url, host.start)
   protocol.handle(pageScheme, async ({ url }) => {
     const response = await pageResponse(rendererFolder, url)
     if (response.status === 404 && (url === page.url || url.endsWith('.js')))
       start.fail({ part: 'installation', reason: textFor('desktop.fileMissing', { url }) })
+    await onServed(url, response)
     return response
   })
   const service = windowService(host, window, () => language)
@@ -79,6 +90,7 @@ export async function openDesktopApp(start: StartWatch, adapter: string | undefi
   closeAtQuit(() => close(), start)
   start.watchWindow((failure) => void onFailure(failure))
   await loadPage(window, page.url, () => language, start)
+  host.start()
   return {
     openFiles: service.openFiles,
     show() {

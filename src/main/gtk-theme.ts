@@ -1,8 +1,5 @@
 import { app } from 'electron'
-import { join } from 'node:path'
-import type { Settings } from '../contract/api.ts'
-import { readText } from '../platform/node/files.ts'
-import { defaultDataFolder } from '../platform/node/folders.ts'
+import { earlySettings } from './early-settings.ts'
 
 /**
  * On Linux, menus and dialogs ignore `themeSource` (electron/electron#28887). They follow `GTK_THEME`, which GTK reads
@@ -10,18 +7,9 @@ import { defaultDataFolder } from '../platform/node/folders.ts'
  */
 export function applyGtkTheme(): void {
   if (process.platform !== 'linux' || process.env.GTK_THEME !== undefined) return
-  const theme = storedTheme()
-  if (theme !== 'dark' && theme !== 'light') return
+  const { theme } = earlySettings()
+  if (theme === 'system') return
   process.env.GTK_THEME = theme === 'dark' ? 'Adwaita:dark' : 'Adwaita'
   // The programs that open a report keep the user's own theme.
   app.once('browser-window-created', () => delete process.env.GTK_THEME)
-}
-
-function storedTheme(): Settings['theme'] {
-  try {
-    return (JSON.parse(readText(join(defaultDataFolder(), 'settings.json'))) as Settings).theme
-  } catch {
-    // There are no settings yet, or the host will report that they are damaged.
-    return 'system'
-  }
 }

@@ -34,9 +34,18 @@ export function printPdf(html: FileContent): Promise<FileContent> {
   return reportPdf(html, () => new BrowserWindow(printPageOptions))
 }
 
-export function windowService(host: Host, window: BrowserWindow, language: () => Language): WindowService {
+export function windowService(
+  host: Pick<Host, 'request' | 'listen' | 'runFile'>,
+  window: BrowserWindow,
+  language: () => Language,
+): WindowService {
   const arrived = new ArrivedFiles()
-  const tell = (event: WindowEvent): void => sendFrame(window, ipcStreamOf('window'), JSON.stringify(event))
+  /** The menu's events from before the page listens, which it shows by asking for its files. */
+  let early: WindowEvent[] | null = []
+  function tell(event: WindowEvent): void {
+    if (early === null) sendFrame(window, ipcStreamOf('window'), JSON.stringify(event))
+    else if (event.kind !== 'files') early.push(event)
+  }
   const actions: MenuActions = {
     tell,
     open: () => void chooseFiles(window).then(openFiles),
@@ -70,7 +79,12 @@ export function windowService(host: Host, window: BrowserWindow, language: () =>
       showInFolder,
     }),
     'window.pdf': printPdf,
-    'window.takeFiles': async () => arrived.take(language()),
+    async 'window.takeFiles'() {
+      const waiting = early
+      early = null
+      waiting?.forEach(tell)
+      return arrived.take(language())
+    },
     'window.readFile': (path, offset, length) => arrived.read(path, offset, length),
     async 'window.setRecentRuns'(runs) {
       recentRuns = runs

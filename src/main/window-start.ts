@@ -9,6 +9,7 @@ import { withDiskErrors } from '../platform/disk-problem.ts'
 import { exitProcess } from '../platform/node/exit.ts'
 import { remove } from '../platform/node/files.ts'
 import { keepHeapsSmall } from '../platform/node/memory.ts'
+import { useCompileCache } from './compile-cache.ts'
 import { openDesktopApp } from './desktop-app.ts'
 import { showFailedStart } from './failed-start.ts'
 import { applyGtkTheme } from './gtk-theme.ts'
@@ -26,8 +27,9 @@ interface Handover {
 export function startWindow({ dataFolder, adapter, files }: WindowArguments): void {
   const start = new StartWatch()
   const fail = (error: unknown): void => void failWithoutWindow(error, start)
+  const namedFolder = dataFolder ?? process.env.FAULTLINE_DATA ?? ''
   try {
-    useFolders(dataFolder ?? process.env.FAULTLINE_DATA ?? '')
+    useFolders(namedFolder)
   } catch (error) {
     return fail(error)
   }
@@ -41,8 +43,11 @@ export function startWindow({ dataFolder, adapter, files }: WindowArguments): vo
   }
   keepHeapsSmall()
   applyGtkTheme()
+  // A named data folder may come from someone else, so no bytecode is loaded from it.
+  const codeCache = namedFolder === ''
+  if (codeCache) useCompileCache(join(app.getPath('sessionData'), 'compile-cache'))
   protocol.registerSchemesAsPrivileged([
-    { scheme: pageScheme, privileges: { standard: true, secure: true, supportFetchAPI: true } },
+    { scheme: pageScheme, privileges: { standard: true, secure: true, supportFetchAPI: true, codeCache } },
   ])
   app.on('window-all-closed', () => app.quit())
   const starting = app.whenReady().then(() => openDesktopApp(start, adapter))

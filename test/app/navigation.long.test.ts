@@ -127,3 +127,12 @@ test('A run that ends while the page is loading is shown as saved', async ({ app
   await user.untilSaved()
   await expect(user.phase).toHaveAttribute('data-bench-run', runId)
 })
+
+test('A click before the host has answered is not lost', async ({ app, host }) => {
+  await host.saveRun({ name: 'Mine' })
+  app.hold(() => true)
+  await app.reload()
+  await app.getByRole('navigation').getByText('Results').click()
+  await app.release()
+  await expect(app.locator('tr[data-run]')).toContainText('Mine')
+})

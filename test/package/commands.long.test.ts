@@ -35,6 +35,7 @@ test('The window uses the folder given by --data, and shows an error if that pat
     new HiddenWindow({ appPath: rootFolder, dataFolder: defaultFolder, args: ['--data', data] })
   const window = start(other)
   await window.until(1)
+  await window.request('settings.get')
   expect(await window.close()).toBe(0)
   expect(readdirSync(other)).toContain('runs')
   expect(readdirSync(defaultFolder)).toEqual([])

@@ -29,7 +29,10 @@ test('A file among the arguments, and one that macOS hands over later, wait for 
 test('The app shows an error and exits if a server has locked its data folder', async () => {
   const release = lockFolder(dataFolder, [])
   const window = new HiddenWindow({ appPath, dataFolder })
-  const message = await window.until(1).finally(release)
-  expect(message).toEqual([expect.stringContaining('another Faultline process is using this data folder')])
+  const message = await window.until(2).finally(release)
+  expect(message).toEqual([
+    'show',
+    expect.stringContaining('another Faultline process is using this data folder'),
+  ])
   expect(await window.exitCode).toBe(1)
 })

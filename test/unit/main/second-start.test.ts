@@ -18,6 +18,7 @@ test('a second start hands over the file in its own working folder', async () =>
   const modules = {
     electron: { app, protocol: { registerSchemesAsPrivileged: vi.fn() } },
     '../../../src/main/desktop-app.ts': { openDesktopApp: () => ({ openFiles, show: vi.fn() }) },
+    '../../../src/main/compile-cache.ts': { useCompileCache: vi.fn() },
     '../../../src/main/gtk-theme.ts': { applyGtkTheme: vi.fn() },
     '../../../src/main/start-report.ts': { reportStart: vi.fn() },
     '../../../src/main/start-watch.ts': { StartWatch: vi.fn() },
