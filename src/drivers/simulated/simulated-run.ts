@@ -3,6 +3,7 @@ import type { Port } from '../../platform/worker-call.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import type { DriverEnd, DriverFrame } from '../driver.ts'
+import { PauseThrottle } from '../../core/driver/pause-throttle.ts'
 import { portTraceSink } from '../trace-sink.ts'
 import { PacedSimulation } from './paced-simulation.ts'
 
@@ -30,6 +31,7 @@ export function startSimulatedRun(
   let lastFrameMs = 0
   const simulation = new PacedSimulation(experiment, (event) => batch.push(event), setup)
   const trace = portTraceSink(tracePort)
+  const throttle = new PauseThrottle()
 
   const tickTimer = setInterval(() => {
     const nowMs = performance.now()
@@ -38,8 +40,9 @@ export function startSimulatedRun(
     if (nowMs - lastFrameMs < frameMs && !simulation.isFinished) return
     lastFrameMs = nowMs
     trace.take(batch)
+    const frame = simulation.frame()
+    if (throttle.isDue(frame.phase === 'paused' && batch.length === 0 ? frame : null)) listener.onFrame(frame)
     batch = []
-    listener.onFrame(simulation.frame())
     if (!simulation.isFinished) return
     clearInterval(tickTimer)
     trace.end()

@@ -44,7 +44,7 @@ const groups = computed((): readonly CommandGroup[] => {
 const listbox = useTemplateRef<{ highlightFirstItem: () => void }>('listbox')
 // Results may arrive after the last keystroke, and Enter must still take the first.
 watch(
-  () => groups.value[0]?.commands[0]?.id,
+  () => navigation.paletteIsOpen && groups.value[0]?.commands[0]?.id,
   () => query.value !== '' && listbox.value?.highlightFirstItem(),
   { flush: 'post' },
 )

@@ -11,7 +11,12 @@ const host = await createHost({ dataFolder: process.argv[2]!, shell: 'browser' }
 const send = (message: HostMessage): void => void process.send!(message, () => undefined)
 
 for (const stream of streams) host.listen(stream, (frame) => send({ stream, frame }))
+// The page's clock advances with the host's frames, and a paused run sends only one per second.
+let isPaused = false
+host.listen('session', ({ state }) => (isPaused = state.phase === 'paused'))
+setInterval(() => isPaused && send({ stream: 'tick', frame: null }), 50).unref()
 process.on('message', ({ id, channel, parameters }: HostRequest) => {
+  if (channel === 'session.discard') isPaused = false
   const response =
     channel === 'runFile'
       ? host.runFile(...(parameters as Parameters<typeof host.runFile>))

@@ -16,7 +16,7 @@ export interface HostRequest {
 
 export type HostMessage =
   | ({ readonly id: number } & BridgeResponse)
-  | { readonly stream: StreamName; readonly frame: unknown }
+  | { readonly stream: StreamName | 'tick'; readonly frame: unknown }
 
 const compileCache = join(import.meta.dirname, '../../../node_modules/.tmp/compile-cache')
 

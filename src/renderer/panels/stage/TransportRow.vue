@@ -114,6 +114,9 @@ const panel = computed(() => {
   if (workbench.isSaved) return { id: 'notes', label: t('bench.notes') } as const
   return control.isPaused.value ? ({ id: 'steps', label: t('bench.nextSteps') } as const) : null
 })
+
+/** A component of its own, so that a frame does not render the whole row again. */
+const ClockText = (): string => clockText(workbench.nowUs)
 </script>
 
 <template>
@@ -165,7 +168,7 @@ const panel = computed(() => {
         <Icon name="finish" />{{ t('bench.finish') }}
       </button>
     </Hint>
-    <span class="clock mono" data-testid="clock">{{ clockText(workbench.nowUs) }}</span>
+    <span class="clock mono" data-testid="clock"><ClockText /></span>
     <PastActions v-if="workbench.isPast && !isMainRow" class="end" />
     <SpeedControl v-if="hasSpeed" :key="workbench.runId ?? ''" :is-compact="!listsSpeeds" />
     <PauseWhen v-if="canSteer && hasMoments" />

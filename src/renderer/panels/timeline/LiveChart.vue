@@ -52,14 +52,14 @@ const requests = useRequests(
   () => (hasClients.value ? span.value : null),
 )
 
-/** The chart moves by a pixel or two per frame, so it skips frames, also when a slow page gets fewer of them. */
+/** The chart moves by a pixel or two per frame, so it skips frames, the more in slow motion or on a slow page. */
 const redrawIntervalMs = ref(100)
 let frameMs = 0
 watch(
   () => workbench.nowUs,
   () => {
     const nowMs = performance.now()
-    redrawIntervalMs.value = clamp(2.5 * (nowMs - frameMs), 100, 400)
+    redrawIntervalMs.value = clamp(Math.max(2.5 * (nowMs - frameMs), 40 / workbench.speed), 100, 400)
     frameMs = nowMs
   },
 )

@@ -312,6 +312,11 @@ async function endStroke(points: readonly Point[]): Promise<void> {
   z-index: 1;
 }
 
+/* Cytoscape's layers for selecting and dragging stay empty, but would be blended into every frame. */
+.graph :deep(canvas:not([data-id$='node'])) {
+  display: none;
+}
+
 .foot {
   display: flex;
   flex: none;

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The buttons of the node under the pointer or the focus. The slot is for Crash. */
-import { ref } from 'vue'
+import { computed, ref } from 'vue'
 import Icon from '../../kit/Icon.vue'
 import { t } from '../../kit/text.ts'
 import { useMoves } from '../../stores/actions/use-moves.ts'
@@ -13,6 +13,7 @@ defineEmits<{ more: [] }>()
 const workbench = useWorkbench()
 const moves = useMoves()
 const activities = useActivities()
+const canTimeOut = computed(() => activities.value.has(node))
 const target = useRequestTarget()
 const problem = ref('')
 
@@ -29,7 +30,7 @@ function timeOut(): void {
       class="button"
       type="button"
       :aria-label="`${t('steer.timeOut')} ${node}`"
-      :disabled="!activities.has(node)"
+      :disabled="!canTimeOut"
       :title="t('steer.timeOutHint')"
       @click="timeOut"
     >

@@ -1,5 +1,5 @@
 /** What each client is doing at the playhead. */
-import { computed, type ComputedRef } from 'vue'
+import type { ComputedRef } from 'vue'
 import type { Json } from '../../../core/base/json.ts'
 import { isAnswer, requestState } from '../../../core/measure/availability/answer.ts'
 import { clientIds, homeOf, nodeIdsOf, type ClientId } from '../../../core/model/identity.ts'
@@ -9,6 +9,7 @@ import { wrongKindOf } from '../../../core/narrative/wrong-answer.ts'
 import { isReadOnly, type Operation } from '../../../core/model/operation.ts'
 import { textWidth } from '../../../core/text/text-width.ts'
 import { t } from '../../kit/text.ts'
+import { stable } from '../../kit/stable.ts'
 import { durationText } from '../../kit/time-text.ts'
 import { latestOperations, useOperations, type LatestOperation } from '../../stores/run/operations.ts'
 import { useOwnRequest } from '../../stores/run/own-request.ts'
@@ -72,7 +73,7 @@ export function useClientRows(): ComputedRef<readonly ClientRow[]> {
       : { timing: t('clients.tries', { count, time: durationText(workbench.nowUs - sinceUs) }) }
   }
 
-  return computed(() => {
+  return stable(() => {
     const { experiment, nowUs, hasRun, measures } = workbench
     const { kind, ratePerSecond, clients: count } = experiment.workload
     const clients = clientIds(count)

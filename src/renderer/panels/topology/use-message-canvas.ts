@@ -43,6 +43,8 @@ export interface MessageCanvas {
 
 /** About 30 frames a second are smooth enough for messages, and a ring needs fewer. Both leave the processor to the cluster. */
 const redrawMs = { messages: 30, rings: 90 }
+/** An animation frame is requested this long before a drawing is due. */
+const leadMs = 10
 /** Frames arrive about 20 times a second, and each one's marks are spread over this interval. */
 const frameMs = 50
 /** A quiet run sends fewer frames. Its rings go on for this long after one. */
@@ -75,6 +77,7 @@ export function useMessageCanvas(
   )
   let frameRequest = 0
   let dueMs = 0
+  let timer: ReturnType<typeof setTimeout> | undefined
 
   useFlights(flights, input, redraw)
   watch(
@@ -84,10 +87,21 @@ export function useMessageCanvas(
       flush: 'post',
     },
   )
-  onBeforeUnmount(() => cancelAnimationFrame(frameRequest))
+  onBeforeUnmount(() => {
+    clearTimeout(timer)
+    cancelAnimationFrame(frameRequest)
+  })
 
+  /** Even an animation frame that draws nothing runs the browser's whole pipeline, so a timer does most of the waiting. */
   function redraw(): void {
-    if (frameRequest === 0) frameRequest = requestAnimationFrame(draw)
+    clearTimeout(timer)
+    const waitMs = inFlight.frozen.value === null ? dueMs - leadMs - performance.now() : 0
+    if (waitMs > 0) timer = setTimeout(requestFrame, waitMs)
+    else requestFrame()
+  }
+
+  function requestFrame(): void {
+    frameRequest ||= requestAnimationFrame(draw)
   }
 
   function draw(nowMs: number): void {
@@ -121,7 +135,9 @@ export function useMessageCanvas(
   }
 
   watch(inFlight.messages, ({ sample }) => {
-    if (sample.length > 0 && !isStill.value) dueMs = Math.min(dueMs, performance.now() + redrawMs.messages)
+    if (sample.length === 0 || isStill.value) return
+    dueMs = Math.min(dueMs, performance.now() + redrawMs.messages)
+    redraw()
   })
   const markAt = (point: Point): MessageMark | null => flights.at(point, performance.now(), routeOf)
   return { ...useMessageCount(inFlight, workbench), hasTimers, markAt }

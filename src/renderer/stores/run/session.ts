@@ -20,6 +20,7 @@ import type {
 } from '../../../contract/session.ts'
 import { systemProtocol } from '../../../core/protocol/external/system-manifest.ts'
 import { apiClient } from '../../api/api-client.ts'
+import { shareStructure } from '../../kit/share-structure.ts'
 import { localize, t } from '../../kit/text.ts'
 import { Cancelled, useNotices } from '../ui/notices.ts'
 import { batched } from './frame-batch.ts'
@@ -134,8 +135,9 @@ export const useSession = defineStore('session', () => {
     show(frame.state)
     for (const { node, view } of nodes.value) if (view !== null) lastViews.set(node, view)
     // The cluster is shut down at the end, but the view keeps its last state.
-    if (shownPhases.includes(frame.state.phase) && frame.nodes.some(({ up }) => up)) nodes.value = frame.nodes
-    else if (frame.state.phase === 'running') nodes.value = frame.nodes
+    const { phase } = frame.state
+    if (phase === 'running' || (shownPhases.includes(phase) && frame.nodes.some(({ up }) => up)))
+      nodes.value = shareStructure(nodes.value, frame.nodes)
     const allReceived = appendReceived(receivedMessages.value, frame)
     receivedMessages.value = isOpenEnded(frame.state.experiment) ? recentMessages(allReceived) : allReceived
     currency.value = { takenAtMs: frame.takenAtMs, measuredUs: frame.measuredUs, judgedUs: frame.judgedUs }
@@ -150,7 +152,10 @@ export const useSession = defineStore('session', () => {
     if (warning !== undefined && warning.key !== state.value?.warning?.key)
       useNotices().showError(localize(warning))
     const isOutdated = reported.runId === finishingRunId && isUnderway(reported)
-    state.value = isOutdated ? { ...reported, phase: 'finishing' } : reported
+    state.value = shareStructure<SessionState>(
+      state.value,
+      isOutdated ? { ...reported, phase: 'finishing' } : reported,
+    )
   }
 
   function clear(): void {

@@ -164,11 +164,8 @@ function fromFrames(): Partial<Fields> {
   const replay = useReplay()
   const selection = useSelection()
   const session = useSession()
-  // Every frame brings a copy. Keep the old object, so that its random faults and budget are not recomputed.
-  const experiment = computed<Experiment>((before) => {
-    const reported = session.state?.experiment ?? before!
-    return JSON.stringify(before) === JSON.stringify(reported) ? before! : reported
-  })
+  const experiment = computed<Experiment>((before) => session.state?.experiment ?? before!)
+  const openFaults = computed(() => session.state?.activeFaults ?? none)
   const elapsedUs = (): number => session.state!.nowUs
   const pastUs = computed(() => (session.isActive ? selection.pinnedUs : null))
   const split = useSplit(() => pastUs.value)
@@ -190,7 +187,7 @@ function fromFrames(): Partial<Fields> {
     pauseWhen: () => session.state!.pauseWhen ?? null,
     pausedAt: () => (pastUs.value === null ? session.state!.pausedAt : null),
     sleptUs: () => session.state!.sleptUs ?? 0,
-    openFaults: () => session.state!.activeFaults,
+    openFaults: () => openFaults.value,
     verdicts: () => session.verdicts,
     measures: () => session.measures,
     elapsedUs,
@@ -209,7 +206,7 @@ function fromFrames(): Partial<Fields> {
     nodes: () => past.value?.nodes ?? session.nodes,
     activeFaults: () =>
       past.value?.activeFaults ??
-      session.state!.activeFaults.map(({ id, fault, targets, sides }) => ({
+      openFaults.value.map(({ id, fault, targets, sides }) => ({
         id,
         kind: fault.kind,
         targets,

@@ -1,6 +1,7 @@
 /** The store for the visible window of the chart below the cluster. */
 import { defineStore } from 'pinia'
 import { computed, watch, type ComputedRef } from 'vue'
+import { stable } from '../../kit/stable.ts'
 import { createTimeAxis } from '../../kit/time-axis.ts'
 import { slidingWindowUs } from './shown-run.ts'
 import { useWorkbench } from './workbench.ts'
@@ -34,7 +35,7 @@ function createTimeView(): TimeViewState {
     () => shortestUs,
     Math.round,
   )
-  const span = computed<Span>(() => ({ fromUs: axis.window.value.from, untilUs: axis.window.value.to }))
+  const span = stable<Span>(() => ({ fromUs: axis.window.value.from, untilUs: axis.window.value.to }))
   const lengthUs = computed(() => span.value.untilUs - span.value.fromUs)
 
   /** Shows a window of that length around the playhead. */

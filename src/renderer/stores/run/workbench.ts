@@ -11,6 +11,7 @@ import { narrate, type Explain } from '../../../core/narrative/narration.ts'
 import type { CatalogueText } from '../../../core/text/catalogue-text.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 import { useLabs } from '../library/labs.ts'
+import { stable } from '../../kit/stable.ts'
 import { useDeadlines } from '../library/deadlines.ts'
 import { useSession } from './session.ts'
 import { withoutBaseLatency } from './timeline-run.ts'
@@ -80,7 +81,7 @@ export const useWorkbench = defineStore('workbench', () => {
 
   const measures = computed(() => deadlines.measuresOf(runId.value) ?? run.measures.value)
   /** How much of the run in progress its measures and verdicts cover. */
-  const coverage = computed(() => {
+  const coverage = stable(() => {
     const { measuredUs = 0, judgedUs = 0 } = session.currency ?? {}
     return { measuredUs, judgedUs }
   })
