@@ -41,13 +41,22 @@ export class LabRegistry {
    * lab, and then work on that revision by its id. The app neither sets nor reads this.
    */
   readonly #programFormats = new Map<string, number>()
-  readonly #shippedOutlines = shippedOutlines(warn)
+  readonly #shippedOutlines: readonly LabOutline[]
+  readonly #readShipped: typeof readShippedLab
   readonly #shipped = new Map<string, Lab>()
   #stamp = ''
   #teacher: TeacherLabs = { labs: [], problems: [] }
   #earlier: readonly Lab[] | null = null
 
-  constructor(dataFolder: string, presets: Preset[], settings: () => Settings, progress: LabProgressStore) {
+  constructor(
+    dataFolder: string,
+    presets: Preset[],
+    settings: () => Settings,
+    progress: LabProgressStore,
+    { outlines = shippedOutlines(warn), read = readShippedLab } = {},
+  ) {
+    this.#shippedOutlines = outlines
+    this.#readShipped = read
     this.#dataFolder = dataFolder
     this.#presets = presets
     this.#settings = settings
@@ -94,7 +103,7 @@ export class LabRegistry {
   #currentOf(id: string): Lab {
     const known = this.#shipped.get(id) ?? this.#teacher.labs.find((lab) => lab.id === id)
     if (known !== undefined) return known
-    const lab = readShippedLab(id, this.#presets)
+    const lab = this.#readShipped(id, this.#presets)
     this.#shipped.set(id, lab)
     return lab
   }

@@ -31,12 +31,10 @@ function start(lab = current) {
   folder.release()
   const files = openUserFiles(folder, 'en')
   const { progress, settings } = files
-  const registry = new Registry(
-    data,
-    () => [lab],
-    () => settings.get(),
-    progress,
-  )
+  const registry = new Registry(data, [], () => settings.get(), progress, {
+    outlines: [lab],
+    read: () => lab,
+  })
   const api = filesApi(files, registry)
   return {
     progress,

@@ -1,25 +1,24 @@
 import type { BrowserWindow } from 'electron'
-import { expect, test, vi } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import type { Host } from '../../../src/host/host.ts'
-import { sendFrame } from '../../../src/main/ipc.ts'
-import { menuTemplate } from '../../../src/main/menu.ts'
-import { windowService } from '../../../src/main/window-service.ts'
-
-vi.mock('electron', () => ({ app: {}, Menu: { buildFromTemplate: vi.fn(), setApplicationMenu: vi.fn() } }))
-vi.mock('../../../src/main/ipc.ts', () => ({ sendFrame: vi.fn() }))
-vi.mock('../../../src/main/menu.ts', () => ({ menuTemplate: vi.fn() }))
 
 test('a menu item that is chosen before the page listens reaches it once', async () => {
+  const [sendFrame, menuTemplate] = [vi.fn(), vi.fn()]
+  const modules = {
+    electron: { app: {}, Menu: { buildFromTemplate: vi.fn(), setApplicationMenu: vi.fn() } },
+    '../../../src/main/ipc.ts': { sendFrame },
+    '../../../src/main/menu.ts': { menuTemplate },
+  }
+  for (const [path, members] of Object.entries(modules)) vi.doMock(path, () => members)
+  onTestFinished(() => Object.keys(modules).forEach((path) => vi.doUnmock(path)))
+  const { windowService } = await import('../../../src/main/window-service.ts')
   const service = windowService({} as Host, {} as BrowserWindow, () => 'en')
   service.updateMenu()
-  const [, { tell }] = vi.mocked(menuTemplate).mock.lastCall!
+  const [, { tell }] = menuTemplate.mock.lastCall!
   tell({ kind: 'palette' })
   expect(sendFrame).not.toHaveBeenCalled()
   await service.request('window.takeFiles', [])
   tell({ kind: 'find' })
   await service.request('window.takeFiles', [])
-  expect(vi.mocked(sendFrame).mock.calls.map(([, , frame]) => frame)).toEqual([
-    '{"kind":"palette"}',
-    '{"kind":"find"}',
-  ])
+  expect(sendFrame.mock.calls.map(([, , frame]) => frame)).toEqual(['{"kind":"palette"}', '{"kind":"find"}'])
 })
