@@ -52,7 +52,9 @@ export function incidentAccount(
     })
   const counted = attempts.findLast(({ repair }) => repair.passed) ?? attempts.at(-1)
   const taken = attempts.map(({ state }) => state.outcome.kind !== 'unrepaired' && wayOf(incident, state))
-  const ways = reveals === 'ways' ? incident.ways.filter((way) => !taken.includes(way)) : []
+  // Every curve shows what doing nothing does, up to its first action.
+  const ways =
+    reveals === 'ways' ? incident.ways.filter((way) => way.actions.length > 0 && !taken.includes(way)) : []
   const contrast = attempts.every(({ repair }) => repair.passed) ? worstOf(ways) : undefined
   const simulated = (way: IncidentWay): Repair => {
     const run = simulateWay(step, way.actions)

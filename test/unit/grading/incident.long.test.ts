@@ -128,7 +128,7 @@ describe('the report of an incident', () => {
   const secrets = [
     step.incident.why.en,
     ...step.incident.causes.map(({ label }) => label.en),
-    wayWith(step, 'unrepaired').title.en,
+    step.incident.ways.findLast(({ outcome }) => outcome === 'unrepaired')!.title.en,
   ]
 
   test.each(['html', 'md'])(

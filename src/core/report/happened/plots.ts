@@ -1,6 +1,6 @@
 /** The drawings of an incident's account: the bars of its faults and the curves of each repair, on one time axis. */
 import { lowestStep, meanStep, type Merge, type Step } from '../../measure/curves/steps.ts'
-import { fitText, LabelLine, small, smallBold, textWidth } from '../../text/text-width.ts'
+import { LabelLine, small, smallBold, textWidth, wrapText } from '../../text/text-width.ts'
 import { ChartFrame } from '../result/chart-frame.ts'
 import { CurvePlot, shareText, shownStretches, type Stretch } from '../result/curve-plot.ts'
 import { element, label, outline, path, steps, type Content, type Markup } from '../result/markup.ts'
@@ -8,7 +8,7 @@ import type { IncidentAccount, Repair, RevealedFault } from './account.ts'
 import { timeAxis, type TimeAxis } from './time-axis.ts'
 
 const gutter = 46
-const [barHeight, barPitch] = [18, 23]
+const [lineHeight, barGap] = [14, 5]
 const labelGap = 8
 
 export class AccountPlots {
@@ -32,14 +32,19 @@ export class AccountPlots {
 
   /** The bars, above the labels of the axis. */
   faults(faults: readonly RevealedFault[], description: string): Markup {
-    const height = faults.length * barPitch
+    const bars: Markup[] = []
+    let height = 0
+    for (const fault of faults) {
+      const drawn = this.#bar(fault, height + 1)
+      bars.push(drawn.bar)
+      height += drawn.height + barGap
+    }
     const line = new LabelLine(0, this.#frame.right + gutter)
     const ticks = this.axis.ticksUs.map((timeUs) => {
       const text = this.#frame.text('story.seconds', { value: timeUs / 1e6 })
       const [x, width] = [this.#x(timeUs), textWidth(text, small)]
       return line.place(width, x - width / 2) !== null && label('soft middle', x, height + 14, text)
     })
-    const bars = faults.map((fault, i) => this.#bar(fault, i * barPitch + 1))
     return this.#drawing(height + 18, description, bars, ticks)
   }
 
@@ -89,45 +94,46 @@ export class AccountPlots {
     )
   }
 
-  /** The label is in the bar if it fits there, and otherwise where it has the most room. */
-  #bar({ label: name, fromUs, untilUs }: RevealedFault, y: number): Content {
+  /** The label is in the bar if it fits there, and otherwise wrapped where it has the most room. */
+  #bar({ label: name, fromUs, untilUs }: RevealedFault, y: number): { bar: Markup; height: number } {
     const from = this.#x(fromUs)
     const until = Math.max(from + 3, this.#x(untilUs ?? this.axis.endUs))
-    const places = [
-      { x: from + labelGap, room: until - from - labelGap },
-      { x: until + labelGap, room: this.#frame.right - until },
-      { x: from + labelGap, room: this.#frame.right - from },
-    ]
-    const { x, room } = places.find((place) => place.room >= textWidth(name, smallBold)) ?? places[2]!
-    return element(
+    const [inside, after] = [until - from - labelGap, this.#frame.right - until]
+    const isInside = inside >= Math.min(after, textWidth(name, smallBold))
+    const lines = wrapText(name, isInside ? inside : after, smallBold, Infinity)
+    const height = lines.length * lineHeight + 4
+    const bar = element(
       'g',
       { class: 'tone-fault' },
       element('title', {}, name),
-      path('band edged', outline({ x: from, y, width: until - from, height: barHeight }, 4)),
-      label('strong', x, y + 13, fitText(name, room, smallBold)),
+      path('band edged', outline({ x: from, y, width: until - from, height }, 4)),
+      lines.map((line, i) =>
+        label('strong', (isInside ? from : until) + labelGap, y + 13 + i * lineHeight, line),
+      ),
     )
+    return { bar, height }
   }
 
   #named(curve: readonly Stretch<Step>[], top: number, tone: string, peak: string, name: string): Content {
     const { left, right } = this.#frame
     const plot = new CurvePlot(this.#frame, { top, height: 39 })
-    const baseline = plot.bottom - 6
     const width = textWidth(name, small)
-    const isAbove = ({ value }: Step): boolean => plot.y(value ?? 0) < baseline - 12
-    const isClear = (x: number): boolean => {
-      const near = curve.filter(
-        ({ fromUs, untilUs }) => this.#frame.x(untilUs) > x && this.#frame.x(fromUs) < x + width,
-      )
-      return x + width <= right && (near.every(isAbove) || near.every(({ value }) => !value))
-    }
-    const starts = [...curve.map(({ fromUs }) => fromUs), curve.at(-1)?.untilUs ?? 0]
-    const x = starts.map((position) => this.#frame.x(position) + labelGap).find(isClear)
+    const places = [...curve.map(({ fromUs }) => fromUs), curve.at(-1)?.untilUs ?? 0]
+      .map((position) => this.#frame.x(position) + labelGap)
+      .flatMap((x) => [plot.bottom - 6, plot.top + 14].map((y) => ({ x, y })))
+    const clear = places.find(({ x, y }) => {
+      const levels = curve
+        .filter(({ fromUs, untilUs }) => this.#frame.x(untilUs) > x && this.#frame.x(fromUs) < x + width)
+        .map(({ value }) => plot.y(value ?? 0))
+      return x + width <= right && (Math.max(...levels) < y - 12 || Math.min(...levels) > y + 2)
+    })
+    const { x, y } = clear ?? places[0]!
     return [
       path('rule', steps`M${left} ${plot.top}H${right}M${left} ${plot.bottom}H${right}`),
       label('soft end', left - 6, plot.top + 7, peak),
       label('soft end', left - 6, plot.bottom + 2, '0'),
       plot.line(curve, tone),
-      label(`toned tone-${tone}${x === undefined ? ' haloed' : ''}`, x ?? left + labelGap, baseline, name),
+      label(`toned tone-${tone}${clear ? '' : ' haloed'}`, x, y, name),
     ]
   }
 

@@ -80,6 +80,7 @@ function onClick({ target }: MouseEvent): void {
 }
 
 h2 {
+  color: var(--text);
   font-size: 20px;
   line-height: 28px;
 }

@@ -56,5 +56,10 @@ export function useWhatHappened(step: () => LabStep | null): WhatHappened {
     () => step()?.id,
     (id) => id !== undefined && closeRun(),
   )
+  // The title bar can close the run too.
+  watch(
+    () => place.source.kind,
+    (kind) => kind === 'current' && closeRun(),
+  )
   return { incident, account, openRunId, openRun, closeRun }
 }
