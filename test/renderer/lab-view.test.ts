@@ -59,7 +59,7 @@ const programming: LabStep = {
 }
 
 /** Opens a lab that consists of a prediction and the given step. */
-async function openLab(step: LabStep): Promise<{ page: VueWrapper; host: FakeApp }> {
+async function openLab(step: LabStep, isLoadedFirst = false): Promise<{ page: VueWrapper; host: FakeApp }> {
   const texts = {
     title: inBothLanguages('Lab'),
     belief: inBothLanguages(''),
@@ -85,6 +85,7 @@ async function openLab(step: LabStep): Promise<{ page: VueWrapper; host: FakeApp
     }),
   )
   useNavigation().go({ view: 'lab', id: 'lab' })
+  if (isLoadedFirst) await useLabs().reopen()
   const page = mounted(LabView, { id: 'lab' })
   await flushPromises()
   return { page, host }
@@ -148,6 +149,13 @@ test('the experiment on the stage runs only once the prediction is answered, and
   const { page, host } = await openLab(crash)
   await clickRun()
   expect(requests(host, 'session.start')).toEqual([])
+  await click(page, '[data-option=no]')
+  await clickRun()
+  expect(requests(host, 'session.start')).toMatchObject([[{ name: 'the lab', seed: 27 }]])
+})
+
+test('a lab that has loaded before its screen stages its experiment', async () => {
+  const { page, host } = await openLab(crash, true)
   await click(page, '[data-option=no]')
   await clickRun()
   expect(requests(host, 'session.start')).toMatchObject([[{ name: 'the lab', seed: 27 }]])

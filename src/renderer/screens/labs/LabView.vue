@@ -220,13 +220,14 @@ watch(
     () => step.value !== null && 'about' in step.value && labs.progress.runs[step.value.about],
   ],
   async () => {
-    if (navigation.isRunHidden || pastIncident.value !== undefined) return
+    if (step.value === null || navigation.isRunHidden || pastIncident.value !== undefined) return
     if (step.value?.kind === 'explanation') await showRunOf(step.value.about, step.value.atMs)
     // The figures are those of the checked run, which need not be the last one on the stage.
     else if (step.value?.kind === 'observation') await showRunOf(step.value.about)
     else prepareStage()
   },
-  { flush: 'post' },
+  // The lab may have arrived before the code of this screen.
+  { flush: 'post', immediate: true },
 )
 
 watch(
@@ -235,6 +236,7 @@ watch(
     if (lab.value?.steps.slice(0, index.value).some(isPrediction))
       host().request('labs.openStep', labReference(lab.value.id), stepId!).catch(notices.showError)
   },
+  { immediate: true },
 )
 
 /** Opens the run that an explanation or an observation refers to, at the relevant time. */
