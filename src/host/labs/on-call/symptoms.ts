@@ -56,6 +56,8 @@ export class Symptoms {
   events(events: readonly TraceEvent[]): TraceEvent[] {
     return events.flatMap((event) => {
       if (event.timeUs > this.endUs || event.kind === 'injected' || event.kind === 'healed') return []
+      // A node's wait for this computer would pass for the incident's cause. The attempt's note reports it instead.
+      if (event.kind === 'starved') return []
       if (event.kind === 'intervened' && !isObservable(event.deed)) return []
       return event.kind === 'dropped' ? { ...event, reason: observedReason(event.reason) } : event
     })

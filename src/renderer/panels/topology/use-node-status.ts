@@ -70,11 +70,23 @@ export function useNodeStatus(): (frame: NodeFrame | undefined, context: BadgeCo
     }
   }
 
+  function isStoppedByOperator({ node }: NodeFrame, { atUs }: BadgeContext): boolean {
+    const last = onCall.shown?.status.actions.findLast(
+      (taken) =>
+        taken.atUs <= atUs &&
+        taken.status !== 'refused' &&
+        'node' in taken.action &&
+        taken.action.node === node,
+    )
+    return last?.action.kind === 'stop'
+  }
+
   return (frame, context) => {
     if (frame === undefined) return { role: '', badges: [] }
     if (!frame.up && onCall.shown?.gone.includes(frame.node)) return { role: t('topology.gone'), badges: [] }
     const badges = nodeBadges(frame, context)
-    const isStopped = !frame.up && isStoppedByDisk(frame.node, badges, context)
+    const isStopped =
+      !frame.up && (isStoppedByOperator(frame, context) || isStoppedByDisk(frame.node, badges, context))
     return { role: isStopped ? t('topology.stopped') : labels.role(frame), badges: badges.map(displayOf) }
   }
 }
