@@ -106,6 +106,22 @@ for (const language of isSoak ? languages : []) {
     await expect(app.locator('[data-format=docx]')).toBeEnabled()
   })
 
+  test(`The picture of being on call (${language}) shows today's screen`, async ({ open }) => {
+    const screen = await open(language)
+    const { app, t, bench, button } = screen
+    await button('app.learn').click()
+    await button('app.labs').click()
+    await app.locator('[data-lab=full-disk]').first().click()
+    await app.getByLabel(t('labs.yourName')).fill('Student 1')
+    await button('labs.begin').click()
+    await button('onCall.start').click()
+    await expect(button('bench.pause')).toBeEnabled()
+    await bench.runFor(1)
+    await button('bench.pause').click()
+    await expect(button('bench.resume')).toBeEnabled()
+    await takeLive(screen, 'on-call', ['onDisk.title', 'goals.title', 'onCall.firstHint'])
+  })
+
   test(`The moving picture of a failover (${language}) shows today's screen`, async ({ open }) => {
     const screen = await open(language)
     const { app, bench, camera, button } = screen
