@@ -1,4 +1,4 @@
-/** Vitest's global setup for the tests that read the manual, whose reference pages a fresh clone lacks. */
+/** Vitest's global setup for the tests that read the manual, whose reference pages must follow from today's code. */
 import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
 import { areDerivedFilesCurrent } from '../build/bootstrap/staleness.mjs'

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 
@@ -15,6 +16,13 @@ const generatedFolders = ['node_modules', 'out', 'dist']
 /** Whether the repository has a file or folder of this path. */
 export function exists(path: string): boolean {
   return existsSync(root + path)
+}
+
+/** The paths that `git ls-files` lists with these arguments. A source archive has no `.git` to ask. */
+export function gitPaths(...args: readonly string[]): string[] {
+  return execFileSync('git', ['ls-files', '-z', ...args], { cwd: root, encoding: 'utf8', maxBuffer: 2 ** 26 })
+    .split('\0')
+    .slice(0, -1)
 }
 
 /** Every path below a folder, sorted; none when the folder does not exist yet. */
