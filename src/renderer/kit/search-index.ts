@@ -2,6 +2,8 @@
 import MiniSearch from 'minisearch'
 import { stemmer } from 'stemmer'
 import type { SearchTexts } from './search.ts'
+import { formatKey } from '../../core/text/format.ts'
+import { languages } from '../../core/text/language.ts'
 
 export interface IndexedTexts extends SearchTexts {
   readonly id: string
@@ -24,10 +26,9 @@ const sliceLength = 10_000
  * Articles, pronouns and the words that make a sentence a question. Many titles are questions, so these would outweigh a
  * query's subject. The usual lists of stop words also drop "same", "many" and "before", which matter in this field.
  */
-const stopWords = new Set(
-  `a an the i my me we you it its this that there is are was be do does did can how what why when which who
-  of in on to for but and or if 的 了 是 吗 呢 我 会 什么 为什么 怎么 怎么办 怎么样 如何`.split(/\s+/),
-)
+function isStopWord(word: string): boolean {
+  return languages.some((language) => formatKey('command.stopWords', language).split(' ').includes(word))
+}
 
 export class SearchIndex {
   readonly #entries = new Map<string, Entry>()
@@ -70,7 +71,7 @@ export class SearchIndex {
 
   /** The ids of the best matches, best first. */
   search(query: string): string[] {
-    const words = wordsOf(query).filter((word) => !stopWords.has(word))
+    const words = wordsOf(query).filter((word) => !isStopWord(word))
     const results = this.#index.search(words.join(' ') || query)
     return results
       .filter(({ score }) => score >= scoreShareMin * results[0]!.score)
