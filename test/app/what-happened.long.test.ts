@@ -30,7 +30,7 @@ test('the question after an incident waits until the student asks for the cause'
   await expect(picture).not.toContainText(t('happened.otherWays'))
   await expect(app.locator('[data-option]').first()).toBeVisible()
   await user.button('happened.tryAgain').click()
-  await expect(user.button('onCall.start')).toBeVisible()
+  await expect(user.button('onCall.again')).toBeVisible()
 })
 
 test.runIf(isSoak)(

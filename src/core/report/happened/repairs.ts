@@ -120,7 +120,12 @@ export class RepairWording {
   }
 
   #titleOf({ actions }: EndedAttempt): string {
-    const names = actions.filter(({ action }) => action.kind !== 'drill').map((taken) => this.#nameOf(taken))
+    const all = actions.filter(({ action }) => action.kind !== 'drill')
+    const effective = all.filter(({ status }) => status !== 'refused')
+    // Where there is no room for all, those without an effect are left out first.
+    const isShortened =
+      all.length > namedActionsMax && effective.length > 0 && effective.length <= namedActionsMax
+    const names = (isShortened ? effective : all).map((taken) => this.#nameOf(taken))
     if (names.length === 0) return this.say('happened.noAction')
     if (names.length <= namedActionsMax) return names.join(' → ')
     return this.say('happened.manyActions', { count: names.length, last: names.at(-1)! })

@@ -14,6 +14,7 @@ import LabPanel from './LabPanel.vue'
 import LabSection from './LabSection.vue'
 import LabStepBody from './LabStepBody.vue'
 import type { WhatHappened } from './use-what-happened.ts'
+import { useOnCall } from '../../stores/run/on-call.ts'
 import './messages.ts'
 
 const { lab, step, incident, happened } = defineProps<{
@@ -25,6 +26,7 @@ const { lab, step, incident, happened } = defineProps<{
 const index = defineModel<number>({ required: true })
 const labs = useLabs()
 const navigation = useNavigation()
+const onCall = useOnCall()
 const notices = useNotices()
 
 const account = computed(() => happened.account.data.value)
@@ -40,6 +42,11 @@ const plays = computed(() => {
 
 function goToIncident(): void {
   index.value = lab.steps.findIndex(({ id }) => id === incident.id)
+}
+
+async function tryAgain(): Promise<void> {
+  goToIncident()
+  await onCall.start(incident.id)
 }
 
 async function reveal(): Promise<void> {
@@ -67,7 +74,7 @@ async function reveal(): Promise<void> {
       </LabSection>
     </template>
     <template #footer>
-      <button class="button" type="button" @click="goToIncident">{{ t('happened.tryAgain') }}</button>
+      <button class="button" type="button" @click="tryAgain">{{ t('happened.tryAgain') }}</button>
     </template>
   </LabStepBody>
   <LabPanel v-else :title="t('happened.name')">

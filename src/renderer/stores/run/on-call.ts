@@ -56,8 +56,8 @@ export const useOnCall = defineStore('on-call', () => {
   })
 
   /** Starts an attempt. The host first saves any run in progress. */
-  async function start(): Promise<void> {
-    const [lab, id] = [labs.opened!.id, step.value!.id]
+  async function start(id = step.value!.id): Promise<void> {
+    const lab = labs.opened!.id
     labs.noteWork(lab)
     replay.close()
     selection.clear()
