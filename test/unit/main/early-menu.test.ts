@@ -3,7 +3,10 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import type { Host } from '../../../src/host/host.ts'
 
 test('a menu item that is chosen before the page listens reaches it once', async () => {
-  const [sendFrame, menuTemplate] = [vi.fn(), vi.fn()]
+  const [sendFrame, menuTemplate] = [
+    vi.fn<(...parameters: unknown[]) => void>(),
+    vi.fn<(state: unknown, actions: { tell: (event: object) => void }) => void>(),
+  ]
   const modules = {
     electron: { app: {}, Menu: { buildFromTemplate: vi.fn(), setApplicationMenu: vi.fn() } },
     '../../../src/main/ipc.ts': { sendFrame },
