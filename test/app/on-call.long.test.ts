@@ -31,6 +31,11 @@ test('an attempt offers only the lab’s actions, and says why one had no effect
   await expect(app.getByRole('menu')).not.toContainText(t('faults.isolate'))
   await app.getByRole('menuitem', { name: t('incident.menu.replace-copied') }).click()
   await expect(app.getByTestId('actions')).toContainText(t('incident.refusal.gone', { node: gone }))
+
+  await user.button('bench.pause').click()
+  await user.openTab('timeline')
+  await expect(app.getByRole('main')).toContainText(t('chart.row.latency'))
+  await expect(app.getByRole('main')).not.toContainText(t('chart.row.faults'))
 })
 
 test('an attempt survives a reload and a visit to the workbench, and one that ends there fails', async ({

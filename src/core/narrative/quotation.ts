@@ -48,8 +48,16 @@ export function quotationOn(topic: Topic, cluster: Cluster): Quotation | null {
         false,
       )
     case 'symptom': {
-      const reasons = reasonsSince(topic.sinceUs, cluster).filter(({ rank }) => rank === 'key')
-      return latestOf(reasons, false) ?? troubleIn(cluster)
+      const reasons = reasonsSince(topic.sinceUs, cluster)
+      const important = latestOf(
+        reasons.filter(({ rank }) => rank === 'key'),
+        false,
+      )
+      // The node may since have said the same with newer figures.
+      const repeated = reasons.filter(
+        ({ node, text }) => node === important?.node && text.key === important.text.key,
+      )
+      return latestOf(repeated, false) ?? troubleIn(cluster)
     }
     case 'event':
       return onEvent(topic.event, cluster)

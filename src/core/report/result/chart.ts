@@ -393,7 +393,7 @@ export const patterns = element(
 )
 
 export function descriptionOf(
-  { measures, faults }: ChartRun,
+  { measures, faults, attempt }: ChartRun,
   ids: readonly ChartRowId[],
   frame: ChartFrame,
   verdict: VerdictLine | null,
@@ -401,7 +401,13 @@ export function descriptionOf(
   const { onTime = 0, slow = 0, unanswered = 0 } = measures?.requests ?? {}
   const rows = ids.map((id) => frame.text(`chart.row.${id}`)).join(frame.text('metric.comma'))
   const count = faults.filter(({ marks }) => marks === undefined).length
-  const chart = frame.text('chart.description', { rows, faults: count, onTime, slow, unanswered })
+  const chart = frame.text(attempt ? 'chart.description.onCall' : 'chart.description', {
+    rows,
+    faults: count,
+    onTime,
+    slow,
+    unanswered,
+  })
   return verdict === null
     ? chart
     : frame.text('chart.description.verdict', { chart, verdict: verdict.texts[0]! })

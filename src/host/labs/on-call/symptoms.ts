@@ -11,6 +11,7 @@ import type { NodeId } from '../../../core/model/identity.ts'
 import { isOwnRequest, type InterventionAction } from '../../../core/model/intervention.ts'
 import type { DropReason, TraceEvent } from '../../../core/trace/event.ts'
 import type { UnnumberedFrame } from '../../run/frame-window.ts'
+import { memberChangesOf } from '../../../core/measure/disruption/cluster-states.ts'
 
 export class Symptoms {
   readonly #incident: LabIncident
@@ -74,16 +75,12 @@ export class Symptoms {
   }
 
   measures(measures: Measures): Measures {
-    const {
-      dataBlame: _data,
-      serviceBlame: _service,
-      interventions: _interventions,
-      curves,
-      ...rest
-    } = measures
+    const { dataBlame: _data, serviceBlame: _service, interventions = [], curves, ...rest } = measures
     return {
       ...rest,
-      faults: [],
+      // The members are no secret, and decide the size of a quorum.
+      faults: measures.faults.filter((fault) => memberChangesOf(fault).length > 0),
+      interventions: interventions.filter(({ action }) => isObservable(action)),
       recoveries: [],
       disruptions: [],
       // Whether a quorum is connected is computed from the faults.

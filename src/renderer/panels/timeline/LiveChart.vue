@@ -21,6 +21,7 @@ import { useRequests } from './use-requests.ts'
 import { useWorkbenchChart } from './use-workbench-chart.ts'
 import { useStageView } from '../../stores/run/stage-views.ts'
 import { throttled } from '../../kit/scoped-timing.ts'
+import { useOnCall } from '../../stores/run/on-call.ts'
 
 const {
   options = {},
@@ -34,6 +35,7 @@ const {
 }>()
 const workbench = useWorkbench()
 const stage = useStageView()
+const onCall = useOnCall()
 const selection = useSelection()
 const seek = usePlayhead()
 const pending = usePendingFaults()
@@ -75,6 +77,10 @@ const latest = useInTurn('chart', () => ({
   },
   options: {
     ...options,
+    // An incident's faults are hidden, so their row would say that there are none.
+    ...(onCall.isShown && {
+      rows: (options.rows ?? resultRows).map((id) => (id === 'faults' ? 'moves' : id)),
+    }),
     span: span.value,
     ...(!isDone.value && { nowUs: workbench.elapsedUs, coverage: workbench.coverage }),
   },

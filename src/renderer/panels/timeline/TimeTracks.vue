@@ -19,12 +19,10 @@ import TrackMenu from './TrackMenu.vue'
 import { optionalRows, useOptionalTracks } from './use-optional-tracks.ts'
 import { useStepView, useWorkbenchChart } from './use-workbench-chart.ts'
 import type { ChartLayout } from '../../../core/report/result/chart.ts'
-import { useOnCall } from '../../stores/run/on-call.ts'
 
 /** The strip below the cluster: the run's two curves, and the rows that the user has added, or in which a lab's step sets a limit. */
 const workbench = useWorkbench()
 const isShown = useOptionalTracks()
-const onCall = useOnCall()
 const settings = useSettings()
 const stage = useStageView()
 const view = useTimeView()
@@ -44,8 +42,7 @@ const rows = computed((): ChartRowId[] => {
   const rate = run.value.curve === undefined ? [] : (['violationRate'] as const)
   if (stage.view === 'summary' && workbench.hasRun) return [...rate]
   if (!workbench.hasRun) return ['faults']
-  if (isFolded.value) return [onCall.isOnStage ? 'moves' : 'faults', 'verdict']
-  if (onCall.isOnStage) return ['moves', ...curveRows.filter((id) => id !== 'faults'), ...added.value]
+  if (isFolded.value) return ['faults', 'verdict']
   return [...(stepView() === null ? ['moves' as const] : []), ...curveRows, ...added.value, ...rate]
 })
 /** The curves take this share of the window, and each added row some more, as far as the rows can shrink. */

@@ -39,8 +39,11 @@ export function useWorkbenchChart(): ComputedRef<ChartRun> {
       faults: [],
       limits: stepView()?.limits ?? [],
       result: hasRun ? { data: data.answer } : null,
-      ...(onCall.isOnStage && {
-        attempt: { calledUs: 1000 * onCall.step!.incident.calledAtMs, actions: onCall.shown!.status.actions },
+      ...(onCall.shown && {
+        attempt: {
+          calledUs: 1000 * (onCall.step?.incident.calledAtMs ?? 0),
+          actions: onCall.shown.status.actions,
+        },
       }),
       ...(latest?.runId === runId && { curve: latest.curve }),
     }
