@@ -258,8 +258,8 @@ describe('Playback', () => {
 })
 
 test.each([
-  [{ mutant: null }, 'Move: the injected bug is removed', '手动操作：移除注入的缺陷'],
-  [{ mutant: 'mine' }, 'Move: the bug “mine” is injected', '手动操作：注入缺陷“mine”'],
+  [{ mutant: null }, 'Move: the injected bug is removed', '操作：移除注入的缺陷'],
+  [{ mutant: 'mine' }, 'Move: the bug “mine” is injected', '操作：注入缺陷“mine”'],
   [
     { config: { heartbeatMs: 20, preVote: false } },
     'Move: “Heartbeat interval” is set to 20 ms on all nodes, “Pre-vote” is turned off for all nodes',
@@ -298,7 +298,7 @@ test.each([
       : ({ kind: 'intercept', next: selection.next, how: drop } as const)
   const [text] = narrate(event({ kind: 'intervened', deed: intervention }), noProtocolText)
   expect(formatText(text!, 'en')).toBe(`Move: ${english} is dropped`)
-  expect(formatText(text!, 'zh-CN')).toBe(`手动操作：${chinese}被丢弃`)
+  expect(formatText(text!, 'zh-CN')).toBe(`操作：${chinese}被丢弃`)
 })
 
 test('a scheduled write is described in plain words', () => {
