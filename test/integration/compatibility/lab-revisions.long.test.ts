@@ -8,7 +8,7 @@ import { findRevision, firstRelease, secondRelease } from '../../../src/core/lab
 import type { Submission, SubmissionGrade } from '../../../src/core/lab/submission.ts'
 import { classCsv } from '../../../src/core/report/class-csv.ts'
 import { earlierRevisions } from '../../../src/host/labs/lab-revisions.ts'
-import { findLab, readLabs, stepOf } from '../../../src/host/labs/labs.ts'
+import { findLab, readLab, readLabs, stepOf } from '../../../src/host/labs/labs.ts'
 import { gradeSubmission } from '../../../src/host/labs/submission-grading.ts'
 import { faultline } from '../../bundle.ts'
 import { isSoak } from '../../soak.ts'
@@ -230,6 +230,7 @@ test('of two revisions with the same format, a lab without work is in the newest
   const { ask } = await startServer(scratchFolder())
   const lab = { id: 'one-machine-more', format: 4 }
   const hashOf = async () => (await ask<Lab>('labs.open', lab)).hash
+  const newest = readLab(`resources/labs/${lab.id}/lab.json`).hash
   await expect(ask('labs.answer', { ...lab, format: 3 }, 'hand-over', 'both')).rejects.toThrow('has no step')
   for (const reference of [lab, lab.id]) {
     await ask('labs.openStep', reference, 'hand-over')
@@ -239,5 +240,5 @@ test('of two revisions with the same format, a lab without work is in the newest
   }
   await ask('labs.answer', lab, 'newcomer', 'before')
   await expect(ask('labs.answer', lab, 'hand-over', 'both')).rejects.toThrow('has no step')
-  expect(await hashOf()).toBe(hashesOf('9a6ca551')[lab.id])
+  expect(await hashOf()).toBe(newest)
 })
