@@ -43,8 +43,9 @@ const isPassed = computed(() => labs.progress.passed.includes(step.id))
 const verdict = computed(() => {
   const { attempt } = onCall
   if (attempt === null || attempt.endUs === null) return null
-  if (!attempt.isRecorded && onCall.isRunning) return 'saving'
-  return attempt.passed ? 'passed' : 'failed'
+  if (attempt.isRecorded) return attempt.passed ? 'passed' : 'failed'
+  // The note, or the heading of a failed run, says why an attempt could not be recorded.
+  return attempt.note === null && session.state?.phase !== 'failed' ? 'saving' : null
 })
 
 const hints = useStoredForm(`hints of ${lab.id} ${step.id}`, { count: 0 })

@@ -74,5 +74,5 @@ export const useOnCall = defineStore('on-call', () => {
     await notices.attempt(() => apiClient().request('labs.takeAction', shown.value!.runId, action))
   }
 
-  return { step, attempt, shown, isShown, isOnStage, isRunning, canAct, symptom, start, act }
+  return { step, attempt, shown, isShown, isOnStage, canAct, symptom, start, act }
 })
