@@ -73,7 +73,8 @@ export class TestHost extends EventEmitter {
   }
 
   async close(): Promise<void> {
-    this.#process.disconnect()
+    // In Node.js, `disconnect` never completes while a message is partly received, as a long frame may be.
+    this.#process.send({ id: 0, channel: 'disconnect', parameters: [] } satisfies HostRequest)
     await this.#exited
     rmSync(this.dataFolder, { recursive: true, force: true })
   }
