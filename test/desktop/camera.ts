@@ -50,7 +50,8 @@ export class Camera {
     await scene().finally(() => recorder.stdin.end('q'))
     expect(await exit, 'the exit of ffmpeg').toEqual([0, null])
     // One palette and no dithering let each frame store only what has changed.
-    const filter = 'split[a][b];[a]palettegen=128[palette];[b][palette]paletteuse=dither=none'
+    const filter =
+      'scale=960:-1:flags=area,split[a][b];[a]palettegen=48[palette];[b][palette]paletteuse=dither=none'
     const path = join(this.#folder, `${name}.gif`)
     execFileSync('ffmpeg', [
       '-loglevel',
