@@ -16,7 +16,7 @@ let isPaused = false
 host.listen('session', ({ state }) => (isPaused = state.phase === 'paused'))
 setInterval(() => isPaused && send({ stream: 'tick', frame: null }), 50).unref()
 process.on('message', ({ id, channel, parameters }: HostRequest) => {
-  if (channel === 'disconnect') return process.disconnect!()
+  if (channel === 'disconnect') return process.disconnect()
   if (channel === 'session.discard') isPaused = false
   const response =
     channel === 'runFile'
