@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { forStudent } from '../../src/core/lab/for-student.ts'
+import { forStudent, isPersonalized } from '../../src/core/lab/for-student.ts'
 import { isIncidentStep, type IncidentStep, type IncidentWay } from '../../src/core/lab/incident/incident.ts'
 import type { OperatorAction } from '../../src/core/model/operator-action.ts'
 import { readLabs } from '../../src/host/labs/labs.ts'
@@ -68,8 +68,10 @@ for (const lab of labs)
       const bench = new Workbench(app)
       await bench.open('app.labs')
       await app.locator(`[data-lab=${lab.id}]`).first().click()
-      await app.getByLabel(t('labs.yourName')).fill(student)
-      await bench.button('labs.begin').click()
+      if (isPersonalized(lab)) {
+        await app.getByLabel(t('labs.yourName')).fill(student)
+        await bench.button('labs.begin').click()
+      }
 
       await bench.button('onCall.start').click()
       await expect(bench.button('bench.pause')).toBeEnabled()
