@@ -48,16 +48,13 @@ export function quotationOn(topic: Topic, cluster: Cluster): Quotation | null {
         false,
       )
     case 'symptom': {
-      const reasons = reasonsSince(topic.sinceUs, cluster)
-      const important = latestOf(
-        reasons.filter(({ rank }) => rank === 'key'),
-        false,
+      // A timeout begins a round, so its reason is outdated once other nodes have replied.
+      const hasReplies = (id: NodeId): boolean =>
+        cluster.nodes.some(({ node, view }) => node === id && (view?.face?.tally?.count ?? 0) > 1)
+      const reasons = reasonsSince(topic.sinceUs, cluster).filter(
+        ({ rank, isTimeout, node }) => rank === 'key' && !(isTimeout && hasReplies(node)),
       )
-      // The node may since have said the same with newer figures.
-      const repeated = reasons.filter(
-        ({ node, text }) => node === important?.node && text.key === important.text.key,
-      )
-      return latestOf(repeated, false) ?? troubleIn(cluster)
+      return latestOf(reasons, false) ?? troubleIn(cluster)
     }
     case 'event':
       return onEvent(topic.event, cluster)

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import type { NodeActivity, RankedReason } from '../../../src/core/model/display/node-activity.ts'
+import type { NodeView } from '../../../src/core/model/display/node-view.ts'
 import type { Effect } from '../../../src/core/model/effect.ts'
 import type { Input } from '../../../src/core/model/input.ts'
 import { quotationOn, type Topic } from '../../../src/core/narrative/quotation.ts'
@@ -80,4 +81,14 @@ test('an event is explained by its own step, a crash by a later timeout, and nei
     false,
     false,
   ])
+})
+
+test.each([
+  [1, 'has one vote'],
+  [2, undefined],
+])('below a symptom, a candidate with %i votes is quoted on its timeout as %s', (count, expected) => {
+  const view = { face: { tally: { count, needed: 3 } } } as NodeView
+  const activity = { timer: null, reasons: [said('has one vote', { rank: 'key', isTimeout: true })] }
+  const nodes = [{ node: 'n2', up: true, paused: false, view, activity }]
+  expect(quotationOn({ kind: 'symptom', sinceUs: 0 }, { nodes, nowUs: 60_000 })?.text.key).toBe(expected)
 })
