@@ -9,6 +9,7 @@ import { loadCheckPlugin } from './build/load-check-plugin.ts'
 import { localesPlugin } from './build/locales-plugin.ts'
 import { quickJsPlugin } from './build/quickjs-plugin.ts'
 import { releasePlugin } from './build/release-plugin.ts'
+import { threadChunks } from './build/thread-chunks.ts'
 import { typeScriptPlugin } from './build/typescript-plugin.ts'
 import { sourceHash } from './src/platform/node/source-hash.ts'
 import { sourceVersion } from './src/platform/node/source-version.ts'
@@ -43,6 +44,8 @@ const mainEntries = present({
   library: resolve('src/library/index.ts'),
   ...workerEntries(),
 })
+/** A live node loads only its own protocol. */
+const machines = globSync('src/core/protocol/*/machine.ts').map((path) => resolve(path))
 const preloadEntries = present({ index: resolve('src/preload/index.ts') })
 const rendererPage = resolve('src/renderer/index.html')
 
@@ -70,7 +73,17 @@ export default defineConfig(({ command }) => ({
         rolldownOptions: {
           checks,
           input: mainEntries,
-          output: { entryFileNames: '[name].js', chunkFileNames: '[name]-[hash].js' },
+          preserveEntrySignatures: 'allow-extension',
+          output: {
+            entryFileNames: '[name].js',
+            chunkFileNames: '[name]-[hash].js',
+            ...(command === 'build' && {
+              codeSplitting: threadChunks([...Object.values(mainEntries), ...machines]),
+            }),
+            // Every thread keeps its own copy of a source, which one character beyond Latin-1 makes twice as large.
+            charset: 'ascii',
+            comments: { jsdoc: false, annotation: false },
+          },
         },
       },
     },
@@ -104,7 +117,12 @@ export default defineConfig(({ command }) => ({
       build: {
         minify: true,
         chunkSizeWarningLimit: 3000,
-        rolldownOptions: { checks, input: rendererPage },
+        rolldownOptions: {
+          checks,
+          input: rendererPage,
+          // The main process serves each file, while it has the host to start.
+          output: { codeSplitting: { groups: [{ name: 'first-screen', tags: ['$initial'] }] } },
+        },
       },
     },
   }),

@@ -25,6 +25,7 @@ const sources = [
   'resources/pictures',
   ...manualPages,
   'electron.vite.config.ts',
+  'build/thread-chunks.ts',
   'package-lock.json',
   ...plugins.map((name) => `build/${name}`),
 ]
