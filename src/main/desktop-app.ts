@@ -14,7 +14,7 @@ import { bindHost } from './ipc.ts'
 import { createAppWindow, loadPage } from './app-window.ts'
 import { chooseFile } from './file-dialogs.ts'
 import { pageAddress, pageScheme } from './page-address.ts'
-import { pageResponse, watchPageFiles } from './page-response.ts'
+import { pageResponse } from './page-response.ts'
 import { failureOf, type StartFailure, type StartWatch } from './start-watch.ts'
 import { printPdf, windowService } from './window-service.ts'
 import { openInSystem } from './system-open.ts'
@@ -48,13 +48,10 @@ export async function openDesktopApp(start: StartWatch, adapter: string | undefi
   let language = settings.language ?? hostOptions.language
   nativeTheme.themeSource = settings.theme
   const window = createAppWindow(page, () => language)
-  // Loading the host blocks the thread that serves the page's files, so it begins when the page has them.
-  const onServed = watchPageFiles(page.url, host.start)
   protocol.handle(pageScheme, async ({ url }) => {
     const response = await pageResponse(rendererFolder, url)
     if (response.status === 404 && (url === page.url || url.endsWith('.js')))
       start.fail({ part: 'installation', reason: textFor('desktop.fileMissing', { url }) })
-    await onServed(url, response)
     return response
   })
   const service = windowService(host, window, () => language)
@@ -90,6 +87,7 @@ export async function openDesktopApp(start: StartWatch, adapter: string | undefi
   closeAtQuit(() => close(), start)
   start.watchWindow((failure) => void onFailure(failure))
   await loadPage(window, page.url, () => language, start)
+  // Loading the host blocks the thread that serves the page's files, so it begins when the page has them.
   host.start()
   return {
     openFiles: service.openFiles,

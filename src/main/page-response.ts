@@ -10,20 +10,3 @@ export async function pageResponse(folder: string, url: string): Promise<Respons
   const body = new Uint8Array(file.content)
   return new Response(body, { headers: { ...headers, 'Content-Type': file.mediaType } })
 }
-
-/** The time that a response needs to leave this thread. */
-const deliveryMs = 40
-
-/** Returns a listener for every response. It calls `onComplete` when all files that the page's HTML names are served. */
-export function watchPageFiles(
-  pageUrl: string,
-  onComplete: () => void,
-): (url: string, response: Response) => Promise<void> {
-  const missing = new Set<string>()
-  return async (url, response) => {
-    if (url === pageUrl)
-      for (const [path] of (await response.clone().text()).matchAll(/assets\/[^"]+\.(js|css)/g))
-        missing.add(pageUrl + path)
-    else if (missing.delete(url) && missing.size === 0) setTimeout(onComplete, deliveryMs)
-  }
-}

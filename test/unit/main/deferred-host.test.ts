@@ -1,7 +1,6 @@
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import type { Host } from '../../../src/host/host.ts'
 import { deferredHost } from '../../../src/main/deferred-host.ts'
-import { watchPageFiles } from '../../../src/main/page-response.ts'
 
 test('calls from before the host exists reach it in order, and before it closes', async () => {
   const calls: string[] = []
@@ -21,20 +20,4 @@ test('a host that was closed before its start is never created', async () => {
   await host.close()
   host.start()
   expect(create).not.toHaveBeenCalled()
-})
-
-test('the page is complete when the last file that its HTML names is served', async () => {
-  vi.useFakeTimers()
-  onTestFinished(() => void vi.useRealTimers())
-  const onComplete = vi.fn()
-  const onServed = watchPageFiles('faultline://app/', onComplete)
-  for (const path of ['', 'assets/a.js', 'assets/other.js', 'assets/b.css']) {
-    expect(onComplete).not.toHaveBeenCalled()
-    await onServed(
-      `faultline://app/${path}`,
-      new Response('<script src="./assets/a.js"></script><link href="./assets/b.css">'),
-    )
-    vi.runAllTimers()
-  }
-  expect(onComplete).toHaveBeenCalledOnce()
 })
