@@ -27,6 +27,12 @@ export interface FileWatchSetup {
 /** Reading a larger file would hold up the control thread, so it is compared only when its node starts. */
 const polledRowsMax = 2_000
 
+/** The coarsest modification times are FAT's. A file that is younger may change again without a new time. */
+const modificationStepMs = 2_000
+
+/** When a poll compares the file's rows. */
+export type RowCheck = 'never' | 'ifModified' | 'always'
+
 export class FileWatch {
   readonly #setup: FileWatchSetup
   #shouldExist = false
@@ -34,6 +40,9 @@ export class FileWatch {
   #isEdited = false
   /** The file that the node has open; null while it is down. */
   #openInode: bigint | null = null
+
+  /** The file's stamp when its rows were last compared. */
+  #comparedStamp: string | null = null
 
   constructor(setup: FileWatchSetup) {
     this.#setup = setup
@@ -58,18 +67,18 @@ export class FileWatch {
     return version
   }
 
-  /** Looks for a deletion and, with `readsRows`, for an edit. The node may be running. */
-  poll(readsRows: boolean): void {
+  /** Looks for a deletion and for an edit. The node may be running. */
+  poll(rows: RowCheck): void {
     const { durable } = this.#setup
     durable?.advance(durable.synced)
-    this.#check(readsRows && durable !== null && durable.count <= polledRowsMax)
+    this.#check(durable !== null && durable.count <= polledRowsMax ? rows : 'never')
   }
 
   /** Hands an edited file to the disk layer, which then treats it like any damaged disk. */
   beforeStart(): void {
     const { disk, durable } = this.#setup
     this.#openInode = null
-    this.poll(true)
+    this.poll('always')
     if (this.#isEdited && durable !== null) disk.onChanged(durable.rows())
   }
 
@@ -78,15 +87,17 @@ export class FileWatch {
     const wasEdited = this.#isEdited
     this.#shouldExist = true
     this.#openInode = inodeOf(this.#setup.file)
-    this.#check(true)
+    this.#check('always')
     return wasEdited || !this.#isEdited
   }
 
-  #check(readsRows: boolean): void {
+  #check(rows: RowCheck): void {
     const { file, tables, disk, durable, pull, onDeleted } = this.#setup
     const isCompared = durable !== null && !this.#isEdited && !disk.isChanged
     // The rows need not show a replacement, because the node's write-ahead log hides the new file's pages.
     if (isCompared && this.#isReplaced()) return this.#report({ kind: 'truncation', share: 1 })
+    const stamp = rows === 'ifModified' ? stampOf(file) : null
+    const readsRows = rows !== 'never' && (stamp === null || stamp !== this.#comparedStamp)
     const snapshot = isCompared && readsRows ? readSnapshot(file, tables) : null
     // This comes after the reading, so that a deletion in between is not taken for an edit.
     if (this.#shouldExist && !existsSync(file)) {
@@ -94,6 +105,7 @@ export class FileWatch {
       return onDeleted()
     }
     if (snapshot === null || durable === null) return
+    this.#comparedStamp = stamp
     // A node records its writes before it commits them, so the events now reach as far as the snapshot.
     pull()
     durable.advance(snapshot.version)
@@ -115,6 +127,17 @@ export class FileWatch {
 function inodeOf(file: string): bigint | null {
   try {
     return statSync(file, { bigint: true }).ino
+  } catch {
+    return null
+  }
+}
+
+/** The sizes and modification times of a database and its log. Null if they might not show the next change. */
+function stampOf(file: string): string | null {
+  try {
+    const parts = [file, `${file}-wal`].flatMap((path) => statSync(path, { throwIfNoEntry: false }) ?? [])
+    if (parts.some(({ mtimeMs }) => Date.now() - mtimeMs <= modificationStepMs)) return null
+    return parts.map(({ ino, size, mtimeMs }) => `${ino} ${size} ${mtimeMs}`).join()
   } catch {
     return null
   }
