@@ -296,6 +296,8 @@ export interface ExternalCapabilities {
 /** The cluster that shows a protocol's idea. experiment/sandbox.ts has the links and the defaults. */
 export interface SandboxDeclaration {
   readonly nodes: number
+  /** Replaces the common seed, if that gives the protocol a poor start. */
+  readonly seed?: number
   /** The textbook's variant, with timeouts that suit links of 20 ms. */
   readonly config?: Config
   readonly workload?: {

@@ -5,6 +5,8 @@ import { formatText } from '../../../src/core/text/format.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { sandboxRun } from './sandbox-run.ts'
 import { runnablePart } from '../../../src/core/comparison/varied-settings.ts'
+import { prng } from '../../../src/core/base/prng.ts'
+import { nodeIds } from '../../../src/core/model/identity.ts'
 
 test('while a 2PC sandbox runs without reads, its data is safe by the invariants, and the bank is named as pending', () => {
   const cluster = textbookCluster('two-phase-commit')
@@ -104,3 +106,19 @@ test('lease reads are compared by default only with check-quorum', () => {
     runnablePart(setting, { ...cluster, config: { ...cluster.config, checkQuorum } }).values
   expect([valuesWith(false), valuesWith(true)]).toEqual([['log'], ['log', 'lease']])
 })
+
+test.each([
+  ['live', ' 1'],
+  ['simulated', ''],
+])(
+  'the first timeout of a %s Raft sandbox comes early, and two round trips before the next',
+  (_, incarnation) => {
+    const { seed, nodes, config } = textbookCluster('raft')
+    const timeoutUs = 1000 * Number(config.electionTimeoutMs)
+    const [first, second] = nodeIds(nodes)
+      .map((node) => prng(seed, `timers ${node}${incarnation}`).integer(timeoutUs, 2 * timeoutUs))
+      .sort((a, b) => a - b)
+    expect(first).toBeLessThan(1.1 * timeoutUs)
+    expect(second! - first!).toBeGreaterThan(100_000)
+  },
+)

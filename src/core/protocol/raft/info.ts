@@ -110,6 +110,8 @@ export const raftInfo: ProtocolInfo = {
   // The paper's Raft. The no-op stays on, or a new leader's reads would wait for a write.
   sandbox: {
     nodes: 5,
+    // One node times out early and alone, so the first election is short.
+    seed: 4974,
     config: { heartbeatMs: 100, electionTimeoutMs: 400, preVote: false, checkQuorum: false },
   },
   roles,
