@@ -78,6 +78,8 @@ export class CurvePlot {
   readonly #frame: ChartFrame
   readonly #labels: LabelLine
   readonly #remarks: LabelLine
+  /** The level parts of the drawn curve. */
+  readonly #levels: { readonly from: number; readonly until: number; readonly y: number }[] = []
 
   constructor(frame: ChartFrame, { top, height }: RowPlace) {
     this.#frame = frame
@@ -113,6 +115,7 @@ export class CurvePlot {
     for (const [i, { fromUs, untilUs, value }] of stretches.entries()) {
       if (value === null) continue
       const [from, until, y] = [this.#frame.x(fromUs), this.#frame.x(untilUs), this.y(value)]
+      this.#levels.push({ from, until, y })
       const isJoined = stretches[i - 1]?.untilUs === fromUs && stretches[i - 1]!.value !== null
       line += isJoined ? steps`V${y}H${until}` : steps`M${from} ${y}H${until}`
       area += steps`M${from} ${this.bottom}V${y}H${until}V${this.bottom}z`
@@ -164,8 +167,8 @@ export class CurvePlot {
   }
 
   /**
-   * A label for a span, at the foot of the plot. It is left out if it has no room within the span and, with
-   * `beside`, none in that part of the neighbouring spans, from where it points at the span.
+   * A label for a span, at the foot of the plot, or above a curve that runs there. It is left out if it has no room
+   * within the span and, with `beside`, none in that part of the neighbouring spans, from where it points at the span.
    */
   note(classes: string, text: string, span: Span, beside: Span = span): Content {
     const frame = this.#frame
@@ -179,9 +182,16 @@ export class CurvePlot {
       from - frame.x(beside.fromUs) >= pointing + 4 && { words: `${text} →`, x: from - 4 - pointing },
     ].filter((place) => place !== false)
     for (const { words, x } of places) {
-      const start = this.#labels.place(widthOf(words), x)
+      const width = widthOf(words)
+      const levels = this.#levels.filter((level) => level.from < x + width && x < level.until)
+      const isClear = (baseline: number): boolean =>
+        !levels.some(({ y }) => baseline - 11 < y && y < baseline + 3)
+      const [foot, raised] = [this.bottom - 8, Math.max(this.top + 12, this.bottom - 24)]
+      const isRaised = !isClear(foot) && isClear(raised)
+      const halo = isRaised || isClear(foot) ? '' : ' haloed'
+      const start = (isRaised ? this.#remarks : this.#labels).place(width, x)
       if (start !== null)
-        return label(`${classes} middle`, start + widthOf(words) / 2, this.bottom - 8, words)
+        return label(`${classes}${halo} middle`, start + width / 2, isRaised ? raised : foot, words)
     }
     return null
   }
