@@ -20,6 +20,8 @@ import { ruleOf, type Difference } from './differences.ts'
 import { measureName, measureValue } from './measure-text.ts'
 import { RowWording, type Sentence } from './row-wording.ts'
 import { systemOf } from './setting-label.ts'
+import { reconfigurationText } from '../narrative/intervention-text.ts'
+import { withChangesExpanded } from '../experiment/setting-value.ts'
 
 export interface Conclusion {
   readonly headline: readonly Sentence[]
@@ -35,6 +37,7 @@ type Example = Partial<RunFacts & Omit<RowInput, 'runs'> & Record<ComparedMetric
   readonly both?: true
   readonly alone?: true
   readonly config?: Experiment['config']
+  readonly deeds?: Experiment['deeds']
 }
 
 interface StatementRule {
@@ -162,6 +165,13 @@ const warningRules: readonly StatementRule[] = [
     example: [
       { config: { preVote: false } },
       'Only Raft has this experiment’s settings; the other systems have their defaults.',
+    ],
+  },
+  {
+    say: reconfigured,
+    example: [
+      { deeds: [{ kind: 'configure', mutant: 'answers-reads-locally', atMs: 900 }] },
+      'With Raft, the rule “Check before a read” is switched off during the run.',
     ],
   },
   {
@@ -343,6 +353,17 @@ function ownSettings(w: RowWording): Sentence[] {
   )
   const isMixed = own.length > 0 && own.length < w.active.length
   return isMixed && isChanged ? w.say('ownSettings', { system: textFor(info!.title) }) : []
+}
+
+/** A row's name gives only the settings with which its runs begin. */
+function reconfigured(w: RowWording): Sentence[] {
+  const changes = reconfigurationText(w.experiment)
+  const rows = w.where(
+    ({ settings }) =>
+      systemOf(w.experiment, settings).protocol === w.experiment.protocol &&
+      !withChangesExpanded(settings).some(({ path }) => path.startsWith('deeds')),
+  )
+  return changes === null ? [] : w.about(rows, 'reconfigured', { changes })
 }
 
 function undecided(w: RowWording): Sentence[] {

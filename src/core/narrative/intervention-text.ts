@@ -1,11 +1,16 @@
 /** User-facing text for interventions. */
 import { unreachable } from '../base/unreachable.ts'
+import type { Experiment } from '../experiment/experiment.ts'
 import type { InterventionReport } from '../measure/intervention-log.ts'
-import type { InterventionAction, MessagePattern } from '../model/intervention.ts'
+import { interventionsBefore, type InterventionAction, type MessagePattern } from '../model/intervention.ts'
 import { operationText } from '../model/display/operation-text.ts'
 import { hasMessage } from '../text/catalogue.ts'
 import { operatorActionText } from './operator-action-text.ts'
 import { literal, textFor, type CatalogueText } from '../text/catalogue-text.ts'
+import { protocolInfos } from '../protocol/protocol-infos.ts'
+import { wordedRule } from '../protocol/guide.ts'
+
+const namedChangesMax = 2
 
 /** Describes an intervention, and says so if it had no effect. Without `protocol`, bugs and settings keep their ids. */
 export function interventionTexts(
@@ -101,10 +106,34 @@ export function changesText(
   })
   if (mutant === null) changes.push(textFor('deed.bugRemoved'))
   else if (mutant !== undefined)
-    changes.push(textFor('deed.bugInjected', { bug: label(`mutant.${mutant}.title`, mutant) }))
+    changes.push(
+      ruleOffText(mutant, protocol) ??
+        textFor('deed.bugInjected', { bug: label(`mutant.${mutant}.title`, mutant) }),
+    )
   return changes.length === 0
     ? textFor('deed.nothingChanged')
     : changes.reduce((first, second) => textFor('text.clauses', { first, second }))
+}
+
+/** Null unless the bug is what the switch of a rule injects. */
+function ruleOffText(mutant: string, protocol: string | undefined): CatalogueText | null {
+  const rule = protocolInfos
+    .find(({ id }) => id === protocol)
+    ?.rules?.find(
+      ({ change, isExtension }) => !isExtension && change && 'mutant' in change && change.mutant === mutant,
+    )
+  return rule === undefined ? null : textFor('deed.ruleOff', { rule: wordedRule(protocol!, rule).title })
+}
+
+/** What the run's moves change in the protocol; null if nothing, or if a lab keeps its bug secret. */
+export function reconfigurationText({ deeds = [], protocol, secret }: Experiment): CatalogueText | null {
+  const changes = interventionsBefore(deeds, Infinity).flatMap((move) =>
+    move.kind === 'configure' ? changesText(move, protocol) : [],
+  )
+  if (changes.length === 0 || secret !== undefined) return null
+  return changes.length > namedChangesMax
+    ? textFor('deed.manyChanges', { count: changes.length })
+    : changes.reduce((first, second) => textFor('deed.thenChange', { first, second }))
 }
 
 /** `the next Ping message from n6`. Several messages are "each of" them, so that one verb fits all counts. */

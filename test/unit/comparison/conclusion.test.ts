@@ -43,6 +43,7 @@ describe('the example of each rule', () => {
       both,
       alone,
       config = {},
+      deeds = [],
       problem = null,
       rejectsOperations = false,
       limitsWorkload = false,
@@ -61,7 +62,7 @@ describe('the example of each rule', () => {
       rowOf(system('multi-paxos'), () => (both ? change : {})),
     ].slice(0, alone ? 1 : 2)
     const sentences = (language: string) =>
-      say(new RowWording(compareRows(rows), { ...experiment, protocol: 'raft', config }, language))
+      say(new RowWording(compareRows(rows), { ...experiment, protocol: 'raft', config, deeds }, language))
         .map(({ text }) => text)
         .join(' ')
     expect(sentences('en')).toBe(says)
@@ -323,4 +324,19 @@ test('a comparison has the keys that the route of 0.5.0 gave it', () => {
     support: null,
     alike: [],
   })
+})
+
+test('a rule that a move switches off is named, unless the rows vary that move or the bug is secret', () => {
+  const deeds = [{ kind: 'configure', mutant: 'answers-reads-locally', atMs: 900 }]
+  const warningsOf = (path: string, values: unknown[], more = {}) =>
+    conclusionOf(
+      compareRows(values.map((value) => rowOf([{ path, value }], () => ({})))),
+      { ...experiment, protocol: 'raft', config: {}, deeds, ...more },
+      'en',
+    ).warnings
+  expect(warningsOf('nodes', [3, 5])).toEqual([
+    'In both cases, the rule “Check before a read” is switched off during the run.',
+  ])
+  expect(warningsOf('deeds[0].mutant', ['answers-reads-locally', null])).toEqual([])
+  expect(warningsOf('nodes', [3, 5], { secret: 'bug' })).toEqual([])
 })

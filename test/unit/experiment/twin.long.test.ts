@@ -91,3 +91,26 @@ describe('an injected bug', () => {
     expect(why.text).not.toMatch(/bug|memory/)
   })
 })
+
+describe('a rule that is switched off in a run without a twin', () => {
+  const bug = { kind: 'configure', mutant: 'answers-reads-locally', atMs: 1_200 }
+  const workload = { kind: 'register', keys: 1, clients: 5, policy: { timeoutMs: 50, giveUpMs: 150 } }
+  const stale = validExperiment({ ...base, protocol: 'raft', workload, faults: [isolation], deeds: [bug] })
+  // Without reads, no simulation has the same damage.
+  const claimed = { ...stale, workload: { ...stale.workload, mix: { read: 0, write: 100, cas: 0 } } }
+
+  test('is stated, but not blamed', async () => {
+    const { why } = await explained(stale, claimed)
+    expect(why).toMatchObject({ state: 'unknown', cause: null })
+    expect(why.text).toMatch(
+      /^Rule 11, “Check before a read”, was off\. Whether that is the cause was not tested\./,
+    )
+  })
+
+  test.each([{ deeds: [{ ...bug, atMs: 2_990 }] }, { secret: 'bug' }])(
+    'is not stated with %j',
+    async (change) => {
+      expect((await explained(stale, { ...claimed, ...change })).why.text).not.toMatch(/Rule 11/)
+    },
+  )
+})

@@ -259,6 +259,11 @@ describe('Playback', () => {
 
 test.each([
   [{ mutant: null }, 'Move: the injected bug is removed', '操作：移除注入的缺陷'],
+  [
+    { mutant: 'answers-reads-locally' },
+    'Move: the rule “Check before a read” is switched off',
+    '关闭规则“读之前先确认身份”',
+  ],
   [{ mutant: 'mine' }, 'Move: the bug “mine” is injected', '操作：注入缺陷“mine”'],
   [
     { config: { heartbeatMs: 20, preVote: false } },

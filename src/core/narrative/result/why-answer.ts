@@ -30,6 +30,7 @@ import {
   systemDeathStatement,
   systemServiceStatement,
 } from './system-blame.ts'
+import { ruleSwitches } from '../../experiment/rule-switches.ts'
 
 /** A mechanism, with the id of the rule that found it. */
 type Chosen = { readonly rule: string; readonly statement: Mechanism } | null
@@ -99,10 +100,23 @@ function dataExplanation(run: MeasuredRun, data: DataAnswer): WhyAnswer {
   const isAllDeleted = run.nodes.every((node) => deletions.some(({ targets }) => targets.includes(node)))
   const named = !isTested && isAllDeleted ? { ...blame, sets: [deletions.map(({ fault }) => fault)] } : blame
   const statement = blameStatement(named, outcomeOf, run, { hasMechanism: mechanism !== null })
+  const isUnexplained = mechanism === null && statement.state === 'unknown' && blame.needsBug === undefined
+  const sentences = isUnexplained ? switchedOffTexts(run, data) : []
+  if (sentences.length > 0) return answerOf(null, { ...statement, sentences }, lostQuorumTexts(run))
   // An injected bug that no re-run has tested is a fact, though not a finding.
   const bug = blame.needsBug === undefined ? shownBug(run) : null
   const untested = bug === null ? [] : [textFor('why.bug.untested', { name: bug })]
   return answerOf(mechanism, statement, [...untested, ...lostQuorumTexts(run)])
+}
+
+/** The rules that were off at the time of the violation, as facts. */
+function switchedOffTexts({ experiment, info, verdicts }: MeasuredRun, data: DataAnswer): CatalogueText[] {
+  const atUs = verdicts?.find(({ check }) => check === data.checks[0])?.atUs
+  if (atUs === undefined || experiment.secret !== undefined) return []
+  const facts = ruleSwitches(info, experiment, atUs / 1000).flatMap(({ isSwitched, number, title }) =>
+    isSwitched && number !== null ? textFor('why.ruleOff', { number, title }) : [],
+  )
+  return facts.length === 0 ? [] : [...facts, textFor('why.ruleOff.untested')]
 }
 
 function serviceExplanation(run: MeasuredRun, service: ServiceAnswer): WhyAnswer {

@@ -12,6 +12,7 @@ import { campaignValues } from '../../../../core/measure/metric-keys.ts'
 import type { RowName } from '../../../../core/report/comparison/row-views.ts'
 import type { ResultPage } from '../../../../core/report/result/result-page.ts'
 import { currentLanguage, t } from '../../../kit/text.ts'
+import { reconfigurationText } from '../../../../core/narrative/intervention-text.ts'
 
 export interface PairComparison {
   readonly comparison: Comparison
@@ -54,6 +55,10 @@ export function pairComparison(
       headline: [{ text: t('comparison.oneRunEach') }],
       details: [t('comparison.pair.support')],
       warnings: [
+        ...pages.flatMap(({ experiment }, i) => {
+          const changes = reconfigurationText(experiment)
+          return changes === null ? [] : t('comparison.pair.reconfigured', { run: 'AB'[i]!, changes })
+        }),
         ...(facts[0]!.schedule === facts[1]!.schedule ? [] : [t('comparison.pair.faults')]),
         ...(loadOf(a) === loadOf(b) ? [] : [t('comparison.pair.workload')]),
       ],
