@@ -57,8 +57,8 @@ const write = { f: 'write', key: 'x', value: 4242 } as const
 test('a slowed simulation passes its start-up in real time', () => {
   const { run } = new Steered({ protocol: 'raft', workload: { ratePerSecond: 200 } })
   run.startAt(0.1)
-  run.advance(1_300, () => false)
-  expect(run.frame().nowUs / 1_000).toBeCloseTo(400, -2)
+  run.advance(1_400, () => false)
+  expect(run.frame().nowUs / 1_000).toBeCloseTo(500, -2)
 })
 
 test('each step of a simulation ends with one delivery or timeout', () => {

@@ -9,7 +9,7 @@ export const simulatedSpeedMax = 100
 export const sandboxSpeed = 0.1
 
 /** A slowed run passes this much run time at full speed, because little happens before the first timeouts and requests. */
-export const startUpUs = 300_000
+export const startUpUs = 400_000
 
 /** A step ends after this much run time, even if nothing was delivered and no timer fired. */
 export const stepUsMax = 5_000_000
