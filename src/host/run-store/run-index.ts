@@ -30,7 +30,10 @@ export interface IndexEntry {
 export class RunIndex {
   readonly #folder: string
   readonly #open: (path: string) => RunFile
-  readonly #entries = new Map<string, { readonly key: string; readonly entry: IndexEntry }>()
+  readonly #entries = new Map<
+    string,
+    { modifiedMs: number; readonly revealed: string; readonly entry: IndexEntry }
+  >()
 
   constructor(cacheFolder: string, open: (path: string) => RunFile) {
     this.#folder = cacheFolder
@@ -39,9 +42,10 @@ export class RunIndex {
 
   /** `revealed`: the labs whose injected bug a summary may name. */
   entry(id: string, path: string, revealed: readonly string[]): IndexEntry {
-    const key = JSON.stringify([modifiedAtMs(path), revealed])
-    const cachedEntry = this.#entries.get(id)
-    if (cachedEntry?.key === key) return cachedEntry.entry
+    const modifiedMs = modifiedAtMs(path)
+    const cached = this.#entries.get(id)
+    if (cached?.modifiedMs === modifiedMs && cached.revealed === revealed.join()) return cached.entry
+    const key = JSON.stringify([modifiedMs, revealed])
     let entry: IndexEntry
     try {
       entry = { summary: { ...this.#summary(id, path, key), id }, problem: null }
@@ -51,8 +55,17 @@ export class RunIndex {
         problem: new UserError(reasonOf(error)).withFileName(path, baseNameOf(path)).sentence,
       }
     }
-    this.#entries.set(id, { key, entry })
+    this.#entries.set(id, { modifiedMs, revealed: revealed.join(), entry })
     return entry
+  }
+
+  /** Call this before a write that changes no summary, and its result afterwards. The run is then not read again. */
+  keep(id: string, path: string): () => void {
+    const cached = this.#entries.get(id)
+    const isCurrent = cached?.modifiedMs === modifiedAtMs(path)
+    return () => {
+      if (isCurrent) cached.modifiedMs = modifiedAtMs(path)
+    }
   }
 
   /** Removes the cached summaries of all other runs. */

@@ -300,8 +300,16 @@ export class RunLibrary {
   noteBranch(id: string): void {
     const file = openRunFile(this.#existingPath(id), 'trusting')
     file.close()
-    const path = this.#savedPath(file.record.parent?.id ?? id)
-    if (path !== null) noteBranch(file.record, path, this.#savedPath)
+    // Every ancestor gets the note, so each Undo would make the list read all earlier runs again.
+    const renewals: (() => void)[] = []
+    const pathOf = (ancestor: string): string | null => {
+      const path = this.#savedPath(ancestor)
+      if (path !== null) renewals.push(this.#index.keep(ancestor, path))
+      return path
+    }
+    const parentPath = pathOf(file.record.parent?.id ?? id)
+    if (parentPath !== null) noteBranch(file.record, parentPath, pathOf)
+    for (const renew of renewals) renew()
   }
 
   moves(id: string): readonly ManualMove[] {
