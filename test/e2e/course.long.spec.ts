@@ -101,3 +101,8 @@ test(
     await expectFullPoints(app, new LabPlayer(app, dataFolder, lab, 'en'))
   },
 )
+
+test('A lab that is opened by a link shows the comparison of its first step', async ({ app, dataFolder }) => {
+  await new LabPlayer(app, dataFolder, readLab('resources/labs/design-a-store/lab.json'), 'en').open()
+  await expect(app.getByTestId('comparison-progress')).toContainText(/\d/)
+})

@@ -113,7 +113,6 @@ const experiment = computed<ExperimentStep | null>(() => {
 provideLiveStep(lab, experiment, index)
 const position = computed(() => illustrationOf(step.value).position)
 const comparison = computed(() => illustrationOf(step.value).comparison)
-useLabComparison(() => step.value)
 /** Beside the texts of a lab that has only puzzles, the stage offers its experiment for free exploration. */
 const staged = computed(() => {
   if (comparison.value !== undefined) return comparison.value.experiment
@@ -204,6 +203,7 @@ watchEffect(() => {
 })
 onBeforeUnmount(() => noteOpenStep(currentLabId(id), null))
 
+useLabComparison(() => step.value)
 useRunChecks(
   () => (isOpen.value ? lab.value : null),
   () => index.value,

@@ -39,7 +39,8 @@ export function useLabComparison(step: () => LabStep | null): void {
       stage.comparesInLab = next !== undefined
       if (next !== undefined) void notices.attempt(() => comparison.whileBusy(() => open(next)))
     },
-    { flush: 'post' },
+    // The lab may have arrived before the code of its screen.
+    { flush: 'post', immediate: true },
   )
   onBeforeUnmount(() => (stage.comparesInLab = false))
 }
