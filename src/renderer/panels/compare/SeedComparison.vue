@@ -105,8 +105,12 @@ const { data: sampled, error } = useQuery('campaigns.samples', () => (sampledId.
 /** Null while they are being simulated. */
 const samples = computed(() => sampled.value ?? (error.value === null ? null : []))
 
+/** The rows stay until the host has taken the next plan, but their runs can no longer be opened. */
+const isReplaced = computed(() => comparison.requested !== null)
+
 /** Saves a run of the campaign and opens it, with the playhead at the violation of `check`. */
 async function open(settings: readonly Setting[], seed: number, check?: string): Promise<void> {
+  if (isReplaced.value) return
   const keep = (): Promise<string> => apiClient().request('campaigns.keep', settings, seed)
   const violationUs: Cue['atUs'] = (run) =>
     reportedVerdicts(run).find((verdict) => verdict.check === check)?.atUs
@@ -120,13 +124,15 @@ const isOpening = ref(false)
 
 /** Saves one seed of two rows, and opens the runs side by side. */
 async function openPair(left: number, right: number, seed: number): Promise<void> {
-  const { cells } = state.value!.result
+  const { id, result } = state.value!
   const save = (row: number): Promise<string> =>
-    apiClient().request('campaigns.keep', cells[row]!.settings, seed)
+    apiClient().request('campaigns.keep', result.cells[row]!.settings, seed)
   isOpening.value = true
   const isLast = place.claim()
   await notices.attempt(async () => {
-    const pair = { left: await save(left), right: await save(right) }
+    const leftId = await save(left)
+    if (isReplaced.value || state.value?.id !== id) return
+    const pair = { left: leftId, right: await save(right) }
     if (isLast()) await openComparison.pair(pair)
   })
   isOpening.value = false
@@ -184,7 +190,7 @@ async function openPair(left: number, right: number, seed: number): Promise<void
               class="beside"
               type="button"
               data-no-picture
-              :disabled="isOpening"
+              :disabled="isOpening || isReplaced"
               @click="openPair(firstRow, row, state.plan.seeds.from)"
             >
               {{ t('comparison.openBeside', { name: names[firstRow]!.name }) }}
@@ -209,7 +215,7 @@ async function openPair(left: number, right: number, seed: number): Promise<void
               :key="state.id"
               :state="state"
               :names="names"
-              :is-opening="isOpening"
+              :is-opening="isOpening || isReplaced"
               @open="openPair"
             />
             <CampaignGroups
