@@ -215,8 +215,7 @@ test.runIf(isSoak)(
     await app.host.request('session.start', { ...experiment, durationSeconds: 3 })
     await user.runToEnd()
     await expectResult(user, false)
-    const result = app.getByTestId('lab-result')
-    await expect(result).toContainText('Linearizability held')
+    await expect(app.getByTestId('goals')).toContainText('Linearizability held')
 
     await user.run()
     await user.runToEnd()
@@ -241,7 +240,7 @@ test.runIf(isSoak)(
     await runAndExpect(user, true)
     await failObservation(user)
     await runAndExpect(user, false)
-    await expect(app.getByTestId('lab-result')).toContainText(
+    await expect(app.getByTestId('lab-panel')).toContainText(
       'What should a proposer do after it is preempted?',
     )
 
