@@ -15,12 +15,12 @@ const watchMs = 15_000
 
 /** Each figure with the app's cost, the bare window's cost by which that is divided, their unit, and the limit. */
 const ratios = [
-  ['from the start to Home', 'start', 'start', 's', 2.8],
-  ['from the click to a running cluster', 'running', 'start', 's', 3.1],
-  ['from the click to the first leader', 'leader', 'start', 's', 6],
-  ['CPU of the slowed Raft sandbox', 'cores', 'cores', 'cores', 4.4],
-  ['its memory', 'memoryMb', 'memoryMb', 'MiB', 2.4],
-  ['CPU of the paused sandbox', 'pausedCores', 'cores', 'cores', 0.5],
+  ['from the start to Home', 'start', 'start', 's', 2.6],
+  ['from the click to a running cluster', 'running', 'start', 's', 2.9],
+  ['from the click to the first leader', 'leader', 'start', 's', 4.3],
+  ['CPU of the slowed Raft sandbox', 'cores', 'cores', 'cores', 3.2],
+  ['its memory', 'memoryMb', 'memoryMb', 'MiB', 2.2],
+  ['CPU of the paused sandbox', 'pausedCores', 'cores', 'cores', 0.4],
 ] as const
 
 type AppCost = Record<(typeof ratios)[number][1], number>
