@@ -54,7 +54,8 @@ export class TraceStore {
   *after(seq: number, wanted: readonly Lane[] = lanes): Generator<TraceEvent, undefined> {
     for (const part of this.#parts) {
       const last = part.first + lengthOf(part) - 1
-      if (last > seq && wanted.some((lane) => part.counts[lane] > 0)) yield* this.#read(part, wanted).filter((event) => event.seq > seq)
+      if (last > seq && wanted.some((lane) => part.counts[lane] > 0))
+        yield* this.#read(part, wanted).filter((event) => event.seq > seq)
     }
   }
 
