@@ -5,7 +5,6 @@ import { linkConditions } from '../model/settings/link-condition.ts'
 import { durationSecondsMax } from '../model/settings/run-length.ts'
 import { findProtocolInfo, protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import { experimentFormatOf, withExperimentDefaults } from './experiment-of.ts'
-import { protocolInfos } from '../protocol/protocol-infos.ts'
 
 /** Light enough that requests seldom overlap. It has no compare-and-set, which mostly fails and which some systems refuse. */
 const sandboxTraffic = { clients: 3, ratePerSecond: 6, mix: { read: 40, write: 60, cas: 0 } } as const
@@ -31,15 +30,8 @@ export function textbookCluster(protocol: string): Experiment {
 
 /** The experiment with the nodes, settings and traffic of its protocol's textbook cluster. */
 export function withTextbookCluster(experiment: Experiment): Experiment {
-  const { nodes, config, workload, seed } = textbookCluster(experiment.protocol)
-  const isOwnSeed = protocolInfos.every(({ sandbox }) => (sandbox?.seed ?? sandboxSeed) !== experiment.seed)
-  const changed = {
-    ...experiment,
-    ...(!isOwnSeed && { seed }),
-    nodes,
-    config,
-    workload: { ...experiment.workload, ...workload },
-  }
+  const { nodes, config, workload } = textbookCluster(experiment.protocol)
+  const changed = { ...experiment, nodes, config, workload: { ...experiment.workload, ...workload } }
   return { ...changed, format: experimentFormatOf(changed) }
 }
 

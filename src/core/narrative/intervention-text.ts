@@ -1,14 +1,24 @@
 /** User-facing text for interventions. */
 import { unreachable } from '../base/unreachable.ts'
-import type { Experiment } from '../experiment/experiment.ts'
 import type { InterventionReport } from '../measure/intervention-log.ts'
-import { interventionsBefore, type InterventionAction, type MessagePattern } from '../model/intervention.ts'
+import {
+  interventionsBefore,
+  type Intervention,
+  type InterventionAction,
+  type MessagePattern,
+} from '../model/intervention.ts'
 import { operationText } from '../model/display/operation-text.ts'
 import { hasMessage } from '../text/catalogue.ts'
 import { operatorActionText } from './operator-action-text.ts'
 import { literal, textFor, type CatalogueText } from '../text/catalogue-text.ts'
-import { protocolInfos } from '../protocol/protocol-infos.ts'
+import { findProtocolInfo } from '../protocol/protocol-info-of.ts'
 import { wordedRule } from '../protocol/guide.ts'
+
+interface ChangedRun {
+  readonly protocol: string
+  readonly deeds?: readonly Intervention[]
+  readonly secret?: string
+}
 
 const namedChangesMax = 2
 
@@ -117,16 +127,15 @@ export function changesText(
 
 /** Null unless the bug is what the switch of a rule injects. */
 function ruleOffText(mutant: string, protocol: string | undefined): CatalogueText | null {
-  const rule = protocolInfos
-    .find(({ id }) => id === protocol)
-    ?.rules?.find(
-      ({ change, isExtension }) => !isExtension && change && 'mutant' in change && change.mutant === mutant,
-    )
-  return rule === undefined ? null : textFor('deed.ruleOff', { rule: wordedRule(protocol!, rule).title })
+  if (protocol === undefined) return null
+  const rule = findProtocolInfo({ protocol })?.rules?.find(
+    ({ change, isExtension }) => !isExtension && change && 'mutant' in change && change.mutant === mutant,
+  )
+  return rule === undefined ? null : textFor('deed.ruleOff', { rule: wordedRule(protocol, rule).title })
 }
 
 /** What the run's moves change in the protocol; null if nothing, or if a lab keeps its bug secret. */
-export function reconfigurationText({ deeds = [], protocol, secret }: Experiment): CatalogueText | null {
+export function reconfigurationText({ deeds = [], protocol, secret }: ChangedRun): CatalogueText | null {
   const changes = interventionsBefore(deeds, Infinity).flatMap((move) =>
     move.kind === 'configure' ? changesText(move, protocol) : [],
   )

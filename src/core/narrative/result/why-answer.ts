@@ -30,7 +30,7 @@ import {
   systemDeathStatement,
   systemServiceStatement,
 } from './system-blame.ts'
-import { ruleSwitches } from '../../experiment/rule-switches.ts'
+import { ruleSwitches } from '../rule-switches.ts'
 
 /** A mechanism, with the id of the rule that found it. */
 type Chosen = { readonly rule: string; readonly statement: Mechanism } | null

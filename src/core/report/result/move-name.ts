@@ -1,7 +1,7 @@
 /** The short names of the user's moves: `write x 1`, `n3 times out`, `Rule 11 off`. */
 import { unreachable } from '../../base/unreachable.ts'
 import type { Experiment } from '../../experiment/experiment.ts'
-import { ruleSwitches } from '../../experiment/rule-switches.ts'
+import { ruleSwitches } from '../../narrative/rule-switches.ts'
 import { operationText } from '../../model/display/operation-text.ts'
 import { interventionsBefore, type Intervention } from '../../model/intervention.ts'
 import type { ProtocolInfo } from '../../protocol/contract.ts'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The protocol's rules, with the switches that change them at the playhead. */
 import { computed, shallowRef, useId, useTemplateRef, watch } from 'vue'
-import type { RuleSwitch } from '../../../core/experiment/rule-switches.ts'
+import type { RuleSwitch } from '../../../core/narrative/rule-switches.ts'
 import '../../kit/node-words.ts'
 import { localize, t } from '../../kit/text.ts'
 import { secondsText } from '../../kit/time-text.ts'

@@ -16,7 +16,12 @@ import { systemProtocol } from '../../../core/protocol/external/system-manifest.
 import { protocolInfos } from '../../../core/protocol/protocol-infos.ts'
 import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
 import { configWithSiteDefaults, withSiteDefaultsUpdated } from '../../../core/experiment/site-defaults.ts'
-import { isTextbookCluster, withoutEnd, withTextbookCluster } from '../../../core/experiment/sandbox.ts'
+import {
+  isTextbookCluster,
+  textbookCluster,
+  withoutEnd,
+  withTextbookCluster,
+} from '../../../core/experiment/sandbox.ts'
 import { withSitesResized } from '../../../core/experiment/site-edits.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 
@@ -36,7 +41,9 @@ export function isBlank(draft: Draft): boolean {
 export function withProtocol(experiment: Experiment, info: ProtocolInfo): Experiment {
   if (experiment.sites === undefined) {
     const other = withOtherProtocol(experiment, info)
-    return info.sandbox !== undefined && isTextbookCluster(experiment) ? withTextbookCluster(other) : other
+    if (info.sandbox === undefined || !isTextbookCluster(experiment)) return other
+    const isOwnSeed = experiment.seed !== textbookCluster(experiment.protocol).seed
+    return withTextbookCluster(isOwnSeed ? other : { ...other, seed: textbookCluster(info.id).seed })
   }
   // Each protocol derives its own timeouts from the latencies.
   const { latencies = [] } = experiment

@@ -1,7 +1,7 @@
 /** The store for the rules of the shown run, as they are switched at the playhead. */
 import { defineStore } from 'pinia'
 import { computed, ref, watch } from 'vue'
-import { ruleSwitches } from '../../../core/experiment/rule-switches.ts'
+import { ruleSwitches } from '../../../core/narrative/rule-switches.ts'
 import { useNavigation } from '../ui/navigation.ts'
 import { useWorkbench } from './workbench.ts'
 import { useOnCall } from './on-call.ts'

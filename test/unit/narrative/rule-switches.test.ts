@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { ruleSwitches, type RuleSwitch } from '../../../src/core/experiment/rule-switches.ts'
+import { ruleSwitches, type RuleSwitch } from '../../../src/core/narrative/rule-switches.ts'
 import type { Intervention } from '../../../src/core/model/intervention.ts'
 import type { Config } from '../../../src/core/protocol/contract.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'

@@ -1,6 +1,6 @@
 /** A protocol's rules as a run has switched them, and the interventions that switch them. */
 import type { Rule, RuleChange } from '../model/display/guide.ts'
-import { interventionsBefore, type InterventionAction } from '../model/intervention.ts'
+import { interventionsBefore, type Intervention, type InterventionAction } from '../model/intervention.ts'
 import {
   completeConfig,
   mutantKey,
@@ -10,7 +10,6 @@ import {
 } from '../protocol/contract.ts'
 import { wordedRule, type Variant } from '../protocol/guide.ts'
 import { textFor } from '../text/catalogue-text.ts'
-import type { Experiment } from './experiment.ts'
 
 export type SettingsChange = InterventionAction & { readonly kind: 'configure' }
 
@@ -31,7 +30,7 @@ export interface RuleSwitch extends Rule {
   readonly flip: SettingsChange | null
 }
 
-type SwitchedRun = Pick<Experiment, 'config' | 'mutant' | 'deeds'>
+type SwitchedRun = Variant & { readonly deeds?: readonly Intervention[] }
 type TimedVariant = Variant & { readonly atMs: number }
 
 /** After the run's interventions before that time. A protocol without rules lists all its injected bugs. */
