@@ -2,7 +2,7 @@ import { normalizePath, type Rolldown } from 'vite'
 
 /**
  * Puts the modules that the same entries import into one chunk. By default each command of the command line splits the
- * chunks further, so that a thread loads hundreds of files, which doubles the time that it takes to start.
+ * chunks further, so that a thread loads hundreds of files, which slows its start.
  * The chunks have no cycles, because an entry that imports a module also imports that module's dependencies.
  */
 export function threadChunks(entries: readonly string[]): Rolldown.CodeSplittingOptions {

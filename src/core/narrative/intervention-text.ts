@@ -134,7 +134,7 @@ function ruleOffText(mutant: string, protocol: string | undefined): CatalogueTex
   return rule === undefined ? null : textFor('deed.ruleOff', { rule: wordedRule(protocol, rule).title })
 }
 
-/** What the run's moves change in the protocol; null if nothing, or if a lab keeps its bug secret. */
+/** The rules and settings that the run's interventions change; null if none, or if a lab hides its bug. */
 export function reconfigurationText({ deeds = [], protocol, secret }: ChangedRun): CatalogueText | null {
   const changes = interventionsBefore(deeds, Infinity).flatMap((move) =>
     move.kind === 'configure' ? changesText(move, protocol) : [],
