@@ -357,13 +357,21 @@ function ownSettings(w: RowWording): Sentence[] {
 
 /** A row's name gives only the settings with which its runs begin. */
 function reconfigured(w: RowWording): Sentence[] {
-  const changes = reconfigurationText(w.experiment)
+  const changesOf = (row: number): ReturnType<typeof reconfigurationText> => {
+    const settings = withChangesExpanded(w.comparison.rows[row]!.settings)
+    const duration = settings.find(({ path }) => path === 'durationSeconds')
+    const durationSeconds = Number(duration?.value ?? w.experiment.durationSeconds)
+    return reconfigurationText({ ...w.experiment, durationSeconds })
+  }
   const rows = w.where(
     ({ settings }) =>
       systemOf(w.experiment, settings).protocol === w.experiment.protocol &&
       !withChangesExpanded(settings).some(({ path }) => path.startsWith('deeds')),
   )
-  return changes === null ? [] : w.about(rows, 'reconfigured', { changes })
+  return groups(rows, (row) => JSON.stringify(changesOf(row))).flatMap(([, alike]) => {
+    const changes = changesOf(alike[0]!)
+    return changes === null ? [] : w.about(alike, 'reconfigured', { changes })
+  })
 }
 
 function undecided(w: RowWording): Sentence[] {

@@ -18,6 +18,7 @@ interface ChangedRun {
   readonly protocol: string
   readonly deeds?: readonly Intervention[]
   readonly secret?: string
+  readonly durationSeconds: number
 }
 
 const namedChangesMax = 2
@@ -135,9 +136,14 @@ function ruleOffText(mutant: string, protocol: string | undefined): CatalogueTex
 }
 
 /** The rules and settings that the run's interventions change; null if none, or if a lab hides its bug. */
-export function reconfigurationText({ deeds = [], protocol, secret }: ChangedRun): CatalogueText | null {
+export function reconfigurationText({
+  deeds = [],
+  protocol,
+  secret,
+  durationSeconds,
+}: ChangedRun): CatalogueText | null {
   const changes = interventionsBefore(deeds, Infinity).flatMap((move) =>
-    move.kind === 'configure' ? changesText(move, protocol) : [],
+    move.kind === 'configure' && move.atMs <= durationSeconds * 1000 ? changesText(move, protocol) : [],
   )
   if (changes.length === 0 || secret !== undefined) return null
   return changes.length > namedChangesMax

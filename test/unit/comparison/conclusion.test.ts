@@ -340,3 +340,16 @@ test('a rule that a move switches off is named, unless the rows vary that move o
   expect(warningsOf('deeds[0].mutant', ['answers-reads-locally', null])).toEqual([])
   expect(warningsOf('nodes', [3, 5], { secret: 'bug' })).toEqual([])
 })
+
+test('a switch is named only for the rows whose runs last until it', () => {
+  const deeds = [{ kind: 'configure', mutant: 'answers-reads-locally', atMs: 9000 }]
+  const warningsOf = (path: string, values: number[]) =>
+    conclusionOf(
+      compareRows(values.map((value) => rowOf([{ path, value }], () => ({})))),
+      { ...experiment, protocol: 'raft', config: {}, deeds, durationSeconds: 8 },
+      'en',
+    ).warnings.filter((warning) => warning.includes('switched off'))
+  expect(warningsOf('nodes', [3, 5])).toEqual([])
+  expect(warningsOf('durationSeconds', [5, 12])).toEqual([expect.stringMatching(/^With [^5]*12[^5]*$/)])
+  expect(warningsOf('durationSeconds', [10, 12])).toEqual([expect.stringMatching(/^In both cases/)])
+})
