@@ -258,7 +258,7 @@ describe('Playback', () => {
 })
 
 test.each([
-  [{ mutant: null }, 'Move: the injected bug is removed', '操作：移除注入的缺陷'],
+  [{ mutant: null }, 'Move: the protocol’s original code is restored', '操作：恢复协议的原有代码'],
   [
     { mutant: 'answers-reads-locally' },
     'Move: the rule “Check before a read” is switched off',
