@@ -191,11 +191,11 @@ function idsIn(value: unknown, key = ''): string[] {
   return Object.entries(value).flatMap(([name, member]) => idsIn(member, name))
 }
 
-/** The text without its code blocks, markup, commands, milliseconds and quoted messages, such as `Ack entry={term:1}`. */
+/** The text without its code blocks, markup, commands, version, milliseconds and quoted messages, such as `Ack entry={term:1}`. */
 function proseOf(output: string): string {
   return output
     .replace(/^```[^]*?^```|<(style|script|pre)\b[^]*?<\/\1>|<[^>]*>|&\w+;/gm, ' ')
-    .replace(/\bfaultline(:| [ -~]*)/g, ' ')
+    .replace(/\bfaultline(:| [ -~]*)|\bFaultline \d/g, ' ')
     .replace(/\d ms\b|\b[A-Z]\w+(?= \w+=)|\w+:[\w{]+/g, ' ')
 }
 
