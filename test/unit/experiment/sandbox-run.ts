@@ -14,8 +14,11 @@ export function sandboxRun(cluster: Experiment, seconds: number) {
     verdicts: assessment.verdicts,
   })
   let soFar: ReturnType<typeof answerOf> | undefined
+  const refusingNodes = new Set<string>()
   new Simulation(runSetup(experiment), (event) => {
     if (event.timeUs >= seconds * 1_000_000) soFar ??= answerOf(checker.assessment({ isUnfinished: true }))
+    if (event.kind === 'refused') refusingNodes.add(event.node)
+    if (event.kind === 'started') refusingNodes.delete(event.node)
     checker.observe(event)
   }).run()
   const assessment = checker.assessment()
@@ -24,5 +27,6 @@ export function sandboxRun(cluster: Experiment, seconds: number) {
     final: answerOf(assessment),
     measures: assessment.measures,
     history: checker.history,
+    refusingNodes,
   }
 }

@@ -52,11 +52,17 @@ describe.each(protocolInfos.filter(({ id }) => isSoak || id in sample))('The san
     'has a decided verdict after a minute with: %s',
     (name, action) => {
       const faults = [...cluster.faults, { ...action, atMs: 1000 * faultSeconds, untilMs: null }]
-      const { soFar, final, history } = sandboxRun({ ...cluster, faults }, faultSeconds + heldSeconds)
+      const { soFar, final, history, refusingNodes } = sandboxRun(
+        { ...cluster, faults },
+        faultSeconds + heldSeconds,
+      )
       const isUnreadable = unreadable[info.id]?.includes(name) === true
       const finalReads = history.filter(({ callUs }) => callUs >= 1_000_000 * (faultSeconds + heldSeconds))
       if (isUnreadable) expect(finalReads.filter(({ outcome }) => outcome === 'ok')).toEqual([])
-      for (const { state, detail } of isUnreadable ? [soFar] : [soFar, final])
+      // Convergence needs a final read of every replica, which one that refuses to start cannot give.
+      const undecided = final.verdicts.filter(({ answer }) => answer === 'unknown').map(({ check }) => check)
+      const lacksReplica = refusingNodes.size > 0 && undecided.join() === 'converged'
+      for (const { state, detail } of isUnreadable || lacksReplica ? [soFar] : [soFar, final])
         expect(state, detail === null ? '' : formatText(detail, 'en')).not.toBe('unknown')
       if (!isSoak) expect([soFar.state, final.state]).toEqual(['safe', 'safe'])
     },
