@@ -88,7 +88,9 @@ function tabStep(tab: string): Action {
   return {
     name: `the tab ${tab}`,
     async reach(user) {
-      if (user.app.locator('[data-tab]').count() === 0) await user.button('app.workbench').click()
+      // A lab has tabs too, but its address does not name them.
+      const isInLab = user.app.address.startsWith('#lab=')
+      if (isInLab || user.app.locator('[data-tab]').count() === 0) await user.button('app.workbench').click()
       return user.tab(tab)
     },
     asks: ({ run }) => ({ tab, ...(run !== undefined && tab !== 'setup' && { run }) }),
