@@ -1,75 +1,145 @@
+import { once } from 'node:events'
 import { chromium, type Page } from '@playwright/test'
-import { playFiles } from '../../src/host/plays/saved-plays.ts'
-import { answerRightly } from '../e2e/play-player.ts'
-import { builtInPuzzles, openPuzzle } from '../e2e/puzzle-player.ts'
+import { freeMovesMax, startOfPlay, type PlayState } from '../../src/core/lab/saved-play.ts'
+import { formatPlayState } from '../../src/renderer/stores/library/play-address.ts'
+import { servePage } from '../e2e/page-server.ts'
 import config from '../playwright.config.ts'
-import { numberText, quantile, sortAscending, type Figure } from './figure.ts'
-import { startApp } from './lab-process.ts'
-import { longGameBench } from './long-game-bench.ts'
+import { numberText, type Figure } from './figure.ts'
+import { callApi, startApp, type AppProcess } from './lab-process.ts'
 
-/** Plays the solution of every built-in puzzle and the script of every saved play, and measures the time from a click to the frame that shows its move. */
+const board = 'raft.three'
+/** A process's CPU time is counted in ticks of 10 ms, so this many clicks around a move are measured together. */
+const clickCount = 20
+const cpuReporter = 'data:text/javascript,process.on("message",()=>process.send(process.cpuUsage()))'
+
+/** The cost of a click late in a long game, and of opening the longest link, in CPU time of the browser and the host. */
 export async function boardBench(report: (figure: Figure) => void): Promise<void> {
-  const app = startApp()
   const browser = await chromium.launch(config.use?.launchOptions ?? {})
+  const devtools = await browser.newBrowserCDPSession()
+  const browserMs = async (): Promise<number> => {
+    const { processInfo } = await devtools.send('SystemInfo.getProcessInfo')
+    return processInfo.reduce((sum, { cpuTime }) => sum + 1_000 * cpuTime, 0)
+  }
+  const app = startApp(undefined, ['--import', cpuReporter])
+  const web = await servePage()
   try {
-    const page = await browser.newPage({ viewport: { width: 1280, height: 720 } })
-    await page.goto((await app.address).href)
-    await page.getByRole('main').waitFor()
-    const reportMedian = (name: string, times: number[]): void => {
-      const sorted = sortAscending(times)
-      report({
-        name: `${name} is drawn, median`,
-        value: quantile(sorted, 0.5),
-        unit: 'ms',
-        limit: null,
-        detail: `${times.length} moves, 95th percentile ${numberText(quantile(sorted, 0.95))} ms, slowest ${numberText(sorted.at(-1)!)} ms`,
-      })
+    const address = await app.address
+    const bothMs = async (): Promise<number> => (await browserMs()) + (await hostMs(app))
+    for (const [name, url, switched, cpuMs] of [
+      ['', address.href, [], bothMs],
+      [', a rule off', address.href, ['one-vote'], bothMs],
+      [', web edition', web.address, [], browserMs],
+    ] as const) {
+      const page = await browser.newPage({ viewport: { width: 1280, height: 720 } })
+      await page.goto(url)
+      await page.getByRole('heading', { level: 1 }).waitFor()
+      for (const figure of await gameFigures(page, switched, cpuMs))
+        report({ ...figure, name: figure.name + name })
+      await page.close()
     }
-    reportMedian('a puzzle’s move', await puzzleTimesMs(page))
-    reportMedian('a step of a script', await scriptTimesMs(page))
-    await page.close()
-    await longGameBench(browser, report)
+    report(await waitingFigure(address))
   } finally {
     await browser.close()
+    await web.close()
     await app.end()
   }
 }
 
-async function puzzleTimesMs(page: Page): Promise<number[]> {
-  const times: number[] = []
-  for (const found of builtInPuzzles()) {
-    await openPuzzle(page, found)
-    for (const move of found.puzzle.solution) times.push(await drawingTimeMs(page, `[data-move="${move}"]`))
-  }
-  return times
+async function hostMs({ process: host }: AppProcess): Promise<number> {
+  host.send('cpu')
+  const [{ user, system }] = (await once(host, 'message')) as [NodeJS.CpuUsage]
+  return (user + system) / 1_000
 }
 
-async function scriptTimesMs(page: Page): Promise<number[]> {
-  const times: number[] = []
-  for (const { entry, play } of playFiles().flatMap(({ plays }) => plays)) {
-    await page.evaluate((id) => void (location.hash = `#play=${id}`), entry.id)
-    await page.getByRole('heading', { level: 1, name: entry.title.en }).waitFor()
-    for (let step = 1; step < play.script.length; step++) {
-      if (play.script[step]!.ask === undefined) times.push(await drawingTimeMs(page, '[data-testid=forward]'))
-      else await answerRightly(page, play, step)
-    }
+/** Two nodes win elections in turn. Games with different winners share no first move, so none continues another. */
+function game(count: number, winners: string, switched: readonly string[] = []): PlayState {
+  const round = winners.split(' ').flatMap((node) => [`fire ${node} election`, 'deliver all'])
+  return {
+    ...startOfPlay,
+    switched,
+    moves: Array.from({ length: count }, (_, i) => round[i % round.length]!),
   }
-  return times
 }
 
-export function drawingTimeMs(page: Page, selector: string): Promise<number> {
-  return page.locator(selector).evaluate(async (button: HTMLElement) => {
-    const { dataset } = button.closest<HTMLElement>('[data-moves]')!
-    const [before, startMs] = [dataset['moves'], performance.now()]
-    button.click()
-    while (dataset['moves'] === before) await new Promise(requestAnimationFrame)
-    // A task runs after the frame is painted.
-    await new Promise((resolve) => {
-      const { port1, port2 } = new MessageChannel()
-      port1.addEventListener('message', resolve)
-      port1.start()
-      port2.postMessage(null)
+async function gameFigures(
+  page: Page,
+  switched: readonly string[],
+  cpuMs: () => Promise<number>,
+): Promise<Figure[]> {
+  const costOf = async (work: () => Promise<void>): Promise<number> => {
+    const before = await cpuMs()
+    await work()
+    return (await cpuMs()) - before
+  }
+  const open = (state: PlayState): Promise<void> => {
+    const hash = new URLSearchParams({ play: board, state: formatPlayState(state)! }).toString()
+    return page.evaluate(actAndAwait, { hash, count: state.moves.length })
+  }
+  const clickMsAround = async (move: number): Promise<number> => {
+    const first = move - clickCount / 2
+    const { moves } = game(first + clickCount, 'n1 n2')
+    await open(game(first, 'n1 n2', switched))
+    if (switched.length > 0) await page.getByTestId('side-by-side').click()
+    const totalMs = await costOf(async () => {
+      for (let count = first + 1; count <= moves.length; count++)
+        await page.evaluate(actAndAwait, { move: moves[count - 1]!, count })
     })
-    return performance.now() - startMs
+    return totalMs / clickCount
+  }
+  // The first clicks also load and compile code.
+  await clickMsAround(60)
+  const [earlyMs, lateMs] = [await clickMsAround(20), await clickMsAround(400)]
+  const openingMs = await costOf(() => open(game(freeMovesMax, 'n2 n1', switched)))
+  return [
+    {
+      name: 'move 400 against move 20',
+      value: lateMs / earlyMs,
+      unit: '×',
+      limit: { is: 'below', value: 2.4 },
+      detail: `${numberText(lateMs)} and ${numberText(earlyMs)} ms of CPU time`,
+    },
+    {
+      name: `a link with ${numberText(freeMovesMax)} moves opens`,
+      value: openingMs / earlyMs,
+      unit: 'clicks',
+      limit: { is: 'below', value: 15 },
+      detail: `${numberText(openingMs)} ms of CPU time`,
+    },
+  ]
+}
+
+/** Runs in the page: follows the link or makes the move, and waits for the frame that shows `count` moves. */
+async function actAndAwait({ hash, move, count }: { hash?: string; move?: string; count: number }) {
+  await new Promise<void>((resolve) => {
+    const observer = new MutationObserver(() => {
+      if (document.querySelector(`[data-moves="${count}"]`) === null) return
+      observer.disconnect()
+      resolve()
+    })
+    observer.observe(document.body, { subtree: true, childList: true, attributeFilter: ['data-moves'] })
+    if (hash === undefined) document.querySelector<HTMLElement>(`[data-move="${move}"]`)!.click()
+    else location.hash = hash
   })
+  await new Promise(requestAnimationFrame)
+  await new Promise(requestAnimationFrame)
+}
+
+/** Asks the host for something else, again and again, while it replays the longest link. */
+async function waitingFigure(address: URL): Promise<Figure> {
+  const startMs = performance.now()
+  const opening = callApi(address, 'plays.view', [board, game(freeMovesMax, 'n3 n1'), null]).then(() => true)
+  let longestMs = 0
+  do {
+    const askedMs = performance.now()
+    await callApi(address, 'settings.get', [])
+    longestMs = Math.max(longestMs, performance.now() - askedMs)
+  } while (!(await Promise.race([opening, Promise.resolve(false)])))
+  const totalMs = performance.now() - startMs
+  return {
+    name: 'another request waits meanwhile, at most',
+    value: longestMs / totalMs,
+    unit: '× the opening',
+    limit: { is: 'below', value: 0.5 },
+    detail: `${numberText(longestMs)} of ${numberText(totalMs)} ms, on the wall clock`,
+  }
 }

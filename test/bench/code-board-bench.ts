@@ -4,7 +4,6 @@ import { assert } from '../../src/core/base/assert.ts'
 import { viewCode } from '../../src/host/code/board-view.ts'
 import { emptyPlay } from '../../src/renderer/stores/code-board/kept-plays.ts'
 import config from '../playwright.config.ts'
-import { drawingTimeMs } from './board-bench.ts'
 import { numberText, quantile, sortAscending, type Figure } from './figure.ts'
 import { callApi, startApp } from './lab-process.ts'
 
@@ -110,4 +109,22 @@ async function medianMs(measure: () => Promise<number>): Promise<number> {
   const times: number[] = []
   for (let round = 0; round < rounds.warmUp + rounds.measured; round++) times.push(await measure())
   return quantile(sortAscending(times.slice(rounds.warmUp)), 0.5)
+}
+
+/** The time from a click to the frame that shows its move. */
+function drawingTimeMs(page: Page, selector: string): Promise<number> {
+  return page.locator(selector).evaluate(async (button: HTMLElement) => {
+    const { dataset } = button.closest<HTMLElement>('[data-moves]')!
+    const [before, startMs] = [dataset['moves'], performance.now()]
+    button.click()
+    while (dataset['moves'] === before) await new Promise(requestAnimationFrame)
+    // A task runs after the frame is painted.
+    await new Promise((resolve) => {
+      const { port1, port2 } = new MessageChannel()
+      port1.addEventListener('message', resolve)
+      port1.start()
+      port2.postMessage(null)
+    })
+    return performance.now() - startMs
+  })
 }
