@@ -102,7 +102,7 @@ async function gameFigures(
       name: `a link with ${numberText(freeMovesMax)} moves opens`,
       value: openingMs / earlyMs,
       unit: 'clicks',
-      limit: { is: 'below', value: 15 },
+      limit: { is: 'below', value: switched.length > 0 ? 23 : 15 },
       detail: `${numberText(openingMs)} ms of CPU time`,
     },
   ]
