@@ -54,6 +54,7 @@ const rows = useVirtualizer(
     useAnimationFrameWithResizeObserver: true,
     // What follows the line at the playhead, such as the reaction to a fault, is in view too.
     scrollPaddingEnd: 4 * rowPx,
+    // Heights are stored by this key, so an element that went on to show another event would not be measured for it.
     getItemKey: (index: number) => keyOf(items.value[index]),
   })),
 )
@@ -232,7 +233,7 @@ function resumeFollowing(): void {
       <ol v-else class="rows" :style="{ height: `${rows.getTotalSize()}px` }">
         <li
           v-for="row in rows.getVirtualItems()"
-          :key="row.index"
+          :key="String(row.key)"
           :ref="(line) => measure(line as HTMLElement | null)"
           :data-index="row.index"
           class="slot"
