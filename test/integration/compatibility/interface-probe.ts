@@ -93,6 +93,12 @@ const commands = [
   'labs grade @9a6ca551/hand-ins/own-liar.handin --labs @9a6ca551/labs --seeds 1 --json',
   'test @9a6ca551/protocols/courier.ts --seeds 1 --workers 1 --json',
   'test @9a6ca551/protocols/courier.ts --seeds 20 --workers 1 --mutant tells-early --json',
+  'run @713ecdee/experiments/switched.json --driver simulated --json',
+  'report @713ecdee/runs/undone.faultline --format json',
+  'report @713ecdee/runs/files.faultline --format json',
+  'branches @713ecdee/runs/simulated.faultline --json',
+  'campaign --resume @713ecdee/campaigns/finished.campaign --json',
+  'labs grade @713ecdee/hand-ins/own-incident.handin --labs @713ecdee/labs --json',
 ]
 
 /** The campaigns that the releases stored, whose tables have different columns. */
@@ -104,6 +110,7 @@ const campaigns = [
   '79d9bcb0/campaigns/outages',
   '14b05486/campaigns/modes',
   '9a6ca551/campaigns/finished',
+  '713ecdee/campaigns/finished',
 ]
 
 const csvCommands = [
@@ -235,6 +242,11 @@ async function observeRoutes(ask: Ask, folder: string, seen: Observations): Prom
     ['runs.file', 'ok'],
     ['runs.report', 'ok', 'csv', 'en'],
     ['runs.reportFile', 'ok', 'csv', 'en'],
+    ['runs.moves', 'ok'],
+    ['runs.refusal', 'ok', null],
+    ['runs.setChosenMoments', 'ok', [{ atUs: 2_500_000, caption: 'caption' }]],
+    ['runs.chosenMoments', 'ok'],
+    ['reports.text', { run: 'ok' }],
     ['runs.setNotes', 'ok', 'note'],
     ['runs.delete', 'ok'],
     ['runs.restore', 'ok'],
@@ -260,6 +272,8 @@ async function observeRoutes(ask: Ask, folder: string, seen: Observations): Prom
     ['code.getPlays', 'file courier.ts'],
     ['code.replay', play],
     ['code.view', { ...play, at: 1, next: null, before: null }],
+    ['labs.open', 'frozen-account', 6],
+    ['labs.attempt', 'frozen-account', 'repair'],
   ]
   for (const [route, ...parameters] of calls)
     await ask(route, ...parameters).then(
