@@ -287,12 +287,3 @@ export function parseRunFileAddress(address: string): readonly [id: string, form
 /** `csv` and `edn` are the history, `series` the charts' data, as CSV. */
 export const reportFormats = ['html', 'md', 'json', 'csv', 'series', 'edn'] as const
 export type ReportFormat = (typeof reportFormats)[number]
-
-export const reportMediaTypes: { readonly [format in ReportFormat]: string } = {
-  html: 'text/html',
-  md: 'text/markdown',
-  json: 'application/json',
-  csv: 'text/csv',
-  series: 'text/csv',
-  edn: 'application/edn',
-}

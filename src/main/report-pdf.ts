@@ -1,6 +1,7 @@
 import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { exportFile } from '../contract/export-formats.ts'
 import type { FileContent } from '../contract/api.ts'
 import { remove } from '../platform/node/files.ts'
 
@@ -27,12 +28,7 @@ export async function reportPdf(html: FileContent, open: () => PrintPage): Promi
       preferCSSPageSize: true,
       printBackground: true,
     })
-    return {
-      name: html.name.replace(/\.html$/, '.pdf'),
-      mediaType: 'application/pdf',
-      encoding: 'base64',
-      content: Buffer.from(pdf).toString('base64'),
-    }
+    return exportFile('pdf', html.name.replace(/\.html$/, '.pdf'), Buffer.from(pdf).toString('base64'))
   } finally {
     page.destroy()
     remove(folder)

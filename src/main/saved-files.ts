@@ -1,4 +1,5 @@
 /** Saves the page's exports, and opens them again. */
+import { opensInSystem } from '../contract/export-formats.ts'
 import { UserError, reasonOf } from '../contract/user-error.ts'
 import type { Download, FileContent } from '../contract/api.ts'
 import { parseRunFileAddress } from '../contract/run.ts'
@@ -15,9 +16,6 @@ export interface SavingShell extends Pick<Host, 'runFile'> {
   openInApp(path: string): void
   showInFolder(path: string): Promise<string>
 }
-
-/** Only documents go to the system, which might run any other file, as Windows does with `.js`. */
-const documentName = /\.(html|pdf|md|csv|json|png|svg)$/i
 
 export function savingApi(
   shell: SavingShell,
@@ -52,7 +50,7 @@ export function savingApi(
     },
     async 'window.openSaved'(path) {
       checkSaved(path)
-      if (!documentName.test(path)) return shell.openInApp(path)
+      if (!opensInSystem(path)) return shell.openInApp(path)
       checkOpened(path, await shell.openInSystem(path))
     },
     async 'window.showSaved'(path) {

@@ -130,6 +130,7 @@ function writeReport(
   const extension = extensionOf(out)
   if (extension !== '' && !extensions[format].includes(extension))
     warn(terminal, problemAt(out, textFor('cli.extensionDiffersFromFormat', { format, extension })), language)
+  if (extension === '.docx') warn(terminal, problemAt(out, textFor('cli.wordUnsupported')), language)
   reportSaved(terminal, out, language)
   return exitCodes.ok
 }

@@ -10,6 +10,7 @@ import {
   readBytes,
   writeAtomically,
 } from '#platform/files.ts'
+import { exportFile } from '../../contract/export-formats.ts'
 import type { FileContent } from '../../contract/api.ts'
 import type {
   CampaignFormat,
@@ -19,7 +20,6 @@ import type {
   SavedCampaign,
   Setting,
 } from '../../contract/campaign.ts'
-import { reportMediaTypes } from '../../contract/run.ts'
 import { UserError } from '../../contract/user-error.ts'
 import type { RemedySearch, RemedySubject } from '../../core/comparison/remedy.ts'
 import type { SampleRun } from '../../core/comparison/sample-run.ts'
@@ -196,7 +196,7 @@ export class CampaignService {
     const text = state.isRunning ? undefined : await this.authorText(state.id)
     const { campaignDraft } = await import('./campaign-report.ts')
     const { name, [format]: content } = campaignDraft(state, samples, language, text)
-    return { name: `${name}.${format}`, mediaType: reportMediaTypes[format], encoding: 'utf8', content }
+    return exportFile(format, `${name}.${format}`, content)
   }
 
   /** Searches on the campaigns' warm threads. Null if the search was cancelled, or replaced by another. */
@@ -246,18 +246,12 @@ export class CampaignService {
       const campaign = (await loadCampaignClass()).resume(this.#path)
       const name = safeFileName(campaign.plan.experiment.name, 'campaign')
       try {
-        if (format !== 'file')
-          return {
-            name: `${name}.${format}.csv`,
-            mediaType: 'text/csv',
-            encoding: 'utf8',
-            content: campaign.csv(format),
-          }
+        if (format !== 'file') return exportFile('csv', `${name}.${format}.csv`, campaign.csv(format))
       } finally {
         campaign.close()
       }
       const content = base64Of(readBytes(this.#path))
-      return { name: `${name}.campaign`, mediaType: 'application/octet-stream', encoding: 'base64', content }
+      return exportFile('campaign', `${name}.campaign`, content)
     })
   }
 

@@ -1,6 +1,6 @@
 /** The channels with which a student exports a lab report. */
+import { exportFile } from '../../contract/export-formats.ts'
 import type { AppApi } from '../../contract/channels.ts'
-import { reportMediaTypes } from '../../contract/run.ts'
 import { forStudent } from '../../core/lab/for-student.ts'
 import type { HostOptions } from '../host.ts'
 import type { LibraryThread } from '../run-store/library-thread.ts'
@@ -36,7 +36,7 @@ export function labReportApi(
   }
   const report: LabReportApi['labs.report'] = async (id, format, ...rest) => {
     const { name, [format]: content } = await draft(id, ...rest)
-    return { name: `${name}.${format}`, mediaType: reportMediaTypes[format], encoding: 'utf8', content }
+    return exportFile(format, `${name}.${format}`, content)
   }
   return {
     'labs.report': report,

@@ -1,5 +1,6 @@
 /** Exports and imports a learner's progress as a file. */
 import { bytesOf } from '#platform/bytes.ts'
+import { exportFile } from '../../contract/export-formats.ts'
 import type { FileContent } from '../../contract/api.ts'
 import { validateWith } from '../../contract/guard/validate.ts'
 import { progressGuard } from '../../contract/guard/lab-guard.ts'
@@ -19,7 +20,7 @@ const format = storedFormats.progressBackup
 /** The answers and passed steps of all labs, without their runs. Personalised labs depend on the student's name. */
 export function exportProgress(store: LabProgressStore, student: string): FileContent {
   const content = `${JSON.stringify({ kind, format, student, progress: store.all }, null, 2)}\n`
-  return { name: `${kind}.json`, mediaType: 'application/json', encoding: 'utf8', content }
+  return exportFile('json', `${kind}.json`, content)
 }
 
 /** Merges an exported file into the store. Refuses an invalid file or another student's, and then changes nothing. */

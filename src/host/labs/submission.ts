@@ -1,3 +1,4 @@
+import { exportFile } from '../../contract/export-formats.ts'
 import type { FileContent } from '../../contract/api.ts'
 import type { LabProgress } from '../../contract/lab.ts'
 import { UserError } from '../../contract/user-error.ts'
@@ -36,12 +37,11 @@ export async function submissionFile(
   const { answers, runs, programs, plays } = submission
   if (Object.keys({ ...answers, ...runs, ...programs, ...plays }).length === 0)
     throw new UserError(problemAt(lab.id, textFor('lab.nothingToSubmit')))
-  return {
-    name: submissionName(lab, submission) + submissionExtension,
-    mediaType: 'application/json',
-    encoding: 'utf8',
-    content: `${JSON.stringify(submission)}\n`,
-  }
+  return exportFile(
+    'handin',
+    submissionName(lab, submission) + submissionExtension,
+    `${JSON.stringify(submission)}\n`,
+  )
 }
 
 /** The name of its file, without an extension. */

@@ -1,5 +1,6 @@
 import { base64Of } from '#platform/bytes.ts'
 import { readBytes, fileSize } from '#platform/files.ts'
+import { exportFile } from '../../contract/export-formats.ts'
 import type { Download, FileContent } from '../../contract/api.ts'
 import { runFileAddress } from '../../contract/run.ts'
 import type { NamedFile } from '../../platform/file.ts'
@@ -17,10 +18,5 @@ export function runDownload(
 ): Download & Partial<FileContent> {
   const download = { address: runFileAddress(id), name }
   if (!inline || fileSize(path) > inlineBytesMax) return download
-  return {
-    ...download,
-    mediaType: 'application/x-faultline',
-    encoding: 'base64',
-    content: base64Of(readBytes(path)),
-  }
+  return { ...download, ...exportFile('faultline', name, base64Of(readBytes(path))) }
 }

@@ -2,6 +2,8 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { kindOf } from '../../../src/renderer/app/files/file-kind.ts'
+import { exportFile, exportFormats, type ExportFormat } from '../../../src/contract/export-formats.ts'
 import { runFileAddress } from '../../../src/contract/run.ts'
 import { ArrivedFiles } from '../../../src/main/arrived-files.ts'
 import { savingApi } from '../../../src/main/saved-files.ts'
@@ -45,6 +47,28 @@ test('Open gives the system a saved document, but neither code nor a file that w
   await expect(api['window.openSaved'](join(folder, 'b.pdf'))).rejects.toThrow('no such file')
   expect(shell.openInSystem.mock.calls).toEqual([[join(folder, 'a.pdf')]])
   expect(shell.openInApp.mock.calls).toEqual([[join(folder, 'a.js')]])
+})
+
+test('Open takes every export to the system, or to the reader that the app has for it', async () => {
+  const readers: Record<string, unknown> = {}
+  for (const format of Object.keys(exportFormats) as ExportFormat[]) {
+    const { api, shell } = saving()
+    shell.openInSystem.mockImplementation(async () => ((readers[format] = 'system'), ''))
+    await api['window.openSaved'](
+      (await api['window.save'](exportFile(format, `a.${format.toUpperCase()}`, 'AAAA')))!,
+    )
+    for (const [path] of shell.openInApp.mock.calls)
+      readers[format] = await kindOf(new File([readFileSync(path)], path))
+  }
+  const documents = ['docx', 'pdf', 'html', 'md', 'csv', 'json', 'png', 'svg']
+  expect(readers).toEqual({
+    ...Object.fromEntries(documents.map((format) => [format, 'system'])),
+    edn: 'history',
+    faultline: 'run',
+    campaign: 'comparison',
+    handin: 'submission',
+    ts: 'code',
+  })
 })
 
 test('arrived files are taken once, and only they can be read', async () => {

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { DropdownMenuItem, DropdownMenuLabel } from 'reka-ui'
+import { exportFile } from '../../../contract/export-formats.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { elementToPng, elementToSvg } from '../../kit/element-image.ts'
 import { fileName } from '../../kit/file-name.ts'
@@ -16,21 +17,8 @@ async function saveAs(format: 'png' | 'svg'): Promise<void> {
   // A view that scrolls marks its content, so that all of it is exported.
   const root = of.querySelector<HTMLElement>('[data-picture]') ?? of
   try {
-    void saveFile(
-      format === 'svg'
-        ? {
-            name: fileName(name, 'svg'),
-            mediaType: 'image/svg+xml',
-            encoding: 'utf8',
-            content: elementToSvg(root),
-          }
-        : {
-            name: fileName(name, 'png'),
-            mediaType: 'image/png',
-            encoding: 'base64',
-            content: await elementToPng(root),
-          },
-    )
+    const content = format === 'svg' ? elementToSvg(root) : await elementToPng(root)
+    void saveFile(exportFile(format, fileName(name, format), content))
   } catch (error) {
     notices.showError(error)
   }

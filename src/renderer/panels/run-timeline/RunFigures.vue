@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** All figures of the run, the deadline that they are measured with, and the chart's data as a table and as CSV. */
 import { computed } from 'vue'
+import { exportFile } from '../../../contract/export-formats.ts'
 import { seriesText } from '../../../core/report/csv.ts'
 import { metricFigures, metricIds, type Figure } from '../../../core/report/metric-figures.ts'
 import { fileName } from '../../kit/file-name.ts'
@@ -33,7 +34,7 @@ const topics = computed(() => {
 function saveCsv(): void {
   if (workbench.measures === null) return
   const name = fileName(`${titleOf(workbench.experiment.name)} metrics`, 'csv')
-  void saveFile({ name, mediaType: 'text/csv', encoding: 'utf8', content: seriesText(workbench.measures) })
+  void saveFile(exportFile('csv', name, seriesText(workbench.measures)))
 }
 </script>
 

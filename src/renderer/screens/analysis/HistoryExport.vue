@@ -7,6 +7,7 @@ import {
   DropdownMenuTrigger,
 } from 'reka-ui'
 import { computed } from 'vue'
+import { exportFile } from '../../../contract/export-formats.ts'
 import { isProvisional, provisionalText, understandingNotes } from '../../../core/history/provisional.ts'
 import { emptyReport } from '../../../core/history/reading-report.ts'
 import { problemAt, textFor } from '../../../core/text/catalogue-text.ts'
@@ -21,22 +22,17 @@ import { useSaveFile } from '../../stores/ui/use-save-file.ts'
 /** The menu that exports the verdicts or the history. */
 const analysis = useAnalysis()
 const saveFile = useSaveFile()
-const exportFormats = [
-  { format: 'html', mediaType: 'text/html' },
-  { format: 'md', mediaType: 'text/markdown' },
-  { format: 'json', mediaType: 'application/json' },
-  { format: 'edn', mediaType: 'application/edn' },
-] as const
-type ExportFormat = (typeof exportFormats)[number]
+const historyFormats = ['html', 'md', 'json', 'edn'] as const
+type HistoryFormat = (typeof historyFormats)[number]
 
 /** Operations omitted from the timeline would be missing from the export. */
 const isComplete = computed(() => analysis.operations.length === analysis.opened?.operationCount)
 
-function canExport({ format }: ExportFormat): boolean {
+function canExport(format: HistoryFormat): boolean {
   return format === 'edn' ? isComplete.value : analysis.verdicts !== null
 }
 
-function contentOf(format: ExportFormat['format'], opened: OpenedHistory): string {
+function contentOf(format: HistoryFormat, opened: OpenedHistory): string {
   const { operations, model, verdicts } = analysis
   const { name, clock, order, operationCount } = opened
   if (format === 'edn') {
@@ -64,12 +60,12 @@ function contentOf(format: ExportFormat['format'], opened: OpenedHistory): strin
   )
 }
 
-function exportAs({ format, mediaType }: ExportFormat): void {
+function exportAs(format: HistoryFormat): void {
   const { opened } = analysis
   if (opened === null) return
   const baseName = opened.name.replace(/\.[^.]*$/, '')
   const name = format === 'edn' ? `${baseName}.edn` : `${baseName}-verdicts.${format}`
-  void saveFile({ name, mediaType, encoding: 'utf8', content: contentOf(format, opened) })
+  void saveFile(exportFile(format, name, contentOf(format, opened)))
 }
 </script>
 
@@ -81,18 +77,18 @@ function exportAs({ format, mediaType }: ExportFormat): void {
     <DropdownMenuPortal>
       <DropdownMenuContent class="menu" align="end" :side-offset="4">
         <DropdownMenuItem
-          v-for="option in exportFormats"
-          :key="option.format"
+          v-for="format in historyFormats"
+          :key="format"
           class="menu-item"
-          :disabled="!canExport(option)"
+          :disabled="!canExport(format)"
           :title="
-            canExport(option)
+            canExport(format)
               ? undefined
-              : t(option.format === 'edn' ? 'analysis.tooLongToExport' : 'analysis.noVerdictYet')
+              : t(format === 'edn' ? 'analysis.tooLongToExport' : 'analysis.noVerdictYet')
           "
-          @select="exportAs(option)"
+          @select="exportAs(format)"
         >
-          {{ t(`format.${option.format}`) }}
+          {{ t(`format.${format}`) }}
         </DropdownMenuItem>
       </DropdownMenuContent>
     </DropdownMenuPortal>

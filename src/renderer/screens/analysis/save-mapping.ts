@@ -1,3 +1,4 @@
+import { exportFile } from '../../../contract/export-formats.ts'
 import { entriesOf, mappingJson, mappingOf, type Mapping } from '../../../core/history/mapping.ts'
 import { withOpenQuestion } from '../../../core/history/open-question.ts'
 import type { ReadingReport } from '../../../core/history/reading-report.ts'
@@ -17,5 +18,5 @@ export function saveMapping(
     ...edited,
     ...mappingOf([...entriesOf(whole), ...entriesOf(edited)]),
   })
-  void saveFile({ name: 'mapping.json', mediaType: 'application/json', encoding: 'utf8', content })
+  void saveFile(exportFile('json', 'mapping.json', content))
 }

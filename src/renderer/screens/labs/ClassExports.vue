@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watch } from 'vue'
+import { exportFile } from '../../../contract/export-formats.ts'
 import { decodeGradebook, forSpreadsheet } from '../../../contract/gradebook-file.ts'
 import { reasonOf, UserError } from '../../../contract/user-error.ts'
 import { checkSize, fileBytesMax } from '../../../contract/text-file.ts'
@@ -33,7 +34,7 @@ watch(
 )
 
 function saveCsv(name: string, content: string): Promise<boolean> {
-  return saveFile({ name, mediaType: 'text/csv', encoding: 'utf8', content })
+  return saveFile(exportFile('csv', name, content))
 }
 
 async function fill(): Promise<void> {

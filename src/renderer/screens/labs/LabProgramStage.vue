@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, nextTick, useTemplateRef } from 'vue'
+import { exportFile } from '../../../contract/export-formats.ts'
 import type { CodeTestResult } from '../../../contract/code.ts'
 import { fileBytesMax } from '../../../contract/text-file.ts'
 import type { ProgrammingStep } from '../../../core/lab/lab.ts'
@@ -60,12 +61,7 @@ function openBoard(): Promise<void> {
 }
 
 function download(): void {
-  void saveFile({
-    name: step.skeleton.file,
-    mediaType: 'text/plain',
-    encoding: 'utf8',
-    content: source.value,
-  })
+  void saveFile(exportFile('ts', step.skeleton.file, source.value))
 }
 
 function replace(text: string): void {

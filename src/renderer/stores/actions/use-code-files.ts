@@ -1,4 +1,5 @@
 /** Imports sources into the code editor and exports them. */
+import { exportFile } from '../../../contract/export-formats.ts'
 import { earlierCodeMax, type CodeDraft, type CodeExample, type CodeFile } from '../../../contract/code.ts'
 import { reasonOf } from '../../../contract/user-error.ts'
 import { fileBytesMax } from '../../../contract/text-file.ts'
@@ -84,7 +85,7 @@ export function useCodeFiles(): CodeFiles {
     download({ file, source }) {
       // The name may come from a run file.
       const name = isSourceName(file) ? file : `${file}.ts`
-      void saveFile({ name, mediaType: 'text/x-typescript', encoding: 'utf8', content: source })
+      void saveFile(exportFile('ts', name, source))
     },
     watch: (path) => watch(path).catch((error: Error) => error.message),
     unwatch: () => replace({ ...userCode.draft!, watched: null }),

@@ -1,3 +1,4 @@
+import { exportFile } from '../../../contract/export-formats.ts'
 import { commaList } from '../../../core/narrative/name-list.ts'
 import { fileName } from '../../kit/file-name.ts'
 import { t } from '../../kit/text.ts'
@@ -23,6 +24,6 @@ export function useSaveExperiment(): () => void {
     const experiment = { ...shown, name: shown.name || t('bench.unnamed') }
     const name = fileName(shown.name || 'experiment', 'json')
     const content = `${JSON.stringify(experiment, null, 2)}\n`
-    void saveFile({ name, mediaType: 'application/json', encoding: 'utf8', content })
+    void saveFile(exportFile('json', name, content))
   }
 }

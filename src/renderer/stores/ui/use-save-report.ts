@@ -1,5 +1,5 @@
+import { exportFile } from '../../../contract/export-formats.ts'
 import type { FileContent } from '../../../contract/api.ts'
-import { reportMediaTypes } from '../../../contract/run.ts'
 import type { ReportDraft } from '../../../core/report/draft.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { printReport } from '../../kit/download.ts'
@@ -24,12 +24,7 @@ export function useSaveReport(): (draft: ReportDraft, format: DraftFormat) => Pr
 }
 
 function textFileOf(draft: ReportDraft, format: 'html' | 'md'): FileContent {
-  return {
-    name: `${draft.name}.${format}`,
-    mediaType: reportMediaTypes[format],
-    encoding: 'utf8',
-    content: draft[format],
-  }
+  return exportFile(format, `${draft.name}.${format}`, draft[format])
 }
 
 async function wordFileOf({ name, html, editable }: ReportDraft): Promise<FileContent> {
@@ -40,10 +35,5 @@ async function wordFileOf({ name, html, editable }: ReportDraft): Promise<FileCo
   const drawings = editable.sections.flatMap(({ blocks }) =>
     blocks.flatMap((block) => (block.kind === 'drawing' ? block.html : [])),
   )
-  return {
-    name: `${name}.docx`,
-    mediaType: 'application/vnd.openxmlformats-officedocument.wordprocessingml.document',
-    encoding: 'base64',
-    content: await wordFile(editable, await drawingPictures(drawings, html)),
-  }
+  return exportFile('docx', `${name}.docx`, await wordFile(editable, await drawingPictures(drawings, html)))
 }
