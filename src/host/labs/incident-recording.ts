@@ -5,6 +5,9 @@
  * disk writes. An excerpt cannot be replayed, and passes only if its actions also repair a simulation. A repair that depended
  * on its timing is submitted whole, and replayed: each node must do what its inputs make it do, and each client must report
  * the answers that it got.
+ *
+ * Another build's trace may differ anywhere, and anybody can name another build. Such a recording is read as it is, but
+ * passes only if its actions repair this build's simulation of the student's own opening.
  */
 import { jsonDifference } from '../../core/base/json-difference.ts'
 import { ClientAudit } from '../../core/debug/replay/client-audit.ts'
@@ -21,12 +24,15 @@ import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { isRecorded } from '../../core/trace/recording.ts'
 import { recordedSetup } from '../debug/replay-setup.ts'
+import { versionMismatchOf } from '../debug/run-version.ts'
 import type { RunFile } from '../recording/run-file.ts'
 
 export interface VerifiedAttempt {
   readonly attempt: EndedAttempt
   /** Null if this build confirms the recording. */
   readonly problem: CatalogueText | null
+  /** It names another build, and this one does not reproduce it. */
+  readonly isOtherTrace: boolean
 }
 
 /** It keeps one submission from blocking the grader. */
@@ -48,7 +54,25 @@ export function verifiedAttempt(step: IncidentStep, file: RunFile, isExcerpt: bo
   const attempt = attemptOf(step, { experiment: file.record.experiment, events: verifiedEvents() })
   if (isExcerpt && needsWholeRecording(step, attempt)) problem ??= textFor('grades.recording.noRepair')
   // A void attempt earns nothing and says why, and a file that was changed from outside does not replay.
-  return { attempt, problem: attempt.outcome.kind === 'void' ? null : problem }
+  if (problem === null || attempt.outcome.kind === 'void')
+    return { attempt, problem: null, isOtherTrace: false }
+  if (versionMismatchOf(file.record) === null) return { attempt, problem, isOtherTrace: false }
+  const isConfirmed = !needsWholeRecording(step, attempt) || repairsAtRecordedTimes(step, attempt)
+  return { attempt, problem: isConfirmed ? null : textFor('grades.recording.noRepair'), isOtherTrace: true }
+}
+
+function repairsAtRecordedTimes(step: IncidentStep, attempt: EndedAttempt): boolean {
+  const taken = repairActionsOf(attempt)
+  if (taken.length > simulatedActionsMax) return false
+  const actions = taken.map(({ action }) => action)
+  return (
+    simulateWay(step, actions, { timesMs: taken.map(({ atUs }) => atUs / 1000) }).state.outcome.kind ===
+    'repaired'
+  )
+}
+
+function repairActionsOf({ actions }: EndedAttempt): EndedAttempt['actions'] {
+  return actions.filter(({ action, status }) => status !== 'refused' && action.kind !== 'drill')
 }
 
 /** Whether the run has other settings or scheduled faults, as one with another student's shuffle has. */
@@ -58,9 +82,7 @@ export function hasOtherOpening({ incident }: IncidentStep, { outcome }: EndedAt
 
 export function needsWholeRecording(step: IncidentStep, attempt: EndedAttempt): boolean {
   if (attempt.outcome.kind !== 'repaired') return false
-  const actions = attempt.actions.flatMap(({ action, status }) =>
-    status === 'refused' || action.kind === 'drill' ? [] : action,
-  )
+  const actions = repairActionsOf(attempt).map(({ action }) => action)
   if (actions.length > simulatedActionsMax) return true
   return cached(outcomes, [step, actions], () => simulateWay(step, actions).state.outcome.kind) !== 'repaired'
 }

@@ -80,7 +80,6 @@ import { recordedExperiment } from '../recording/recording-guard.ts'
 import { parseJson, TruncatedJson } from '../user-json.ts'
 import type { CodeTester } from '../code/code-tester.ts'
 import { stepTester } from '../code/step-test.ts'
-import { versionMismatchOf } from '../debug/run-version.ts'
 import { hasOtherOpening, verifiedAttempt } from './incident-recording.ts'
 import { isCorrectAnswer, isDecided, checkedHistory } from './lab-history.ts'
 import { isFormerFile, isGradedAsCurrent } from './lab-revisions.ts'
@@ -344,7 +343,10 @@ function remarksOn(steps: readonly GradedStep[], lab: Lab): CatalogueText[] {
         : []
     // Unlike other live runs, that of an incident has been verified.
     const isInDoubt = run.proof === 'changed' || run.proof === 'other-version'
-    if (!isInDoubt && isIncidentStep(lab.steps.find(({ id }) => id === step))) return []
+    if (isIncidentStep(lab.steps.find(({ id }) => id === step))) {
+      if (!isInDoubt) return []
+      if (passed) return [textFor('grades.recording.otherTrace', { name: stepName(lab, step) })]
+    }
     // Under another build, the node that the learner crashed by hand may not be the leader.
     const remark = run.proof === 'other-version' && !passed ? 'other-version-failed' : run.proof
     return [textFor(`lab.hand-in.${remark}`, { step: stepName(lab, step) })]
@@ -593,18 +595,20 @@ async function checkAttempt(
   const run = { id, fingerprint, isHandmade: fingerprint !== interruptedFingerprint, proof }
   if (proof === 'changed') return { run, items: [failedItem(textFor('grades.runEdited', { name }))] }
   await loadCode(step.experiment)
-  const { attempt, problem } = verifiedAttempt(step, file, excerpt !== undefined)
+  const { attempt, problem, isOtherTrace } = verifiedAttempt(step, file, excerpt !== undefined)
   if (hasOtherOpening(step, attempt))
     return {
       run: null,
       items: [failedItem(textFor('grades.otherOpening', { name, student: submission.student }))],
     }
   if (problem === null) {
+    const { items, passed } = resultOfAttempt(attempt)
+    if (isOtherTrace) return { run: passed ? { ...run, proof: 'other-version' } : run, items }
     const isSimulated = proof !== 'other-version' && driverCapabilities[experiment.driver].hasVirtualTime
-    return { run: { ...run, proof: isSimulated ? 'repeated' : proof }, items: resultOfAttempt(attempt).items }
+    return { run: { ...run, proof: isSimulated ? 'repeated' : proof }, items }
   }
   const values = { name, problem }
-  return versionMismatchOf(file.record) === null
+  return !isOtherTrace
     ? { run: { ...run, proof: 'changed' }, items: [failedItem(textFor('grades.recording.refused', values))] }
     : {
         run: { ...run, proof: 'other-version' },

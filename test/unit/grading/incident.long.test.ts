@@ -22,6 +22,13 @@ const step = stepFor('Ada')
 const [rightWay, harmfulWay] = [wayWith(step, 'repaired'), wayWith(step, 'harmed')]
 const [right, harmful] = [simulateWay(step, rightWay.actions), simulateWay(step, harmfulWay.actions)]
 
+const otherBuild = { protocolVersion: 'other' }
+/** Another seed stands for a build whose simulator draws other delays. */
+const [rightElsewhere, harmfulElsewhere] = [rightWay, harmfulWay].map(({ actions }): Recording => {
+  const run = simulateWay({ ...step, experiment: { ...step.experiment, seed: 77 } }, actions)
+  return { ...run, experiment: { ...run.experiment, seed: step.experiment.seed } }
+}) as [Recording, Recording]
+
 async function grade(repair: SubmittedRun, student = 'Ada'): Promise<[number, number, string]> {
   const { steps } = await gradeSubmission('', submissionText(lab, { student, runs: { repair } }), [lab])
   const reasons = failureReasons(steps.slice(0, 1)).map((reason) => formatText(reason, 'en'))
@@ -84,16 +91,41 @@ describe.each(['whole', 'as an excerpt'])('an attempt that is submitted %s', (fo
   })
 
   test('earns nothing with the opening of another seed', async () => {
-    const run = simulateWay({ ...step, experiment: { ...step.experiment, seed: 77 } }, rightWay.actions)
-    const experiment = { ...run.experiment, seed: step.experiment.seed }
-    expect(await grade(submitted({ ...run, experiment }))).toEqual(refused('differs from its replay'))
+    expect(await grade(submitted(rightElsewhere))).toEqual(refused('differs from its replay'))
+  })
+
+  test('keeps its points and its picture, with a remark, if another build had another trace', async () => {
+    const textOf = (run: Recording): string =>
+      submissionText(lab, { runs: { repair: submitted(run, otherBuild) } })
+    const text = textOf(rightElsewhere)
+    const { steps, remarks } = await gradeSubmission('', text, [lab])
+    expect(steps[0]).toMatchObject({ points: 4, pointsPending: 0, run: { proof: 'other-version' } })
+    expect(remarks.map(({ key }) => key)).toEqual(['grades.recording.otherTrace'])
+    expect((await gradeSubmission('', textOf(right), [lab])).remarks).toMatchObject([
+      { key: 'lab.hand-in.simulated' },
+    ])
+    expect((await submissionReport(text, [lab], { format: 'md', language: 'en' })).text).toContain(
+      'Your attempt',
+    )
+  })
+
+  test('earns nothing for harmful actions in the trace of another build, even with edited reads', async () => {
+    expect(await grade(submitted(harmfulElsewhere, otherBuild))).toEqual(refused('missing from a read'))
+    const forged = withLossHidden(harmfulElsewhere)
+    expect(attemptOf(step, forged).outcome.kind).toBe('repaired')
+    expect(await grade(submitted(forged, otherBuild))).toEqual([
+      0,
+      4,
+      expect.stringContaining('does not confirm the repair'),
+    ])
   })
 
   test('earns nothing for a student with another shuffle', async () => {
     const other = ['Ben', 'Cy', 'Di', 'Ed'].find(
       (name) => stepFor(name).incident.gone[0] !== step.incident.gone[0],
     )!
-    expect(await grade(submitted(right), other)).toEqual(refused(`that the lab gives to ${other}`))
+    for (const edits of [{}, otherBuild])
+      expect(await grade(submitted(right, edits), other)).toEqual(refused(`that the lab gives to ${other}`))
   })
 })
 
@@ -107,6 +139,13 @@ test('a repair that a simulation of its actions does not confirm is submitted wh
   attempt.wait(20_000)
   const run = submittedRecording(attempt.finish(), step)
   expect([run.excerpt, await grade(run)]).toEqual([undefined, [4, 0, '']])
+})
+
+test('a simulation takes the actions at the times of a recording', () => {
+  const timesMs = [500, 1700].map((ms) => step.incident.calledAtMs + ms)
+  const { experiment } = simulateWay(step, [rightWay.actions[0]!, rightWay.actions[0]!], { timesMs })
+  const taken = experiment.deeds!.filter(({ kind }) => kind === 'operate')
+  expect(taken.slice(0, 2).map(({ atMs }) => Math.round(atMs))).toEqual(timesMs)
 })
 
 test.runIf(isSoak)('ten minutes of thought take less than 300 kB', async () => {

@@ -21,6 +21,8 @@ export interface SimulatedWay {
 export interface WayOptions {
   /** The time of the first action. */
   readonly actAtMs?: number
+  /** The time of each action. */
+  readonly timesMs?: readonly number[]
   /** Reseeds the run at the call, from where a live run goes its own way. */
   readonly seed?: number
 }
@@ -35,12 +37,12 @@ const waitingMs = 12_000
 export function simulateWay(
   step: IncidentStep,
   actions: readonly OperatorAction[],
-  { actAtMs = step.incident.calledAtMs + thinkingMs, seed }: WayOptions = {},
+  { timesMs, actAtMs = timesMs?.[0] ?? step.incident.calledAtMs + thinkingMs, seed }: WayOptions = {},
 ): SimulatedWay {
   const attempt = new SimulatedAttempt(step, seed)
   attempt.wait(actAtMs - step.incident.calledAtMs)
   for (const [index, action] of actions.entries()) {
-    if (index > 0) attempt.wait(betweenActionsMs)
+    if (index > 0) attempt.wait(timesMs ? timesMs[index]! - timesMs[index - 1]! : betweenActionsMs)
     attempt.take(action)
   }
   const isReady = (): boolean => attempt.fold.state.drill === 'ready'
