@@ -3,11 +3,11 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { firstRelease, secondRelease } from '../../../src/core/lab/revision.ts'
+import { releases } from '../../../src/core/lab/revision.ts'
 import { rootFolder } from '../../../src/platform/node/shipped.ts'
+import { breadth } from '../../soak.ts'
 import { releasedFixtures } from '../../unit/released-files.ts'
 import { releasedCopy } from '../../unit/released-fixtures.ts'
-import { releasesInFull } from './released-answers.ts'
 
 const current = join(rootFolder, 'resources/protocols/faultline.d.ts')
 const adapters = 'systems/**/*.ts'
@@ -18,39 +18,36 @@ const documented: Record<string, readonly string[]> = {
   '28ac5f2d': ['export const completeContext', 'export const declaredFaults'],
 }
 
-describe.each(releasesInFull.filter((one) => one !== firstRelease && one !== secondRelease))(
-  'release %s',
-  (release) => {
-    function unpacked(): { folder: string; released: string } {
-      const folder = releasedCopy(release)
-      writeFileSync(join(folder, 'package.json'), '{"type": "module"}')
-      return { folder, released: join(folder, 'declarations/faultline.d.ts') }
-    }
+/** A release that changed no declaration has none in its folder. */
+const declaring = releases.filter((release) => existsSync(join(releasedFixtures, release, 'declarations')))
 
-    test('its programs and protocol files, which its own declarations accept, are still accepted', () => {
-      const { folder, released } = unpacked()
-      const programs = ['declarations/program.ts', 'protocols/**/*.ts', 'labs/**/*.ts']
-      expect(typeErrors(folder, programs, released)).toEqual([])
-      expect(typeErrors(folder, programs, current)).toEqual(
-        (documented[release] ?? []).map((start) => expect.stringMatching(`^${start}:`) as string),
-      )
+describe.each(breadth(declaring.slice(0, 1), declaring))('release %s', (release) => {
+  function unpacked(): { folder: string; released: string } {
+    const folder = releasedCopy(release)
+    writeFileSync(join(folder, 'package.json'), '{"type": "module"}')
+    return { folder, released: join(folder, 'declarations/faultline.d.ts') }
+  }
+
+  test('its programs and protocol files, which its own declarations accept, are still accepted', () => {
+    const { folder, released } = unpacked()
+    const programs = ['declarations/program.ts', 'protocols/**/*.ts', 'labs/**/*.ts']
+    expect(typeErrors(folder, programs, released)).toEqual([])
+    expect(typeErrors(folder, programs, current)).toEqual(
+      (documented[release] ?? []).map((start) => expect.stringMatching(`^${start}:`) as string),
+    )
+  })
+
+  if (existsSync(join(releasedFixtures, release, 'systems')))
+    test('its adapters are still accepted', () => {
+      expect(typeErrors(unpacked().folder, [adapters], current)).toEqual([])
     })
 
-    if (existsSync(join(releasedFixtures, release, 'systems')))
-      test('its adapters are still accepted', () => {
-        expect(typeErrors(unpacked().folder, [adapters], current)).toEqual([])
-      })
-
-    test('every declared type keeps its members, and every function accepts and returns what it did', () => {
-      const { folder, released } = unpacked()
-      writeFileSync(
-        join(folder, 'declarations/comparison.ts'),
-        comparisonWith(readFileSync(released, 'utf8')),
-      )
-      expect(typeErrors(folder, ['declarations/comparison.ts'], current)).toEqual([])
-    })
-  },
-)
+  test('every declared type keeps its members, and every function accepts and returns what it did', () => {
+    const { folder, released } = unpacked()
+    writeFileSync(join(folder, 'declarations/comparison.ts'), comparisonWith(readFileSync(released, 'utf8')))
+    expect(typeErrors(folder, ['declarations/comparison.ts'], current)).toEqual([])
+  })
+})
 
 /** A program that compiles only if the current declarations cover the released ones. */
 function comparisonWith(released: string): string {

@@ -38,6 +38,7 @@ export interface Expected {
   readonly labs: readonly string[]
   readonly data: {
     readonly settings: object
+    readonly labFormat?: number
     readonly runs: Record<string, object>
     readonly progress: object
     readonly campaign?: object
@@ -50,8 +51,17 @@ export interface Expected {
     readonly boards?: Record<string, object>
     readonly liveSteps?: Record<string, { readonly run: string; readonly view: object }>
     readonly plays?: readonly { lab: string; step: string; state: PlayState; view: object }[]
+    readonly incidents?: Record<string, object>
+    /** By run: its parent, its moves and the author's additions. */
+    readonly handmade?: Record<string, object>
+    /** A run that continues from its end, and that time. */
+    readonly continues?: { readonly id: string; readonly atUs: number }
     /** The saved comparisons, by the `source` of their plans. */
-    readonly comparisons?: readonly { readonly source: string; readonly result: object }[]
+    readonly comparisons?: readonly {
+      readonly source: string
+      readonly result: object
+      readonly text?: object
+    }[]
   }
   readonly campaign?: object
   readonly campaigns?: Record<string, object>
@@ -62,6 +72,7 @@ export interface Expected {
   readonly checks?: readonly { readonly words: readonly string[]; readonly result: object }[]
   readonly store?: { readonly latest: string; readonly workload: string; readonly run: object }
   readonly link?: object
+  readonly linkFromReport?: object
   readonly reports?: Record<string, object>
   readonly interrupted?: Record<string, object>
   readonly protocols?: readonly { file: string; options: string[]; code: number; result: object }[]

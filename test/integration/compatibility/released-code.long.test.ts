@@ -29,10 +29,10 @@ describe.each(releasesInFull.filter((one) => one !== firstRelease && one !== sec
   'release %s',
   (release) => {
     const expected = expectedIn(join(releasedFixtures, release)) as Expected &
-      Required<Pick<Expected, 'reports' | 'interrupted' | 'grades' | 'backup' | 'library'>>
+      Required<Pick<Expected, 'interrupted' | 'grades' | 'backup' | 'library'>>
     const at = unpackedForSuite(join(releasedFixtures, release))
 
-    test.each(Object.entries(expected.reports))('%s has its report', async (name, report) => {
+    test.each(Object.entries(expected.reports ?? {}))('%s has its report', async (name, report) => {
       expect(await reportOf(at(name))).toEqual(report)
     })
 

@@ -5,12 +5,15 @@ import { DatabaseSync } from 'node:sqlite'
 import { describe, expect, test } from 'vitest'
 import type { CampaignState, SavedCampaign } from '../../../src/contract/campaign.ts'
 import type { CodeReplay } from '../../../src/contract/code-board.ts'
-import type { LiveStepView } from '../../../src/contract/lab.ts'
+import type { AttemptView, LiveStepView } from '../../../src/contract/lab.ts'
+import type { RunDetail } from '../../../src/contract/run.ts'
 import type { PuzzleView } from '../../../src/core/lab/puzzle.ts'
 import { firstRelease, secondRelease } from '../../../src/core/lab/revision.ts'
 import type { PlayView } from '../../../src/core/lab/saved-play.ts'
 import type { Measures } from '../../../src/core/measure/measures.ts'
 import type { Verdict } from '../../../src/core/model/verdict.ts'
+import type { IncidentAccount } from '../../../src/core/report/happened/account.ts'
+import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { readRunFile } from '../../../src/host/recording/run-file.ts'
 import { parsePlayState } from '../../../src/renderer/stores/library/play-address.ts'
 import { cliProgram, faultline, faultlineJson } from '../../bundle.ts'
@@ -235,6 +238,13 @@ function releasedDataTests(set: string, release: string): void {
       expect(places).toEqual(playLinks)
     })
 
+  const { linkFromReport } = expected
+  if (linkFromReport !== undefined)
+    test("a report's link runs, although it is broken into lines", async () => {
+      const link = readFileSync(at('link-from-report.txt'), 'utf8')
+      expect(await faultlineJson('run', link, '--json')).toMatchObject(linkFromReport)
+    })
+
   const { campaign, link: linked } = expected
   if (campaign === undefined || linked === undefined) return
 
@@ -267,6 +277,8 @@ async function checkServed(
   expect(await ask('runs.unreadable')).toEqual([])
   for (const [id, run] of Object.entries(runs)) expect(await ask('runs.open', id), id).toMatchObject(run)
   await checkLabs(ask, data)
+  await checkIncidents(ask, data)
+  await checkHandmade(ask, data)
   await checkCodePlays(ask, data)
   const stored = { 'draft.get': draft, 'code.getDraft': code, 'labs.teacherPoints': teacherPoints }
   for (const [route, value] of Object.entries(stored))
@@ -281,10 +293,61 @@ async function checkServed(
   if (comparisons === undefined) return
   const saved = await ask<SavedCampaign[]>('campaigns.list', 'en')
   expect(saved).toHaveLength(comparisons.length)
-  for (const { source, result } of comparisons) {
-    await ask('campaigns.show', saved.find(({ plan }) => plan.source === source)?.id)
+  for (const { source, result, text = {} } of comparisons) {
+    const id = saved.find(({ plan }) => plan.source === source)?.id
+    await ask('campaigns.show', id)
+    expect(await ask('reports.text', { campaign: id }), source).toMatchObject(text)
     expect((await ask<CampaignState>('campaigns.get')).result, source).toMatchObject(result)
   }
+}
+
+async function checkIncidents(
+  ask: ServerProcess['ask'],
+  { incidents = {}, labFormat }: Expected['data'],
+): Promise<void> {
+  for (const [name, attempt] of Object.entries(incidents)) {
+    const [id, step] = name.split('/')
+    const lab = { id, format: labFormat }
+    const { runId, number, passed, status } = await ask<AttemptView>('labs.attempt', lab, step)
+    const { cause, repairs } = await ask<IncidentAccount>('labs.whatHappened', lab, step, 'en')
+    const shown = {
+      runId,
+      number,
+      passed,
+      outcome: status.outcome?.kind,
+      actions: status.actions.map(({ action }) => action),
+      isRevealed: cause !== null,
+      repairs: repairs.length,
+    }
+    expect(shown, name).toEqual(attempt)
+  }
+}
+
+async function checkHandmade(
+  ask: ServerProcess['ask'],
+  { handmade = {}, continues }: Expected['data'],
+): Promise<void> {
+  const wordsOf = (event: TraceEvent): unknown[] => {
+    if (event.kind === 'injected') return [event.faultKind, event.outside]
+    if (event.kind === 'intervened') return [event.deed.kind, 'mutant' in event.deed && event.deed.mutant]
+    return [event.kind]
+  }
+  for (const [id, run] of Object.entries(handmade)) {
+    const moves = await ask<{ event: TraceEvent }[]>('runs.moves', id)
+    const shown = {
+      parent: (await ask<RunDetail>('runs.open', id)).parent ?? null,
+      moves: moves.map(({ event }) => [...wordsOf(event), event.seq].filter(Boolean).join(' ')).join(),
+      moments: await ask('runs.chosenMoments', id),
+      text: await ask('reports.text', { run: id }),
+      refusal: await ask('runs.refusal', id, null),
+    }
+    expect(shown, id).toEqual(run)
+  }
+  if (continues === undefined) return
+  expect(await ask('runs.branch', continues.id, 0, {}, { atEnd: true })).toMatchObject({
+    session: { parent: continues },
+  })
+  await ask('session.discard')
 }
 
 async function checkCodePlays(
