@@ -26,6 +26,7 @@ import { consistencyOptions, upToDateOptions } from './consistency-options.ts'
 import { baselineOf } from './deadline.ts'
 import { LivenessCollector } from './liveness-collector.ts'
 import { withoutUnconfirmedLostWrites } from './overloaded-measures.ts'
+import { withReadBack } from './read-back.ts'
 import { hasNoElections, systemModelOf } from './system-model-of.ts'
 import { explainDetector, isDetectorNote } from '../detect/explain.ts'
 import type { NoteText } from '../measure/note-log.ts'
@@ -91,6 +92,7 @@ export function checkRun(experiment: Experiment, events: Trace, options: CheckOp
     meter,
     abort,
     liveness,
+    options,
   )
 }
 
@@ -102,6 +104,7 @@ function assessmentOf(
   meter: Meter,
   abort: AbortNote | null,
   livenessCollector: LivenessCollector | null,
+  { isUnfinished }: CheckOptions,
 ): RunAssessment {
   const measures = meter.snapshot()
   const evidence = { history, lostWrites: () => meter.lostWrites(), faults: measures.faults }
@@ -110,9 +113,10 @@ function assessmentOf(
     experiment.liveness === undefined || livenessCollector === null
       ? enforcedLiveness(experiment, measures)
       : livenessCollector.verdicts
+  const counted = withoutFalseZeros(withoutUnconfirmedLostWrites(measures, verdicts), verdicts)
   return {
     verdicts: [...withApplicability(verdicts, experiment, protocol), ...liveness],
-    measures: withoutFalseZeros(withoutUnconfirmedLostWrites(measures, verdicts), verdicts),
+    measures: isUnfinished ? counted : withReadBack(counted, { experiment, historyFrom: history }),
   }
 }
 
@@ -222,6 +226,7 @@ export class RunChecker {
       this.#meter,
       this.#abort,
       this.#liveness,
+      options,
     )
   }
 }

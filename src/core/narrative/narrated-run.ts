@@ -20,6 +20,8 @@ export interface NarratedRun {
   readonly endUs: number
   /** Whether the workload goes on, so that the end of the measures is not the end of the run. */
   readonly isRunning?: boolean
+  /** Whether the final reads or their checks are still to come, so that the answer about data is provisional. */
+  readonly isUnfinished?: boolean
   readonly measures: Measures | null
   /** The verdicts, or null if the run has not been checked yet. */
   readonly verdicts: readonly Verdict[] | null

@@ -1,13 +1,10 @@
 /** Recovers a run whose process ended before the run file was finished. */
 import { move, remove } from '#platform/files.ts'
 import type { LibraryProgress } from '../../contract/run.ts'
-import { prng } from '../../core/base/prng.ts'
 import { isRepeatable } from '../../core/debug/branch/branch.ts'
 import { RunChecker } from '../../core/experiment/run-checker.ts'
-import { runSetup } from '../../core/experiment/run-setup.ts'
-import { clientIds } from '../../core/model/identity.ts'
+import { hasAllFinalReads } from '../../core/experiment/read-back.ts'
 import { interruptedFingerprint } from '../../core/report/document.ts'
-import { operationSource } from '../../core/workload/workload.ts'
 import { prefixLengthOf } from './recorded-run.ts'
 import { RunFileWriter } from './run-file.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
@@ -75,24 +72,11 @@ export function recoverRun(
 /** Before the final reads have ended, a violation that takes the latest reads for them is undecided. */
 function interruptedAssessment(checker: RunChecker): ReturnType<RunChecker['assessment']> {
   const whole = checker.assessment()
-  if (!whole.verdicts.some(({ answer }) => answer === 'illegal') || hasFinalReads(checker)) return whole
+  const run = { experiment: checker.experiment, historyFrom: () => checker.history }
+  if (!whole.verdicts.some(({ answer }) => answer === 'illegal') || hasAllFinalReads(run)) return whole
   const soFar = checker.assessment({ isUnfinished: true })
   const verdicts = soFar.verdicts.map(({ isPending, ...verdict }) =>
     isPending ? { ...verdict, sentence: textFor('check.interrupted') } : verdict,
   )
   return { ...soFar, verdicts }
-}
-
-/** Whether every client has completed its final reads. An external system decides by itself how many it needs. */
-function hasFinalReads({ experiment, history }: RunChecker): boolean {
-  const { protocol, workload } = runSetup(experiment)
-  const reads = history.filter(({ callUs }) => callUs >= Math.round(experiment.durationSeconds * 1_000_000))
-  if (protocol.external !== undefined || reads.length === 0) return false
-  if (history.some(({ events: [, end] }) => end === null)) return false
-  return clientIds(workload.clients).every((id, index) => {
-    const own = reads.filter(({ client }) => client === id)
-    const failedCount = own.filter(({ outcome }) => outcome !== 'ok').length
-    const planned = operationSource(workload, index, prng(0, 'final reads')).finalReads()
-    return own.length >= planned.length + Math.min(failedCount, workload.finalReadRetries ?? 0)
-  })
 }

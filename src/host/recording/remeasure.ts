@@ -1,7 +1,6 @@
 /** Recomputes a recorded run's metrics from its trace. */
 import { UserError } from '../../contract/user-error.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
-import { withoutUnconfirmedLostWrites } from '../../core/experiment/overloaded-measures.ts'
 import { runMeterOptions } from '../../core/experiment/run-checker.ts'
 import { withoutFalseZeros } from '../../core/experiment/uncounted-damage.ts'
 import { measure, type Measures } from '../../core/measure/measures.ts'
@@ -18,10 +17,12 @@ export function withDeadline(file: RunFile, deadlineMs: number | undefined): Run
   if (deadlineMs === undefined || deadlineMs === file.record.measures.deadlineMs) return file
   const experiment = { ...file.record.experiment, deadlineMs }
   const { verdicts, measures: stored } = file.record
-  const counted = withoutUnconfirmedLostWrites(measureRun(experiment, file.trace), verdicts)
-  // Unlike the blame for service, that for damaged data and the run without faults do not depend on the deadline.
+  const measured = withoutFalseZeros(measureRun(experiment, file.trace), verdicts)
+  // The damage to data, its blame and the run without faults do not depend on the deadline.
   const measures = {
-    ...withoutFalseZeros(counted, verdicts),
+    ...measured,
+    consistency: stored.consistency,
+    series: { ...measured.series, lostWrites: stored.series.lostWrites },
     ...(stored.dataBlame && { dataBlame: stored.dataBlame }),
     ...(stored.saidWithoutFaults && { saidWithoutFaults: stored.saidWithoutFaults }),
   }

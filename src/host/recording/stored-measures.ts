@@ -12,6 +12,8 @@ import { withDeletionsUntried } from '../../core/experiment/blame/deletion.ts'
 import { withStoredBlame, type StoredBlame } from '../../core/experiment/blame/stored-blame.ts'
 import { runMeterOptions, type RunAssessment } from '../../core/experiment/run-checker.ts'
 import { withoutUnconfirmedLostWrites } from '../../core/experiment/overloaded-measures.ts'
+import { withoutFinalReads, withReadBack } from '../../core/experiment/read-back.ts'
+import { interruptedFingerprint } from '../../core/report/document.ts'
 import { hasNoElections } from '../../core/experiment/system-model-of.ts'
 import { findProtocolInfo } from '../../core/protocol/protocol-info-of.ts'
 import { withoutFalseZeros } from '../../core/experiment/uncounted-damage.ts'
@@ -51,7 +53,11 @@ export function storedMeasures({ path, version, database, content }: OpenFile): 
     // Releases up to 0.5.0 counted the proposers of Paxos, and the restarts of a fixed coordinator.
     const corrected = info &&
       hasNoElections(experiment, info) && { leaderChanges: 0, hasNoElections: true as const }
-    return { verdicts, measures: { ...measures, ...corrected }, isRemeasured: false }
+    return {
+      verdicts,
+      measures: withStoredReadBack({ ...measures, ...corrected }, content),
+      isRemeasured: false,
+    }
   }
   const key = `${meta('contentHash')} ${path}`
   const assessment =
@@ -66,6 +72,21 @@ export function storedMeasures({ path, version, database, content }: OpenFile): 
   if (recomputed.size >= cachedMax) recomputed.clear()
   recomputed.set(key, assessment)
   return { ...assessment, isRemeasured: true }
+}
+
+/** The stored measures do not say that a run was interrupted, nor up to 0.7.0 that its final reads fell short. */
+function withStoredReadBack(measures: Measures, content: RunContent): Measures {
+  const { experiment, fingerprint } = content.record
+  try {
+    return withReadBack(measures, {
+      experiment,
+      historyFrom: (timeUs) => content.store().historyFrom(timeUs),
+      isInterrupted: fingerprint === interruptedFingerprint,
+    })
+  } catch {
+    // The events are damaged, which the file's verification reports with their place.
+    return withoutFinalReads(measures)
+  }
 }
 
 /** Releases up to 0.3.0 stored no version. Versions 2 and 3 share run format 3, and only version 3 has disruptions. */
@@ -96,7 +117,7 @@ function remeasured(
   const { trace } = content.store()
   for (const event of trace) meter.observe(event)
   const counted = withoutUnconfirmedLostWrites({ ...meter.snapshot(), ...recorded }, verdicts)
-  const measures = withoutFalseZeros(counted, verdicts)
+  const measures = withStoredReadBack(withoutFalseZeros(counted, verdicts), content)
   const evidence = {
     history: () => historyOf(trace),
     lostWrites: () => meter.lostWrites(),

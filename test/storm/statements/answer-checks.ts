@@ -175,8 +175,11 @@ export function checkDataAnswer(
   if (state === 'safe')
     expectOfState(violated.length + withAnswer('unknown').length + lost + unreadKeys.length === 0)
   if (state === 'wrong') expectOfState(violated.length > 0)
+  const isUnread = text.includes('the data was not read back')
   if (state === 'unknown')
-    expectOfState(violated.length + lost === 0 && withAnswer('unknown').length + unreadKeys.length > 0)
+    expectOfState(
+      violated.length + lost === 0 && (isUnread || withAnswer('unknown').length + unreadKeys.length > 0),
+    )
   expect(
     answer.allowed === (violated.length > 0 && violated.every(({ promised }) => promised === false)),
     'data: allowed',
@@ -201,6 +204,7 @@ export function checkDataAnswer(
     ],
     [/\d+ keys? lost/, count === answer.lostKeys.length],
     [/\d+ keys? (unreadable|not read back)/, count <= unreadKeys.length],
+    [/the data was not read back/, run.finalReads.length === 0 || !run.finalReads.every(isAnswered)],
     [/\d+ stale reads?/, count === answer.staleReads && violated.length > 0],
     [/\d+ checks? failed/, count === violated.length],
     [/\d+ checks? not decided/, count === withAnswer('unknown').length],
@@ -209,7 +213,7 @@ export function checkDataAnswer(
   ]
   for (const [pattern, holds] of stated)
     if (pattern.test(text)) expect(holds, `data: ${pattern.source}`, { answer, stale, lost })
-  if (state !== 'safe' && !/^(No\. |Unknown\.|Unknown, nothing)/.test(text))
+  if (state !== 'safe' && !/^(No\. |Unknown\.|Unknown, (nothing|the data))/.test(text))
     expect(Number(/\d+/.exec(text)?.[0]) === count, 'data: the count in the text', answer)
   if (run.experiment.workload.kind === 'set' && run.finalReads.some(isAnswered) && answer.lostWrites !== null)
     expect(answer.lostWrites >= lost, 'data: lost additions', { lost, answer })

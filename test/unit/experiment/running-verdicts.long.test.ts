@@ -24,7 +24,7 @@ test.each(protocolInfos.filter(({ id }) => isSoak || id === 'lease-lock'))(
       let shown: string[] = []
       const look = (isUnfinished: boolean): void => {
         const assessment = checker.assessment({ isUnfinished })
-        const { state } = dataAnswer({ experiment, ...assessment, narratedEvents: [] })
+        const { state } = dataAnswer({ experiment, ...assessment, narratedEvents: [], isUnfinished })
         const violated = assessment.verdicts.flatMap(({ check, answer }) =>
           answer === 'illegal' ? check : [],
         )

@@ -9,14 +9,15 @@ import { Simulation } from '../../../src/core/simulator/simulation.ts'
 export function sandboxRun(cluster: Experiment, seconds: number) {
   const experiment = { ...withoutEnd(cluster), driver: 'simulated', durationSeconds: seconds } as const
   const checker = new RunChecker(experiment)
-  const answerOf = (assessment: RunAssessment) => ({
-    ...dataAnswer({ experiment, ...assessment, narratedEvents: [] }),
+  const answerOf = (assessment: RunAssessment, isUnfinished = false) => ({
+    ...dataAnswer({ experiment, ...assessment, narratedEvents: [], isUnfinished }),
     verdicts: assessment.verdicts,
   })
   let soFar: ReturnType<typeof answerOf> | undefined
   const refusingNodes = new Set<string>()
   new Simulation(runSetup(experiment), (event) => {
-    if (event.timeUs >= seconds * 1_000_000) soFar ??= answerOf(checker.assessment({ isUnfinished: true }))
+    if (event.timeUs >= seconds * 1_000_000)
+      soFar ??= answerOf(checker.assessment({ isUnfinished: true }), true)
     if (event.kind === 'refused') refusingNodes.add(event.node)
     if (event.kind === 'started') refusingNodes.delete(event.node)
     checker.observe(event)

@@ -140,7 +140,7 @@ describe('Data', () => {
       /^No, 2 writes discarded/,
     ],
     ['a loss that no check saw', { consistency: { lostWrites: 2 } }, 'lost', /^No, at least 2 writes lost/],
-    ['no final reads', { consistency: { lostWrites: null } }, 'safe', /^Yes, all \d+ checks held/],
+    ['no count of lost writes', { consistency: { lostWrites: null } }, 'safe', /^Yes, all \d+ checks held/],
     ['final reads that failed', { consistency: { unreadKeys: ['x'] } }, 'unknown', /1 key not read back/],
     [
       'a write by hand to a key that the final reads omit',

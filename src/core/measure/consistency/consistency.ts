@@ -57,7 +57,7 @@ export interface Consistency {
 export interface NotMeasurable {
   /** `workload`: its reads do not identify writes (bank, decree, members). `uncounted`: see `withoutFalseZeros`. */
   readonly staleReads: 'workload' | 'no-reads' | 'uncounted' | null
-  /** `no-final-reads`: the run is still going, was interrupted, or no final read succeeded. */
+  /** `no-final-reads`: the run is still going, or ended before its data was read back (see `withReadBack`). */
   readonly lostWrites: 'workload' | 'no-final-reads' | 'overloaded' | 'uncounted' | null
   /** `protocol`: it does not replicate keys, or its trace does not show the state of the replicas. */
   readonly divergentKeys: 'protocol' | 'light-recording' | null

@@ -1,6 +1,7 @@
 /** Answers "Was the data safe?", and claims no more than was checked. */
 import { commaList } from '../name-list.ts'
 import { checkName } from '../verdict-text.ts'
+import { workloadsWithoutData } from '../../experiment/read-back.ts'
 import {
   collections,
   listsEveryWrite,
@@ -10,7 +11,6 @@ import {
 import { checkInfoOf, isFreshnessCheck, mayBeStaleRead } from '../../model/results/check-table.ts'
 import { ownKeysOf } from '../../model/intervention.ts'
 import type { ViolationKind } from '../../model/results/finding.ts'
-import type { WorkloadId } from '../../model/operation.ts'
 import { briefReason, isAbortNote } from '../../model/external/process-note.ts'
 import type { Verdict } from '../../model/verdict.ts'
 import { completeConfig, type ProtocolInfo } from '../../protocol/contract.ts'
@@ -25,10 +25,11 @@ import { allowingSettings } from './allowing-settings.ts'
 import type { DataAnswer } from './result.ts'
 import { firstStatement, type Rule } from './rule.ts'
 
-type CheckedRun = Pick<NarratedRun, 'experiment' | 'measures' | 'verdicts' | 'narratedEvents'>
+type CheckedRun = Pick<
+  NarratedRun,
+  'experiment' | 'measures' | 'verdicts' | 'narratedEvents' | 'isUnfinished'
+>
 type Statement = Pick<DataAnswer, 'state' | 'count' | 'lead' | 'detail'>
-
-const withoutData: readonly WorkloadId[] = ['members', 'broadcast', 'echo', 'unique-ids']
 
 /** What the checks and the final reads have shown. */
 interface Findings extends CheckedRun {
@@ -126,7 +127,7 @@ export const dataRules: readonly Rule<Findings, Statement>[] = [
       says: 'No, 1 check failed. Election Safety (R1) was violated.',
     },
     apply(found) {
-      const key = withoutData.includes(found.experiment.workload.kind) ? 'checks.noData' : 'checks'
+      const key = workloadsWithoutData.includes(found.experiment.workload.kind) ? 'checks.noData' : 'checks'
       return found.violated.length > 0
         ? counted('wrong', key, found.violated.length, violationText(found))
         : null
@@ -152,6 +153,19 @@ export const dataRules: readonly Rule<Findings, Statement>[] = [
     id: 'unchecked',
     example: { given: { verdicts: [] }, says: 'Unknown, nothing has been checked.' },
     apply: ({ made }) => (made.length === 0 ? counted('unknown', 'unchecked', 0, null) : null),
+  },
+  {
+    id: 'not-read-back',
+    example: {
+      given: { measures: { consistency: { notMeasurable: { lostWrites: 'no-final-reads' } } } },
+      says: 'Unknown, the data was not read back. The run ended',
+    },
+    apply(found) {
+      const { notMeasurable, unreadKeys } = found.consistency
+      const isUnread = notMeasurable?.lostWrites === 'no-final-reads' && unreadKeys === undefined
+      if (found.isUnfinished || !isUnread || !hasWritten(found)) return null
+      return counted('unknown', 'notReadBack', 0, textFor('data.notReadBack.detail'))
+    },
   },
   {
     id: 'undecided',
@@ -201,15 +215,17 @@ export const dataRules: readonly Rule<Findings, Statement>[] = [
     },
   },
   {
-    id: 'nothing-written',
+    id: 'nothing-to-read',
     example: { experiment: { protocol: 'membership' }, says: 'No data is stored.' },
-    apply({ experiment, measures, made, info }) {
-      const { onTime = 0, slow = 0 } = measures?.requests.writes ?? {}
+    apply(found) {
+      const { experiment, made, info } = found
       const detail = textFor('data.none.detail', { count: made.length })
-      if (withoutData.includes(experiment.workload.kind)) return counted('safe', 'none', 0, detail)
+      if (workloadsWithoutData.includes(experiment.workload.kind)) return counted('safe', 'none', 0, detail)
       const operations = Object.values(info.code?.manifest.operations ?? {})
       const isReadOnly = operations.length > 0 && operations.every(({ readOnly }) => readOnly)
-      return onTime + slow === 0 ? counted('safe', isReadOnly ? 'readOnly' : 'unwritten', 0, detail) : null
+      if (!hasWritten(found)) return counted('safe', isReadOnly ? 'readOnly' : 'unwritten', 0, detail)
+      const hasNoReads = experiment.workload.kind === 'custom' && !operations.some(({ readOnly }) => readOnly)
+      return hasNoReads ? counted('safe', 'noReads', 0, detail) : null
     },
   },
   {
@@ -283,6 +299,11 @@ function counted(
 function described(state: 'lost' | 'wrong', found: Findings): Statement {
   const lead = textFor('data.anomaly', { anomaly: textFor(`violation.${found.anomaly}`) })
   return { state, count: 1, lead, detail: violationText(found) }
+}
+
+function hasWritten({ experiment, measures }: Findings): boolean {
+  const { onTime = 0, slow = 0 } = measures?.requests.writes ?? {}
+  return onTime + slow > 0 && !workloadsWithoutData.includes(experiment.workload.kind)
 }
 
 function violationText({ violated: [main], info }: Findings): CatalogueText | null {

@@ -9,6 +9,7 @@ import { resultPage, showsSequence } from '../../../core/report/result/result-pa
 import { useElementSize } from '../../kit/element-size.ts'
 import { MarkupView } from '../../kit/markup-view.ts'
 import { currentLanguage, localize, t } from '../../kit/text.ts'
+import { useContinueDisabledReason } from '../../stores/actions/use-injection-disabled-reason.ts'
 import { usePlayhead } from '../../stores/actions/use-playhead.ts'
 import { useRunLabels } from '../../stores/library/use-run-labels.ts'
 import { useRunSummary } from '../../stores/run/run-summary.ts'
@@ -61,6 +62,11 @@ const answers = computed(() => {
       ({ question }) => narrowed.value?.questions.includes(question) ?? true,
     )
   )
+})
+const continueReason = useContinueDisabledReason()
+const { data: refusal } = useQuery('runs.refusal', () => {
+  const isUnread = workbench.isInterrupted && summaryStore.summary?.result.data.state === 'unknown'
+  return isUnread && savedId.value !== null && continueReason.value === null ? [savedId.value, null] : null
 })
 const labelsOf = useRunLabels()
 const untested = computed(() => {
@@ -155,6 +161,9 @@ async function goTo(atUs: number): Promise<void> {
       <div v-else-if="answers.length > 0" :aria-live="isRunning ? 'off' : 'polite'" data-testid="story-head">
         <MarkupView :markup="answersMarkup(answers, width)" />
       </div>
+      <p v-if="refusal === null" class="stopped" data-testid="read-back">
+        {{ t('data.notReadBack.continue') }}
+      </p>
       <ResultWarnings v-if="page" :warnings="page.warnings" />
       <ResultRemedies
         v-if="isDone && page && (narrowed?.questions.includes('why') ?? true)"

@@ -7,8 +7,8 @@ import { useWorkbench } from './workbench.ts'
 export const useDataAnswer = defineStore('data-answer', () => {
   const workbench = useWorkbench()
   const answer = computed(() => {
-    const { experiment, measures, verdicts, feedEvents: narratedEvents } = workbench
-    return dataAnswer({ experiment, measures, verdicts, narratedEvents })
+    const { experiment, measures, verdicts, feedEvents: narratedEvents, isUnfinished } = workbench
+    return dataAnswer({ experiment, measures, verdicts, narratedEvents, isUnfinished })
   })
   return { answer }
 })

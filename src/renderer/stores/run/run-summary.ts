@@ -50,6 +50,7 @@ export const useRunSummary = defineStore('run-summary', () => {
       narratedEvents: events.value,
       endUs,
       isRunning: workbench.phase === 'running' || workbench.phase === 'paused',
+      isUnfinished: workbench.isUnfinished,
       measures,
       verdicts,
       history: () => [],

@@ -18,6 +18,7 @@ import { withoutBaseLatency } from './timeline-run.ts'
 import { useShownRun } from './shown-run.ts'
 import type { RunMoment } from '../../../core/debug/replay/segment.ts'
 import { experimentUpTo } from './moment.ts'
+import { withoutFinalReads } from '../../../core/experiment/read-back.ts'
 import { experimentAfter } from '../../../core/experiment/current-settings.ts'
 import { interventionsBefore } from '../../../core/model/intervention.ts'
 
@@ -79,7 +80,11 @@ export const useWorkbench = defineStore('workbench', () => {
     return narrate(event, explain.value, protocol.value?.id, recordedFaults.value)
   }
 
-  const measures = computed(() => deadlines.measuresOf(runId.value) ?? run.measures.value)
+  const isUnfinished = computed(() => phase.value !== 'done' && phase.value !== 'failed')
+  const measures = computed(() => {
+    const measured = deadlines.measuresOf(runId.value) ?? run.measures.value
+    return measured !== null && phase.value === 'failed' ? withoutFinalReads(measured) : measured
+  })
   /** How much of the run in progress its measures and verdicts cover. */
   const coverage = stable(() => {
     const { measuredUs = 0, judgedUs = 0 } = session.currency ?? {}
@@ -93,7 +98,17 @@ export const useWorkbench = defineStore('workbench', () => {
     return stopText(planned.value, measures.value.faults, isInterrupted.value ? elapsedUs.value : null)
   })
 
-  const time = { hasRun, moment, isAfterWorkload, isAtNow, isPlayingBack, pastUs, pastRunId }
+  const time = {
+    hasRun,
+    isUnfinished,
+    isInterrupted,
+    moment,
+    isAfterWorkload,
+    isAtNow,
+    isPlayingBack,
+    pastUs,
+    pastRunId,
+  }
   const setUp = {
     wholeExperiment,
     experimentSoFar,

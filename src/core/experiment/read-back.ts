@@ -1,0 +1,96 @@
+/** Whether a run that is over has read its data back. Without that, nothing shows that no write was lost. */
+import { prng } from '../base/prng.ts'
+import type { Measures } from '../measure/measures.ts'
+import { clientIds } from '../model/identity.ts'
+import { ownKeysOf } from '../model/intervention.ts'
+import { isAcknowledgedWrite, isReadOnly, type Operation, type WorkloadId } from '../model/operation.ts'
+import { keysOf } from '../model/results/need.ts'
+import { findProtocolInfo } from '../protocol/protocol-info-of.ts'
+import type { HistoryOperation } from '../trace/history.ts'
+import { withReadsOf } from '../workload/own-keys.ts'
+import { keysOfFinalReads } from '../workload/unread-key.ts'
+import { operationSource } from '../workload/workload.ts'
+import type { Experiment } from './experiment.ts'
+
+export const workloadsWithoutData: readonly WorkloadId[] = ['members', 'broadcast', 'echo', 'unique-ids']
+
+export interface EndedRun {
+  readonly experiment: Experiment
+  /** At least the operations that were invoked at that time or later. */
+  readonly historyFrom: (timeUs: number) => readonly HistoryOperation[]
+  /** Its process ended before the run was saved. */
+  readonly isInterrupted?: boolean
+}
+
+/** Sets the reason `no-final-reads`, in every workload, if the run ended before its data was read back. */
+export function withReadBack(measures: Measures, run: EndedRun): Measures {
+  if (workloadsWithoutData.includes(run.experiment.workload.kind)) return measures
+  if (run.isInterrupted && !hasAllFinalReads(run)) return withoutFinalReads(measures)
+  // The keys whose final reads have failed say it more precisely.
+  if (measures.consistency.unreadKeys !== undefined) return measures
+  return leavesDataUnread(run) ? withoutFinalReads(measures) : measures
+}
+
+/** A loss that was seen stays. A final read that was cut off has not failed. */
+export function withoutFinalReads(measures: Measures): Measures {
+  const { unreadKeys: _keys, isStateLost: _isLost, ...consistency } = measures.consistency
+  if (consistency.lostWrites) return measures
+  const notMeasurable = { ...consistency.notMeasurable, lostWrites: 'no-final-reads' } as const
+  return {
+    ...measures,
+    consistency: { ...consistency, lostWrites: null, lostAmount: null, notMeasurable },
+    series: { ...measures.series, lostWrites: null },
+  }
+}
+
+/** Whether every client has completed its final reads, successfully or not. */
+export function hasAllFinalReads(run: EndedRun): boolean {
+  const { workload, liveness } = run.experiment
+  const [planned, reads] = [plannedReads(run.experiment), finalReadsOf(run)]
+  // The liveness monitor prolongs the workload, whose reads would pass for final ones.
+  if (planned === null || liveness !== undefined || reads.length === 0) return false
+  if (reads.some(({ events: [, end] }) => end === null)) return false
+  return clientIds(workload.clients).every((id, index) => {
+    const own = reads.filter(({ client }) => client === id)
+    const failedCount = own.filter(({ outcome }) => outcome !== 'ok').length
+    return own.length >= planned[index]!.length + Math.min(failedCount, workload.finalReadRetries ?? 0)
+  })
+}
+
+/** Whether no final read succeeded, or their time ran out before they reached a key that was written. */
+function leavesDataUnread(run: EndedRun): boolean {
+  const { experiment, historyFrom } = run
+  const reads = finalReadsOf(run)
+  if (reads.length === 0) return (plannedReads(experiment)?.[0]?.length ?? 0) > 0
+  if (!reads.some(({ outcome }) => outcome === 'ok')) return true
+  if (experiment.driver === 'external') return false
+  const unasked = new Set(keysOfFinalReads(experiment.workload))
+  for (const { operation } of reads) for (const key of keysOf(operation)) unasked.delete(key)
+  const writesUnasked = ({ operation, outcome, value }: HistoryOperation): boolean =>
+    outcome === 'ok' &&
+    isAcknowledgedWrite(operation, value) &&
+    keysOf(operation).some((key) => unasked.has(key))
+  return unasked.size > 0 && historyFrom(0).some(writesUnasked)
+}
+
+/** The workloads that have no reads end with one more proposal or broadcast. */
+function finalReadsOf({ experiment, historyFrom }: EndedRun): HistoryOperation[] {
+  const fromUs = Math.round(experiment.durationSeconds * 1_000_000)
+  return historyFrom(fromUs).filter(
+    ({ callUs, operation }) =>
+      callUs >= fromUs && (isReadOnly(operation) || operation.f === 'propose' || operation.f === 'broadcast'),
+  )
+}
+
+/** The fewest final reads of each client. Null for an external system, which decides by itself how many it needs. */
+function plannedReads(experiment: Experiment): Operation[][] | null {
+  const info = findProtocolInfo(experiment)
+  if (info === null || info.external !== undefined) return null
+  const operations = info.code?.manifest.operations
+  const workload = { ...experiment.workload, ...(operations && { operations }) }
+  const reads = clientIds(workload.clients).map((_, index) =>
+    operationSource(workload, index, prng(0, 'final reads')).finalReads(),
+  )
+  const made = (experiment.deeds ?? []).filter(({ atMs }) => atMs <= experiment.durationSeconds * 1000)
+  return withReadsOf(made.flatMap(ownKeysOf), reads)
+}
