@@ -37,6 +37,8 @@ export interface HostOptions {
   readonly chooseFile?: () => Promise<string | null>
   /** Opens a folder in the system's file manager, where the shell can. False if that failed. */
   readonly openFolder?: (path: string) => Promise<boolean>
+  /** Closing finishes a run in progress, for at most this time. Without it, the run is left for recovery at once. */
+  readonly finishMsMax?: number
 }
 
 /** The application's services, shared by all shells. */
@@ -133,6 +135,7 @@ export async function createHost(options: HostOptions): Promise<Host> {
         await watcher.stop()
         await code.close()
         await board.close()
+        if (options.finishMsMax !== undefined) await workbench.finishWithin(options.finishMsMax)
         await workbench.close()
         await histories.close()
         await uploads.close()

@@ -7,6 +7,7 @@ import { exitProcess } from '../platform/node/exit.ts'
 import { defaultDataFolder } from '../platform/node/folders.ts'
 import { rendererFolder } from '../platform/node/shipped.ts'
 import { startFallbackServer, useBrowser } from './browser-fallback.ts'
+import { announceClosing } from './closing-instance.ts'
 import { deferredHost } from './deferred-host.ts'
 import { earlySettings } from './early-settings.ts'
 import { showFailedStart } from './failed-start.ts'
@@ -19,6 +20,9 @@ import { failureOf, type StartFailure, type StartWatch } from './start-watch.ts'
 import { printPdf, windowService } from './window-service.ts'
 import { openInSystem } from './system-open.ts'
 
+/** The window is gone by then, but the system may be waiting to shut down. */
+const finishMsMax = 3_000
+
 export interface DesktopApp {
   /** Brings the window to the front. */
   readonly show: () => void
@@ -30,7 +34,12 @@ export async function openDesktopApp(start: StartWatch, adapter: string | undefi
   // Chromium would download a dictionary from Google, although no page checks spelling (electron/electron#22995).
   session.defaultSession.setSpellCheckerLanguages([])
   const page = pageAddress(process.env.ELECTRON_RENDERER_URL, app.isPackaged)
-  const hostOptions = { dataFolder: defaultDataFolder(), language: nearestLanguage(app.getLocale()), adapter }
+  const hostOptions = {
+    dataFolder: defaultDataFolder(),
+    language: nearestLanguage(app.getLocale()),
+    adapter,
+    finishMsMax,
+  }
   const host = deferredHost(
     async () => {
       const { createHost } = await import('../host/host.ts')
@@ -109,6 +118,7 @@ function closeAtQuit(close: () => Promise<void>, start: StartWatch): void {
   app.on('before-quit', () => start.end())
   app.on('will-quit', (event) => {
     event.preventDefault()
+    announceClosing()
     closing ??= close()
       .catch((error: unknown) => console.error(error))
       .then(() => exitProcess(start.hasFailed ? 1 : 0))

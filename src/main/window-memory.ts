@@ -3,7 +3,7 @@ import { app } from 'electron'
 import { join } from 'node:path'
 import { readText, writeAtomically } from '../platform/node/files.ts'
 
-type MemoryName = 'last-folder.txt' | 'place.json'
+type MemoryName = 'closing.txt' | 'last-folder.txt' | 'place.json'
 
 /** Empty if nothing is kept. */
 export function recall(name: MemoryName): string {

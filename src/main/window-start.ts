@@ -9,6 +9,7 @@ import { withDiskErrors } from '../platform/disk-problem.ts'
 import { exitProcess } from '../platform/node/exit.ts'
 import { remove } from '../platform/node/files.ts'
 import { keepHeapsSmall } from '../platform/node/memory.ts'
+import { awaitClosingInstance } from './closing-instance.ts'
 import { useCompileCache } from './compile-cache.ts'
 import { openDesktopApp } from './desktop-app.ts'
 import { showFailedStart } from './failed-start.ts'
@@ -33,6 +34,7 @@ export function startWindow({ dataFolder, adapter, files }: WindowArguments): vo
   } catch (error) {
     return fail(error)
   }
+  awaitClosingInstance()
   // Chromium reorders the arguments of a second start, so that start names its files itself.
   const handover: Handover = { urls: files.map((file) => pathToFileURL(pathOf(file)).href) }
   if (!app.requestSingleInstanceLock(handover)) {
