@@ -43,6 +43,8 @@ export function startWindow({ dataFolder, adapter, files }: WindowArguments): vo
     reportStart('done')
     return app.quit()
   }
+  // Chromium would search the network for a proxy, and fetch its script, although no page makes a request.
+  app.commandLine.appendSwitch('no-proxy-server')
   keepHeapsSmall()
   applyGtkTheme()
   // A named data folder may come from someone else, so no bytecode is loaded from it.

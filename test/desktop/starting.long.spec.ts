@@ -1,7 +1,31 @@
-import { chmodSync, existsSync, globSync, linkSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import {
+  chmodSync,
+  copyFileSync,
+  existsSync,
+  globSync,
+  mkdirSync,
+  readFileSync,
+  writeFileSync,
+} from 'node:fs'
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
 import { dirname, join } from 'node:path'
 import { expect, test } from './desktop.fixture.ts'
 import { sampleFile } from './sample-files.ts'
+
+test('The app fetches no proxy script', async ({ openWindow }) => {
+  const requests: unknown[] = []
+  const server = createServer((request, response) => {
+    requests.push(request.url)
+    response.end('function FindProxyForURL() { return "DIRECT" }')
+  })
+  await once(server.listen(0, '127.0.0.1').unref(), 'listening')
+  const { port } = server.address() as AddressInfo
+  await (await openWindow(`--proxy-pac-url=http://127.0.0.1:${port}/proxy.pac`)).quit()
+  server.close()
+  expect(requests).toEqual([])
+})
 
 test('With 2,000 runs and a broken lab, the app names the lab and starts a cluster', async ({
   program,
@@ -12,7 +36,7 @@ test('With 2,000 runs and a broken lab, the app names the lab and starts a clust
   for (const folder of [runs, dirname(lab)]) mkdirSync(folder, { recursive: true })
   writeFileSync(lab, '{ "id": ')
   const run = sampleFile(home, 'run')
-  for (let i = 0; i < 2000; i++) linkSync(run, join(runs, `${i}.faultline`))
+  for (let i = 0; i < 2000; i++) copyFileSync(run, join(runs, `${i}.faultline`))
   program.allowError(/^faultline: skipped: .*broken/)
   const { app, quit } = await openWindow()
   await expect(app.getByText(lab).first()).toBeVisible()

@@ -52,6 +52,11 @@ class App extends EventEmitter {
   #isQuitting = false
   #path = ''
   isPackaged = false
+  readonly commandLine = {
+    appendSwitch: (name: string): void => {
+      if (this.#isReady) throw new Error(`--${name} has no effect once the app is ready`)
+    },
+  }
   /** Emits `ready`, as Electron does after the app's main module has loaded. */
   becomeReady(): void {
     this.#isReady = true

@@ -9,6 +9,7 @@ test('a second start hands over the file in its own working folder', async () =>
   const requestSingleInstanceLock = vi.fn().mockReturnValueOnce(true).mockReturnValue(false)
   const app = Object.assign(new EventEmitter(), {
     requestSingleInstanceLock,
+    commandLine: { appendSwitch: vi.fn() },
     getPath: () => folder,
     setPath: vi.fn(),
     whenReady: async () => undefined,
