@@ -18,6 +18,8 @@ export interface RecentRun {
 /** A choice in the menu, or files that wait for `window.takeFiles`. A command's id is that of the palette. */
 export type WindowEvent =
   | { readonly kind: 'command'; readonly id: string }
+  | { readonly kind: 'undo' }
+  | { readonly kind: 'redo' }
   | { readonly kind: 'find' }
   | { readonly kind: 'palette' }
   | { readonly kind: 'files' }

@@ -82,7 +82,10 @@ export function menuTemplate(
       ...(isMac ? [] : [separator, settings, quit]),
     ]),
     menu('menu.edit', 'E', [
-      ...editEntries(labelOf),
+      entry('menu.undo', () => actions.tell({ kind: 'undo' }), 'CmdOrCtrl+Z'),
+      entry('menu.redo', () => actions.tell({ kind: 'redo' }), 'CmdOrCtrl+Shift+Z'),
+      separator,
+      ...clipboardEntries(labelOf),
       separator,
       entry('menu.find', () => actions.tell({ kind: 'find' }), 'CmdOrCtrl+F'),
     ]),
@@ -117,7 +120,13 @@ export function contextMenuTemplate(
   link: { readonly open: (url: string) => void; readonly copy: (url: string) => void },
 ): MenuItemConstructorOptions[] {
   const labelOf: LabelOf = (key) => formatKey(key, language)
-  if (isEditable) return editEntries(labelOf, editFlags)
+  if (isEditable)
+    return [
+      { label: labelOf('menu.undo'), role: 'undo', enabled: editFlags.canUndo },
+      { label: labelOf('menu.redo'), role: 'redo', enabled: editFlags.canRedo },
+      separator,
+      ...clipboardEntries(labelOf, editFlags),
+    ]
   const entries: MenuItemConstructorOptions[] = []
   const website = websiteUrl(linkURL)
   if (website !== null)
@@ -166,11 +175,11 @@ function macEntries(labelOf: LabelOf): MenuItemConstructorOptions[] {
 }
 
 /** Without `flags`, every entry is enabled. */
-function editEntries(labelOf: LabelOf, flags?: ContextMenuParams['editFlags']): MenuItemConstructorOptions[] {
+function clipboardEntries(
+  labelOf: LabelOf,
+  flags?: ContextMenuParams['editFlags'],
+): MenuItemConstructorOptions[] {
   return [
-    { label: labelOf('menu.undo'), role: 'undo', enabled: flags?.canUndo ?? true },
-    { label: labelOf('menu.redo'), role: 'redo', enabled: flags?.canRedo ?? true },
-    separator,
     { label: labelOf('menu.cut'), role: 'cut', enabled: flags?.canCut ?? true },
     { label: labelOf('menu.copy'), role: 'copy', enabled: flags?.canCopy ?? true },
     { label: labelOf('menu.paste'), role: 'paste', enabled: flags?.canPaste ?? true },

@@ -14,6 +14,7 @@ import {
   ListboxRoot,
 } from 'reka-ui'
 import { computed, ref, useTemplateRef, watch } from 'vue'
+import { withSystemKeys } from '../kit/shortcuts.ts'
 import { t } from '../kit/text.ts'
 import type { Command } from './commands/command.ts'
 import { useCommandSearch, type CommandGroup } from './commands/use-command-search.ts'
@@ -73,7 +74,7 @@ async function choose(command: Command, event: Event): Promise<void> {
     <DialogPortal>
       <DialogOverlay class="overlay" />
       <DialogContent class="dialog">
-        <DialogTitle class="hidden-text">{{ t('app.palette') }}</DialogTitle>
+        <DialogTitle class="hidden-text">{{ withSystemKeys(t('app.palette')) }}</DialogTitle>
         <DialogDescription class="hidden-text">{{ t('command.about') }}</DialogDescription>
         <ListboxRoot ref="listbox" highlight-on-hover>
           <ListboxFilter v-model="query" auto-focus class="filter" :placeholder="t('command.about')" />
@@ -95,7 +96,9 @@ async function choose(command: Command, event: Event): Promise<void> {
                   command.description
                 }}</span>
                 <span v-if="command.origin" class="origin soft small">{{ command.origin }}</span>
-                <span v-if="command.keys" class="key" aria-hidden="true">{{ command.keys }}</span>
+                <span v-if="command.keys" class="key" aria-hidden="true">{{
+                  withSystemKeys(command.keys)
+                }}</span>
               </ListboxItem>
             </ListboxGroup>
             <p v-if="groups.length === 0" class="empty">

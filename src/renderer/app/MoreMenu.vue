@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { withSystemKeys } from '../kit/shortcuts.ts'
 import ActionMenu, { type MenuAction } from '../kit/ActionMenu.vue'
 import { t } from '../kit/text.ts'
 import { useNavigation } from '../stores/ui/navigation.ts'
@@ -19,7 +20,7 @@ const actions = computed((): MenuAction[] => [
   ...(help === undefined
     ? []
     : [{ label: t('manual.help'), run: () => navigation.go({ view: 'manual', id: help }) }]),
-  { label: t('app.palette'), run: () => (navigation.paletteIsOpen = true) },
+  { label: withSystemKeys(t('app.palette')), run: () => (navigation.paletteIsOpen = true) },
   ...namedScreens
     .filter(({ bar }) => bar === 'menu')
     .map(({ title, route }) => ({ label: t(title), run: () => navigation.go(route) })),

@@ -35,3 +35,12 @@ export const historyShortcuts = [
   { keys: '↑ ↓', word: 'analysis.keyLane' },
   { keys: 'Home End', word: 'analysis.keyEnds' },
 ] as const
+
+export function isMac(): boolean {
+  return navigator.platform.startsWith('Mac')
+}
+
+/** Hints are written with Ctrl. On macOS, the same shortcuts take the Command key. */
+export function withSystemKeys(hint: string): string {
+  return isMac() ? hint.replaceAll(/Ctrl\+?/g, '⌘') : hint
+}

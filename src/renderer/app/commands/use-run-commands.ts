@@ -1,4 +1,6 @@
 import { computed, type ComputedRef } from 'vue'
+import { useUndo } from '../../stores/run/undo.ts'
+import { useStageView } from '../../stores/run/stage-views.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
 import { useNewExperiment } from '../../stores/actions/use-new-experiment.ts'
 import { useShowDraft } from '../../stores/actions/use-show-draft.ts'
@@ -98,6 +100,11 @@ export function useExperimentCommands(): ComputedRef<readonly Command[]> {
   const showDraft = useShowDraft()
   const settings = useSettings()
   const editMaelstrom = useMaelstromDraft()
+  const stage = useStageView()
+  const navigation = useNavigation()
+  const moves = useUndo()
+  const isShown = (view: typeof stage.view): boolean =>
+    navigation.route.view === 'workbench' && stage.view === view
   const historyStep = (id: 'undo' | 'redo', keys: string, isPossible: boolean): Command => {
     const disabledReason = (): string | null => {
       if (draft.isLab) return t('command.whyLab')
@@ -107,7 +114,7 @@ export function useExperimentCommands(): ComputedRef<readonly Command[]> {
     return {
       id,
       label: t(`command.${id}`),
-      keys,
+      ...(isShown('setup') && { keys }),
       disabledReason: disabledReason(),
       run() {
         void showDraft()
@@ -136,7 +143,9 @@ export function useExperimentCommands(): ComputedRef<readonly Command[]> {
       disabledReason: settings.isWebEdition ? t('start.needsApp') : draft.isLab ? t('command.whyLab') : null,
       run: () => editMaelstrom(),
     },
-    historyStep('undo', 'Ctrl Z', draft.canUndo),
+    isShown('cluster')
+      ? { id: 'undo', label: t('command.undoMove'), keys: 'Ctrl Z', run: moves.undo }
+      : historyStep('undo', 'Ctrl Z', draft.canUndo),
     historyStep('redo', 'Ctrl Shift Z', draft.canRedo),
   ])
 }

@@ -14,6 +14,7 @@ import { useNotices } from '../../stores/ui/notices.ts'
 import { openFiles } from '../files/open-files.ts'
 import { readableFile } from './arrived-file.ts'
 import FindBar from './FindBar.vue'
+import { pressUndoKey } from './press-undo-key.ts'
 import { useMenuCommands } from './use-menu-commands.ts'
 
 /** `action`: the user has done something outside the page. */
@@ -48,6 +49,9 @@ function handle(event: WindowEvent): unknown {
   switch (event.kind) {
     case 'command':
       return runCommand(event.id)
+    case 'undo':
+    case 'redo':
+      return pressUndoKey(event.kind)
     case 'files':
       return takeFiles()
     case 'find':

@@ -36,8 +36,11 @@ export function useBoardKeys(root: Readonly<Ref<HTMLElement | null>>, undo: () =
   useEventListener(root, 'keydown', focusMove, { capture: true })
   useEventListener('keydown', (event) => {
     if (event.key === 'Tab') usesKeyboard.value = true
-    const isUndo = (event.ctrlKey || event.metaKey) && event.key === 'z'
-    if (isUndo && !(event.target instanceof HTMLInputElement)) undo()
+    const isUndo = (event.ctrlKey || event.metaKey) && !event.shiftKey && event.key === 'z'
+    if (!isUndo || event.target instanceof HTMLInputElement || event.target instanceof HTMLTextAreaElement)
+      return
+    event.preventDefault()
+    undo()
   })
   return { usesKeyboard, restoreFocus }
 }

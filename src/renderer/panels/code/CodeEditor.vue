@@ -2,6 +2,7 @@
 /** A TypeScript editor that fills the height given to it. It loads CodeMirror and the compiler when it is first shown. */
 import { until } from '@vueuse/core'
 import { computed, onBeforeUnmount, onMounted, shallowRef, useId, useTemplateRef, watch } from 'vue'
+import { withSystemKeys } from '../../kit/shortcuts.ts'
 import { sourceLines } from '../../../core/code/bundle.ts'
 import { commaList } from '../../../core/narrative/name-list.ts'
 import { t } from '../../kit/text.ts'
@@ -99,7 +100,9 @@ defineExpose({
   <div class="code-editor">
     <div ref="frame" class="frame" @keydown="onKeydown" />
     <TypeStatus :check="typeCheck" @line="view?.goToLine($event)" @retry="retry" />
-    <p :id="hintId" class="keys small soft">{{ t(isReadOnly ? 'code.readOnly' : 'code.keys') }}</p>
+    <p :id="hintId" class="keys small soft">
+      {{ withSystemKeys(t(isReadOnly ? 'code.readOnly' : 'code.keys')) }}
+    </p>
   </div>
 </template>
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { t } from '../../kit/text.ts'
-import { historyShortcuts, shortcuts } from '../../kit/shortcuts.ts'
+import { historyShortcuts, shortcuts, withSystemKeys } from '../../kit/shortcuts.ts'
 
 const groups = [
   { word: null, keys: shortcuts },
@@ -16,7 +16,7 @@ const groups = [
       </tr>
       <tr v-for="shortcut in group.keys" :key="shortcut.keys">
         <th scope="row">
-          <span class="key">{{ shortcut.keys }}</span>
+          <span class="key">{{ withSystemKeys(shortcut.keys) }}</span>
         </th>
         <td>{{ t(shortcut.word) }}</td>
       </tr>

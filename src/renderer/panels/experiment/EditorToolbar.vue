@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { withSystemKeys } from '../../kit/shortcuts.ts'
 import { reasonOf } from '../../../contract/user-error.ts'
 import ActionMenu, { type MenuAction } from '../../kit/ActionMenu.vue'
 import Icon from '../../kit/Icon.vue'
@@ -54,7 +55,7 @@ async function open(): Promise<void> {
       type="button"
       :disabled="disabledReason !== ''"
       :aria-label="t(`editor.${name}`)"
-      :title="disabledReason || t(`editor.${name}Hint`)"
+      :title="disabledReason || withSystemKeys(t(`editor.${name}Hint`))"
       @click="draft[name]()"
     >
       <Icon :name="name" />

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, useTemplateRef, watch } from 'vue'
+import { withSystemKeys } from '../../kit/shortcuts.ts'
 import { driverCapabilities } from '../../../core/experiment/experiment.ts'
 import { growthProblem } from '../../../core/experiment/added-nodes.ts'
 import AddNodeButton from './AddNodeButton.vue'
@@ -152,7 +153,7 @@ const ClockText = (): string => clockText(workbench.nowUs)
         <Icon name="step" /><span class="word">{{ t('bench.step') }}</span>
       </button>
     </Hint>
-    <Hint v-if="canSteer" :text="t('bench.undoHint')">
+    <Hint v-if="canSteer" :text="withSystemKeys(t('bench.undoHint'))">
       <button class="button" type="button" aria-keyshortcuts="Control+Z" @click="moves.undo()">
         <Icon name="undo" /><span class="word">{{ t('editor.undo') }}</span>
       </button>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, nextTick, useTemplateRef } from 'vue'
+import { withSystemKeys } from '../../kit/shortcuts.ts'
 import { exportFile } from '../../../contract/export-formats.ts'
 import type { CodeTestResult } from '../../../contract/code.ts'
 import { fileBytesMax } from '../../../contract/text-file.ts'
@@ -65,7 +66,7 @@ function download(): void {
 }
 
 function replace(text: string): void {
-  if (text !== source.value) notices.notify(t('program.undoable'))
+  if (text !== source.value) notices.notify(withSystemKeys(t('program.undoable')))
   source.value = text
 }
 
