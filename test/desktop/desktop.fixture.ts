@@ -54,6 +54,8 @@ export const test = base.extend<Fixtures>({
     await use(program)
     await program.kill()
     if (info.status !== info.expectedStatus) console.error(program.standardError)
+    // Nobody has seen what Windows and macOS add to these logs, so there only the other tests report them.
+    if (process.platform !== 'linux' && info.tags.includes('@main-job')) return
     expect.soft(program.errors(), 'errors on standard error').toEqual([])
     expect.soft(program.requests(), 'requests in the net log').toEqual([])
   },

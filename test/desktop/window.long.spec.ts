@@ -1,4 +1,3 @@
-/** What the desktop app must do in its window before it is published. */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { resourcesFolder, rootFolder } from '../../src/platform/node/shipped.ts'

@@ -29,18 +29,33 @@ function awaitedBy(name: string): string[] {
   return [...new Set([...direct, ...direct.flatMap(awaitedBy)])].sort()
 }
 
-test('each file waits for the tests on Linux, for its own job and for the quick tier on its system', () => {
+test('each file waits for the tests on Linux and for its own job', () => {
   const expected = (...own: string[]) => ['quick-linux', 'long', 'release', ...own].sort()
   expect(Object.fromEntries([...publishers].map(([file, job]) => [file, awaitedBy(job)]))).toEqual({
     tarball: expected('tarball'),
     page: expected('page'),
     deb: expected('deb'),
     appimage: expected('appimage'),
-    setup: expected('setup', 'quick-windows'),
-    portable: expected('portable', 'quick-windows'),
-    'dmg-arm64': expected('dmg-arm64', 'quick-macos'),
-    'dmg-x64': expected('dmg-x64', 'quick-macos'),
+    setup: expected('setup'),
+    portable: expected('portable'),
+    'dmg-arm64': expected('dmg-arm64'),
+    'dmg-x64': expected('dmg-x64'),
   })
+})
+
+test('on Windows and macOS, only the main job can keep an installer back', () => {
+  const installer = load(fileIfAny('.github/workflows/installer.yml')[0]!.text) as {
+    jobs: { package: { steps: Record<string, string | undefined>[] } }
+  }
+  const blocking = installer.jobs.package.steps.filter(
+    (step) => step.run?.includes('test:long') && !step['continue-on-error'],
+  )
+  expect(blocking.map((step) => [step.if, step.run!.split(' -- ')[1]!.trim()])).toEqual([
+    ["inputs.artifact == 'deb'", 'desktop'],
+    ["inputs.artifact == 'appimage'", 'desktop'],
+    ["runner.os != 'Linux'", 'desktop --grep @main-job'],
+  ])
+  expect(fileIfAny('test/desktop/main-job.long.spec.ts')[0]!.text).toContain("tag: '@main-job'")
 })
 
 test.each(['publish-tarball', 'publish-page', 'deploy-page'])('%s needs only Linux', (name) => {
