@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
-import { faultPeriods, faultsIn } from '../../src/core/narrative/fault-periods.ts'
+import { faultPeriods } from '../../src/core/narrative/fault-periods.ts'
 import { formatText } from '../../src/core/text/format.ts'
+import { faultsIn } from '../../src/core/moves/recorded.ts'
 import { validExperiment } from '../../src/host/experiments/experiment-text.ts'
 import { eventContext } from '../../src/renderer/panels/run-timeline/key-events.ts'
 

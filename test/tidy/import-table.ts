@@ -16,7 +16,7 @@ export interface ZoneRule {
 export const coreStages = {
   model: ['base', 'text', 'model', 'trace'],
   protocols: ['detect', 'code', 'protocol'],
-  run: ['disk', 'recovery', 'fault', 'workload', 'node', 'driver', 'simulator'],
+  run: ['disk', 'recovery', 'fault', 'moves', 'workload', 'node', 'driver', 'simulator'],
   check: ['history', 'check', 'measure', 'experiment'],
   search: ['untimed', 'campaign', 'debug'],
   teach: ['theory', 'lab', 'puzzle'],
@@ -148,6 +148,10 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
   'core/fault': {
     zones: ['core/base', 'core/text', 'core/model', 'core/trace', 'core/disk', 'core/recovery'],
   },
+  'core/moves': {
+    zones: ['core/base', 'core/model', 'core/trace', 'core/fault'],
+    types: ['core/measure', 'core/experiment'],
+  },
   'core/workload': { zones: ['core/base', 'core/text', 'core/model'] },
   'core/recovery': { zones: ['core/base', 'core/text', 'core/model'] },
   'core/code': { zones: ['core/base', 'core/text', 'core/model'] },
@@ -159,7 +163,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
   'core/node': { zones: ['core/base', 'core/text', 'core/model'], types: ['core/fault'] },
   'core/check': { zones: ['core/base', 'core/text', 'core/model', 'core/trace', 'core/history'] },
   'core/measure': {
-    zones: ['core/fault', 'core/base', 'core/text', 'core/model', 'core/trace', 'core/detect'],
+    zones: ['core/fault', 'core/moves', 'core/base', 'core/text', 'core/model', 'core/trace', 'core/detect'],
   },
   'core/theory': {
     zones: ['core/base', 'core/text', 'core/model', 'core/trace', 'core/detect', 'core/measure'],
@@ -256,6 +260,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
       'core/measure',
       'core/simulator',
       'core/theory',
+      'core/moves',
       'core/experiment',
     ],
     types: ['core/driver', 'core/debug'],

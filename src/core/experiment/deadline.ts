@@ -3,7 +3,6 @@ import { hashOf } from '../base/hash.ts'
 import type { Json } from '../base/json.ts'
 import { LatencySample } from '../measure/availability/latency-sample.ts'
 import { shortestDefaultDeadlineMs, type Baseline } from '../measure/meter.ts'
-import { linkConditions } from '../model/settings/link-condition.ts'
 import { Simulation } from '../simulator/simulation.ts'
 import { experimentProblem } from './validation/experiment-problem.ts'
 import { experimentDefaults, type Experiment } from './experiment.ts'
@@ -13,6 +12,7 @@ import type { Protocol } from '../protocol/contract.ts'
 import { systemProtocol } from '../protocol/external/system-manifest.ts'
 import { protocolOf } from '../protocol/protocol-of.ts'
 import { longestOneWayMs } from '../model/settings/sites.ts'
+import { linkConditions } from '../moves/links.ts'
 
 /** The fault-free run is one sample; other seeds may take this many times as long. */
 const margin = 2

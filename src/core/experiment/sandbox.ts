@@ -1,8 +1,8 @@
 import { canonicalJson } from '../base/canonical-json.ts'
 import type { Json } from '../base/json.ts'
 import { experimentDefaults, type Experiment } from './experiment.ts'
-import { linkConditions } from '../model/settings/link-condition.ts'
 import { durationSecondsMax } from '../model/settings/run-length.ts'
+import { linkConditions } from '../moves/links.ts'
 import { findProtocolInfo, protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import { experimentFormatOf, withExperimentDefaults } from './experiment-of.ts'
 

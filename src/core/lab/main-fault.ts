@@ -7,17 +7,8 @@ import type { LabRunData, FaultSpan } from './run-data.ts'
  */
 export function mainFault(runData: LabRunData, kind?: string): FaultSpan | null {
   const effective = runData.faults.filter((fault) => !fault.inert && (kind ?? fault.kind) === fault.kind)
-  const background = backgroundLatency(runData)
-  const foreground = effective.filter((fault) => !background.includes(fault))
+  const foreground = effective.filter(({ isLatency }) => !isLatency)
   return foreground.find(hitLeader) ?? foreground[0] ?? effective[0] ?? null
-}
-
-/** Delays that are scheduled for the whole run. They are injected before any other delay. */
-function backgroundLatency({ run, faults }: LabRunData): FaultSpan[] {
-  const scheduled = run.experiment.faults.filter(
-    ({ kind, atMs, untilMs }) => kind === 'delay' && atMs === 0 && untilMs === null,
-  )
-  return faults.filter(({ kind }) => kind === 'delay').slice(0, scheduled.length)
 }
 
 /**

@@ -5,6 +5,8 @@ import { isRoleNote } from '../model/note.ts'
 import type { Verdict } from '../model/verdict.ts'
 import type { Measures } from '../measure/measures.ts'
 import type { Response } from '../model/envelope.ts'
+import { linkConditions, linkIdsAmong } from '../moves/links.ts'
+import { faultsIn } from '../moves/recorded.ts'
 import { blockagesOf, type Blockage } from '../trace/blockages.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
 import { HistoryFold, type HistoryOperation } from '../trace/history.ts'
@@ -32,6 +34,8 @@ export interface FaultSpan {
   readonly sides: readonly (readonly NodeId[])[]
   readonly leader: NodeId | null
   readonly inert: boolean
+  /** It is a delay of the links, and no move. */
+  readonly isLatency: boolean
 }
 
 /** A reply that acknowledges an operation. */
@@ -84,7 +88,7 @@ export function collectRunData(run: LabRun, noteKinds: ReadonlySet<string> = new
   return {
     run,
     history: history.history,
-    faults: faultsOf(narratedEvents, endUs),
+    faults: faultsOf(run.experiment, narratedEvents, endUs),
     leaderships: leadershipsOf(narratedEvents),
     acknowledgements: answers.map(({ node, completed: { seq, timeUs } }) => {
       return { node, timeUs, operation: operations.get(seq)! }
@@ -119,13 +123,15 @@ function leadershipsOf(events: readonly TraceEvent[]): { node: NodeId; epoch: nu
   )
 }
 
-function faultsOf(events: readonly TraceEvent[], endUs: number): FaultSpan[] {
+function faultsOf(experiment: Experiment, events: readonly TraceEvent[], endUs: number): FaultSpan[] {
   const leaders = leadershipsOf(events)
   const healed = new Map(
     events
       .filter((event): event is EventOf<'healed'> => event.kind === 'healed')
       .map((event) => [event.fault, event]),
   )
+  // The student decides when a run ends, so only a delay without an end counts.
+  const links = linkIdsAmong(linkConditions({ ...experiment, durationSeconds: Infinity }), faultsIn(events))
   return events
     .filter((event): event is EventOf<'injected'> => event.kind === 'injected')
     .map((event) => {
@@ -137,6 +143,7 @@ function faultsOf(events: readonly TraceEvent[], endUs: number): FaultSpan[] {
       )
       return {
         kind: event.faultKind,
+        isLatency: event.faultKind === 'delay' && links.has(event.fault),
         fromUs: event.timeUs,
         untilUs: end?.timeUs ?? endUs,
         targets: event.targets,

@@ -1,7 +1,7 @@
 import { findFaultKind } from '../fault/kinds/index.ts'
 import type { NodeId } from '../model/identity.ts'
-import { isLinkConditionKind } from '../model/settings/link-condition.ts'
 import type { SystemNote } from '../model/external/system-note.ts'
+import type { LinkMatcher } from '../moves/links.ts'
 import type { EventOf } from '../trace/event.ts'
 import { isInert } from '../trace/fault-effect.ts'
 import { legacyNotation, injectionOf } from '../trace/injection.ts'
@@ -14,18 +14,17 @@ export class FaultLog {
   readonly #faults: FaultReport[] = []
   readonly #indexOf = new Map<string, number>()
   readonly #linkConditions = new Set<string>()
-  readonly #linkConditionCount: number
+  readonly #links: LinkMatcher
   readonly #timeoutUs: number
   /** For a real system, the faults on links that its proxy has seen acting. */
   readonly #acted: Set<string> | null
   readonly #bytesDropped = new Map<string, number>()
   readonly #udpNodes = new Set<NodeId>()
 
-  /** Link conditions begin at time 0, so they are the first `linkConditionCount` injections of their kinds. */
-  constructor(linkConditionCount: number, timeoutUs: number, hasProxy = false) {
+  constructor(links: LinkMatcher, timeoutUs: number, hasProxy = false) {
     this.#acted = hasProxy ? new Set() : null
     this.#timeoutUs = timeoutUs
-    this.#linkConditionCount = linkConditionCount
+    this.#links = links
   }
 
   isLinkCondition(fault: string): boolean {
@@ -34,8 +33,7 @@ export class FaultLog {
 
   injected(event: EventOf<'injected'>): void {
     const { fault, faultKind, timeUs } = event
-    if (isLinkConditionKind(faultKind) && this.#linkConditions.size < this.#linkConditionCount)
-      this.#linkConditions.add(fault)
+    if (this.#links.isLink(faultKind, event)) this.#linkConditions.add(fault)
     this.commands.injected(event)
     this.#indexOf.set(fault, this.#faults.length)
     this.#faults.push({

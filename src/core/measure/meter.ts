@@ -2,11 +2,11 @@ import type { Fault } from '../model/fault.ts'
 import { isClient, type NodeId } from '../model/identity.ts'
 import { isIdleAt } from '../model/external/idle-clients.ts'
 import { isWorkloadChange, type Intervention } from '../model/intervention.ts'
-import { linkConditions } from '../model/settings/link-condition.ts'
 import type { MaelstromWorkload } from '../model/external/maelstrom-settings.ts'
 import { isCommandRejectedNote, isRebalancedNote, isRoleNote } from '../model/note.ts'
 import type { Topology } from '../model/settings/sites.ts'
 import { systemNoteOf } from '../model/external/system-note.ts'
+import { linkConditions, LinkMatcher } from '../moves/links.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
 import { isAnswer } from './availability/answer.ts'
 import { availabilityFigures, availabilitySeries } from './availability/availability.ts'
@@ -54,8 +54,8 @@ export interface MeterOptions extends Partial<Baseline> {
   readonly windowUs?: number
   /** The end of the workload phase, if known. The final reads after it are not measured. Default: the last completion. */
   readonly workUntilUs?: number
-  /** The number of injected faults that are link conditions. */
-  readonly linkConditionCount?: number
+  /** The scheduled faults that are link conditions. */
+  readonly links?: readonly Fault[]
   /** The scheduled interventions, some of which may leave no event. */
   readonly interventions?: readonly Intervention[]
   /** The trace lacks the messages between nodes, so they are not counted. */
@@ -96,7 +96,7 @@ export function meterOptions(
   return {
     ...baseline,
     workUntilUs: Math.round(experiment.durationSeconds * 1_000_000),
-    linkConditionCount: linkConditions(experiment).length,
+    links: linkConditions(experiment),
     interventions: experiment.deeds ?? [],
   }
 }
@@ -177,7 +177,7 @@ class RunMeter implements Meter {
   #finalReadsUs: number | null = null
 
   constructor(options: MeterOptions) {
-    const { windowUs = 100_000, workUntilUs = Infinity, linkConditionCount = 0 } = options
+    const { windowUs = 100_000, workUntilUs = Infinity, links = [] } = options
     const { deadlineMs = shortestDefaultDeadlineMs, startupMsMax = 0 } = options
     this.#windows = new Windows(windowUs)
     this.#traffic = options.maelstrom === undefined ? null : new TrafficCounter(options.maelstrom)
@@ -200,7 +200,7 @@ class RunMeter implements Meter {
     const system = options.system ?? unknownSystem
     this.#idleHomes = system.idlesClients === true ? system.homes : null
     this.#sites = new SiteMeter(system.sites ?? [])
-    this.#faults = new FaultLog(linkConditionCount, system.timeoutUs, options.consistency?.isSystem)
+    this.#faults = new FaultLog(new LinkMatcher(links), system.timeoutUs, options.consistency?.isSystem)
     this.#disruptions = new DisruptionLog(system, deadlineMs * 1000, this.#isCharted)
     this.#notes = this.#isCharted && options.noteText !== undefined ? new NoteLog(options.noteText) : null
     this.#hasNoElections = options.hasNoElections ?? false

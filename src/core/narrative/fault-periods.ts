@@ -2,11 +2,10 @@
 import { findFaultKind, isInstant } from '../fault/kinds/index.ts'
 import type { FaultReport } from '../measure/measures.ts'
 import type { NodeId } from '../model/identity.ts'
-import { linkConditions } from '../model/settings/link-condition.ts'
+import { linkConditions, linkIdsAmong } from '../moves/links.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
-import { isInert } from '../trace/fault-effect.ts'
-import { injectionOf, legacyNotation, namedSites } from '../trace/injection.ts'
+import { namedSites } from '../trace/injection.ts'
 import { faultRoles, faultTitle, isLinkName } from './fault-name.ts'
 import type { NarratedExperiment } from './narrated-run.ts'
 import type { WhyAnswer } from './result/result.ts'
@@ -42,7 +41,7 @@ const rolesMax = 50
 /** In order of start. */
 export function faultPeriods({ experiment, faults, narratedEvents, why }: FaultedRun): FaultPeriod[] {
   const blamed = new Set(why?.faults)
-  const background = linkConditionIds(experiment, faults)
+  const background = linkIdsAmong(linkConditions(experiment), faults)
   const groups: [FaultReport, ...FaultReport[]][] = []
   /** The groups that a later fault may still join, by their settings. */
   const open = new Map<string, FaultReport[][]>()
@@ -138,54 +137,6 @@ function lateReturnUs(
     return faults.some(keepsItDown) ? [] : start.timeUs
   })
   return startsUs.length === 0 ? null : Math.max(...startsUs)
-}
-
-/** The faults that the events show. Only `measured`, which may lag behind them, shows that a command was refused. */
-export function faultsIn(
-  events: readonly TraceEvent[],
-  measured: readonly FaultReport[] = [],
-): FaultReport[] {
-  const faults = new Map<string, FaultReport>()
-  for (const event of events) {
-    if (event.kind === 'injected') {
-      const { fault, faultKind: kind, timeUs: fromUs } = event
-      faults.set(fault, {
-        ...injectionOf(event),
-        fault,
-        kind,
-        fromUs,
-        untilUs: null,
-        effect: null,
-        inert: null,
-      })
-    } else if (event.kind === 'healed' && faults.has(event.fault)) {
-      const { fault, effect, timeUs: untilUs } = event
-      faults.set(fault, { ...faults.get(fault)!, untilUs, effect, inert: isInert(effect) })
-    }
-  }
-  for (const { fault, inert, refusals } of measured)
-    if (inert === true && faults.has(fault))
-      faults.set(fault, { ...faults.get(fault)!, inert, ...(refusals && { refusals }) })
-  return [...faults.values()]
-}
-
-/** The link conditions are matched against the schedule, not by time: on a busy machine a live run injects them late. */
-function linkConditionIds(
-  experiment: Pick<NarratedExperiment, 'faults' | 'durationSeconds'>,
-  faults: readonly FaultReport[],
-): ReadonlySet<string> {
-  const conditions = linkConditions(experiment)
-  const unmatched = [...faults]
-  const ids = new Set<string>()
-  for (const fault of experiment.faults) {
-    if (fault.atMs !== 0 || !('links' in fault)) continue
-    const index = unmatched.findIndex(
-      (item) => item.kind === fault.kind && legacyNotation(item) === fault.links,
-    )
-    const [report] = index < 0 ? [] : unmatched.splice(index, 1)
-    if (report !== undefined && conditions.includes(fault)) ids.add(report.fault)
-  }
-  return ids
 }
 
 function inertRemark({ inert, refusals }: FaultReport): CatalogueText | null {

@@ -1,13 +1,9 @@
 /** User-facing text for interventions. */
 import { unreachable } from '../base/unreachable.ts'
 import type { InterventionReport } from '../measure/intervention-log.ts'
-import {
-  interventionsBefore,
-  type Intervention,
-  type InterventionAction,
-  type MessagePattern,
-} from '../model/intervention.ts'
+import type { Intervention, InterventionAction, MessagePattern } from '../model/intervention.ts'
 import { operationText } from '../model/display/operation-text.ts'
+import { interventionMoves, movesUntil } from '../moves/move-list.ts'
 import { hasMessage } from '../text/catalogue.ts'
 import { operatorActionText } from './operator-action-text.ts'
 import { literal, textFor, type CatalogueText } from '../text/catalogue-text.ts'
@@ -142,8 +138,8 @@ export function reconfigurationText({
   secret,
   durationSeconds,
 }: ChangedRun): CatalogueText | null {
-  const changes = interventionsBefore(deeds, Infinity).flatMap((move) =>
-    move.kind === 'configure' && move.atMs <= durationSeconds * 1000 ? changesText(move, protocol) : [],
+  const changes = movesUntil(interventionMoves({ deeds }), Math.round(durationSeconds * 1_000_000)).flatMap(
+    ({ action }) => (action.kind === 'configure' ? changesText(action, protocol) : []),
   )
   if (changes.length === 0 || secret !== undefined) return null
   return changes.length > namedChangesMax

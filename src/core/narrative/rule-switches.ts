@@ -1,6 +1,8 @@
 /** A protocol's rules as a run has switched them, and the interventions that switch them. */
 import type { Rule, RuleChange } from '../model/display/guide.ts'
-import { interventionsBefore, type Intervention, type InterventionAction } from '../model/intervention.ts'
+import type { Intervention, InterventionAction } from '../model/intervention.ts'
+import { interventionMoves, type Move } from '../moves/move-list.ts'
+import { settingsHistory } from '../moves/in-force.ts'
 import {
   completeConfig,
   mutantKey,
@@ -31,11 +33,14 @@ export interface RuleSwitch extends Rule {
 }
 
 type SwitchedRun = Variant & { readonly deeds?: readonly Intervention[] }
-type TimedVariant = Variant & { readonly atMs: number }
 
-/** After the run's interventions before that time. A protocol without rules lists all its injected bugs. */
-export function ruleSwitches(info: ProtocolInfo, run: SwitchedRun, atMs = Infinity): RuleSwitch[] {
-  const history = variantsOf(info, run, atMs)
+/** After those of the run's moves, by default all. A protocol without rules lists all its injected bugs. */
+export function ruleSwitches(
+  info: ProtocolInfo,
+  run: SwitchedRun,
+  moves: readonly Move[] = interventionMoves(run),
+): RuleSwitch[] {
+  const history = settingsHistory({ ...run, config: completeConfig(info.configFields, run.config) }, moves)
   const current = history.at(-1)!
   // A bug hides no rule, so that the numbers stay the same.
   const rules = (info.rules ?? [])
@@ -60,7 +65,7 @@ export function ruleSwitches(info: ProtocolInfo, run: SwitchedRun, atMs = Infini
       kind: bugs.includes(rule) ? 'bug' : rule.isExtension ? 'extension' : 'rule',
       number: numbered.indexOf(rule) + 1 || null,
       isSwitched,
-      sinceMs: since?.atMs ?? null,
+      sinceMs: since?.move?.action.atMs ?? null,
       isLatest: since === current,
       isDisplaced: isBug && !isSwitched && since === current && current.mutant !== null,
       flip: change && {
@@ -71,15 +76,12 @@ export function ruleSwitches(info: ProtocolInfo, run: SwitchedRun, atMs = Infini
   })
 }
 
-function variantsOf({ configFields }: ProtocolInfo, run: SwitchedRun, atMs: number): TimedVariant[] {
-  const history = [{ mutant: run.mutant, config: completeConfig(configFields, run.config), atMs: 0 }]
-  for (const change of interventionsBefore(run.deeds ?? [], atMs)) {
-    if (change.kind !== 'configure') continue
-    const last = history.at(-1)!
-    const { mutant = last.mutant, config } = change
-    history.push({ mutant, config: { ...last.config, ...config }, atMs: change.atMs })
-  }
-  return history
+/** The numbered rule that the latest change of settings has flipped, if any. */
+export function flippedRule(
+  switches: readonly RuleSwitch[],
+): (RuleSwitch & { readonly number: number }) | null {
+  const rule = switches.find(({ isLatest, isDisplaced }) => isLatest && !isDisplaced)
+  return rule?.number ? { ...rule, number: rule.number } : null
 }
 
 function isInEffect(change: RuleChange | null, { mutant, config }: Variant): boolean {

@@ -1,7 +1,8 @@
 /** Reads the user's moves from a recorded run. */
-import { type ManualMove, manualRecordOf, movesAmong } from '../../core/debug/branch/moves.ts'
-import { earlyUsMax, interventionEventsOf } from '../../core/debug/branch/schedule-events.ts'
+import { type ManualMove, movesAmong } from '../../core/debug/branch/moves.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
+import { interventionMoves } from '../../core/moves/move-list.ts'
+import { earlyUsMax } from '../../core/moves/recorded.ts'
 import type { WrittenRun } from './replayed-run.ts'
 
 export function movesOfRun(run: WrittenRun): ManualMove[] {
@@ -11,14 +12,12 @@ export function movesOfRun(run: WrittenRun): ManualMove[] {
 /** A paused thread records a move only when it goes on. Until then, the move gets an event after the end of the trace. */
 export function movesSoFar(run: WrittenRun): ManualMove[] {
   const events = scheduleEventsOf(run)
-  const { deeds = [] } = run.record.experiment
-  const recorded = interventionEventsOf(deeds, events)
+  const { experiment, manual } = run.record
   const seq = run.trace.length
   const lastUs = run.events(Math.max(0, seq - 1), 1)[0]?.timeUs ?? 0
-  const waiting = deeds
-    .slice(manualRecordOf(run.record).scheduledDeeds)
-    .filter((deed) => !recorded.has(deed) && deed.atMs * 1000 >= lastUs - earlyUsMax)
-    .map(({ atMs, ...deed }): ManualMove => {
+  const waiting = interventionMoves(experiment, { events, manual })
+    .filter(({ isManual, event, atUs }) => isManual && event === undefined && atUs >= lastUs - earlyUsMax)
+    .map(({ action: { atMs, ...deed } }): ManualMove => {
       const atUs = Math.max(lastUs, Math.floor(atMs * 1000))
       return { event: { kind: 'intervened', deed, seq: seq + 1, timeUs: atUs }, before: { atUs, seq } }
     })

@@ -2,7 +2,6 @@
 import { computed } from 'vue'
 import { driverCapabilities } from '../../core/experiment/experiment.ts'
 import { isOpenEnded } from '../../core/experiment/sandbox.ts'
-import { isBaseLatency } from '../../core/fault/base-latency.ts'
 import { useBranchTree } from '../stores/run/branch-tree.ts'
 import { useBranchLabels } from '../stores/run/use-branch-labels.ts'
 import { localize, localizeAll, t } from '../kit/text.ts'
@@ -24,6 +23,7 @@ import { useSession } from '../stores/run/session.ts'
 import { isCodeCounterexample, useStageView } from '../stores/run/stage-views.ts'
 import { useNavigation } from '../stores/ui/navigation.ts'
 import { simulatedPartLabels } from '../../core/report/document.ts'
+import { isBaseLatency } from '../../core/moves/links.ts'
 import { useOnCall } from '../stores/run/on-call.ts'
 
 /** The experiment's name, the origin, phase and labels of its run, the tabs, and the main actions. */

@@ -4,7 +4,7 @@ import type { ExperimentFile } from '../../../src/core/experiment/experiment-fil
 import { experimentOf } from '../../../src/core/experiment/experiment-of.ts'
 import { runSetup } from '../../../src/core/experiment/run-setup.ts'
 import type { Fault } from '../../../src/core/model/fault.ts'
-import { faultsIn } from '../../../src/core/narrative/fault-periods.ts'
+import { faultsIn } from '../../../src/core/moves/recorded.ts'
 import { followerWarnings } from '../../../src/core/narrative/follower-warnings.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
 import { protocolInfos } from '../../../src/core/protocol/protocol-infos.ts'

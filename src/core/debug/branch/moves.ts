@@ -2,19 +2,13 @@
 import { withExplicitFaults } from '../../experiment/all-faults.ts'
 import { type Experiment, driverCapabilities } from '../../experiment/experiment.ts'
 import { addedNodesOf, initialNodesOf } from '../../model/intervention.ts'
+import { movesOf, type Move, type ManualMarks } from '../../moves/move-list.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { type RunMoment, driverAt } from '../replay/segment.ts'
 import { type BranchDifference, type RunParent, segmentsOf } from './branch.ts'
-import { faultEventsOf, interventionEventsOf } from './schedule-events.ts'
+import { faultEventsOf } from './schedule-events.ts'
 
-/** Tells the user's moves from the schedule. A run's experiment has both. */
-export interface ManualRecord {
-  /** The ids of the faults that the user has injected. */
-  readonly faults: readonly string[]
-  /** The faults that the user has healed, each with the end that it had before. */
-  readonly heals: readonly { readonly fault: string; readonly untilMs: number | null }[]
-  /** The experiment's `deeds` begin with this many scheduled ones. */
-  readonly scheduledDeeds: number
+export interface ManualRecord extends ManualMarks {
   /** The time of the pause in which the user has finished the run. */
   readonly pausedUs?: number
 }
@@ -36,19 +30,20 @@ export function manualRecordOf({ experiment, manual }: ManualRun): ManualRecord 
   return manual ?? { faults: [], heals: [], scheduledDeeds: experiment.deeds?.length ?? 0 }
 }
 
-/** The moves among the events, in order. A change to a node's file by another program is a move too. */
+/** The user's moves that have an event. A run is cut between two events, so they are in the order of those. */
+function recordedMoves(
+  { experiment, manual }: ManualRun,
+  events: readonly TraceEvent[],
+): (Move & { readonly event: TraceEvent })[] {
+  return movesOf({ experiment, manual, events })
+    .flatMap((move) => (move.isManual && move.event !== undefined ? { ...move, event: move.event } : []))
+    .sort((a, b) => a.event.seq - b.event.seq)
+}
+
+/** The moves that Undo can take back. */
 export function movesAmong(run: ManualRun, events: readonly TraceEvent[]): ManualMove[] {
-  const { deeds = [], driver } = run.experiment
-  const { faults, heals, scheduledDeeds } = manualRecordOf(run)
-  const matched = interventionEventsOf(deeds, events)
-  const interventions = new Set(deeds.slice(scheduledDeeds).map((deed) => matched.get(deed)))
-  const isMove = (event: TraceEvent): boolean => {
-    if (event.kind === 'injected') return faults.includes(event.fault) || event.outside !== undefined
-    return event.kind === 'healed'
-      ? heals.some(({ fault }) => fault === event.fault)
-      : interventions.has(event)
-  }
-  return events.filter(isMove).map((event) => {
+  const { driver } = run.experiment
+  return recordedMoves(run, events).map(({ event }) => {
     // A simulated move has a microsecond of its own, in which its event is not always the first.
     const { hasVirtualTime } =
       driverCapabilities[driverAt({ driver, segments: segmentsOf(run.parent) }, event)]
@@ -59,20 +54,24 @@ export function movesAmong(run: ManualRun, events: readonly TraceEvent[]): Manua
 /** The moves that were made since the run was continued. */
 export function ownMoves(run: ManualRun, events: readonly TraceEvent[]): BranchDifference {
   const inheritedSeq = segmentsOf(run.parent).at(-1)?.untilSeq ?? 0
-  const moves = movesAmong(run, events).flatMap(({ event }) => (event.seq > inheritedSeq ? event : []))
-  const { faults, deeds = [] } = withExplicitFaults(run.experiment)
-  const faultsWith = (kind: 'injected' | 'healed'): BranchDifference['added'] =>
-    [...faultEventsOf(faults, events)].flatMap(([fault, { fault: id }]) =>
-      moves.some((event) => event.kind === kind && event.fault === id) ? fault : [],
-    )
+  const moves = recordedMoves(run, events).filter(({ event }) => event.seq > inheritedSeq)
+  const injections = [...faultEventsOf(withExplicitFaults(run.experiment).faults, events)]
+  const faultsWith = (kind: 'fault' | 'heal'): BranchDifference['added'] =>
+    injections.flatMap(([fault, event]) => (hasMove(moves, kind, event.fault) ? fault : []))
   return {
-    added: faultsWith('injected'),
+    added: faultsWith('fault'),
     leftOut: [],
-    healed: faultsWith('healed'),
-    deeds: [...interventionEventsOf(deeds, events)].flatMap(([deed, event]) =>
-      moves.includes(event) ? deed : [],
-    ),
+    healed: faultsWith('heal'),
+    deeds: interventionsOf(moves),
   }
+}
+
+function hasMove(moves: readonly Move[], kind: 'fault' | 'heal', fault: string): boolean {
+  return moves.some((move) => move.kind === kind && move.fault.fault === fault)
+}
+
+function interventionsOf(moves: readonly Move[]): BranchDifference['deeds'] {
+  return moves.flatMap((move) => (move.kind === 'intervention' ? move.action : []))
 }
 
 /** The run without the moves after the event `seq`. `events` are those of the whole run. */
@@ -84,26 +83,26 @@ export function withoutLaterMoves(
   const explicit = withExplicitFaults(run.experiment)
   const { deeds = [] } = explicit
   const manual = manualRecordOf(run)
-  const moves = movesAmong(run, events).map(({ event }) => event)
-  const kept = new Set<TraceEvent | undefined>(moves.filter((event) => event.seq <= seq))
-  const isKept = (kind: 'injected' | 'healed', id: string): boolean =>
-    moves.some((event) => event.kind === kind && event.fault === id && kept.has(event))
+  const moves = recordedMoves(run, events)
+  const kept = moves.filter(({ event }) => event.seq <= seq)
   const injections = faultEventsOf(explicit.faults, events)
   const faults = explicit.faults.flatMap((fault) => {
     const event = injections.get(fault)
     if (event === undefined) return fault
-    if (moves.includes(event) && !kept.has(event)) return []
+    if (event.seq > seq && hasMove(moves, 'fault', event.fault)) return []
     const heal = manual.heals.find((one) => one.fault === event.fault)
-    return heal === undefined || isKept('healed', heal.fault) ? fault : { ...fault, untilMs: heal.untilMs }
+    return heal === undefined || hasMove(kept, 'heal', heal.fault)
+      ? fault
+      : { ...fault, untilMs: heal.untilMs }
   })
-  const matched = interventionEventsOf(deeds, events)
-  const keptDeeds = deeds.filter((deed, i) => i < manual.scheduledDeeds || kept.has(matched.get(deed)))
+  const made = new Set(interventionsOf(kept))
+  const keptDeeds = deeds.filter((deed, i) => i < manual.scheduledDeeds || made.has(deed))
   const nodes = initialNodesOf(explicit).length + addedNodesOf({ deeds: keptDeeds }).length
   return {
     experiment: { ...explicit, nodes, faults, deeds: keptDeeds },
     manual: {
-      faults: manual.faults.filter((id) => isKept('injected', id)),
-      heals: manual.heals.filter(({ fault }) => isKept('healed', fault)),
+      faults: manual.faults.filter((id) => hasMove(kept, 'fault', id)),
+      heals: manual.heals.filter(({ fault }) => hasMove(kept, 'heal', fault)),
       scheduledDeeds: manual.scheduledDeeds,
     },
   }

@@ -3,7 +3,8 @@ import type { ScheduleProgress } from '../../driver/continuation.ts'
 import { withExplicitFaults } from '../../experiment/all-faults.ts'
 import type { Experiment } from '../../experiment/experiment.ts'
 import type { Fault } from '../../model/fault.ts'
-import type { Intervention, InterventionAction } from '../../model/intervention.ts'
+import type { Intervention } from '../../model/intervention.ts'
+import { interventionEventsOf } from '../../moves/recorded.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 
 /** Faults of one kind are injected in the order of the schedule. */
@@ -34,29 +35,6 @@ export function faultEventsOf(
     if (fault !== undefined) injections.set(fault, event)
   }
   return injections
-}
-
-/** A live run may follow its schedule this much too early. */
-export const earlyUsMax = 1_001
-
-/** The event of each intervention that has been applied. One thread applies those of one kind and node, in order. */
-export function interventionEventsOf(
-  interventions: readonly Intervention[],
-  events: readonly TraceEvent[],
-): Map<Intervention, TraceEvent> {
-  const keyOf = (action: InterventionAction): string =>
-    [action.kind, 'node' in action && action.node, 'command' in action && action.command.kind].join()
-  const remaining = interventions.toSorted((a, b) => a.atMs - b.atMs)
-  const matched = new Map<Intervention, TraceEvent>()
-  for (const event of events) {
-    if (event.kind !== 'intervened' && event.kind !== 'administered') continue
-    const key = keyOf(event.kind === 'intervened' ? event.deed : { ...event, kind: 'administer' })
-    const index = remaining.findIndex(
-      (one) => one.atMs * 1000 <= event.timeUs + earlyUsMax && keyOf(one) === key,
-    )
-    if (index !== -1) matched.set(remaining.splice(index, 1)[0]!, event)
-  }
-  return matched
 }
 
 /** How far the experiment's schedule has got with these events, which end at `atUs`. */

@@ -13,7 +13,7 @@ import {
 } from '../../model/results/blame.ts'
 import type { Disruption } from '../../model/results/disruption.ts'
 import { injectedBugOf, isWorkloadChange } from '../../model/intervention.ts'
-import { linkConditions } from '../../model/settings/link-condition.ts'
+import { linkConditions, linkIdsAmong } from '../../moves/links.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { withExplicitFaults, withTargetsPinned } from '../all-faults.ts'
 import type { Experiment } from '../experiment.ts'
@@ -135,10 +135,7 @@ function rerunsOf(
 ): { readonly schedule: Schedule; readonly reruns: Reruns } {
   const { faults } = measures
   const pinned = withTargetsPinned(experiment, faults)
-  const conditions = new Set(linkConditions(pinned))
-  const background = new Set(
-    faults.flatMap(({ fault }, i) => (conditions.has(pinned.faults[i]!) ? fault : [])),
-  )
+  const background = linkIdsAmong(linkConditions(withExplicitFaults(experiment)), faults)
   return { schedule: { faults, background }, reruns: new Reruns(pinned, measures, options) }
 }
 

@@ -5,6 +5,7 @@ import { createMeter, type MeterOptions } from '../../measure/meter.ts'
 import { NoteLog } from '../../measure/note-log.ts'
 import type { InferenceReason } from '../../model/results/blame.ts'
 import { isWorkloadChange, withoutBugs } from '../../model/intervention.ts'
+import { linkConditions } from '../../moves/links.ts'
 import type { Protocol } from '../../protocol/contract.ts'
 import { protocolOf } from '../../protocol/protocol-of.ts'
 import { Simulation } from '../../simulator/simulation.ts'
@@ -87,10 +88,10 @@ export class Reruns {
   service(variant: Variant): Promise<ServiceRerun> {
     return this.#cached(this.#services, variant, (experiment) => {
       const { deadlineMs, system, noteText, workUntilUs = Infinity } = this.#meterOptions
-      const { linkConditionCount = 0 } = runMeterOptions(experiment, this.#protocol, this.#meterOptions)
+      const links = linkConditions(experiment)
       const meter = createMeter({
         ...this.#meterOptions,
-        linkConditionCount,
+        links,
         charted: false,
         consistency: {},
         ...(system && {
@@ -98,8 +99,7 @@ export class Reruns {
         }),
       })
       const requests = new ClientRequests(deadlineMs * 1000)
-      const isFaultless =
-        linkConditionCount === variant.faults.length && variant.perturbedFromUs === undefined
+      const isFaultless = links.length === variant.faults.length && variant.perturbedFromUs === undefined
       const notes = isFaultless && noteText !== undefined ? new NoteLog(noteText) : null
       const setup = {
         ...runSetup(experiment, this.#protocol),

@@ -1,12 +1,12 @@
 /** Validates a change of settings against a run in progress. */
 import { nodeIdsOf } from '../../model/identity.ts'
+import { settingsAt } from '../../moves/in-force.ts'
 import { startupOnlyChanges } from '../../protocol/settings-change.ts'
 import { completeConfig, type Config } from '../../protocol/contract.ts'
 import { protocolOf } from '../../protocol/protocol-of.ts'
 import { strategiesOf } from '../../protocol/strategy.ts'
 import { standInAuthenticator } from '../../simulator/stand-in-authenticator.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
-import { configAt } from '../current-settings.ts'
 import { driverCapabilities, type Experiment } from '../experiment.ts'
 import { configProblem } from './config-problem.ts'
 
@@ -20,7 +20,7 @@ export function runningConfigProblem(
   change: Config,
 ): CatalogueText | null {
   const protocol = protocolOf(experiment)
-  const current = configAt(experiment, atMs)
+  const current = settingsAt(experiment, Math.round(atMs * 1000) - 1).config
   const problem = configProblem({ ...experiment, config: { ...current, ...change } }, protocol)
   if (problem !== null) return textFor('text.sentence', { text: problem })
   const { mutant, seed, workload } = experiment

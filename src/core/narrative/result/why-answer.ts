@@ -10,6 +10,7 @@ import {
 } from '../../model/results/blame.ts'
 import { injectedBugOf } from '../../model/intervention.ts'
 import { outsideChanges } from '../../model/fault.ts'
+import { interventionMoves, movesUntil } from '../../moves/move-list.ts'
 import { mutantKey } from '../../protocol/contract.ts'
 import { sum } from '../../protocol/key-figure.ts'
 import { systemProtocol } from '../../protocol/external/system-manifest.ts'
@@ -113,7 +114,8 @@ function dataExplanation(run: MeasuredRun, data: DataAnswer): WhyAnswer {
 function switchedOffTexts({ experiment, info, verdicts }: MeasuredRun, data: DataAnswer): CatalogueText[] {
   const atUs = verdicts?.find(({ check }) => check === data.checks[0])?.atUs
   if (atUs === undefined || experiment.secret !== undefined) return []
-  const facts = ruleSwitches(info, experiment, atUs / 1000).flatMap(({ isSwitched, number, title }) =>
+  const moves = movesUntil(interventionMoves(experiment), atUs - 1)
+  const facts = ruleSwitches(info, experiment, moves).flatMap(({ isSwitched, number, title }) =>
     isSwitched && number !== null ? textFor('why.ruleOff', { number, title }) : [],
   )
   return facts.length === 0 ? [] : [...facts, textFor('why.ruleOff.untested')]

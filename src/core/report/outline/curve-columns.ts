@@ -1,6 +1,5 @@
 /** Draws the two curves of one run, or of two abreast, with one legend and on the same axes. */
 import type { Span } from '../../measure/availability/spans.ts'
-import { isLinkConditionKind } from '../../model/settings/link-condition.ts'
 import type { Language } from '../../text/language.ts'
 import { fitText, small, wrapText } from '../../text/text-width.ts'
 import { availabilityRow } from '../result/availability-row.ts'
@@ -121,10 +120,7 @@ function rowsOf(run: ChartRun, frame: ChartFrame, isNarrow: boolean): Rows {
   }
   const faults = run.faults
     .filter(({ marks }) => marks === undefined)
-    .filter(
-      ({ kind = '', state, fromUs, untilUs }) =>
-        state === 'blamed' || !isLinkConditionKind(kind) || fromUs > 0 || (untilUs ?? endUs) < endUs,
-    )
+    .filter(({ state, isBackground }) => state === 'blamed' || !isBackground)
     .map((fault) =>
       isNarrow && fault.kind !== undefined
         ? { ...fault, label: frame.text(`fault.kind.${fault.kind}`), remark: null }

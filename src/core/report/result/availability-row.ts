@@ -12,6 +12,7 @@ import { meanStep, type ClientStep } from '../../measure/curves/steps.ts'
 import type { Measures } from '../../measure/measures.ts'
 import { operationText } from '../../model/display/operation-text.ts'
 import { isOwnRequest } from '../../model/intervention.ts'
+import { interventionMoves, movesUntil } from '../../moves/move-list.ts'
 import { commaList, nameList } from '../../narrative/name-list.ts'
 import { toneOfOutage } from '../../narrative/result/result-text.ts'
 import { seconds } from '../../narrative/result/service-answer.ts'
@@ -310,14 +311,11 @@ function notes(
 
 /** In order of time. */
 function ownRequestsOf({ experiment }: ChartRun, frame: ChartFrame): OwnRequest[] {
-  return (experiment?.deeds ?? [])
-    .filter(isOwnRequest)
-    .map(({ atMs, operation }) => ({
-      atUs: 1000 * atMs,
-      text: frame.text('chart.ownRequest', { operation: operationText(operation) }),
-    }))
-    .filter(({ atUs }) => atUs <= frame.knownUs + 1)
-    .sort((a, b) => a.atUs - b.atUs)
+  return movesUntil(interventionMoves(experiment ?? {}), frame.knownUs + 1).flatMap(({ atUs, action }) =>
+    isOwnRequest(action)
+      ? { atUs, text: frame.text('chart.ownRequest', { operation: operationText(action.operation) }) }
+      : [],
+  )
 }
 
 /** A diamond for each. Only the latest, with those sent together with it, is violet and named. */

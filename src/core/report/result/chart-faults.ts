@@ -12,6 +12,8 @@ export interface ChartFault {
   readonly label: string
   /** The kind of those faults, if they have been injected. */
   readonly kind?: string
+  /** It describes the links, and is no move. */
+  readonly isBackground?: true
   readonly fromUs: number
   /** Null while the fault is active. */
   readonly untilUs: number | null
@@ -32,11 +34,12 @@ export function chartFaults(
   hasResult: boolean,
   language: Language,
 ): ChartFault[] {
-  return periods.map(({ faults, title, fromUs, untilUs, isBlamed, remark }) => ({
+  return periods.map(({ faults, title, fromUs, untilUs, isBackground, isBlamed, remark }) => ({
     id: faults[0].fault,
     ids: faults.map(({ fault }) => fault),
     label: formatFaultLabel(title, language),
     kind: faults[0].kind,
+    ...(isBackground && { isBackground }),
     fromUs,
     untilUs,
     state: !hasResult ? 'active' : isBlamed ? 'blamed' : 'unblamed',

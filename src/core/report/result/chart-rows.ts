@@ -8,13 +8,13 @@ import type { Span } from '../../measure/availability/spans.ts'
 import type { Measures } from '../../measure/measures.ts'
 import type { ClientId } from '../../model/identity.ts'
 import type { Verdict } from '../../model/verdict.ts'
+import { linkConditions, linkIdsAmong } from '../../moves/links.ts'
 import type { DataAnswer, Result } from '../../narrative/result/result.ts'
 import type { ProtocolInfo } from '../../protocol/contract.ts'
 import type { CatalogueText } from '../../text/catalogue-text.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import type { ChartFault } from './chart-faults.ts'
 import type { Content } from './markup.ts'
-import { isBaseLatency } from '../../fault/base-latency.ts'
 
 const seriesRows = ['throughput', 'percentiles', 'lag', 'inDoubt', 'anomalies', 'staleness'] as const
 export type SeriesRowId = (typeof seriesRows)[number]
@@ -100,13 +100,13 @@ export function hasLostWrites(measures: Measures | null, data: DataAnswer | null
   )
 }
 
-/** Whether a fault began before the time from which availability is measured. Base latency is no fault. */
+/** Whether a fault began before the time from which availability is measured. The links are no fault. */
 export function hasFaultInStartup({ measures, experiment }: ChartRun): boolean {
   if (measures === null) return false
   const { startupMs, curves, faults } = measures
   const startUs = startupMs === null ? (curves?.served[0]?.fromUs ?? Infinity) : 1000 * startupMs
-  const latencies = experiment?.faults.filter(isBaseLatency) ?? []
-  return faults.filter(({ fromUs }) => fromUs < startUs).length > latencies.length
+  const links = linkIdsAmong(experiment ? linkConditions(experiment) : [], faults)
+  return faults.some(({ fault, fromUs }) => fromUs < startUs && !links.has(fault))
 }
 
 /** The message that names the time before availability is measured. */

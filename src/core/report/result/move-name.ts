@@ -1,9 +1,10 @@
 /** The short names of the user's moves: `write x 1`, `n3 times out`, `Rule 11 off`. */
 import { unreachable } from '../../base/unreachable.ts'
 import type { Experiment } from '../../experiment/experiment.ts'
-import { ruleSwitches } from '../../narrative/rule-switches.ts'
+import { ruleSwitches, flippedRule } from '../../narrative/rule-switches.ts'
 import { operationText } from '../../model/display/operation-text.ts'
-import { interventionsBefore, type Intervention } from '../../model/intervention.ts'
+import type { Intervention } from '../../model/intervention.ts'
+import { interventionMoves } from '../../moves/move-list.ts'
 import type { ProtocolInfo } from '../../protocol/contract.ts'
 import { textFor, verbatim, type CatalogueText } from '../../text/catalogue-text.ts'
 import { changesText } from '../../narrative/intervention-text.ts'
@@ -63,15 +64,10 @@ export function moveName(move: Intervention, experiment: Experiment, info: Proto
 /** Null unless the move flips a numbered rule. */
 function switchName(move: Intervention, experiment: Experiment, info: ProtocolInfo): MoveName | null {
   if (experiment.secret !== undefined) return null
-  const all = interventionsBefore(experiment.deeds ?? [], Infinity)
-  const [before, after] = [0, 1].map((own) =>
-    ruleSwitches(info, { ...experiment, deeds: all.slice(0, all.indexOf(move) + own) }),
-  )
-  const rule = after!.find(
-    ({ id, isSwitched, isDisplaced }) =>
-      !isDisplaced && before!.some((old) => old.id === id && old.isSwitched !== isSwitched),
-  )
-  if (!rule?.number) return null
+  const all = interventionMoves(experiment)
+  const soFar = all.slice(0, all.findIndex(({ action }) => action === move) + 1)
+  const rule = flippedRule(ruleSwitches(info, experiment, soFar))
+  if (rule === null) return null
   const { number, isSwitched } = rule
   return {
     text: textFor(isSwitched ? 'deed.name.ruleOff' : 'deed.name.ruleOn', { number }),

@@ -1,6 +1,6 @@
 /** The chart's row of the user's moves: a diamond at the time of each, below its name. */
 import type { Experiment } from '../../experiment/experiment.ts'
-import { interventionsBefore } from '../../model/intervention.ts'
+import { interventionMoves } from '../../moves/move-list.ts'
 import { moveName, type MoveName } from './move-name.ts'
 import { formatText } from '../../text/format.ts'
 import { fitText, small, textWidth } from '../../text/text-width.ts'
@@ -9,7 +9,7 @@ import type { ChartRow, ChartRun } from './chart-rows.ts'
 import { element, label, path, steps, type Content } from './markup.ts'
 import { operatorActionText } from '../../narrative/operator-action-text.ts'
 
-type Move = MoveName & { readonly atUs: number; readonly index: number }
+type Mark = MoveName & { readonly atUs: number; readonly index: number }
 
 const height = 20
 const nameWidthMax = 200
@@ -18,16 +18,16 @@ const namedMax = 16
 const listedMax = 4
 
 /** A live chart is drawn several times a second, but its experiment changes only with a move. */
-const known = new WeakMap<Experiment, readonly Move[]>()
+const known = new WeakMap<Experiment, readonly Mark[]>()
 
 export function moveRow(run: ChartRun, frame: ChartFrame): ChartRow {
-  const moves = movesOf(run).filter(
+  const moves = marksOf(run).filter(
     ({ atUs }) => atUs <= frame.knownUs + 1 && frame.shows({ fromUs: atUs, untilUs: atUs }),
   )
   const calledX = run.attempt
     ? Math.min(frame.right, Math.max(frame.left, frame.x(run.attempt.calledUs)))
     : frame.left
-  const diamonds = (tone: Move['tone'], y: number): Content => {
+  const diamonds = (tone: Mark['tone'], y: number): Content => {
     const xs = new Set(moves.flatMap((move) => (move.tone === tone ? Math.round(frame.x(move.atUs)) : [])))
     return path(`shape tone-${tone}`, [...xs].map((x) => steps`M${x} ${y}l4 4l-4 4l-4-4z`).join(''))
   }
@@ -58,7 +58,7 @@ function beforeCall(right: number, frame: ChartFrame, top: number): Content {
   )
 }
 
-function movesOf({ experiment, protocol, attempt }: ChartRun): readonly Move[] {
+function marksOf({ experiment, protocol, attempt }: ChartRun): readonly Mark[] {
   if (attempt !== undefined)
     return attempt.actions.map(({ action, atUs, status }, index) => ({
       index,
@@ -69,10 +69,10 @@ function movesOf({ experiment, protocol, attempt }: ChartRun): readonly Move[] {
   if (!experiment || !protocol) return []
   const moves =
     known.get(experiment) ??
-    interventionsBefore(experiment.deeds ?? [], Infinity).map((move, index) => ({
+    interventionMoves(experiment).map(({ action, atUs }, index) => ({
       index,
-      ...moveName(move, experiment, protocol),
-      atUs: 1000 * move.atMs,
+      ...moveName(action, experiment, protocol),
+      atUs,
     }))
   known.set(experiment, moves)
   return moves
@@ -80,7 +80,7 @@ function movesOf({ experiment, protocol, attempt }: ChartRun): readonly Move[] {
 
 /** Names keep their order and push each other aside, each with a line to its diamond. The oldest go if room is short. */
 function names(
-  moves: readonly Move[],
+  moves: readonly Mark[],
   frame: ChartFrame,
   { x: start, y }: { x: number; y: number },
   pastCount: number,

@@ -8,14 +8,14 @@ import { nodeIdsOf, type ClientId, type NodeId } from '../../model/identity.ts'
 import type { DiskCell, DiskFileRow, DiskTable } from '../../model/display/disk-table.ts'
 import { briefFace, faceOf, type FaceItem } from '../../model/display/node-face.ts'
 import type { NodeView } from '../../model/display/node-view.ts'
+import { interventionMoves, movesUntil } from '../../moves/move-list.ts'
+import { experimentAfter } from '../../moves/in-force.ts'
 import { compareNames } from '../../protocol/face.ts'
 import { findProtocolInfo } from '../../protocol/protocol-info-of.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import type { ClusterScene, SceneDisks, SceneNode } from '../cluster/scene.ts'
 import { nodeStates, type NodeStateSpan } from './node-states.ts'
-import { experimentAfter } from '../../experiment/current-settings.ts'
-import { interventionsBefore } from '../../model/intervention.ts'
 
 export interface PicturedRun {
   readonly experiment: Experiment
@@ -43,7 +43,7 @@ export function picturedCluster(
   { atUs, seq = Infinity }: RunMoment,
   views: NodeViews,
 ): Pick<ClusterScene, 'nodes' | 'grouping' | 'formation'> {
-  const experiment = experimentAfter(whole, interventionsBefore(whole.deeds ?? [], (atUs + 1) / 1000))
+  const experiment = experimentAfter(whole, movesUntil(interventionMoves(whole), atUs))
   const ids = nodeIdsOf(experiment)
   const protocol = findProtocolInfo(experiment)
   const states = nodeStates(

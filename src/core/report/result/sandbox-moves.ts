@@ -1,5 +1,6 @@
 /** The line that tells one finished sandbox from another: `write x 1 · crash of n3 (leader)`. */
 import type { Experiment } from '../../experiment/experiment.ts'
+import { movesOf, movesUntil } from '../../moves/move-list.ts'
 import { findProtocolInfo } from '../../protocol/protocol-info-of.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { faultPeriods, type FaultedRun } from '../../narrative/fault-periods.ts'
@@ -7,19 +8,22 @@ import { moveName } from './move-name.ts'
 
 const namedMax = 4
 
-/** The last faults and interventions, in which a continued run differs from its parent, after the number of the others. */
+/** The last moves, in which a continued run differs from its parent, after the number of the others. */
 export function sandboxMoves(run: FaultedRun & { readonly experiment: Experiment }): CatalogueText[] {
-  const { experiment } = run
+  const { experiment, faults, narratedEvents: events } = run
   const info = findProtocolInfo(experiment)
-  const faults = faultPeriods(run)
-    .filter(({ isBackground }) => !isBackground)
-    .map(({ fromUs, title }) => ({ atMs: fromUs / 1000, name: () => title }))
-  const interventions = (experiment.deeds ?? []).flatMap((move) =>
-    info === null ? [] : { atMs: move.atMs, name: () => moveName(move, experiment, info).text },
-  )
-  const moves = [...faults, ...interventions].sort((a, b) => a.atMs - b.atMs)
+  // Faults that share a period are named once.
+  const titles = new Map(faultPeriods(run).map(({ faults: [first], title }) => [first.fault, title]))
+  const moves = movesUntil(
+    movesOf({ experiment, faults, events }),
+    Math.round(experiment.durationSeconds * 1_000_000),
+  ).filter((move) => (move.kind === 'intervention' ? info !== null : titles.has(move.fault.fault)))
   if (moves.length === 0) return [textFor('deed.none')]
-  const named = moves.slice(-namedMax).map(({ name }) => name())
+  const named = moves.slice(-namedMax).map((move) => {
+    if (move.kind === 'intervention') return moveName(move.action, experiment, info!).text
+    const fault = titles.get(move.fault.fault)!
+    return move.kind === 'heal' ? textFor('deed.name.heal', { fault }) : fault
+  })
   return moves.length > namedMax
     ? [textFor('deed.earlier', { count: moves.length - namedMax }), ...named]
     : named

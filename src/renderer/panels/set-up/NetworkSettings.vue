@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** The healthy network: the latency of all links, and the sites. */
 import { computed } from 'vue'
-import { isBaseLatency } from '../../../core/fault/base-latency.ts'
 import { longestOneWayMs } from '../../../core/model/settings/sites.ts'
+import { isBaseLatency } from '../../../core/moves/links.ts'
 import { t } from '../../kit/text.ts'
 import { useFaultLimit } from '../../stores/actions/use-fault-limit.ts'
 import { withLatency } from '../../stores/experiment/draft-edits.ts'

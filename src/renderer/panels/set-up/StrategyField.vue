@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** A strategy setting, with a line that says what each value means. The first of a protocol shows all its values. */
 import { computed, ref, useId } from 'vue'
-import { configAt } from '../../../core/experiment/current-settings.ts'
 import { completeConfig } from '../../../core/protocol/contract.ts'
 import { optionOf, type Strategy } from '../../../core/protocol/strategy.ts'
+import { settingsAt } from '../../../core/moves/in-force.ts'
 import ChoiceField from '../../kit/ChoiceField.vue'
 import { localize, t } from '../../kit/text.ts'
 import { useOpenComparison } from '../../stores/actions/use-open-comparison.ts'
@@ -36,7 +36,7 @@ const refusalCount = ref(0)
 
 const value = computed(() => {
   const config = isSteered.value
-    ? configAt(workbench.experiment, (workbench.elapsedUs + 1) / 1000)
+    ? settingsAt(workbench.experiment, workbench.elapsedUs + 1).config
     : editor.experiment.config
   return completeConfig(editor.protocol!.configFields, config)[strategy.name]!
 })

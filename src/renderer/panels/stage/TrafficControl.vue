@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** The rate of the clients' own requests at the playhead. */
 import { computed, useId } from 'vue'
-import { rateAt } from '../../../core/experiment/current-settings.ts'
 import { idleRatePerSecond } from '../../../core/workload/client-timing.ts'
+import { inForceAfter } from '../../../core/moves/in-force.ts'
 import { t } from '../../kit/text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
@@ -18,7 +18,7 @@ const id = useId()
 /** Infinity stands for clients that never pause. */
 const choiceOf = (rate: number | null): number =>
   rate === null ? Infinity : rate <= idleRatePerSecond ? 0 : rate
-const chosen = computed(() => choiceOf(rateAt(workbench.experimentSoFar, (workbench.nowUs + 1) / 1000)))
+const chosen = computed(() => choiceOf(inForceAfter(workbench.experiment, workbench.pastMoves).ratePerSecond))
 const choices = computed(() => {
   const initial = choiceOf(workbench.experiment.workload.ratePerSecond)
   return [...new Set([0, 1, 8, 20, 100, initial, chosen.value])].sort((a, b) => a - b)

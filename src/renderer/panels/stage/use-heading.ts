@@ -12,6 +12,7 @@ import {
 import { handlingOf, quotationOn, type Quotation, type Topic } from '../../../core/narrative/quotation.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 import type { CatalogueText } from '../../../core/text/catalogue-text.ts'
+import { flippedRule } from '../../../core/narrative/rule-switches.ts'
 import { indexAfter } from '../../kit/index-after.ts'
 import { stable } from '../../kit/stable.ts'
 import { localize, t } from '../../kit/text.ts'
@@ -172,8 +173,8 @@ export function useHeading(): ComputedRef<Heading> {
   /** A change of settings that is the switch of a rule is stated as that. */
   function switchSubject(shown: TraceEvent): Subject | null {
     if (shown.kind !== 'intervened' || shown.deed.kind !== 'configure') return null
-    const rule = rules.all.find(({ isLatest, isDisplaced }) => isLatest && !isDisplaced)
-    if (!rule?.number) return null
+    const rule = flippedRule(rules.all)
+    if (rule === null) return null
     const { isSwitched, number, title, changeText, text } = rule
     const line = localize(isSwitched ? changeText! : text)
     return {

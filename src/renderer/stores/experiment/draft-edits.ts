@@ -9,8 +9,8 @@ import {
   experimentDefaults,
   type Experiment,
 } from '../../../core/experiment/experiment.ts'
-import { isBaseLatency } from '../../../core/fault/base-latency.ts'
 import type { Fault } from '../../../core/model/fault.ts'
+import { isBaseLatency } from '../../../core/moves/links.ts'
 import { maelstromInfo } from '../../../core/protocol/external/maelstrom-info.ts'
 import { systemProtocol } from '../../../core/protocol/external/system-manifest.ts'
 import { protocolInfos } from '../../../core/protocol/protocol-infos.ts'

@@ -2,13 +2,9 @@
 import type { Experiment } from '../../../core/experiment/experiment.ts'
 import type { FaultReport } from '../../../core/measure/measures.ts'
 import type { Fault } from '../../../core/model/fault.ts'
+import { faultsIn } from '../../../core/moves/recorded.ts'
 import { faultTitle, plannedFault } from '../../../core/narrative/fault-name.ts'
-import {
-  faultPeriods,
-  faultsIn,
-  withRealEnds,
-  type FaultPeriod,
-} from '../../../core/narrative/fault-periods.ts'
+import { faultPeriods, withRealEnds, type FaultPeriod } from '../../../core/narrative/fault-periods.ts'
 import type { CatalogueText } from '../../../core/text/catalogue-text.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 

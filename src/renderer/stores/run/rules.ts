@@ -10,18 +10,11 @@ export const useRules = defineStore('rules', () => {
   const workbench = useWorkbench()
   const onCall = useOnCall()
   const navigation = useNavigation()
-  const changes = computed(() =>
-    (workbench.experiment.deeds ?? []).filter(({ kind }) => kind === 'configure'),
-  )
-  /** The time of the first change after the playhead, so that the list is not computed for every frame. */
-  const nextChangeMs = computed(() =>
-    Math.min(...changes.value.flatMap(({ atMs }) => (1000 * atMs > workbench.nowUs + 1 ? atMs : []))),
-  )
   /** Empty in a lab and for a hidden bug, where the switches would give answers away. */
   const all = computed(() => {
-    const { protocol, experimentSoFar: experiment } = workbench
+    const { protocol, experiment, pastMoves } = workbench
     const isHidden = navigation.runAccess === 'guided' || experiment.secret !== undefined || onCall.isShown
-    return protocol === null || isHidden ? [] : ruleSwitches(protocol, experiment, nextChangeMs.value)
+    return protocol === null || isHidden ? [] : ruleSwitches(protocol, experiment, pastMoves)
   })
   /** The rule whose explanation the user has opened. */
   const opened = ref<string | null>(null)

@@ -1,11 +1,12 @@
 /** The data from which the timeline's tracks are drawn. */
 import type { RunDetail, EventWindow } from '../../../contract/run.ts'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
-import { baseLatencyFaultIds, isBaseLatency } from '../../../core/fault/base-latency.ts'
 import type { Measures } from '../../../core/measure/measures.ts'
 import type { FaultAction } from '../../../core/model/fault.ts'
 import type { Verdict } from '../../../core/model/verdict.ts'
-import { faultPeriods, faultsIn, type FaultPeriod } from '../../../core/narrative/fault-periods.ts'
+import { isBaseLatency, baseLatencyIdsIn } from '../../../core/moves/links.ts'
+import { faultsIn } from '../../../core/moves/recorded.ts'
+import { faultPeriods, type FaultPeriod } from '../../../core/narrative/fault-periods.ts'
 import type { WhyAnswer } from '../../../core/narrative/result/result.ts'
 import { findProtocolInfo } from '../../../core/protocol/protocol-info-of.ts'
 import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
@@ -34,7 +35,7 @@ export function recordedRun(
   feedWindow: EventWindow,
   faultEvents: readonly TraceEvent[],
 ): TimelineRun {
-  const baseLatencyIds = baseLatencyFaultIds(experiment.faults, faultEvents)
+  const baseLatencyIds = baseLatencyIdsIn(experiment.faults, faultEvents)
   const durationUs = summary.durationUs
   return {
     phase: 'done',
@@ -67,7 +68,14 @@ export function periodsOf(
   why?: WhyAnswer,
 ): FaultPeriod[] {
   const faults = faultsIn(faultEvents, measures?.faults)
-  return faultPeriods({ experiment, faults, narratedEvents: faultEvents, why })
+  // These events lack the base latency, so an equal delay among them is a move.
+  const schedule = experiment.faults.filter((fault) => !isBaseLatency(fault))
+  return faultPeriods({
+    experiment: { ...experiment, faults: schedule },
+    faults,
+    narratedEvents: faultEvents,
+    why,
+  })
 }
 
 /** The injected faults and, during a run, the scheduled ones. */

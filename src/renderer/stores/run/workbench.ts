@@ -2,9 +2,11 @@
 import { defineStore } from 'pinia'
 import { computed } from 'vue'
 import { plannedExperiment, stopText } from '../../../core/experiment/stopped-run.ts'
-import { baseLatencyFaultIds } from '../../../core/fault/base-latency.ts'
 import { linkFaults } from '../../../core/fault/link-faults.ts'
 import { nodeIdsOf } from '../../../core/model/identity.ts'
+import { baseLatencyIdsIn } from '../../../core/moves/links.ts'
+import { interventionMoves, movesUntil } from '../../../core/moves/move-list.ts'
+import { experimentAfter } from '../../../core/moves/in-force.ts'
 import { findProtocolInfo } from '../../../core/protocol/protocol-info-of.ts'
 import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
 import { narrate, type Explain } from '../../../core/narrative/narration.ts'
@@ -19,8 +21,6 @@ import { useShownRun } from './shown-run.ts'
 import type { RunMoment } from '../../../core/debug/replay/segment.ts'
 import { experimentUpTo } from './moment.ts'
 import { withoutFinalReads } from '../../../core/experiment/read-back.ts'
-import { experimentAfter } from '../../../core/experiment/current-settings.ts'
-import { interventionsBefore } from '../../../core/model/intervention.ts'
 
 export const useWorkbench = defineStore('workbench', () => {
   const session = useSession()
@@ -55,22 +55,20 @@ export const useWorkbench = defineStore('workbench', () => {
       ? experiment.value
       : experimentUpTo(experiment.value, recordedFaults.value, split.value),
   )
-  const movesSoFar = computed(() => interventionsBefore(experimentSoFar.value.deeds ?? [], Infinity))
+  const movesSoFar = computed(() => interventionMoves(experimentSoFar.value))
   /** The number of interventions up to the playhead. */
-  const moveCount = computed(
-    () => movesSoFar.value.filter(({ atMs }) => atMs * 1000 <= nowUs.value + 1).length,
-  )
+  const moveCount = computed(() => movesUntil(movesSoFar.value, nowUs.value + 1).length)
+  /** Those interventions. They change with their number, and not with every frame. */
+  const pastMoves = computed(() => movesSoFar.value.slice(0, moveCount.value))
   /** The experiment with the nodes and the settings at the playhead. */
-  const cluster = computed(() =>
-    experimentAfter(experiment.value, movesSoFar.value.slice(0, moveCount.value)),
-  )
+  const cluster = computed(() => experimentAfter(experiment.value, pastMoves.value))
   const protocol = computed<ProtocolInfo | null>(() => findProtocolInfo(experiment.value))
   const explain = computed<Explain>(() => (note, node) => protocol.value?.explain(note, node) ?? null)
   /** The nodes of the shown run or, before a run, of the draft. */
   const ids = computed(() => nodeIdsOf(experiment.value))
   const isLightRecording = computed(() => experiment.value.recording === 'light')
 
-  const baseLatencyIds = computed(() => baseLatencyFaultIds(experiment.value.faults, recordedFaults.value))
+  const baseLatencyIds = computed(() => baseLatencyIdsIn(experiment.value.faults, recordedFaults.value))
   const feedEvents = computed(() => withoutBaseLatency(narratedEvents.value, baseLatencyIds.value))
   const faultEvents = computed(() => withoutBaseLatency(recordedFaults.value, baseLatencyIds.value))
   const faults = computed(() => activeFaults.value.filter(({ id }) => !baseLatencyIds.value.has(id)))
@@ -113,6 +111,7 @@ export const useWorkbench = defineStore('workbench', () => {
     wholeExperiment,
     experimentSoFar,
     moveCount,
+    pastMoves,
     cluster,
     protocol,
     explain,

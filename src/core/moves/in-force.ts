@@ -1,0 +1,88 @@
+/** The faults and settings that are in force after some of a run's moves. */
+import { unreachable } from '../base/unreachable.ts'
+import type { Experiment } from '../experiment/experiment.ts'
+import { isInstant } from '../fault/kinds/index.ts'
+import { initialNodesOf } from '../model/intervention.ts'
+import {
+  interventionMoves,
+  movesUntil,
+  type FaultMove,
+  type InterventionMove,
+  type Move,
+} from './move-list.ts'
+
+/** A rule is switched by an injected bug or by a setting, so these determine the rules; `ruleSwitches` names them. */
+type Variant = Pick<Experiment, 'mutant' | 'config'>
+type Start = Variant & Pick<Experiment, 'workload'> & Parameters<typeof initialNodesOf>[0]
+
+export interface Settings extends Variant {
+  readonly nodes: number
+  /** The clients' operations per second; 0 if the traffic is off, and null if they never pause. */
+  readonly ratePerSecond: number | null
+}
+
+export interface InForce extends Settings {
+  /** The lasting faults that have not been healed, oldest first. A supervisor's restart heals none. */
+  readonly faults: readonly FaultMove[]
+}
+
+/** `moves` are the first of the run's list. */
+export function inForceAfter(experiment: Start, moves: readonly Move[]): InForce {
+  const faults = new Map<string, FaultMove>()
+  const { mutant, config } = settingsHistory(experiment, moves).at(-1)!
+  const { ratePerSecond } = experiment.workload
+  let settings: Settings = { mutant, config, nodes: initialNodesOf(experiment).length, ratePerSecond }
+  for (const move of moves)
+    if (move.kind === 'intervention') settings = withIntervention(settings, move)
+    else if (move.kind === 'heal') faults.delete(move.fault.fault)
+    else if (!isInstant(move.fault.kind)) faults.set(move.fault.fault, move)
+  return { ...settings, faults: [...faults.values()] }
+}
+
+/** After the moves up to that time, inclusive. */
+export function settingsAt(experiment: Start, atUs: number): Settings {
+  return inForceAfter(experiment, movesUntil(interventionMoves(experiment), atUs))
+}
+
+/** The experiment with the nodes and the settings that it has after the first of its interventions. */
+export function experimentAfter(experiment: Experiment, moves: readonly InterventionMove[]): Experiment {
+  const { nodes, mutant, config } = inForceAfter(experiment, moves)
+  return { ...experiment, nodes, deeds: moves.map(({ action }) => action), mutant, config }
+}
+
+/** The initial bug and settings, and those after each switch. A run has one bug at a time, so one displaces another. */
+export function settingsHistory(
+  initial: Variant,
+  moves: readonly Move[],
+): (Variant & { readonly move: InterventionMove | null })[] {
+  const history: ReturnType<typeof settingsHistory> = [
+    { mutant: initial.mutant, config: initial.config, move: null },
+  ]
+  for (const move of moves) {
+    if (move.kind !== 'intervention' || move.action.kind !== 'configure') continue
+    const last = history.at(-1)!
+    const { mutant = last.mutant, config } = move.action
+    history.push({ mutant, config: { ...last.config, ...config }, move })
+  }
+  return history
+}
+
+function withIntervention(settings: Settings, { action }: InterventionMove): Settings {
+  switch (action.kind) {
+    case 'addNode':
+      return { ...settings, nodes: settings.nodes + 1 }
+    case 'traffic':
+      return { ...settings, ratePerSecond: action.ratePerSecond }
+    // The history has the switches, and the others change no setting.
+    case 'configure':
+    case 'administer':
+    case 'ask':
+    case 'operate':
+    case 'fire':
+    case 'handle':
+    case 'intercept':
+      return settings
+    default:
+      return unreachable(action)
+  }
+}

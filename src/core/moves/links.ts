@@ -1,0 +1,62 @@
+/** Tells a run's links from its faults. An experiment stores both as faults, but the links are no move. */
+import type { Fault, FaultAction } from '../model/fault.ts'
+import type { TraceEvent } from '../trace/event.ts'
+import { legacyNotation, type Injection } from '../trace/injection.ts'
+import { faultsIn, type RunFault } from './recorded.ts'
+
+/** Delays and bandwidth limits that last for the whole run. They describe the network and are not failures. */
+export function linkConditions(experiment: {
+  readonly faults: readonly Fault[]
+  readonly durationSeconds: number
+}): Fault[] {
+  return experiment.faults.filter((fault) => isLinkCondition(fault, experiment.durationSeconds))
+}
+
+/** The link condition that is the distance between all machines, however long the run is. */
+export function isBaseLatency(fault: Fault): fault is Fault & { readonly kind: 'delay' } {
+  return isLinkCondition(fault, Infinity) && fault.kind === 'delay' && fault.links === 'all'
+}
+
+function isLinkCondition({ kind, atMs, untilMs }: Fault, durationSeconds: number): boolean {
+  const isWholeRun = atMs === 0 && (untilMs ?? Infinity) >= durationSeconds * 1000
+  return isWholeRun && (kind === 'delay' || kind === 'bandwidth')
+}
+
+/** Recognizes link conditions by their content, not by their time: on a busy machine a live run injects them late. */
+export class LinkMatcher {
+  readonly #awaited: Fault[]
+
+  constructor(conditions: readonly Fault[]) {
+    this.#awaited = [...conditions]
+  }
+
+  /** Takes a run's injections in order. An equal fault that comes later is a move. */
+  isLink(kind: string, injection: Injection): boolean {
+    const index = this.#awaited.findIndex(
+      (condition) =>
+        condition.kind === kind &&
+        'links' in condition &&
+        condition.links === legacyNotation(injection) &&
+        (!('action' in injection) || hasSameFigures(injection.action, condition)),
+    )
+    if (index !== -1) this.#awaited.splice(index, 1)
+    return index !== -1
+  }
+}
+
+function hasSameFigures(action: FaultAction, condition: Fault): boolean {
+  const scheduled = new Map(Object.entries(condition))
+  return Object.entries(action).every(
+    ([name, value]) => typeof value !== 'number' || scheduled.get(name) === value,
+  )
+}
+
+/** The ids that these link conditions have in a run with those faults. */
+export function linkIdsAmong(conditions: readonly Fault[], faults: readonly RunFault[]): Set<string> {
+  const matcher = new LinkMatcher(conditions)
+  return new Set(faults.flatMap((one) => (matcher.isLink(one.kind, one) ? one.fault : [])))
+}
+
+export function baseLatencyIdsIn(schedule: readonly Fault[], events: readonly TraceEvent[]): Set<string> {
+  return linkIdsAmong(schedule.filter(isBaseLatency), faultsIn(events))
+}
