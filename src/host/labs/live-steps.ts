@@ -62,6 +62,7 @@ export class LiveSteps {
       session.state.phase !== 'done' &&
       this.#watched?.watch.session !== session
     ) {
+      session.isGraded = true
       const recorded = session.saved.then((isSaved) =>
         isSaved ? this.#recordIfPassed(lab, step, runId) : undefined,
       )
