@@ -68,7 +68,7 @@ export function transactionsOf(history: RecordedHistory, kind: 'list' | 'registe
   const call = new Float64Array(count)
   const end = new Float64Array(count)
   const processes = new IdTable<string>()
-  const interner = new VersionInterner(history.initial)
+  const interner = new VersionInterner(kind === 'list' ? undefined : history.initial)
   for (let t = 0; t < count; t++) {
     const op = history.operations[t]!
     status[t] = op.outcome === 'ok' ? committed : op.outcome === 'info' ? uncertain : aborted
@@ -137,10 +137,10 @@ export function validateTransaction(
   return null
 }
 
-/** A list is identified by its last element. Null stands for the initial version: a missing or empty list. */
-function lastElement(f: TransactionStep[0], value: Json): Json {
+/** A list is identified by its last element. The initial version, a missing or empty list, has none. */
+function lastElement(f: TransactionStep[0], value: Json): Json | undefined {
   if (f !== 'r') return value
-  return Array.isArray(value) && value.length > 0 ? (value.at(-1) as Json) : null
+  return Array.isArray(value) ? (value.at(-1) as Json | undefined) : undefined
 }
 
 function createStepColumns(steps: number) {
@@ -176,11 +176,12 @@ class VersionInterner {
   readonly versionValue: Json[] = [null]
   readonly #keyIds = new Map<Json, number>()
   readonly #versionIds: Map<Json, number>[] = []
-  readonly #initial: Json
+  readonly #initial: readonly (readonly [Json, number])[]
 
-  constructor(initial: Json) {
-    // The initial version of a list is the empty list, which is represented as null.
-    this.#initial = Array.isArray(initial) ? null : toComparable(initial)
+  /** Lists have no `initial`, because any value may be an element. */
+  constructor(initial: Json | undefined) {
+    this.#initial =
+      initial === undefined ? [] : [[Array.isArray(initial) ? null : toComparable(initial), initialVersion]]
   }
 
   key(value: Json): number {
@@ -190,7 +191,7 @@ class VersionInterner {
       id = this.keys.length
       this.#keyIds.set(comparableKey, id)
       this.keys.push(value)
-      this.#versionIds.push(new Map([[this.#initial, initialVersion]]))
+      this.#versionIds.push(new Map(this.#initial))
     }
     return id
   }
@@ -199,7 +200,8 @@ class VersionInterner {
     return this.#versionIds[key]!.get(toComparable(value)) ?? unknownVersion
   }
 
-  version(key: number, value: Json): number {
+  version(key: number, value: Json | undefined): number {
+    if (value === undefined) return initialVersion
     const ids = this.#versionIds[key]!
     const comparableValue = toComparable(value)
     let id = ids.get(comparableValue)

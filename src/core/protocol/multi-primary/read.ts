@@ -54,8 +54,8 @@ export function elementsIn(data: ReplicaData): readonly Json[] {
 
 function siblingsOf(data: ReplicaData): Json {
   if (data.kind === 'versions') return { values: versionsOf(data.versions), context: data.versions.context }
-  const value = valueOf(data)
-  return { values: value === null ? [] : [value], context: null }
+  const isUnwritten = data.kind === 'register' && data.written === null
+  return { values: isUnwritten ? [] : [valueOf(data)], context: null }
 }
 
 function listOf(value: Json): Json[] {

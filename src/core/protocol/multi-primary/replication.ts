@@ -126,7 +126,7 @@ function planOperation(
   if (operation.f === 'put')
     return planWrite(node, wallUs, operation.key, operation.value, vectorOf(operation.context))
   const next = readModifyWrite(node, operation)
-  if (next === null) return { value: false, effect: null }
+  if (next === undefined) return { value: false, effect: null }
   const value = operation.f === 'cas' || operation.f === 'remove' ? true : null
   return { ...planWrite(node, wallUs, operation.key, next, null), value }
 }
@@ -135,15 +135,18 @@ const noChange: LocalResult = { value: null, effect: null }
 
 /**
  * Emulates an operation on a plain register by reading and writing the whole value, which is how increments and
- * elements get lost (MMP-6). Null if the value does not meet the operation's condition.
+ * elements get lost (MMP-6). Undefined if the value does not meet the operation's condition.
  */
-function readModifyWrite(node: MultiPrimaryNode, operation: Operation & { readonly key: string }): Json {
+function readModifyWrite(
+  node: MultiPrimaryNode,
+  operation: Operation & { readonly key: string },
+): Json | undefined {
   const { data } = replicaOf(node, operation.key)
   switch (operation.f) {
     case 'write':
       return operation.value
     case 'cas':
-      return canonicalJson(valueOf(data)) === canonicalJson(operation.from) ? operation.to : null
+      return canonicalJson(valueOf(data)) === canonicalJson(operation.from) ? operation.to : undefined
     case 'increment':
       return Number(valueOf(data) ?? 0) + operation.by
     case 'add':
@@ -151,9 +154,9 @@ function readModifyWrite(node: MultiPrimaryNode, operation: Operation & { readon
     case 'remove':
       return elementsIn(data).includes(operation.element)
         ? elementsIn(data).filter((element) => element !== operation.element)
-        : null
+        : undefined
     default:
-      return null
+      return undefined
   }
 }
 
