@@ -192,7 +192,7 @@ test.each(readdirSync(released).filter((name) => /^[0-9a-f]{8}$/.test(name)))(
   async (release) => {
     const folder = scratchFolder()
     const path = join(folder, 'run.faultline')
-    const runs = ['raft-simulated', 'raft-live'].map((name) =>
+    const runs = ['raft-simulated', 'raft-live', 'files'].map((name) =>
       join(released, release, 'runs', `${name}.faultline.gz`),
     )
     writeFileSync(path, gunzipSync(readFileSync(runs.find(existsSync)!)))

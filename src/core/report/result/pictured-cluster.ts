@@ -58,24 +58,30 @@ export function picturedCluster(
       views.get(node),
     ),
   )
-  // While a run is paused, a fault can begin or end at the same time as the moment, and still after it.
-  const later = events.filter((event) => event.timeUs === atUs && event.seq > seq)
-  const isPast = (timeUs: number | null, kind: 'injected' | 'healed', fault: string): boolean =>
-    timeUs !== null && timeUs <= atUs && !later.some((event) => event.kind === kind && event.fault === fault)
   const grouping = networkGrouper(
     experiment,
     protocol,
   )({
-    faults: measures.faults
-      .filter(
-        ({ fault, fromUs, untilUs }) =>
-          isPast(fromUs, 'injected', fault) && !isPast(untilUs, 'healed', fault),
-      )
-      .filter(({ kind, inert }) => inert !== true && !findFaultKind(kind)?.command),
+    faults: faultsAt({ measures, events }, { atUs, seq }),
     stopped: nodes.filter(({ state }) => state === 'down' || state === 'paused').map(({ node }) => node),
     changes: memberChangesAt(measures, atUs),
   })
   return { nodes, grouping, formation: formationOf(protocol, experiment) }
+}
+
+export function faultsAt(
+  { measures, events }: Omit<PicturedRun, 'experiment'>,
+  { atUs, seq = Infinity }: RunMoment,
+): Measures['faults'] {
+  // While a run is paused, a fault can begin or end at the same time as the moment, and still after it.
+  const later = events.filter((event) => event.timeUs === atUs && event.seq > seq)
+  const isPast = (timeUs: number | null, kind: 'injected' | 'healed', fault: string): boolean =>
+    timeUs !== null && timeUs <= atUs && !later.some((event) => event.kind === kind && event.fault === fault)
+  return measures.faults
+    .filter(
+      ({ fault, fromUs, untilUs }) => isPast(fromUs, 'injected', fault) && !isPast(untilUs, 'healed', fault),
+    )
+    .filter(({ kind, inert }) => inert !== true && !findFaultKind(kind)?.command)
 }
 
 /** Without a view, a node has the role that it noted last. */

@@ -1,0 +1,103 @@
+/** The keys that the route `runs.pictures` has had since 0.5.0. They are for programs: no drawing reads them. */
+import type { Heading } from '../../diagram/grouping.ts'
+import { networkGroups } from '../../diagram/network-groups.ts'
+import { findFaultKind } from '../../fault/kinds/index.ts'
+import { impairmentOf } from '../../measure/disruption/impairment.ts'
+import type { FaceItem } from '../../model/display/node-face.ts'
+import { killingFaults } from '../../model/fault.ts'
+import { clientIds, nodeIdsOf, type NodeId } from '../../model/identity.ts'
+import { topologyOf } from '../../model/settings/sites.ts'
+import { hasStableLeader } from '../../narrative/incidents.ts'
+import { findProtocolInfo } from '../../protocol/protocol-info-of.ts'
+import type { CatalogueText } from '../../text/catalogue-text.ts'
+import { nodeStates, type NodeState } from './node-states.ts'
+import { faultsAt, type PicturedRun } from './pictured-cluster.ts'
+import type { Picture } from './pictures.ts'
+
+export interface PictureWithSides extends Picture {
+  readonly caption: CatalogueText
+  readonly sides: readonly Side[]
+  /** What the cluster lacks, if no side says so. */
+  readonly lack: Heading | null
+}
+
+interface Side {
+  readonly heading: Heading | null
+  /** The sites of its nodes, if the network is divided. */
+  readonly sites: readonly string[]
+  /** Whether no message passes between it and the side before it. */
+  readonly isApart: boolean
+  /** One for each node. */
+  readonly cards: readonly Card[]
+}
+
+interface Card {
+  readonly nodes: readonly NodeId[]
+  readonly state: NodeState | 'unstarted'
+  /** A catalogue key. */
+  readonly role: string | null
+  readonly status: readonly CatalogueText[]
+  /** The entries from the end of its log to the last one in the picture, if the picture has none of its own; otherwise 0. */
+  readonly behind: number
+  /** The kinds of the faults that act on it without stopping it. */
+  readonly faults: readonly string[]
+  /** Its cells in the picture. */
+  readonly items: readonly (Pick<FaceItem, 'label' | 'text' | 'mark'> & { readonly differs: boolean })[]
+}
+
+export function withSides(picture: Picture, run: PicturedRun): PictureWithSides {
+  const { experiment } = run
+  const { nodes, grouping, atUs, seq = Infinity } = picture
+  const protocol = findProtocolInfo(experiment)
+  const events = run.events.filter((event) => event.seq <= seq)
+  const states = nodeStates(nodeIdsOf(experiment), events, protocol !== null && hasStableLeader(protocol))
+  const faults = faultsAt(run, picture)
+  const impairing = faults.filter(
+    ({ kind }) =>
+      findFaultKind(kind)?.targetType === 'nodes' && kind !== 'pause' && !killingFaults.includes(kind),
+  )
+  const cards = nodes.map(({ node, face }): Card => {
+    const span = states.get(node)!.findLast(({ fromUs }) => fromUs <= atUs)
+    return {
+      nodes: [node],
+      state: span?.state ?? 'unstarted',
+      role: face === null || face.title.key === 'chart.node.role' ? (span?.role ?? null) : face.title.key,
+      status: face?.subtitle ? [face.subtitle] : [],
+      faults: [...new Set(impairing.filter(({ targets }) => targets.includes(node)).map(({ kind }) => kind))],
+      ...contentsOf(node, picture),
+    }
+  })
+  const ids = nodes.map(({ node }) => node)
+  const topology = topologyOf(ids, clientIds(experiment.workload.clients), experiment)
+  const cut = faults.flatMap((fault) => {
+    const impairment = impairmentOf(fault, topology, Infinity)
+    return impairment?.isTotal === true ? [...impairment.links] : []
+  })
+  const { groups, links } = networkGroups(ids, new Set(cut))
+  const sites = groups.length > 1 && topology.sites.length > 1 ? topology.sites : []
+  const hasHeadings = groups.length > 1 && groups.length <= 3 && sites.length === 0
+  const sides = groups.map((members, i): Side => ({
+    heading: hasHeadings ? (grouping.groups[i]?.heading ?? null) : null,
+    sites: sites.filter((site) => site.nodes.some((node) => members.includes(node))).map(({ name }) => name),
+    isApart: i > 0 && !links.some(({ from, to }) => Math.min(from, to) === i - 1 && Math.max(from, to) === i),
+    cards: cards.filter((card) => members.includes(card.nodes[0]!)),
+  }))
+  const lack = grouping.heading.tone === 'lost' && !hasHeadings ? grouping.heading : null
+  return { ...picture, caption: picture.title, sides, lack }
+}
+
+function contentsOf(node: NodeId, { disks }: Picture): Pick<Card, 'items' | 'behind'> {
+  const file = disks?.files.find((row) => row.node === node)
+  if (disks === null || file === undefined) return { items: [], behind: 0 }
+  const meanings: Partial<Record<string, CatalogueText>> = { ...disks.legend }
+  const items = disks.columns.flatMap(({ title, differs }, i) =>
+    (file.cells[i] ?? []).map(({ text, mark, status }) => ({
+      label: title,
+      text,
+      mark: mark && { kind: mark, meaning: meanings[mark]?.key ?? status?.key ?? text.key },
+      differs,
+    })),
+  )
+  const last = disks.columns.map(({ subject }) => subject).findLast((subject) => typeof subject === 'number')
+  return { items, behind: typeof file.endsAt === 'number' && last !== undefined ? last - file.endsAt : 0 }
+}
