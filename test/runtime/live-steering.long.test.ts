@@ -83,9 +83,9 @@ test('a slowed live run steps, changes its speed during a pause and a restart, r
   )
 
   const file = await finish()
-  const inputs = [...file.trace].filter((event) => event.kind === 'delivered' || event.kind === 'fired')
+  const stops = [...file.trace].filter(({ kind }) => ['sent', 'delivered', 'fired'].includes(kind))
   for (const [step, untilUs] of pausesUs.slice(1).entries())
-    expect(inputs.filter(({ timeUs }) => timeUs > pausesUs[step]! && timeUs <= untilUs)).not.toEqual([])
+    expect(stops.filter(({ timeUs }) => timeUs > pausesUs[step]! && timeUs <= untilUs)).not.toEqual([])
   expect(await replay(file, 1, 'en', {})).toMatchObject({ equal: true, firstDifference: null })
   expect(labelLines(file.record, 'en').join()).toContain('up to 50× slower')
   file.close()
@@ -121,6 +121,32 @@ test.each(Array.from({ length: isSoak ? 20 : 1 }, (_, i) => i + 1))(
     )
     expect(participants).not.toEqual([])
     expect(participants.filter((node) => hasNoted(node, 'decided', 'txid'))).toEqual([])
+  },
+)
+
+test.each(isSoak ? ['textbook', 'direct'] : ['direct'])(
+  'no live step sends and delivers one message, on %s links',
+  async (links) => {
+    await host.request('session.start', [
+      { ...sandbox('two-phase-commit'), ...(links === 'direct' && { faults: [] }) },
+    ])
+    await host.request('session.pauseWhen', ['yesVoteOnDisk'])
+    const pausesUs = [(await frameWith(host, ({ state }) => state.phase === 'paused')).state.nowUs]
+    for (let step = 0; step < (isSoak ? 60 : 10); step++) {
+      await host.request('session.step', [])
+      pausesUs.push((await host.api['session.underWay']()).atUs)
+    }
+    const file = await finish()
+    const trace = [...file.trace]
+    file.close()
+    const idsByStep = (kind: 'sent' | 'delivered'): string[] =>
+      trace.flatMap((event) => {
+        const step = pausesUs.findIndex((atUs) => event.timeUs <= atUs)
+        return event.kind === kind && step > 0 ? `${event.id} in step ${step}` : []
+      })
+    const [sent, delivered] = [idsByStep('sent'), idsByStep('delivered')]
+    expect(delivered).not.toEqual([])
+    expect(delivered.filter((id) => sent.includes(id))).toEqual([])
   },
 )
 

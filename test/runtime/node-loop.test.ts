@@ -197,7 +197,7 @@ test.each([
     beforePause = () => undefined
     shared.halt.moment = 0
     const atPause: object[] = []
-    vi.spyOn(shared.halt, 'wait').mockImplementation(() => {
+    vi.spyOn(shared.halt, 'waitForRelease').mockImplementation(() => {
       if (!shared.halt.isHeld) return
       atPause.push({ commits, hasReplied: recorded().includes('"Response"') })
       if (next === 'crashes') shared.kill(0, 1)
@@ -207,6 +207,20 @@ test.each([
     expect(atPause).toEqual([{ commits: 1, hasReplied: false }])
   },
 )
+
+test('a step from a key moment ends when the waiting messages leave', async () => {
+  commit = () => true
+  beforePause = () => undefined
+  shared.halt.moment = 0
+  vi.spyOn(shared.halt, 'wait').mockReturnValue()
+  vi.spyOn(shared.halt, 'waitForRelease').mockImplementation(() => {
+    loop.wake = () => undefined
+    shared.halt.isStepping = true
+    shared.halt.end(() => 0)
+  })
+  expect(await write()).toHaveLength(1)
+  expect(shared.halt.isHeld).toBe(true)
+})
 
 test('a node is busy when it reports a step, so that the step cannot end before its turn', async () => {
   commit = () => true

@@ -1,6 +1,7 @@
 /** Runs a simulation interactively, in step with real time. */
 import type { TablePage, InFlight } from '../../contract/session.ts'
 import { UserError } from '../../contract/user-error.ts'
+import { endsStep } from '../../core/debug/replay/recorded-step.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { externalFaultProblem } from '../../core/experiment/validation/external-problem.ts'
 import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
@@ -43,7 +44,7 @@ export class PacedSimulation {
   readonly #diskActivity: DiskActivity
   readonly #watch = new MomentWatch()
   #pausedAt: ReachedMoment | null = null
-  /** The number of deliveries and timeouts so far. A message that is lost on arrival counts, too. */
+  /** The number of deliveries and timeouts so far. */
   #inputCount = 0
   #isPaused = false
   #isFinishing = false
@@ -70,7 +71,7 @@ export class PacedSimulation {
       this.#sampler.add(event)
       this.#watch.observe(event)
       observeDiskActivity(this.#diskActivity, event)
-      if (event.kind === 'delivered' || event.kind === 'dropped' || event.kind === 'fired') this.#inputCount++
+      if (endsStep(event)) this.#inputCount++
       sink(event)
     })
   }
@@ -120,15 +121,22 @@ export class PacedSimulation {
     if (speed < 1 && !this.#isPaused) this.#fullSpeedUntilUs = startUpUs
   }
 
-  /** Runs to the next delivery or timeout. A light recording shows neither, so it runs one event. */
+  /**
+   * Runs to the next delivery or timeout, but stops before a message arrives that it has sent itself. A light recording
+   * shows none of these, so it runs one event.
+   */
   step(): void {
     if (!this.#isPaused) throw new UserError(textFor('run.notPaused'))
     const simulation = this.#simulation
     const [inputCount, untilUs] = [this.#inputCount, simulation.nowUs + stepUsMax]
+    const earlierIds = new Set(simulation.messagesInFlight.map(({ id }) => id))
     const goesOn = (): boolean =>
       this.#experiment.recording === 'full' &&
       this.#inputCount === inputCount &&
-      simulation.nextAtUs <= untilUs
+      simulation.nextAtUs <= untilUs &&
+      !simulation.messagesInFlight.some(
+        ({ id, dueUs }) => dueUs === simulation.nextAtUs && !earlierIds.has(id),
+      )
     this.#pausedAt = null
     if (simulation.nextAtUs > untilUs) simulation.advance(untilUs)
     else while (simulation.step() && !this.#pausesAtMoment() && goesOn());

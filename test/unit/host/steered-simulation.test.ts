@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { stepEndUs } from '../../../src/core/debug/replay/recorded-step.ts'
 import { Replayer } from '../../../src/core/debug/replay/replayer.ts'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { checkRun } from '../../../src/core/experiment/run-checker.ts'
@@ -61,14 +62,32 @@ test('a slowed simulation passes its start-up in real time', () => {
   expect(run.frame().nowUs / 1_000).toBeCloseTo(500, -2)
 })
 
-test('each step of a simulation ends with one delivery or timeout', () => {
-  const steered = new Steered(raft)
-  steered.run.pause()
-  for (let step = 1; step <= 30; step++) {
+test.each(['raft', 'two-phase-commit'])(
+  'a step of %s has at most one input, which it has not sent, and is the same in the past',
+  (protocol) => {
+    const steered = new Steered(textbookCluster(protocol))
+    const pausesUs = [0]
+    steered.run.pause()
+    for (let step = 1; step <= 30; step++) {
+      const fromUs = pausesUs.at(-1)! + 1
+      steered.run.step()
+      const [sent, delivered] = [steered.all('sent', fromUs), steered.all('delivered', fromUs)]
+      const inputCount = delivered.length + steered.all('fired', fromUs).length
+      expect(sent.length > 0 ? [0, 1] : [1]).toContain(inputCount)
+      expect(sent.map(({ id }) => id)).not.toContain(delivered[0]?.id)
+      pausesUs.push(
+        steered.trace.findLast(({ kind }) => ['sent', 'delivered', 'fired'].includes(kind))!.timeUs,
+      )
+    }
     steered.run.step()
-    expect(steered.all('delivered').length + steered.all('fired').length).toBe(step)
-  }
-})
+    const stepFrom = (atUs: number) =>
+      stepEndUs(
+        steered.trace.filter(({ timeUs }) => timeUs > atUs),
+        () => false,
+      )
+    expect(pausesUs.slice(0, -1).map(stepFrom)).toEqual(pausesUs.slice(1))
+  },
+)
 
 test('a coordinator that crashes when its decision is on disk leaves its participants in doubt', () => {
   const steered = new Steered(textbookCluster('two-phase-commit'))
