@@ -75,6 +75,7 @@ test('Looking back pauses a sandbox, Play replays up to now, and Home continues 
   await user.runFor(0.3)
   await user.button('editor.undo').click()
   await expect(user.crashedNodes).toHaveCount(0)
+  await app.press('ArrowLeft')
   await user.button('bench.play').click()
   await expect(user.phase).toHaveText(t('phase.paused'))
   await expect(user.crashedNodes).toHaveCount(1)

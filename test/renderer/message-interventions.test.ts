@@ -35,7 +35,7 @@ const inFlight: InFlight = {
 const pattern = { type: 'VoteResponse', from: 'n3', to: 'n2' }
 const noop = (): Promise<void> => Promise.resolve()
 
-function installPausedApp() {
+function installPausedApp(recording: 'full' | 'light' = 'full') {
   const app = installApp(
     fakeApp({
       'session.act': noop,
@@ -45,7 +45,7 @@ function installPausedApp() {
   )
   useSession().handleFrames(
     frame({
-      state: state({ phase: 'paused', experiment: experiment({ driver: 'simulated' }) }),
+      state: state({ phase: 'paused', experiment: experiment({ driver: 'simulated', recording }) }),
       messages: { sample: [vote], of: 1 },
     }),
   )
@@ -55,7 +55,7 @@ function installPausedApp() {
 }
 
 test('a selected message shows its fields and progress, and can be held, or its next match dropped', async () => {
-  const { done: sentInterventions } = installPausedApp()
+  const { done: sentInterventions } = installPausedApp('light')
   useStageView().show('timeline')
   const side = mounted(WorkbenchSide)
   useSelection().selectMessage(vote)
@@ -68,8 +68,8 @@ test('a selected message shows its fields and progress, and can be held, or its 
     .find((button) => button.text() === 'Hold')!
     .trigger('click')
   expect(sentInterventions()).toEqual([{ kind: 'handle', message: pattern, how: { kind: 'hold' } }])
-  // The message has arrived meanwhile. The panel stays open, and its buttons apply to the next matching message.
-  useSession().handleFrames(frame({ retold: [{ ...vote, fate: 'delivered' }] }))
+  // The message has arrived meanwhile. This run cannot be continued, so the buttons apply to the next matching message.
+  useSession().handleFrames(frame({ state: useSession().state!, retold: [{ ...vote, fate: 'delivered' }] }))
   await flushPromises()
   expect(side.text()).toContain('delivered after 20 ms')
   await side

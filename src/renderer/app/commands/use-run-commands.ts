@@ -5,7 +5,6 @@ import { useDraft } from '../../stores/experiment/draft.ts'
 import { useNewExperiment } from '../../stores/actions/use-new-experiment.ts'
 import { useShowDraft } from '../../stores/actions/use-show-draft.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
-import { useEventNavigation } from '../../stores/actions/use-event-navigation.ts'
 import { useRunControl } from '../../stores/actions/use-run-control.ts'
 import { useSandbox } from '../../stores/actions/use-sandbox.ts'
 import { useSession } from '../../stores/run/session.ts'
@@ -25,7 +24,6 @@ export function useRunCommands(): ComputedRef<readonly Command[]> {
   const session = useSession()
   const navigation = useNavigation()
   const control = useRunControl()
-  const eventNavigation = useEventNavigation()
   const settings = useSettings()
   const onWorkbench = useOnWorkbench()
   const { fromPlayhead } = useContinue()
@@ -55,8 +53,8 @@ export function useRunCommands(): ComputedRef<readonly Command[]> {
       id: 'step',
       label: t('command.step'),
       keys: '.',
-      disabledReason: workbench.isPast || control.canStep.value ? null : t('command.whyNoStep'),
-      run: onWorkbench(() => (workbench.isPast ? eventNavigation.go(1) : control.step())),
+      disabledReason: control.canStep.value ? null : t('command.whyNoStep'),
+      run: onWorkbench(control.step),
     },
     {
       id: 'branch',

@@ -89,7 +89,6 @@ function useActionKeys(): (key: string) => boolean {
   const stage = useStageView()
   const faults = useFaults()
   const control = useRunControl()
-  const eventNavigation = useEventNavigation()
   const moves = useMoves()
   const notices = useNotices()
   const handleFaultKey = useFaultKeys()
@@ -106,8 +105,7 @@ function useActionKeys(): (key: string) => boolean {
         if (control.canFinish.value) void control.finish()
         return true
       case '.':
-        if (workbench.isPast) eventNavigation.go(1)
-        else if (control.canStep.value) void control.step()
+        void control.step()
         return true
       case 'h':
         void faults.healAll()

@@ -3,13 +3,11 @@ import { computed, ref, watch } from 'vue'
 import type { Handling } from '../../../core/model/intervention.ts'
 import { validateNumberInput } from '../../kit/number-text.ts'
 import { t } from '../../kit/text.ts'
-import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useMessageInterventions } from '../../stores/actions/use-message-interventions.ts'
 import { useMessageLabels } from '../../stores/run/use-message-labels.ts'
 
 /** The intervention controls for the selected message. The slot takes the place of the rarer ones. */
 const emit = defineEmits<{ ended: [] }>()
-const workbench = useWorkbench()
 const controls = useMessageInterventions()
 const { nameOf } = useMessageLabels()
 
@@ -42,12 +40,6 @@ watch(
   () => controls.mark.value?.id,
   () => (edited.value = {}),
 )
-const note = computed(() => {
-  if (!controls.canAct.value || controls.mark.value === null) return controls.disabledReason.value ?? ''
-  if (workbench.isPast) return t('bench.goOnHint')
-  const { type, from, to } = controls.mark.value
-  return controls.isInFlight.value ? '' : t('message.gone', { type, from, to })
-})
 
 /** A message that the user holds is still theirs to release. */
 async function apply(handling: Handling): Promise<void> {
@@ -132,7 +124,7 @@ function setDelay({ target }: Event): void {
         </button>
       </form>
     </template>
-    <p v-if="note !== ''" class="soft small">{{ note }}</p>
+    <p v-if="controls.note.value" class="soft small">{{ controls.note.value }}</p>
   </div>
 </template>
 

@@ -10,6 +10,7 @@ import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { useSession } from '../../stores/run/session.ts'
+import { useUndo } from '../../stores/run/undo.ts'
 
 /** `explains`: there is room for a sentence, and the host replays the moment for the cluster anyway. */
 const { explains } = defineProps<{ explains?: boolean }>()
@@ -17,6 +18,7 @@ const workbench = useWorkbench()
 const session = useSession()
 const navigation = useNavigation()
 const notices = useNotices()
+const undo = useUndo()
 const seek = usePlayhead()
 const { fromPlayhead } = useContinue()
 const knownReason = useContinueDisabledReason()
@@ -33,7 +35,15 @@ const { data: refusal } = useQuery(
 )
 const reason = computed(() => knownReason.value ?? (refusal.value ? localize(refusal.value) : null))
 const hint = computed(
-  () => reason.value ?? t(workbench.isAfterWorkload ? 'bench.continueHint' : 'bench.goOnHint'),
+  () =>
+    reason.value ??
+    t(
+      workbench.isAfterWorkload
+        ? 'bench.continueHint'
+        : undo.isUndone
+          ? 'bench.undoneHint'
+          : 'bench.goOnHint',
+    ),
 )
 </script>
 

@@ -22,7 +22,7 @@ import RerunButton from './RerunButton.vue'
 import SendRequest from './SendRequest.vue'
 import SpeedControl from './SpeedControl.vue'
 import TrafficControl from './TrafficControl.vue'
-import { useEventNavigation } from '../../stores/actions/use-event-navigation.ts'
+import { useSession } from '../../stores/run/session.ts'
 import { useRunControl } from '../../stores/actions/use-run-control.ts'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
@@ -39,7 +39,7 @@ const workbench = useWorkbench()
 const replay = useReplay()
 const selection = useSelection()
 const notices = useNotices()
-const eventNavigation = useEventNavigation()
+const session = useSession()
 const control = useRunControl()
 const onCall = useOnCall()
 const navigation = useNavigation()
@@ -85,7 +85,7 @@ const listsSpeeds = computed(
 /** The action of the play and pause button. */
 const mainAction = computed(() => {
   if (control.replays.value) return workbench.isPlayingBack ? 'pause' : 'play'
-  if (control.isPaused.value) return 'resume'
+  if (control.isPaused.value || control.continues.value) return 'resume'
   return workbench.isInProgress ? 'pause' : 'run'
 })
 /** The button keeps its width, so that the controls beside it stay in place. */
@@ -109,8 +109,11 @@ watch(
 const busyReason = computed(() =>
   t(workbench.phase === 'starting' ? 'bench.whyStarting' : 'bench.whyStopping'),
 )
-const canStep = computed(() => workbench.isPast || control.canStep.value)
-const stepReason = computed(() => (control.canPause.value ? t('bench.whyRunning') : busyReason.value))
+const { canStep } = control
+const stepReason = computed(() => {
+  if (session.isContinuing) return t('bench.continuing')
+  return control.canPause.value ? t('bench.whyRunning') : busyReason.value
+})
 const panel = computed(() => {
   if (workbench.isSaved) return { id: 'notes', label: t('bench.notes') } as const
   return control.isPaused.value ? ({ id: 'steps', label: t('bench.nextSteps') } as const) : null
@@ -142,13 +145,13 @@ const ClockText = (): string => clockText(workbench.nowUs)
       <Icon :name="mainAction === 'pause' ? 'pause' : 'run'" />
       <span v-if="!isIconOnly">{{ t(`bench.${mainAction}`) }}</span>
     </button>
-    <Hint v-if="hasPace" :text="t(workbench.isPast ? 'bench.nextHint' : 'bench.stepHint')">
+    <Hint v-if="hasPace" :text="t('bench.stepHint')">
       <button
         class="button"
         type="button"
         :disabled="!canStep"
         :title="canStep ? undefined : stepReason"
-        @click="workbench.isPast ? eventNavigation.go(1) : control.step()"
+        @click="control.step()"
       >
         <Icon name="step" /><span class="word">{{ t('bench.step') }}</span>
       </button>

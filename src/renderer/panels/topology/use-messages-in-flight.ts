@@ -46,7 +46,9 @@ export function useMessagesInFlight(): ShownMessages {
       return workbench.receivedMessages.filter(
         ({ sentUs, endUs }) => sentUs <= pastUs && (endUs === null || endUs > pastUs),
       )
-    if (workbench.isPast) return workbench.isPlayingBack ? null : (recorded.value?.sample ?? [])
+    if (workbench.isPlayingBack) return null
+    // A step ends at the very time of a delivery.
+    if (workbench.isPast) return recorded.value?.sample.filter(({ endUs }) => endUs !== workbench.nowUs) ?? []
     if (workbench.phase !== 'paused') return workbench.isInProgress ? null : []
     return workbench.receivedMessages.filter(({ fate }) => fate === null)
   }

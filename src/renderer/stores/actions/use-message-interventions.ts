@@ -10,7 +10,7 @@ import { useSelection } from '../run/selection.ts'
 import { useSession } from '../run/session.ts'
 import { useInFlight } from '../run/in-flight.ts'
 import { useMoves } from './use-moves.ts'
-import { useInjectionDisabledReason } from './use-injection-disabled-reason.ts'
+import { useContinueDisabledReason, useInjectionDisabledReason } from './use-injection-disabled-reason.ts'
 import { useContinue } from './use-continue.ts'
 import { useQuery } from '../host/use-query.ts'
 
@@ -26,10 +26,11 @@ export interface MessageInterventionControls extends SelectedMessage {
   /** Why `canAct` is false, for the user. */
   readonly disabledReason: ComputedRef<string | null>
   readonly isHeld: ComputedRef<boolean>
+  /** Says why there can be no move, or what else a move does. */
+  readonly note: ComputedRef<string | null>
   /**
-   * Applies the handling to the selected message. If a run in progress has already delivered the message, the handling
-   * applies to the next matching message. If the playhead is in the past, the run is continued from a time when the
-   * message is in flight.
+   * Applies the handling to the selected message. If necessary, the run is continued from a time when the message is in
+   * flight. In a run that cannot be continued, the handling applies to the next matching message instead.
    */
   readonly apply: (handling: Handling) => Promise<void>
 }
@@ -77,17 +78,33 @@ export function useMessageInterventions(): MessageInterventionControls {
   const { move } = useContinue()
   const moves = useMoves()
   const { mark, isInFlight } = useSelectedMessage()
+  const continueReason = useContinueDisabledReason()
 
-  /** In the past: the playhead if the message is in flight there, or else halfway through its flight. */
-  const interventionAtUs = computed(() => {
-    const { sentUs, endUs } = mark.value ?? { sentUs: 0, endUs: 0 }
-    return isInFlight.value ? workbench.nowUs : Math.floor((sentUs + (endUs ?? sentUs)) / 2)
+  const takesNext = computed(() => !workbench.isPast && !isInFlight.value && continueReason.value !== null)
+  /** When the message is in flight, unless it is at the playhead. The moves that were made during its flight stay. */
+  const inFlightUs = computed(() => {
+    if (mark.value === null || isInFlight.value || takesNext.value) return undefined
+    const { sentUs } = mark.value
+    const endUs = mark.value.endUs ?? sentUs
+    const lastMove = workbench.faultEvents.findLast(
+      ({ kind, timeUs }) =>
+        timeUs < endUs && (kind === 'injected' || kind === 'healed' || kind === 'intervened'),
+    )
+    return Math.floor((Math.max(sentUs, lastMove?.timeUs ?? 0) + endUs) / 2)
   })
-  const runDisabledReason = useInjectionDisabledReason('interventions', () => interventionAtUs.value)
+  const runDisabledReason = useInjectionDisabledReason(
+    'interventions',
+    () => inFlightUs.value ?? workbench.nowUs,
+  )
   const disabledReason = computed(() => {
     if (mark.value === null) return null
-    const wasInFlight = (mark.value.endUs ?? Infinity) - mark.value.sentUs > 1
-    return workbench.isPast && !wasInFlight ? t('message.whyNeverInFlight') : runDisabledReason.value
+    return inFlightUs.value === mark.value.endUs ? t('message.whyNeverInFlight') : runDisabledReason.value
+  })
+  const note = computed(() => {
+    if (mark.value === null || disabledReason.value !== null) return disabledReason.value
+    if (isInFlight.value) return workbench.isPast ? t('bench.goOnHint') : null
+    const { type, from, to } = mark.value
+    return takesNext.value ? t('message.gone', { type, from, to }) : t('message.goesBack')
   })
   const canAct = computed(() => mark.value !== null && disabledReason.value === null)
   const isHeld = useIsHeld({ mark, isInFlight })
@@ -96,8 +113,8 @@ export function useMessageInterventions(): MessageInterventionControls {
     const selected = mark.value
     if (selected === null) return
     if (disabledReason.value !== null) return notices.notify(disabledReason.value)
-    const isGone = !workbench.isPast && !isInFlight.value
-    if (workbench.isPast && !isInFlight.value) workbench.seek(interventionAtUs.value)
+    const isGone = takesNext.value
+    if (isGone) notices.notify(note.value!)
     await move(async () => {
       const others = inFlight.pending?.messages.map(({ message: { type }, ...envelope }) => ({
         ...envelope,
@@ -107,10 +124,10 @@ export function useMessageInterventions(): MessageInterventionControls {
       if (isGone) await session.intervene({ kind: 'intercept', next: patternOf(selected), how })
       else await (how.kind === 'deliver' ? moves.deliver(selected.id, handling) : session.intervene(handling))
       await inFlight.refresh()
-    }).catch(notices.showError)
+    }, inFlightUs.value).catch(notices.showError)
   }
 
-  return { mark, isInFlight, isHeld, canAct, disabledReason, apply }
+  return { mark, isInFlight, isHeld, canAct, disabledReason, note, apply }
 }
 
 function useIsHeld({ mark, isInFlight }: SelectedMessage): ComputedRef<boolean> {

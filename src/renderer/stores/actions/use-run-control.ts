@@ -23,6 +23,10 @@ import { useStageView } from '../run/stage-views.ts'
 import { useSession } from '../run/session.ts'
 import { usePlace } from '../ui/place.ts'
 import { useWorkbench } from '../run/workbench.ts'
+import { usePastStep } from '../run/past-step.ts'
+import { useUndo } from '../run/undo.ts'
+import { useContinue } from './use-continue.ts'
+import { useContinueDisabledReason } from './use-injection-disabled-reason.ts'
 
 export interface RunControl {
   readonly canRun: ComputedRef<boolean>
@@ -30,6 +34,8 @@ export interface RunControl {
   readonly canStep: ComputedRef<boolean>
   readonly canFinish: ComputedRef<boolean>
   readonly isPaused: ComputedRef<boolean>
+  /** After Undo, Play and Step continue the run without the move. */
+  readonly continues: ComputedRef<boolean>
   /** Play and Pause act on the playhead, and not on the cluster. */
   readonly replays: ComputedRef<boolean>
   /** Why the workbench's experiment can only be simulated; null if it can also run live, or not at all. */
@@ -59,6 +65,10 @@ export function useRunControl(): RunControl {
   const editor = useEditor()
   const settings = useSettings()
   const stage = useStageView()
+  const undo = useUndo()
+  const pastStep = usePastStep()
+  const continuing = useContinue()
+  const continueReason = useContinueDisabledReason()
   const start = useStart()
   const run: RunControl['run'] = (experiment) => start(experiment, draft.withSupportedDriver)
   const simulate: RunControl['simulate'] = (experiment) => start(experiment, simulated)
@@ -87,16 +97,22 @@ export function useRunControl(): RunControl {
   const canRun = computed(() => !session.isActive || isPaused.value || replay.isOpen)
   const canPause = computed(() => phase.value === 'running')
   const canStep = computed(
-    () => isPaused.value && !driverCapabilities[session.state!.experiment.driver].needsLaunch,
+    () =>
+      !session.isContinuing &&
+      (workbench.isPast ||
+        (isPaused.value && !driverCapabilities[session.state!.experiment.driver].needsLaunch)),
   )
+  const continues = computed(() => undo.isUndone && (session.isContinuing || continueReason.value === null))
   const replays = computed(
-    () => workbench.isPast && (workbench.phase === 'done' || workbench.phase === 'paused'),
+    () =>
+      workbench.isPast && !continues.value && (workbench.phase === 'done' || workbench.phase === 'paused'),
   )
   const canFinish = computed(() => session.acceptsFaults && !replay.isOpen)
 
   async function runOrPause(): Promise<void> {
     if (replay.isOpen && !stage.showsRun && navigation.runAccess === 'full') stage.show('cluster')
     if (session.isContinuing) return
+    if (continues.value) return continuing.move(session.resume).catch(notices.showError)
     if (replays.value) {
       if (!replay.isPlaying && workbench.nowUs >= workbench.endUs) workbench.seek(0)
       return void (replay.isPlaying = !replay.isPlaying)
@@ -107,19 +123,26 @@ export function useRunControl(): RunControl {
     else if (!session.isActive) await (draft.isLab ? run() : runLive())
   }
 
+  async function step(): Promise<void> {
+    if (!canStep.value) return
+    if (workbench.isPast && !continues.value) await pastStep.step()
+    else await continuing.move(session.step).catch(notices.showError)
+  }
+
   return {
     canRun,
     canPause,
     canStep,
     canFinish,
     isPaused,
+    continues,
     replays,
     simulationOnlyReason,
     run,
     runLive,
     simulate,
     runOrPause,
-    step: () => notices.attempt(session.step),
+    step,
     finish: () => notices.attempt(session.finish),
   }
 }

@@ -22,6 +22,11 @@ export function describeLastStep(
       ? textFor('trace.delivered', values)
       : textFor('trace.dropped', { ...values, reason: textFor(`trace.dropped.${outcome}`) })
   }
-  const [fired] = before.timers.filter(({ dueUs }) => dueUs <= after.atUs).sort((a, b) => a.dueUs - b.dueUs)
+  // On real threads, a timer that is due may still wait for its step.
+  const isStillSet = ({ node, timer, dueUs }: InFlight['timers'][number]): boolean =>
+    after.timers.some((one) => one.node === node && one.timer === timer && one.dueUs === dueUs)
+  const [fired] = before.timers
+    .filter((one) => one.dueUs <= after.atUs && !isStillSet(one))
+    .sort((a, b) => a.dueUs - b.dueUs)
   return fired === undefined ? null : textFor('trace.fired', { node: fired.node, timer: fired.timer })
 }

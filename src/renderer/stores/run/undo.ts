@@ -1,6 +1,6 @@
 /** The store for Undo. It only moves the playhead: the move is dropped when the run is continued from there. */
 import { defineStore } from 'pinia'
-import { shallowRef } from 'vue'
+import { shallowRef, watch } from 'vue'
 import { isBefore } from '../../../core/debug/replay/segment.ts'
 import { t } from '../../kit/text.ts'
 import { useQuery } from '../host/use-query.ts'
@@ -20,6 +20,9 @@ export const useUndo = defineStore('undo', () => {
   const moves = useQuery('runs.moves', () =>
     workbench.hasRun && askedId.value === workbench.runId ? [askedId.value!] : null,
   )
+  /** The playhead is where Undo has put it. */
+  const isUndone = shallowRef(false)
+  watch([() => workbench.pastRunId, () => workbench.nowUs], () => (isUndone.value = false), { flush: 'sync' })
 
   /** Goes to just before the last move that precedes the playhead. Quick calls take one move each. */
   async function undo(): Promise<void> {
@@ -32,8 +35,9 @@ export const useUndo = defineStore('undo', () => {
     if (last === undefined) return notices.notify(t('bench.noMove'))
     replay.isPlaying = false
     workbench.seek(last.before.atUs, last.before.seq)
+    isUndone.value = workbench.isPast
     view.revealPlayhead()
   }
 
-  return { undo }
+  return { undo, isUndone }
 })
