@@ -17,7 +17,7 @@ import type { HistoryOperation } from '../core/trace/history.ts'
 import type { Lane } from '../core/trace/lane.ts'
 import type { ClusterAtTime } from '../core/trace/playback.ts'
 import type { Measures } from '../core/measure/measures.ts'
-import type { NodeFrame, TablePage } from './session.ts'
+import type { NodeFrame, SessionState, TablePage } from './session.ts'
 
 /** A run's entry in the library list. */
 export interface RunSummary {
@@ -287,3 +287,6 @@ export function parseRunFileAddress(address: string): readonly [id: string, form
 /** `csv` and `edn` are the history, `series` the charts' data, as CSV. */
 export const reportFormats = ['html', 'md', 'json', 'csv', 'series', 'edn'] as const
 export type ReportFormat = (typeof reportFormats)[number]
+
+/** The summary is whole, except with `savesLater`. */
+export type BranchAnswer = Pick<RunSummary, 'id'> & Partial<RunSummary> & { readonly session?: SessionState }

@@ -146,4 +146,6 @@ export interface ContinueOptions {
   readonly atEnd?: boolean
   /** By default, the speed that the run had. */
   readonly speed?: number
+  /** The run in progress may be saved after the answer, which then has only the `id` of its summary. A failure becomes the new session's `warning`. */
+  readonly savesLater?: boolean
 }

@@ -3,7 +3,7 @@ import type { Thread } from '../platform/thread.ts'
 import { createCaller } from '../platform/worker-call.ts'
 import type { Driver, DriverEnd, DriverFrame, DriverListener, Pace } from './driver.ts'
 
-type Controls = Omit<Driver, 'pace' | 'databases'>
+type Controls = Omit<Driver, 'pace' | 'databases' | 'removeOtherDatabases'>
 
 /** The procedures that the thread offers. */
 export type ThreadCalls = {

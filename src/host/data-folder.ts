@@ -8,7 +8,7 @@ export interface DataFolder {
   readonly bin: string
   /** The folder for the files of unfinished runs. */
   readonly journals: string
-  /** The folder for the databases of the last live sandbox, which creates it. */
+  /** Holds a folder with the databases of the last live sandbox, which creates both. */
   readonly sandbox: string
   readonly settings: string
   readonly draft: string

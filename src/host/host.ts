@@ -70,14 +70,16 @@ export async function createHost(options: HostOptions): Promise<Host> {
     (frame: AppStreams[S]): void => {
       for (const listener of listeners[stream]) listener(frame)
     }
-  const library = startLibrary(folder, (progress) =>
-    progress.kind === 'grading' ? notify('grading')(progress) : notify('library')(progress),
+  const workbench = new Workbench(folder, notify('session'))
+  const library = workbench.afterSaving(
+    startLibrary(folder, (progress) =>
+      progress.kind === 'grading' ? notify('grading')(progress) : notify('library')(progress),
+    ),
   )
   const shutdown = new Shutdown()
   try {
     const recovered = shutdown.guard(cleanUpPreviousProcess(library, folder))
     recovered.catch((error: Error) => console.warn(`faultline: ${error.message}`))
-    const workbench = new Workbench(folder, notify('session'))
     const warn = (sentence: string): void => console.warn(`faultline: skipped: ${sentence}`)
     const histories = new HistoryService(folder, (id) => library.call('history', id), notify('history'), warn)
     const uploads = new Uploads(joinPath(folder.path, 'arriving-runs'))

@@ -5,7 +5,7 @@ import type { ContinueOptions, SessionState } from '../../src/contract/session.t
 import type { RunMoment } from '../../src/core/debug/replay/segment.ts'
 import { replay } from '../../src/host/debug/replay.ts'
 import { validExperiment } from '../../src/host/experiments/experiment-text.ts'
-import { type Host, createHost } from '../../src/host/host.ts'
+import { type Host, type HostOptions, createHost } from '../../src/host/host.ts'
 import { type RunFile, openRunFile } from '../../src/host/recording/run-file.ts'
 import { runExperiment, saveAs } from '../../src/host/run/run-experiment.ts'
 import { temporaryFolder } from '../../src/platform/node/folders.ts'
@@ -15,21 +15,32 @@ import { frameWith } from './frame-with.ts'
 export class ContinuingHost {
   readonly host: Host
   readonly folder: string
+  readonly #files: RunFile[] = []
+  #closed: Promise<void> | undefined
 
   private constructor(host: Host, folder: string) {
     this.host = host
     this.folder = folder
   }
 
-  static async start(): Promise<ContinuingHost> {
+  static async start(options: Partial<HostOptions> = {}): Promise<ContinuingHost> {
     const folder = temporaryFolder()
-    const dataFolder = join(folder.path, 'lab')
-    const host = await createHost({ dataFolder, shell: 'browser' })
+    const { dataFolder = join(folder.path, 'lab') } = options
+    const lab = new ContinuingHost(await createHost({ dataFolder, shell: 'browser', ...options }), dataFolder)
     onTestFinished(async () => {
-      await host.close()
+      lab.closeFiles()
+      await lab.close()
       folder.remove()
     })
-    return new ContinuingHost(host, dataFolder)
+    return lab
+  }
+
+  close(): Promise<void> {
+    return (this.#closed ??= this.host.close())
+  }
+
+  closeFiles(): void {
+    for (const file of this.#files.splice(0)) file.close()
   }
 
   pathOf(id: string): string {
@@ -38,7 +49,7 @@ export class ContinuingHost {
 
   open(id: string): RunFile {
     const file = openRunFile(this.pathOf(id))
-    onTestFinished(() => file.close())
+    this.#files.push(file)
     return file
   }
 

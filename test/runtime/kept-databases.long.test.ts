@@ -22,7 +22,7 @@ test("a sandbox's databases can be read in the data folder, during the run and a
   const host = await createHost({ dataFolder, shell: 'browser' })
   const frameWith = (matches: (frame: SessionFrame) => boolean): Promise<SessionFrame> =>
     new Promise((resolve) => host.listen('session', (frame) => matches(frame) && resolve(frame)))
-  const file = join(dataFolder, 'sandbox', 'n1.db')
+  let file: string
   let entries: number
   try {
     const answered = frameWith(({ events }) =>
@@ -31,7 +31,8 @@ test("a sandbox's databases can be read in the data folder, during the run and a
     const state = await host.api['session.start'](
       sandboxOf({ ...textbookCluster('raft'), name: 'Sandbox', nodes: 1 }),
     )
-    expect(state.databases).toEqual({ folder: join(dataFolder, 'sandbox'), isKept: true })
+    expect(state.databases).toEqual({ folder: join(dataFolder, 'sandbox', state.runId), isKept: true })
+    file = join(state.databases!.folder, 'n1.db')
     await answered
     entries = loggedEntries(file)
     expect(entries).toBeGreaterThan(0)

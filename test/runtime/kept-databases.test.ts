@@ -1,12 +1,16 @@
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
+import { removeOtherDatabases } from '../../src/drivers/live/cluster/data-folder.ts'
 import { prepareEmptyFolder, prepareSandboxFolder } from '../../src/drivers/live/kept-databases.ts'
 import { scratchFolder } from '../unit/host/scratch-folder.ts'
 
 function folderWith(...names: string[]): string {
   const folder = scratchFolder()
-  for (const name of names) writeFileSync(join(folder, name), 'mine')
+  for (const name of names) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true })
+    writeFileSync(join(folder, name), 'mine')
+  }
   return folder
 }
 
@@ -24,9 +28,13 @@ test('a folder that is not empty, or a file, is refused by name and left as it i
 })
 
 test("a new sandbox removes the previous one's databases, and none of the user's files", () => {
-  const folder = folderWith('n1.db', 'n1.db-wal', 'n12.db-shm', 'n1-copy.db', 'n1.db.txt')
-  expect(prepareSandboxFolder(folder)).toBe(true)
-  expect(readdirSync(folder).sort()).toEqual(['n1-copy.db', 'n1.db.txt'])
+  const [old, noted, current] = ['a', 'b', 'c'].map((digit) => `20260101-120000-00000${digit}`)
+  const kept = [`${noted}/n1.db.txt`, `${current}/n1.db`, 'backup/n1.db', 'n1-copy.db']
+  const folder = folderWith(...kept, 'n1.db', `${old}/n1.db-wal`, `${old}/n12.db-shm`, `${noted}/n1.db`)
+  removeOtherDatabases(join(folder, current!))
+  expect(readdirSync(folder, { recursive: true }).sort()).toEqual(
+    [...kept, noted, current, 'backup'].map((name) => join(name!)).sort(),
+  )
 })
 
 test('a sandbox does without a folder that it cannot use', () => {

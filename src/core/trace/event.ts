@@ -38,7 +38,7 @@ export interface DiskFindings {
  * lists the versions that were not durable. `completed` ends the `invoked` with the same client and op.
  */
 export type TraceEventBody =
-  /** In a live run, `tookUs` is the time on the wall clock in which the thread started and read its database. */
+  /** In a live run, `tookUs` is the time on the wall clock until the node had read its database, with any wait for its thread. */
   | {
       readonly kind: 'started'
       readonly node: NodeId

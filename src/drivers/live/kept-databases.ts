@@ -3,10 +3,7 @@ import { openDatabase } from '#platform/database.ts'
 import { joinPath, listFolder, makeFolder, remove } from '#platform/files.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
-import { diskProblem, withDiskErrors } from '../../platform/disk-problem.ts'
-
-/** The files of a node, and those that a killed `checkWriteAheadLog` has left. */
-const ownFile = /^(n\d+|probe)\.db(-wal|-shm|-journal)?$/
+import { withDiskErrors } from '../../platform/disk-problem.ts'
 
 /** Creates a folder that the user has named, or accepts an empty one. Throws a `UserError` otherwise. */
 export function prepareEmptyFolder(folder: string): void {
@@ -17,18 +14,13 @@ export function prepareEmptyFolder(folder: string): void {
   })
 }
 
-/**
- * Deletes the previous sandbox's databases, and nothing else. False if the folder cannot be used: it may be on a network
- * share, or Windows may refuse to delete a file that another program has open.
- */
+/** Creates a sandbox's folder. False if it cannot be used, as on a network share. */
 export function prepareSandboxFolder(folder: string): boolean {
   try {
-    makeFolder(folder)
-    for (const name of listFolder(folder)) if (ownFile.test(name)) remove(joinPath(folder, name))
-    checkWriteAheadLog(folder)
+    prepareEmptyFolder(folder)
     return true
   } catch (error) {
-    if (diskProblem(error, folder) instanceof UserError) return false
+    if (error instanceof UserError) return false
     throw error
   }
 }

@@ -24,6 +24,8 @@ interface Child {
   readonly isIdle: (() => boolean) | undefined
   heapMb: number
   isMeasuring: boolean
+  isSpare: boolean
+  measuredAtMs: number
 }
 
 const key = 'faultline.memoryBudget'
@@ -33,11 +35,12 @@ const sharedHeapMb = 4096
 const electronBudgetMb = Math.min(0.75 * sharedHeapMb, Math.floor(totalmem() / 2 / mebibyte))
 /** Threads that together use less than this fraction of the budget are measured less often, and never ended. */
 const smallFraction = 1 / 8
-const pollMs = { small: 200, large: 25 }
+const pollMs = { spare: 5_000, small: 200, large: 25 }
 
 const inherited = getEnvironmentData(key) as Inherited | undefined
 const children = new Map<Worker, Child>()
 let timer: ReturnType<typeof setTimeout> | undefined
+let hasOnlySpares = false
 
 /** The library may also be loaded into an older Electron, which cannot measure threads. */
 const hasBudget = process.versions.electron !== undefined && 'getHeapStatistics' in Worker.prototype
@@ -59,10 +62,26 @@ export function budgetedWorker(file: URL | string, options: WorkerOptions, isIdl
     ...options,
     resourceLimits: { ...options.resourceLimits, maxOldGenerationSizeMb },
   })
-  children.set(worker, { descendantsMb, heapMbMax: 2 * limitMb, isIdle, heapMb: 0, isMeasuring: false })
+  children.set(worker, {
+    descendantsMb,
+    heapMbMax: 2 * limitMb,
+    isIdle,
+    heapMb: 0,
+    isMeasuring: false,
+    isSpare: false,
+    measuredAtMs: 0,
+  })
   worker.once('exit', () => children.delete(worker))
-  timer ??= setTimeout(poll, pollMs.large).unref()
+  pollSoon()
   return worker
+}
+
+/** A spare thread is the first to give way. It is seldom measured, because that wakes it. */
+export function setSpare(worker: Worker, isSpare: boolean): void {
+  const child = children.get(worker)
+  if (child === undefined) return
+  child.isSpare = isSpare
+  pollSoon()
 }
 
 /** How many threads of this one's size fit beside the jobs that cannot be repeated. */
@@ -71,15 +90,28 @@ export function countThatFits(worker: Worker): number {
   return Math.floor((availableMb() - totalMb(others)) / Math.max(1, children.get(worker)?.heapMb ?? 0))
 }
 
+function pollSoon(): void {
+  if (timer !== undefined && !hasOnlySpares) return
+  clearTimeout(timer)
+  hasOnlySpares = false
+  timer = setTimeout(poll, pollMs.large).unref()
+}
+
 function poll(): void {
-  for (const [worker, child] of children) if (!child.isMeasuring) void measure(worker, child)
+  for (const [worker, child] of children) {
+    const isDue = !child.isSpare || hasOnlySpares || performance.now() - child.measuredAtMs >= pollMs.spare
+    if (isDue && !child.isMeasuring) void measure(worker, child)
+  }
   enforce()
   const isSmall = totalMb(jobs()) < smallFraction * memoryBudgetMb
-  timer = children.size === 0 ? undefined : setTimeout(poll, isSmall ? pollMs.small : pollMs.large).unref()
+  hasOnlySpares = [...children.values()].every(({ isSpare }) => isSpare)
+  const afterMs = hasOnlySpares ? pollMs.spare : isSmall ? pollMs.small : pollMs.large
+  timer = children.size === 0 ? undefined : setTimeout(poll, afterMs).unref()
 }
 
 async function measure(worker: Worker, child: Child): Promise<void> {
   child.isMeasuring = true
+  child.measuredAtMs = performance.now()
   // This fails while the thread starts or ends.
   const heap = await worker.getHeapStatistics().catch(() => null)
   child.isMeasuring = false
@@ -102,10 +134,10 @@ function end(worker: Worker, error: Error): void {
 }
 
 function jobs(): (JobUse & { readonly worker: Worker })[] {
-  return [...children].map(([worker, { heapMb, descendantsMb, isIdle }]) => ({
+  return [...children].map(([worker, { heapMb, descendantsMb, isIdle, isSpare }]) => ({
     worker,
     sizeMb: heapMb + Atomics.load(descendantsMb, 0),
-    kind: isIdle === undefined ? 'unique' : isIdle() ? 'idle' : 'repeatable',
+    kind: isSpare || isIdle?.() ? 'idle' : isIdle === undefined ? 'unique' : 'repeatable',
   }))
 }
 

@@ -5,3 +5,11 @@ import type { SignedCache } from '../signed-cache.ts'
 export function signedCacheAt(_path: string): SignedCache | null {
   return null
 }
+
+export function packValue(_value: unknown): Uint8Array | null {
+  return null
+}
+
+export function unpackValue(_packed: Uint8Array): unknown {
+  return null
+}

@@ -7,13 +7,14 @@ import { StateCache } from '../../../src/host/debug/state-cache.ts'
 import { replaySetup } from '../../../src/host/debug/replay-setup.ts'
 import { runExperiment } from './traced-run.ts'
 import { openRunFile, writeRunFile } from '../../../src/host/recording/run-file.ts'
+import { openSqlite } from '../../../src/platform/node/sqlite.ts'
 import { preset } from '../replay/replayed-run.ts'
 
 let folder: string
 beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), 'faultline-kept-'))))
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-test('replay resumes from a state cached in the run file, but not from one cached by another installation', async () => {
+test('replay resumes from a state cached in the run file, but not from a damaged one, or one cached by another installation', async () => {
   const run = await runExperiment(preset('minority-cut-off', { durationSeconds: 1, faults: [] }))
   const path = join(folder, 'run.faultline')
   writeRunFile(path, run)
@@ -44,5 +45,11 @@ test('replay resumes from a state cached in the run file, but not from one cache
   expect(new StateCache(other, path, folder).before(at900)).toBeNull()
   const otherDataFolder = mkdtempSync(join(folder, 'lab-'))
   expect(new StateCache(file, path, otherDataFolder).before(at900)).toBeNull()
+  const database = openSqlite(path)
+  database.exec('UPDATE extras SET content = substr(content, 1, 100) WHERE seq = 900')
+  expect([reopened.before(at900)?.seq, reopened.all.length]).toEqual([500, 1])
+  database.exec('UPDATE extras SET at_us = 0')
+  expect(reopened.before(at900)).toBeNull()
+  database.close()
   file.close()
 })

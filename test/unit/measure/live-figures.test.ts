@@ -25,7 +25,7 @@ test('the live figures are the counts and medians of the syncs and restarts, wit
   )
   expect(measures.live).toEqual({ syncs: 3, syncMs: 0.3, restarts: 1, restartMs: 80 })
   expect(formatText(liveLine(textbookCluster('raft'), measures), 'en')).toBe(
-    'Live, on the wall clock: 3 syncs to disk, median 0.30 ms; the restart took 80 ms.',
+    'Live, on the wall clock: 3 syncs to disk, median 0.30 ms; the restarted node had read its file after 80 ms.',
   )
   expect(liveLine({ ...textbookCluster('raft'), driver: 'simulated' }, measures)).toBeNull()
 })

@@ -1,8 +1,12 @@
 /** The folder with the nodes' SQLite files. */
-import { existsSync, mkdirSync } from 'node:fs'
-import { join } from 'node:path'
+import { existsSync, mkdirSync, readdirSync, rmdirSync, unlinkSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import { remove } from '#platform/busy-retry.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
+
+/** The files of a node, and those that a killed test of the folder has left. */
+const ownFile = /^(n\d+|probe)\.db(-wal|-shm|-journal)?$/
+const runId = /^\d{8}-\d{6}-[0-9a-f]{6}$/
 
 /** The database file of a node. */
 export function databaseFile(folder: string, node: NodeId): string {
@@ -32,4 +36,26 @@ export function prepareFolder(folder: string, nodes: readonly NodeId[]): void {
 export function wipeDatabase(folder: string, node: NodeId): void {
   mkdirSync(folder, { recursive: true })
   for (const suffix of ['', '-wal', '-shm']) remove(databaseFile(folder, node) + suffix)
+}
+
+/**
+ * Deletes the databases of the runs beside that run's folder, and none of the user's files. Windows cannot delete a file
+ * that another program has open, so that one is left for the next call, without waiting for it.
+ */
+export function removeOtherDatabases(folder: string): void {
+  const clear = (path: string): void => {
+    for (const entry of readdirSync(path, { withFileTypes: true })) {
+      const inner = join(path, entry.name)
+      try {
+        if (ownFile.test(entry.name)) unlinkSync(inner)
+        if (!entry.isDirectory() || !runId.test(entry.name) || inner === folder) continue
+        clear(inner)
+        rmdirSync(inner)
+      } catch {
+        // It is in use, or holds the user's files.
+      }
+    }
+  }
+  // Releases up to 0.7.0 kept the databases in the parent folder itself.
+  if (existsSync(folder)) clear(dirname(folder))
 }

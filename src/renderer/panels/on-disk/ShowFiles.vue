@@ -27,6 +27,7 @@ async function show(): Promise<void> {
       class="show"
       type="button"
       :aria-expanded="showsPath"
+      :title="databases.isKept ? `${t('onDisk.keptFiles')} ${databases.folder}` : undefined"
       data-no-picture
       @click="show().catch(notices.showError)"
     >

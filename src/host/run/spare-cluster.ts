@@ -1,0 +1,48 @@
+/** Decides when the threads of the next live run are loaded ahead. */
+import { dropSpares } from '#platform/threads.ts'
+import type { SessionState } from '../../contract/session.ts'
+import type { Experiment } from '../../core/experiment/experiment.ts'
+import { prepareRecorder } from '../recording/recorder.ts'
+import { driverOf, sandboxDriver } from './driver-of.ts'
+
+/** The screen that asks for them is completed first. */
+const delayMs = 150
+
+export class SpareCluster {
+  readonly #phase: () => SessionState['phase'] | undefined
+  #state: 'off' | 'on' | 'closed' = 'off'
+  #timer: ReturnType<typeof setTimeout> | undefined
+
+  /** `phase` is that of the run on the workbench. */
+  constructor(phase: () => SessionState['phase'] | undefined) {
+    this.#phase = phase
+  }
+
+  /** Nothing is loaded ahead until the desktop app asks for it. */
+  enable(): void {
+    if (this.#state === 'off') this.#state = 'on'
+  }
+
+  /** Loads the threads for a run like this one, unless that would take the processor from a run at work. */
+  prepare(likely: Experiment): void {
+    const { prepare } = driverOf(sandboxDriver(likely))
+    if (this.#state !== 'on' || prepare === undefined) return
+    clearTimeout(this.#timer)
+    this.#timer = setTimeout(() => {
+      if (![undefined, 'paused', 'done', 'failed'].includes(this.#phase())) return
+      prepare(likely)
+      prepareRecorder(likely)
+    }, delayMs)
+  }
+
+  async drop(): Promise<void> {
+    clearTimeout(this.#timer)
+    if (this.#state !== 'off') await dropSpares()
+  }
+
+  close(): Promise<void> {
+    const dropped = this.drop()
+    this.#state = 'closed'
+    return dropped
+  }
+}

@@ -1,0 +1,94 @@
+import { statSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { prng } from '../../src/core/base/prng.ts'
+import { sandboxOf, textbookCluster } from '../../src/core/experiment/sandbox.ts'
+import { nodeIds } from '../../src/core/model/identity.ts'
+import { protocols } from '../../src/core/protocol/registry.ts'
+import { Checkpoints } from '../../src/host/debug/checkpoints.ts'
+import { continuedSandbox } from '../../src/host/debug/continue-run.ts'
+import { picturesOfRun } from '../../src/host/debug/run-pictures.ts'
+import { takeCheckpoint } from '../../src/host/debug/sandbox-past.ts'
+import { StateCache } from '../../src/host/debug/state-cache.ts'
+import { validExperiment } from '../../src/host/experiments/experiment-text.ts'
+import { type RunFile, openRunFile, withoutCheckpoints } from '../../src/host/recording/run-file.ts'
+import { runExperiment, saveAs } from '../../src/host/run/run-experiment.ts'
+import { everyNth } from '../soak.ts'
+import { scratchFolder } from '../unit/host/scratch-folder.ts'
+
+const seed = 5
+
+function open(path: string): RunFile {
+  const file = openRunFile(path)
+  onTestFinished(() => file.close())
+  return file
+}
+
+async function record(
+  protocol: string,
+  change: object,
+  path = join(scratchFolder(), 'run'),
+): Promise<RunFile> {
+  const sandbox = sandboxOf({ ...textbookCluster(protocol), name: 'parent' })
+  const experiment = validExperiment({ ...sandbox, driver: 'simulated', seed, ...change })
+  await runExperiment(experiment, { output: saveAs(() => path), skipsBlame: true })
+  return open(path)
+}
+
+const on = (driver: string) => protocols.map(({ id }) => ({ id, driver }))
+
+test.for([...on('simulated'), ...everyNth(16, on('live'))])(
+  `a $driver run of $id under random moves continues from a checkpoint as from its first event (seed ${seed})`,
+  async ({ id, driver }) => {
+    const random = prng(seed, id)
+    const deeds = [400, 1_100, 1_800, 2_500].map((atMs) => ({
+      atMs,
+      kind: 'intercept',
+      next: { to: random.pick(nodeIds(textbookCluster(id).nodes)) },
+      how: { kind: random.pick(['drop', 'hold', 'double']) },
+    }))
+    const kinds = ['crash', 'pause', 'partition', 'loss', 'delay', 'duplicate', 'clock']
+    const storm = { kinds, meanIntervalMs: 500, meanDurationMs: 2_000 }
+    const file = await record(id, { driver, durationSeconds: 5.5, deeds, storm })
+    const events = [...file.trace]
+    const states = new Checkpoints()
+    for (const atUs of [3_300_000, 4_300_000, 5_300_000]) {
+      const { seq } = events.findLast(({ timeUs }) => timeUs < atUs - 2_000_000)!
+      await takeCheckpoint(file, states, seq)
+      const after = vi.fn(file.after)
+      const quick = await continuedSandbox({ ...file, after }, { atUs }, { states })
+      expect(after).not.toHaveBeenCalledWith(0)
+      const whole = await continuedSandbox(file, { atUs })
+      expect(structuredClone({ ...quick, checkpoints: [] })).toEqual(structuredClone(whole))
+    }
+  },
+)
+
+test('saved checkpoints are few, change no picture, and are left out of an export', async () => {
+  const folder = scratchFolder()
+  const path = join(folder, 'run')
+  const faults = [8_000, 17_000].map((atMs) => ({
+    kind: 'crash',
+    target: 'leader',
+    atMs,
+    untilMs: atMs + 1_500,
+  }))
+  const file = await record('raft', { durationSeconds: 20, faults }, path)
+  const states = new Checkpoints()
+  for (let seq = 300; seq < file.trace.length; seq += 300) await takeCheckpoint(file, states, seq)
+  const stateBefore = vi.fn((timeUs: number) => states.before(timeUs))
+  expect(picturesOfRun({ ...file, stateBefore })).toEqual(picturesOfRun(file))
+  expect(stateBefore).toHaveBeenCalledTimes(2)
+
+  const { size } = statSync(path)
+  expect(withoutCheckpoints(path, join(folder, 'copy'))).toBe(path)
+  const saved = new StateCache(file, path, folder)
+  saved.adopt(states.all)
+  expect(saved.all.at(-1)).toEqual(states.all.at(-1))
+  expect(statSync(path).size).toBeLessThan(1.3 * size)
+  const copy = withoutCheckpoints(path, join(folder, 'copy'))
+  expect(statSync(copy).size).toBeLessThanOrEqual(size)
+  expect(open(copy).record).toEqual(file.record)
+  expect(new StateCache(open(copy), copy, folder).all).toEqual([])
+  expect(withoutCheckpoints(path, join(folder, 'missing', 'copy'))).toBe(path)
+})
