@@ -82,6 +82,17 @@ test('a liveness violation is a warning, and exit code 2 with a budget', async (
   })
 })
 
+test('report says that the app writes Word, but only for a name that asks for it', async () => {
+  const path = join(folder, 'word.faultline')
+  await run({}, '--out', path)
+  const report = (name: string) => faultline('report', path, '-o', join(folder, name))
+  expect(await report('a.DOCX')).toMatchObject({
+    code: 0,
+    err: expect.stringContaining('only the app writes Word'),
+  })
+  expect((await report('a.txt')).err).not.toContain('Word')
+})
+
 test('report --deadline measures a stored run again', async () => {
   const path = join(folder, 'slow.faultline')
   await run(slowLinks, '--out', path)
