@@ -32,8 +32,10 @@ function checkAddition(addition: InterventionAction, experiment: Experiment, now
   const unsupported = growthProblem(experiment, protocol)
   if (unsupported !== null) throw new UserError(textFor('text.sentence', { text: unsupported }))
   const deeds = [...(experiment.deeds ?? []), { ...addition, atMs: (nowUs + 1) / 1000 }]
+  const grown = { ...withAnotherNode(experiment, protocol), deeds }
   const problem =
     sizeProblem(experiment, protocol) ??
-    addedNodesProblem({ ...withAnotherNode(experiment, protocol), deeds }, protocol)
+    addedNodesProblem(grown, protocol) ??
+    interventionProblem(addition, grown, protocol)
   if (problem !== null) throw new UserError(problem)
 }

@@ -6,18 +6,18 @@ import { measuresVersion } from '../core/measure/definitions.ts'
  * for a damaged one unless its number is higher.
  */
 export const storedFormats = {
-  run: 6,
-  // Formats 6 and 7 differ from 5 only in their plans.
-  campaign: Math.max(7, measuresVersion),
+  run: 7,
+  // Formats 6 to 8 differ from 5 only in their plans.
+  campaign: Math.max(8, measuresVersion),
   lab: labFormat,
   progress: 3,
   progressBackup: 1,
   checkedRuns: 1,
   settings: 2,
-  draft: 4,
+  draft: 5,
   code: 1,
   codePlays: 1,
   teacherPoints: 1,
-  submission: 4,
-  experiment: 4,
+  submission: 5,
+  experiment: 5,
 } as const

@@ -2,6 +2,9 @@ import { t } from '../e2e/screen-text.ts'
 import { test } from './harness/app.ts'
 import { expect } from './harness/expect.ts'
 import { quietRaft } from './quiet-raft.ts'
+import { User } from './user.ts'
+import { sandboxOf, textbookCluster } from '../../src/core/experiment/sandbox.ts'
+import { isOwnClient } from '../../src/core/model/identity.ts'
 
 test('A replaced leader gives a stale read once rule 11 is off, and the whole screen says so', async ({
   app,
@@ -76,4 +79,31 @@ test('All nodes crash at once and restart one by one, and Summary names the move
   await app.until(() =>
     expect(app.getByTestId('move').texts()).toEqual(['Traffic off', 'n5 times out', 'write x 1 to n5']),
   )
+})
+
+test('Two proposals in one pause go to different proposers at once, and get the same value', async ({
+  app,
+  host,
+}) => {
+  const user = new User(app)
+  await host.request(
+    'session.start',
+    { ...sandboxOf(textbookCluster('paxos')), name: 'Duel', driver: 'simulated' },
+    1,
+  )
+  await user.button('app.workbench').click()
+  await user.openTab('cluster')
+  await user.button('bench.pause').click()
+  await expect(user.phase).toHaveText(t('phase.paused'))
+  for (const dish of ['rice', 'soup']) {
+    await user.field('clients.askIdle').fill(`propose lunch ${dish}`)
+    await user.button('clients.send').click()
+  }
+  await expect(app.locator('.clients .own.pending')).toHaveCount(2)
+  await expect(user.field('clients.askIdle')).toHaveValue('propose lunch soup')
+  const { messages } = await host.request('session.underWay')
+  const requests = messages.filter(({ from }) => isOwnClient(from))
+  expect(requests.map(({ to }) => to).sort()).toEqual(['n1', 'n2'])
+  await user.button('bench.resume').click()
+  await expect(app.getByTestId('heading')).toHaveText(/→ "?(rice|soup).*→ "?\1/)
 })

@@ -44,6 +44,20 @@ describe('A stroke across the topology', () => {
     ).toEqual({ kind: 'links', links: [['n1', 'n2']] })
   })
 
+  test.each([
+    ['begins inside the ring', [15, 120]],
+    ['ends inside the ring', [-20, 85]],
+  ])('that %s and crosses three of four links between two groups partitions them', (_, ends) => {
+    const stroke = ends.map((y) => ({ x: 45, y }))
+    expect(partitionFromStroke(stroke, square)).toEqual({
+      kind: 'groups',
+      groups: [
+        ['n1', 'n4'],
+        ['n2', 'n3'],
+      ],
+    })
+  })
+
   test('around one node isolates it', () => {
     const around = [
       { x: 130, y: -30 },

@@ -25,19 +25,20 @@ const ownValues = [
 ]
 const ownNumbers = ['1', '2', '3', '10', '0', '-5', '0.1', '0.7', '1000000']
 
-/** Adds the requests at random times. Each run draws from a few keys and values, so that they collide. */
+/** Adds the requests at random times, half from own clients. Each run draws from a few keys and values, so that they collide. */
 export function withOwnRequests(experiment: Experiment, count: number): Experiment {
   const { seed, workload, durationSeconds, deeds = [] } = experiment
   const random = prng(seed, `own requests ${experiment.protocol} ${workload.kind}`)
   const texts = typedRequests(workload.kind, random)
-  const requests = Array.from({ length: count }, (): Intervention => ({
+  const requests = Array.from({ length: count }, (_, i): Intervention => ({
     kind: 'ask',
     client: `c${random.integer(1, workload.clients)}`,
+    ...(i % 2 === 1 && { client: `u${i}`, home: `n${1 + ((i >> 1) % experiment.nodes)}` }),
     operation: operationOf(random.pick(texts()), workload.kind),
     byUser: true,
     atMs: random.integer(0, durationSeconds * 1000 - 1),
   }))
-  return { ...experiment, format: 3, deeds: [...deeds, ...requests].sort((a, b) => a.atMs - b.atMs) }
+  return { ...experiment, format: 5, deeds: [...deeds, ...requests].sort((a, b) => a.atMs - b.atMs) }
 }
 
 /** Send refuses an unknown account or a fraction, but an experiment file may have them. */

@@ -183,7 +183,7 @@ const systemManifestGuard = record({
  */
 export const experimentGuard = record({
   format: v.exactOptional(
-    v.picklist([1, 2, 3, 4], (issue) =>
+    v.picklist([1, 2, 3, 4, 5], (issue) =>
       problem('validation.expectedFormat', { input: describeValue(issue.input) }),
     ),
   ),

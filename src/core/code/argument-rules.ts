@@ -92,7 +92,7 @@ export function createArgumentRules(): ArgumentRules {
     },
     request(value, label) {
       const { client, seq, f } = (value ?? {}) as { readonly [name: string]: unknown }
-      const isClient = typeof client === 'string' && /^c[1-9]\d{0,2}$/.test(client)
+      const isClient = typeof client === 'string' && /^(c[1-9]\d{0,2}|u[1-9]\d{0,4})$/.test(client)
       if (isClient && Number.isSafeInteger(seq) && typeof f === 'string') return value as ClientRequest
       throw argumentError(label, value, 'a request that onRequest received')
     },

@@ -17,6 +17,7 @@ import { experimentProblem } from './validation/experiment-problem.ts'
 import { experimentDefaults, type Experiment } from './experiment.ts'
 import { configWithSiteDefaults } from './site-defaults.ts'
 import type { Placement } from '../model/settings/sites.ts'
+import { isOwnClient } from '../model/identity.ts'
 
 export type ExperimentParseResult =
   | { readonly kind: 'experiment'; readonly experiment: Experiment }
@@ -68,10 +69,12 @@ export function withExperimentDefaults(file: ExperimentFile, protocol: ProtocolI
 
 /**
  * Format 2 adds power loss, the workload `lock` and the selector `backup`. Format 3 adds `workload.decrees`,
- * `workload.finalReadRetries`, the user's own requests, and the interventions `traffic` and `addNode`.
+ * `workload.finalReadRetries`, the user's own requests, and the interventions `traffic` and `addNode`. Format 4 adds
+ * `once` and `operate`, and format 5 own clients and `beside`.
  */
 export function experimentFormatOf(file: ExperimentFile): Experiment['format'] {
   const { faults = [], deeds = [], storm, workload, system } = file
+  if (deeds.some((one) => (one.kind === 'ask' ? isOwnClient(one.client) : 'beside' in one))) return 5
   if (deeds.some((one) => (one.kind === 'ask' && one.once) || one.kind === 'operate')) return 4
   const isSteered = deeds.some((one) => one.kind === 'traffic' || one.kind === 'addNode' || isOwnRequest(one))
   if (workload?.decrees !== undefined || workload?.finalReadRetries !== undefined || isSteered) return 3

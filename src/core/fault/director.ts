@@ -17,9 +17,10 @@ import { kindOfFault } from './kinds/index.ts'
 import type { ActionOf, ActiveFault, ActiveFaultData, FaultContext } from './kinds/fault-definition.ts'
 import type { NetworkRule, RuleCounts } from './network.ts'
 import { isSelector, resolveTarget, type NodeStatus } from './selector.ts'
-import type { Topology } from '../model/settings/sites.ts'
+import { withNewcomers, type Topology } from '../model/settings/sites.ts'
 import { chooseSides, type Link, type Sides } from './partition.ts'
 import { scopeOf } from './scope.ts'
+import type { InterventionAction } from '../model/intervention.ts'
 
 /** The supervisor's setup. The driver passes each restart plan to `restartPlanned` when it is due. */
 export interface SupervisorSetup {
@@ -129,8 +130,10 @@ export class FaultDirector {
     const cluster = this.#actuator.cluster()
     for (const [id, saved] of activeFaults) {
       const fault = { ...saved.fault, ...kindOfFault(saved.fault.kind).withChoicesFixed?.(saved) }
-      const { rule } = this.#networkOf(fault, saved.targets, cluster)
-      const active = this.#activate(id, saved, rule)
+      // The sides were chosen without the nodes that have been added since.
+      const placed = cluster.filter(({ node }) => saved.sides.flat().includes(node))
+      const { rule, sides } = this.#networkOf(fault, saved.targets, placed.length > 0 ? placed : cluster)
+      const active = this.#activate(id, placed.length > 0 ? saved : { ...saved, sides }, rule)
       while (nextTurnUs(active) < nowUs) active.turnCount++
       this.#scheduleTurn(id, active)
       if (rule !== null) this.#actuator.addRule(id, rule)
@@ -192,13 +195,15 @@ export class FaultDirector {
     for (const node of waiting) this.#actuator.restart(node)
   }
 
-  /**
-   * Makes a new node a possible target. Returns the links of the active faults, which now include its own if they apply
-   * to all. A partition keeps its sides, so it does not affect the node.
-   */
-  addNode(node: NodeId): ReadonlyMap<string, readonly Link[]> {
-    this.#topology = { ...this.#topology, nodes: [...this.#topology.nodes, node] }
-    const ruled = [...this.#active].filter(([, { hasRule, fault }]) => hasRule && fault.kind !== 'partition')
+  /** Takes in the node or the own client that an intervention creates. Returns the active faults' links, which now include its own. */
+  join(intervention: InterventionAction): ReadonlyMap<string, readonly Link[]> {
+    const added = intervention.kind === 'addNode' ? intervention : null
+    const nodes = [...this.#topology.nodes, ...(added === null ? [] : [added.node])]
+    this.#topology = withNewcomers({ ...this.#topology, nodes }, [intervention])
+    const takesSide = added === null || added.beside !== undefined
+    const ruled = [...this.#active].filter(
+      ([, { hasRule, fault }]) => hasRule && (takesSide || fault.kind !== 'partition'),
+    )
     return new Map(
       ruled.map(([id, { fault, targets, sides }]) => [
         id,

@@ -3,6 +3,7 @@ import { topologyOf, type Topology } from '../model/settings/sites.ts'
 import { findFaultKind } from './kinds/index.ts'
 import { link, type Link } from './partition.ts'
 import { scopeOf, type RecordedFault } from './scope.ts'
+import type { Intervention } from '../model/intervention.ts'
 
 /** The effects of the active faults on the links between nodes, for display. */
 export interface LinkFaults {
@@ -11,12 +12,16 @@ export interface LinkFaults {
   readonly slow: ReadonlySet<Link>
 }
 
-export function linkFaults(activeFaults: readonly RecordedFault[], nodes: readonly NodeId[]): LinkFaults {
+export function linkFaults(
+  activeFaults: readonly RecordedFault[],
+  nodes: readonly NodeId[],
+  interventions: readonly Intervention[] = [],
+): LinkFaults {
   const cut = new Set<Link>()
   const lossy = new Set<Link>()
   const slow = new Set<Link>()
   for (const fault of activeFaults) {
-    const affected = affectedLinks(fault, nodes)
+    const affected = affectedLinks(fault, nodes, interventions)
     if (fault.kind === 'partition') {
       for (const link of affected) cut.add(link)
     } else {
@@ -28,10 +33,15 @@ export function linkFaults(activeFaults: readonly RecordedFault[], nodes: readon
 }
 
 /** The directed links between nodes that a fault of the network affects; none for node faults. */
-export function affectedLinks(fault: RecordedFault, nodes: readonly NodeId[]): readonly Link[] {
+export function affectedLinks(
+  fault: RecordedFault,
+  nodes: readonly NodeId[],
+  interventions: readonly Intervention[] = [],
+): readonly Link[] {
+  const deeds = interventions.filter(({ kind }) => kind === 'addNode')
   return findFaultKind(fault.kind)?.targetType === 'nodes'
     ? []
-    : scopeOf(fault, topologyOf(nodes, [], {})).links
+    : scopeOf(fault, topologyOf(nodes, [], { deeds })).links
 }
 
 /** The nodes that a client can still talk to, for each client that a partition cuts off from some node. */

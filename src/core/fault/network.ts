@@ -75,6 +75,7 @@ export class Network<M extends Addressed = Addressed> {
 
   readonly #lastArrivalsUs = new Map<Link, number>()
   readonly #latenciesUs: ReadonlyMap<Link, number>
+  readonly #homes = new Map<Address, Address>()
 
   /** `latenciesUs` holds the latencies between sites, which apply with or without rules. */
   constructor(latenciesUs: ReadonlyMap<Link, number> = new Map()) {
@@ -94,7 +95,13 @@ export class Network<M extends Addressed = Addressed> {
 
   /** The latency between the sites of two addresses. */
   latencyUs(from: Address, to: Address): number {
-    return this.#latenciesUs.size === 0 ? 0 : (this.#latenciesUs.get(link(from, to)) ?? 0)
+    if (this.#latenciesUs.size === 0) return 0
+    return this.#latenciesUs.get(link(this.#homes.get(from) ?? from, this.#homes.get(to) ?? to)) ?? 0
+  }
+
+  /** Gives an own client the latencies of its home node. */
+  place(client: Address, home: Address): void {
+    if (!this.#homes.has(client)) this.#homes.set(client, home)
   }
 
   add(id: string, rule: NetworkRule): void {

@@ -1,7 +1,7 @@
 /** Resolves an injected fault to nodes and directed links. The network enforces this result, and all readers use it. */
 import { clientLinks, type LinkTarget } from '../model/fault.ts'
-import { without, type Address, type ClientId, type NodeId } from '../model/identity.ts'
-import { siteNameOf, targetedSite, type Topology } from '../model/settings/sites.ts'
+import { without, isOwnClient, type Address, type ClientId, type NodeId } from '../model/identity.ts'
+import { siteNameOf, targetedSite, siteOf, type Topology } from '../model/settings/sites.ts'
 import { legacyNotation, shapeOf, sidesOf, type Injection } from '../trace/injection.ts'
 import { findFaultKind } from './kinds/index.ts'
 import { link, namesSite, type Link, type PartitionAction, type Sides } from './partition.ts'
@@ -45,7 +45,11 @@ function namedLinks(
   const clients = [...homes.keys()]
   if (target === clientLinks) return linksBetween([{ nodes: [], clients }, { nodes }])
   if (siteNameOf(target) !== null) {
-    const local = targetedSite(target, sites)?.clients.filter((client) => homes.has(client)) ?? []
+    const local = clients.filter((client) =>
+      isOwnClient(client)
+        ? targets.includes(homes.get(client)!)
+        : targetedSite(target, sites)?.clients.includes(client),
+    )
     return linksBetween([
       { nodes: targets, clients: local },
       { nodes: without(nodes, targets), clients: without(clients, local) },
@@ -64,7 +68,8 @@ function partitionLinks(fault: RecordedFault, topology: Topology): Link[] {
   const shape = shapeOf(fault)
   if (shape === 'ring') return ringLinks(topology.nodes)
   const oneWaySides = [without(topology.nodes, fault.targets), fault.targets]
-  const sides = 'sides' in fault ? fault.sides : shape === 'one-way' ? oneWaySides : sidesOf(fault)
+  const chosen = 'sides' in fault ? fault.sides : shape === 'one-way' ? oneWaySides : sidesOf(fault)
+  const sides = withAddedNodes(chosen, topology)
   const action = 'action' in fault && fault.action.kind === 'partition' ? fault.action : null
   const sideOf = action === null ? () => -1 : clientPlacement(action, sides, topology)
   const clients = [...topology.homes.keys()]
@@ -73,18 +78,28 @@ function partitionLinks(fault: RecordedFault, topology: Topology): Link[] {
   return linksBetween(shape === 'bridge' ? groups.toSpliced(1, 1) : groups)
 }
 
+function withAddedNodes(chosen: Sides, { nodes, besides }: Topology): Sides {
+  const sides = chosen.map((side) => [...side])
+  for (const [node, beside] of besides ?? [])
+    if (nodes.includes(node) && !sides.flat().includes(node))
+      sides.find((side) => side.includes(beside))?.push(node)
+  return sides
+}
+
 /** Returns the index of a client's side, or -1 if the partition leaves the client alone. */
 function clientPlacement(
   partition: PartitionAction,
   sides: Sides,
   { homes, sites }: Topology,
 ): (client: ClientId) => number {
-  if (namesSite(partition, sites)) {
-    const siteSides = siteSidesOf(partition, sides, sites)
-    return (client) => siteSides.get(sites.find(({ clients }) => clients.includes(client))?.name ?? '') ?? -1
+  const homeSideOf = (client: ClientId): number =>
+    sides.findIndex((side) => side.includes(homes.get(client)!))
+  const siteSides = namesSite(partition, sites) ? siteSidesOf(partition, sides, sites) : null
+  return (client) => {
+    if (isOwnClient(client)) return homeSideOf(client)
+    if (siteSides !== null) return siteSides.get(siteOf(client, sites)?.name ?? '') ?? -1
+    return partition.clients === 'home' && partition.shape !== 'one-way' ? homeSideOf(client) : -1
   }
-  if (partition.clients !== 'home' || partition.shape === 'one-way') return () => -1
-  return (client) => sides.findIndex((side) => side.includes(homes.get(client)!))
 }
 
 /** Jepsen's majorities ring: in circular order each node keeps its nearest neighbours, just enough for a majority. */

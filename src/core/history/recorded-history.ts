@@ -13,6 +13,8 @@ export interface RecordedOperation {
    * time.
    */
   readonly process: string
+  /** It is by one of the user's own clients in a run, which make no final reads. */
+  readonly isOwn?: true
   /** The conventional operation name: `read`, `write`, `cas`, `add`, `append`, `enqueue`, `acquire`, `txn` … */
   readonly f: string
   /** The object it acts on, or null where the history has one object only. */

@@ -4,6 +4,7 @@ import { openingBalances } from '../model/clients/bank.ts'
 import type { Operation } from '../model/operation.ts'
 import type { HistoryOperation } from '../trace/history.ts'
 import type { RecordedHistory, RecordedOperation } from './recorded-history.ts'
+import { isOwnClient } from '../model/identity.ts'
 
 /**
  * Converts a Faultline run to a general history. Operations keep their indexes, and times are microseconds since
@@ -36,6 +37,7 @@ function recordedOperation(op: HistoryOperation, process: string): RecordedOpera
   return {
     index,
     process,
+    ...(isOwnClient(op.client) && { isOwn: true }),
     f: nameOf(operation),
     key: 'key' in operation && operation.f !== 'send' ? operation.key : null,
     input: inputOf(operation),

@@ -13,14 +13,14 @@ import type { PlayStep } from './saved-play.ts'
 export type LocalizedText = { readonly [language in Language]: string }
 
 /** The newest format of `lab.json`. Formats 5 and 6 differ from 4 in their experiments, and in the `liars` of a board. Format 6 adds incidents. */
-export const labFormat = 6
+export const labFormat = 7
 
 /**
  * A guided lab as read from its folder (`docs/labs.md`), with defaults filled in and its experiments ready to run.
  * Steps are done in order. Checks read recorded runs, never clicks.
  */
 export interface Lab {
-  readonly format: 2 | 3 | 4 | 5 | 6
+  readonly format: 2 | 3 | 4 | 5 | 6 | 7
   readonly id: string
   readonly title: LocalizedText
   /** The topic, in the terms of the literature. */

@@ -1,6 +1,6 @@
 /** A node of the cluster: `n1`, `n2`, … in the order of the experiment. */
 export type NodeId = string
-/** A client of the cluster: `c1`, `c2`, … */
+/** A client of the cluster: `c1`, `c2`, … of the workload, or the user's own `u1`, `u2`, … */
 export type ClientId = string
 /** Either end of a message. */
 export type Address = NodeId | ClientId
@@ -51,7 +51,12 @@ export function homeOf(client: ClientId, nodes: readonly NodeId[]): NodeId {
 }
 
 export function isClient(address: Address): boolean {
-  return address[0] === 'c'
+  return address[0] === 'c' || isOwnClient(address)
+}
+
+/** A client of the user's is no part of the workload: it exists from its first `ask`, and sends nothing else. */
+export function isOwnClient(address: Address): boolean {
+  return address[0] === 'u' && /^u[1-9]\d{0,4}$/.test(address)
 }
 
 /** Returns `nodes` without those in `excluded`. */

@@ -1,6 +1,14 @@
 /** Interventions: manual or scheduled actions on a run's messages, timers, clients and settings. */
 import type { Json } from '../base/json.ts'
-import { nodeIdsOf, without, type Address, type ClientId, type NamedNodes, type NodeId } from './identity.ts'
+import {
+  nodeIdsOf,
+  without,
+  isOwnClient,
+  type Address,
+  type ClientId,
+  type NamedNodes,
+  type NodeId,
+} from './identity.ts'
 import type { AdminCommand } from './input.ts'
 import type { Operation } from './operation.ts'
 import { writtenKeysOf } from './results/need.ts'
@@ -46,6 +54,7 @@ export type InterventionAction =
    * node and does not time out during the workload; a further `ask` with a node retries the operation there.
    * With `byUser` it is the user's own request, which a busy client issues without its usual pause. With `once`,
    * it has one attempt at `node`, which the client gives up after `giveUpMs` or at the user's next request.
+   * An own client is beside `home`, or else `node`: in its site, and on its side of every partition.
    */
   | {
       readonly kind: 'ask'
@@ -54,11 +63,15 @@ export type InterventionAction =
       readonly node?: NodeId
       readonly byUser?: true
       readonly once?: true
+      readonly home?: NodeId
     }
   /** Replaces the workload's rate. With 0 the clients issue only what they are asked to, and their final reads. */
   | { readonly kind: 'traffic'; readonly ratePerSecond: number | null }
-  /** Starts a node that did not exist until now, with an empty disk, and asks the leader to make it a member. */
-  | { readonly kind: 'addNode'; readonly node: NodeId }
+  /**
+   * Starts a node that did not exist until now, with an empty disk, and asks the leader to make it a member. It joins
+   * the side of the node `beside` in the active partitions; without that, they do not affect it.
+   */
+  | { readonly kind: 'addNode'; readonly node: NodeId; readonly beside?: NodeId }
   /** Records a student's action in a lab's incident. It does nothing itself: the moves that follow it do. */
   | { readonly kind: 'operate'; readonly action: OperatorAction }
   /** Fires a pending timer now. */
@@ -86,6 +99,18 @@ export function isOwnRequest<A extends InterventionAction>(
   action: A,
 ): action is A & { readonly kind: 'ask' } {
   return action.kind === 'ask' && action.byUser === true
+}
+
+/** The own clients that these interventions create, with their homes. The first node stands in for a missing one. */
+export function ownClientsOf(
+  interventions: readonly InterventionAction[],
+  nodes: readonly NodeId[],
+): Map<ClientId, NodeId> {
+  const homes = new Map<ClientId, NodeId>()
+  for (const ask of interventions)
+    if (ask.kind === 'ask' && isOwnClient(ask.client) && !homes.has(ask.client))
+      homes.set(ask.client, nodes.find((node) => node === (ask.home ?? ask.node)) ?? nodes[0]!)
+  return homes
 }
 
 /** The keys that an intervention writes, if it is the user's own request. A script reads back what it chooses to. */

@@ -19,7 +19,7 @@ export interface InterventionContext {
   readonly clients: ReadonlyMap<ClientId, SimulatedClient>
   readonly emit: (event: TraceEventBody) => void
   readonly configure: (change: InterventionAction & { readonly kind: 'configure' }) => void
-  readonly addNode: (node: NodeId) => void
+  readonly addNode: (addition: InterventionAction & { readonly kind: 'addNode' }) => void
   /**
    * Records that nodes may now receive messages that no correct node sends. From here on, a failed assertion stops only
    * that node.
@@ -83,7 +83,7 @@ export class Interventions {
       case 'configure':
         return configure(intervention)
       case 'addNode':
-        return this.#context.addNode(intervention.node)
+        return this.#context.addNode(intervention)
       case 'ask': {
         const { client, operation, node, byUser, once } = intervention
         return clients.get(client)!.feed({ kind: 'prompted', operation, node, byUser, once })

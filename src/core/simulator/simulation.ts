@@ -18,6 +18,7 @@ import {
   ownKeysOf,
   initialNodesOf,
   interventionsBefore,
+  ownClientsOf,
   type InterventionAction,
 } from '../model/intervention.ts'
 import type { Fault } from '../model/fault.ts'
@@ -146,7 +147,7 @@ export class Simulation {
     }
     this.#environment = environment
     this.#nodes = new Map(nodes.map((self) => [self, this.#newNode(self)]))
-    const topology = topologyOf(nodes, clients, setup)
+    const topology = topologyOf(nodes, clients, { sites: setup.sites, latencies: setup.latencies })
     const contract = clientContractOf(protocol, setup)
     const pool = createPool(setup.workload.policy, nodes, prng(seed, 'pool'))
     this.#clients = new Map(
@@ -200,9 +201,9 @@ export class Simulation {
       clients: this.#clients,
       emit: (unsequenced) => this.#emit(unsequenced),
       configure: (change) => this.#configure(change),
-      addNode: (node) => {
-        this.#addNode(node).start()
-        this.#director.admit(node)
+      addNode: (addition) => {
+        this.#addNode(addition).start()
+        this.#director.admit(addition.node)
       },
       markTampered,
     })
@@ -219,16 +220,29 @@ export class Simulation {
   }
 
   /** Creates a node that is not running yet. */
-  #addNode(id: NodeId): SimulatedNode {
+  #addNode(addition: InterventionAction & { kind: 'addNode' }): SimulatedNode {
+    const id = addition.node
     const { protocol } = this.setup
     this.#settings = withNode(protocol, this.#settings, id)
     this.#roles = protocol.roles?.(this.#settings) ?? []
     for (const node of this.#nodes.values()) node.configure(this.#settings)
     for (const { client } of this.#clients.values()) setNodes(client, this.#settings.nodes)
-    for (const [fault, links] of this.#director.addNode(id)) this.#network.setLinks(fault, links)
+    for (const [fault, links] of this.#director.join(addition)) this.#network.setLinks(fault, links)
     const added = this.#newNode(id)
     this.#nodes.set(id, added)
     return added
+  }
+
+  /** Notes the keys of the user's request for the final reads, and creates its client if it has one of its own. */
+  #prepareRequest(intervention: InterventionAction): void {
+    this.#ownKeys.push(...ownKeysOf(intervention))
+    for (const [id, home] of ownClientsOf([intervention], this.#settings.nodes)) {
+      if (this.#clients.has(id)) continue
+      const setup = { id, home, seed: this.setup.seed, peer: this.#clients.get('c1')!.client }
+      this.#clients.set(id, new SimulatedClient(setup, this.#environment))
+      this.#network.place(id, home)
+      for (const [fault, links] of this.#director.join(intervention)) this.#network.setLinks(fault, links)
+    }
   }
 
   /** Reseeds future network delays, timeouts and disk behaviour. Events that are already scheduled are unchanged. */
@@ -383,7 +397,7 @@ export class Simulation {
 
   /** Applies an intervention now. */
   act(intervention: InterventionAction): void {
-    this.#ownKeys.push(...ownKeysOf(intervention))
+    this.#prepareRequest(intervention)
     this.#interventions.apply(intervention)
   }
 
@@ -601,7 +615,7 @@ export class Simulation {
       })
     }
     for (const [id, node] of nodes) this.#nodes.get(id)?.continueFrom(node)
-    for (const [id, client] of clients) this.#clients.get(id)!.continueFrom(client)
+    for (const [id, client] of clients) this.#clients.get(id)?.continueFrom(client)
     for (const [id, { fault }] of faults) this.#scheduleHeal(id, fault)
     const down = [...this.#nodes.values()].filter(({ isUp }) => !isUp).map(({ id }) => id)
     this.#director.continueDownNodes(down, progress.stopped, progress.hasSupervisorGivenUp)
@@ -610,10 +624,10 @@ export class Simulation {
 
   /** Applies the lasting effect of an intervention that preceded the snapshot. */
   #restore(intervention: InterventionAction): void {
-    this.#ownKeys.push(...ownKeysOf(intervention))
+    this.#prepareRequest(intervention)
     if (intervention.kind === 'configure' && this.problemOf(intervention) === null)
       this.#configure(intervention)
-    if (intervention.kind === 'addNode') this.#addNode(intervention.node)
+    if (intervention.kind === 'addNode') this.#addNode(intervention)
     if (intervention.kind === 'traffic')
       for (const { client } of this.#clients.values()) setRate(client, intervention.ratePerSecond)
   }

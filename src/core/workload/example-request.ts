@@ -44,7 +44,7 @@ export function exampleRequest(
     case 'siblings':
       return `put k1 ${unique}`
     case 'decree':
-      return `propose u${countBefore + 1} ${value}`
+      return `propose p${countBefore + 1} ${value}`
     case 'members':
       return 'read members'
     case 'broadcast':

@@ -1,4 +1,4 @@
-/** Chooses the client for a request of the user's that names none. */
+/** Chooses the client for a request of the user's to a real system, which has only the workload's clients. */
 import type { ClientId } from '../model/identity.ts'
 
 export interface PossibleSender {

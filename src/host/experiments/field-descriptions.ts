@@ -83,6 +83,9 @@ export const experimentFields: Descriptions = {
   },
   latencies: { oneWayMs: 'It applies in both directions, without jitter. Delay faults add to it.' },
   ask: {
+    client:
+      "A client of the workload, or u1, u2, …: one of the user's own, which sends nothing else. External systems have none of those.",
+    home: 'An own client asks this node first, and shares its site and its side of every partition. Its first ask decides. The default is node; if the cluster has no such node, it is the first one.',
     node: 'The client asks only this node, until a further ask names another. A live run also needs once.',
     once: 'With node: the client makes one attempt there, and gives up after giveUpMs or at the next request with byUser.',
     byUser:
@@ -98,6 +101,7 @@ export const experimentFields: Descriptions = {
   edit: { members: 'The fields to replace, with their new values.' },
   configure: { config: 'A setting that nodes read only at their start cannot be changed.' },
   addNode: {
+    beside: 'It joins the side of this node in the active partitions. If omitted, they do not affect it.',
     node: "It starts, and the leader is asked to make it a member. Added nodes count in nodes and must be the last ones, which Raft's initialVoters or sharding's initialOwners leave out. A cluster with sites, a detector or a supervisor cannot add any.",
   },
 }

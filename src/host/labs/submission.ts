@@ -90,9 +90,10 @@ export async function submissionOf(
     if (step.kind === 'puzzle' && best !== undefined && winProblem(studentPuzzle(step), best) !== null)
       throw new UserError(textFor('puzzle.wonUnderOtherName', { number: index + 1, student }))
   }
+  const hasFormat5 = Object.values(submitted).some(({ experiment }) => experiment.format === 5)
   return {
     kind: submissionKind,
-    format: lab.steps.some(isIncidentStep) ? 4 : 1,
+    format: hasFormat5 ? 5 : lab.steps.some(isIncidentStep) ? 4 : 1,
     student,
     ...(studentId === '' ? {} : { studentId }),
     lab: { id: lab.id, hash: lab.hash },

@@ -1,4 +1,4 @@
-import { homeOf, type NodeId } from '../../model/identity.ts'
+import { homeOf, isOwnClient, type NodeId } from '../../model/identity.ts'
 import { noWitness, type Verdict } from '../../model/verdict.ts'
 import type { HistoryOperation } from '../../trace/history.ts'
 import type { CheckBudget } from '../check-budget.ts'
@@ -30,7 +30,7 @@ export function checkConverged(
   })
   if (verdict.answer !== 'ok' || nodes.length === 0) return verdict
   const homeNodesOf = (operations: readonly HistoryOperation[]): Set<NodeId> =>
-    new Set(operations.map(({ client }) => homeOf(client, nodes)))
+    new Set(operations.flatMap(({ client }) => (isOwnClient(client) ? [] : homeOf(client, nodes))))
   const read = homeNodesOf(finalReads(history))
   const unreadNodes = [...homeNodesOf(history)].filter((node) => !read.has(node))
   if (unreadNodes.length === 0) return verdict

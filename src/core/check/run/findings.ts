@@ -9,6 +9,7 @@ import { FindingCollector } from '../finding-collector.ts'
 import { validateHistory } from '../linearizable/validate-history.ts'
 import { withEvents } from '../workload/workload-check.ts'
 import { undecided, type Finding } from '../../model/results/finding.ts'
+import { isOwnClient } from '../../model/identity.ts'
 
 /** A violation, with the operations that prove it. */
 export interface HistoryFinding extends Finding {
@@ -68,7 +69,9 @@ export function finalReads(history: readonly HistoryOperation[]): HistoryOperati
   const last = new Map<string, HistoryOperation>()
   for (const item of history) {
     if (isReadOnly(item.operation)) {
-      last.set(`${item.client} ${'key' in item.operation ? item.operation.key : ''}`, item)
+      // An own client makes no final read, so its last one may have been at any time.
+      if (!isOwnClient(item.client))
+        last.set(`${item.client} ${'key' in item.operation ? item.operation.key : ''}`, item)
       continue
     }
     // An update that failed had no effect, however long its client kept trying.

@@ -17,7 +17,7 @@ export function finalReadsOf(
   }
   const isAfter = ({ call }: RecordedOperation): boolean =>
     call > lastUpdateTime || (mayTie && call === lastUpdateTime)
-  return [...last.values()].filter((op) => op.outcome === 'ok' && op.outputKnown && isAfter(op))
+  return [...last.values()].filter((op) => op.outcome === 'ok' && op.outputKnown && !op.isOwn && isAfter(op))
 }
 
 /** `read`, or a typed variant such as `read-set`. */

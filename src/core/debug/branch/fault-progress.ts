@@ -117,7 +117,7 @@ export class FaultProgress {
     }
     const context = this.#contextAt(timeUs)
     const active = activated(
-      { fault, sinceUs: timeUs, targets, sides: sidesOf(event) },
+      { fault, sinceUs: timeUs, targets, sides: 'sides' in event ? event.sides : sidesOf(event) },
       false,
       context.actuator,
     )

@@ -1,10 +1,11 @@
 /** Reconstructs the state of clients and faults from a trace. */
 import type { ActiveFaultData } from '../../fault/kinds/fault-definition.ts'
 import type { Fault } from '../../model/fault.ts'
-import { clientIds, type ClientId } from '../../model/identity.ts'
+import { clientIds, isOwnClient, type ClientId } from '../../model/identity.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import { sidesOf } from '../../trace/injection.ts'
 import type { ClientSnapshot } from '../../workload/client-snapshot.ts'
+import { ownProcessOf } from '../../workload/own-client.ts'
 
 /** The state of a run outside its nodes, as plain data. */
 export interface SavedRunState {
@@ -22,6 +23,7 @@ export class RunState {
   readonly #faults: Map<string, ActiveFaultData>
   readonly #startedCounts: Map<string, number>
   readonly #planned: readonly Fault[]
+  readonly #clientCount: number
   #messageCount: number
 
   /** `planned` holds all of the run's faults, by start time. */
@@ -30,6 +32,7 @@ export class RunState {
       (id, process) => [id, { process, asked: 0, pending: null }] as const,
     )
     this.#clients = new Map<ClientId, ClientSnapshot>(saved?.clients ?? idle)
+    this.#clientCount = clientCount
     this.#faults = new Map(saved?.faults)
     this.#startedCounts = new Map(saved?.startedCounts)
     this.#planned = planned
@@ -53,8 +56,13 @@ export class RunState {
       this.#clients.set(client, { process, asked: op, pending: { operation, sinceUs: timeUs } })
     } else if (event.kind === 'completed') {
       // After an unknown outcome, a client continues under a new process number.
-      const process = event.process + (event.outcome === 'info' ? this.#clients.size : 0)
+      const increment = isOwnClient(event.client) ? 1 : this.#clientCount
+      const process = event.process + (event.outcome === 'info' ? increment : 0)
       this.#clients.set(event.client, { process, asked: event.op, pending: null })
+    } else if (event.kind === 'intervened' && event.deed.kind === 'ask') {
+      const { client } = event.deed
+      if (!this.#clients.has(client))
+        this.#clients.set(client, { process: ownProcessOf(client), asked: 0, pending: null })
     } else if (event.kind === 'injected') this.#onInjected(event)
     else if (event.kind === 'healed') this.#faults.delete(event.fault)
   }

@@ -6,7 +6,7 @@ import { idleRatePerSecond } from '../../workload/client-timing.ts'
 import { isLivenessCheck } from '../../model/results/check-table.ts'
 import type { Intervention } from '../../model/intervention.ts'
 import type { Fault } from '../../model/fault.ts'
-import { clientIds, nodeIdsOf } from '../../model/identity.ts'
+import { clientIds, nodeIdsOf, isOwnClient } from '../../model/identity.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import {
@@ -469,16 +469,19 @@ class Shrinker {
    */
   async #withScheduledOperations(found: Experiment): Promise<Experiment> {
     const { workload, deeds: interventions = [] } = found
-    const invocations = workloadInvocations(found, this.#traceOf(found)).map(
-      ({ client, operation, timeUs }): Intervention => {
+    const invocations = workloadInvocations(found, this.#traceOf(found))
+      .filter(({ client }) => !isOwnClient(client))
+      .map(({ client, operation, timeUs }): Intervention => {
         return { kind: 'ask', client, operation, atMs: timeUs / 1000 }
-      },
-    )
+      })
     const scheduled = {
       ...found,
       workload: { ...workload, ratePerSecond: idleRatePerSecond },
-      // The invocations already include the scheduled operations.
-      deeds: [...interventions.filter(({ kind }) => kind !== 'ask'), ...invocations],
+      // The invocations already include the scheduled operations of the workload's clients.
+      deeds: [
+        ...interventions.filter((item) => item.kind !== 'ask' || isOwnClient(item.client)),
+        ...invocations,
+      ],
     }
     return (await this.#reproduces(scheduled)) ? scheduled : found
   }
@@ -593,7 +596,9 @@ function withClientsRenumbered(experiment: Experiment): Experiment | null {
   )
   if (activeClients.every((id, i) => id === ids[i])) return null
   const renumbered = interventions.map((item) =>
-    item.kind === 'ask' ? { ...item, client: ids[activeClients.indexOf(item.client)]! } : item,
+    item.kind === 'ask' && !isOwnClient(item.client)
+      ? { ...item, client: ids[activeClients.indexOf(item.client)]! }
+      : item,
   )
   return { ...experiment, deeds: renumbered }
 }

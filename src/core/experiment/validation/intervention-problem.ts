@@ -1,7 +1,7 @@
 /** Validates an intervention against its experiment. */
 import { unreachable } from '../../base/unreachable.ts'
 import type { InterventionAction, MessagePattern } from '../../model/intervention.ts'
-import { clientIds, nodeIdsOf, type Address } from '../../model/identity.ts'
+import { clientIds, nodeIdsOf, isOwnClient, nodeNamePattern, type Address } from '../../model/identity.ts'
 import { workloadOperations, type Operation, type WorkloadId } from '../../model/operation.ts'
 import { problemAt, textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { ProtocolInfo } from '../../protocol/contract.ts'
@@ -38,6 +38,8 @@ export function storedInterventionProblem(
   const nodes = nodeIdsOf(experiment)
   const clients = clientIds(experiment.workload.clients)
   const addresses = [...nodes, ...clients]
+  // A real system's connections are made before the run.
+  const hasOwnClients = protocol.external === undefined
   switch (intervention.kind) {
     case 'administer': {
       const { administers = [], id } = protocol
@@ -84,13 +86,16 @@ export function storedInterventionProblem(
         stepsProblem(intervention.operation, kind) ??
         callProblem(intervention.operation, protocol) ??
         (intervention.node === undefined ? null : unknownAddressProblem('node', intervention.node, nodes)) ??
-        unknownAddressProblem('client', intervention.client, clients)
+        (hasOwnClients && isOwnClient(intervention.client)
+          ? null
+          : unknownAddressProblem('client', intervention.client, clients)) ??
+        homeProblem(intervention, nodes)
       )
     }
     case 'addNode': {
       const problem = growthProblem(experiment, protocol)
       return problem === null
-        ? unknownAddressProblem('node', intervention.node, nodes)
+        ? (unknownAddressProblem('node', intervention.node, nodes) ?? besideProblem(intervention, nodes))
         : problemAt('kind', problem)
     }
     case 'traffic':
@@ -109,16 +114,33 @@ export function storedInterventionProblem(
   }
 }
 
+/** A comparison may repeat a request in a smaller cluster, so a home need only have the form of a node's name. */
+function homeProblem(
+  { client, home }: InterventionAction & { kind: 'ask' },
+  nodes: readonly Address[],
+): CatalogueText | null {
+  if (home === undefined) return null
+  if (!isOwnClient(client)) return problemAt('home', textFor('experiment.homeNeedsOwnClient', { client }))
+  return nodeNamePattern.test(home) ? null : unknownAddressProblem('home', home, nodes)
+}
+
+function besideProblem(
+  { node, beside }: InterventionAction & { kind: 'addNode' },
+  nodes: readonly Address[],
+): CatalogueText | null {
+  return beside === undefined
+    ? null
+    : unknownAddressProblem('beside', beside, nodes.slice(0, Math.max(1, nodes.indexOf(node))))
+}
+
 function endpointsProblem(
   path: string,
   { from, to }: MessagePattern,
   addresses: readonly Address[],
 ): CatalogueText | null {
-  const [fallback] = addresses as readonly [Address]
-  return (
-    unknownAddressProblem(`${path}.from`, from ?? fallback, addresses) ??
-    unknownAddressProblem(`${path}.to`, to ?? fallback, addresses)
-  )
+  const problemOf = (end: string, name: Address | undefined): CatalogueText | null =>
+    name === undefined || isOwnClient(name) ? null : unknownAddressProblem(`${path}.${end}`, name, addresses)
+  return problemOf('from', from) ?? problemOf('to', to)
 }
 
 /** A user's operation must be one that its clients could have drawn, except for the values of its arguments. */

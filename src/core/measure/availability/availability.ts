@@ -33,15 +33,23 @@ export function availabilityFigures(service: Service | NotMeasurable): Availabil
       longestUnservedMs: 0,
       stalls: [],
     }
-  const { period, unserved, outages, stalls } = service
+  const { period, unserved, outages, stalls, own } = service
   const downtime = (span: Span): Downtime => ({ ...span, isOpen: span.untilUs === period.untilUs })
   const longestMs = (spans: readonly Span[]): number =>
     spans.reduce((longest, span) => Math.max(longest, lengthUs(span)), 0) / 1000
   const unservedByAll = coveredBy(unserved.flat(), unserved.length)
   return {
-    availability: availabilityOf(unserved, period),
-    readAvailability: availabilityOf(service.unservedReads, period),
-    writeAvailability: availabilityOf(service.unservedWrites, period),
+    availability: availabilityOf(unserved, period, own),
+    readAvailability: availabilityOf(
+      service.unservedReads,
+      period,
+      own.filter(({ isRead }) => isRead),
+    ),
+    writeAvailability: availabilityOf(
+      service.unservedWrites,
+      period,
+      own.filter(({ isRead }) => !isRead),
+    ),
     notMeasurable: null,
     startupMs: period.fromUs / 1000,
     uptime: 1 - totalUs(outages) / lengthUs(period),
@@ -53,9 +61,14 @@ export function availabilityFigures(service: Service | NotMeasurable): Availabil
   }
 }
 
-/** Served time over total time, averaged over the clients; null without clients. */
-export function availabilityOf(unserved: Unserved, period: Span): number | null {
-  return unserved.length === 0 ? null : 1 - totalUs(unserved.flat()) / (unserved.length * lengthUs(period))
+/** The clients' served time over their total time; null without clients. */
+export function availabilityOf(unserved: Unserved, period: Span, own: Service['own'] = []): number | null {
+  const clientUs = unserved.length * lengthUs(period) + totalUs(own)
+  return clientUs === 0 ? null : 1 - totalUs(missedSpans({ unserved, own })) / clientUs
+}
+
+function missedSpans({ unserved, own }: Pick<Service, 'unserved' | 'own'>): Span[] {
+  return [...unserved.flat(), ...own.filter(({ isMissed }) => isMissed)]
 }
 
 /** Availability in each of `count` windows from time 0; null for a window outside the measured period. */
@@ -68,12 +81,20 @@ export function availabilitySeries(
   const { period, unserved } = service
   const overlapUs = ({ fromUs, untilUs }: Span, index: number): number =>
     Math.min(untilUs, (index + 1) * windowUs) - Math.max(fromUs, index * windowUs)
-  const unservedUs = new Float64Array(count)
-  for (const span of unserved.flat())
-    for (let index = Math.floor(span.fromUs / windowUs); index < count && overlapUs(span, index) > 0; index++)
-      unservedUs[index]! += overlapUs(span, index)
-  return Array.from(unservedUs, (us, index) => {
-    const measuredUs = overlapUs(period, index)
-    return measuredUs > 0 ? 1 - us / (unserved.length * measuredUs) : null
+  const byWindow = (spans: readonly Span[]): Float64Array => {
+    const sumsUs = new Float64Array(count)
+    for (const span of spans)
+      for (
+        let index = Math.floor(span.fromUs / windowUs);
+        index < count && overlapUs(span, index) > 0;
+        index++
+      )
+        sumsUs[index]! += overlapUs(span, index)
+    return sumsUs
+  }
+  const ownUs = byWindow(service.own)
+  return Array.from(byWindow(missedSpans(service)), (us, index) => {
+    const clientUs = unserved.length * overlapUs(period, index) + ownUs[index]!
+    return clientUs > 0 ? 1 - us / clientUs : null
   })
 }

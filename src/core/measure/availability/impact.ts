@@ -73,6 +73,7 @@ export function impactOf(
   const stranded = strandedClients(service, deadlineUs)
   if (stranded !== null) return impact('clients', stranded.wait, stranded.clients)
   const isSustained =
+    unserved.length > 0 &&
     costUs(stretch) >= Math.max(mostShareMin * costUs(period), (unserved.length * lengthUs(stretch)) / 2)
   return impact(isSustained ? 'sustained' : 'scattered', stretch)
 }

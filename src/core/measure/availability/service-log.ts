@@ -1,4 +1,4 @@
-import type { ClientId } from '../../model/identity.ts'
+import { isOwnClient, type ClientId } from '../../model/identity.ts'
 import type { ClientGroups } from './client-groups.ts'
 import { ClientLog, type Wait } from './client-log.ts'
 import {
@@ -12,7 +12,7 @@ import {
   type Waiting,
 } from './outages.ts'
 import type { Request } from './request-log.ts'
-import { lengthUs, union, type Span } from './spans.ts'
+import { lengthUs, union, common, type Span } from './spans.ts'
 
 /**
  * The reason why availability cannot be measured: no client sent a request (`no-requests`), or the run ended before two
@@ -33,22 +33,33 @@ export type Unserved = readonly (readonly Span[])[]
  *    it is served again when the stall ends;
  * 4. for the whole run, if it never meets the deadline and misses it even before the first fault.
  *
+ * An own client counts only while its request is in flight. Its answer ends a stall, but its wait is no evidence of one,
+ * because the user may have chosen a node that cannot serve.
+ *
  * Results name only outages, which are the stalls that `outagesOf` keeps.
  */
 export interface Service {
   /** From the end of start-up to the end of the workload. */
   readonly period: Span
-  /** The clients that have sent a request, in the order of `unserved`, each with its periods without an answer. */
+  /** The workload's clients that have sent a request, in the order of `unserved`, each with its periods without an answer. */
   readonly waits: ReadonlyMap<ClientId, readonly Wait[]>
   readonly unserved: Unserved
   readonly unservedReads: Unserved
   readonly unservedWrites: Unserved
+  /** The requests of own clients, cut to the period. */
+  readonly own: readonly OwnRequestSpan[]
   /** Clients waited, and none got any answer. */
   readonly stalls: readonly Span[]
   /** The stalls in which answers had stopped, and were not merely slow. */
   readonly outages: readonly Span[]
   /** See `Measures.answerGapMsMax`. */
   readonly answerGapUsMax: number
+}
+
+export interface OwnRequestSpan extends Span {
+  readonly client: ClientId
+  readonly isRead: boolean
+  readonly isMissed: boolean
 }
 
 export interface ServiceLimits {
@@ -67,6 +78,8 @@ export class ServiceLog {
   readonly #all = new RequestClass()
   readonly #reads = new RequestClass()
   readonly #writes = new RequestClass()
+  readonly #own: { readonly client: ClientId; readonly isRead: boolean; fromUs: number; untilUs: number }[] =
+    []
   #firstRequestUs = Infinity
   #firstFaultUs = Infinity
   #firstAnswerUs = Infinity
@@ -92,6 +105,7 @@ export class ServiceLog {
     this.#firstRequestUs = Math.min(this.#firstRequestUs, timeUs)
     this.#pendingCount++
     this.#gapFromUs ??= timeUs
+    if (isOwnClient(client)) this.#own.push({ client, isRead, fromUs: timeUs, untilUs: Infinity })
     for (const requests of this.#classesOf(isRead)) requests.logOf(client).pendingSinceUs = timeUs
   }
 
@@ -99,6 +113,7 @@ export class ServiceLog {
     const { deadlineUs } = this.#limits
     const classes = this.#classesOf(isRead)
     this.#pendingCount--
+    if (isOwnClient(client)) this.#own.findLast((request) => request.client === client)!.untilUs = nowUs
     if (isAnswered) this.#answerCount++
     else this.#lastFailureUs = nowUs
     const isTimely = isAnswered && nowUs - fromUs <= deadlineUs
@@ -137,14 +152,17 @@ export class ServiceLog {
       requests.waiting(period, this.#groups, deadlineUs, missing)
     const all = waitingOf(this.#all)
     const { waits } = all
-    const hasMisses = [...waits.values()].some(({ length }) => length > 0)
+    const own = this.#ownRequestsIn(period, misses)
+    const hasMisses =
+      own.some(({ isMissed }) => isMissed) || [...waits.values()].some(({ length }) => length > 0)
     if (lengthUs(period) <= 0 || (!hasMisses && this.#answerCount < 2)) return 'too-short'
     if (this.#startUs === null) {
       if (!isOver && nowUs <= (startupUsMax ?? 0)) return 'too-short'
-      const never = ({ clients }: RequestClass): Unserved => [...clients].map(() => [period])
+      const never = ({ workload }: RequestClass): Unserved => workload.map(() => [period])
       return {
         period,
         waits,
+        own,
         unserved: never(this.#all),
         unservedReads: never(this.#reads),
         unservedWrites: never(this.#writes),
@@ -167,6 +185,7 @@ export class ServiceLog {
     return {
       period,
       waits,
+      own,
       unserved: this.#unserved(this.#all, all, period),
       unservedReads: this.#unserved(this.#reads, withOutages(reads), period),
       unservedWrites: this.#unserved(this.#writes, withOutages(writes), period),
@@ -182,6 +201,14 @@ export class ServiceLog {
     return [...this.#all.clients.values()].some(
       ({ pendingSinceUs }) => (pendingSinceUs ?? Infinity) < this.#firstAnswerUs,
     )
+  }
+
+  #ownRequestsIn(period: Span, misses: readonly Request[]): OwnRequestSpan[] {
+    const keyOf = ({ client, fromUs }: Pick<Request, 'client' | 'fromUs'>): string => `${client} ${fromUs}`
+    const missed = new Set(misses.filter(({ client }) => isOwnClient(client)).map(keyOf))
+    return this.#own
+      .map((request) => ({ ...request, ...common(request, period), isMissed: missed.has(keyOf(request)) }))
+      .filter((request) => lengthUs(request) > 0)
   }
 
   #longestGapUs(nowUs: number): number {
@@ -246,6 +273,10 @@ class RequestClass {
   lastAnswerUs = 0
   #gaps: ResponseGap[] = []
 
+  get workload(): [ClientId, ClientLog][] {
+    return [...this.clients].filter(([client]) => !isOwnClient(client))
+  }
+
   logOf(client: ClientId): ClientLog {
     let log = this.clients.get(client)
     if (log === undefined) this.clients.set(client, (log = new ClientLog()))
@@ -266,7 +297,7 @@ class RequestClass {
 
   waiting(period: Span, groups: ClientGroups, deadlineUs: number, missing: ReadonlySet<ClientId>): Waiting {
     const waits = new Map(
-      [...this.clients].map(([client, log]) => [client, log.waits(period, deadlineUs, missing.has(client))]),
+      this.workload.map(([client, log]) => [client, log.waits(period, deadlineUs, missing.has(client))]),
     )
     const current = { fromUs: this.lastAnswerUs, untilUs: period.untilUs, endsLate: false }
     return {

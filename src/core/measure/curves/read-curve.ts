@@ -1,5 +1,5 @@
 /** The curve of consistency: at each time, the share of the clients that have read whose last read was right. */
-import type { ClientId } from '../../model/identity.ts'
+import { isOwnClient, type ClientId } from '../../model/identity.ts'
 import type { JudgedRead, WrongReadKind } from '../consistency/wrong-reads.ts'
 import { appendStep, bounded, meanStep, type ClientStep, type ReadCurve } from './steps.ts'
 
@@ -15,6 +15,8 @@ export class ReadCurveLog {
   readonly #wrongUs: number[] = []
   /** The invocations of the wrong reads that returned after the workload. */
   readonly #lateCallsUs: number[] = []
+  /** An own client never reads again, so it counts only until any client's next read. */
+  #ownReader: ClientId | null = null
   #count = 0
   #wrong = 0
   #staleCas = 0
@@ -32,7 +34,11 @@ export class ReadCurveLog {
     if (isWorkOver) return
     if (isWrong && (this.#wrongUs.length < exactTimesMax || nowUs - this.#wrongUs.at(-1)! >= this.#windowUs))
       this.#wrongUs.push(nowUs)
-    if (this.#readers.has(client) && this.#misled.has(client) === isWrong) return
+    if (this.#ownReader !== null) {
+      this.#readers.delete(this.#ownReader)
+      this.#misled.delete(this.#ownReader)
+    } else if (this.#readers.has(client) && this.#misled.has(client) === isWrong) return
+    this.#ownReader = isOwnClient(client) ? client : null
     this.#readers.add(client)
     if (isWrong) this.#misled.add(client)
     else this.#misled.delete(client)

@@ -1,5 +1,5 @@
 /** The curve of availability: at each time, the share of the asking clients that are served on time. */
-import type { ClientId } from '../../model/identity.ts'
+import { isOwnClient, type ClientId } from '../../model/identity.ts'
 import { unservedSpans } from '../availability/outages.ts'
 import type { Request } from '../availability/request-log.ts'
 import type { NotMeasurable, Service } from '../availability/service-log.ts'
@@ -26,7 +26,8 @@ type Fact = Span &
 
 /**
  * `Service` says when a client is served, except that nobody is while there is neither a quorum nor an answer on time.
- * A client asks from its first request on. In a quiet period, as with the traffic off, only the requests in flight count.
+ * A client of the workload asks from its first request on. In a quiet period, as with the traffic off, only the requests
+ * in flight count, as they always do for own clients.
  */
 export class ServedCurve {
   readonly #deadlineUs: number
@@ -63,7 +64,7 @@ export class ServedCurve {
     if (this.#isSilentAt(timeUs)) this.#quiet.push({ fromUs: this.#lastCompletedUs, untilUs: timeUs })
     this.#inFlight++
     this.#requests.pending.set(client, { sentUs: timeUs, gapFromUs: this.#requests.lastAnswerUs })
-    if (this.#quietFromUs === null || this.#isTrafficOff) return
+    if (this.#quietFromUs === null || this.#isTrafficOff || isOwnClient(client)) return
     this.#quiet.push({ fromUs: this.#quietFromUs, untilUs: timeUs })
     this.#quietFromUs = null
   }
@@ -100,6 +101,10 @@ export class ServedCurve {
     }
     for (const request of [...this.#quietRequests, ...misses]) add('asks', request.client, request, quiet)
     for (const miss of misses) add('unserved', miss.client, miss, quiet)
+    for (const request of typeof service === 'string' ? [] : service.own) {
+      add('asks', request.client, request, busy)
+      if (request.isMissed) add('unserved', request.client, request, busy)
+    }
     if (typeof service !== 'string')
       for (const [client, waits] of service.waits) {
         const asking = common(service.period, { fromUs: this.#firstRequestsUs.get(client)!, untilUs: nowUs })

@@ -2,7 +2,7 @@
  * Finds a run's disruptions. The requests show when something was wrong and for whom; the cluster's states show what held
  * meanwhile. Periods are the same in a light recording, which only lacks the evidence for some of the clients' causes.
  */
-import { byName } from '../../model/identity.ts'
+import { byName, isOwnClient } from '../../model/identity.ts'
 import { inferredBlame } from '../../model/results/blame.ts'
 import type { Disruption, DisruptionEnding, Statement } from '../../model/results/disruption.ts'
 import { keysOf } from '../../model/results/need.ts'
@@ -26,6 +26,7 @@ import { FaultSpells } from './fault-spells.ts'
 import type { Interference } from './interference.ts'
 import { quorumTrack } from './quorum-track.ts'
 import type { SystemModel } from './system-model.ts'
+import { withNewcomers } from '../../model/settings/sites.ts'
 
 /** The number of initial operations that are taken as a sample of the workload. */
 const sampleSize = 100
@@ -33,7 +34,7 @@ const sampleSize = 100
 const weakest: Statement = { cause: 'unexplained', evidence: { nodes: [] }, isWeakened: true }
 
 export class DisruptionLog {
-  readonly #model: SystemModel
+  #model: SystemModel
   readonly #deadlineUs: number
   readonly #tracksQuorum: boolean
   readonly #requests: ClientRequests
@@ -65,6 +66,8 @@ export class DisruptionLog {
       this.#finalReads.push(event.operation)
     if (isWorkOver) return kind === 'completed' ? this.#requests.completedLate(event) : undefined
     this.#requests.observe(event)
+    if (kind === 'intervened' && event.deed.kind === 'ask' && isOwnClient(event.deed.client))
+      this.#model = { ...this.#model, ...withNewcomers(this.#model, [event.deed]) }
     if (kind === 'invoked' && this.#sample.length < sampleSize) this.#sample.push(event.operation)
     else if (changesState(event, this.#model.hasLeader)) this.#events.push(event)
   }

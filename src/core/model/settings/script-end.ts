@@ -4,6 +4,7 @@
  */
 import { jsonDifference } from '../../base/json-difference.ts'
 import type { Intervention } from '../intervention.ts'
+import { isOwnClient } from '../identity.ts'
 
 /** Clients' messages arrive at once, and all others wait for their intervention. */
 export const scriptOpening: readonly Intervention[] = [
@@ -36,7 +37,8 @@ export function scriptEndOf(interventions: readonly Intervention[] = []): Script
 /** The number of the last client that an intervention directs; 0 if there is none. */
 export function lastDirectedClient(interventions: readonly Intervention[] = []): number {
   return interventions.reduce(
-    (last, item) => (item.kind === 'ask' ? Math.max(last, Number(item.client.slice(1))) : last),
+    (last, item) =>
+      item.kind === 'ask' && !isOwnClient(item.client) ? Math.max(last, Number(item.client.slice(1))) : last,
     0,
   )
 }

@@ -1,6 +1,12 @@
 /** Sites: the regions or data centres that hold an experiment's nodes and clients, and the latencies between them. */
 import { without, homeOf, isClient, type Address, type ClientId, type NodeId } from '../identity.ts'
-import { addedNodesOf, type Intervention } from '../intervention.ts'
+import {
+  addedNodesOf,
+  interventionsBefore,
+  ownClientsOf,
+  type Intervention,
+  type InterventionAction,
+} from '../intervention.ts'
 
 export interface Site {
   readonly name: string
@@ -25,8 +31,10 @@ export interface Topology {
   readonly nodes: readonly NodeId[]
   /** Every client, with its home node. */
   readonly homes: ReadonlyMap<ClientId, NodeId>
-  /** The sites, with every client listed. */
+  /** The sites, with every client of the workload listed. */
   readonly sites: readonly Site[]
+  /** For each added node, the node whose side it takes in the partitions that began before it. */
+  readonly besides?: ReadonlyMap<NodeId, NodeId>
 }
 
 export function topologyOf(
@@ -37,7 +45,17 @@ export function topologyOf(
   // A client keeps its home when a node is added.
   const initial = without(nodes, addedNodesOf(placement))
   const homes = new Map(clients.map((client) => [client, nearestHomeOf(client, initial, placement)]))
-  return { nodes, homes, sites: withAllClients(placement.sites, nodes, clients) }
+  const sites = withAllClients(placement.sites, nodes, clients)
+  return withNewcomers({ nodes, homes, sites }, interventionsBefore(placement.deeds ?? [], Infinity))
+}
+
+/** Also places the own clients and the added nodes of these interventions. */
+export function withNewcomers(topology: Topology, interventions: readonly InterventionAction[]): Topology {
+  const own = [...ownClientsOf(interventions, topology.nodes)].filter(([id]) => !topology.homes.has(id))
+  const besides = new Map(topology.besides)
+  for (const one of interventions)
+    if (one.kind === 'addNode' && one.beside !== undefined) besides.set(one.node, one.beside)
+  return { ...topology, homes: new Map([...topology.homes, ...own]), ...(besides.size > 0 && { besides }) }
 }
 
 export const sitesMax = 12

@@ -1,6 +1,6 @@
 /** The chart's row of clients: a bar for each request or, with many clients, the number of pending requests. */
 import { requestState, type RequestState } from '../../measure/availability/answer.ts'
-import { clientIds } from '../../model/identity.ts'
+import { clientIds, isOwnClient } from '../../model/identity.ts'
 import { scaleOf, type PlotAxis } from '../chart-axis.ts'
 import { drawLines, drawValueAxis } from '../plot.ts'
 import type { ChartFrame } from './chart-frame.ts'
@@ -11,7 +11,8 @@ import { requestStates, stateClasses } from './request-row.ts'
 const lanesMax = 9
 
 export function clientRow({ experiment, measures, requests = [] }: ChartRun, frame: ChartFrame): ChartRow {
-  const clients = clientIds(experiment!.workload.clients)
+  const own = new Set((requests ?? []).map(({ client }) => client).filter(isOwnClient))
+  const clients = [...clientIds(experiment!.workload.clients), ...own]
   const isFolded = clients.length > lanesMax
   const deadlineUs = (measures?.deadlineMs ?? Infinity) * 1000
   const untilUsOf = ({ untilUs }: ClientRequest): number => untilUs ?? frame.knownUs

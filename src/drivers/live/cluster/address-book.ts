@@ -1,10 +1,17 @@
 /** Maps addresses, threads and links to small integers. */
 import { required } from '../../../core/base/assert.ts'
-import { clientIds, nodeIds, type Address, type ClientId, type NodeId } from '../../../core/model/identity.ts'
+import {
+  clientIds,
+  nodeIds,
+  isOwnClient,
+  type Address,
+  type ClientId,
+  type NodeId,
+} from '../../../core/model/identity.ts'
 
 /**
- * Address numbers list the nodes first, then the clients. Thread numbers list one thread per node, then one for all
- * clients.
+ * Address numbers list the nodes first, then the workload's clients, then one for all own clients. Thread numbers list
+ * one thread per node, then one for all clients.
  */
 export class AddressBook {
   readonly nodes: readonly NodeId[]
@@ -27,11 +34,11 @@ export class AddressBook {
 
   /** Undefined for an unknown address. */
   numberOf(address: Address): number | undefined {
-    return this.#numbers.get(address)
+    return this.#numbers.get(address) ?? (isOwnClient(address) ? this.#numbers.size : undefined)
   }
 
   threadOf(address: Address): number | undefined {
-    const number = this.#numbers.get(address)
+    const number = this.numberOf(address)
     return number === undefined ? undefined : Math.min(number, this.clientThread)
   }
 
@@ -44,15 +51,15 @@ export class AddressBook {
 
   /** The index of a directed link. */
   linkOf(from: Address, to: Address): number {
-    const count = this.nodes.length + this.clients.length
+    const count = this.#numbers.size + 1
     return this.#number(from) * count + this.#number(to)
   }
 
   get linkCount(): number {
-    return (this.nodes.length + this.clients.length) ** 2
+    return (this.#numbers.size + 1) ** 2
   }
 
   #number(address: Address): number {
-    return required(this.#numbers.get(address), `There is no address ${address}.`)
+    return required(this.numberOf(address), `There is no address ${address}.`)
   }
 }

@@ -2,7 +2,7 @@
 import { unreachable } from '../../../core/base/unreachable.ts'
 import type { Continuation } from '../../../core/driver/continuation.ts'
 import { timerProblem, type Intervention, type InterventionAction } from '../../../core/model/intervention.ts'
-import type { NodeId } from '../../../core/model/identity.ts'
+import { isOwnClient, type NodeId } from '../../../core/model/identity.ts'
 import type { MessageSnapshot } from '../../../core/driver/run-snapshot.ts'
 import type { TraceEventBody } from '../../../core/trace/event.ts'
 import type { NodeHandle } from './node-handle.ts'
@@ -14,6 +14,7 @@ export interface InterventionControllerSetup {
   readonly handles: readonly NodeHandle[]
   readonly settings: SettingsController
   readonly alarms: RunAlarms
+  readonly join: (ask: InterventionAction) => void
   readonly emit: (event: TraceEventBody) => void
   readonly postToSwitch: (command: SwitchCommand) => void
   readonly postToClients: (command: ClientCommand) => void
@@ -74,6 +75,11 @@ export class InterventionController {
       }
       case 'ask':
       case 'traffic':
+        if (intervention.kind === 'ask' && isOwnClient(intervention.client)) {
+          this.#setup.join(intervention)
+          // The switch knows the client's links once it answers.
+          await this.inFlight(null)
+        }
         postToClients({ kind: 'act', intervention })
         return intervention
       case 'operate':

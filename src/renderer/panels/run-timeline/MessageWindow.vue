@@ -26,6 +26,7 @@ import { useClockKind } from './use-clock-kind.ts'
 import { useWindowContent } from './use-window-content.ts'
 import { drawAxis, drawHighlight, drawPlayhead } from './window-drawing.ts'
 import WindowFoot from './WindowFoot.vue'
+import { ownClientsOf } from '../../../core/model/intervention.ts'
 
 const { event, anomalyUs, gutterPx, hasCards, isStill, scroller } = defineProps<{
   event: KeyMoment | null
@@ -54,7 +55,10 @@ const lanes = computed(() =>
     height: Math.floor(height.value),
     gutterPx,
     ids: ids.value,
-    separateClients: view.showsAllMessages ? workbench.experiment.workload.clients : 1,
+    separateClients: view.showsAllMessages
+      ? workbench.experiment.workload.clients +
+        Math.min(1, ownClientsOf(workbench.experiment.deeds ?? [], workbench.ids).size)
+      : 1,
     hasTimestamps: clock.value !== 'none',
     span: view.span,
   }),

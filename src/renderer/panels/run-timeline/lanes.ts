@@ -1,6 +1,6 @@
 /** The geometry of Timeline's window: time runs to the right, and each node has a lane below those of the clients. */
 import type { Span } from '../../../core/measure/availability/spans.ts'
-import { isClient } from '../../../core/model/identity.ts'
+import { isClient, isOwnClient } from '../../../core/model/identity.ts'
 
 export interface LaneOptions {
   readonly width: number
@@ -72,7 +72,10 @@ export function layoutLanes(options: LaneOptions): Lanes {
 
 export function laneY({ ids, clientLanes, pitchPx }: Lanes, address: string): number {
   if (!isClient(address)) return Math.round(firstNodeY(clientLanes) + ids.indexOf(address) * pitchPx)
-  const lane = Math.max(1, Math.min(clientLanes, Number(address.slice(1))))
+  // The user's own clients share the last lane.
+  const lane = isOwnClient(address)
+    ? clientLanes
+    : Math.max(1, Math.min(clientLanes, Number(address.slice(1))))
   return firstClientY + (lane - 1) * clientPitchPx
 }
 

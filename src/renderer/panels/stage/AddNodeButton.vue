@@ -9,6 +9,7 @@ import ControlNote from './ControlNote.vue'
 import { useContinue } from '../../stores/actions/use-continue.ts'
 import { useInjectionDisabledReason } from '../../stores/actions/use-injection-disabled-reason.ts'
 import { useSession } from '../../stores/run/session.ts'
+import type { InterventionAction } from '../../../core/model/intervention.ts'
 
 const workbench = useWorkbench()
 const { move } = useContinue()
@@ -28,15 +29,24 @@ function problemNow(): string {
   return workbench.nodes.some(({ view }) => view?.leads) ? '' : t('steer.needsLeader')
 }
 
+/** In a partition, the node joins the side of the leader that is asked to admit it. */
+function addition(): InterventionAction {
+  const leaders = workbench.nodes.filter(({ up, view }) => up && view?.leads)
+  const [leader] = leaders.sort((a, b) => b.view!.epoch - a.view!.epoch)
+  return {
+    kind: 'addNode',
+    node: nodeIds(workbench.experiment.nodes + 1).at(-1)!,
+    beside: leader?.node ?? workbench.ids[0]!,
+  }
+}
+
 async function add(): Promise<void> {
   if (isAdding.value) return
   problem.value = problemNow()
   if (problem.value !== '') return
   isAdding.value = true
   try {
-    await move(() =>
-      session.intervene({ kind: 'addNode', node: nodeIds(workbench.experiment.nodes + 1).at(-1)! }),
-    )
+    await move(() => session.intervene(addition()))
   } catch (error) {
     isAdding.value = false
     problem.value = (error as Error).message

@@ -27,6 +27,7 @@ const scale = useStageScale()
 const side = useSideContent()
 const rules = useRules()
 const heading = useTemplateRef<InstanceType<typeof StageHeading>>('heading')
+const view = useTemplateRef<InstanceType<typeof ClusterView>>('view')
 const messageAt = shallowRef<Point | null>(null)
 /** Details would cover a lab's events while the student chooses one. */
 const details = computed(() =>
@@ -47,11 +48,17 @@ const pauseNote = computed(() => {
 </script>
 
 <template>
-  <div class="cluster-tab" :class="{ guided: $slots.beside }" :style="{ '--scale': scale }">
+  <div
+    class="cluster-tab"
+    :class="{ guided: $slots.beside }"
+    :style="{ '--scale': scale }"
+    @pointerdown.self="view?.beginOutside"
+  >
     <div class="main">
       <NoRun v-if="navigation.runAccess === 'full' && !workbench.hasRun" class="heading" />
-      <StageHeading v-else ref="heading" class="heading" />
+      <StageHeading v-else ref="heading" class="heading" @pointerdown="view?.beginOutside" />
       <ClusterView
+        ref="view"
         v-model:open-at="messageAt"
         :focus="heading?.focus"
         class="fill"

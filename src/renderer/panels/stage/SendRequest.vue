@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Sends the user's own request as the selected client, or else as an idle one. */
+/** Sends the user's own request as the selected client, or else from a client of its own. */
 import { onClickOutside } from '@vueuse/core'
 import { computed, ref, shallowRef, useId, useTemplateRef, watch, watchEffect } from 'vue'
 import { clientIds, type ClientId } from '../../../core/model/identity.ts'
@@ -8,7 +8,6 @@ import { senderAmong } from '../../../core/workload/request-sender.ts'
 import type { RequestContext } from '../../../core/workload/typed/forms.ts'
 import { readRequest } from '../../../core/workload/typed/read-request.ts'
 import { localize, t } from '../../kit/text.ts'
-import { useFaults } from '../../stores/actions/use-faults.ts'
 import { useInjectionDisabledReason } from '../../stores/actions/use-injection-disabled-reason.ts'
 import { useOwnRequest } from '../../stores/run/own-request.ts'
 import { useRequestTarget } from '../../stores/run/request-target.ts'
@@ -20,13 +19,14 @@ import ControlNote from './ControlNote.vue'
 import RequestHelp from './RequestHelp.vue'
 import './request-messages.ts'
 import { useRequestHeading } from './use-request-heading.ts'
+import { useSend } from '../../stores/actions/use-send.ts'
 
 /** `tellsResponse`: no heading on the screen follows the request. */
 const { tellsResponse } = defineProps<{ tellsResponse?: boolean }>()
 const workbench = useWorkbench()
 const selection = useSelection()
 const own = useOwnRequest()
-const { sendOperation } = useFaults()
+const sender = useSend()
 const disabledReason = useInjectionDisabledReason('requests')
 const sides = useClientSides()
 
@@ -76,8 +76,10 @@ function missesNode(client: ClientId): boolean {
   return target.node !== null && sides.value.get(client)?.includes(target.node) === false
 }
 
-function reachProblem(): string {
-  return missesNode(idleClient()) ? t('steer.targetUnreachable', { node: target.node! }) : ''
+function reachProblem(client: ClientId | null): string {
+  return client !== null && missesNode(client)
+    ? t('steer.targetUnreachable', { client, node: target.node! })
+    : ''
 }
 
 function idleClient(): ClientId {
@@ -100,14 +102,14 @@ function closeHelp(): void {
 
 async function send(): Promise<void> {
   const reading = readRequest(text.value, context.value)
+  const client = selection.client ?? (workbench.protocol?.external === undefined ? null : idleClient())
   problem.value =
     disabledReason.value ??
-    ('problem' in reading ? localize(reading.problem) : (target.problem() ?? reachProblem()))
+    ('problem' in reading ? localize(reading.problem) : (target.problem() ?? reachProblem(client)))
   if ('problem' in reading || problem.value !== '') return
   closeHelp()
   try {
-    await sendOperation(selection.client ?? idleClient(), reading.operation, target.node ?? undefined)
-    typed.value = null
+    await sender.send(reading.operation, client, target.node)
     dismissedUs.value = null
   } catch (error) {
     if (!(error instanceof Cancelled)) problem.value = (error as Error).message

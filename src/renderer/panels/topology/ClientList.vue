@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The clients at their places, with their current operations and waiting times. */
 import { clientWidthPx, type ClientPlace } from '../../../core/diagram/client-places.ts'
-import type { ClientId } from '../../../core/model/identity.ts'
+import { isOwnClient, type ClientId } from '../../../core/model/identity.ts'
 import Icon from '../../kit/Icon.vue'
 import { boxStyle } from '../../kit/stage-scale.ts'
 import { t } from '../../kit/text.ts'
@@ -82,9 +82,11 @@ function reachText(client: ClientId): string {
       <button
         class="client"
         type="button"
-        :title="t('clients.ask', { client: row.client })"
+        :title="isOwnClient(row.client) ? t('clients.own') : t('clients.ask', { client: row.client })"
         :aria-pressed="selection.client === row.client"
-        @click="selection.client = selection.client === row.client ? null : row.client"
+        @click="
+          selection.client = selection.client === row.client || isOwnClient(row.client) ? null : row.client
+        "
       >
         <b class="id">{{ row.name }}</b>
         <span class="what" :class="row.isNarrow ? 'hidden-text' : 'truncate'" :title="row.title">{{

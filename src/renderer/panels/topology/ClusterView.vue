@@ -37,7 +37,7 @@ import { useMessagesInFlight } from './use-messages-in-flight.ts'
 import { useNodeLooks } from './use-node-looks.ts'
 import { useShownNodes } from './use-shown-nodes.ts'
 import { useStage } from './use-stage.ts'
-import { useStroke } from './use-stroke.ts'
+import { useStroke, isOnBlank } from './use-stroke.ts'
 import { useTopology, type LinkClick, type RegionClick } from './use-topology.ts'
 import { useOnCall } from '../../stores/run/on-call.ts'
 
@@ -95,6 +95,7 @@ const asideOf = computed(() => {
 
 /** The last clicked message, so that the click does not also select the link below it. */
 let clickedMessage: { readonly mark: MessageMark; readonly at: Point } | null = null
+let isOnButton = false
 const isPlainClick = (): boolean => stroke.value.length === 0 && clickedMessage === null && !onCall.isShown
 const topology = useTopology(
   graph,
@@ -202,12 +203,20 @@ function beginStroke(event: PointerEvent): void {
     bubbles.value.find((bubble) => openAt.value === null && intersects(bubble, boxAround(at, 1)))?.mark ??
     markAt(at)
   clickedMessage = mark !== null && target.closest('button') === null ? { mark, at } : null
+  isOnButton = target.closest('button') !== null
   begin(event)
 }
 
-async function endStroke(points: readonly Point[]): Promise<void> {
+/** A stroke may also begin on the blank space around the stage. */
+function beginOutside(event: PointerEvent): void {
+  if (canInject.value && isOnBlank(event)) beginStroke(event)
+}
+defineExpose({ beginOutside })
+
+async function endStroke(points: readonly Point[], hasMoved: boolean): Promise<void> {
   if (points.length > 0 && canInject.value) await faults.partition(partitionBy(points))
   else if (clickedMessage !== null) openMessage(clickedMessage.mark, clickedMessage.at)
+  else if (hasMoved && canInject.value && !isOnButton) await faults.partition({ kind: 'nothing' })
 }
 </script>
 
@@ -265,7 +274,7 @@ async function endStroke(points: readonly Point[]): Promise<void> {
       <LinkMenu v-model="linkClick" />
       <RegionMenu v-model="regionClick" />
     </section>
-    <div class="foot" data-no-picture>
+    <div class="foot" data-no-picture @pointerdown="beginOutside">
       <strong v-if="note !== ''" class="fill truncate note" role="status" :title="note">{{ note }}</strong>
       <slot v-else name="hint"><span class="fill truncate" :title="hint">{{ hint }}</span></slot>
       <span v-if="isStill && perSecond > 0">{{ t('topology.perSecond', { count: perSecond }) }}</span>

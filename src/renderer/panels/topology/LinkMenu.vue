@@ -28,7 +28,7 @@ const links = computed(() => (click.value === null ? '' : `${click.value.from}-$
 const disabledReason = useInjectionDisabledReason()
 const linkFaults = computed(() =>
   workbench.faults.filter((fault) => {
-    const touched = affectedLinks(fault, workbench.ids)
+    const touched = affectedLinks(fault, workbench.ids, workbench.experiment.deeds)
     const { from, to } = click.value ?? { from: '', to: '' }
     return touched.includes(`${from}>${to}`) || touched.includes(`${to}>${from}`)
   }),

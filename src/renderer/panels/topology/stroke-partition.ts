@@ -1,23 +1,43 @@
-import type { Point } from '../../../core/diagram/geometry.ts'
+import { distance, interpolate, type Point } from '../../../core/diagram/geometry.ts'
 import type { StrokePartition } from '../../stores/actions/use-faults.ts'
 
-/** Interprets a stroke: the links that it crosses, and whether the remaining graph is disconnected. */
+type Pair = readonly [string, string]
+
+/** Far beyond any screen. */
+const farPx = 100_000
+
+/**
+ * Interprets a stroke. It splits two groups if it crosses most of the links between them, and would cross the others if
+ * it were longer or closed. Otherwise it cuts only the links that it crosses.
+ */
 export function partitionFromStroke(
   stroke: readonly Point[],
   positions: ReadonlyMap<string, Point>,
 ): StrokePartition {
   const nodes = [...positions.keys()]
-  const crossed: (readonly [string, string])[] = []
-  const intact: (readonly [string, string])[] = []
-  nodes.forEach((a, i) => {
-    for (const b of nodes.slice(i + 1)) {
-      const isCrossed = countCrossings(stroke, positions.get(a)!, positions.get(b)!) % 2 === 1
-      ;(isCrossed ? crossed : intact).push([a, b])
-    }
-  })
+  const links = nodes.flatMap((a, i) => nodes.slice(i + 1).map((b): Pair => [a, b]))
+  const crossedBy = (line: readonly Point[]): Pair[] =>
+    links.filter(([a, b]) => countCrossings(line, positions.get(a)!, positions.get(b)!) % 2 === 1)
+  const crossed = crossedBy(stroke)
   if (crossed.length === 0) return { kind: 'nothing' }
-  const groups = connectedComponents(nodes, intact)
-  return groups.length > 1 ? { kind: 'groups', groups } : { kind: 'links', links: crossed }
+  const [first, last] = [stroke[0]!, stroke.at(-1)!]
+  const far = farPx / Math.max(1, distance(first, last))
+  const longer = [interpolate(last, first, far), ...stroke, interpolate(first, last, far)]
+  const splits = [longer, [...stroke, first], stroke].flatMap((line) => {
+    const cut = new Set(crossedBy(line))
+    const groups = connectedComponents(
+      nodes,
+      links.filter((link) => !cut.has(link)),
+    )
+    const isBetween = ([a, b]: Pair): boolean =>
+      groups.some((group) => group.includes(a) !== group.includes(b))
+    const count = crossed.filter(isBetween).length
+    return 2 * count > links.filter(isBetween).length
+      ? { groups, count, missed: links.filter(isBetween).length - count }
+      : []
+  })
+  const [best] = splits.sort((a, b) => b.count - a.count || a.missed - b.missed)
+  return best === undefined ? { kind: 'links', links: crossed } : { kind: 'groups', groups: best.groups }
 }
 
 function countCrossings(stroke: readonly Point[], a: Point, b: Point): number {
@@ -33,10 +53,7 @@ function isLeftOfLine(a: Point, b: Point, p: Point): boolean {
 }
 
 /** Returns the connected components of the graph, ordered by their first node. */
-function connectedComponents(
-  nodes: readonly string[],
-  links: readonly (readonly [string, string])[],
-): string[][] {
+function connectedComponents(nodes: readonly string[], links: readonly Pair[]): string[][] {
   const group = new Map(nodes.map((node, i) => [node, i]))
   for (const [a, b] of links) {
     const [target, merged] = [group.get(a)!, group.get(b)!]

@@ -1,10 +1,12 @@
 /** Tracks which node each client talks to. */
 import { computed, shallowRef, watch, type ComputedRef, type Ref } from 'vue'
-import { clientIds, isClient } from '../../../core/model/identity.ts'
+import { isClient } from '../../../core/model/identity.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import type { ShownMessages } from './use-messages-in-flight.ts'
 import { nearestHomeOf } from '../../../core/model/settings/sites.ts'
 import { ageMaxUs, useRecentMessages } from './use-recent-messages.ts'
+import { useOwnRequest } from '../../stores/run/own-request.ts'
+import { ownClientsOf } from '../../../core/model/intervention.ts'
 
 export interface ClientLink {
   readonly from: string
@@ -17,6 +19,7 @@ export interface ClientLink {
  */
 export function useClientLinks({ frozen, messages }: ShownMessages): ComputedRef<readonly ClientLink[]> {
   const workbench = useWorkbench()
+  const own = useOwnRequest()
   const recent = useRecentMessages(() => frozen.value !== null)
   const asked = useAskedNodes(messages)
   return computed((before) => {
@@ -27,9 +30,13 @@ export function useClientLinks({ frozen, messages }: ShownMessages): ComputedRef
         .map(({ from, to }) => [from, to]),
     )
     const isPinned = experiment.workload.targeting === 'home'
-    const links = clientIds(experiment.workload.clients).flatMap((from) => {
+    const ownHomes = ownClientsOf(experiment.deeds ?? [], ids)
+    const links = own.shownClients.flatMap((from) => {
       const to =
-        latest.get(from) ?? asked.value.get(from) ?? (isPinned ? nearestHomeOf(from, ids, experiment) : null)
+        latest.get(from) ??
+        asked.value.get(from) ??
+        ownHomes.get(from) ??
+        (isPinned ? nearestHomeOf(from, ids, experiment) : null)
       return to === null ? [] : [{ from, to }]
     })
     return before !== undefined && JSON.stringify(before) === JSON.stringify(links) ? before : links

@@ -2,7 +2,7 @@
 import type { ComputedRef } from 'vue'
 import type { Json } from '../../../core/base/json.ts'
 import { isAnswer, requestState } from '../../../core/measure/availability/answer.ts'
-import { clientIds, homeOf, nodeIdsOf, type ClientId } from '../../../core/model/identity.ts'
+import { homeOf, nodeIdsOf, isOwnClient, type ClientId } from '../../../core/model/identity.ts'
 import { idlesClients, isIdleAt } from '../../../core/model/external/idle-clients.ts'
 import { operationResultText, operationText } from '../../../core/model/display/operation-text.ts'
 import { wrongKindOf } from '../../../core/narrative/wrong-answer.ts'
@@ -76,7 +76,7 @@ export function useClientRows(): ComputedRef<readonly ClientRow[]> {
   return stable(() => {
     const { experiment, nowUs, hasRun, measures } = workbench
     const { kind, ratePerSecond, clients: count } = experiment.workload
-    const clients = clientIds(count)
+    const clients = own.shownClients
     const latest = new Map(
       latestOperations(operations.events, clients, nowUs).map((entry) => [entry.client, entry]),
     )
@@ -111,9 +111,9 @@ export function useClientRows(): ComputedRef<readonly ClientRow[]> {
       const row = {
         client,
         waitUs,
-        isOwn: own.current.some(
-          ({ issued }) => issued?.client === client && issued.sinceUs === entry.sinceUs,
-        ),
+        isOwn:
+          isOwnClient(client) ||
+          own.current.some(({ issued }) => issued?.client === client && issued.sinceUs === entry.sinceUs),
         ...outcomeOf(entry, waitUs, deadlineUs),
         ...checked(entry),
         ...retried(entry),

@@ -1,9 +1,10 @@
 import { computed } from 'vue'
 import type { MessageMark } from '../../../contract/session.ts'
-import { clientIds, isClient } from '../../../core/model/identity.ts'
+import { isClient } from '../../../core/model/identity.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useQuery, type Query } from '../../stores/host/use-query.ts'
+import { useOwnRequest } from '../../stores/run/own-request.ts'
 
 /** An older message no longer says whom the client talks to. */
 export const ageMaxUs = 2_000_000
@@ -17,10 +18,11 @@ const fetchIntervalMs = 300
 /** Each client's last request before a playhead that stands in the past. A sample of all messages could miss it. */
 export function useRecentMessages(isStill: () => boolean): Query<readonly MessageMark[]> {
   const workbench = useWorkbench()
+  const own = useOwnRequest()
   const stillRunId = computed(() => (isStill() ? workbench.pastRunId : null))
   async function read(id: string, untilUs: number): Promise<readonly MessageMark[]> {
     const query = { fromUs: Math.max(0, untilUs - ageMaxUs), untilUs, countMax: messagesMax }
-    const clients = clientIds(Math.min(clientsMax, workbench.experiment.workload.clients))
+    const clients = own.shownClients.slice(0, clientsMax)
     const found = await Promise.all(
       clients.map((node) => apiClient().request('runs.messages', id, { ...query, node })),
     )

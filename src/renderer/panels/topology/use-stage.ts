@@ -5,12 +5,13 @@ import { withClientSides } from '../../../core/diagram/client-places.ts'
 import { formationOf } from '../../../core/diagram/network-grouping.ts'
 import type { Heading } from '../../../core/diagram/grouping.ts'
 import type { Stage } from '../../../core/diagram/stage-layout.ts'
-import { clientIds, nodeIdsOf } from '../../../core/model/identity.ts'
+import { nodeIdsOf } from '../../../core/model/identity.ts'
 import { textFor } from '../../../core/text/catalogue-text.ts'
 import { stable } from '../../kit/stable.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useClientSides } from './use-client-sides.ts'
 import { useNetworkGrouping } from './use-network-grouping.ts'
+import { useOwnRequest } from '../../stores/run/own-request.ts'
 
 /** The workloads whose requests, such as `write x 5`, fit an ordinary client. */
 const briefWorkloads: readonly string[] = [
@@ -29,6 +30,7 @@ export function useStage(): ComputedRef<Stage> {
   const { cluster: experiment, protocol, measures } = storeToRefs(workbench)
   const run = proxyRefs({ experiment, protocol, measures })
   const groupingOf = useNetworkGrouping(() => run)
+  const own = useOwnRequest()
   const sides = useClientSides()
   const network = computed(() => groupingOf(workbench.nodes, workbench.faults, workbench.nowUs))
   const formation = computed(() => formationOf(workbench.protocol, workbench.experiment))
@@ -45,12 +47,12 @@ export function useStage(): ComputedRef<Stage> {
     return { ...heading, tone: 'partial', title: textFor('topology.group.noLeader') }
   }
   return stable(() => {
-    const { kind, clients } = workbench.experiment.workload
+    const { kind } = workbench.experiment.workload
     const ids = nodeIdsOf(experiment.value)
     const grouping = withClientSides(network.value, sides.value)
     return {
       ids,
-      clients: clientIds(clients),
+      clients: own.shownClients,
       hasLongRequests: !briefWorkloads.includes(kind),
       formation: formation.value,
       grouping: {

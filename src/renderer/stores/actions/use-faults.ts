@@ -3,9 +3,8 @@ import { until } from '@vueuse/core'
 import { computed, type ComputedRef } from 'vue'
 import type { FaultAction } from '../../../core/model/fault.ts'
 import { isOpenEnded } from '../../../core/experiment/sandbox.ts'
-import { clientIds, without, type ClientId } from '../../../core/model/identity.ts'
+import { clientIds, without } from '../../../core/model/identity.ts'
 import { nearestHomeOf } from '../../../core/model/settings/sites.ts'
-import type { Operation } from '../../../core/model/operation.ts'
 import { t } from '../../kit/text.ts'
 import { targetOf } from '../experiment/fault-edits.ts'
 import { useWorkbench } from '../run/workbench.ts'
@@ -20,7 +19,7 @@ export type StrokePartition =
   | { readonly kind: 'nothing' }
   /** The crossed links do not split the cluster, so only those links are blocked. */
   | { readonly kind: 'links'; readonly links: readonly (readonly [string, string])[] }
-  /** The crossed links separate the two sides completely. */
+  /** It crosses most of the links between the sides. */
   | { readonly kind: 'groups'; readonly groups: readonly (readonly string[])[] }
 
 export interface Faults {
@@ -39,15 +38,13 @@ export interface Faults {
   /** Why the system cannot be partitioned this way; null if it can. */
   readonly partitionDisabledReason: (stroke: StrokePartition) => string | null
   readonly partition: (stroke: StrokePartition) => Promise<void>
-  /** Makes the client issue the user's own request next. Its error is left to the caller. */
-  readonly sendOperation: (client: ClientId, operation: Operation, node?: string) => Promise<unknown>
 }
 
 /** Errors are shown as notices. */
 export function useFaults(): Faults {
   const workbench = useWorkbench()
   const pending = usePendingFaults()
-  const { move, intervene } = useContinue()
+  const { move } = useContinue()
   const notices = useNotices()
   const disabledReason = useInjectionDisabledReason()
   const { allows } = useFaultLimit()
@@ -102,8 +99,8 @@ export function useFaults(): Faults {
   }
 
   /**
-   * Clients are drawn next to their node, so a partition made in the view includes them. In a sandbox, every side must be
-   * able to take the user's request, so they reach all sides if one would have no client.
+   * Clients are drawn next to their node, so a partition made in the view includes them. In a sandbox, every side should
+   * get traffic, so they reach all sides if one would have no client.
    */
   function clientsAcross(sides: readonly (readonly string[])[]): 'home' | 'everywhere' {
     const { experiment, ids } = workbench
@@ -157,13 +154,5 @@ export function useFaults(): Faults {
     toggleIsolation,
     partitionDisabledReason,
     partition,
-    sendOperation: (client, operation, node) =>
-      intervene({
-        kind: 'ask',
-        client,
-        operation,
-        ...(node !== undefined && { node, once: true }),
-        byUser: true,
-      }),
   }
 }

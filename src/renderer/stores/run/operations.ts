@@ -98,6 +98,7 @@ export function latestOperations(
   clients: readonly ClientId[],
   untilUs: number,
 ): LatestOperation[] {
+  const wanted = new Set(clients)
   const found = new Map<ClientId, LatestOperation>()
   const completions = new Map<ClientId, EventOf<'completed'>>()
   const laterCompletions = new Map<ClientId, EventOf<'completed'>>()
@@ -105,6 +106,7 @@ export function latestOperations(
     const event = events[i]!
     if (event.kind !== 'invoked' && event.kind !== 'completed') continue
     const { client, op } = event
+    if (!wanted.has(client)) continue
     if (event.timeUs > untilUs) {
       if (event.kind === 'completed') laterCompletions.set(client, event)
       continue

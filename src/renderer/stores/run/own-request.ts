@@ -2,13 +2,16 @@
 import { defineStore } from 'pinia'
 import { computed } from 'vue'
 import { jsonDifference } from '../../../core/base/json-difference.ts'
-import { clientIds, type ClientId } from '../../../core/model/identity.ts'
+import { clientIds, isOwnClient, type ClientId } from '../../../core/model/identity.ts'
 import { isOwnRequest } from '../../../core/model/intervention.ts'
 import { findOperation, latestOperations, useOperations, type ClientOperation } from './operations.ts'
 import { useWorkbench } from './workbench.ts'
+import { stable } from '../../kit/stable.ts'
 
 /** Requests that are typed during one pause are this close in run time. */
 const togetherMs = 1
+/** An own client shows its answer for this long on the screen. */
+const answerShownUs = 4_000_000
 
 export const useOwnRequest = defineStore('own-request', () => {
   const workbench = useWorkbench()
@@ -30,6 +33,30 @@ export const useOwnRequest = defineStore('own-request', () => {
   })
   const issued = computed(() => current.value.at(-1)?.issued ?? null)
 
+  /** The own clients at the playhead, each with the end of its request; Infinity while that is open. */
+  const endsUs = computed(() => {
+    const knownFromUs = operations.isComplete ? 0 : (operations.events[0]?.timeUs ?? Infinity)
+    const ends = new Map<ClientId, number>()
+    for (const ask of workbench.cluster.deeds ?? [])
+      if (ask.kind === 'ask' && isOwnClient(ask.client) && ask.atMs * 1000 >= knownFromUs)
+        ends.set(ask.client, Infinity)
+    for (const { client, completion } of latestOperations(
+      operations.events,
+      [...ends.keys()],
+      workbench.nowUs,
+    ))
+      ends.set(client, completion?.timeUs ?? Infinity)
+    return [...ends]
+  })
+  const endingAfter = (timeUs: number): ClientId[] =>
+    endsUs.value.flatMap(([client, endUs]) => (endUs > timeUs ? client : []))
+  const openClients = computed(() => endingAfter(workbench.nowUs))
+  /** The clients that the stage draws. An idle own client takes no room. */
+  const shownClients = stable(() => [
+    ...clientIds(workbench.experiment.workload.clients),
+    ...endingAfter(workbench.nowUs - answerShownUs * Math.min(1, workbench.speed)),
+  ])
+
   function issuedFor({ client, operation, atMs }: (typeof all.value)[number]): ClientOperation | null {
     const invocation = operations.events.find(
       (event) =>
@@ -49,5 +76,5 @@ export const useOwnRequest = defineStore('own-request', () => {
     )
   }
 
-  return { all, latest, current, issued, isBusy }
+  return { all, latest, current, issued, isBusy, openClients, shownClients }
 })

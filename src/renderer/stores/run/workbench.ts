@@ -72,7 +72,7 @@ export const useWorkbench = defineStore('workbench', () => {
   const feedEvents = computed(() => withoutBaseLatency(narratedEvents.value, baseLatencyIds.value))
   const faultEvents = computed(() => withoutBaseLatency(recordedFaults.value, baseLatencyIds.value))
   const faults = computed(() => activeFaults.value.filter(({ id }) => !baseLatencyIds.value.has(id)))
-  const linkFaultState = computed(() => linkFaults(faults.value, ids.value))
+  const linkFaultState = computed(() => linkFaults(faults.value, ids.value, experiment.value.deeds))
   /** The event's line in the feed. */
   function lineOf(event: TraceEvent): readonly CatalogueText[] {
     return narrate(event, explain.value, protocol.value?.id, recordedFaults.value)

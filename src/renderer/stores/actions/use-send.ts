@@ -1,0 +1,63 @@
+/** Sends the user's requests. */
+import { defineStore } from 'pinia'
+import { link } from '../../../core/fault/partition.ts'
+import type { ClientId, NodeId } from '../../../core/model/identity.ts'
+import { ownClientsOf } from '../../../core/model/intervention.ts'
+import type { Operation } from '../../../core/model/operation.ts'
+import { homeAmong } from '../../../core/workload/request-home.ts'
+import { useOwnRequest } from '../run/own-request.ts'
+import { useSession } from '../run/session.ts'
+import { useWorkbench } from '../run/workbench.ts'
+import { useContinue } from './use-continue.ts'
+
+export const useSend = defineStore('send', () => {
+  const workbench = useWorkbench()
+  const session = useSession()
+  const own = useOwnRequest()
+  const { move } = useContinue()
+  /** The run's experiment lists a client only from the next frame on. */
+  let created: { runId: string | null; client: ClientId; home: NodeId }[] = []
+
+  function newClient(node: NodeId | null): { client: ClientId; home?: NodeId } {
+    const { runId, experiment, ids } = workbench
+    const listed = ownClientsOf(experiment.deeds ?? [], ids)
+    created = created.filter((one) => one.runId === runId && !listed.has(one.client))
+    const taken = [...listed.keys(), ...created.map(({ client }) => client)]
+    const client = `u${1 + Math.max(0, ...taken.map((id) => Number(id.slice(1))))}`
+    const home =
+      node ?? bestHome([...own.openClients.map((id) => listed.get(id)!), ...created.map((one) => one.home)])
+    created.push({ runId, client, home })
+    return node === null ? { client, home } : { client }
+  }
+
+  function bestHome(openHomes: readonly NodeId[]): NodeId {
+    const { nodes, ids, cluster, protocol, linkFaults } = workbench
+    return homeAmong(
+      ids.slice(0, cluster.nodes).map((node, index) => {
+        const { up = false, paused, view } = nodes.find((frame) => frame.node === node) ?? {}
+        return {
+          node,
+          isRunning: up && !paused,
+          epoch: view?.leads && !protocol?.leadsBriefly ? view.epoch : null,
+          cutCount: ids.filter((other) => linkFaults.cut.has(link(node, other))).length,
+          hasClients: index < cluster.workload.clients,
+          openCount: openHomes.filter((home) => home === node).length,
+        }
+      }),
+    )
+  }
+
+  /** Without a `client`, the request gets one of its own. Without a `node`, any may answer. Rejects with the host's reason. */
+  const send = (operation: Operation, client: ClientId | null, node: NodeId | null): Promise<void> =>
+    move(() =>
+      session.intervene({
+        kind: 'ask',
+        ...(client === null ? newClient(node) : { client }),
+        operation,
+        ...(node !== null && { node, once: true }),
+        byUser: true,
+      }),
+    )
+
+  return { send }
+})
