@@ -64,3 +64,27 @@ test.each([
   const events = run.events.slice(0, cutsOf(run)[10])
   expect(answerOf({ ...run, ...checkRun(run.experiment, events) })).toBe(answer)
 })
+
+test('a write that only an isolated primary had is lost after Finish, and unknown without it', async () => {
+  const { experiment } = await finishedRun('primary-backup', [])
+  const operation = { f: 'write', key: 'y', value: 7 } as const
+  const run = await runExperiment(
+    {
+      ...experiment,
+      config: { ...experiment.config, mode: 'asynchronous', failover: 'automatic' },
+      faults: [
+        { kind: 'partition', shape: 'isolate', target: 'n2', atMs: 700, untilMs: null },
+        { kind: 'crash', target: 'n2', atMs: 750, untilMs: null },
+      ],
+      deeds: [
+        { kind: 'traffic', ratePerSecond: 0, atMs: 500 },
+        { kind: 'ask', client: 'c1', operation, byUser: true, atMs: 710 },
+      ],
+    },
+    { skipsBlame: true },
+  )
+  expect([run, killedRun(run, cutsOf(run)[0]!).record].map(answerOf)).toEqual([
+    'No, at least 1 write lost.',
+    notReadBack,
+  ])
+})

@@ -1,0 +1,250 @@
+/** The numbers and pictures of a report, against counts from the trace. */
+import { describe, expect, test } from 'vitest'
+import type { Measures } from '../../../src/core/measure/measures.ts'
+import { isClient } from '../../../src/core/model/identity.ts'
+import { isRoleNote } from '../../../src/core/model/note.ts'
+import { colours } from '../../../src/core/report/cluster/shapes.ts'
+import { writeHtml } from '../../../src/core/report/html.ts'
+import { writeMarkdown } from '../../../src/core/report/markdown.ts'
+import { stepRows } from '../../../src/core/report/outline/steps.ts'
+import { historyOf } from '../../../src/core/trace/history.ts'
+import type { RecordedRun } from '../../../src/host/recording/recorded-run.ts'
+import { reportOfRuns } from '../../../src/host/run-store/run-report.ts'
+import { sampleRun } from '../host/sample-run.ts'
+import { savedRun } from './saved-run.ts'
+
+const workload = {
+  kind: 'kv',
+  keys: 2,
+  clients: 4,
+  ratePerSecond: 40,
+  mix: { read: 1, write: 3, cas: 0 },
+  policy: { timeoutMs: 100, giveUpMs: 200 },
+}
+const runOf = (change: object) => sampleRun({ workload, deadlineMs: 100, ...change }, { skipsBlame: true })
+/** Its leader is down from 0.8 to 1.5 s. */
+const raft = await runOf({})
+const split = await runOf({
+  protocol: 'primary-backup',
+  nodes: 4,
+  config: { mode: 'asynchronous' },
+  seed: 12,
+  durationSeconds: 3,
+  deadlineMs: 200,
+  faults: [
+    { kind: 'partition', shape: 'isolate', target: 'leader', clients: 'home', atMs: 800, untilMs: 2_000 },
+  ],
+})
+
+const plain = (text: string): string => text.replaceAll(/[\u00a0\u202f]/g, ' ')
+const numbersIn = (text = ''): number[] =>
+  (text.replaceAll('−', '-').match(/-?\d+(\.\d+)?/g) ?? []).map(Number)
+const textsOf = (svg = ''): string[] => svg.match(/(?<=>)[^<]+(?=<\/text)/g) ?? []
+
+function reportOf(...runs: RecordedRun[]) {
+  const report = reportOfRuns(
+    runs.map((run) => savedRun(run).file),
+    'en',
+  )
+  const [text, html] = [plain(writeMarkdown(report)), plain(writeHtml(report, 'en'))]
+  const rows = (name: string): string[][] =>
+    text
+      .split('\n')
+      .flatMap((line) => (line.startsWith(`| ${name} |`) ? [line.slice(0, -2).split(' | ').slice(1)] : []))
+  return {
+    text,
+    rows,
+    row: (name: string): string[] => rows(name)[0] ?? [],
+    captions: text.match(/^\*\*Figure .*/gm)!,
+    chart: html.match(/<figure class="wide.*?<\/figure>/s)![0],
+    drawings: html.match(/<figure class="moment.*?<\/figure>/gs)!,
+  }
+}
+
+function requestsOf({ events, experiment }: RecordedRun, deadlineMs = experiment.deadlineMs!) {
+  const all = historyOf(events).filter(({ callUs }) => callUs < experiment.durationSeconds * 1e6)
+  const latenciesMs = all
+    .flatMap(({ outcome, callUs, returnUs }) => (outcome === 'ok' ? (returnUs! - callUs) / 1000 : []))
+    .sort((a, b) => a - b)
+  const slow = latenciesMs.filter((ms) => ms > deadlineMs).length
+  return {
+    all,
+    latenciesMs,
+    counts: [latenciesMs.length - slow, slow, all.length - latenciesMs.length] as const,
+  }
+}
+
+function expectWithin(shown: number | undefined, exact: number | undefined, share: number): void {
+  expect(Math.abs(shown! / exact! - 1), `${shown} for ${exact}`).toBeLessThan(share)
+}
+
+test.each([
+  ['slow', raft],
+  ['unanswered', split],
+])('the tables of a run with %s requests count what its trace has', (_, run) => {
+  const { text, row } = reportOf(run)
+  const {
+    latenciesMs,
+    counts: [onTime, slow, unanswered],
+  } = requestsOf(run)
+  expect(slow).not.toBe(unanswered)
+  expect(row('Requests')).toEqual([`${onTime} on time, ${slow} slow, ${unanswered} unanswered`])
+  expect(text).toContain(`On time: ${onTime}. Slow: ${slow}. Unanswered: ${unanswered}.`)
+  const [median, longest] = numbersIn(row('Latency')[0])
+  expectWithin(median, latenciesMs[Math.ceil(latenciesMs.length / 2) - 1], 0.02)
+  expectWithin(longest, latenciesMs.at(-1), 0.01)
+  const endUs = run.experiment.durationSeconds * 1e6
+  const messages = run.events.filter(
+    (event) => event.kind === 'sent' && !isClient(event.from) && !isClient(event.to) && event.timeUs < endUs,
+  )
+  expectWithin(numbersIn(row('Messages')[0])[0], messages.length / latenciesMs.length, 0.005)
+  const windows = run.measures.series.availability!.slice(8, run.experiment.faults[0]!.untilMs! / 100)
+  const mean = windows.reduce<number>((sum, share) => sum + share!, 0) / windows.length
+  expectWithin(numbersIn(row('During the fault')[0])[0], 100 * mean, 0.002)
+  expect(text).toContain('The counts in figure 1 include the final reads')
+  expect(text.includes('A ring is a wrong answer')).toBe(run === split)
+  expect(row('Why not served?')).toHaveLength(Number(run === split))
+})
+
+test('two runs each keep their column, under the longer deadline, and their figures are numbered through', () => {
+  const { text, row, captions, chart } = reportOf(raft, split)
+  const [a, b] = [requestsOf(raft, 200).counts, requestsOf(split).counts]
+  expect(text).toContain('measured with a deadline of 200 ms. Their own deadlines are 100 ms and 200 ms')
+  expect(row('Requests').map(numbersIn)).toEqual([a, b])
+  expect(row('On time').flatMap(numbersIn)).toEqual([a[0], b[0], b[0] - a[0]])
+  expect(row('What differs').join()).toMatch(
+    /A · Raft.* 3 nodes.* 2 s · seed 11,.*B · Primary-backup.* 4 nodes.* 3 s · seed 12$/,
+  )
+  expect(row('Was the data safe?').join()).toMatch(/^\*\*Yes.*,\*\*No/)
+  expect(row('Violated')).toEqual(['None', 'Linearizability violated (allowed)'])
+  expect(row('Held').map((cell) => cell.includes('Linearizability'))).toEqual([true, false])
+  const invariants = raft.verdicts.filter(({ check, applies }) => /^R\d/.test(check) && applies !== false)
+  expect(numbersIn(row('Held')[0])).toEqual([invariants.length])
+  expect(row('Fingerprint').map((cell) => cell.split(' ')[0])).toEqual([raft.fingerprint, split.fingerprint])
+  expect(captions.map((caption) => caption.slice(9, 13))).toEqual(['1.**', '2. A', '3. B'])
+
+  const [legend, left, right] = textsOf(chart)
+    .join('|')
+    .split(/[AB] · /)
+  const stale = ({ consistency }: Measures): string =>
+    `|${consistency.staleReads} of ${consistency.reads} reads stale|`
+  expect(legend).toContain('within 200 ms|100 %|0')
+  for (const part of ['|Crash|', stale(raft.measures), '|2|', '|3 s']) expect(left).toContain(part)
+  const availability = `|${(100 * split.measures.availability!).toFixed(1)} % of the run|`
+  for (const part of ['|Partition|', stale(split.measures), availability, '|3|'])
+    expect(right).toContain(part)
+})
+
+describe('The pictures of a report', () => {
+  test('show the crash and the election, in order, with the nodes and the waiting clients of those times', () => {
+    const { captions, rows, drawings, chart, text } = reportOf(raft)
+    const [old, next] = raft.events.flatMap((event) =>
+      event.kind === 'noted' && isRoleNote(event.note) && event.note.leads ? event : [],
+    )
+    expect(captions).toHaveLength(4)
+    expect(captions[1]).toContain(`Figure 2. At 0.8 s: ${old!.node}, the leader, crashes.** The ring`)
+    expect(captions[3]).toContain(
+      `Figure 4. At ${(next!.timeUs / 1e6).toFixed(3)} s: ${next!.node} is elected`,
+    )
+    expect(textsOf(chart).filter((label) => /^[1-9]$/.test(label))).toEqual(['2', '3', '4'])
+    expect(rows(old!.node).map(([state]) => state)).toEqual(['Crashed', 'Crashed', 'Crashed'])
+    const [before, , after] = rows(next!.node)
+    expect(before!.slice(0, 2)).toEqual(['Follower · term 1', `1 for ${old!.node}`])
+    expect(after!.slice(0, 2)).toEqual(['Leader · term 2', `2 for ${next!.node}`])
+    expect([before![2]!.at(-1), after!.at(-1), rows(old!.node)[2]!.at(-1)]).toEqual([
+      '✓',
+      'no-op term 2 ?',
+      '–',
+    ])
+    expect(drawings.map((svg) => svg.includes(`fill="${colours.accent}" stroke`))).toEqual([
+      false,
+      false,
+      true,
+    ])
+    expect(drawings[2]).toMatch(/has 2, needs 2.*class="framed"/s)
+
+    const waiting = requestsOf(raft).all.filter(
+      ({ callUs, returnUs }) => callUs < next!.timeUs && returnUs! > Math.max(next!.timeUs, callUs + 100_000),
+    )
+    expect(captions[3]!.match(/c\d/g)).toEqual(waiting.map(({ client }) => client).sort())
+    expect(captions[3]).toContain(`up to ${((next!.timeUs - waiting[0]!.callUs) / 1e6).toFixed(1)} s`)
+    expect(text.match(/Green: committed|Dashed: stored/g)).toHaveLength(2)
+  })
+
+  test('end with the stale read of a split brain, and draw what their tables say', () => {
+    const { captions, rows, drawings } = reportOf(split)
+    expect(captions.map((caption) => caption.includes('Stale read:'))).toEqual([false, false, false, true])
+    for (const [i, svg] of drawings.entries()) {
+      const nodes = ['n1', 'n2', 'n3', 'n4'].map((node) => ({ node, cells: rows(node)[i]! }))
+      const [ring, files] = textsOf(svg).join(' ').split('On disk')
+      expect(ring!.match(/Primary/g)).toHaveLength(2)
+      for (const {
+        node,
+        cells: [state, ...cells],
+      } of nodes) {
+        expect(ring).toContain(`${node} ${state!.replace(' · ', ' ')}`)
+        expect(files).toContain([node, ...cells].join(' ').replaceAll(/ [✓?]/g, ''))
+      }
+      const committed = nodes.flatMap(({ cells }) => cells).filter((cell) => cell.endsWith('✓'))
+      expect(svg.split(`fill="${colours.ok}" fill-opacity`)).toHaveLength(committed.length + 1)
+    }
+    expect(drawings[2]).toMatch(/≠.*class="framed"/s)
+  })
+
+  test('are the author’s moments if there are any, each with the network of its time', () => {
+    const { seq } = split.events.find(({ kind }) => kind === 'injected')!
+    const moments = [{ atUs: 800_000, seq: seq - 1 }, { atUs: 800_000 }, { atUs: 2_000_000 }]
+    const { captions, drawings } = reportOf({
+      ...split,
+      chosenMoments: moments.map((moment, i) => ({ ...moment, caption: `Mine ${i}` })),
+    })
+    expect(captions.slice(1).map((caption) => caption.split('**')[1])).toEqual([
+      'Figure 2. At 0.8 s: Mine 0.',
+      'Figure 3. At 0.8 s: Mine 1.',
+      'Figure 4. At 2.0 s: Mine 2.',
+    ])
+    expect(drawings.map((svg) => svg.includes('class="partition"'))).toEqual([false, true, false])
+    expect(drawings.map((svg) => svg.match(/<path[^>]*class="links"[^>]*>/)![0].match(/M/g)!.length)).toEqual(
+      [6, 3, 6],
+    )
+  })
+})
+
+test('Set-up gives the initial cluster, the clients and each step, and a picture has a node once it is added', async () => {
+  const run = await runOf({
+    nodes: 4,
+    config: { initialVoters: 3 },
+    faults: [
+      { kind: 'delay', links: 'all', meanMs: 5, jitterMs: 2, atMs: 0, untilMs: null },
+      { kind: 'pause', target: 'n2', atMs: 700, untilMs: 750 },
+      { kind: 'crash', target: 'n2', atMs: 1_500, untilMs: null },
+    ],
+    deeds: [
+      { kind: 'ask', atMs: 600, client: 'c1', operation: { f: 'write', key: 'y', value: 1 }, byUser: true },
+      { kind: 'addNode', node: 'n4', atMs: 1_000 },
+    ],
+  })
+  const { row, rows } = reportOf({
+    ...run,
+    chosenMoments: [720_000, 1_400_000].map((atUs) => ({ atUs, caption: '' })),
+  })
+  expect(numbersIn(row('Cluster')[0])).toEqual([3, 5, 2])
+  expect(row('Clients')[0]).toMatch(/^4 clients · 40 requests .* 2 keys · 25 % reads, 75 % writes/)
+  expect(['At 0.6 s', '0.7 to 0.75 s', 'From 1.5 s on'].flatMap(row).join()).toMatch(
+    /write y 1 · .*acknowledged.*,Pause of n2.*,Crash of n2/,
+  )
+  expect(row('During the fault')).toEqual([])
+  expect([row('n2')[0], rows('n4').length]).toEqual([expect.stringMatching(/^Paused/), 1])
+})
+
+test('of many steps, the decisive one is listed, and those left out are counted', () => {
+  const steps = Array.from({ length: 40 }, (_, i) => ({
+    fromUs: i * 1e6,
+    untilUs: null,
+    text: `${i}`,
+    isDecisive: i === 30,
+  }))
+  const texts = stepRows([steps], 'en').map(({ cells }) => cells[0]!.text)
+  expect(numbersIn(texts.pop())).toEqual([40 - texts.length])
+  expect([texts[0], texts.at(-1)]).toEqual(['0', '30'])
+})
