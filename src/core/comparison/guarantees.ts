@@ -8,7 +8,7 @@ import { violatedConfigRule } from '../experiment/validation/config-problem.ts'
 import { isDamaging } from '../fault/kinds/index.ts'
 import { untoleratedFaults } from '../fault/untolerated-faults.ts'
 import { nodeIdsOf } from '../model/identity.ts'
-import { injectedBugOf, type Handling } from '../model/intervention.ts'
+import { injectedBugOf, type Handling, traitsOf } from '../model/intervention.ts'
 import { isFreshnessCheck } from '../model/results/check-table.ts'
 import { completeConfig, driftPercentAllowed, type ProtocolInfo } from '../protocol/contract.ts'
 import { findProtocolInfo, protocolInfoOf } from '../protocol/protocol-info-of.ts'
@@ -87,7 +87,7 @@ function intervenesBeyondModel(experiment: Experiment, info: ProtocolInfo): bool
   return (experiment.deeds ?? []).some((intervention) =>
     'how' in intervention
       ? untoleratedFaults(info).includes(equivalentFaults[intervention.how.kind])
-      : intervention.kind === 'fire' && assumptionOf(experiment) !== null,
+      : traitsOf(intervention).shiftsTimer && assumptionOf(experiment) !== null,
   )
 }
 

@@ -81,6 +81,40 @@ export type InterventionAction =
   /** Handles future messages. */
   | { readonly kind: 'intercept'; readonly next: MessagePattern; readonly how: Handling }
 
+/** What code must know about a kind of intervention that it does not apply itself. */
+interface InterventionTraits {
+  /** `node`: it is an input of one node. `cluster`: it changes the settings or the members of all. */
+  readonly actsOn: 'clients' | 'messages' | 'node' | 'cluster' | 'nothing'
+  /** The first format of experiments that has the kind. */
+  readonly format: 1 | 3 | 4
+  /** It is like a clock that leaps, which a protocol with timing assumptions does not tolerate. */
+  readonly shiftsTimer: boolean
+  /** It needs no access to a node's memory or to the messages, so that it works on any real system. */
+  readonly isExternal: boolean
+  /** Whether an incident may schedule it, and whether its operator sees it. */
+  readonly inIncident: { readonly canOpen: boolean; readonly isSeen: boolean }
+}
+
+const hidden = { canOpen: true, isSeen: false }
+const operators = { canOpen: false, isSeen: true }
+const plain = { format: 1, shiftsTimer: false, isExternal: false, inIncident: hidden } as const
+
+const traits: Readonly<Record<InterventionAction['kind'], InterventionTraits>> = {
+  administer: { ...plain, actsOn: 'node', isExternal: true, inIncident: { ...hidden, canOpen: false } },
+  configure: { ...plain, actsOn: 'cluster', inIncident: { ...operators, canOpen: true } },
+  ask: { ...plain, actsOn: 'clients', isExternal: true },
+  traffic: { ...plain, actsOn: 'clients', format: 3 },
+  addNode: { ...plain, actsOn: 'cluster', format: 3, inIncident: operators },
+  operate: { ...plain, actsOn: 'nothing', format: 4, inIncident: operators },
+  fire: { ...plain, actsOn: 'node', shiftsTimer: true },
+  handle: { ...plain, actsOn: 'messages' },
+  intercept: { ...plain, actsOn: 'messages' },
+}
+
+export function traitsOf({ kind }: Pick<InterventionAction, 'kind'>): InterventionTraits {
+  return traits[kind]
+}
+
 /** Returns why a timer cannot fire, as a message without a final period, or null. */
 export function timerProblem(
   { node, timer }: { readonly node: NodeId; readonly timer: string },
@@ -119,8 +153,8 @@ export function ownKeysOf(intervention: InterventionAction): readonly string[] {
 }
 
 /** Whether it changes at most what the clients request, and leaves the nodes and the network alone. */
-export function isWorkloadChange({ kind }: InterventionAction): boolean {
-  return kind === 'ask' || kind === 'traffic' || kind === 'operate'
+export function isWorkloadChange(action: InterventionAction): boolean {
+  return ['clients', 'nothing'].includes(traitsOf(action).actsOn)
 }
 
 /** The interventions before that time, earliest first. */

@@ -1,7 +1,12 @@
 /** User-facing text for interventions. */
 import { unreachable } from '../base/unreachable.ts'
 import type { InterventionReport } from '../measure/intervention-log.ts'
-import type { Intervention, InterventionAction, MessagePattern } from '../model/intervention.ts'
+import {
+  type Intervention,
+  type InterventionAction,
+  type MessagePattern,
+  traitsOf,
+} from '../model/intervention.ts'
 import { operationText } from '../model/display/operation-text.ts'
 import { interventionMoves, movesUntil } from '../moves/move-list.ts'
 import { hasMessage } from '../text/catalogue.ts'
@@ -34,7 +39,7 @@ export function interventionResult(
   { action, matches }: InterventionReport,
   protocol?: string,
 ): CatalogueText {
-  const selectsMessages = action.kind === 'handle' || action.kind === 'intercept'
+  const selectsMessages = traitsOf(action).actsOn === 'messages'
   if (matches !== null && matches > 0 && !selectsMessages) return actionText(action, protocol)
   const result =
     matches === null

@@ -625,11 +625,27 @@ export class Simulation {
   /** Applies the lasting effect of an intervention that preceded the snapshot. */
   #restore(intervention: InterventionAction): void {
     this.#prepareRequest(intervention)
-    if (intervention.kind === 'configure' && this.problemOf(intervention) === null)
-      this.#configure(intervention)
-    if (intervention.kind === 'addNode') this.#addNode(intervention)
-    if (intervention.kind === 'traffic')
-      for (const { client } of this.#clients.values()) setRate(client, intervention.ratePerSecond)
+    switch (intervention.kind) {
+      case 'configure':
+        if (this.problemOf(intervention) === null) this.#configure(intervention)
+        return
+      case 'addNode':
+        this.#addNode(intervention)
+        return
+      case 'traffic':
+        for (const { client } of this.#clients.values()) setRate(client, intervention.ratePerSecond)
+        return
+      // The snapshot has their effects.
+      case 'administer':
+      case 'ask':
+      case 'operate':
+      case 'fire':
+      case 'handle':
+      case 'intercept':
+        return
+      default:
+        return unreachable(intervention)
+    }
   }
 
   /** The only place where scheduled events are executed. */

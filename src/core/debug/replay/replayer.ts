@@ -278,11 +278,25 @@ export class Replayer {
     }
   }
 
-  /** Interventions on messages and client operations take effect at delivery. */
   #onIntervention({ deed: intervention, isVain }: EventOf<'intervened'>): void {
     if (isVain === true) return
-    if (intervention.kind === 'fire') this.#nodes.get(intervention.node)?.expireTimer(intervention.timer)
-    if (intervention.kind !== 'configure' && intervention.kind !== 'addNode') return
+    switch (intervention.kind) {
+      case 'fire':
+        return this.#nodes.get(intervention.node)?.expireTimer(intervention.timer)
+      case 'configure':
+      case 'addNode':
+        break
+      // These reach a node only by a later event.
+      case 'administer':
+      case 'ask':
+      case 'traffic':
+      case 'operate':
+      case 'handle':
+      case 'intercept':
+        return
+      default:
+        return unreachable(intervention)
+    }
     // A running thread records when it takes the settings.
     for (const node of this.#nodes.values()) {
       if (driverCapabilities[this.#driver].hasNodeThreads && node.replayState.isUp) continue

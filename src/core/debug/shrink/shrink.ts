@@ -4,7 +4,7 @@ import { prng } from '../../base/prng.ts'
 import { exceededFailureLimit } from '../../fault/failure-limits.ts'
 import { idleRatePerSecond } from '../../workload/client-timing.ts'
 import { isLivenessCheck } from '../../model/results/check-table.ts'
-import type { Intervention } from '../../model/intervention.ts'
+import { type Intervention, traitsOf } from '../../model/intervention.ts'
 import type { Fault } from '../../model/fault.ts'
 import { clientIds, nodeIdsOf, isOwnClient } from '../../model/identity.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
@@ -128,7 +128,7 @@ export function sizeOf(
   return {
     faults: faults.length,
     operations,
-    messages: interventions.filter(({ kind }) => kind === 'handle' || kind === 'intercept').length,
+    messages: interventions.filter((one) => traitsOf(one).actsOn === 'messages').length,
     nodes,
     clients: workload.clients,
     seconds: durationSeconds,

@@ -1,7 +1,7 @@
 /** Rejects features that are not available for a system that runs as real processes. */
 import type { FaultKind } from '../../model/fault.ts'
 import { nodeNamePattern } from '../../model/identity.ts'
-import type { InterventionAction } from '../../model/intervention.ts'
+import { type InterventionAction, traitsOf } from '../../model/intervention.ts'
 import { maelstromKinds, maelstromSettings } from '../../model/external/maelstrom-settings.ts'
 import { problemAt, textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { ProtocolInfo } from '../../protocol/contract.ts'
@@ -59,7 +59,8 @@ export function externalInterventionProblem(
   { kind }: InterventionAction,
   { id, external }: ProtocolInfo,
 ): CatalogueText | null {
-  if (external === undefined || kind === 'ask' || kind === 'administer') return null
-  if (external.carriesMessages && (kind === 'handle' || kind === 'intercept')) return null
+  const { isExternal, actsOn } = traitsOf({ kind })
+  if (external === undefined || isExternal) return null
+  if (external.carriesMessages && actsOn === 'messages') return null
   return problemAt('kind', textFor('process.kindUnavailable', { kind, protocol: id }))
 }

@@ -25,7 +25,7 @@ export function nameProblem(
   info: ProtocolInfo,
 ): CatalogueText | null {
   if (info.timers === undefined) return null
-  if (intervention.kind === 'fire') return timerProblem(intervention.timer, setup, info)
+  if ('timer' in intervention) return timerProblem(intervention.timer, setup, info)
   if (intervention.kind === 'intercept') return typeProblem('next', intervention.next, setup, info)
   if (intervention.kind === 'handle' && typeof intervention.message !== 'number')
     return typeProblem('message', intervention.message, setup, info)

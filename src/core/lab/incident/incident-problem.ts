@@ -6,6 +6,7 @@ import { formatNodeRange } from '../../experiment/validation/fault-problem.ts'
 import { runningConfigProblem } from '../../experiment/validation/settings-change-problem.ts'
 import { nodeIds, type NodeId } from '../../model/identity.ts'
 import type { AdminCommand } from '../../model/input.ts'
+import { traitsOf } from '../../model/intervention.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { problemAt, textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { placeholdersIn } from '../facts.ts'
@@ -40,8 +41,7 @@ function* scheduleProblems({ experiment, incident: { calledAtMs, causes } }: Inc
     if ((untilMs ?? atMs) >= calledAtMs) yield at(`experiment.faults[${index}]`, 'afterCall', { calledAtMs })
   }
   for (const [index, { kind, atMs }] of deeds.entries()) {
-    if (['administer', 'addNode', 'operate'].includes(kind))
-      yield at(`experiment.deeds[${index}]`, 'unsupported')
+    if (!traitsOf({ kind }).inIncident.canOpen) yield at(`experiment.deeds[${index}]`, 'unsupported')
     if (atMs >= calledAtMs) yield at(`experiment.deeds[${index}]`, 'afterCall', { calledAtMs })
   }
   for (const [index, { fault }] of causes.entries())

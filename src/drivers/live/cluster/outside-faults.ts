@@ -12,6 +12,7 @@ export type LockState = 'free' | 'waiting' | 'stopped'
 export interface OutsideFaultsSetup {
   readonly nextId: () => string
   readonly nowUs: () => number
+  readonly tick: () => void
   readonly emit: (event: TraceEventBody) => void
 }
 
@@ -42,10 +43,12 @@ export class OutsideFaults {
 
   /** Returns the function that records the fault's end. */
   #begin(action: FaultAction & { readonly target: NodeId }, outside: OutsideChange): () => void {
-    const { nextId, nowUs, emit } = this.#setup
+    const { nextId, nowUs, tick, emit } = this.#setup
+    tick()
     const [fault, faultKind, sinceUs] = [nextId(), action.kind, nowUs()]
     emit({ kind: 'injected', fault, faultKind, targets: [action.target], action, sides: [], outside })
     return () => {
+      if (outside === 'locked') tick()
       const effect = outside === 'locked' ? { illUs: nowUs() - sinceUs } : { disksHarmed: 1 }
       emit({ kind: 'healed', fault, faultKind, effect: { ...noEffect, ...effect } })
     }

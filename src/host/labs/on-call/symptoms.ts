@@ -7,7 +7,7 @@ import type { LabIncident } from '../../../core/lab/incident/incident.ts'
 import type { Measures } from '../../../core/measure/measures.ts'
 import type { DiskQuery } from '../../../core/model/display/disk-table.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
-import { isOwnRequest, type InterventionAction } from '../../../core/model/intervention.ts'
+import { isOwnRequest, type InterventionAction, traitsOf } from '../../../core/model/intervention.ts'
 import { isBaseLatency } from '../../../core/moves/links.ts'
 import type { DropReason, TraceEvent } from '../../../core/trace/event.ts'
 import type { UnnumberedFrame } from '../../run/frame-window.ts'
@@ -123,7 +123,7 @@ export class Symptoms {
 
 /** An operator knows their own actions and requests, the cluster's nodes and its settings. */
 function isObservable(intervention: InterventionAction): boolean {
-  return ['operate', 'addNode', 'configure'].includes(intervention.kind) || isOwnRequest(intervention)
+  return traitsOf(intervention).inIncident.isSeen || isOwnRequest(intervention)
 }
 
 /** The network does not say why it has lost a message. */

@@ -1,0 +1,62 @@
+/** Makes the user's moves one at a time, so that the trace and the experiment have them in the same order. */
+import { setTimeout } from 'node:timers/promises'
+
+/** A thread that is stuck, as on a slow disk, holds up the next move for about this many milliseconds. */
+const pollsMax = 2_000
+/** Inputs that were due already may take the first steps. */
+const stepsMax = 20
+
+export interface MoveQueueSetup {
+  /** Moves the run's clock to its next microsecond. */
+  readonly tick: () => void
+  /** Takes a step of a paused run. False if it is not paused. */
+  readonly step: () => Promise<boolean>
+}
+
+/** A move that another thread records. */
+export interface PostedMove {
+  readonly isAwaited: () => boolean
+  /** A node takes it only in a turn, for which a paused run must step. */
+  readonly needsTurn: boolean
+}
+
+export interface MoveOptions {
+  /** Runs before the move gets its time. */
+  readonly prepare?: () => Promise<void>
+  /** The move is aimed at a message in flight, which a step could deliver. */
+  readonly forbidsStep?: boolean
+}
+
+export class MoveQueue {
+  readonly #setup: MoveQueueSetup
+  #last: Promise<unknown> = Promise.resolve()
+  #posted: PostedMove | null = null
+
+  constructor(setup: MoveQueueSetup) {
+    this.#setup = setup
+  }
+
+  /** Makes the move in a microsecond of its own, once the earlier ones are recorded. */
+  make<T>(move: () => T | Promise<T>, { prepare, forbidsStep = false }: MoveOptions = {}): Promise<T> {
+    const made = this.#last.then(async () => {
+      const posted = this.#posted
+      this.#posted = null
+      if (posted !== null && !(posted.needsTurn && forbidsStep)) await this.#awaitRecord(posted)
+      await prepare?.()
+      this.#setup.tick()
+      return move()
+    })
+    this.#last = made.catch(() => undefined)
+    return made
+  }
+
+  onPosted(move: PostedMove): void {
+    this.#posted = move
+  }
+
+  async #awaitRecord({ isAwaited, needsTurn }: PostedMove): Promise<void> {
+    for (let polls = 0, steps = 0; polls < pollsMax && steps < stepsMax && isAwaited(); polls++)
+      if (needsTurn && (await this.#setup.step())) steps++
+      else await setTimeout(1)
+  }
+}

@@ -1,0 +1,224 @@
+/** A random user plays a sandbox. The expected moves are the user's own notes of what was asked for. */
+import { expect, test } from 'vitest'
+import type { SessionState } from '../../src/contract/session.ts'
+import { prng, type Prng } from '../../src/core/base/prng.ts'
+import { sandboxOf, textbookCluster } from '../../src/core/experiment/sandbox.ts'
+import type { TraceEvent } from '../../src/core/trace/event.ts'
+import { continuedSandbox } from '../../src/host/debug/continue-run.ts'
+import type { RunFile } from '../../src/host/recording/run-file.ts'
+import { breadth } from '../soak.ts'
+import { ContinuingHost } from './continuing-host.ts'
+import { frameWith } from './frame-with.ts'
+
+/** A move as the trace, Results and the report must have it. A report has a fault's end in the fault's own step. */
+interface Noted {
+  readonly traced: string
+  readonly listed: string
+  readonly reported?: string
+  readonly begins?: string
+  readonly ends?: string
+}
+
+/** Every fault spares n1, so that it always has a timer. */
+const crash = (target: string) => [{ kind: 'crash', target }, `crash of ${target}`] as const
+const faults = [
+  crash('n2'),
+  crash('n3'),
+  [{ kind: 'partition', shape: 'groups', groups: [['n1', 'n2'], ['n3']] }, 'partition'],
+  // It equals the sandbox's links.
+  [{ kind: 'delay', links: 'all', meanMs: 20, jitterMs: 5 }, '20 ms delay'],
+] as const
+
+class User {
+  readonly notes: Noted[] = []
+  readonly lab: ContinuingHost
+  readonly #random: Prng
+  #runId = ''
+  #count = 0
+
+  constructor(lab: ContinuingHost, seed: number) {
+    this.lab = lab
+    this.#random = prng(seed, 'user')
+  }
+
+  get #api() {
+    return this.lab.host.api
+  }
+
+  async start(driver: string): Promise<void> {
+    const experiment = { ...sandboxOf(textbookCluster('raft')), name: 'Moves', nodes: 3, driver }
+    this.#runId = (await this.#api['session.start'](experiment)).runId
+    await frameWith(
+      this.lab.host,
+      ({ nodes }) => nodes.every(({ view }) => view) && nodes.some(({ view }) => view?.leads),
+    )
+    await this.pause()
+  }
+
+  async pause(): Promise<void> {
+    const paused = frameWith(this.lab.host, ({ state }) => state.phase === 'paused')
+    await this.#api['session.pause']()
+    await paused
+  }
+
+  async resume(): Promise<void> {
+    const running = frameWith(this.lab.host, ({ state }) => state.phase === 'running')
+    await this.#api['session.resume']()
+    await running
+  }
+
+  async inject([action, name]: (typeof faults)[number]): Promise<void> {
+    const id = await this.#api['session.inject']({ ...action, atMs: 0, untilMs: null })
+    this.notes.push({ traced: `${action.kind} ${id}`, listed: name, reported: name, begins: id })
+  }
+
+  async heal({ begins: id, listed }: Noted): Promise<void> {
+    await this.#api['session.heal'](id!)
+    this.notes.push({ traced: `heal ${id}`, listed: `${listed}.* healed`, ends: id! })
+  }
+
+  /** No move waits for the previous one to show. */
+  async move(count: number, { isPaused = true } = {}): Promise<void> {
+    const { notes } = this
+    const act = async (action, listed: string, reported = listed): Promise<void> => {
+      await this.#api['session.act'](action)
+      notes.push({ traced: action.kind, listed, reported })
+    }
+    for (const end = notes.length + count; notes.length < end;) {
+      const n = 10 + this.#count++
+      const active = notes.filter(({ begins }) => begins && !notes.some(({ ends }) => ends === begins))
+      const inject = () => this.inject(this.#random.pick(faults))
+      const heal = () => active.length > 0 && this.heal(this.#random.pick(active))
+      const write = { f: 'write', key: 'x', value: n }
+      const drop = { next: { type: 'AppendEntries' }, how: { kind: 'drop' } }
+      await this.#random.pick([
+        inject,
+        inject,
+        heal,
+        heal,
+        () => act({ kind: 'ask', client: 'c1', byUser: true, operation: write }, `write.*${n}`),
+        () => act({ kind: 'traffic', ratePerSecond: n }, `Traffic ${n}`, `set to ${n} ops`),
+        () => act({ kind: 'configure', config: { electionTimeoutMs: n + 500 } }, `set to ${n + 500} ms`),
+        () => act({ kind: 'intercept', ...drop }, 'Drop AppendEntries', 'AppendEntries message is dropped'),
+        () =>
+          !notes.some(({ traced }) => traced === 'addNode') &&
+          act({ kind: 'addNode', node: 'n4' }, 'Add n4', 'n4 is added'),
+        async () => {
+          // A live node takes a timeout at the next move or step, so one follows.
+          if (!isPaused || notes.length === end - 1) return
+          const { timer } = (await this.#api['session.underWay']()).timers.find(({ node }) => node === 'n1')!
+          await act({ kind: 'fire', node: 'n1', timer }, 'n1 times out', 'timer of n1 fires').catch(
+            (error: Error) =>
+              // The previous move may have cancelled it.
+              expect(error.message).toContain('no pending timer'),
+          )
+        },
+      ])()
+    }
+  }
+
+  /** The moves that Undo offers, once the recorder has them all. */
+  async undoable() {
+    for (;;) {
+      const moves = await this.#api['runs.moves'](this.#runId)
+      if (moves.length >= this.notes.length) return moves
+      await frameWith(this.lab.host, () => true)
+    }
+  }
+
+  async undo(count: number): Promise<SessionState> {
+    const moves = await this.undoable()
+    expect(moves.map(({ event }) => nameOf(event))).toEqual(this.notes.map(({ traced }) => traced))
+    const state = await this.lab.continue(this.#runId, moves.at(-count)!.before)
+    this.notes.splice(-count)
+    this.#runId = state.runId
+    return state
+  }
+
+  async finish(): Promise<RunFile> {
+    return this.lab.finishAfter((await this.undoable()).at(-1)!.event.timeUs + 20_000)
+  }
+}
+
+function nameOf(event: TraceEvent): string | [] {
+  if (event.kind === 'intervened') return event.deed.kind
+  if (event.kind === 'injected') return `${event.faultKind} ${event.fault}`
+  return event.kind === 'healed' ? `heal ${event.fault}` : []
+}
+
+/** Without the links, which come first, and the final healing. */
+function tracedIn({ record, majorEvents }: RunFile): string[] {
+  const untilUs = Math.round(1_000_000 * record.experiment.durationSeconds)
+  return [...majorEvents].flatMap((event) => (event.timeUs < untilUs ? nameOf(event) : [])).slice(1)
+}
+
+async function expectSameMoves(lab: ContinuingHost, file: RunFile, notes: readonly Noted[]): Promise<void> {
+  const { api } = lab.host
+  const { id, experiment } = file.record
+  const traced = notes.map((note) => note.traced)
+  const like = (pattern: string): unknown =>
+    expect.stringMatching(new RegExp(pattern.replaceAll(' ', '\\s'), 'i'))
+  expect.soft(tracedIn(file), 'trace').toEqual(traced)
+  const times = (await api['runs.moves'](id)).map(({ event }) => event.timeUs)
+  expect.soft(new Set(times).size, 'times').toBe(notes.length)
+
+  const { moves } = (await api['runs.list']()).find((run) => run.id === id)!
+  const earlier = notes.length > 4 ? [`${notes.length - 4} earlier`] : []
+  expect
+    .soft(moves!.en.split(' · '), 'Results')
+    .toEqual([...earlier, ...notes.slice(-4).map(({ listed }) => like(listed))])
+
+  // A report counts the steps beyond the 15th.
+  const reported = notes.flatMap((note) => note.reported ?? [])
+  const { md } = await api['reports.draft']({ run: id }, 'en')
+  const steps = [
+    ...md.matchAll(/^\| \**(?:At |From )?[\d.]+(?:\sto\s|–)?[\d.]*\ss\** \| (.*) \|$/gm),
+  ].flatMap(([, cell]) => cell!.split('; '))
+  const starts = steps.filter((step) => !step.endsWith(' healed'))
+  if (notes.length <= 15) expect.soft(starts, 'report').toEqual(reported.map(like))
+  else
+    expect
+      .soft(15 + Number(/(\d+) more steps/.exec(md)?.[1]), 'report')
+      .toBeGreaterThanOrEqual(reported.length)
+
+  const rerun = (schedule: object) =>
+    lab.record({ ...schedule, driver: 'simulated', durationSeconds: experiment.durationSeconds })
+  expect.soft(tracedIn(await rerun(experiment)), 're-run').toEqual(traced)
+  expect
+    .soft(tracedIn(await rerun((await continuedSandbox(file, null)).experiment)), 'continuation')
+    .toEqual(traced)
+}
+
+const drivers = ['simulated', 'live']
+const seeds = Array.from({ length: breadth(1, 8) }, (_, i) => i + 1)
+
+test.each(drivers.flatMap((driver) => seeds.map((seed) => ({ driver, seed }))))(
+  'the trace, Results, the report, a re-run and a continuation have the moves as they were made ($driver, seed $seed)',
+  async ({ driver, seed }) => {
+    const user = new User(await ContinuingHost.start(), seed)
+    await user.start(driver)
+    await user.move(5)
+    await user.resume()
+    await user.move(3, { isPaused: false })
+    await user.pause()
+    await user.move(4)
+    const notes = [...user.notes]
+    const { parent } = await user.undo(1 + (seed % 3))
+    await user.move(4)
+    await expectSameMoves(user.lab, await user.finish(), user.notes)
+    await expectSameMoves(user.lab, user.lab.open(parent!.id), notes)
+  },
+)
+
+test.each(breadth(['live'], drivers))(
+  'fifty moves in one pause all count, and so does the same fault twice (%s)',
+  async (driver) => {
+    const user = new User(await ContinuingHost.start(), 0)
+    await user.start(driver)
+    await user.inject(faults[0])
+    await user.inject(faults[0])
+    await user.heal(user.notes[1]!)
+    await user.move(47)
+    await expectSameMoves(user.lab, await user.finish(), user.notes)
+  },
+)
