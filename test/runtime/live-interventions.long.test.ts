@@ -197,7 +197,8 @@ test('while a run is paused, in-flight messages can be dropped, held, duplicated
       .filter(isIntervention('handle'))
       .map(({ timeUs }) => timeUs)
       .slice(0, 4),
-  ).toEqual(Array(4).fill(atUs))
+    'each move takes a microsecond, and so did the refused one',
+  ).toEqual([1, 3, 4, 5].map((count) => atUs + count))
   expect(arrivals(dropped!.id)).toEqual([])
   expect(arrivals(held!.id)).toHaveLength(1)
   expect(arrivals(doubled!.id)).toHaveLength(2)

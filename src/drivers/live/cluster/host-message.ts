@@ -28,7 +28,7 @@ export interface ClusterData extends Omit<LiveSetup, 'protocol' | 'protocolModul
 /** The host's calls: name → parameters and result. */
 export interface ClusterCalls {
   open(): void
-  inject(fault: Fault): Promise<string>
+  inject(fault: Fault): string
   heal(id: string): void
   act(intervention: InterventionAction, pausedState: PausedState | null): Intervention
   inFlight(pausedState: PausedState | null): InFlight
