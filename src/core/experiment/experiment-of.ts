@@ -1,6 +1,6 @@
 import { detectorDefaults } from '../detect/settings.ts'
 import { namedTargets } from '../model/fault.ts'
-import { isOwnRequest } from '../model/intervention.ts'
+import { isOwnRequest, traitsOf, type InterventionAction } from '../model/intervention.ts'
 import { problemAt, textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { findProtocolInfo, knownProtocolIds } from '../protocol/protocol-info-of.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
@@ -74,14 +74,19 @@ export function withExperimentDefaults(file: ExperimentFile, protocol: ProtocolI
  */
 export function experimentFormatOf(file: ExperimentFile): Experiment['format'] {
   const { faults = [], deeds = [], storm, workload, system } = file
-  if (deeds.some((one) => (one.kind === 'ask' ? isOwnClient(one.client) : 'beside' in one))) return 5
-  if (deeds.some((one) => (one.kind === 'ask' && one.once) || one.kind === 'operate')) return 4
-  const isSteered = deeds.some((one) => one.kind === 'traffic' || one.kind === 'addNode' || isOwnRequest(one))
-  if (workload?.decrees !== undefined || workload?.finalReadRetries !== undefined || isSteered) return 3
+  const steered = deeds.reduce((format, one) => Math.max(format, interventionFormatOf(one)), 1)
+  if (steered > 2) return steered as Experiment['format']
+  if (workload?.decrees !== undefined || workload?.finalReadRetries !== undefined) return 3
   const kinds = [...faults.map(({ kind }) => kind), ...(storm?.kinds ?? [])]
   const hasLock = [workload?.kind, ...(system?.workloads ?? [])].includes('lock')
   const hasBackup = faults.some((fault) => namedTargets(fault).includes('backup'))
   return kinds.includes('power-loss') || hasLock || hasBackup ? 2 : 1
+}
+
+function interventionFormatOf(action: InterventionAction): number {
+  if (action.kind === 'ask' ? isOwnClient(action.client) : 'beside' in action) return 5
+  if (action.kind === 'ask' && action.once) return 4
+  return isOwnRequest(action) ? 3 : traitsOf(action).format
 }
 
 /** The number of nodes that the sites list; null without any. */

@@ -86,7 +86,7 @@ interface InterventionTraits {
   /** `node`: it is an input of one node. `cluster`: it changes the settings or the members of all. */
   readonly actsOn: 'clients' | 'messages' | 'node' | 'cluster' | 'nothing'
   /** The first format of experiments that has the kind. */
-  readonly format: 1 | 3 | 4
+  readonly format: number
   /** It is like a clock that leaps, which a protocol with timing assumptions does not tolerate. */
   readonly shiftsTimer: boolean
   /** It needs no access to a node's memory or to the messages, so that it works on any real system. */

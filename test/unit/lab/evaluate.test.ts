@@ -78,7 +78,7 @@ describe('lab checks on a recorded run', () => {
   test('background latency is not the main fault, and a check can name its fault', () => {
     const faults = [{ kind: 'delay', links: 'all', meanMs: 5, jitterMs: 0, atMs: 0, untilMs: null }] as const
     const run = new RunBuilder()
-      .injectFault(0, 'f1', 'delay', ['n1', 'n2'], 'all')
+      .injectFault(0, 'f1', 'delay', ['n1', 'n2'])
       .addServedOperation(20, 25, 'n1')
       .injectFault(100, 'f2', 'crash', ['n2'])
       .addServedOperation(200, 205, 'n1')

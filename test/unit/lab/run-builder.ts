@@ -35,7 +35,10 @@ export class RunBuilder {
     targets: string[],
     sides: string[][] = [],
   ): this {
-    const action = { kind: faultKind, shape: 'groups' } as FaultAction
+    const action = {
+      kind: faultKind,
+      ...(faultKind === 'delay' ? { links: 'all' } : { shape: 'groups' }),
+    } as FaultAction
     return this.addEvent(atMs, { ...injected(action, targets, sides), fault })
   }
 
