@@ -59,6 +59,8 @@ export interface RunSummary {
   readonly moves?: Readonly<Record<Language, string>>
   /** Set only if the run was derived from another run. */
   readonly origin?: RunOrigin
+  /** A lab's step is graded by it, so the lab keeps it if it is deleted. */
+  readonly countsForLab?: true
 }
 
 /** The derivation of a run from its parent, which may no longer be in the library. */
@@ -70,6 +72,10 @@ export type RunOrigin =
       readonly difference: BranchDifference
       /** It went on live or on the workbench. `difference` then lacks the user's moves. */
       readonly isContinued?: true
+      /** For an attempt at an incident: its number, or null if the progress does not have it. */
+      readonly attempt?: number | null
+      /** In the list of runs, for a sandbox whose parent is not listed: its nearest ancestor that is. */
+      readonly ancestorId?: string
       /**
        * The branch's fault schedule from `atUs` on. Present when `difference` omits it because the parent's schedule is
        * unavailable.

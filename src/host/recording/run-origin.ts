@@ -25,6 +25,10 @@ export function originOf(
       ...((manual !== undefined || !driverCapabilities[experiment.driver].hasVirtualTime) && {
         isContinued: true,
       }),
+      ...(manual &&
+        experiment.deeds?.some(({ kind, atMs }) => kind === 'operate' && atMs * 1000 > parent.atUs + 1) && {
+          attempt: null,
+        }),
       ...(schedule && { schedule }),
     }
   }

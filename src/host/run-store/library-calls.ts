@@ -42,7 +42,7 @@ export function libraryCalls(library: RunLibrary, folders: LibraryFolders) {
     history: (id: string) => library.history(id),
     preview: (experiment: Experiment) => library.preview(experiment),
     keep: (id: string) => library.keep(id),
-    delete: (id: string) => library.delete(id),
+    delete: (...args: ArgsOf<'delete'>) => library.delete(...args),
     restore: (id: string) => library.restore(id),
     chosenMoments: (id: string) => library.chosenMoments(id),
     setChosenMoments: (...args: ArgsOf<'setChosenMoments'>) => library.setChosenMoments(...args),
