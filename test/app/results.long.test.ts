@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { sandboxOf, textbookCluster } from '../../src/core/experiment/sandbox.ts'
 import { presets } from '../e2e/preset-link.ts'
 import { t } from '../e2e/screen-text.ts'
 import { isSoak } from '../soak.ts'
@@ -268,3 +269,42 @@ function hardHistory(): string {
   }))
   return [head, ...operations, late, ...impossiblePops].map((line) => JSON.stringify(line)).join('\n') + '\n'
 }
+
+test('A sandbox that was undone is one row, with its name and its question', async ({ app, host }) => {
+  const user = new User(app)
+  const cluster = {
+    ...sandboxOf(textbookCluster('raft')),
+    name: 'Mine',
+    driver: 'simulated',
+    durationSeconds: 1,
+  } as const
+  const ids = [await host.request('runs.carryOut', cluster, null)]
+  const about = { author: 'Ada', question: 'Who leads?', prediction: 'n1', conclusion: 'n2' }
+  await host.request('runs.setNotes', ids[0]!, '', about)
+  for (const atUs of [900_000, 800_000, 700_000])
+    ids.unshift((await host.request('runs.branch', ids[0]!, atUs, {}, {})).session!.runId)
+  await host.request('session.finish')
+  await user.open('app.runs')
+  const names = app.locator('[data-run] .title')
+  const newest = app.locator(`[data-run="${ids[0]}"]`)
+  await expect(newest).toContainText('3 earlier versions')
+  await expect(names).toHaveText(['Mine'])
+  expect((await host.request('runs.open', ids[0]!)).about).toEqual({ ...about, conclusion: '' })
+
+  await newest.getByRole('checkbox').check()
+  await expect(app.getByText('1 selected, with 3 earlier versions')).toBeVisible()
+  await user.button('runs.deleteSelected').click()
+  await expect(app.getByText(t('runs.empty'))).toBeVisible()
+  await user.button('runs.undo').click()
+  await newest.getByRole('button', { name: '3 earlier versions' }).click()
+  await expect(names).toHaveText(['Mine', 'Continued at 0.800 s', 'Continued at 0.900 s', 'First version'])
+
+  await app.locator(`[data-run="${ids[1]}"]`).getByRole('checkbox').check()
+  await user.button('runs.deleteSelected').click()
+  await expect(names).toHaveText(['Mine', 'Continued at 0.900 s', 'First version'])
+  await app.reload()
+  await newest.getByRole('button', { name: '2 earlier versions' }).click()
+  await user.button('runs.deleteEarlier').click()
+  await expect(names).toHaveText(['Mine'])
+  expect(await host.request('runs.list')).toMatchObject([{ id: ids[0] }])
+})

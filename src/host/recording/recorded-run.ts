@@ -38,6 +38,8 @@ export interface RunHead {
   readonly parent?: RunParent
   /** Present if the user has steered the run. */
   readonly manual?: ManualRecord
+  /** The user's description of the run, if any. */
+  readonly about?: RunAbout
   /** In order of time. Present if the user has added any to the report. */
   readonly chosenMoments?: readonly ChosenMoment[]
 }
@@ -49,8 +51,6 @@ export interface RunRecord extends RunHead {
   readonly verdicts: readonly Verdict[]
   readonly measures: Measures
   readonly notes: string
-  /** The user's description of the run, if any. */
-  readonly about?: RunAbout
   /** Present if the run was stopped: the length with which it was started. */
   readonly plannedSeconds?: number | undefined
   /** Present in the result of shrinking. */

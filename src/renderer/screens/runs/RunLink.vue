@@ -1,17 +1,22 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { RunSummary } from '../../../contract/run.ts'
-import { currentLanguage } from '../../kit/text.ts'
+import { currentLanguage, t } from '../../kit/text.ts'
 import { useOriginText } from '../../stores/run/use-origin-text.ts'
+import { isContinuation } from '../../stores/library/run-versions.ts'
 import { useRunTitle } from '../../stores/library/use-run-title.ts'
 
-/** A run's name and origin as one button. `isNested`: its parent, which has the same name, is listed above. */
+/** A run's name and origin as one button. `isNested`: a relative with the same name is listed above. */
 const { run, isNested = false } = defineProps<{ run: RunSummary; isNested?: boolean }>()
 const titleOf = useRunTitle()
 const originText = useOriginText()
-const origin = computed(() => run.origin && originText(run.origin))
+const origin = computed(() =>
+  run.origin && (isNested || !isContinuation(run)) ? originText(run.origin) : null,
+)
 const name = computed(() =>
-  [isNested ? '' : titleOf(run.name), origin.value?.title].filter(Boolean).join(' · '),
+  isNested
+    ? (origin.value?.title ?? t('runs.firstVersion'))
+    : [titleOf(run.name), origin.value?.title].filter(Boolean).join(' · '),
 )
 </script>
 

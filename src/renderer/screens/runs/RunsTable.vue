@@ -6,22 +6,45 @@ import { useBugName } from '../../stores/run/use-mutants.ts'
 import { currentLanguage, localize, t } from '../../kit/text.ts'
 import { nestedRuns } from './run-tree.ts'
 import type { LocalizedLabel } from '../../stores/library/use-run-labels.ts'
+import type { RunVersions } from '../../stores/library/run-versions.ts'
 import { useRunRows } from './use-run-rows.ts'
 import { useRunTitle } from '../../stores/library/use-run-title.ts'
 import Answer from '../../kit/Answer.vue'
+import Icon from '../../kit/Icon.vue'
 import ContinueButton from '../../panels/library/ContinueButton.vue'
 import RunLabels from '../../panels/library/RunLabels.vue'
 import RunLink from './RunLink.vue'
 
-/** `ticked`: the ids of the selected runs. */
-const props = defineProps<{ runs: readonly RunSummary[]; ticked: readonly string[] }>()
-const emit = defineEmits<{ tick: [id: string]; open: [run: RunSummary] }>()
+/** `ticked`: the ids of the selected runs. `unfolded`: the ids of those whose `earlier` versions are listed. */
+const props = defineProps<{
+  runs: readonly RunSummary[]
+  ticked: readonly string[]
+  earlier?: RunVersions['earlier']
+  unfolded?: readonly string[]
+}>()
+const emit = defineEmits<{
+  tick: [id: string]
+  fold: [id: string]
+  open: [run: RunSummary]
+  remove: [runs: readonly RunSummary[]]
+}>()
 const titleOf = useRunTitle()
 const bugOf = useBugName()
 const date = computed(
   () => new Intl.DateTimeFormat(currentLanguage.value, { dateStyle: 'medium', timeStyle: 'short' }),
 )
-const { rows, direction, sortBy, protocolTitleOf } = useRunRows(() => props.runs)
+const { rows, direction, sortBy, protocolTitleOf, withAdjustedDeadline } = useRunRows(() => props.runs)
+const earlierOf = ({ id }: RunSummary): readonly RunSummary[] => props.earlier?.get(id) ?? []
+const isUnfolded = ({ id }: RunSummary): boolean => props.unfolded?.includes(id) === true
+const shownRows = computed(() =>
+  nestedRuns(rows.value).flatMap((row) => [
+    row,
+    ...(isUnfolded(row.run) ? earlierOf(row.run) : []).map((run) => ({
+      run: withAdjustedDeadline(run),
+      depth: row.depth + 1,
+    })),
+  ]),
+)
 const arrows = { ascending: '▴', descending: '▾', none: '' }
 const columns = [
   { id: 'name' },
@@ -65,7 +88,7 @@ function labelsOf({ labels = [] }: RunSummary): LocalizedLabel[] {
       </tr>
     </thead>
     <tbody>
-      <tr v-for="{ run, depth } in nestedRuns(rows)" :key="run.id" :data-run="run.id">
+      <tr v-for="{ run, depth } in shownRows" :key="run.id" :data-run="run.id">
         <td class="tick">
           <input
             type="checkbox"
@@ -78,6 +101,24 @@ function labelsOf({ labels = [] }: RunSummary): LocalizedLabel[] {
           <RunLink :run="run" :is-nested="depth > 0" @click="emit('open', run)" />
           <span v-if="run.moves" class="small moves">{{ run.moves[currentLanguage] }}</span>
           <RunLabels :labels="labelsOf(run)" />
+          <div v-if="earlierOf(run).length > 0" class="versions">
+            <button
+              class="button quiet small"
+              type="button"
+              :aria-expanded="isUnfolded(run)"
+              @click="emit('fold', run.id)"
+            >
+              <Icon name="next" />{{ t('runs.earlier', { count: earlierOf(run).length }) }}
+            </button>
+            <button
+              v-if="isUnfolded(run)"
+              class="button quiet small"
+              type="button"
+              @click="emit('remove', earlierOf(run))"
+            >
+              <Icon name="delete" />{{ t('runs.deleteEarlier') }}
+            </button>
+          </div>
         </td>
         <td class="of-protocol">
           {{ protocolTitleOf(run) }}
@@ -148,6 +189,21 @@ function labelsOf({ labels = [] }: RunSummary): LocalizedLabel[] {
 .moves {
   margin-right: 8px;
   overflow-wrap: anywhere;
+}
+
+.versions {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 8px;
+}
+
+.versions > .button {
+  height: 24px;
+  padding: 0 4px 0 0;
+}
+
+.versions > [aria-expanded='true'] > svg {
+  rotate: 90deg;
 }
 
 .about {

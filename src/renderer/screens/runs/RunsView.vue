@@ -20,6 +20,7 @@ import { useOpenRun } from '../../stores/actions/use-open-run.ts'
 import { useOpenComparison } from '../../stores/actions/use-open-comparison.ts'
 import { protocolTitle } from '../../stores/experiment/protocol-title.ts'
 import { useStoredForm } from '../../kit/use-stored-form.ts'
+import { runVersions } from '../../stores/library/run-versions.ts'
 import { useRuns } from '../../stores/library/runs.ts'
 import { useSession } from '../../stores/run/session.ts'
 
@@ -54,8 +55,21 @@ const matchingRuns = computed(() => {
     ].join(' ')
   return runs.runs.filter((run) => searchText(run).toLowerCase().includes(text))
 })
+const versions = computed(() => runVersions(runs.runs, matchingRuns.value))
+const unfoldedIds = ref<readonly string[]>([])
 /** Newest first. Runs that the search hides stay selected, so that two can be found one after the other. */
 const selected = computed(() => runs.runs.filter(({ id }) => selectedIds.value.includes(id)))
+/** A folded row stands for its earlier versions too, which would otherwise take its place when it is deleted. */
+const foldedUnderSelected = computed(() =>
+  selected.value
+    .flatMap(({ id }) => (unfoldedIds.value.includes(id) ? [] : (versions.value.earlier.get(id) ?? [])))
+    .filter(({ id }) => !selectedIds.value.includes(id)),
+)
+const selectionText = computed(() => {
+  const [count, earlier] = [selected.value.length, foldedUnderSelected.value.length]
+  if (count === 0) return t('runs.selectHint')
+  return earlier === 0 ? t('runs.selected', { count }) : t('runs.selectedWithEarlier', { count, earlier })
+})
 const only = computed(() => (selected.value.length === 1 ? selected.value[0] : undefined))
 const canCompare = computed(() => selected.value.length === 2)
 
@@ -66,11 +80,15 @@ watch(
   (phase) => phase === 'done' && runs.load(),
 )
 
-function toggleSelected(id: string): void {
-  const isSelected = selectedIds.value.includes(id)
-  selectedIds.value = isSelected
-    ? selectedIds.value.filter((other) => other !== id)
-    : [...selectedIds.value, id]
+function toggled(ids: readonly string[], id: string): readonly string[] {
+  return ids.includes(id) ? ids.filter((other) => other !== id) : [...ids, id]
+}
+
+function toggleFolded(id: string): void {
+  unfoldedIds.value = toggled(unfoldedIds.value, id)
+  const earlier = versions.value.earlier.get(id) ?? []
+  if (!unfoldedIds.value.includes(id))
+    selectedIds.value = selectedIds.value.filter((ticked) => !earlier.some((run) => run.id === ticked))
 }
 
 function compare(): void {
@@ -79,25 +97,27 @@ function compare(): void {
   if (left !== undefined && right !== undefined) void openComparison.pair({ left, right })
 }
 
-async function remove(chosen: readonly Pick<RunSummary, 'id' | 'name'>[]): Promise<void> {
+async function remove(chosen: readonly Pick<RunSummary, 'id' | 'name' | 'countsForLab'>[]): Promise<void> {
   const removed: string[] = []
   await notices.attempt(async () => {
-    for (const { id } of chosen) {
+    // Oldest first, so that no earlier version appears in the place of a deleted one.
+    for (const { id } of chosen.toReversed()) {
       await runs.remove(id)
       removed.push(id)
     }
   })
   if (removed.length === 0) return
   selectedIds.value = selectedIds.value.filter((id) => !removed.includes(id))
-  const restore = async (): Promise<void> => {
-    for (const id of removed) await runs.restore(id)
-  }
-  notices.notify(
+  const restore = (): Promise<void> => runs.restore(...removed)
+  const deleted =
     removed.length === 1
-      ? t('runs.deleted', { name: titleOf(chosen[0]!.name) })
-      : t('runs.deletedSeveral', { count: removed.length }),
-    { label: t('runs.undo'), run: () => void notices.attempt(restore) },
-  )
+      ? t('runs.deleted', { name: titleOf(chosen.at(-1)!.name) })
+      : t('runs.deletedSeveral', { count: removed.length })
+  const isKept = chosen.some(({ id, countsForLab }) => countsForLab && removed.includes(id))
+  notices.notify(isKept ? t('runs.keptForLab', { deleted }) : deleted, {
+    label: t('runs.undo'),
+    run: () => void notices.attempt(restore),
+  })
 }
 
 async function pickFile(): Promise<void> {
@@ -149,12 +169,15 @@ async function pickFile(): Promise<void> {
           <ExportMenu :id="only.id" />
           <AnalyseButton :id="only.id" :title="titleOf(only.name)" />
         </template>
-        <button v-if="selected.length > 0" class="button" type="button" @click="remove(selected)">
+        <button
+          v-if="selected.length > 0"
+          class="button"
+          type="button"
+          @click="remove([...selected, ...foldedUnderSelected])"
+        >
           <Icon name="delete" />{{ t('runs.deleteSelected') }}
         </button>
-        <span class="small soft" role="status">{{
-          selected.length === 0 ? t('runs.selectHint') : t('runs.selected', { count: selected.length })
-        }}</span>
+        <span class="small soft" role="status">{{ selectionText }}</span>
       </div>
       <LibraryProgress />
       <div v-if="runs.isLoaded && runs.runs.length === 0" class="nothing">
@@ -165,9 +188,13 @@ async function pickFile(): Promise<void> {
       </div>
       <RunsTable
         v-else
-        :runs="matchingRuns"
+        :runs="versions.latest"
+        :earlier="versions.earlier"
+        :unfolded="unfoldedIds"
         :ticked="selectedIds"
-        @tick="toggleSelected"
+        @tick="(id) => (selectedIds = toggled(selectedIds, id))"
+        @fold="toggleFolded"
+        @remove="remove"
         @open="(run) => openRun(run.id)"
       />
       <p v-if="runs.runs.length > 0 && matchingRuns.length === 0" class="soft none" role="status">

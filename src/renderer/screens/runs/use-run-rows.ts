@@ -7,6 +7,7 @@ import { useRunTitle } from '../../stores/library/use-run-title.ts'
 type RunColumn = 'name' | 'protocol' | 'answer' | 'outage' | 'availability' | 'length' | 'recorded'
 type RunRows = Sorting<RunSummary, RunColumn> & {
   readonly protocolTitleOf: (run: RunSummary) => string
+  readonly withAdjustedDeadline: (run: RunSummary) => RunSummary
 }
 
 /** The sorted rows of the runs table. A run whose deadline the user has changed shows the figures for that deadline. */
@@ -35,5 +36,5 @@ export function useRunRows(runs: () => readonly RunSummary[]): RunRows {
     return { ...run, availability, deadlineMs, outageUs: longestOutageMs * 1000 }
   }
 
-  return { ...sorting, protocolTitleOf }
+  return { ...sorting, protocolTitleOf, withAdjustedDeadline }
 }

@@ -5,6 +5,7 @@ import { toneIcons, toneOfRun } from '../../kit/verdict-state.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 import { useSettings } from '../../stores/ui/settings.ts'
 import { useOpenRun } from '../../stores/actions/use-open-run.ts'
+import { isContinuation, runVersions } from '../../stores/library/run-versions.ts'
 import { useRuns } from '../../stores/library/runs.ts'
 import { useOriginText } from '../../stores/run/use-origin-text.ts'
 import { useRunTitle } from '../../stores/library/use-run-title.ts'
@@ -21,7 +22,7 @@ const settings = useSettings()
 const navigation = useNavigation()
 
 const shownMax = 3
-const recent = computed(() => runs.runs.slice(0, shownMax))
+const recent = computed(() => runVersions(runs.runs).latest.slice(0, shownMax))
 
 /** Formats the time of day for a run recorded today, and the date for an older one. */
 function formatRecordedAt(recordedAt: string): string {
@@ -54,7 +55,8 @@ function formatRecordedAt(recordedAt: string): string {
           </span>
           <span class="what">
             <span class="name truncate"
-              >{{ titleOf(run.name) }}{{ run.origin ? ` · ${originText(run.origin).title}` : '' }}</span
+              >{{ titleOf(run.name)
+              }}{{ run.origin && !isContinuation(run) ? ` · ${originText(run.origin).title}` : '' }}</span
             >
             <span class="soft small truncate"
               >{{ formatRecordedAt(run.recordedAt) }} · {{ run.headline[currentLanguage] }}</span

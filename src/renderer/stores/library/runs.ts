@@ -5,6 +5,7 @@ import type { Download } from '../../../contract/api.ts'
 import type { LibraryProgress, ReportFormat, RunSummary, UnreadableRun } from '../../../contract/run.ts'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
 import { apiClient } from '../../api/api-client.ts'
+import { withoutRun } from './run-versions.ts'
 import { sendParts } from './send-file.ts'
 import { useDeadlines } from './deadlines.ts'
 import { Cancelled } from '../ui/notices.ts'
@@ -53,16 +54,19 @@ export const useRuns = defineStore('runs', () => {
   async function remove(id: string): Promise<void> {
     await apiClient().request('runs.delete', id)
     removedId.value = id
-    runs.value = runs.value.filter((run) => run.id !== id)
+    runs.value = withoutRun(runs.value, id)
     unreadable.value = unreadable.value.filter((run) => run.id !== id)
     // A list that is in flight may still have the run.
     if (listing.pending.value) void load()
   }
 
-  async function restore(id: string): Promise<void> {
-    await apiClient().request('runs.restore', id)
-    removedId.value = null
-    await load()
+  async function restore(...ids: readonly string[]): Promise<void> {
+    try {
+      for (const id of ids) await apiClient().request('runs.restore', id)
+      removedId.value = null
+    } finally {
+      await load()
+    }
   }
 
   /** Null if the user cancelled. */

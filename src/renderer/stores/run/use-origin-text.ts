@@ -28,6 +28,11 @@ export function useOriginText(): (origin: RunOrigin) => OriginText {
       )
       return { title: t('runs.shrunk'), change: figures.join(' · ') }
     }
+    if (origin.attempt !== undefined)
+      return {
+        title: origin.attempt === null ? t('runs.anAttempt') : t('runs.attempt', { number: origin.attempt }),
+        change: '',
+      }
     const { atUs, difference, schedule } = origin
     const { added, leftOut, deeds: interventions } = difference
     const changes = [

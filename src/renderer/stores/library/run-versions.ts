@@ -1,0 +1,59 @@
+/** Undo and Continue save a sandbox and go on in a new run. To the user, these runs are versions of one sandbox. */
+import type { RunSummary } from '../../../contract/run.ts'
+
+export interface RunVersions {
+  /** The newest version of each sandbox, and all other runs. */
+  readonly latest: readonly RunSummary[]
+  /** By the id of a newest version. */
+  readonly earlier: ReadonlyMap<string, readonly RunSummary[]>
+}
+
+/** Whether the user has continued it from another run. An attempt at an incident only continues its own opening. */
+export function isContinuation({ origin }: RunSummary): boolean {
+  return origin?.kind === 'branch' && origin.isContinued === true && origin.attempt === undefined
+}
+
+/** Groups `shown`, which are among `all`. Every list is newest first. */
+export function runVersions(all: readonly RunSummary[], shown = all): RunVersions {
+  const byId = new Map(all.map((run) => [run.id, run]))
+  function previousOf(id: string): string | null {
+    const run = byId.get(id)
+    const parentId = run && continuedFrom(run)
+    if (parentId === undefined) return null
+    const parent = byId.get(parentId)
+    // A preset's run, or an attempt, remains a result of its own when a sandbox begins from it.
+    if (parent === undefined || isContinuation(parent)) return parentId
+    return parent.origin === undefined && parent.moves !== undefined ? parentId : null
+  }
+  const families = new Map<string, RunSummary[]>()
+  for (const run of shown) {
+    // Imported files may name each other as parents, so the walk ends at an id that it has seen.
+    const line = new Set([run.id])
+    for (const id of line) line.add(previousOf(id) ?? id)
+    const first = [...line].at(-1)!
+    families.set(first, [...(families.get(first) ?? []), run])
+  }
+  const lists = [...families.values()]
+  return {
+    latest: lists.map(([newest]) => newest!),
+    earlier: new Map(lists.filter(({ length }) => length > 1).map(([newest, ...rest]) => [newest!.id, rest])),
+  }
+}
+
+/** The list after a deletion. The run's children take over its ancestor, so that a sandbox stays together. */
+export function withoutRun(runs: readonly RunSummary[], id: string): RunSummary[] {
+  const removed = runs.find((run) => run.id === id)
+  const ancestorId = removed && continuedFrom(removed)
+  return runs
+    .filter((run) => run !== removed)
+    .map((run) =>
+      ancestorId && run.origin && continuedFrom(run) === id
+        ? { ...run, origin: { ...run.origin, ancestorId } }
+        : run,
+    )
+}
+
+function continuedFrom(run: RunSummary): string | undefined {
+  const { origin } = run
+  return origin?.kind === 'branch' && isContinuation(run) ? (origin.ancestorId ?? origin.parentId) : undefined
+}
