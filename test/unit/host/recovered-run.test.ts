@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
+import { withoutFinalReads } from '../../../src/core/experiment/read-back.ts'
 import { checkRun } from '../../../src/core/experiment/run-checker.ts'
 import type { RunLibrary } from '../../../src/host/run-store/run-library.ts'
 import { findUnfinishedRuns } from '../../../src/host/recording/unfinished-runs.ts'
@@ -50,7 +51,7 @@ test('a run interrupted by an app crash is recovered and checked at the next sta
   expect(record.experiment.durationSeconds).toBe(1.5)
   expect([...trace]).toEqual(run.events.slice(0, flushedCount))
   const { verdicts, measures } = checkRun(record.experiment, run.events.slice(0, flushedCount))
-  expect(record).toMatchObject({ verdicts, measures })
+  expect(record).toMatchObject({ verdicts, measures: withoutFinalReads(measures) })
   close()
 })
 
