@@ -1,3 +1,5 @@
+import { copyFileSync, mkdirSync } from 'node:fs'
+import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { temporaryFolder } from '../../src/platform/node/folders.ts'
 import { rootFolder } from '../../src/platform/node/shipped.ts'
@@ -6,18 +8,25 @@ import { DesktopProgram, electronCommand } from '../desktop/desktop-program.ts'
 import { X11Desktop } from '../desktop/x11-desktop.ts'
 import { writeBareWindow } from './bare-window.ts'
 import { numberText, quantile, sortAscending, type Figure } from './figure.ts'
+import { lateClicks, longRunId, writeLongRun } from './late-clicks.ts'
 import { usageOf } from './process-usage.ts'
-import { waitInPage } from './wait-in-page.ts'
+import { secondsUntil, waitInPage } from './wait-in-page.ts'
 
 const turnCount = Number(process.env.FAULTLINE_BENCH_TURNS ?? 3)
-const settleMs = { running: 12_000, paused: 5_000 }
-const watchMs = 15_000
+const settleMs = { bare: 3_000, home: 4_000, running: 10_000, paused: 5_000 }
+const watchMs = 6_000
 
 /** Each figure with the app's cost, the bare window's cost by which that is divided, their unit, and the limit. */
 const ratios = [
   ['from the start to Home', 'start', 'start', 's', 2.6],
-  ['from the click to a running cluster', 'running', 'start', 's', 2.9],
-  ['from the click to the first leader', 'leader', 'start', 's', 4.3],
+  ['from the click to a running cluster', 'running', 'start', 's', 1.1],
+  ['from the click to the first leader', 'leader', 'start', 's', 2],
+  ['Undo at minute 10', 'undo', 'start', 's', 0.8],
+  ['going on after it', 'goOn', 'start', 's', 1.7],
+  ['until the curves are back', 'curves', 'start', 's', 5.5],
+  ['a click into the past', 'past', 'start', 's', 0.5],
+  ["the report's preview", 'preview', 'start', 's', 1],
+  ['memory of Home, with its spare threads', 'homeMb', 'memoryMb', 'MiB', 2],
   ['CPU of the slowed Raft sandbox', 'cores', 'cores', 'cores', 3.2],
   ['its memory', 'memoryMb', 'memoryMb', 'MiB', 2.2],
   ['CPU of the paused sandbox', 'pausedCores', 'cores', 'cores', 0.4],
@@ -37,10 +46,14 @@ export async function desktopBench(report: (figure: Figure) => void): Promise<vo
   if (process.platform !== 'linux') throw new Error('This benchmark needs Linux, with Xvfb and openbox.')
   const bare: BareCost[] = []
   const app: AppCost[] = []
+  const folder = temporaryFolder()
+  const longRun = join(folder.path, 'run')
+  await writeLongRun(longRun)
   for (let turn = 0; turn < turnCount; turn++) {
     bare.push(await withWindow(writeBareWindow, bareCost))
-    app.push(await withWindow(() => rootFolder, appCost))
+    app.push(await withWindow(() => rootFolder, appCost, longRun))
   }
+  folder.remove()
   const median = (values: readonly number[]): number => quantile(sortAscending(values), 0.5)
   for (const [name, own, other, unit, ratioMax] of ratios) {
     const [value, baseline] = [median(app.map((cost) => cost[own])), median(bare.map((cost) => cost[other]))]
@@ -56,12 +69,14 @@ export async function desktopBench(report: (figure: Figure) => void): Promise<vo
 
 async function bareCost(started: Started): Promise<BareCost> {
   const start = await secondsUntil(started.page, 'canvas', started.startMs)
-  return { start, ...(await steadyUsage(started, settleMs.running)) }
+  return { start, ...(await steadyUsage(started, settleMs.bare)) }
 }
 
 async function appCost(started: Started): Promise<AppCost> {
   const { page, startMs } = started
   const start = await secondsUntil(page, 'main button:enabled', startMs)
+  await waitInPage(page, settleMs.home)
+  const homeMb = usageOf(started.pid).memoryMb
   await page.getByRole('button', { name: 'Start a live Raft cluster' }).first().focus()
   const clickMs = performance.now()
   await page.keyboard.press('Enter')
@@ -75,17 +90,13 @@ async function appCost(started: Started): Promise<AppCost> {
   await page.locator('[data-testid=phase][data-phase=paused]').waitFor({ state: 'attached' })
   return {
     start,
+    homeMb,
     running,
     leader,
     ...slowed,
     pausedCores: (await steadyUsage(started, settleMs.paused)).cores,
+    ...(await lateClicks(page)),
   }
-}
-
-/** A locator would look only twice a second. */
-async function secondsUntil(page: Page, selector: string, fromMs: number): Promise<number> {
-  await page.waitForFunction((wanted) => document.querySelector(wanted) !== null, selector, { polling: 20 })
-  return (performance.now() - fromMs) / 1000
 }
 
 async function steadyUsage({ page, pid }: Started, afterMs: number): Promise<Omit<BareCost, 'start'>> {
@@ -99,16 +110,21 @@ async function steadyUsage({ page, pid }: Started, afterMs: number): Promise<Omi
 async function withWindow<T>(
   appIn: (home: string) => string,
   measure: (started: Started) => Promise<T>,
+  longRun?: string,
 ): Promise<T> {
   const home = temporaryFolder()
   const command = electronCommand(appIn(home.path))
   const desktop = await X11Desktop.start(home.path, { width: 1600, height: 1000 })
   const program = new DesktopProgram(home.path, desktop.display, command)
   try {
+    const runs = join(program.dataFolder, 'runs')
+    mkdirSync(runs)
+    if (longRun !== undefined) copyFileSync(longRun, join(runs, `${longRunId}.faultline`))
     const startMs = performance.now()
     const { app: page, quit } = await attachedStart(program, [])
     const cost = await measure({ page, pid: program.pid, startMs })
     await quit()
+    if (program.errors().length > 0) throw new Error(program.errors().join('\n'))
     return cost
   } finally {
     await program.kill()

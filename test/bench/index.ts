@@ -5,7 +5,6 @@ import { campaignBench } from './campaign-bench.ts'
 import { causesBench } from './causes-bench.ts'
 import { codeBench } from './code-bench.ts'
 import { codeBoardBench } from './code-board-bench.ts'
-import { continueBench } from './continue-bench.ts'
 import { counterexampleBench } from './counterexample-bench.ts'
 import { checkBench } from './check-bench.ts'
 import { desktopBench } from './desktop-bench.ts'
@@ -24,7 +23,6 @@ const benches: { readonly [name: string]: Bench } = {
   desktop: desktopBench,
   live: liveBench,
   sandbox: sandboxBench,
-  continue: continueBench,
   board: boardBench,
   'code-board': codeBoardBench,
   report: reportBench,

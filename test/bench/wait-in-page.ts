@@ -5,3 +5,9 @@ export async function waitInPage(page: Page, ms: number): Promise<void> {
   const untilMs = ms + (await page.evaluate(() => performance.now()))
   await page.waitForFunction((until) => performance.now() >= until, untilMs, { polling: 250 })
 }
+
+/** A locator would look only twice a second. */
+export async function secondsUntil(page: Page, selector: string, fromMs: number): Promise<number> {
+  await page.waitForFunction((wanted) => document.querySelector(wanted) !== null, selector, { polling: 20 })
+  return (performance.now() - fromMs) / 1000
+}

@@ -1,0 +1,125 @@
+/** The clicks at minute 10 of the Raft sandbox, whose cost could grow with the run. */
+import type { Page } from '@playwright/test'
+import type { AppBridge, AppClient, BridgeResponse } from '../../src/contract/bridge.ts'
+import type { SessionFrame } from '../../src/contract/session.ts'
+import { sandboxOf, textbookCluster } from '../../src/core/experiment/sandbox.ts'
+import { RunFileWriter, openRunFile } from '../../src/host/recording/run-file.ts'
+import { runExperiment, saveAs } from '../../src/host/run/run-experiment.ts'
+import { secondsUntil, waitInPage } from './wait-in-page.ts'
+
+declare const lab: AppBridge
+
+export const longRunId = 'ten-minutes'
+const durationSeconds = 600
+/** The recorder writes a part every second, so this is an hour in slow motion. */
+const partCount = 3_600
+/** The user looks at the screen between two clicks. */
+const thinkMs = 2_500
+
+/** Simulates the ten minutes, and stores them in parts as small as those of a slowed live run. */
+export async function writeLongRun(path: string): Promise<void> {
+  const sandbox = sandboxOf({ ...textbookCluster('raft'), name: 'Sandbox' })
+  const options = { output: saveAs(() => `${path}.whole`), skipsBlame: true }
+  await runExperiment({ ...sandbox, driver: 'simulated', durationSeconds }, options)
+  const whole = openRunFile(`${path}.whole`, 'trusting')
+  const record = { ...whole.record, id: longRunId }
+  const file = RunFileWriter.begin(`${path}.parts`, record)
+  for (const event of whole.trace) {
+    file.append([event])
+    if (event.seq % Math.floor(whole.trace.length / partCount) === 0) file.flush()
+  }
+  file.end(record, path)
+  whole.close()
+}
+
+/** Continues the long run live, and returns the seconds that each click takes. */
+export async function lateClicks(
+  page: Page,
+): Promise<Record<'undo' | 'goOn' | 'curves' | 'past' | 'preview', number>> {
+  const request = requestIn(page)
+  const button = (name: string) => page.getByRole('button', { name, exact: true }).first()
+  const since = (fromMs: number): number => (performance.now() - fromMs) / 1000
+  const press = async (key: string): Promise<number> => {
+    await waitInPage(page, thinkMs)
+    const fromMs = performance.now()
+    await page.keyboard.press(key)
+    return fromMs
+  }
+  const crashLeader = async (): Promise<void> => {
+    await request('session.inject', { kind: 'crash', target: 'leader', atMs: 0, untilMs: null })
+    await request('session.resume')
+    await waitInPage(page, 1_500)
+    await request('session.pause')
+  }
+
+  await request('session.discard')
+  const { runId } = (await request('runs.branch', longRunId, 0, {}, { atEnd: true })).session!
+  await untilMeasured(page, longRunId)
+  await crashLeader()
+  const { before } = (await request('runs.moves', runId)).at(-1)!
+
+  await button('Undo').focus()
+  const undoMs = await press('Enter')
+  await secondsUntil(page, '[data-testid=past]', undoMs)
+  // The host answers in order, so by then the page has its own answer too.
+  await request('runs.moment', runId, before.atUs, before.seq)
+  const undo = since(undoMs)
+
+  await button('Continue from here').focus()
+  const measured = untilMeasured(page, runId)
+  const goOnMs = await press('Enter')
+  const goOn = await secondsUntil(page, `[data-phase=paused]:not([data-bench-run="${runId}"])`, goOnMs)
+  const nextId = await measured
+  const curves = since(goOnMs)
+
+  await request('runs.list')
+  await crashLeader()
+  const slider = await page.locator('input.heard[type=range]').first().elementHandle()
+  const middleUs = durationSeconds * 500_000
+  await waitInPage(page, thinkMs)
+  const pastMs = performance.now()
+  await slider!.evaluate((input: HTMLInputElement, atUs) => {
+    input.value = String(atUs)
+    input.dispatchEvent(new Event('input'))
+  }, middleUs)
+  await request('runs.moment', nextId, middleUs)
+  const past = since(pastMs)
+
+  await button('Finish').click()
+  await page.getByTestId('story-head').waitFor()
+  const previewMs = await press('Control+e')
+  await page.waitForFunction(
+    () => document.querySelector('iframe')?.contentDocument?.querySelector('h1'),
+    null,
+    { polling: 20 },
+  )
+  return { undo, goOn, curves, past, preview: since(previewMs) }
+}
+
+/** Waits for a continuation of that run whose curves are up to date, and returns its id. */
+function untilMeasured(page: Page, parentId: string): Promise<string> {
+  return page.evaluate(
+    (id) =>
+      new Promise<string>((resolve) => {
+        const stop = lab.listen('session', (text) => {
+          const { state, measuredUs } = JSON.parse(text) as SessionFrame
+          if (state.parent?.id !== id || measuredUs < state.nowUs - 500_000) return
+          stop()
+          resolve(state.runId)
+        })
+      }),
+    parentId,
+  )
+}
+
+function requestIn(page: Page): AppClient['request'] {
+  return (async (channel: string, ...parameters: unknown[]) => {
+    const text = await page.evaluate((call) => lab.request(...call), [
+      channel,
+      JSON.stringify(parameters),
+    ] as const)
+    const response = JSON.parse(text) as BridgeResponse
+    if ('error' in response) throw new Error(`${channel}: ${response.error}`)
+    return response.value
+  }) as AppClient['request']
+}
