@@ -11,12 +11,12 @@ declare const lab: AppBridge
 
 export const longRunId = 'ten-minutes'
 const durationSeconds = 600
-/** The recorder writes a part every second, so this is an hour in slow motion. */
-const partCount = 3_600
+/** The recorder flushes every second, so this often in a run that is ten times slower. */
+const flushCount = 10 * durationSeconds
 /** The user looks at the screen between two clicks. */
 const thinkMs = 2_500
 
-/** Simulates the ten minutes, and stores them in parts as small as those of a slowed live run. */
+/** Simulates the ten minutes, and writes them as the recorder writes a slowed live run. */
 export async function writeLongRun(path: string): Promise<void> {
   const sandbox = sandboxOf({ ...textbookCluster('raft'), name: 'Sandbox' })
   const options = { output: saveAs(() => `${path}.whole`), skipsBlame: true }
@@ -26,7 +26,7 @@ export async function writeLongRun(path: string): Promise<void> {
   const file = RunFileWriter.begin(`${path}.parts`, record)
   for (const event of whole.trace) {
     file.append([event])
-    if (event.seq % Math.floor(whole.trace.length / partCount) === 0) file.flush()
+    if (event.seq % Math.floor(whole.trace.length / flushCount) === 0) file.flush()
   }
   file.end(record, path)
   whole.close()
