@@ -23,7 +23,7 @@ test('a sandbox is listed with its last moves in order of time, without the dela
   expect(
     await movesOf({ ...sandbox, faults: [...faults, crash], deeds: [1, 2, 3, 4, 5].map(transfer) }),
   ).toEqual([
-    '2 earlier',
+    '2 earlier moves',
     ...[2, 3, 4, 5].map((amount): unknown => expect.stringMatching(new RegExp(`^transfer.* ${amount}\\b`))),
   ])
 })

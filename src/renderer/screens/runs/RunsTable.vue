@@ -176,6 +176,10 @@ function labelsOf({ labels = [] }: RunSummary): LocalizedLabel[] {
   width: 28px;
 }
 
+.library .run {
+  padding-block: 4px;
+}
+
 .run {
   max-width: 0;
   width: 44%;
