@@ -195,12 +195,15 @@ test.each(readdirSync(released).filter((name) => /^[0-9a-f]{8}$/.test(name)))(
     const runs = ['raft-simulated', 'raft-live', 'files'].map((name) =>
       join(released, release, 'runs', `${name}.faultline.gz`),
     )
-    writeFileSync(path, gunzipSync(readFileSync(runs.find(existsSync)!)))
+    const run = runs.find(existsSync)!
+    // A textbook cluster elects its first leader later.
+    const atUs = run === runs.at(-1) ? 1_500_000 : 600_000
+    writeFileSync(path, gunzipSync(readFileSync(run)))
     const service = fileDebugService(folder)
     onTestFinished(() => service.close())
     const [table, { nodes }] = [
-      await service.disksAt(path, 600_000, diskQuery()),
-      await service.snapshotAt(path, 600_000),
+      await service.disksAt(path, atUs, diskQuery()),
+      await service.snapshotAt(path, atUs),
     ]
     const lastIndexes = nodes.map(({ tables }) =>
       Number(tables.find((page) => page.table === 'log')!.rows.at(-1)?.key ?? 0),

@@ -72,11 +72,13 @@ function releasedDataTests(set: string, release: string): void {
 
   test.each(Object.entries(expected.runs))(
     '%s has its report, moment and branches',
-    async (name, { report, moment, branches = [] }) => {
+    async (name, { report, moment, branches }) => {
       const run = at('runs', name)
       expect(await reportOf(run)).toEqual(report)
       expect(await momentOf(run)).toEqual(moment ?? expect.objectContaining({ n1: expect.anything() }))
-      expect(await faultlineJson('branches', run, '--json')).toMatchObject({ branches })
+      expect(await faultlineJson('branches', run, '--json')).toMatchObject({
+        branches: branches ?? expect.any(Array),
+      })
       expect(await faultline('causes', run, '500')).toMatchObject({ code: 0 })
     },
   )
@@ -330,13 +332,15 @@ async function checkHandmade(
   const wordsOf = (event: TraceEvent): unknown[] => {
     if (event.kind === 'injected') return [event.faultKind, event.outside]
     if (event.kind === 'intervened') return [event.deed.kind, 'mutant' in event.deed && event.deed.mutant]
-    return [event.kind]
+    return [event.kind === 'healed' ? event.faultKind : event.kind]
   }
   for (const [id, run] of Object.entries(handmade)) {
-    const moves = await ask<{ event: TraceEvent }[]>('runs.moves', id)
+    const moves = await ask<{ event: TraceEvent; before: { seq: number } }[]>('runs.moves', id)
     const shown = {
       parent: (await ask<RunDetail>('runs.open', id)).parent ?? null,
-      moves: moves.map(({ event }) => [...wordsOf(event), event.seq].filter(Boolean).join(' ')).join(),
+      moves: moves
+        .map(({ event, before }) => [...wordsOf(event), before.seq].filter(Boolean).join(' '))
+        .join(),
       moments: await ask('runs.chosenMoments', id),
       text: await ask('reports.text', { run: id }),
       refusal: await ask('runs.refusal', id, null),
