@@ -1,6 +1,8 @@
-import { readFileSync } from 'node:fs'
+import { execFileSync } from 'node:child_process'
+import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Locator, Page } from '@playwright/test'
+import { sandboxOf, textbookCluster } from '../../src/core/experiment/sandbox.ts'
 import { rootFolder } from '../../src/platform/node/shipped.ts'
 import { request } from '../e2e/app-request.ts'
 import { t } from '../e2e/screen-text.ts'
@@ -81,3 +83,89 @@ test('Quitting twice during a run, in a small window, exits cleanly', async ({ o
   await desktop.press('ctrl+q', 'ctrl+q')
   expect(await exitCode).toBe(0)
 })
+
+/** Starts a live sandbox, and wipes every disk once it has acknowledged writes and no more traffic. */
+async function loseWrites(app: Page, protocol: string): Promise<void> {
+  await request(app, 'session.start', {
+    ...sandboxOf(textbookCluster(protocol)),
+    name: 'Lost',
+    driver: 'live',
+  })
+  const frame = async () => (await request(app, 'session.get'))!
+  await expect.poll(async () => (await frame()).measures?.operations.ok ?? 0).toBeGreaterThan(8)
+  await request(app, 'session.act', { kind: 'traffic', ratePerSecond: 0 })
+  await request(app, 'session.inject', { kind: 'wipe', target: 'all', atMs: 0, untilMs: null })
+  // The recorder stores its events once a second.
+  const { nowUs } = (await frame()).state
+  await expect.poll(async () => (await frame()).measuredUs).toBeGreaterThan(nowUs + 2_000_000)
+}
+
+/** A busy machine may not finish the run in time, so either answer is right. */
+async function expectUnsafeRun(app: Page): Promise<void> {
+  const runs = await request(app, 'runs.list')
+  expect(runs).toHaveLength(1)
+  expect((await request(app, 'runs.story', runs[0]!.id)).result.data.state).toMatch(/lost|unknown/)
+}
+
+test('A start right after closing the window gets a window, which does not call lost data safe', async ({
+  openWindow,
+  desktop,
+}) => {
+  const first = await openWindow()
+  // Its clients wait for 3 s before their final reads, so the process stays as long as it may.
+  await loseWrites(first.app, 'publish-subscribe')
+  await Promise.all([first.app.waitForEvent('close'), desktop.closeWindow()])
+  const { app } = await openWindow()
+  expect(await first.exitCode).toBe(0)
+  await expectUnsafeRun(app)
+})
+
+test(
+  'A killed run is unknown, until Continue and Finish find its loss',
+  { tag: '@soak' },
+  async ({ program, openWindow }) => {
+    await loseWrites((await openWindow()).app, 'sharding')
+    await program.kill()
+    const { app } = await openWindow()
+    const bench = new Workbench(app)
+    await expect(app.getByRole('main').locator('.answer')).toHaveClass(/unknown/)
+    await bench.open('app.runs')
+    await expect(app.locator('[data-run]')).toContainText('Unknown, the data was not read back')
+    await app.locator('[data-run]').getByRole('button').first().click()
+    await expect(app.getByTestId('read-back')).toBeVisible()
+    await expect(bench.verdict).toHaveAttribute('data-answer', 'unknown')
+    await bench.button('bench.continue').click()
+    await bench.button('bench.finish').click()
+    await expect(app.getByTestId('answer-data')).toContainText(/No, .* lost/)
+  },
+)
+
+test(
+  'A shutdown of the system keeps a running cluster’s run',
+  { tag: '@soak' },
+  async ({ program, openWindow }) => {
+    test.skip(process.platform === 'win32', 'Windows has no signal for it.')
+    const first = await openWindow()
+    await loseWrites(first.app, 'sharding')
+    process.kill(program.pid, 'SIGTERM')
+    expect(await first.exitCode).toBe(0)
+    await expectUnsafeRun((await openWindow()).app)
+  },
+)
+
+test(
+  'Closing the window on a full disk keeps the run',
+  { tag: '@soak' },
+  async ({ smallDisk, program, openWindow, desktop }) => {
+    execFileSync('mount', ['-o', 'remount,size=64m', smallDisk])
+    program.env['FAULTLINE_DATA'] = smallDisk
+    const first = await openWindow()
+    await loseWrites(first.app, 'sharding')
+    const filler = join(smallDisk, 'filler')
+    expect(() => writeFileSync(filler, Buffer.alloc(64 << 20))).toThrow('ENOSPC')
+    await desktop.closeWindow()
+    expect(await first.exitCode).toBe(0)
+    rmSync(filler)
+    await expectUnsafeRun((await openWindow()).app)
+  },
+)

@@ -20,7 +20,7 @@ export const incidentLabs = labs.filter(({ steps }) => steps.some(isIncidentStep
 const patienceUs = 10_000_000
 
 /** The stage runner has built the bundle, whose threads start three times as fast. Vitest alone takes the sources. */
-function loadHost(): typeof createHost {
+export function loadHost(): typeof createHost {
   const path = process.env.FAULTLINE_TESTS === undefined ? 'src/host/host.ts' : 'out/main/host.js'
   return (createRequire(import.meta.url)(`../../${path}`) as { createHost: typeof createHost }).createHost
 }
