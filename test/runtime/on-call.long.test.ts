@@ -123,7 +123,7 @@ describe('a simulated attempt', () => {
     await expect(student.take({ kind: 'promote', node: 'n1' })).rejects.toThrow('does not offer')
 
     const operation = { f: 'read-set', key: 's1' } as const
-    await student.ask('session.act', { kind: 'ask', client: 'c1', operation, byUser: true })
+    await student.ask('session.act', { kind: 'ask', client: 'u1', operation, byUser: true })
     await student.ask('session.setSpeed', 5)
     await student.ask('session.pause')
     expect(await student.ask('runs.moves', runId)).toEqual([])

@@ -102,7 +102,7 @@ test('a live step keeps its points, in the grader too, if the student sends a re
   await player.crashAndRestart()
   await player.server.ask('session.act', {
     kind: 'ask',
-    client: 'c1',
+    client: 'u1',
     operation: { f: 'read-balances' },
     byUser: true,
   })

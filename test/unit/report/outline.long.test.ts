@@ -120,6 +120,15 @@ test('Set-up names the user’s moves among the faults, and a figure stays at th
   expect(body.match(/y=1/g)).toHaveLength(3)
 })
 
+test('Set-up says that a busy client sent the user’s request late, which an own client never does', async () => {
+  const operation = { f: 'read', key: 'y' }
+  const file = await fileOf({
+    faults: [{ kind: 'pause', target: 'all', atMs: 500, untilMs: 1500 }],
+    deeds: ['c1', 'u1'].map((client) => ({ kind: 'ask', atMs: 1200, client, operation, byUser: true })),
+  })
+  expect(bodyOf(file).match(/\w+(?= sent it only \d+\sms later)/g)).toEqual(['c1'])
+})
+
 test('two runs state shared settings once, share the longer deadline, and each have a link that repeats them', async () => {
   const files = [
     await fileOf({ deadlineMs: 100 }),

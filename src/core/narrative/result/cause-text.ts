@@ -6,6 +6,7 @@ import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { MeasuredRun } from '../key-figures/figure-source.ts'
 import { nameList } from '../name-list.ts'
 import { leaderWord } from '../../protocol/leader-word.ts'
+import { isOwnClient } from '../../model/identity.ts'
 
 /** With more clients than this, only their number is shown. */
 const namedMax = 4
@@ -88,7 +89,8 @@ export function waitingClientsText(item: Disruption, run: MeasuredRun): Catalogu
 /** The evidence lists only the clients of which the trace proves it, so their number is a lower bound. */
 function clientsText(clients: readonly string[], { experiment }: MeasuredRun): CatalogueText | string {
   const count = clients.length
-  if (count >= namedMax && count === experiment.workload.clients) return textFor('why.clients.all', { count })
+  if (count >= namedMax && count === experiment.workload.clients && !clients.some(isOwnClient))
+    return textFor('why.clients.all', { count })
   return count <= namedMax ? nameList(clients) : textFor('why.clients', { count })
 }
 

@@ -3,7 +3,7 @@ import { computed, ref, useId, watch } from 'vue'
 import { interventionGuard } from '../../../contract/guard/intervention-guard.ts'
 import { validateWith } from '../../../contract/guard/validate.ts'
 import { reasonOf } from '../../../contract/user-error.ts'
-import { clientIds, nodeIdsOf } from '../../../core/model/identity.ts'
+import { clientIds, nodeIdsOf, isOwnClient } from '../../../core/model/identity.ts'
 import type { Handling, Intervention } from '../../../core/model/intervention.ts'
 import { localize, t } from '../../kit/text.ts'
 import { useEditor } from '../../stores/run/editor.ts'
@@ -73,7 +73,7 @@ function applyJson(): void {
     @change="(node) => set({ node })"
   />
   <DraftChoiceField
-    v-if="'client' in intervention"
+    v-if="'client' in intervention && !isOwnClient(intervention.client)"
     :path="`${path}.client`"
     :label="t('schedule.client')"
     :value="intervention.client"

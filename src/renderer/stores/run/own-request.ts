@@ -7,6 +7,7 @@ import { isOwnRequest } from '../../../core/model/intervention.ts'
 import { findOperation, latestOperations, useOperations, type ClientOperation } from './operations.ts'
 import { useWorkbench } from './workbench.ts'
 import { stable } from '../../kit/stable.ts'
+import { wrongKindOf } from '../../../core/narrative/wrong-answer.ts'
 
 /** Requests that are typed during one pause are this close in run time. */
 const togetherMs = 1
@@ -51,11 +52,17 @@ export const useOwnRequest = defineStore('own-request', () => {
   const endingAfter = (timeUs: number): ClientId[] =>
     endsUs.value.flatMap(([client, endUs]) => (endUs > timeUs ? client : []))
   const openClients = computed(() => endingAfter(workbench.nowUs))
-  /** The clients that the stage draws. An idle own client takes no room. */
-  const shownClients = stable(() => [
-    ...clientIds(workbench.experiment.workload.clients),
-    ...endingAfter(workbench.nowUs - answerShownUs * Math.min(1, workbench.speed)),
-  ])
+  /** The clients that the stage draws. An idle own client takes no room, unless the latest answer was wrong. */
+  const shownClients = stable(() => {
+    const { experiment, nowUs, speed, measures } = workbench
+    const last = issued.value
+    const isMisled =
+      last?.completion && wrongKindOf({ ...last, completion: last.completion }, measures?.curves?.reads)
+    const own = endingAfter(nowUs - answerShownUs * Math.min(1, speed))
+    return [
+      ...new Set([...clientIds(experiment.workload.clients), ...own, ...(isMisled ? [last.client] : [])]),
+    ]
+  })
 
   function issuedFor({ client, operation, atMs }: (typeof all.value)[number]): ClientOperation | null {
     const invocation = operations.events.find(

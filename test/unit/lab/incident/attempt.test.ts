@@ -16,7 +16,7 @@ import { english, incidentOf, labOf } from './incidents.ts'
 const step = incidentOf('full-disk')
 const repair = { kind: 'replace-copied', node: 'n2' } as const
 const act = (intervention: InterventionAction): AttemptMove => ({ kind: 'act', intervention })
-const send = (operation: Operation, client = 'c1'): AttemptMove =>
+const send = (operation: Operation, client = 'u1'): AttemptMove =>
   act({ kind: 'ask', client, operation, byUser: true })
 
 test.each<[string, OperatorAction, string]>([
@@ -111,7 +111,7 @@ describe('the student’s own requests', () => {
     const attempt = new SimulatedAttempt(step)
     attempt.take({ kind: 'replace-empty', node: 'n2' })
     for (let element = 1; element <= 90; element++)
-      for (const client of ['c1', 'c2', 'c3']) attempt.make(send({ f: 'add', key: 's1', element }, client))
+      for (const client of ['c1', `u${element}`]) attempt.make(send({ f: 'add', key: 's1', element }, client))
     attempt.wait(30_000)
     expect(english(attempt.fold.outcome!.sentence)).toContain('repeated a confirmed write')
   })
