@@ -59,7 +59,7 @@ export interface NodeFrame {
   readonly node: NodeId
   readonly up: boolean
   readonly paused: boolean
-  /** Set in a recorded live run if the node is down only because its thread has not started yet. */
+  /** Set in a recorded live run, and for an added node, if it is down only because its thread has not started yet. */
   readonly isUnstarted?: true
   /** Null while the node is down. */
   readonly view: NodeView | null

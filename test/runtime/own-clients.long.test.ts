@@ -6,6 +6,7 @@ import { ContinuingHost } from './continuing-host.ts'
 import { frameWith } from './frame-with.ts'
 import { branchRun } from '../../src/host/debug/branch.ts'
 import { saveAs } from '../../src/host/run/run-experiment.ts'
+import type { NodeFrame } from '../../src/contract/session.ts'
 
 const write = (value: number, home: string, node: string) =>
   ({
@@ -38,6 +39,8 @@ test('own clients and added nodes keep their sides in a continuation, its branch
   })
   const seen: TraceEvent[] = []
   lab.host.listen('session', (frame) => seen.push(...frame.events))
+  const added: NodeFrame[] = []
+  lab.host.listen('session', ({ nodes, state }) => state.phase === 'paused' && added.push(...nodes.slice(4)))
   await lab.continue(parent.record.id, { atUs: 400_000 })
   await lab.host.request('session.act', [{ kind: 'addNode', node: 'n5', beside: 'n3' }])
   const requests = [write(2, 'n4', 'n1'), write(3, 'n3', 'n4'), write(4, 'n5', 'n3'), write(5, 'n5', 'n1')]
@@ -46,6 +49,11 @@ test('own clients and added nodes keep their sides in a continuation, its branch
     seen.some((one) => one.kind === 'invoked' && one.client === 'u5'),
   )
   expect(state.phase).toBe('paused')
+
+  expect(
+    added.filter(({ up, isUnstarted }) => !up && !isUnstarted),
+    'n5 never looks crashed',
+  ).toEqual([])
 
   const file = await lab.finishAfter(1_500_000)
   const output = saveAs((id) => lab.pathOf(id))
