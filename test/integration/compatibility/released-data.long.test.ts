@@ -349,6 +349,7 @@ async function checkHandmade(
   }
   if (continues === undefined) return
   expect(await ask('runs.branch', continues.id, 0, {}, { atEnd: true })).toMatchObject({
+    ...(await ask<RunDetail>('runs.open', continues.id)).summary,
     session: { parent: continues },
   })
   await ask('session.discard')

@@ -107,15 +107,13 @@ export function breakingChanges(released: ResponseTypes, current: ResponseTypes)
   }))
   for (const { path, from, to } of queue) {
     const before = released.shapes[from]!
-    // No program depends on a response that was empty, or that could be anything.
-    if (to !== undefined && (before.types.includes('any') || before.types.join() === 'absent')) continue
     if (to === undefined) {
       changes.push(`${path} is gone`)
       continue
     }
+    // No program depends on a response that was empty, or that could be anything.
+    if (before.types.includes('any') || before.types.join() === 'absent') continue
     const now = current.shapes[to]!
-    if (Object.keys(before.members).length > 0 && compared.has(`${from} ${to}`)) continue
-    compared.add(`${from} ${to}`)
     const [typesBefore, typesNow] = [jsonTypesOf(before), jsonTypesOf(now)]
     if (typesNow.some((type) => !typesBefore.includes(type)))
       changes.push(`${path}: ${typesBefore.join(' | ')} -> ${typesNow.join(' | ')}`)
@@ -124,6 +122,8 @@ export function breakingChanges(released: ResponseTypes, current: ResponseTypes)
       before.types.some((type) => type.startsWith('"') && !now.types.includes(type))
     )
       changes.push(`${path} has lost a value`)
+    if (compared.has(`${from} ${to}`)) continue
+    compared.add(`${from} ${to}`)
     const kinds = Object.entries(now.members).flatMap(([key, index]) =>
       key.startsWith('(') ? current.shapes[index]! : [],
     )

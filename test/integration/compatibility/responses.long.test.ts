@@ -26,6 +26,9 @@ const documented: Record<string, readonly string[]> = {
   ],
 }
 
+/** Only with `savesLater`, which no program for these releases passes. released-data.long.test.ts checks a call without it. */
+const isRequested = (change: string): boolean => /^runs\.branch\.\w+: (.+) -> absent \| \1$/.test(change)
+
 test("every route's response keeps its released keys and types", () => {
   const current = responseTypesOf(join(rootFolder, 'src/contract/channels.ts'))
   for (const release of releases.slice(0, releases.indexOf(firstRecorded) + 1)) {
@@ -33,9 +36,8 @@ test("every route's response keeps its released keys and types", () => {
     const released = JSON.parse(String(gunzipSync(read('responses.json.gz')))) as ResponseTypes
     const { routes } = JSON.parse(String(read('interface.json'))) as { routes: string[] }
     expect(Object.keys(released.routes).sort(), release).toEqual(routes.sort())
-    expect
-      .soft(breakingChanges(released, current).sort(), release)
-      .toEqual((documented[release] ?? []).toSorted())
+    const changes = breakingChanges(released, current).filter((change) => !isRequested(change))
+    expect.soft(changes.sort(), release).toEqual((documented[release] ?? []).toSorted())
   }
 })
 
