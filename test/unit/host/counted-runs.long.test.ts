@@ -26,7 +26,11 @@ function studentsFolder(): string {
 /** Starts the app, closes it after `use`, and returns the runs that still have a file. */
 async function withApp(dataFolder: string, use: (api: AppApi) => Promise<unknown>): Promise<string[]> {
   const host = await createHost({ dataFolder, shell: 'browser' })
-  await use(host.api).finally(() => host.close())
+  try {
+    await use(host.api)
+  } finally {
+    await host.close()
+  }
   return runFilesIn(dataFolder).map(idOf)
 }
 
