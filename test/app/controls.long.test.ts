@@ -82,4 +82,7 @@ test('In the past, each of several quick Steps goes to the next delivery or time
   // n5 times out at 50 ms, asks for votes after its sync, and the first request arrives about 20 ms later.
   await app.until(() => expect(user.seconds()).toBeCloseTo(0.07, 2))
   expect((await stateOf(app)).runId).toBe(runId)
+  await app.press('Home')
+  for (let count = 0; count < 2; count++) await app.press('.')
+  await expect(app.getByTestId('heading')).toContainText('n5 sends RequestVote to n1')
 })

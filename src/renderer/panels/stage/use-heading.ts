@@ -18,6 +18,7 @@ import { stable } from '../../kit/stable.ts'
 import { localize, t } from '../../kit/text.ts'
 import { useDataAnswer } from '../../stores/run/data-answer.ts'
 import { useEditor } from '../../stores/run/editor.ts'
+import { usePastStep } from '../../stores/run/past-step.ts'
 import { useInFlight } from '../../stores/run/in-flight.ts'
 import { useRules } from '../../stores/run/rules.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
@@ -70,6 +71,7 @@ export function useHeading(): ComputedRef<Heading> {
   const onCall = useOnCall()
   const editor = useEditor()
   const data = useDataAnswer()
+  const pastStep = usePastStep()
   const inFlight = useInFlight()
   const request = useRequestHeading()
   const rules = useRules()
@@ -117,7 +119,7 @@ export function useHeading(): ComputedRef<Heading> {
     const violation = violationAt(workbench.verdicts ?? [], playhead.value, decisive)
     const keyUs = events.value.keys.at(-1)?.timeUs ?? 0
     const own = request.value
-    const { step } = inFlight
+    const step = pastStep.last ?? inFlight.step
     const { pausedAt } = workbench
     const isAtMoment = pausedAt && playhead.value.nodes.some(({ node, up }) => up && node === pausedAt.node)
     const pauseUs = isAtMoment ? workbench.nowUs : (step?.sinceUs ?? 0)
@@ -150,7 +152,10 @@ export function useHeading(): ComputedRef<Heading> {
     if (violation !== null && (violation.atUs >= keyUs || workbench.nowUs - keyUs > newsUs.value))
       return { id: 'violation', title: titleOf(violation.text), line: localize(violation.explanation) }
     // A narrated event takes precedence over the step that caused it.
-    if (step !== null && (workbench.feedEvents.at(-1)?.timeUs ?? 0) <= step.sinceUs)
+    if (
+      step !== null &&
+      !workbench.feedEvents.some(({ timeUs }) => timeUs > step.sinceUs && timeUs <= workbench.nowUs)
+    )
       return {
         id: `step ${pauseUs}`,
         title: titleOf(step.description),

@@ -1,9 +1,8 @@
 /** The store for the messages in flight and pending timers of the run on the workbench. */
 import { defineStore } from 'pinia'
 import { computed, shallowRef, watch } from 'vue'
-import type { CatalogueText } from '../../../core/text/catalogue-text.ts'
 import { useWorkbench } from './workbench.ts'
-import { describeLastStep } from './last-step.ts'
+import { describeLastStep, type LastStep } from './last-step.ts'
 import { useQuery } from '../host/use-query.ts'
 
 /** The pending messages and timers are available only while the run is paused. */
@@ -12,7 +11,7 @@ export const useInFlight = defineStore('in-flight', () => {
   const isPaused = computed(() => !workbench.isPast && workbench.phase === 'paused')
 
   /** The description and start time of the last step. */
-  const step = shallowRef<{ readonly description: CatalogueText; readonly sinceUs: number } | null>(null)
+  const step = shallowRef<LastStep | null>(null)
 
   const { data, retry } = useQuery('session.underWay', () => (isPaused.value ? [] : null), {
     subject: () => isPaused.value && workbench.runId,
