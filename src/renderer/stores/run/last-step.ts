@@ -12,7 +12,7 @@ export interface LastStep {
 
 /**
  * Compares the pending events before and after the step, to find the delivered message, the fired timer or else a node's
- * new message. Returns null for anything else, including a drop by an intervention (outcome `hand`).
+ * new message. Returns null for anything else, including a drop by an intervention.
  */
 export function describeLastStep(
   before: InFlight,
