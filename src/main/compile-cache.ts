@@ -10,6 +10,8 @@ import { appVersion, rootFolder } from '../platform/node/shipped.ts'
  */
 export function useCompileCache(folder: string): void {
   if (process.env.NODE_COMPILE_CACHE !== undefined) return
+  // These programs run from a new folder at each start, and the entries are named after their paths.
+  if (process.env.PORTABLE_EXECUTABLE_DIR !== undefined || process.env.APPIMAGE !== undefined) return
   const name = hash('sha256', `${appVersion()} ${rootFolder}`).slice(0, 16)
   try {
     makeFolder(folder)

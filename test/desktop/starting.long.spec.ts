@@ -54,6 +54,7 @@ test('A damaged compile cache is replaced, that of another version is deleted, a
   openWindow,
 }) => {
   test.skip(process.platform !== 'linux', 'Elsewhere the default folders are those of the real user.')
+  test.skip(process.env.FAULTLINE_DESKTOP?.endsWith('.AppImage') === true, 'An AppImage has no such cache.')
   delete program.env.FAULTLINE_DATA
   await (await openWindow()).quit()
   const [cache] = globSync(join(home, '.config/*/window/compile-cache')) as [string]
