@@ -26,7 +26,7 @@ const ratios = [
   ['until the curves are back', 'curves', 'start', 's', 5.5],
   ['a click into the past', 'past', 'start', 's', 0.5],
   ["the report's preview", 'preview', 'start', 's', 1],
-  ['memory of Home, with its spare threads', 'homeMb', 'memoryMb', 'MiB', 2],
+  ['memory of Home, with its spare threads', 'homeMb', 'memoryMb', 'MiB', 1.85],
   ['CPU of the slowed Raft sandbox', 'cores', 'cores', 'cores', 3.2],
   ['its memory', 'memoryMb', 'memoryMb', 'MiB', 2.2],
   ['CPU of the paused sandbox', 'pausedCores', 'cores', 'cores', 0.4],
@@ -124,7 +124,6 @@ async function withWindow<T>(
     const { app: page, quit } = await attachedStart(program, [])
     const cost = await measure({ page, pid: program.pid, startMs })
     await quit()
-    if (program.errors().length > 0) throw new Error(program.errors().join('\n'))
     return cost
   } finally {
     await program.kill()

@@ -87,7 +87,9 @@ export async function lateClicks(
 
   await button('Finish').click()
   await page.getByTestId('story-head').waitFor()
-  const previewMs = await press('Control+e')
+  await button('Export').click()
+  await page.getByRole('menuitem', { name: /^Report/ }).focus()
+  const previewMs = await press('Enter')
   await page.waitForFunction(
     () => document.querySelector('iframe')?.contentDocument?.querySelector('h1'),
     null,

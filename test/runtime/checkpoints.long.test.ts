@@ -5,6 +5,7 @@ import { prng } from '../../src/core/base/prng.ts'
 import { sandboxOf, textbookCluster } from '../../src/core/experiment/sandbox.ts'
 import { nodeIds } from '../../src/core/model/identity.ts'
 import { protocols } from '../../src/core/protocol/registry.ts'
+import { operationSource } from '../../src/core/workload/workload.ts'
 import { Checkpoints } from '../../src/host/debug/checkpoints.ts'
 import { continuedSandbox } from '../../src/host/debug/continue-run.ts'
 import { picturesOfRun } from '../../src/host/debug/run-pictures.ts'
@@ -41,12 +42,20 @@ test.for([...on('simulated'), ...everyNth(16, on('live'))])(
   `a $driver run of $id under random moves continues from a checkpoint as from its first event (seed ${seed})`,
   async ({ id, driver }) => {
     const random = prng(seed, id)
-    const deeds = [400, 1_100, 1_800, 2_500].map((atMs) => ({
+    const interceptions = [400, 1_100, 1_800, 2_500].map((atMs) => ({
       atMs,
       kind: 'intercept',
       next: { to: random.pick(nodeIds(textbookCluster(id).nodes)) },
       how: { kind: random.pick(['drop', 'hold', 'double']) },
     }))
+    const source = operationSource(textbookCluster(id).workload, 0, random)
+    const requests = [1_290, 2_290].map((atMs, i) => ({
+      atMs,
+      kind: 'ask',
+      client: `u${i + 1}`,
+      operation: source.next(),
+    }))
+    const deeds = [...interceptions, ...requests].sort((a, b) => a.atMs - b.atMs)
     const kinds = ['crash', 'pause', 'partition', 'loss', 'delay', 'duplicate', 'clock']
     const storm = { kinds, meanIntervalMs: 500, meanDurationMs: 2_000 }
     const file = await record(id, { driver, durationSeconds: 5.5, deeds, storm })
