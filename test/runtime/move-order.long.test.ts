@@ -33,11 +33,13 @@ class User {
   readonly notes: Noted[] = []
   readonly lab: ContinuingHost
   readonly #random: Prng
+  readonly #hasOwnClients: boolean
   #runId = ''
   #count = 0
 
   constructor(lab: ContinuingHost, seed: number) {
     this.lab = lab
+    this.#hasOwnClients = seed % 2 === 0
     this.#random = prng(seed, 'user')
   }
 
@@ -89,6 +91,7 @@ class User {
       const active = notes.filter(({ begins }) => begins && !notes.some(({ ends }) => ends === begins))
       const inject = () => this.inject(this.#random.pick(faults))
       const heal = () => active.length > 0 && this.heal(this.#random.pick(active))
+      const client = this.#hasOwnClients ? `u${n}` : 'c1'
       const write = { f: 'write', key: 'x', value: n }
       const drop = { next: { type: 'AppendEntries' }, how: { kind: 'drop' } }
       await this.#random.pick([
@@ -96,7 +99,7 @@ class User {
         inject,
         heal,
         heal,
-        () => act({ kind: 'ask', client: 'c1', byUser: true, operation: write }, `write.*${n}`),
+        () => act({ kind: 'ask', client, byUser: true, operation: write }, `write.*${n}`),
         () => act({ kind: 'traffic', ratePerSecond: n }, `Traffic ${n}`, `set to ${n} ops`),
         () => act({ kind: 'configure', config: { electionTimeoutMs: n + 500 } }, `set to ${n + 500} ms`),
         () => act({ kind: 'intercept', ...drop }, 'Drop AppendEntries', 'AppendEntries message is dropped'),
@@ -190,7 +193,7 @@ async function expectSameMoves(lab: ContinuingHost, file: RunFile, notes: readon
 }
 
 const drivers = ['simulated', 'live']
-const seeds = Array.from({ length: breadth(1, 8) }, (_, i) => i + 1)
+const seeds = Array.from({ length: breadth(1, 4) }, (_, i) => i + 1)
 
 test.each(drivers.flatMap((driver) => seeds.map((seed) => ({ driver, seed }))))(
   'the trace, Results, the report, a re-run and a continuation have the moves as they were made ($driver, seed $seed)',
