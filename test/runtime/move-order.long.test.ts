@@ -175,8 +175,8 @@ async function expectSameMoves(lab: ContinuingHost, file: RunFile, notes: readon
   const reported = notes.flatMap((note) => note.reported ?? [])
   const { md } = await api['reports.draft']({ run: id }, 'en')
   const steps = [
-    ...md.matchAll(/^\| \**(?:At |From )?[\d.]+(?:\sto\s|–)?[\d.]*\ss\** \| (.*) \|$/gm),
-  ].flatMap(([, cell]) => cell!.split('; '))
+    ...md.matchAll(/^\| \**(?:At |From )?[\d.]+(?:\sto\s|–)?[\d.]*\ss(?: on)?\** \| (.*) \|$/gm),
+  ].flatMap(([, cell]) => cell!.split(/; (?![a-z])/))
   const starts = steps.filter((step) => !step.endsWith(' healed'))
   if (notes.length <= 15) expect.soft(starts, 'report').toEqual(reported.map(like))
   else
