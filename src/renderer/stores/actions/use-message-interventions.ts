@@ -2,6 +2,7 @@
 import { computed, type ComputedRef } from 'vue'
 import type { MessageMark } from '../../../contract/session.ts'
 import type { Handling, MessagePattern } from '../../../core/model/intervention.ts'
+import { movesOf } from '../../../core/moves/move-list.ts'
 import { useNotices } from '../ui/notices.ts'
 import { t } from '../../kit/text.ts'
 import { useWorkbench } from '../run/workbench.ts'
@@ -86,11 +87,9 @@ export function useMessageInterventions(): MessageInterventionControls {
     if (mark.value === null || isInFlight.value || takesNext.value) return undefined
     const { sentUs } = mark.value
     const endUs = mark.value.endUs ?? sentUs
-    const lastMove = workbench.faultEvents.findLast(
-      ({ kind, timeUs }) =>
-        timeUs < endUs && (kind === 'injected' || kind === 'healed' || kind === 'intervened'),
-    )
-    return Math.floor((Math.max(sentUs, lastMove?.timeUs ?? 0) + endUs) / 2)
+    const { experiment, faultEvents: events } = workbench
+    const lastMove = movesOf({ experiment, events }).findLast(({ atUs }) => atUs < endUs)
+    return Math.floor((Math.max(sentUs, lastMove?.atUs ?? 0) + endUs) / 2)
   })
   const runDisabledReason = useInjectionDisabledReason(
     'interventions',
