@@ -166,7 +166,7 @@ async function expectSameMoves(lab: ContinuingHost, file: RunFile, notes: readon
   expect.soft(new Set(times).size, 'times').toBe(notes.length)
 
   const { moves } = (await api['runs.list']()).find((run) => run.id === id)!
-  const earlier = notes.length > 4 ? [`${notes.length - 4} earlier`] : []
+  const earlier = notes.length > 4 ? [like(`^${notes.length - 4} earlier`)] : []
   expect
     .soft(moves!.en.split(' · '), 'Results')
     .toEqual([...earlier, ...notes.slice(-4).map(({ listed }) => like(listed))])

@@ -8,7 +8,7 @@ import type { Span } from '../../measure/availability/spans.ts'
 import type { Measures } from '../../measure/measures.ts'
 import type { ClientId } from '../../model/identity.ts'
 import type { Verdict } from '../../model/verdict.ts'
-import { linkConditions, linkIdsAmong } from '../../moves/links.ts'
+import { isBaseLatency } from '../../moves/links.ts'
 import type { DataAnswer, Result } from '../../narrative/result/result.ts'
 import type { ProtocolInfo } from '../../protocol/contract.ts'
 import type { CatalogueText } from '../../text/catalogue-text.ts'
@@ -100,13 +100,13 @@ export function hasLostWrites(measures: Measures | null, data: DataAnswer | null
   )
 }
 
-/** Whether a fault began before the time from which availability is measured. The links are no fault. */
+/** Whether a fault began before the time from which availability is measured. Base latency is no fault. */
 export function hasFaultInStartup({ measures, experiment }: ChartRun): boolean {
   if (measures === null) return false
   const { startupMs, curves, faults } = measures
   const startUs = startupMs === null ? (curves?.served[0]?.fromUs ?? Infinity) : 1000 * startupMs
-  const links = linkIdsAmong(experiment ? linkConditions(experiment) : [], faults)
-  return faults.some(({ fault, fromUs }) => fromUs < startUs && !links.has(fault))
+  const latencies = experiment?.faults.filter(isBaseLatency) ?? []
+  return faults.filter(({ fromUs }) => fromUs < startUs).length > latencies.length
 }
 
 /** The message that names the time before availability is measured. */
