@@ -55,7 +55,7 @@ test.each(
 )('%s that is closed after a wipe of every disk says No', async (protocol) => {
   const { host, reopen } = await quietCluster(protocol)
   await host.api['session.inject']({ kind: 'wipe', ...all })
-  expect((await reopen()).run.dataText!.en).toMatch(/^No[,.]/)
+  expect((await reopen()).run.dataText.en).toMatch(/^No[,.]/)
 })
 
 test('a cluster that cannot finish in time is unknown everywhere, until it is continued and finished', async () => {
@@ -64,7 +64,7 @@ test('a cluster that cannot finish in time is unknown everywhere, until it is co
   await host.api['session.inject']({ kind: 'wipe', ...all })
   // The recorder stores its events once a second.
   const { nowUs } = (await host.api['session.get']())!.state
-  await frameWith(host, ({ measuredUs = 0 }) => measuredUs > nowUs + 2_000_000)
+  await frameWith(host, ({ measuredUs }) => measuredUs > nowUs + 2_000_000)
   const { next, run } = await reopen()
   expect(run).toMatchObject({ name: 'Closed (recovered)', data: 'unknown', dataText: { en: notReadBack } })
   expect((await next.api['runs.story'](run.id)).result.data.state).toBe('unknown')

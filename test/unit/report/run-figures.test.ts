@@ -98,7 +98,7 @@ test.each([
     (event) => event.kind === 'sent' && !isClient(event.from) && !isClient(event.to) && event.timeUs < endUs,
   )
   expectWithin(numbersIn(row('Messages')[0])[0], messages.length / latenciesMs.length, 0.005)
-  const windows = run.measures.series.availability!.slice(8, run.experiment.faults[0]!.untilMs! / 100)
+  const windows = run.measures.series.availability.slice(8, run.experiment.faults[0]!.untilMs! / 100)
   const mean = windows.reduce<number>((sum, share) => sum + share!, 0) / windows.length
   expectWithin(numbersIn(row('During the fault')[0])[0], 100 * mean, 0.002)
   expect(text).toContain('The counts in figure 1 include the final reads')
