@@ -52,11 +52,11 @@ const pauseNote = computed(() => {
     class="cluster-tab"
     :class="{ guided: $slots.beside }"
     :style="{ '--scale': scale }"
-    @pointerdown.self="view?.beginOutside"
+    @pointerdown.self="view?.beginOutside($event)"
   >
     <div class="main">
       <NoRun v-if="navigation.runAccess === 'full' && !workbench.hasRun" class="heading" />
-      <StageHeading v-else ref="heading" class="heading" @pointerdown="view?.beginOutside" />
+      <StageHeading v-else ref="heading" class="heading" @pointerdown="view?.beginOutside($event)" />
       <ClusterView
         ref="view"
         v-model:open-at="messageAt"
