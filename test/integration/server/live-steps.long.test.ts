@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { mkdirSync } from 'node:fs'
+import { mkdirSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
 import { expect, test } from 'vitest'
@@ -44,7 +44,8 @@ test('a killed participant’s rows are those of its SQLite file, it restarts in
   ]
   const { crashes } = await player.crashAndRestart((view) => {
     expect(view.crashes).toMatchObject([{ node: 'n3', source: 'file', tables, isDown: true, memory: null }])
-    const file = new Database(join(folder, 'data', 'sandbox', 'n3.db'), { readonly: true })
+    const sandbox = join(folder, 'data', 'sandbox')
+    const file = new Database(join(sandbox, readdirSync(sandbox)[0]!, 'n3.db'), { readonly: true })
     expect(file.prepare('SELECT value FROM prepared').pluck().all()).toEqual([JSON.stringify(prepared)])
     file.close()
   })
