@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import type { SessionState } from '../../src/contract/session.ts'
 import { prng, type Prng } from '../../src/core/base/prng.ts'
 import { sandboxOf, textbookCluster } from '../../src/core/experiment/sandbox.ts'
+import type { InterventionAction } from '../../src/core/model/intervention.ts'
 import type { TraceEvent } from '../../src/core/trace/event.ts'
 import { continuedSandbox } from '../../src/host/debug/continue-run.ts'
 import type { RunFile } from '../../src/host/recording/run-file.ts'
@@ -82,7 +83,7 @@ class User {
   /** No move waits for the previous one to show. */
   async move(count: number, { isPaused = true } = {}): Promise<void> {
     const { notes } = this
-    const act = async (action, listed: string, reported = listed): Promise<void> => {
+    const act = async (action: InterventionAction, listed: string, reported = listed): Promise<void> => {
       await this.#api['session.act'](action)
       notes.push({ traced: action.kind, listed, reported })
     }

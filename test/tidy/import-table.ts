@@ -150,7 +150,6 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
   },
   'core/moves': {
     zones: ['core/base', 'core/model', 'core/trace', 'core/fault'],
-    types: ['core/measure', 'core/experiment'],
   },
   'core/workload': { zones: ['core/base', 'core/text', 'core/model'] },
   'core/recovery': { zones: ['core/base', 'core/text', 'core/model'] },

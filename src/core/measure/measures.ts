@@ -1,7 +1,5 @@
 import type { NodeId } from '../model/identity.ts'
 import type { TraceEvent } from '../trace/event.ts'
-import type { FaultEffect } from '../trace/fault-effect.ts'
-import type { Injection } from '../trace/injection.ts'
 import type { ProcessorWaits } from '../trace/processor-waits.ts'
 import type { Impact } from './availability/impact.ts'
 import type { Requests, RequestSeries } from './availability/request-log.ts'
@@ -13,6 +11,7 @@ import type { DamageCount } from './damage-count.ts'
 import type { InterventionReport } from './intervention-log.ts'
 import type { Blame, DataRemainder, ServiceRemainder } from '../model/results/blame.ts'
 import type { Disruption, QuorumSpan } from '../model/results/disruption.ts'
+import type { RunFault } from '../moves/recorded.ts'
 import type { LatencyBin } from './latency-bins.ts'
 import type { LiveFigures } from './live-figures.ts'
 import type { MaelstromTraffic } from './maelstrom-traffic.ts'
@@ -182,15 +181,7 @@ export interface Leadership {
   readonly epoch: number
 }
 
-export type FaultReport = Injection & {
-  readonly fault: string
-  readonly kind: string
-  readonly fromUs: number
-  /** Null, like `effect`, while the fault is active. */
-  readonly untilUs: number | null
-  readonly effect: FaultEffect | null
-  /** Whether the fault affected no message or node. Null while it is active. */
-  readonly inert: boolean | null
+export type FaultReport = RunFault & {
   /** The rejected operator commands, if any. The fault is inert if all of its commands were rejected. */
   readonly refusals?: readonly CommandRejection[]
   /** For a network fault of a real system, the nodes with UDP sockets, to which it did not apply. */

@@ -1,6 +1,5 @@
 /** The faults and settings that are in force after some of a run's moves. */
 import { unreachable } from '../base/unreachable.ts'
-import type { Experiment } from '../experiment/experiment.ts'
 import { isInstant } from '../fault/kinds/index.ts'
 import { initialNodesOf } from '../model/intervention.ts'
 import {
@@ -12,8 +11,14 @@ import {
 } from './move-list.ts'
 
 /** A rule is switched by an injected bug or by a setting, so these determine the rules; `ruleSwitches` names them. */
-type Variant = Pick<Experiment, 'mutant' | 'config'>
-type Start = Variant & Pick<Experiment, 'workload'> & Parameters<typeof initialNodesOf>[0]
+interface Variant {
+  readonly mutant: string | null
+  readonly config: { readonly [name: string]: number | boolean | string }
+}
+
+type Start = Variant & { readonly workload: Pick<Settings, 'ratePerSecond'> } & Parameters<
+    typeof initialNodesOf
+  >[0]
 
 export interface Settings extends Variant {
   readonly nodes: number
@@ -45,7 +50,7 @@ export function settingsAt(experiment: Start, atUs: number): Settings {
 }
 
 /** The experiment with the nodes and the settings that it has after the first of its interventions. */
-export function experimentAfter(experiment: Experiment, moves: readonly InterventionMove[]): Experiment {
+export function experimentAfter<E extends Start>(experiment: E, moves: readonly InterventionMove[]): E {
   const { nodes, mutant, config } = inForceAfter(experiment, moves)
   return { ...experiment, nodes, deeds: moves.map(({ action }) => action), mutant, config }
 }

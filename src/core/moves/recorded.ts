@@ -1,21 +1,26 @@
 /** Finds a run's faults and interventions among its events. */
-import type { FaultReport } from '../measure/measures.ts'
 import { isOwnRequest, type Intervention, type InterventionAction } from '../model/intervention.ts'
 import type { TraceEvent } from '../trace/event.ts'
-import { isInert } from '../trace/fault-effect.ts'
+import { isInert, type FaultEffect } from '../trace/fault-effect.ts'
 import { injectionOf, type Injection } from '../trace/injection.ts'
 
-export type RunFault = Injection & Pick<FaultReport, 'fault' | 'kind' | 'fromUs' | 'untilUs'>
+export type RunFault = Injection & {
+  readonly fault: string
+  readonly kind: string
+  readonly fromUs: number
+  /** Null, like `effect`, while the fault is active. */
+  readonly untilUs: number | null
+  readonly effect: FaultEffect | null
+  /** Whether the fault affected no message or node. Null while it is active. */
+  readonly inert: boolean | null
+}
 
 /** A live run may follow its schedule this much too early. */
 export const earlyUsMax = 1_001
 
-/** The faults that the events show. Only `measured`, which may lag behind them, shows that a command was refused. */
-export function faultsIn(
-  events: readonly TraceEvent[],
-  measured: readonly FaultReport[] = [],
-): FaultReport[] {
-  const faults = new Map<string, FaultReport>()
+/** The faults that the events show. */
+export function faultsIn(events: readonly TraceEvent[]): RunFault[] {
+  const faults = new Map<string, RunFault>()
   for (const event of events) {
     if (event.kind === 'injected') {
       const { fault, faultKind: kind, timeUs: fromUs } = event
@@ -33,9 +38,6 @@ export function faultsIn(
       faults.set(fault, { ...faults.get(fault)!, untilUs, effect, inert: isInert(effect) })
     }
   }
-  for (const { fault, inert, refusals } of measured)
-    if (inert === true && faults.has(fault))
-      faults.set(fault, { ...faults.get(fault)!, inert, ...(refusals && { refusals }) })
   return [...faults.values()]
 }
 

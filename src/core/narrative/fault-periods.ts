@@ -139,6 +139,18 @@ function lateReturnUs(
   return startsUs.length === 0 ? null : Math.max(...startsUs)
 }
 
+/** Only `measured`, which may lag behind the events, shows that a command was refused. */
+export function withRefusals(
+  faults: readonly FaultReport[],
+  measured: readonly FaultReport[] = [],
+): FaultReport[] {
+  const byId = new Map(measured.map((report) => [report.fault, report]))
+  return faults.map((report) => {
+    const { inert, refusals } = byId.get(report.fault) ?? report
+    return inert === true ? { ...report, inert, ...(refusals && { refusals }) } : report
+  })
+}
+
 function inertRemark({ inert, refusals }: FaultReport): CatalogueText | null {
   return inert === true ? textFor(refusals ? 'terminal.refused' : 'terminal.inert') : null
 }

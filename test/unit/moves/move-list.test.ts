@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { withoutLaterMoves } from '../../../src/core/debug/branch/moves.ts'
 import { textbookCluster } from '../../../src/core/experiment/sandbox.ts'
 import { inForceAfter } from '../../../src/core/moves/in-force.ts'
-import { movesOf, movesUntil } from '../../../src/core/moves/move-list.ts'
+import { movesOf, movesUntil, type MovedRun } from '../../../src/core/moves/move-list.ts'
 import { sandboxMoves } from '../../../src/core/report/result/sandbox-moves.ts'
 import { faultsIn } from '../../../src/core/moves/recorded.ts'
 import { formatText } from '../../../src/core/text/format.ts'
@@ -26,7 +26,7 @@ function runOf(schedule: object, events: readonly object[], manual?: object) {
     manual,
   }
 }
-const idsOf = (run): string[] => movesOf(run).map(({ id }) => id)
+const idsOf = (run: MovedRun): string[] => movesOf(run).map(({ id }) => id)
 
 test('the links are no move, even if injected late, but a brief delay before them and an equal one after them are', () => {
   const faults = [{ ...links, meanMs: 90, untilMs: 50 }, links, { ...links, atMs: 200 }]

@@ -4,7 +4,12 @@ import type { FaultReport } from '../../../core/measure/measures.ts'
 import type { Fault } from '../../../core/model/fault.ts'
 import { faultsIn } from '../../../core/moves/recorded.ts'
 import { faultTitle, plannedFault } from '../../../core/narrative/fault-name.ts'
-import { faultPeriods, withRealEnds, type FaultPeriod } from '../../../core/narrative/fault-periods.ts'
+import {
+  faultPeriods,
+  withRealEnds,
+  type FaultPeriod,
+  withRefusals,
+} from '../../../core/narrative/fault-periods.ts'
 import type { CatalogueText } from '../../../core/text/catalogue-text.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 
@@ -23,7 +28,7 @@ export interface FaultBand {
 
 /** One for each injected fault, for lists in which each can be healed. Only `reports` show whether a command was refused. */
 export function faultBands(events: readonly TraceEvent[], reports: readonly FaultReport[] = []): FaultBand[] {
-  return withRealEnds(faultsIn(events, reports), events).map((report) =>
+  return withRealEnds(withRefusals(faultsIn(events), reports), events).map((report) =>
     bandOf({ ...report, faults: [report], title: faultTitle([report]) }),
   )
 }

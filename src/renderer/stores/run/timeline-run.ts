@@ -6,7 +6,7 @@ import type { FaultAction } from '../../../core/model/fault.ts'
 import type { Verdict } from '../../../core/model/verdict.ts'
 import { isBaseLatency, baseLatencyIdsIn } from '../../../core/moves/links.ts'
 import { faultsIn } from '../../../core/moves/recorded.ts'
-import { faultPeriods, type FaultPeriod } from '../../../core/narrative/fault-periods.ts'
+import { faultPeriods, type FaultPeriod, withRefusals } from '../../../core/narrative/fault-periods.ts'
 import type { WhyAnswer } from '../../../core/narrative/result/result.ts'
 import { findProtocolInfo } from '../../../core/protocol/protocol-info-of.ts'
 import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
@@ -67,7 +67,7 @@ export function periodsOf(
   { experiment, faultEvents, measures }: TimelineRun,
   why?: WhyAnswer,
 ): FaultPeriod[] {
-  const faults = faultsIn(faultEvents, measures?.faults)
+  const faults = withRefusals(faultsIn(faultEvents), measures?.faults)
   // These events lack the base latency, so an equal delay among them is a move.
   const schedule = experiment.faults.filter((fault) => !isBaseLatency(fault))
   return faultPeriods({
