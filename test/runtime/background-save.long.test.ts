@@ -14,7 +14,8 @@ import { frameWith } from './frame-with.ts'
 /** A paused live cluster, and the simulated run that it continues. */
 async function paused(lab: ContinuingHost, nodes = 2): Promise<SessionState> {
   const workload = { clients: 2, ratePerSecond: 20 }
-  const parent = await lab.record({ protocol: 'raft', nodes, durationSeconds: 1.5, workload })
+  const cluster = nodes > 9 ? { protocol: 'membership', config: { detector: 'swim' } } : { protocol: 'raft' }
+  const parent = await lab.record({ ...cluster, nodes, durationSeconds: 1.5, workload })
   return lab.continue(parent.record.id, { atUs: 1_000_000 })
 }
 
