@@ -59,6 +59,8 @@ test('An impossible move gets a message at its control, keys work from a list, a
   await expect(app.locator('form.send')).toContainText(t('steer.targetDown', { node: follower }))
   await host.request('session.inject', { kind: 'remove-member', target: follower, atMs: 0, untilMs: null })
   await user.runFor(2)
+  // Send knows the members from the measures, which arrive later than the clock.
+  await expect(app.locator('[data-fault]')).toHaveCount(2)
   await send('read x', follower)
   await expect(app.locator('form.send')).toContainText(t('steer.targetRemoved', { node: follower }))
   await send('write x "<b>{a}</b>"', leader)

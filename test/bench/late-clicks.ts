@@ -78,7 +78,7 @@ export async function lateClicks(
   const middleUs = durationSeconds * 500_000
   await waitInPage(page, thinkMs)
   const pastMs = performance.now()
-  await slider!.evaluate((input: HTMLInputElement, atUs) => {
+  await slider.evaluate((input: HTMLInputElement, atUs) => {
     input.value = String(atUs)
     input.dispatchEvent(new Event('input'))
   }, middleUs)

@@ -140,7 +140,7 @@ test.for(isSoak ? [2, 20] : [2])(
     const moment = await move(lab, first)
     let startedCount = 0
     const loading = new Promise((resolve) => process.once('worker', resolve))
-    const count = (): void => void startedCount++
+    const count = (): number => startedCount++
     process.on('worker', count)
     onTestFinished(() => void process.off('worker', count))
     await lab.host.api['session.prepare']()

@@ -3,7 +3,7 @@ import { prng } from '../base/prng.ts'
 import type { Measures } from '../measure/measures.ts'
 import { clientIds } from '../model/identity.ts'
 import { ownKeysOf } from '../model/intervention.ts'
-import { isAcknowledgedWrite, isReadOnly, type Operation, type WorkloadId } from '../model/operation.ts'
+import { isAcknowledgedWrite, isReadOnly, workloadsWithoutData, type Operation } from '../model/operation.ts'
 import { keysOf } from '../model/results/need.ts'
 import { findProtocolInfo } from '../protocol/protocol-info-of.ts'
 import type { HistoryOperation } from '../trace/history.ts'
@@ -11,8 +11,6 @@ import { withReadsOf } from '../workload/own-keys.ts'
 import { keysOfFinalReads } from '../workload/unread-key.ts'
 import { operationSource } from '../workload/workload.ts'
 import type { Experiment } from './experiment.ts'
-
-export const workloadsWithoutData: readonly WorkloadId[] = ['members', 'broadcast', 'echo', 'unique-ids']
 
 export interface EndedRun {
   readonly experiment: Experiment

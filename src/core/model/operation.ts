@@ -96,6 +96,8 @@ export type WorkloadId =
   | 'unique-ids'
   | 'kafka'
 
+export const workloadsWithoutData: readonly WorkloadId[] = ['members', 'broadcast', 'echo', 'unique-ids']
+
 /** The workloads of the built-in protocols, in display order. */
 export const workloadIds: readonly WorkloadId[] = [
   'register',

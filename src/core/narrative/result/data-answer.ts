@@ -1,7 +1,7 @@
 /** Answers "Was the data safe?", and claims no more than was checked. */
 import { commaList } from '../name-list.ts'
 import { checkName } from '../verdict-text.ts'
-import { workloadsWithoutData } from '../../experiment/read-back.ts'
+import { workloadsWithoutData } from '../../model/operation.ts'
 import {
   collections,
   listsEveryWrite,

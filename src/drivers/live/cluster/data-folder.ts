@@ -1,4 +1,5 @@
 /** The folder with the nodes' SQLite files. */
+// oxlint-disable-next-line no-restricted-imports -- `removeOtherDatabases` must not wait for a file that is in use.
 import { existsSync, mkdirSync, readdirSync, rmdirSync, unlinkSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { remove } from '#platform/busy-retry.ts'
