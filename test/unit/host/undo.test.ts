@@ -1,10 +1,12 @@
 /** A simulated sandbox with one move of each kind, continued from before each of them. */
 import { describe, expect, test } from 'vitest'
 import { ownMoves } from '../../../src/core/debug/branch/moves.ts'
+import type { RunMoment } from '../../../src/core/debug/replay/segment.ts'
 import { isOpenEnded } from '../../../src/core/experiment/sandbox.ts'
 import { continuableMoment, continuedSandbox } from '../../../src/host/debug/continue-run.ts'
 import { movesOfRun } from '../../../src/host/debug/run-moves.ts'
 import type { RecordedRun } from '../../../src/host/recording/recorded-run.ts'
+import { injected, started, traceOf } from '../moves/hand-made.ts'
 import { savedRun } from '../report/saved-run.ts'
 import { sampleRun } from './sample-run.ts'
 
@@ -140,4 +142,50 @@ describe('The moment from which a run goes on', () => {
     const light = fileOf({ experiment: { ...recorded.experiment, recording: 'light' } })
     expect(() => continuableMoment(light, null)).toThrow(/light/i)
   })
+})
+
+test('a continuation keeps the author’s words but the conclusion, and the moments up to its event', async () => {
+  const about = { author: 'A', question: 'Q', prediction: 'P', conclusion: 'C' }
+  const atUs = 99_999
+  const { seq } = recorded.events.findLast(({ timeUs }) => timeUs <= atUs)!
+  const chosenMoments = [{ seq }, { seq: seq + 1 }, {}].map((rest) => ({ atUs, caption: '', ...rest }))
+  const run = await continuedSandbox(fileOf({ about, chosenMoments }), { atUs, seq }, { driver: 'simulated' })
+  expect(run).toMatchObject({
+    about: { ...about, conclusion: '' },
+    chosenMoments: [{ seq }],
+    experiment: { driver: 'simulated' },
+  })
+})
+
+test('a run goes on neither before its own beginning nor after its recording, and a live instant can be divided', () => {
+  const file = fileOf()
+  const momentOf = (change: object, wanted: RunMoment | null = null) =>
+    continuableMoment({ ...file, record: { ...file.record, ...change } }, wanted)
+  const paused = { manual: { ...manual, pausedUs: 1_200_000 } }
+  expect(momentOf({ ...paused, parent: { atUs: 1_300_000 } })).toEqual({ atUs: 1_300_000 })
+  expect(momentOf({ ...paused, durationUs: 1_150_000 })).toEqual({ atUs: 1_150_000 })
+  expect([1_500_000, 10.7].map((atUs) => momentOf({}, { atUs }).atUs)).toEqual([1_500_000, 10])
+  const seq = recorded.events.find(({ kind }) => kind === 'crashed')!.seq - 1
+  expect(
+    momentOf({ experiment: { ...recorded.experiment, driver: 'live' } }, { atUs: 600_000, seq }),
+  ).toEqual({ atUs: 500_000, seq })
+})
+
+test('a run cannot go on while a node has damage that it has not read', () => {
+  const majorEvents = traceOf(
+    started('n2'),
+    injected('f1', { kind: 'torn-write', target: 'n2' }, { outside: 'edited' }),
+  )
+  const file = { ...fileOf(), majorEvents }
+  expect(continuableMoment(file, { atUs: 1 })).toEqual({ atUs: 1 })
+  expect(() => continuableMoment(file, { atUs: 2 })).toThrow('n2')
+})
+
+test('a continuation inherits the earlier checkpoints, unless they have a node that it lacks', async () => {
+  const file = fileOf()
+  const last = recorded.events.findLast(({ timeUs }) => timeUs <= 1_200_000)!.seq
+  const all = [1, last, last + 1].map((seq) => ({ seq }))
+  const states = { all, before: () => null, put: () => undefined } as never
+  expect((await continuedSandbox(file, { atUs: 1_200_000 }, { states })).checkpoints).toEqual(all.slice(0, 2))
+  expect((await continuedSandbox(file, { atUs: 50_000 }, { states })).checkpoints).toEqual([])
 })

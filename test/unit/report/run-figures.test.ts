@@ -1,15 +1,19 @@
 /** The numbers and pictures of a report, against counts from the trace. */
-import { describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test } from 'vitest'
 import type { Measures } from '../../../src/core/measure/measures.ts'
 import { isClient } from '../../../src/core/model/identity.ts'
 import { isRoleNote } from '../../../src/core/model/note.ts'
 import { colours } from '../../../src/core/report/cluster/shapes.ts'
 import { writeHtml } from '../../../src/core/report/html.ts'
 import { writeMarkdown } from '../../../src/core/report/markdown.ts'
-import { stepRows } from '../../../src/core/report/outline/steps.ts'
+import { wording } from '../../../src/core/report/outline/outline.ts'
+import { runColumns, type RunColumn } from '../../../src/core/report/outline/run-column.ts'
+import { resultBlocks } from '../../../src/core/report/outline/run-results.ts'
+import { plannedSteps, recordedSteps, stepRows } from '../../../src/core/report/outline/steps.ts'
+import { verbatim } from '../../../src/core/text/catalogue-text.ts'
 import { historyOf } from '../../../src/core/trace/history.ts'
 import type { RecordedRun } from '../../../src/host/recording/recorded-run.ts'
-import { reportOfRuns } from '../../../src/host/run-store/run-report.ts'
+import { documentOf, reportOfRuns } from '../../../src/host/run-store/run-report.ts'
 import { sampleRun } from '../host/sample-run.ts'
 import { savedRun } from './saved-run.ts'
 
@@ -247,4 +251,136 @@ test('of many steps, the decisive one is listed, and those left out are counted'
   const texts = stepRows([steps], 'en').map(({ cells }) => cells[0]!.text)
   expect(numbersIn(texts.pop())).toEqual([40 - texts.length])
   expect([texts[0], texts.at(-1)]).toEqual(['0', '30'])
+})
+
+const say = wording('en')
+let column: RunColumn
+let page: RunColumn['page']
+let period: (typeof page.periods)[number]
+beforeEach(() => {
+  column ??= runColumns([documentOf(savedRun(raft).file)], 'en')[0]!
+  page = column.page
+  period = page.periods[0]!
+})
+
+describe('Results', () => {
+  const blocksWith = (change: object, document = {}) =>
+    resultBlocks(
+      [{ ...column, page: { ...page, ...change }, document: { ...column.document, ...document } }],
+      'en',
+    )
+  const has = (key: string, change: object, document = {}): boolean =>
+    JSON.stringify(blocksWith(change, document)).includes(say(key))
+
+  test('give the availability during a fault only if it is the only one, and the clients kept asking', () => {
+    const curves = { ...page.measures.curves, served: [{ value: 1 }, { value: null }] }
+    const changes = [
+      { periods: [{ ...period, isBackground: true }, period] },
+      { periods: [period, period] },
+      { periods: [] },
+      { measures: { ...page.measures, curves } },
+    ]
+    expect(changes.map((change) => has('outline.row.during', change))).toEqual([true, false, false, false])
+  })
+
+  test('explain only the marks that the chart has, begin with the warnings, and have no table for a shrunk run', () => {
+    for (const isBlamed of [true, false])
+      expect(
+        has('outline.curve.bolts', {
+          periods: [
+            { ...period, isBlamed: false },
+            { ...period, isBlamed },
+          ],
+        }),
+      ).toBe(isBlamed)
+    expect(has('outline.curve.markers', {})).toBe(false)
+    expect(blocksWith({ warnings: [verbatim('Mind')] })[0]).toEqual({ kind: 'warning', text: 'Mind' })
+    expect([{}, { shrunk: {} }].map((document) => has('outline.limit.one', {}, document))).toEqual([
+      true,
+      false,
+    ])
+  })
+})
+
+describe('The steps of Set-up', () => {
+  const stepsWith = (change: object, history: object[] = []) =>
+    recordedSteps({ ...page, ...change }, history as never, 'en')
+
+  test('give each request its own answer, and its delay from 50 ms on', () => {
+    const request = { client: 'c1', operation: { f: 'read', key: 'x' } }
+    const deeds = [100, 101].map((atMs) => ({ kind: 'ask', ...request, byUser: true, atMs }))
+    const history = [
+      { callUs: 99_999 },
+      { client: 'c2' },
+      { operation: { f: 'read', key: 'y' } },
+      { callUs: 149_999 },
+      { callUs: 151_000 },
+    ].map((change, i) => ({
+      ...request,
+      callUs: 110_000,
+      returnUs: 200_000,
+      outcome: 'ok',
+      value: 70 + i,
+      ...change,
+    }))
+    const steps = stepsWith({ experiment: { ...page.experiment, deeds } }, history)
+    expect(steps.slice(0, 2).map(({ text }) => numbersIn(text).filter((value) => value > 1))).toEqual([
+      [73],
+      [50, 74],
+    ])
+  })
+
+  test('say whether a fault ended, was to blame, had no effect or was never reached', () => {
+    for (const isBlamed of [true, false])
+      expect(stepsWith({ periods: [{ ...period, isBlamed, untilUs: page.endUs }] })).toMatchObject([
+        { fromUs: 800_000, untilUs: null, isDecisive: isBlamed },
+      ])
+    for (const inert of [true, false, null])
+      expect(
+        stepsWith({ periods: [{ ...period, faults: [{ ...period.faults[0], inert }] }] })[0]!.text.includes(
+          say('fault.effect.inert'),
+        ),
+      ).toBe(inert === true)
+    expect(stepsWith({ periods: [{ ...period, untilUs: 800_001 }] })[1]!.text).toContain('healed')
+    const faults = [...page.experiment.faults, { kind: 'pause', target: 'n1', atMs: 5_000, untilMs: 6_000 }]
+    expect(stepsWith({ experiment: { ...page.experiment, faults } })[1]).toEqual({
+      fromUs: 5e6,
+      untilUs: 6e6,
+      text: expect.stringContaining(say('fault.unreached')),
+    })
+  })
+
+  test('of a plan leave out the links, make a command an instant and a switch decisive', () => {
+    const faults = [
+      { kind: 'delay', links: 'all', meanMs: 5, jitterMs: 0, atMs: 0, untilMs: null },
+      ...split.experiment.faults,
+      { kind: 'transfer-leadership', target: 'n2', atMs: 900, untilMs: null },
+    ]
+    const deeds = [
+      { kind: 'configure', config: { preVote: true }, atMs: 1 },
+      { kind: 'traffic', ratePerSecond: 0, atMs: 2 },
+    ]
+    expect(plannedSteps({ ...raft.experiment, faults, deeds } as never, null, 'en')).toMatchObject([
+      { fromUs: 800_000, untilUs: 2e6, text: expect.stringContaining(say('outline.step.clientsCutOff')) },
+      { fromUs: 900_000, untilUs: 900_000 },
+      { fromUs: 1_000, isDecisive: true },
+      { isDecisive: false },
+    ])
+  })
+
+  test('keep their order within one millisecond, and 15 are listed in full', () => {
+    const steps = [1_234_700, null, 1_234_600].map((untilUs, i) => ({
+      fromUs: 1_234_600,
+      untilUs,
+      text: `${i}`,
+      isDecisive: i === 2,
+    }))
+    expect(stepRows([steps], 'en').map(({ name, cells }) => plain(`${name}: ${cells[0]!.text}`))).toEqual([
+      'At 1.235 s: 0',
+      'From 1.235 s on: 1',
+      'At 1.235 s: 2',
+    ])
+    const many = Array.from({ length: 15 }, (_, i) => ({ fromUs: i * 1e6, untilUs: null, text: 'crash' }))
+    expect(stepRows([many], 'en').map(({ cells }) => cells[0]!.text)).toEqual(many.map(({ text }) => text))
+  })
 })

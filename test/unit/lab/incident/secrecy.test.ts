@@ -8,6 +8,7 @@ import { checkRun } from '../../../../src/core/experiment/run-checker.ts'
 import { isIncidentStep } from '../../../../src/core/lab/incident/incident.ts'
 import { SimulatedAttempt } from '../../../../src/core/lab/incident/simulate-way.ts'
 import type { DiskQuery } from '../../../../src/core/model/display/disk-table.ts'
+import { faultsIn } from '../../../../src/core/moves/recorded.ts'
 import type { TraceEvent } from '../../../../src/core/trace/event.ts'
 import { LabProgressStore } from '../../../../src/host/labs/lab-progress.ts'
 import { withIncidentsHidden } from '../../../../src/host/labs/on-call/attempts-api.ts'
@@ -18,6 +19,7 @@ import { Symptoms } from '../../../../src/host/labs/on-call/symptoms.ts'
 import type { UnnumberedFrame } from '../../../../src/host/run/frame-window.ts'
 import type { Session } from '../../../../src/host/run/session.ts'
 import { scratchFolder } from '../../host/scratch-folder.ts'
+import { injected, traceOf } from '../../moves/hand-made.ts'
 import { incidentIds, incidentOf, labOf } from './incidents.ts'
 
 const step = incidentOf('full-disk')
@@ -289,4 +291,29 @@ describe('An attempt in progress', () => {
     })
     expect(await ask('session.disks', query)).toMatchObject(['live', endUs, { destroyed: ['n1'] }])
   })
+})
+
+test('the page gets the changes of members and the last event, but no disk fault that its node cannot report', () => {
+  const faults = ['remove-member', 'crash'].map((kind) =>
+    injected(kind, { kind, target: 'n3' }, { timeUs: endUs }),
+  )
+  expect(kindsOf(symptoms.measures({ ...measures, faults: faultsIn(traceOf(...faults)) }).faults)).toEqual([
+    'remove-member',
+  ])
+  expect(
+    symptoms.events(traceOf(...[endUs, endUs + 1].map((timeUs) => ({ kind: 'started', timeUs })))),
+  ).toHaveLength(1)
+  const frame = frameOf('running', ['n2'])
+  const targetsOf = (kinds: string[]) => {
+    const activeFaults = kinds.map((kind) => ({ fault: { kind }, targets: ['n2', 'n3'] })) as never
+    return symptoms
+      .frame({ ...frame, state: { ...frame.state, activeFaults } })
+      .state.activeFaults.flatMap(({ targets }) => targets)
+  }
+  expect([['full-disk'], ['full-disk', 'crash'], ['slow-disk'], ['pause']].map(targetsOf)).toEqual([
+    ['n2'],
+    [],
+    [],
+    [],
+  ])
 })
