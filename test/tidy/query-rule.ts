@@ -10,6 +10,7 @@ const watchedChannels = [
   'code.stop',
   'draft.set',
   'labs.openStep',
+  'session.prepare',
   'window.setRecentRuns',
   // It only moves the playhead of a run that has been opened.
   'labs.liveStep',
@@ -18,6 +19,7 @@ const silentChannels = [
   // Their failure leaves the user nothing to do.
   'preview.cancel',
   'session.acknowledge',
+  'session.prepare',
   // A refusal is an answer: the link is too long, the models disagree, the host is gone.
   'experiments.link',
   'histories.judge',

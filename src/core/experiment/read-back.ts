@@ -10,7 +10,7 @@ import type { HistoryOperation } from '../trace/history.ts'
 import { withReadsOf } from '../workload/own-keys.ts'
 import { keysOfFinalReads } from '../workload/unread-key.ts'
 import { operationSource } from '../workload/workload.ts'
-import type { Experiment } from './experiment.ts'
+import { driverCapabilities, type Experiment } from './experiment.ts'
 
 export interface EndedRun {
   readonly experiment: Experiment
@@ -61,7 +61,7 @@ function leavesDataUnread(run: EndedRun): boolean {
   const reads = finalReadsOf(run)
   if (reads.length === 0) return (plannedReads(experiment)?.[0]?.length ?? 0) > 0
   if (!reads.some(({ outcome }) => outcome === 'ok')) return true
-  if (experiment.driver === 'external') return false
+  if (driverCapabilities[experiment.driver].needsLaunch) return false
   const unasked = new Set(keysOfFinalReads(experiment.workload))
   for (const { operation } of reads) for (const key of keysOf(operation)) unasked.delete(key)
   const writesUnasked = ({ operation, outcome, value }: HistoryOperation): boolean =>

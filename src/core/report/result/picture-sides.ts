@@ -61,7 +61,9 @@ export function withSides(picture: Picture, run: PicturedRun): PictureWithSides 
     return {
       nodes: [node],
       state: span?.state ?? 'unstarted',
-      role: face === null || face.title.key === 'chart.node.role' ? (span?.role ?? null) : face.title.key,
+      // Without the node's view, the title only quotes the role of its span.
+      role:
+        face === null || face.title.values?.['role'] !== undefined ? (span?.role ?? null) : face.title.key,
       status: face?.subtitle ? [face.subtitle] : [],
       faults: [...new Set(impairing.filter(({ targets }) => targets.includes(node)).map(({ kind }) => kind))],
       ...contentsOf(node, picture),
