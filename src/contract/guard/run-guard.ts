@@ -290,7 +290,14 @@ export const measuresGuard = record({
     v.array(record({ name: text(100), fromUs: amount, failovers: count, isComplete: flag() })),
   ),
   interventions: v.exactOptional(
-    v.array(record({ atUs: amount, action: interventionActionGuard, matches: v.nullable(count) })),
+    v.array(
+      record({
+        atUs: amount,
+        action: interventionActionGuard,
+        matches: v.nullable(count),
+        memberFromUs: v.exactOptional(v.nullable(amount)),
+      }),
+    ),
   ),
   slowestSpeed: v.exactOptional(amount),
   processorWaitMs: v.exactOptional(amount),

@@ -2,6 +2,7 @@
 import { jsonDifference } from '../base/json-difference.ts'
 import { selectMessages, MessageRules } from '../fault/message-rules.ts'
 import { link, type Link } from '../fault/partition.ts'
+import { followAdmission, type Admission } from './admission.ts'
 import type { Interference } from './disruption/interference.ts'
 import {
   isOwnRequest,
@@ -22,12 +23,16 @@ export interface InterventionReport {
    * full recording. An added node counts if a leader was asked to admit it, and did not refuse.
    */
   readonly matches: number | null
+  /** For a node added `beside` another: when enough voters had adopted it; null if they have not. By default `atUs`. */
+  readonly memberFromUs?: number | null
 }
 
 /** The nodes that interventions have added as members, each with its time. */
 export function admittedNodes(reports: readonly InterventionReport[]): { node: NodeId; atUs: number }[] {
-  return reports.flatMap(({ atUs, action, matches }) =>
-    action.kind === 'addNode' && matches !== 0 ? [{ node: action.node, atUs }] : [],
+  return reports.flatMap(({ atUs, action, matches, memberFromUs = atUs }) =>
+    action.kind === 'addNode' && matches !== 0 && memberFromUs !== null
+      ? [{ node: action.node, atUs: memberFromUs }]
+      : [],
   )
 }
 
@@ -35,6 +40,7 @@ interface Entry {
   readonly atUs: number
   readonly action: InterventionAction
   matches: number
+  admission?: Admission
   /** The period and the links in which an interception rule has matched. */
   matched?: { readonly fromUs: number; untilUs: number; readonly links: Set<Link> }
   /** Whether the matches show only in events that a light recording omits. */
@@ -48,6 +54,7 @@ export class InterventionLog {
   readonly #commands: readonly Entry[]
   /** The added nodes whose admission can still be refused. */
   readonly #additions = new Map<NodeId, Entry>()
+  readonly #admissions: Admission[] = []
   readonly #rules = new MessageRules()
   readonly #entryOfRule = new Map<Handling, Entry>()
   /** The messages in flight, tracked only if an intervention may select several of them. */
@@ -74,6 +81,7 @@ export class InterventionLog {
     else if (kind === 'administered') this.#onAdministered(event)
     else if (this.#additions.size > 0 && kind === 'noted' && isCommandRejectedNote(event.note))
       this.#onRefused(event.note.node)
+    if (kind === 'noted') for (const admission of this.#admissions) followAdmission(admission, event)
     this.#inFlight?.observe(event)
   }
 
@@ -84,10 +92,11 @@ export class InterventionLog {
       .filter(({ atUs, action }) => atUs > workUntilUs && !isOwnRequest(action))
     const executed = [...this.#entries, ...this.#commands.filter(({ atUs }) => atUs <= workUntilUs)]
     return [
-      ...executed.map(({ atUs, action, matches, needsFullRecording }) => ({
+      ...executed.map(({ atUs, action, matches, needsFullRecording, admission }) => ({
         atUs,
         action,
         matches: needsFullRecording && !this.#isFullRecording ? null : matches,
+        ...(admission?.memberFromUs !== undefined && { memberFromUs: admission.memberFromUs }),
       })),
       ...late.map((intervention) => ({ ...intervention, matches: 0 })),
     ].sort((a, b) => a.atUs - b.atUs)
@@ -110,19 +119,26 @@ export class InterventionLog {
     if (action.kind === 'administer' || isOwnRequest(action)) return
     const needsFullRecording =
       isVain !== true && (action.kind === 'intercept' || action.kind === 'addNode' || selectsSeveral(action))
-    const entry = {
+    const entry: Entry = {
       atUs,
       action,
       matches: isVain === true ? 0 : this.#matchesNow(action),
       needsFullRecording,
     }
     this.#entries.push(entry)
-    if (action.kind === 'addNode') this.#additions.set(action.node, entry)
+    if (action.kind === 'addNode') this.#onAdded(action, entry)
     if (action.kind !== 'intercept' || isVain === true) return
     // The handling is copied, because its object identity shows which rule has matched.
     const how = { ...action.how }
     this.#entryOfRule.set(how, entry)
     this.#rules.add({ next: action.next, how })
+  }
+
+  #onAdded({ node, beside }: InterventionAction & { kind: 'addNode' }, entry: Entry): void {
+    this.#additions.set(node, entry)
+    if (beside === undefined) return
+    entry.admission = { node, adopters: new Set() }
+    this.#admissions.push(entry.admission)
   }
 
   #matchesNow(action: InterventionAction): number {

@@ -308,7 +308,7 @@ class RunMeter implements Meter {
       this.#faults.suspects(),
       this.#interventions.interferences(),
       this.#nowUs,
-      admittedNodes(interventions).map(({ node }) => node),
+      admittedNodes(interventions),
     )
     const consistency = this.#consistency.snapshot(this.#finalReadsUs ?? this.#workUntilUs)
     const isWorking = this.#isWorkOver || this.#requests.pendingCount > 0

@@ -56,6 +56,18 @@ export function isRebalancedNote(note: Note): note is RebalancedNote {
   return note.kind === 'measured' && 'keys' in note && 'moved' in note
 }
 
+/** A node has adopted a set of voters. `outgoing` is empty except during a joint change. */
+interface VotersNote extends Note {
+  readonly kind: 'configured'
+  readonly configuration: { readonly voters: readonly NodeId[]; readonly outgoing: readonly NodeId[] }
+}
+
+export function isVotersNote(note: Note): note is VotersNote {
+  if (note.kind !== 'configured') return false
+  const { configuration } = note as Partial<VotersNote>
+  return [configuration?.voters, configuration?.outgoing].every((list) => Array.isArray(list))
+}
+
 /** A node refused an operator command about `node`. Light recordings keep it. */
 export interface CommandRejectedNote extends Note {
   readonly kind: 'changeRefused' | 'refused'

@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest'
+import { memberChangesAt } from '../../../src/core/diagram/network-grouping.ts'
 import { experimentFormatOf } from '../../../src/core/experiment/experiment-of.ts'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { textbookCluster } from '../../../src/core/experiment/sandbox.ts'
 import { interventionProblem } from '../../../src/core/experiment/validation/intervention-problem.ts'
 import type { Fault } from '../../../src/core/model/fault.ts'
-import { isOwnClient } from '../../../src/core/model/identity.ts'
+import { isOwnClient, nodeIds } from '../../../src/core/model/identity.ts'
 import type { Intervention } from '../../../src/core/model/intervention.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
 import { formatText } from '../../../src/core/text/format.ts'
@@ -23,7 +24,7 @@ const ask = (number: number, atMs: number, rest: Partial<Ask>): Ask => ({
 })
 const to = (node: string) => ({ node, once: true }) as const
 const electN1 = { kind: 'fire', node: 'n1', timer: 'election', atMs: 20 } as const
-const split: Fault = {
+const split: Fault & { kind: 'partition' } = {
   kind: 'partition',
   shape: 'groups',
   groups: [
@@ -128,6 +129,29 @@ test.each([
   const senders = events.flatMap((one) => (one.kind === 'delivered' && one.to === 'n6' ? one.from : []))
   expect([senders.includes('u1'), senders.includes('u2')]).toEqual([isReached, true])
 })
+
+test.each([
+  // The old members, those on the leader's side, the kind of change, and the best side's votes and quorum.
+  [5, 2, 'single-server', false, 3, 3],
+  [5, 3, 'single-server', true, 4, 4],
+  [4, 2, 'single-server', true, 3, 3],
+  [4, 2, 'joint', false, 2, 3],
+])(
+  'a node added to %i, beside a leader that reaches %i, by a %s change is a member: %s',
+  async (count, reached, membership, isMember, connected, needed) => {
+    const ids = nodeIds(count + 1)
+    const config = { ...textbookCluster('raft').config, initialVoters: count, membership }
+    const { measures } = await run(
+      'raft',
+      [{ ...split, groups: [ids.slice(0, reached), ids.slice(reached, count)] }],
+      [electN1, { kind: 'addNode', node: ids.at(-1)!, beside: 'n1', atMs: 510 }],
+      { nodes: count + 1, config, durationSeconds: 2 },
+    )
+    expect(measures.quorum!.at(-1)).toMatchObject({ connected, needed })
+    expect(memberChangesAt(measures, 2e6)).toHaveLength(Number(isMember))
+    expect(memberChangesAt(measures, 511_000)).toEqual([])
+  },
+)
 
 test.each<[Intervention, RegExp]>([
   [ask(1, 0, { client: 'c1', home: 'n1' }), /^home: only an own client/],

@@ -3,7 +3,7 @@ import { findFaultKind } from '../../fault/kinds/index.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { MemberChange } from '../../model/results/need.ts'
 import { isBlockedNote, isRoleNote, type RoleNote } from '../../model/note.ts'
-import type { EventOf, TraceEvent } from '../../trace/event.ts'
+import type { TraceEvent } from '../../trace/event.ts'
 import type { Span } from '../availability/spans.ts'
 import type { FaultReport } from '../measures.ts'
 import { impairmentBy, type Interference } from './interference.ts'
@@ -60,14 +60,20 @@ interface InterferenceEvent {
   readonly impairment: Impairment | null
 }
 
+interface AdmissionEvent {
+  readonly kind: 'admitted'
+  readonly timeUs: number
+  readonly node: NodeId
+}
+
 export interface StateSources {
   readonly events: readonly TraceEvent[]
   /** The faults that are candidate causes. */
   readonly faults: readonly FaultReport[]
   readonly topology: Topology
   readonly interferences: readonly Interference[]
-  /** The added nodes that become members when they first start. */
-  readonly admitted: readonly NodeId[]
+  /** The added nodes, each with the time from which it is a member. */
+  readonly admitted: readonly { readonly node: NodeId; readonly atUs: number }[]
   readonly deadlineUs: number
   readonly endUs: number
 }
@@ -75,10 +81,14 @@ export interface StateSources {
 /** Consecutive intervals from time 0 to `endUs`. */
 export function clusterStates(sources: StateSources): ClusterState[] {
   const { endUs, topology } = sources
-  const edges = sources.interferences.flatMap((item): InterferenceEvent[] => [
+  const interfered = sources.interferences.flatMap((item): InterferenceEvent[] => [
     { kind: 'interfered', timeUs: item.fromUs, id: item.id, impairment: impairmentBy(item, topology.nodes) },
     { kind: 'interfered', timeUs: Math.min(item.untilUs, endUs), id: item.id, impairment: null },
   ])
+  const edges = [
+    ...interfered,
+    ...sources.admitted.map(({ node, atUs }): AdmissionEvent => ({ kind: 'admitted', timeUs: atUs, node })),
+  ]
   const events =
     edges.length === 0 ? sources.events : [...sources.events, ...edges].sort((a, b) => a.timeUs - b.timeUs)
   const fold = new StateFold(sources)
@@ -128,7 +138,7 @@ class StateFold {
     this.#reports = new Map(sources.faults.map((report) => [report.fault, report]))
   }
 
-  observe(event: TraceEvent | InterferenceEvent): void {
+  observe(event: TraceEvent | InterferenceEvent | AdmissionEvent): void {
     if (event.kind === 'noted') return this.#onNoted(event.node, event.note)
     this.#impairments = null
     if (event.kind === 'interfered') {
@@ -139,7 +149,8 @@ class StateFold {
     else if (event.kind === 'paused') this.#paused.add(event.node)
     else if (event.kind === 'resumed') this.#paused.delete(event.node)
     else if (event.kind === 'crashed') this.#onCrashed(event.node)
-    else if (event.kind === 'started') this.#onStarted(event)
+    else if (event.kind === 'started') this.#down.delete(event.node)
+    else if (event.kind === 'admitted') this.#changes = [...this.#changes, { kind: 'add', node: event.node }]
   }
 
   state(fromUs: number, untilUs: number): ClusterState {
@@ -183,12 +194,6 @@ class StateFold {
     this.#active.delete(fault)
     this.#stopping.delete(this.#reports.get(fault)!)
     this.#healed.push(fault)
-  }
-
-  #onStarted({ node, incarnation }: EventOf<'started'>): void {
-    this.#down.delete(node)
-    if (incarnation === 1 && this.#sources.admitted.includes(node))
-      this.#changes = [...this.#changes, { kind: 'add', node }]
   }
 
   #onCrashed(node: NodeId): void {

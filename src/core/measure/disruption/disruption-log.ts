@@ -18,7 +18,7 @@ import { affectedClass, isOfClass } from './affected-class.ts'
 import { breakerReason, clientStatement } from './client-causes.ts'
 import { ClientRequests, type ClientRequest } from './client-requests.ts'
 import { ClusterHistory } from './cluster-history.ts'
-import { changesState, clusterStates, type ClusterState } from './cluster-states.ts'
+import { changesState, clusterStates, type ClusterState, type StateSources } from './cluster-states.ts'
 import { ConditionFinder } from './conditions.ts'
 import { episodesOf, extentOf, gapUsMax, type Analysis, type Episode } from './episodes.ts'
 import { processorWaitEvidence } from './excused-requests.ts'
@@ -81,7 +81,7 @@ export class DisruptionLog {
     faults: readonly FaultReport[],
     interferences: readonly Interference[],
     endUs: number,
-    admitted: readonly string[],
+    admitted: StateSources['admitted'],
   ): Pick<Measures, 'disruptions' | 'quorum'> & { readonly idleQuorum?: Measures['quorum'] } {
     const misses = typeof service === 'string' ? [] : this.#requests.missesIn(service.period)
     if (misses.length === 0 && !this.#tracksQuorum) return { disruptions: [], quorum: null }

@@ -1,0 +1,24 @@
+/** Finds when an added node becomes a member of a cluster whose voters replicate their own configuration. */
+import type { NodeId } from '../model/identity.ts'
+import { isVotersNote } from '../model/note.ts'
+import type { EventOf } from '../trace/event.ts'
+
+export interface Admission {
+  readonly node: NodeId
+  /** The nodes whose configuration has it as a voter. */
+  readonly adopters: Set<NodeId>
+  /** Null while too few have adopted the change; absent if none has noted it. */
+  memberFromUs?: number | null
+}
+
+/** The change holds once the old voters that lack it are no majority. A joint change needs a majority of them. */
+export function followAdmission(admission: Admission, { node, note, timeUs }: EventOf<'noted'>): void {
+  if (typeof admission.memberFromUs === 'number' || !isVotersNote(note)) return
+  const { voters, outgoing } = note.configuration
+  if (!voters.includes(admission.node)) return void admission.adopters.delete(node)
+  admission.adopters.add(node)
+  const old = voters.filter((voter) => voter !== admission.node)
+  const share = old.filter((voter) => admission.adopters.has(voter)).length / old.length
+  const holds = outgoing.length > 0 ? share > 0.5 : share >= 0.5
+  admission.memberFromUs = holds ? timeUs : null
+}
