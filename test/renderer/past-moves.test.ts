@@ -1,14 +1,18 @@
 import { flushPromises } from '@vue/test-utils'
 import { expect, test } from 'vitest'
 import type { MessageMark } from '../../src/contract/session.ts'
+import { t } from '../../src/renderer/kit/text.ts'
+import { useContinue } from '../../src/renderer/stores/actions/use-continue.ts'
 import { useFaults } from '../../src/renderer/stores/actions/use-faults.ts'
 import { useMessageInterventions } from '../../src/renderer/stores/actions/use-message-interventions.ts'
+import { useRunControl } from '../../src/renderer/stores/actions/use-run-control.ts'
 import { useReplay } from '../../src/renderer/stores/run/replay.ts'
 import { useSelection } from '../../src/renderer/stores/run/selection.ts'
 import { useSession } from '../../src/renderer/stores/run/session.ts'
 import { useTimeView } from '../../src/renderer/stores/run/time-view.ts'
 import { useWorkbench } from '../../src/renderer/stores/run/workbench.ts'
 import { useNavigation } from '../../src/renderer/stores/ui/navigation.ts'
+import { useNotices } from '../../src/renderer/stores/ui/notices.ts'
 import { fakeApp } from './fake-app.ts'
 import { inSetup, installApp } from './mounted.ts'
 import { frame, runDetail, state, summary } from './samples.ts'
@@ -103,6 +107,45 @@ test('the run stays on the screen while its cluster is restored, takes no second
     'run-1',
     1_000_000,
     true,
+  ])
+})
+
+test.for(['resolve', 'reject'] as const)(
+  'moves and Play wait for the move that continued the run to %s',
+  async (end) => {
+    const commands = await openAt(1_000_000)
+    const step = Promise.withResolvers<void>()
+    const control = inSetup(useRunControl)
+    const first = inSetup(useContinue).move(() => step.promise)
+    await control.runOrPause()
+    expect(useNotices().notices).toMatchObject([{ text: t('bench.continuing') }])
+    await flushPromises()
+    const later = [inSetup(useFaults).toggle('pause', 'n2')]
+    await flushPromises()
+    later.push(control.runOrPause())
+    await flushPromises()
+    expect(commands()).toHaveLength(1)
+    step[end]()
+    await Promise.allSettled([first, ...later])
+    expect(commands().map(([channel]) => channel)).toEqual([
+      'runs.branch',
+      'session.inject',
+      'session.resume',
+    ])
+  },
+)
+
+test('several nodes crash in one continuation, after which no move waits for another', async () => {
+  const commands = await openAt(1_000_000)
+  const faults = inSetup(useFaults)
+  await faults.crashEach(['n1', 'n2'])
+  void inSetup(useContinue).move(() => Promise.withResolvers().promise)
+  await faults.toggle('pause', 'n3')
+  expect(commands().map(([, first]) => first)).toMatchObject([
+    'run-1',
+    { target: 'n1' },
+    { target: 'n2' },
+    { target: 'n3' },
   ])
 })
 

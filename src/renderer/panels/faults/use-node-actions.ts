@@ -36,7 +36,7 @@ export interface NodeActions {
 
 export function useNodeActions(nodeOf: () => NodeId): ComputedRef<NodeActions> {
   const workbench = useWorkbench()
-  const { move, intervene } = useContinue()
+  const { intervene } = useContinue()
   const notices = useNotices()
   const faults = useFaults()
   const moves = useMoves()
@@ -52,13 +52,8 @@ export function useNodeActions(nodeOf: () => NodeId): ComputedRef<NodeActions> {
     disabledReason: string | null = null,
   ): NodeAction => createAction(label, () => faults.inject(fault), disabledReason)
 
-  /** Each node gets a fault of its own, so that they can be restarted one by one. */
-  const crashAll = (): Promise<unknown> => {
-    const running = workbench.nodes.filter(({ up }) => up)
-    return move(() => Promise.all(running.map(({ node }) => faults.toggle('crash', node)))).catch(
-      notices.showError,
-    )
-  }
+  const crashAll = (): Promise<void> =>
+    faults.crashEach(workbench.nodes.flatMap(({ node, up }) => (up ? node : [])))
 
   function moreActions(target: NodeId): readonly NodeAction[] {
     const all: readonly [string, FaultAction][] = [

@@ -38,6 +38,8 @@ export interface Faults {
   /** Why the system cannot be partitioned this way; null if it can. */
   readonly partitionDisabledReason: (stroke: StrokePartition) => string | null
   readonly partition: (stroke: StrokePartition) => Promise<void>
+  /** Each node gets a fault of its own, so that they can be restarted one by one. */
+  readonly crashEach: (nodes: readonly string[]) => Promise<void>
 }
 
 /** Errors are shown as notices. */
@@ -64,11 +66,14 @@ export function useFaults(): Faults {
     if (active.length > 0) await attempt(() => pending.heal(active))
   }
 
-  async function healNode(node: string, kinds: readonly string[]): Promise<boolean> {
-    const matching = workbench.faults.filter(
-      (fault) => kinds.includes(fault.kind) && fault.targets.includes(node),
+  const faultsOn = (node: string, kinds: readonly string[]): string[] =>
+    workbench.faults.flatMap(({ id, kind, targets }) =>
+      kinds.includes(kind) && targets.includes(node) ? id : [],
     )
-    await heal(...matching.map(({ id }) => id))
+
+  async function healNode(node: string, kinds: readonly string[]): Promise<boolean> {
+    const matching = faultsOn(node, kinds)
+    await heal(...matching)
     return matching.length > 0
   }
 
@@ -83,6 +88,11 @@ export function useFaults(): Faults {
     if (!(await healNode(node, relatedKinds))) await inject({ kind, target: node })
   }
 
+  function crashEach(nodes: readonly string[]): Promise<void> {
+    const targets = nodes.filter((node) => !isRequested('crash', node))
+    return attempt(() => Promise.all(targets.map((target) => pending.inject({ kind: 'crash', target }))))
+  }
+
   const isTarget = (node: string): boolean => workbench.faults.some(({ targets }) => targets.includes(node))
   const hasStoppedByItself = (node: string): boolean =>
     workbench.nodes.some((frame) => frame.node === node && !frame.up && !frame.isUnstarted) && !isTarget(node)
@@ -94,7 +104,7 @@ export function useFaults(): Faults {
       const isOver = (): boolean => workbench.runId !== runId || disabledReason.value !== null
       await pending.inject({ kind: 'crash', target: node })
       await until(() => isTarget(node) || isOver()).toBe(true)
-      if (!isOver()) await healNode(node, ['crash'])
+      if (!isOver()) await pending.heal(faultsOn(node, ['crash']))
     })
   }
 
@@ -151,6 +161,7 @@ export function useFaults(): Faults {
     healAll: () => heal(...workbench.faults.map(({ id }) => id)),
     healNode,
     toggle,
+    crashEach,
     toggleIsolation,
     partitionDisabledReason,
     partition,

@@ -111,14 +111,14 @@ export function useRunControl(): RunControl {
 
   async function runOrPause(): Promise<void> {
     if (replay.isOpen && !stage.showsRun && navigation.runAccess === 'full') stage.show('cluster')
-    if (session.isContinuing) return
+    if (session.isContinuing) return notices.notify(t('bench.continuing'))
     if (continues.value) return continuing.move(session.resume).catch(notices.showError)
     if (replays.value) {
       if (!replay.isPlaying && workbench.nowUs >= workbench.endUs) workbench.seek(0)
       return void (replay.isPlaying = !replay.isPlaying)
     }
     if (editor.isBusy) return
-    if (isPaused.value) await notices.attempt(session.resume)
+    if (isPaused.value) await notices.attempt(() => continuing.move(session.resume))
     else if (canPause.value) await notices.attempt(session.pause)
     else if (!session.isActive) await (draft.isLab ? run() : runLive())
   }
