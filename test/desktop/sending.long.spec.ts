@@ -30,7 +30,7 @@ test(
     await app.locator('button.heal').click()
     await expect(bench.leader).toHaveCount(1)
     await expect(cells).toHaveCount(0)
-    await expect(app.locator('.clients .own')).toHaveCount(0)
+    await expect(app.locator('.clients .own:is(.pending, .waiting)')).toHaveCount(0)
     await app.getByTestId('main-button').click()
     await expect(bench.verdict).toHaveAttribute('data-final', 'true')
     await expect(bench.verdict).toHaveAttribute('data-answer', 'ok')

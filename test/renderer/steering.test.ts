@@ -5,6 +5,7 @@ import AddNodeButton from '../../src/renderer/panels/stage/AddNodeButton.vue'
 import SendRequest from '../../src/renderer/panels/stage/SendRequest.vue'
 import SpeedControl from '../../src/renderer/panels/stage/SpeedControl.vue'
 import { useEditor } from '../../src/renderer/stores/run/editor.ts'
+import { useOwnRequest } from '../../src/renderer/stores/run/own-request.ts'
 import { useSession } from '../../src/renderer/stores/run/session.ts'
 import { mountedClients } from './client-list.ts'
 import { fakeApp } from './fake-app.ts'
@@ -81,6 +82,31 @@ test('Send refuses nonsense at the field, sends as the selected client, and show
   await flushPromises()
   expect(form.get('[role=status]').text()).toBe('Your write x 5 was acknowledged after 20 ms')
 })
+
+test.for([
+  ['info', 1_500, true],
+  ['fail', 1_500, true],
+  ['ok', 1_500, false],
+  ['info', 2_500, false],
+] as const)(
+  'a request that ends as %s at 2 s, with the next Send at %i ms, stays shown: %s',
+  ([outcome, nextMs, stays]) => {
+    installApp()
+    const operation = { f: 'write', key: 'x', value: 5 } as const
+    const deeds = [1_000, nextMs].map(
+      (atMs, i) => ({ kind: 'ask', client: `u${i + 1}`, operation, byUser: true, atMs }) as const,
+    )
+    const call = { client: 'u1', process: 9, op: 1 }
+    const events = trace(
+      { kind: 'invoked', ...call, operation, atMs: 1_000 },
+      { kind: 'completed', ...call, outcome, value: null, reason: null, atMs: 2_000 },
+    )
+    useSession().handleFrames(
+      frame({ state: state({ experiment: experiment({ deeds }), nowUs: 9e6 }), events }),
+    )
+    expect(useOwnRequest().shownClients.includes('u1')).toBe(stays)
+  },
+)
 
 test('Add node says at its button that the cluster is full', async () => {
   const app = installApp()

@@ -4,7 +4,13 @@ import { computed } from 'vue'
 import { jsonDifference } from '../../../core/base/json-difference.ts'
 import { clientIds, isOwnClient, type ClientId } from '../../../core/model/identity.ts'
 import { isOwnRequest } from '../../../core/model/intervention.ts'
-import { findOperation, latestOperations, useOperations, type ClientOperation } from './operations.ts'
+import {
+  findOperation,
+  latestOperations,
+  useOperations,
+  type ClientOperation,
+  type LatestOperation,
+} from './operations.ts'
 import { useWorkbench } from './workbench.ts'
 import { stable } from '../../kit/stable.ts'
 import { wrongKindOf } from '../../../core/narrative/wrong-answer.ts'
@@ -34,31 +40,41 @@ export const useOwnRequest = defineStore('own-request', () => {
   })
   const issued = computed(() => current.value.at(-1)?.issued ?? null)
 
-  /** The own clients at the playhead, each with the end of its request; Infinity while that is open. */
-  const endsUs = computed(() => {
+  /** The own clients at the playhead, each with the completion of its request; null while that is open. */
+  const completions = computed(() => {
     const knownFromUs = operations.isComplete ? 0 : (operations.events[0]?.timeUs ?? Infinity)
-    const ends = new Map<ClientId, number>()
+    const ends = new Map<ClientId, LatestOperation['completion']>()
     for (const ask of workbench.cluster.deeds ?? [])
       if (ask.kind === 'ask' && isOwnClient(ask.client) && ask.atMs * 1000 >= knownFromUs)
-        ends.set(ask.client, Infinity)
+        ends.set(ask.client, null)
     for (const { client, completion } of latestOperations(
       operations.events,
       [...ends.keys()],
       workbench.nowUs,
     ))
-      ends.set(client, completion?.timeUs ?? Infinity)
+      ends.set(client, completion)
     return [...ends]
   })
   const endingAfter = (timeUs: number): ClientId[] =>
-    endsUs.value.flatMap(([client, endUs]) => (endUs > timeUs ? client : []))
+    completions.value.flatMap(([client, end]) => (end === null || end.timeUs > timeUs ? client : []))
   const openClients = computed(() => endingAfter(workbench.nowUs))
-  /** The clients that the stage draws. An idle own client takes no room, unless the latest answer was wrong. */
+  /** The last one whose request has ended without success since the latest Send. */
+  const failedClient = computed(() => {
+    const sentUs = (latest.value?.atMs ?? 0) * 1000
+    return completions.value.findLast(
+      ([, end]) => end !== null && end.outcome !== 'ok' && end.timeUs >= sentUs,
+    )?.[0]
+  })
+  /** The clients that the stage draws. An idle own client takes no room, unless it has failed or was the latest and misled. */
   const shownClients = stable(() => {
     const { experiment, nowUs, speed, measures } = workbench
     const last = issued.value
     const isMisled =
       last?.completion && wrongKindOf({ ...last, completion: last.completion }, measures?.curves?.reads)
-    const own = endingAfter(nowUs - answerShownUs * Math.min(1, speed))
+    const recent = endingAfter(nowUs - answerShownUs * Math.min(1, speed))
+    const own = completions.value
+      .map(([client]) => client)
+      .filter((client) => client === failedClient.value || recent.includes(client))
     return [
       ...new Set([...clientIds(experiment.workload.clients), ...own, ...(isMisled ? [last.client] : [])]),
     ]
