@@ -110,6 +110,8 @@ function fixturesOf({ clients, regions }: StageLayout): Box[] {
   ]
 }
 
+const isLost = ({ fate }: MessageMark): boolean => fate !== null && fate !== 'delivered'
+
 function useSaid({ topology, inFlight, styles, looks, focus }: BubbleInput): ComputedRef<readonly Said[]> {
   const workbench = useWorkbench()
   const operations = useOperations()
@@ -129,6 +131,11 @@ function useSaid({ topology, inFlight, styles, looks, focus }: BubbleInput): Com
   watch(inFlight.messages, ({ sample }) => {
     const quoted = sample.filter(isQuoted)
     if (quoted.length > 0) played.value = [...played.value, ...quoted].slice(-rememberedMax)
+  })
+  watch(inFlight.updated, (updates) => {
+    const lost = new Map(updates.filter(isLost).map((mark) => [mark.id, mark]))
+    if (played.value.some(({ id }) => lost.has(id)))
+      played.value = played.value.map((mark) => ({ ...mark, ...lost.get(mark.id) }))
   })
 
   const marks = computed((before: readonly MessageMark[] = []) => {
@@ -163,18 +170,20 @@ function useSaid({ topology, inFlight, styles, looks, focus }: BubbleInput): Com
   const isToAll = ({ to }: Quote): boolean => to.length > 2 && to.length >= looks.value.size - 1
   function addressOf(quote: Quote): string {
     const address = isToAll(quote) ? t('topology.toAll') : t('topology.to', { nodes: listOf(quote.to) })
-    const isLost = quote.to.every((node) => {
-      const { fate } = marks.value.findLast(({ from, to }) => from === quote.from && to === node)!
-      return fate !== null && fate !== 'delivered'
-    })
-    return isLost ? t('topology.lost', { address }) : address
+    const sent = quote.to.map((node) =>
+      marks.value.findLast(({ from, to }) => from === quote.from && to === node)!,
+    )
+    if (sent.every(isLost)) return t('topology.lost', { address })
+    const dropped = sent.flatMap(({ fate, to }) => (fate === 'hand' ? to : []))
+    return dropped.length === 0 ? address : t('topology.droppedFor', { address, nodes: listOf(dropped) })
   }
   return stable(() =>
     quotes.value.map((quote) => {
       // The bubble's address must hold for the others, too.
-      const others = quote.others.filter(
-        (node) => isToAll(quote) || quote.to.includes(marks.value.findLast(({ from }) => from === node)!.to),
-      )
+      const others = quote.others.filter((node) => {
+        const { to, fate } = marks.value.findLast(({ from }) => from === node)!
+        return (fate === 'hand') === (quote.last.fate === 'hand') && (isToAll(quote) || quote.to.includes(to))
+      })
       return {
         node: quote.from,
         mark: quote.last,
