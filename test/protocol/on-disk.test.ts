@@ -138,6 +138,21 @@ test('in two-phase commit, only the file with the commit record says that the tr
   expect(table.own).toMatchObject([{ nodes: ['n1', 'n2'], committed: ['n1'] }])
 })
 
+test('a participant that has aborted the user’s transfer shows it, but is not counted as holding it', () => {
+  const disk = imageOf({ prepared: { '1.8': { writes: [] } } })
+  const nodeWith = (node: string, view) => ({ node, view, disk })
+  const nodes = [
+    nodeWith('n1', null),
+    nodeWith('n2', { facts: [], log: [{ index: 'T1-8', status: 'decided' }] }),
+  ]
+  const table = readDisks(
+    imageSource({ tables: {}, disk: commitLayout }, nodes, null),
+    diskQuery({ requests: [{ ...request(4), subject: '1.8' }] }),
+  )
+  expect(table.files[1]!.cells[1]).toMatchObject([{ isOwn: true }])
+  expect(table.own).toMatchObject([{ nodes: ['n1'] }])
+})
+
 test('a total that is not the bank’s opening total is marked, and names that total', () => {
   const table = tableOf(commitLayout, [{ accounts: { a1: 88 } }, { accounts: { a2: 100 } }])
   expect([titlesOf(table), table.columns[0]!.isWrong]).toEqual([['Total 188, not 200'], true])

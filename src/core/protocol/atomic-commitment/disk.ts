@@ -89,7 +89,7 @@ function withFate(record: Cell, file: DiskFile, txid: Txid): Cell {
     status: textFor('onDisk.commit.toErase.status'),
   }
   if (outcome === 'abort' && record.mark === 'open')
-    return { ...stale, text: textFor('onDisk.commit.aborted'), mark: null }
+    return { ...stale, text: textFor('onDisk.commit.aborted'), mark: null, isAborted: true }
   const unacknowledged = file.view?.facts.find(({ label }) => label.endsWith('.fact.unacknowledged'))?.value
   const hasEnded = outcome === 'commit' && unacknowledged?.split(' ').includes(txidText(txid)) === false
   return hasEnded && record.mark === 'done' ? stale : record

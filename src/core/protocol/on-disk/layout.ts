@@ -18,6 +18,8 @@ export interface CellLook extends Partial<
   readonly note?: string | CatalogueText | null
   /** Whether the row holds a request of the user's. By default, it does if that is its `request`. */
   readonly holds?: (request: OwnRequest) => boolean
+  /** The node has aborted the row's request, so its file does not count among those that hold it. */
+  readonly isAborted?: boolean
 }
 
 export interface Cell extends CellLook {

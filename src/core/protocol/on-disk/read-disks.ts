@@ -188,7 +188,9 @@ function findRequest(
   const columns = subject === null ? [] : layout.columnsOf(subject, disks, true)
   const held = disks.files.map((file) => ({
     node: file.node,
-    cells: columns.flatMap((column) => column.cellsOf(file)).filter((cell) => holds(cell, request)),
+    cells: columns
+      .flatMap((column) => column.cellsOf(file))
+      .filter((cell) => !cell.isAborted && holds(cell, request)),
   }))
   return {
     client: request.client,
@@ -250,7 +252,16 @@ function finished(
   requests: readonly OwnRequest[],
   protocol: DiskSource['protocol'],
 ): DiskCell {
-  const { text, note = null, mark = null, status = null, row, holds: _holds, ...rest } = cell
+  const {
+    text,
+    note = null,
+    mark = null,
+    status = null,
+    row,
+    holds: _holds,
+    isAborted: _isAborted,
+    ...rest
+  } = cell
   const value = file.get(row.table, row.key)
   return {
     ...rest,
