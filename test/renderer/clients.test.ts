@@ -46,6 +46,18 @@ test('A waiting client has the colour of its request: slow if it is answered lat
   expect(places.map((place) => place.classes().includes('slow'))).toEqual([true, false, false])
 })
 
+test('A proposal that has lost names the chosen value', () => {
+  installApp()
+  const proposals = [71, 72].map((value, i) => invoked(`c${i + 1}`, 100, { f: 'propose', key: 'p9', value }))
+  const events = trace(...proposals, completed('c1', 112, 71), completed('c2', 112, 71))
+  useSession().handleFrames(frame({ state: state({ experiment: experiment({ workload }) }), events }))
+  expect(
+    mountedClients(2)
+      .findAll('.when')
+      .map((part) => part.text()),
+  ).toEqual(['12 ms', 'chosen: 71'])
+})
+
 test('A counter is not mistaken for the client of the same name', () => {
   installApp()
   const counters = experiment({ workload: { ...workload, kind: 'counter' } })

@@ -15,7 +15,7 @@ import { useNavigation } from '../../src/renderer/stores/ui/navigation.ts'
 import { useNotices } from '../../src/renderer/stores/ui/notices.ts'
 import { fakeApp } from './fake-app.ts'
 import { inSetup, installApp } from './mounted.ts'
-import { frame, runDetail, state, summary } from './samples.ts'
+import { frame, nodeFrame, runDetail, state, summary } from './samples.ts'
 
 const accept: MessageMark = {
   id: 7,
@@ -79,6 +79,27 @@ test.for([
     ['runs.branch', 'run-1', atUs, {}, {}],
     ['session.act', { kind: 'handle', message: 7, how: { kind: 'drop' } }],
   ])
+})
+
+test.for(['cut', 'down', 'delivered'] as const)(
+  'Deliver goes back for a message that ended as %s only if it can arrive',
+  async (fate) => {
+    const commands = await openAt(undefined)
+    useSelection().selectMessage({ ...accept, fate })
+    await inSetup(useMessageInterventions).apply({ kind: 'deliver' })
+    const isRefused = useNotices().notices.some(
+      ({ text }) => text === t('message.whyUnreachable', { from: 'n1', to: 'n2' }),
+    )
+    expect([commands().length, isRefused]).toEqual(fate === 'delivered' ? [2, false] : [0, true])
+  },
+)
+
+test.for([true, false])('a message in flight is delivered only to a node that is up (%s)', async (up) => {
+  const app = installApp(fakeApp({ 'session.act': async () => undefined }))
+  useSession().handleFrames(frame({ nodes: [nodeFrame('n2', { up })] }))
+  useSelection().selectMessage({ ...accept, endUs: null, fate: null })
+  await inSetup(useMessageInterventions).apply({ kind: 'deliver' })
+  expect(app.calls.some(({ channel }) => channel === 'session.act')).toBe(up)
 })
 
 test('a message that was dropped as it left takes another move once the drop is undone', async () => {

@@ -47,7 +47,10 @@ const pending = computed<readonly PendingEvent[]>(() => {
     node: to,
     dueUs: dueUs === null ? Infinity : dueUs,
     messageId: id,
-    trigger: () => moves.deliver(id, { kind: 'handle', message: id, how: { kind: 'deliver' } }),
+    async trigger() {
+      if (moves.isUnreachable(from, to)) notices.notify(t('message.whyUnreachable', { from, to }))
+      else await moves.deliver(id, { kind: 'handle', message: id, how: { kind: 'deliver' } })
+    },
   }))
   const timerFirings = timers.map(({ node, timer, dueUs }): PendingEvent => ({
     key: `${node} ${timer}`,

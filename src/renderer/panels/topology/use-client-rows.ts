@@ -1,5 +1,6 @@
 /** What each client is doing at the playhead. */
 import type { ComputedRef } from 'vue'
+import { jsonDifference } from '../../../core/base/json-difference.ts'
 import type { Json } from '../../../core/base/json.ts'
 import { isAnswer, requestState } from '../../../core/measure/availability/answer.ts'
 import { homeOf, nodeIdsOf, isOwnClient, type ClientId } from '../../../core/model/identity.ts'
@@ -24,7 +25,7 @@ export interface ClientRow {
   readonly isUnchecked?: boolean
   /** It is waiting, and the run is known to answer it later, so the charts draw its request as slow. */
   readonly endsSlow?: boolean
-  /** It was answered, but had no effect: it was declined, or a compare-and-set did not match. */
+  /** It was answered, but had no effect: it was declined, a compare-and-set did not match, or a proposal lost. */
   readonly isVoid?: boolean
   readonly text: string
   /** The complete result, which `text` may abbreviate. */
@@ -163,6 +164,14 @@ function outcomeOf(
   const detail = operationResultText(operation, value)
   if (operation.f === 'cas' && value === false)
     return { ...request, detail, state, isVoid: true, timing: t('clients.unmatched') }
+  if (operation.f === 'propose' && jsonDifference(operation.value, value) !== null)
+    return {
+      ...request,
+      detail,
+      state,
+      isVoid: true,
+      timing: t('clients.otherChosen', { value: JSON.stringify(value) }),
+    }
   const shown =
     operation.f === 'read-siblings' ? ((value as { values?: Json } | null)?.values ?? value) : value
   const whole =

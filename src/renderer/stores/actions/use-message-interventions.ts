@@ -112,6 +112,10 @@ export function useMessageInterventions(): MessageInterventionControls {
     const selected = mark.value
     if (selected === null) return
     if (disabledReason.value !== null) return notices.notify(disabledReason.value)
+    const { from, to, fate } = selected
+    const isLost =
+      inFlightUs.value === undefined ? moves.isUnreachable(from, to) : fate === 'cut' || fate === 'down'
+    if (how.kind === 'deliver' && isLost) return notices.notify(t('message.whyUnreachable', { from, to }))
     const isGone = takesNext.value
     if (isGone) notices.notify(note.value!)
     await move(async () => {

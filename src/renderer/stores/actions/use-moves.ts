@@ -1,5 +1,6 @@
 /** The moves that a node must take part in: a timeout, or the delivery of a message. */
 import type { InFlight } from '../../../contract/session.ts'
+import { link } from '../../../core/fault/partition.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import type { InterventionAction } from '../../../core/model/intervention.ts'
 import { t } from '../../kit/text.ts'
@@ -16,6 +17,8 @@ export interface Moves {
   /** Fires the timer that the node's ring shows. Rejects with the problem, if there is one. */
   readonly timeOut: (node: NodeId) => Promise<void>
   readonly fire: (node: NodeId, timer: string) => Promise<void>
+  /** Whether a message that was delivered now would be lost. */
+  readonly isUnreachable: (from: string, to: string) => boolean
   /** `move` delivers the message with that id. */
   readonly deliver: (id: number, move: InterventionAction) => Promise<void>
 }
@@ -81,5 +84,8 @@ export function useMoves(): Moves {
     await continuing.move(() => fire(node, timer))
   }
 
-  return { timeOutProblem, timeOut, fire, deliver }
+  const isUnreachable: Moves['isUnreachable'] = (from, to) =>
+    frameOf(to)?.up === false || workbench.linkFaults.cut.has(link(from, to))
+
+  return { timeOutProblem, timeOut, fire, isUnreachable, deliver }
 }
