@@ -133,7 +133,10 @@ function useSaid({ topology, inFlight, styles, looks, focus }: BubbleInput): Com
     if (quoted.length > 0) played.value = [...played.value, ...quoted].slice(-rememberedMax)
   })
   watch(inFlight.updated, (updates) => {
-    const lost = new Map(updates.filter(isLost).map((mark) => [mark.id, mark]))
+    // After a live crash, `down` is only presumed.
+    const lost = new Map(
+      updates.filter((mark) => isLost(mark) && mark.fate !== 'down').map((mark) => [mark.id, mark]),
+    )
     if (played.value.some(({ id }) => lost.has(id)))
       played.value = played.value.map((mark) => ({ ...mark, ...lost.get(mark.id) }))
   })

@@ -112,9 +112,15 @@ export function useMessageInterventions(): MessageInterventionControls {
     const selected = mark.value
     if (selected === null) return
     if (disabledReason.value !== null) return notices.notify(disabledReason.value)
-    const { from, to, fate } = selected
+    const { from, to, fate, endUs } = selected
+    // A live crash also marks the messages that its node has sent as `down`.
+    const hasSenderCrashed = workbench.feedEvents.some(
+      (event) => event.kind === 'crashed' && event.node === from && event.timeUs === endUs,
+    )
     const isLost =
-      inFlightUs.value === undefined ? moves.isUnreachable(from, to) : fate === 'cut' || fate === 'down'
+      inFlightUs.value === undefined
+        ? moves.isUnreachable(from, to)
+        : fate === 'cut' || (fate === 'down' && !hasSenderCrashed)
     if (how.kind === 'deliver' && isLost) return notices.notify(t('message.whyUnreachable', { from, to }))
     const isGone = takesNext.value
     if (isGone) notices.notify(note.value!)

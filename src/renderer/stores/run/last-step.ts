@@ -21,8 +21,12 @@ export function describeLastStep(
 ): CatalogueText | null {
   const remainingIds = new Set(after.messages.map(({ id }) => id))
   const removed = before.messages.find(({ id }) => !remainingIds.has(id))
-  if (removed !== undefined)
-    return messageText(removed, receivedMarks.findLast(({ id }) => id === removed.id)?.fate ?? 'delivered')
+  if (removed !== undefined) {
+    const { fate, endUs } = receivedMarks.findLast(({ id }) => id === removed.id) ?? {}
+    // A live crash marks all messages from and to its node as lost, although some still arrive.
+    const isPresumed = fate === 'down' && (endUs ?? 0) <= before.atUs
+    return isPresumed ? null : messageText(removed, fate ?? 'delivered')
+  }
   // On real threads, a timer that is due may still wait for its step.
   const isStillSet = ({ node, timer, dueUs }: InFlight['timers'][number]): boolean =>
     after.timers.some((one) => one.node === node && one.timer === timer && one.dueUs === dueUs)

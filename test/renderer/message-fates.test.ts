@@ -4,6 +4,7 @@ import { shallowRef } from 'vue'
 import type { MessageMark } from '../../src/contract/session.ts'
 import { useBubbles } from '../../src/renderer/panels/topology/use-bubbles.ts'
 import { useMessagesInFlight } from '../../src/renderer/panels/topology/use-messages-in-flight.ts'
+import { describeLastStep } from '../../src/renderer/stores/run/last-step.ts'
 import { useSession } from '../../src/renderer/stores/run/session.ts'
 import { inSetup, installApp } from './mounted.ts'
 import { frame, state } from './samples.ts'
@@ -38,6 +39,7 @@ test.for([
   [['hand', 'hand'], 'to n2, n3 (lost)'],
   [['hand', null], 'to n2, n3 (dropped for n2)'],
   [['delivered', null], 'to n2, n3'],
+  [['down', 'down'], 'to n2, n3'],
 ] as const)('the bubble of messages that end as %j in a pause says “%s”', async ([fates, address]) => {
   installApp()
   const paused = state({ phase: 'paused' })
@@ -49,4 +51,17 @@ test.for([
   useSession().handleFrames(frame({ state: paused, retold }))
   await flushPromises()
   expect(bubbles.value.map((one) => one.address || one.lines[0])).toEqual([address])
+})
+
+test.for([
+  ['at an earlier crash', 995_000, undefined],
+  ['in the step', 1_010_000, 'trace.dropped'],
+] as const)('a step tells only of its own drop: a message marked as lost %s', ([, endUs, key]) => {
+  const messages = [{ id: 0, from: 'n1', to: 'n2', message: { type: 'Hello' }, dueUs: 1_010_000 }]
+  const text = describeLastStep(
+    { atUs: 1_000_000, messages, timers: [] },
+    { atUs: 1_010_000, messages: [], timers: [] },
+    [{ ...sample[0]!, fate: 'down', endUs }],
+  )
+  expect(text?.key).toBe(key)
 })
