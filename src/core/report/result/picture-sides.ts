@@ -62,8 +62,7 @@ export function withSides(picture: Picture, run: PicturedRun): PictureWithSides 
       nodes: [node],
       state: span?.state ?? 'unstarted',
       // Without the node's view, the title only quotes the role of its span.
-      role:
-        face === null || face.title.values['role'] !== undefined ? (span?.role ?? null) : face.title.key,
+      role: face === null || face.title.values['role'] !== undefined ? (span?.role ?? null) : face.title.key,
       status: face?.subtitle ? [face.subtitle] : [],
       faults: [...new Set(impairing.filter(({ targets }) => targets.includes(node)).map(({ kind }) => kind))],
       ...contentsOf(node, picture),
