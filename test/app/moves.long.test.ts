@@ -1,3 +1,4 @@
+import { useWorkbench } from '../../src/renderer/stores/run/workbench.ts'
 import { t } from '../e2e/screen-text.ts'
 import { test } from './harness/app.ts'
 import { expect } from './harness/expect.ts'
@@ -60,7 +61,7 @@ test('An impossible move gets a message at its control, keys work from a list, a
   await host.request('session.inject', { kind: 'remove-member', target: follower, atMs: 0, untilMs: null })
   await user.runFor(2)
   // Send knows the members from the measures, which arrive later than the clock.
-  await expect(app.locator('[data-fault]')).toHaveCount(2)
+  await app.until(() => expect(useWorkbench().measures?.faults.at(-1)?.kind).toBe('remove-member'))
   await send('read x', follower)
   await expect(app.locator('form.send')).toContainText(t('steer.targetRemoved', { node: follower }))
   await send('write x "<b>{a}</b>"', leader)

@@ -128,3 +128,17 @@ test('A refusal stands at its button, and a late cluster does not take the user 
   await user.button('app.workbench').click()
   await expect(user.phase).toHaveText(t('phase.paused'))
 })
+
+test('Undo takes back all the faults of one click, and separate clicks one at a time', async ({ app }) => {
+  const { user } = await pausedRaft(app)
+  for (const [index, key] of ['faults.crash', 'faults.crash', 'faults.crashAll'].entries()) {
+    await user.chooseFromNodeMenu(`n${index + 1}`, key)
+    await expect(user.crashedNodes).toHaveCount([1, 2, 5][index]!)
+  }
+  await user.command('keys.heal')
+  await expect(user.crashedNodes).toHaveCount(0)
+  for (const count of [5, 2, 1, 0]) {
+    await user.button('editor.undo').click()
+    await expect(user.crashedNodes).toHaveCount(count)
+  }
+})

@@ -52,18 +52,18 @@ export function useFaults(): Faults {
   const { allows } = useFaultLimit()
 
   /** A key is not disabled as a button is, so it gets the button's reason. */
-  async function attempt(work: () => Promise<unknown>): Promise<void> {
-    if (disabledReason.value === null) await notices.attempt(() => move(work))
+  async function attempt(work: (click: symbol) => Promise<unknown>): Promise<void> {
+    if (disabledReason.value === null) await notices.attempt(() => move(() => work(Symbol('click'))))
     else notices.notify(disabledReason.value)
   }
 
-  const inject = (action: FaultAction): Promise<void> => attempt(() => pending.inject(action))
+  const inject = (action: FaultAction): Promise<void> => attempt((click) => pending.inject(action, click))
   async function heal(...ids: readonly string[]): Promise<void> {
     // One bar of the chart can stand for faults that have ended, too.
     const active = workbench.isPast
       ? ids.filter((id) => workbench.faults.some((fault) => fault.id === id))
       : ids
-    if (active.length > 0) await attempt(() => pending.heal(active))
+    if (active.length > 0) await attempt((click) => pending.heal(active, click))
   }
 
   const faultsOn = (node: string, kinds: readonly string[]): string[] =>
@@ -90,7 +90,9 @@ export function useFaults(): Faults {
 
   function crashEach(nodes: readonly string[]): Promise<void> {
     const targets = nodes.filter((node) => !isRequested('crash', node))
-    return attempt(() => Promise.all(targets.map((target) => pending.inject({ kind: 'crash', target }))))
+    return attempt((click) =>
+      Promise.all(targets.map((target) => pending.inject({ kind: 'crash', target }, click))),
+    )
   }
 
   const isTarget = (node: string): boolean => workbench.faults.some(({ targets }) => targets.includes(node))
@@ -99,12 +101,12 @@ export function useFaults(): Faults {
 
   /** A node starts when its crash ends, so one without a fault first gets a crash. */
   function restart(node: string): Promise<void> {
-    return attempt(async () => {
+    return attempt(async (click) => {
       const { runId } = workbench
       const isOver = (): boolean => workbench.runId !== runId || disabledReason.value !== null
-      await pending.inject({ kind: 'crash', target: node })
+      await pending.inject({ kind: 'crash', target: node }, click)
       await until(() => isTarget(node) || isOver()).toBe(true)
-      if (!isOver()) await pending.heal(faultsOn(node, ['crash']))
+      if (!isOver()) await pending.heal(faultsOn(node, ['crash']), click)
     })
   }
 
@@ -148,9 +150,9 @@ export function useFaults(): Faults {
         clients: clientsAcross(stroke.groups),
       })
     if (stroke.kind === 'links')
-      await attempt(async () => {
+      await attempt(async (click) => {
         for (const [a, b] of stroke.links)
-          await pending.inject({ kind: 'loss', links: `${a}-${b}`, probability: 1 })
+          await pending.inject({ kind: 'loss', links: `${a}-${b}`, probability: 1 }, click)
       })
   }
 

@@ -3,6 +3,7 @@ import { defineStore } from 'pinia'
 import { computed, shallowRef, watch } from 'vue'
 import type { FaultAction } from '../../../core/model/fault.ts'
 import { targetOf } from '../experiment/fault-edits.ts'
+import { useClicks } from './clicks.ts'
 import { useSession } from './session.ts'
 
 interface Injection {
@@ -13,6 +14,7 @@ interface Injection {
 
 export const usePendingFaults = defineStore('pending-faults', () => {
   const session = useSession()
+  const clicks = useClicks()
   const injections = shallowRef<readonly Injection[]>([])
   const healIds = shallowRef<readonly string[]>([])
 
@@ -38,11 +40,12 @@ export const usePendingFaults = defineStore('pending-faults', () => {
     healIds.value = []
   })
 
-  async function inject(action: FaultAction): Promise<void> {
+  async function inject(action: FaultAction, click: symbol): Promise<void> {
     const requested: Injection = { action, id: null }
     injections.value = [...injections.value, requested]
     try {
       const id = await session.inject({ ...action, atMs: 0, untilMs: null })
+      clicks.note('injected', id, click)
       injections.value = injections.value.map((one) => (one === requested ? { action, id } : one))
       dropShown()
     } catch (error) {
@@ -52,9 +55,10 @@ export const usePendingFaults = defineStore('pending-faults', () => {
   }
 
   /** Heals those of the faults whose heal is not already requested. */
-  async function heal(ids: readonly string[]): Promise<void> {
+  async function heal(ids: readonly string[], click: symbol): Promise<void> {
     const added = ids.filter((id) => !healIds.value.includes(id))
     healIds.value = [...healIds.value, ...added]
+    for (const id of added) clicks.note('healed', id, click)
     try {
       await Promise.all(added.map((id) => session.heal(id)))
     } catch (error) {

@@ -5,6 +5,7 @@ import { isBefore } from '../../../core/debug/replay/segment.ts'
 import { t } from '../../kit/text.ts'
 import { useQuery } from '../host/use-query.ts'
 import { useNotices } from '../ui/notices.ts'
+import { useClicks } from './clicks.ts'
 import { useReplay } from './replay.ts'
 import { useSession } from './session.ts'
 import { useTimeView } from './time-view.ts'
@@ -16,6 +17,7 @@ export const useUndo = defineStore('undo', () => {
   const replay = useReplay()
   const view = useTimeView()
   const notices = useNotices()
+  const clicks = useClicks()
   const askedId = shallowRef<string | null>(null)
   const moves = useQuery('runs.moves', () =>
     workbench.hasRun && askedId.value === workbench.runId ? [askedId.value!] : null,
@@ -24,7 +26,7 @@ export const useUndo = defineStore('undo', () => {
   const isUndone = shallowRef(false)
   watch([() => workbench.pastRunId, () => workbench.nowUs], () => (isUndone.value = false), { flush: 'sync' })
 
-  /** Goes to just before the last move that precedes the playhead. Quick calls take one move each. */
+  /** Goes to just before the last move that precedes the playhead, with the others of its click. Quick calls take one each. */
   async function undo(): Promise<void> {
     if (session.isContinuing) return notices.notify(t('bench.continuing'))
     askedId.value = workbench.runId
@@ -34,7 +36,12 @@ export const useUndo = defineStore('undo', () => {
     const last = moves.data.value.findLast(({ event }) => isBefore(event, playhead))
     if (last === undefined) return notices.notify(t('bench.noMove'))
     replay.isPlaying = false
-    workbench.seek(last.before.atUs, last.before.seq)
+    const click = clicks.clickOf(workbench.runId, last.event)
+    const { before } =
+      moves.data.value.find(
+        ({ event }) => click !== undefined && clicks.clickOf(workbench.runId, event) === click,
+      ) ?? last
+    workbench.seek(before.atUs, before.seq)
     isUndone.value = workbench.isPast
     view.revealPlayhead()
   }
