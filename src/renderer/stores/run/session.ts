@@ -136,7 +136,7 @@ export const useSession = defineStore('session', () => {
     for (const { node, view } of nodes.value) if (view !== null) lastViews.set(node, view)
     // The cluster is shut down at the end, but the view keeps its last state.
     const { phase } = frame.state
-    if (phase === 'running' || (shownPhases.includes(phase) && frame.nodes.some(({ up }) => up)))
+    if (isUnderway(frame.state) || (shownPhases.includes(phase) && frame.nodes.some(({ up }) => up)))
       nodes.value = shareStructure(nodes.value, frame.nodes)
     const allReceived = appendReceived(receivedMessages.value, frame)
     receivedMessages.value = isOpenEnded(frame.state.experiment) ? recentMessages(allReceived) : allReceived
