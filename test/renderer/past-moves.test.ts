@@ -138,10 +138,9 @@ test.for(['resolve', 'reject'] as const)(
     const step = Promise.withResolvers<void>()
     const control = inSetup(useRunControl)
     const first = inSetup(useContinue).move(() => step.promise)
-    await control.runOrPause()
-    expect(useNotices().notices).toMatchObject([{ text: t('bench.continuing') }])
+    const later = [control.runOrPause()]
     await flushPromises()
-    const later = [inSetup(useFaults).toggle('pause', 'n2')]
+    later.push(inSetup(useFaults).toggle('pause', 'n2'))
     await flushPromises()
     later.push(control.runOrPause())
     await flushPromises()
@@ -150,6 +149,7 @@ test.for(['resolve', 'reject'] as const)(
     await Promise.allSettled([first, ...later])
     expect(commands().map(([channel]) => channel)).toEqual([
       'runs.branch',
+      'session.resume',
       'session.inject',
       'session.resume',
     ])

@@ -1,4 +1,5 @@
 /** Starts, pauses and resumes runs. */
+import { until } from '@vueuse/core'
 import { computed, type ComputedRef } from 'vue'
 import { isRepeatable } from '../../../core/debug/branch/branch.ts'
 import { withoutLivenessMonitor } from '../../../core/experiment/all-faults.ts'
@@ -111,7 +112,7 @@ export function useRunControl(): RunControl {
 
   async function runOrPause(): Promise<void> {
     if (replay.isOpen && !stage.showsRun && navigation.runAccess === 'full') stage.show('cluster')
-    if (session.isContinuing) return notices.notify(t('bench.continuing'))
+    if (session.isContinuing) return resumeWhenContinued()
     if (continues.value) return continuing.move(session.resume).catch(notices.showError)
     if (replays.value) {
       if (!replay.isPlaying && workbench.nowUs >= workbench.endUs) workbench.seek(0)
@@ -121,6 +122,14 @@ export function useRunControl(): RunControl {
     if (isPaused.value) await notices.attempt(() => continuing.move(session.resume))
     else if (canPause.value) await notices.attempt(session.pause)
     else if (!session.isActive) await (draft.isLab ? run() : runLive())
+  }
+
+  async function resumeWhenContinued(): Promise<void> {
+    const before = session.state?.runId
+    await until(() => session.isContinuing).toBe(false)
+    // A refusal has its own notice.
+    if (session.state?.runId !== before && !workbench.isPast)
+      await notices.attempt(() => continuing.move(session.resume))
   }
 
   async function step(): Promise<void> {
