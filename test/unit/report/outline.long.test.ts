@@ -120,6 +120,22 @@ test('Set-up names the user’s moves among the faults, and a figure stays at th
   expect(body.match(/y=1/g)).toHaveLength(3)
 })
 
+test('Set-up marks an answer that came only after the end, and no earlier one', async () => {
+  const ask = (client: string, atMs: number) => ({
+    kind: 'ask',
+    atMs,
+    client,
+    operation: { f: 'read', key: 'y' },
+    byUser: true,
+  })
+  const file = await fileOf({
+    durationSeconds: 2,
+    faults: [{ kind: 'pause', target: 'all', atMs: 1800, untilMs: null }],
+    deeds: [ask('u1', 1000), ask('u2', 1900)],
+  })
+  expect(bodyOf(file).match(/(?<=after the final healing · [^|<]*?)u\d/g)).toEqual(['u2'])
+})
+
 test('Set-up says that a busy client sent the user’s request late, which an own client never does', async () => {
   const operation = { f: 'read', key: 'y' }
   const file = await fileOf({
