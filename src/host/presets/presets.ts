@@ -39,6 +39,17 @@ export function readPresetsFor(id: string, onProblem: (sentence: string) => void
   return named.length > 0 ? named : readPresets(onProblem, folder)
 }
 
+/** The preset whose experiment has or had this name. Validation is slow, so only the files that contain the name get it. */
+export function readPresetNamed(name: string): Preset | undefined {
+  const folder = joinPath(resourcesFolder, 'presets')
+  const candidates = listFolder(folder)
+    .filter(
+      (file) => file.endsWith('.json') && readText(joinPath(folder, file)).includes(JSON.stringify(name)),
+    )
+    .flatMap((file) => readPreset(joinPath(folder, file), file.slice(0, -'.json'.length), () => undefined))
+  return findPresetByName(name, candidates)
+}
+
 let titledPresets: readonly Preset[] | undefined
 
 /** Returns a function that gives a run's name in the language: that of a preset is translated, and a user's is not. */
