@@ -15,8 +15,8 @@ import { useBoardKeys } from '../board/use-board-keys.ts'
 import PlayCaption from './PlayCaption.vue'
 import PlayComparison from './PlayComparison.vue'
 import PlayProgress from './PlayProgress.vue'
-import PlayRules from './PlayRules.vue'
-import { ruleNumber } from './rule-numbers.ts'
+import RuleSwitches from './RuleSwitches.vue'
+import { playSwitches, ruleNumber } from './rule-numbers.ts'
 import { usePlay } from './use-play.ts'
 
 /** Where a play comes from. `view` may remember the state. */
@@ -96,6 +96,15 @@ const suggested = computed(() => {
     number === null ? t('play.switchOn', { rule: localize(rule.title) }) : t('play.switchOff', { number })
   return { id: rule.id, label }
 })
+/** While a walkthrough is followed, it shows only the rules that it has used, and their switches at its end. */
+const isRevealing = computed(
+  () =>
+    view.value!.play.kind === 'walkthrough' && state.value.moves.length + state.value.switched.length === 0,
+)
+const hasSwitches = computed(() => !isRevealing.value || state.value.step >= script.value.length - 1)
+const marked = computed(() =>
+  !isAsking.value && (!isSideBySide.value || state.value.answer !== null) ? view.value!.activeRules : [],
+)
 const hint = computed(() => {
   if (usesKeyboard.value && !hasLeft.value) return t('board.keys')
   if (script.value.length === 0) return t('board.moves', { count: state.value.moves.length })
@@ -223,15 +232,26 @@ async function openOnWorkbench(): Promise<void> {
       </div>
     </div>
     <div class="stack side">
-      <PlayRules
-        class="fill"
-        :view="view"
-        :name="name ?? t(protocol.title)"
-        :highlights="!isAsking && (!isSideBySide || state.answer !== null)"
-        @switch="flip"
-      >
-        <template #example="{ rule }"><slot name="example" :rule="rule" /></template>
-      </PlayRules>
+      <section class="rules stack fill" aria-labelledby="play-rules">
+        <header>
+          <h2 id="play-rules">{{ t('play.rules', { protocol: name ?? t(protocol.title) }) }}</h2>
+          <p v-if="!hasSwitches || view.rules.some(({ change }) => change)" class="soft small">
+            {{ t(hasSwitches ? 'play.rulesSwitch' : 'play.rulesAppear') }}
+          </p>
+        </header>
+        <RuleSwitches
+          v-slot="{ rule }"
+          :rules="playSwitches(view, hasSwitches)"
+          :known="isRevealing ? view.usedRules : null"
+          :marked="marked"
+          :revealed="[state.switched[0] ?? marked.at(-1), view]"
+          @flip="flip($event.id)"
+        >
+          <p v-if="rule.isSwitched && rule.id !== view.play.ruleOff?.rule">
+            <slot name="example" :rule="rule.id" />
+          </p>
+        </RuleSwitches>
+      </section>
       <BoardTerms
         class="terms"
         :rules="view.play"
@@ -339,6 +359,16 @@ h1 {
 .side {
   border-left: 1px solid var(--line);
   background: var(--panel);
+}
+
+.rules header {
+  padding: 14px 16px 6px;
+}
+
+h2 {
+  color: var(--text);
+  font-size: var(--size-title);
+  line-height: 24px;
 }
 
 .terms {

@@ -1,17 +1,16 @@
 <script setup lang="ts">
 /** The protocol's rules, with the switches that change them at the playhead. */
-import { computed, shallowRef, useId, useTemplateRef, watch } from 'vue'
+import { computed, shallowRef, useId, watch } from 'vue'
 import type { RuleSwitch } from '../../../core/narrative/rule-switches.ts'
 import '../../kit/node-words.ts'
-import { localize, t } from '../../kit/text.ts'
-import { secondsText } from '../../kit/time-text.ts'
-import ToggleSwitch from '../../kit/ToggleSwitch.vue'
+import { t } from '../../kit/text.ts'
 import { useInjectionDisabledReason } from '../../stores/actions/use-injection-disabled-reason.ts'
 import { useQuery } from '../../stores/host/use-query.ts'
 import { useRules } from '../../stores/run/rules.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 import RuleExample from '../play/RuleExample.vue'
+import RuleSwitches from '../play/RuleSwitches.vue'
 import { useContinue } from '../../stores/actions/use-continue.ts'
 
 /** `quoted` is the rule that the quotation names. It is only marked, so that no switch moves from under the pointer. */
@@ -24,17 +23,7 @@ const disabledReason = useInjectionDisabledReason()
 const { intervene } = useContinue()
 
 const hasRules = computed(() => rules.all.some(({ kind }) => kind === 'rule'))
-const groups = computed(() =>
-  [
-    { kind: 'rule', heading: '' },
-    { kind: 'extension', heading: t('steer.extensions') },
-    { kind: 'bug', heading: hasRules.value ? t('steer.bugs') : '' },
-  ]
-    .map((group) => ({ ...group, rows: rules.all.filter(({ kind }) => kind === group.kind) }))
-    .filter(({ rows }) => rows.length > 0),
-)
 const displaced = computed(() => rules.all.find(({ isDisplaced }) => isDisplaced))
-const isBroken = ({ kind, isSwitched }: RuleSwitch): boolean => isSwitched && kind !== 'extension'
 
 const plays = useQuery('plays.list', () => (rules.opened === null ? null : []), { subject: () => 'all' })
 const examples = computed(
@@ -50,19 +39,6 @@ function flip({ id, flip: change }: RuleSwitch): void {
   rules.opened = id
   intervene(change!).catch((error: Error) => (refusal.value = { id, text: error.message }))
 }
-
-const list = useTemplateRef<HTMLElement>('list')
-watch(
-  [
-    list,
-    () => rules.opened,
-    () => rules.all.find(({ id }) => id === rules.opened)?.isSwitched,
-    examples,
-    refusal,
-  ],
-  () => list.value?.querySelector(`[data-rule="${rules.opened}"]`)?.scrollIntoView({ block: 'nearest' }),
-  { flush: 'post' },
-)
 </script>
 
 <template>
@@ -73,63 +49,29 @@ watch(
         t(hasRules ? 'play.rulesSwitch' : 'steer.bugsHint')
       }}</span>
     </header>
-    <div ref="list" class="list">
-      <template v-for="{ kind, heading, rows } in groups" :key="kind">
-        <h3 v-if="heading" class="soft">{{ heading }}</h3>
-        <ol>
-          <li
-            v-for="rule in rows"
-            :key="rule.id"
-            :class="{ quoted: rule.id === quoted, broken: isBroken(rule) }"
-            :data-rule="rule.id"
-          >
-            <span class="soft number">{{ rule.number }}</span>
-            <button
-              class="title"
-              type="button"
-              :title="localize(rule.text)"
-              :aria-expanded="rules.opened === rule.id"
-              @click="rules.opened = rules.opened === rule.id ? null : rule.id"
-            >
-              {{ localize(rule.title) }}
-            </button>
-            <span v-if="isBroken(rule) && rule.sinceMs !== null" class="since">
-              {{
-                t(kind === 'rule' ? 'steer.offSince' : 'steer.onSince', {
-                  seconds: secondsText(1000 * rule.sinceMs),
-                })
-              }}
-            </span>
-            <ToggleSwitch
-              v-if="rule.flip"
-              :is-on="rule.isSwitched !== (kind === 'rule')"
-              :label="localize(rule.title)"
-              :disabled="disabledReason !== null"
-              :title="disabledReason"
-              @click="flip(rule)"
-            />
-            <p v-if="refusal?.id === rule.id" class="note" role="alert">{{ refusal.text }}</p>
-            <template v-if="rules.opened === rule.id">
-              <p class="soft">{{ localize((rule.isSwitched && rule.changeText) || rule.text) }}</p>
-              <p>
-                <RuleExample
-                  :entries="examples"
-                  :rule="rule.id"
-                  @open="navigation.go({ view: 'play', id: $event })"
-                />
-              </p>
-            </template>
-            <p v-if="displaced && rule.isLatest && rule.isSwitched" class="note" role="status">
-              {{
-                t(displaced.kind === 'rule' ? 'steer.ruleRestored' : 'steer.bugRemoved', {
-                  title: displaced.title,
-                })
-              }}
-            </p>
-          </li>
-        </ol>
-      </template>
-    </div>
+    <RuleSwitches
+      v-slot="{ rule }"
+      v-model:opened="rules.opened"
+      :rules="rules.all"
+      :marked="[quoted]"
+      :disabled-reason="disabledReason"
+      :revealed="[rules.opened, examples, refusal]"
+      @flip="flip"
+    >
+      <p v-if="refusal?.id === rule.id" class="note" role="alert">{{ refusal.text }}</p>
+      <p v-if="rules.opened === rule.id">
+        <RuleExample
+          :entries="examples"
+          :rule="rule.id"
+          @open="navigation.go({ view: 'play', id: $event })"
+        />
+      </p>
+      <p v-if="displaced && rule.isLatest && rule.isSwitched" class="note" role="status">
+        {{
+          t(displaced.kind === 'rule' ? 'steer.ruleRestored' : 'steer.bugRemoved', { title: displaced.title })
+        }}
+      </p>
+    </RuleSwitches>
   </section>
 </template>
 
@@ -147,80 +89,5 @@ h2 {
   color: var(--text);
   font-size: 1.23em;
   line-height: 1.5;
-}
-
-h3 {
-  margin-top: 0.3em;
-  padding: 0.3em 0.65em 0;
-  border-top: 1px solid var(--line);
-  font-weight: 400;
-}
-
-.list {
-  padding: 0 0.4em 0.4em;
-  overflow: auto;
-}
-
-li {
-  display: grid;
-  grid-template-columns: 2.5em minmax(0, 1fr) auto auto;
-  align-items: center;
-  padding-right: 0.3em;
-  border-radius: 6px;
-}
-
-.number {
-  padding-right: 0.7em;
-  text-align: right;
-}
-
-.title {
-  min-height: max(24px, 1.85em);
-  padding: 0;
-  border: 0;
-  background: none;
-  font-size: inherit;
-  line-height: 1.25;
-  text-align: left;
-}
-
-.switch {
-  grid-column: 4;
-}
-
-h3,
-p,
-.since {
-  font-size: 0.923em;
-  line-height: 1.35;
-}
-
-p {
-  grid-column: 2 / -1;
-  padding-bottom: 2px;
-}
-
-.note {
-  color: var(--unknown);
-}
-
-.quoted {
-  background: var(--accent-ground);
-}
-
-.broken {
-  background: var(--violation-ground);
-}
-
-.broken :is(.title, .since, .note) {
-  color: var(--violation);
-}
-
-:is(.quoted, .broken) .title {
-  font-weight: 600;
-}
-
-li.broken .switch {
-  --track: var(--violation);
 }
 </style>

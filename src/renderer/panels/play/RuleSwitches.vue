@@ -1,0 +1,185 @@
+<script setup lang="ts">
+/** A protocol's rules with their switches, in a play or beside a cluster. The slot adds paragraphs to a rule. */
+import { computed, useTemplateRef, watch } from 'vue'
+import type { RuleSwitch } from '../../../core/narrative/rule-switches.ts'
+import { localize, t } from '../../kit/text.ts'
+import { secondsText } from '../../kit/time-text.ts'
+import ToggleSwitch from '../../kit/ToggleSwitch.vue'
+
+const {
+  rules,
+  revealed,
+  known = null,
+  disabledReason = null,
+} = defineProps<{
+  rules: readonly RuleSwitch[]
+  marked: readonly (string | undefined)[]
+  /** The id of the rule to scroll to, and the values on which the height of its slot depends. */
+  revealed: readonly [string | null | undefined, unknown?, unknown?]
+  /** If given, the other rules show only their numbers. */
+  known?: readonly string[] | null
+  disabledReason?: string | null
+}>()
+/** The one rule that is explained. Without this model, all are. */
+const opened = defineModel<string | null>('opened')
+defineEmits<{ flip: [rule: RuleSwitch] }>()
+
+const isKnown = ({ id }: RuleSwitch): boolean => known?.includes(id) ?? true
+const isBroken = ({ kind, isSwitched }: RuleSwitch): boolean => isSwitched && kind !== 'extension'
+const groups = computed(() => {
+  const listed = rules.filter((rule) => rule.kind === 'rule' || isKnown(rule))
+  return [
+    { kind: 'rule', heading: '' },
+    { kind: 'extension', heading: t('steer.extensions') },
+    { kind: 'bug', heading: rules.some(({ kind }) => kind === 'rule') ? t('steer.bugs') : '' },
+  ]
+    .map((group) => ({ ...group, rows: listed.filter(({ kind }) => kind === group.kind) }))
+    .filter(({ rows }) => rows.length > 0)
+})
+
+const list = useTemplateRef<HTMLElement>('list')
+watch(
+  [
+    list,
+    () => rules.find(({ id }) => id === revealed[0])?.isSwitched,
+    ...[0, 1, 2].map((i) => () => revealed[i]),
+  ],
+  () => {
+    // A learner who is at a play's switches keeps their place.
+    if (opened.value !== undefined || !list.value?.contains(document.activeElement))
+      list.value?.querySelector(`[data-rule="${revealed[0]}"]`)?.scrollIntoView({ block: 'nearest' })
+  },
+  { flush: 'post' },
+)
+</script>
+
+<template>
+  <div ref="list" class="list" :tabindex="opened === undefined ? 0 : undefined">
+    <template v-for="{ kind, heading, rows } in groups" :key="kind">
+      <h3 v-if="heading" class="soft">{{ heading }}</h3>
+      <ol>
+        <li
+          v-for="rule in rows"
+          :key="rule.id"
+          :class="{ quoted: marked.includes(rule.id), broken: isBroken(rule) }"
+          :data-rule="rule.id"
+        >
+          <span class="soft number">{{ rule.number }}</span>
+          <span v-if="!isKnown(rule)" class="soft title">{{ t('play.ruleLater') }}</span>
+          <template v-else>
+            <strong v-if="opened === undefined" class="title">{{ localize(rule.title) }}</strong>
+            <button
+              v-else
+              class="title"
+              type="button"
+              :title="localize(rule.text)"
+              :aria-expanded="opened === rule.id"
+              @click="opened = opened === rule.id ? null : rule.id"
+            >
+              {{ localize(rule.title) }}
+            </button>
+            <span v-if="isBroken(rule) && rule.sinceMs !== null" class="since">
+              {{
+                t(kind === 'rule' ? 'steer.offSince' : 'steer.onSince', {
+                  seconds: secondsText(1000 * rule.sinceMs),
+                })
+              }}
+            </span>
+            <ToggleSwitch
+              v-if="rule.flip"
+              :is-on="rule.isSwitched !== (kind === 'rule')"
+              :label="localize(rule.title)"
+              :disabled="disabledReason !== null"
+              :title="disabledReason"
+              @click="$emit('flip', rule)"
+            />
+            <p v-if="opened === undefined || opened === rule.id" class="soft">
+              {{ localize((rule.isSwitched && rule.changeText) || rule.text) }}
+            </p>
+            <slot :rule="rule" />
+          </template>
+        </li>
+      </ol>
+    </template>
+  </div>
+</template>
+
+<style scoped>
+h3 {
+  margin-top: 0.3em;
+  padding: 0.3em 0.65em 0;
+  border-top: 1px solid var(--line);
+  font-weight: 400;
+}
+
+.list {
+  padding: 0 0.4em 0.4em;
+  overflow: auto;
+  outline-offset: -2px;
+}
+
+li {
+  display: grid;
+  grid-template-columns: 2.5em minmax(0, 1fr) auto auto;
+  align-items: center;
+  padding-right: 0.3em;
+  border-radius: 6px;
+}
+
+.number {
+  padding-right: 0.7em;
+  text-align: right;
+}
+
+.title {
+  align-content: center;
+  min-height: max(24px, 1.85em);
+  padding: 0;
+  border: 0;
+  background: none;
+  font-size: inherit;
+  line-height: 1.25;
+  text-align: left;
+}
+
+.switch {
+  grid-column: 4;
+}
+
+h3,
+li :deep(p),
+.since {
+  font-size: 0.923em;
+  line-height: 1.35;
+}
+
+li :deep(p) {
+  grid-column: 2 / -1;
+  padding-bottom: 2px;
+}
+
+li :deep(.note) {
+  color: var(--unknown);
+}
+
+.quoted {
+  background: var(--accent-ground);
+}
+
+.broken {
+  background: var(--violation-ground);
+}
+
+.broken :is(.title, .since),
+.broken :deep(.note) {
+  color: var(--violation);
+}
+
+:is(.quoted, .broken) .title {
+  font-weight: 600;
+}
+
+li.broken .switch {
+  --track: var(--violation);
+}
+</style>
