@@ -154,3 +154,44 @@ test.each([
     message,
   ])
 })
+
+test.each([
+  ['just after the search for fewer moves ends is made', ['searchEnds', 'click'], ['a', 'b']],
+  ['just before the search ends is made', ['click', 'searchEnds'], ['a', 'b']],
+  ['on a position that the user has left is ignored', ['searchEnds', 'leave', 'click'], null],
+] as const)('a move that is clicked %s', async (_, order, branch) => {
+  const found = failure(runDetail().summary.id, ['a'])
+  const search = Promise.withResolvers<FoundPlay>()
+  const replay = Promise.withResolvers<void>()
+  let answered = Promise.resolve()
+  installApp(
+    fakeApp({
+      'code.getPlays': async () => ({
+        kept: withFailure(noPlays, { ...found, isMinimal: false }),
+        problem: null,
+      }),
+      'code.shrinkPlay': () => search.promise,
+      async 'code.view'({ moves, at, next }) {
+        await answered
+        return next === null ? { moves, at } : { moves: [...moves.slice(0, at), next], at: at + 1 }
+      },
+    }),
+  )
+  const board = inSetup(() =>
+    useCodeBoard(() => ({ owner: 'own', file: 'own.ts', source: '', requirements: null, isEditable: true })),
+  )
+  await flushPromises()
+  answered = replay.promise
+  const steps = {
+    searchEnds: () => search.resolve(found),
+    click: () => board.take({ text: 'b' }),
+    leave: () => board.go(0),
+  }
+  for (const step of order) {
+    steps[step]()
+    await flushPromises()
+  }
+  replay.resolve()
+  await flushPromises()
+  expect(board.shown?.play).toMatchObject({ branch, found: { isMinimal: true } })
+})

@@ -39,6 +39,11 @@ export function withMoves(play: KeptPlay, moves: readonly string[], at: number):
   return { ...play, branch: isSame(moves, play.moves) ? null : moves, at }
 }
 
+/** The end of the search for fewer moves replaces a play by an equal one, so identity does not tell. */
+export function isSamePosition(first: KeptPlay | null, second: KeptPlay | null): boolean {
+  return first === second || isSame({ ...first, found: null }, { ...second, found: null })
+}
+
 /** Takes one move back. Taking back the first move of a branch returns to the play's own moves. */
 export function undone(play: KeptPlay): KeptPlay {
   const { moves, branch } = play

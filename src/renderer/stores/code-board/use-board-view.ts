@@ -13,7 +13,7 @@ import type { Move } from '../../../core/lab/board.ts'
 import type { Requirements } from '../../../core/lab/program.ts'
 import { verbatim } from '../../../core/text/catalogue-text.ts'
 import { apiClient } from '../../api/api-client.ts'
-import { currentPlay, withMoves, withPlay } from './kept-plays.ts'
+import { currentPlay, isSamePosition, withMoves, withPlay } from './kept-plays.ts'
 import type { PlayStore } from './use-kept-plays.ts'
 import { useQuery } from '../host/use-query.ts'
 
@@ -80,7 +80,7 @@ export function useBoardView(subject: () => BoardSubject | null, { kept, change 
     wantedMove = null
     if (code === null || asked === null) return
     const { before } = kept.value!
-    const isStale = (): boolean => subject()?.owner !== code.owner || play.value !== asked
+    const isStale = (): boolean => subject()?.owner !== code.owner || !isSamePosition(play.value, asked)
     const sources = showsBefore.value ? [before] : [code.source, loaded, before]
     for (const source of new Set(sources)) {
       if (source === null || source === refused) continue
@@ -93,7 +93,7 @@ export function useBoardView(subject: () => BoardSubject | null, { kept, change 
       }
       if (view.kind === 'refused') continue
       if (!showsBefore.value) loaded = source
-      const moved = next === null ? asked : withMoves(asked, view.moves, view.at)
+      const moved = next === null ? play.value! : withMoves(play.value!, view.moves, view.at)
       shown.value = { view, play: moved, source }
       if (next !== null) change((all) => ({ ...withPlay(all, moved), before: source }))
       return void replayOthers()
@@ -130,7 +130,9 @@ export function useBoardView(subject: () => BoardSubject | null, { kept, change 
     typing.start()
   })
   watch([play, showsBefore], ([now], [, wasBefore]) => {
-    if (now !== shown.value?.play || showsBefore.value !== wasBefore) void refresh()
+    const old = shown.value
+    if (old === null || !isSamePosition(old.play, now) || showsBefore.value !== wasBefore) void refresh()
+    else if (old.play !== now) shown.value = { ...old, play: now! }
   })
   watch(
     () => subject()?.owner,
@@ -144,7 +146,7 @@ export function useBoardView(subject: () => BoardSubject | null, { kept, change 
 
   /** A move's text depends on the position, so a click that comes before the previous one is drawn is ignored. */
   function take(move: Move): void {
-    if (isMoving || shown.value?.play !== play.value) return
+    if (isMoving || !isSamePosition(shown.value?.play ?? null, play.value)) return
     wantedMove = move
     isMoving = true
     void refresh().finally(() => (isMoving = false))
