@@ -31,6 +31,8 @@ export interface LabInfo {
   /** The misconception that the lab addresses. */
   readonly belief: Localised
   readonly summary: Localised
+  /** The lab's conclusion, terms and repairs. They give its answers away, so they are searched but not shown. */
+  readonly subjects: readonly Localised[]
   readonly minutes: number
   readonly languages: readonly Language[]
   /** Ids of the prerequisite labs. */

@@ -14,11 +14,11 @@ for (const [column, name] of [
   [0, 'English'],
   [1, '中文'],
 ] as const)
-  test(`In ${name}, search answers most learners’ questions, finds unlisted subjects, and hides an incident’s cause`, async ({
+  test(`In ${name}, Home’s search answers most learners’ questions, finds unlisted subjects, and hides an incident’s cause`, async ({
     app,
   }) => {
     await (await new User(app).typeInPalette(name)).locator('[data-command^=language]').first().click()
-    await app.press('Control+k')
+    await app.getByTestId('search').click()
     await resultsFor(app, name, 0)
     await app.settle()
     const missed: string[] = []
@@ -27,7 +27,15 @@ for (const [column, name] of [
     expect(missed.length, missed.join('; ')).toBeLessThanOrEqual(learnerSearches.length / 5)
     for (const search of subjectSearches) expect(await resultsFor(app, search[column], 10)).toMatch(search[2])
     expect(await resultsFor(app, ['on call', '值班'][column]!, 4)).toContain('lab full-disk')
-    expect(await resultsFor(app, ['full disk', '磁盘已满'][column]!, Infinity)).not.toContain('lab full-disk')
+    await expect(app.locator('[data-command="lab full-disk"]')).not.toContainText(['disk', '磁盘'][column]!)
+    for (const query of [
+      ['membership change', '成员变更'],
+      ['replace a dead node', '替换坏掉的节点'],
+    ])
+      expect(await resultsFor(app, query[column]!, 6)).toContain('lab dead-member')
+    const kinds = (await resultsFor(app, 'Raft', 32)).split(',').map((id) => id.split(' ')[0])
+    for (const kind of ['lab', 'play', 'preset']) expect(kinds).toContain(kind)
+    expect(await resultsFor(app, 'pdf', Infinity)).not.toContain('export-report')
   })
 
 test('Words from the manual’s text select their section, although they were typed before the index was ready', async ({

@@ -77,7 +77,7 @@ test('Quitting twice during a run, in a small window, exits cleanly', async ({ o
   const { app, exitCode } = await openWindow()
   // At this size, the table of the nodes' files loses its scroll bar as it adapts, which must log no error.
   await desktop.place({ x: 50, y: 60, width: 1300, height: 800 })
-  await app.getByTestId('find-preset').fill('leader-dies')
+  await app.locator('[data-question=crashes]').click()
   await app.locator('[data-preset=leader-dies]').click()
   await expect(app.locator('.node[data-look=leader]').first()).toBeVisible()
   await desktop.press('ctrl+q', 'ctrl+q')

@@ -5,7 +5,8 @@ test(
   'At 1280 pixels a labelled run with a long name fits into the title row beside its tabs',
   { tag: '@soak' },
   async ({ app }) => {
-    const field = app.getByRole('searchbox', { name: t('start.find') })
+    await app.getByTestId('search').click()
+    const field = app.getByPlaceholder(t('start.find'))
     await field.fill('three-phase partition splits')
     await field.press('Enter')
     await expect(app.locator('[data-label=beyond]')).toBeVisible()

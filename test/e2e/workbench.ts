@@ -90,8 +90,9 @@ export class Workbench {
 
   /** Finds a preset on the start view and runs it. */
   async runPreset(id: string): Promise<void> {
-    await this.page.getByTestId('find-preset').fill(id)
-    await this.page.locator(`[data-preset=${id}]`).click()
+    await this.page.getByTestId('search').click()
+    await this.page.getByRole('dialog').locator('input').fill(id)
+    await this.page.locator(`[data-command="preset ${id}"]`).click()
   }
 
   get phase(): Locator {

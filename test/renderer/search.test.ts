@@ -61,6 +61,15 @@ test.each([
   expect(indexOf(texts).search(query)[0]).toBe(first)
 })
 
+test.each(['durability', 'replication', 'linearizable', 'retries', '领导者'])(
+  'the index finds “%s” at each keystroke',
+  (word) => {
+    const index = indexOf(['quorum', word])
+    for (let length = 1; length <= word.length; length++)
+      expect(index.search(word.slice(0, length)), word.slice(0, length)).toEqual(['1'])
+  },
+)
+
 test('the index forgets texts that have changed or gone', () => {
   const index = indexOf(['lease'], indexOf(['clock', 'disk']))
   expect([index.search('clock disk'), index.search('lease')]).toEqual([[], ['0']])

@@ -9,7 +9,6 @@ import { usePresets } from '../../src/renderer/stores/library/presets.ts'
 import { useSettings } from '../../src/renderer/stores/ui/settings.ts'
 import { fakeApp } from './fake-app.ts'
 import { mounted, installApp } from './mounted.ts'
-import { presetQueries } from './preset-queries.ts'
 import { experiment, state } from './samples.ts'
 import { shippedPresets } from './shipped-presets.ts'
 
@@ -37,20 +36,6 @@ test('Every shipped preset has a topic', () => {
   expect(shippedPresets.filter(({ topic }) => topic === undefined).map(({ id }) => id)).toEqual([])
 })
 
-describe.each(['en', 'zh-CN'] as const)('With the interface in %s', (language) => {
-  test.each(presetQueries)('“%s” and “%s” list %s first', async (english, chinese, id) => {
-    installApp()
-    useSettings().settings = { ...useSettings().settings, language }
-    usePresets().presets = shippedPresets
-    const page = mounted(PresetTopics, {}, language)
-    for (const query of [english, chinese]) {
-      await page.find('[data-testid=find-preset]').setValue(query)
-      expect(page.find('[data-preset]').attributes('data-preset'), query).toBe(id)
-    }
-    page.unmount()
-  })
-})
-
 test.each([
   ['page', []],
   ['window', ['external']],
@@ -67,7 +52,8 @@ test.each([
   useSettings().about = { shell, drivers: ['simulated'] } as unknown as About
   usePresets().presets = shippedPresets
   const page = mounted(PresetTopics)
-  await page.find('[data-testid=find-preset]').setValue('etcd')
+  const { topic } = shippedPresets.find(({ id }) => id === 'etcd-leader-dies')!
+  await page.find(`[data-question=${topic}]`).trigger('click')
   const row = page.find('[data-preset=etcd-leader-dies]')
   expect(row.text().includes('the web edition cannot start processes')).toBe(shell === 'page')
   await row.trigger('click')
@@ -77,9 +63,9 @@ test.each([
 
 describe('The topics', () => {
   function mountTopics() {
-    const app = installApp(fakeApp({ 'runs.preview': () => new Promise(() => undefined) }))
+    installApp()
     usePresets().presets = samplePresets
-    return { lab: app, page: mounted(PresetTopics) }
+    return { page: mounted(PresetTopics) }
   }
   const listedPresets = (page: ReturnType<typeof mountTopics>['page']): (string | undefined)[] =>
     page.findAll('[data-preset]').map((row) => row.attributes('data-preset'))
@@ -92,24 +78,6 @@ describe('The topics', () => {
     await slow.trigger('click')
     expect(listedPresets(page)).toEqual(['pbft-slow-primary', 'paxos-duel'])
     await page.find('[aria-label="Back to all topics"]').trigger('click')
-    expect(page.findAll('[data-question]')).toHaveLength(10)
-  })
-
-  test('are replaced by search results for a protocol, family or topic, and Enter runs the first', async () => {
-    const { lab: app, page } = mountTopics()
-    const field = page.find('[data-testid=find-preset]')
-    await field.setValue('byzantine')
-    expect(listedPresets(page)).toEqual(['pbft-slow-primary'])
-    expect(page.find('[role=status]').text()).toBe('1 of 4 presets')
-    await field.setValue('no such thing')
-    expect(page.text()).toContain('No preset matches this search.')
-    await field.setValue('crashes failover')
-    await field.trigger('keydown', { key: 'Enter' })
-    await flushPromises()
-    expect(app.calls.find(({ channel }) => channel === 'runs.preview')?.parameters).toEqual([
-      expect.objectContaining({ name: 'leader-dies', driver: 'simulated' }),
-    ])
-    await field.trigger('keydown', { key: 'Escape' })
     expect(page.findAll('[data-question]')).toHaveLength(10)
   })
 })

@@ -111,6 +111,11 @@ export class LabProgressStore {
       ...subtitle,
       belief,
       summary,
+      subjects: [
+        lab.keep,
+        ...(lab.terms ?? []).map(({ term }) => term),
+        ...steps.flatMap(({ incident }) => incident?.ways.map((way) => way.title) ?? []),
+      ],
       minutes,
       languages,
       needs,

@@ -1,4 +1,5 @@
 /** Finds, reads and installs labs: the bundled ones and those in the data folder. */
+import type { LabIncident } from '../../core/lab/incident/incident.ts'
 import {
   joinPath,
   isFolder,
@@ -102,9 +103,13 @@ export function readTeacherLabs(dataFolder: string, presets: Preset[]): TeacherL
 /** What a list needs of a lab. Every `Lab` is one. */
 export type LabOutline = Pick<
   Lab,
-  'id' | 'title' | 'subtitle' | 'belief' | 'summary' | 'minutes' | 'languages' | 'needs'
+  'id' | 'title' | 'subtitle' | 'belief' | 'summary' | 'minutes' | 'languages' | 'needs' | 'keep' | 'terms'
 > & {
-  readonly steps: readonly { readonly kind: LabStep['kind']; readonly secret?: boolean }[]
+  readonly steps: readonly {
+    readonly kind: LabStep['kind']
+    readonly secret?: boolean
+    readonly incident?: Pick<LabIncident, 'ways'> | undefined
+  }[]
 }
 
 /** The built-in labs as their files have them. Validating and completing all of them takes a second. */

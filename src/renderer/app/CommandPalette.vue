@@ -35,7 +35,9 @@ const runs = useRuns()
 const followLink = useFollowLink()
 const notices = useNotices()
 const query = ref('')
-const { matches, isPending } = useCommandSearch(query)
+const hasActions = computed(() => navigation.palette !== 'search')
+const about = computed(() => t(hasActions.value ? 'command.about' : 'start.find'))
+const { matches, isPending } = useCommandSearch(query, hasActions)
 const groups = computed((): readonly CommandGroup[] => {
   const address = query.value
   if (parseLink(address) === null) return matches.value
@@ -75,9 +77,9 @@ async function choose(command: Command, event: Event): Promise<void> {
       <DialogOverlay class="overlay" />
       <DialogContent class="dialog">
         <DialogTitle class="hidden-text">{{ withSystemKeys(t('app.palette')) }}</DialogTitle>
-        <DialogDescription class="hidden-text">{{ t('command.about') }}</DialogDescription>
+        <DialogDescription class="hidden-text">{{ about }}</DialogDescription>
         <ListboxRoot ref="listbox" highlight-on-hover>
-          <ListboxFilter v-model="query" auto-focus class="filter" :placeholder="t('command.about')" />
+          <ListboxFilter v-model="query" auto-focus class="filter" :placeholder="about" />
           <ListboxContent class="list" :aria-label="t('command.results')">
             <ListboxGroup v-for="group in groups" :key="group.title">
               <ListboxGroupLabel class="menu-label">{{ group.title }}</ListboxGroupLabel>

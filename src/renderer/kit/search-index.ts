@@ -35,10 +35,11 @@ export class SearchIndex {
   readonly #index = new MiniSearch<Entry>({
     fields: ['names', 'details'],
     tokenize: wordsOf,
-    processTerm: stemOf,
+    // A half-typed word can be longer than its stem, so the word is indexed too.
+    processTerm: (word) => [stemOf(word), asWritten(word)],
     searchOptions: {
-      // The last word may still be being typed.
-      prefix: (_term, index, terms) => index === terms.length - 1,
+      tokenize: (term) => [term],
+      processTerm: (term) => term,
       boostDocument: (id: string) => this.#entries.get(id)!.weight,
     },
   });
@@ -71,8 +72,16 @@ export class SearchIndex {
 
   /** The ids of the best matches, best first. */
   search(query: string): string[] {
-    const words = wordsOf(query).filter((word) => !isStopWord(word))
-    const results = this.#index.search(words.join(' ') || query)
+    const all = wordsOf(query)
+    const words = all.every(isStopWord) ? all : all.filter((word) => !isStopWord(word))
+    const last = words.pop()
+    if (last === undefined) return []
+    // The last word may still be being typed.
+    const isWhole = this.#index.search(asWritten(last)).length > 0
+    const endings = isWhole ? [stemOf(last)] : [stemOf(last), asWritten(last)]
+    const results = this.#index.search({
+      queries: [...words.map(stemOf), { queries: endings, prefix: true }],
+    })
     return results
       .filter(({ score }) => score >= scoreShareMin * results[0]!.score)
       .map(({ id }) => id as string)
@@ -91,6 +100,11 @@ function wordsOf(text: string): string[] {
   return runs.flatMap((run) =>
     /\p{sc=Han}/u.test(run) ? Array.from(segmenter.segment(run), ({ segment }) => segment) : run,
   )
+}
+
+/** The mark keeps a word apart from the stems, so that a match does not count twice. */
+function asWritten(word: string): string {
+  return `=${word}`
 }
 
 const stems = new Map<string, string>()

@@ -1,4 +1,5 @@
 import { computed, type ComputedRef } from 'vue'
+import { driverCapabilities } from '../../../core/experiment/experiment.ts'
 import type { LocalizedText } from '../../../core/lab/lab.ts'
 import { formatKey } from '../../../core/text/format.ts'
 import { languages } from '../../../core/text/language.ts'
@@ -25,6 +26,11 @@ export function usePresetCommands(): ComputedRef<readonly Command[]> {
     presets.presets.map((preset) => ({
       id: `preset ${preset.id}`,
       label: preset.title[settings.language],
+      description: preset.story[settings.language],
+      disabledReason:
+        settings.isWebEdition && driverCapabilities[preset.experiment.driver].needsLaunch
+          ? t('start.needsApp')
+          : null,
       texts: textsOf(preset),
       run: () => simulate(preset.experiment),
     })),
@@ -62,11 +68,14 @@ export function useLabCommands(): ComputedRef<readonly Command[]> {
   const settings = useSettings()
   const navigation = useNavigation()
   return computed(() =>
-    labs.summaries.map(({ id, title, subtitle = title, summary }) => ({
+    labs.summaries.map(({ id, title, subtitle = title, summary, belief, subjects }) => ({
       id: `lab ${id}`,
       label: title[settings.language],
       description: subtitle[settings.language],
-      texts: { names: translations([title, subtitle]), details: translations([summary]) },
+      texts: {
+        names: translations([title, subtitle]),
+        details: translations([summary, belief, ...subjects]),
+      },
       run: () => navigation.go({ view: 'lab', id }),
     })),
   )

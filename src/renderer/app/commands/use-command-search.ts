@@ -27,7 +27,7 @@ export interface CommandGroup {
   readonly commands: readonly Command[]
 }
 
-/** Without a query, the long lists show only their first entries. */
+/** A long list shows only its first entries, so that it does not hide the other lists. Its other matches come last. */
 const previewCount = 4
 
 /** The manual mentions nearly every word. It lists few headings, after the other names, and its text counts less. */
@@ -41,7 +41,10 @@ const namesRankMax = 2
  * The commands that a query names, by group. The group with the best match comes first; actions win ties. A last group
  * ranks the other entries of all lists by their whole text.
  */
-export function useCommandSearch(query: Ref<string>): {
+export function useCommandSearch(
+  query: Ref<string>,
+  hasActions: Readonly<Ref<boolean>>,
+): {
   readonly matches: ComputedRef<readonly CommandGroup[]>
   readonly isPending: ComputedRef<boolean>
 } {
@@ -82,9 +85,7 @@ export function useCommandSearch(query: Ref<string>): {
   const named = (commands: readonly Command[]): SearchHit<Command>[] =>
     search(query.value, commands, (command) => ({ names: textsOf(command, '').names, details: [] }))
   const listGroups = Object.entries(lists).map(([name, commands]) =>
-    computed(() =>
-      groupOf(titleOf(name), named(commands.value).slice(0, isBlank.value ? previewCount : undefined)),
-    ),
+    computed(() => groupOf(titleOf(name), named(commands.value))),
   )
   const manualGroup = computed(() => ({
     ...groupOf(titleOf('manual'), isBlank.value ? [] : named(manual.value).slice(0, manualCountMax)),
@@ -103,12 +104,23 @@ export function useCommandSearch(query: Ref<string>): {
   )
 
   const matches = computed(() => {
-    const groups = [...actionGroups, ...listGroups, manualGroup].map(({ value }) => value)
-    const shown = new Set(groups.flatMap(({ commands }) => commands.map(({ id }) => id)))
-    const related = (ranked.value ?? [])
-      .filter(({ id }) => !shown.has(id))
-      .map(({ name, command }) => ({ ...command, origin: titleOf(name) }))
-    return [...groups, { title: t('command.related'), rank: namesRankMax + 1, commands: related }]
+    const groups = [
+      ...(hasActions.value ? actionGroups.map(({ value }) => value) : []),
+      ...listGroups.map(({ value }) => ({ ...value, commands: value.commands.slice(0, previewCount) })),
+      manualGroup.value,
+    ]
+    const others = [
+      ...(ranked.value ?? []).map(({ name, command }) => ({ ...command, origin: titleOf(name) })),
+      ...(isBlank.value ? [] : listGroups).flatMap(({ value: { title, commands } }) =>
+        commands.map((command) => ({ ...command, origin: title })),
+      ),
+    ]
+    const related = new Map(others.map((command) => [command.id, command]))
+    for (const { id } of groups.flatMap(({ commands }) => commands)) related.delete(id)
+    return [
+      ...groups,
+      { title: t('command.related'), rank: namesRankMax + 1, commands: [...related.values()] },
+    ]
       .filter(({ commands }) => commands.length > 0)
       .sort((a, b) => a.rank - b.rank)
   })

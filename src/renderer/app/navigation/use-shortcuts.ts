@@ -49,7 +49,7 @@ export function useShortcuts(): void {
       navigation.helpIsOpen = true
       return
     }
-    if (event.key === '/') return focusSearch(event)
+    if (event.key === '/') return focusSearch(event, navigation.openSearch)
     if (navigation.runAccess === 'none') return
     if (handleViewKey(event) || handleActionKey(event.key)) event.preventDefault()
   }
@@ -146,12 +146,12 @@ function useFaultKeys(): (key: 'c' | 'p' | 'x') => boolean {
   }
 }
 
-/** Focuses the screen's search field, if it has one. */
-function focusSearch(event: KeyboardEvent): void {
+/** Focuses the screen's search field, or opens the app's search if it has none. */
+function focusSearch(event: KeyboardEvent, openSearch: () => void): void {
   const field = document.querySelector<HTMLElement>('input[type="search"]')
-  if (field === null) return
   event.preventDefault()
-  field.focus()
+  if (field === null) openSearch()
+  else field.focus()
 }
 
 /** Whether the user is typing, or a menu or dialog has the keyboard. A focused button handles Space itself. */

@@ -61,7 +61,7 @@ function followLink(event: MouseEvent): void {
 <template>
   <div v-if="manual.content.pages.length > 0" class="manual" @click="followLink">
     <nav ref="contents" class="contents" :aria-label="t('manual.contents')">
-      <button class="button" type="button" @click="navigation.paletteIsOpen = true">
+      <button class="button" type="button" @click="navigation.openSearch">
         {{ t('manual.search') }}
       </button>
       <template v-for="part in parts" :key="part.name">

@@ -1,20 +1,20 @@
 <script setup lang="ts">
 import { computed, nextTick, ref } from 'vue'
 import { presetTopics, type PresetTopic } from '../../../contract/preset.ts'
-import { useFilter } from '../../kit/use-search.ts'
 import { t } from '../../kit/text.ts'
 import { presetsFor } from '../../stores/library/preset-topics.ts'
 import { useRunControl } from '../../stores/actions/use-run-control.ts'
 import { usePresets } from '../../stores/library/presets.ts'
 import { usePresetTexts } from '../../stores/library/use-preset-texts.ts'
+import { useNavigation } from '../../stores/ui/navigation.ts'
 import Icon from '../../kit/Icon.vue'
 import PresetRow from './PresetRow.vue'
 
-/** The presets by topic, and a search field for them. */
+/** The presets by topic, below the box that opens the search. */
 const textsOf = usePresetTexts()
 const { simulate } = useRunControl()
 const presets = usePresets()
-const query = ref('')
+const navigation = useNavigation()
 const openTopic = ref<PresetTopic | null>(null)
 const sectionElement = ref<HTMLElement | null>(null)
 
@@ -30,12 +30,7 @@ const icons = {
   sharding: 'ring',
   published: 'book',
 } as const satisfies { readonly [topic in PresetTopic]: string }
-const isSearching = computed(() => query.value.trim() !== '')
-const found = useFilter(query, () => presets.presets, textsOf)
-const shown = computed(() => {
-  if (isSearching.value) return found.value
-  return openTopic.value === null ? [] : presetsFor(openTopic.value, presets.presets)
-})
+const shown = computed(() => (openTopic.value === null ? [] : presetsFor(openTopic.value, presets.presets)))
 
 /** Scrolls the section to the top, because a topic's list is longer than the list of topics. */
 async function open(topic: PresetTopic): Promise<void> {
@@ -43,37 +38,26 @@ async function open(topic: PresetTopic): Promise<void> {
   await nextTick()
   sectionElement.value?.scrollIntoView({ block: 'start' })
 }
-
-function runFirst(): void {
-  const [preset] = shown.value
-  if (isSearching.value && preset !== undefined) void simulate(preset.experiment)
-}
 </script>
 
 <template>
   <section ref="sectionElement">
+    <button
+      class="search"
+      type="button"
+      aria-haspopup="dialog"
+      data-testid="search"
+      @click="navigation.openSearch"
+    >
+      <Icon name="find" />
+      <span class="truncate">{{ t('start.find') }}</span>
+      <kbd class="key" aria-hidden="true">/</kbd>
+    </button>
     <div class="title">
       <h2>{{ t('start.ask') }}</h2>
     </div>
-    <div class="search">
-      <Icon name="find" />
-      <input
-        v-model="query"
-        type="search"
-        :aria-label="t('start.find')"
-        :placeholder="t('start.findHint', { count: presets.presets.length })"
-        data-testid="find-preset"
-        @keydown.enter="runFirst"
-        @keydown.escape="query = ''"
-      />
-      <kbd class="key" aria-hidden="true">/</kbd>
-    </div>
-    <p class="hidden-text" role="status">
-      {{ isSearching ? t('start.found', { count: shown.length, all: presets.presets.length }) : '' }}
-    </p>
     <p v-if="presets.presets.length === 0" class="soft none">{{ t('start.noPresets') }}</p>
-    <p v-else-if="isSearching && shown.length === 0" class="soft none">{{ t('start.noneFound') }}</p>
-    <ul v-if="!isSearching && openTopic === null" class="questions">
+    <ul v-if="openTopic === null" class="questions">
       <li v-for="topic in presetTopics" :key="topic">
         <button class="question" type="button" :data-question="topic" @click="open(topic)">
           <Icon :name="icons[topic]" />
@@ -83,13 +67,7 @@ function runFirst(): void {
       </li>
     </ul>
     <template v-else>
-      <button
-        v-if="!isSearching"
-        class="question back"
-        type="button"
-        :aria-label="t('start.back')"
-        @click="openTopic = null"
-      >
+      <button class="question" type="button" :aria-label="t('start.back')" @click="openTopic = null">
         <Icon name="back" />
         <strong>{{ t(`question.${openTopic}`) }}</strong>
       </button>
@@ -108,30 +86,22 @@ function runFirst(): void {
 
 <style scoped>
 .search {
-  position: relative;
   display: flex;
   align-items: center;
+  gap: 8px;
+  width: 100%;
+  height: 36px;
+  margin-bottom: 8px;
+  padding: 0 8px 0 12px;
+  border: 1px solid var(--line-strong);
+  border-radius: 6px;
+  background: var(--raised);
   color: var(--text-soft);
-}
-
-.search .icon {
-  position: absolute;
-  left: 12px;
+  cursor: text;
 }
 
 .search .key {
-  position: absolute;
-  right: 8px;
-}
-
-.search input {
-  height: 36px;
-  padding: 0 36px;
-  border-radius: 6px;
-}
-
-.search input::placeholder {
-  color: var(--text-soft);
+  margin-left: auto;
 }
 
 .none {
@@ -144,7 +114,6 @@ function runFirst(): void {
   grid-template-columns: 1fr 1fr;
   grid-auto-flow: column;
   column-gap: 24px;
-  margin-top: 8px;
 }
 
 @media (width < 600px) {
@@ -178,9 +147,5 @@ function runFirst(): void {
 
 .count {
   margin-left: auto;
-}
-
-.back {
-  margin-top: 8px;
 }
 </style>

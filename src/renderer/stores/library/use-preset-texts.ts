@@ -1,7 +1,7 @@
 import type { Preset } from '../../../contract/preset.ts'
 import { findProtocolInfo } from '../../../core/protocol/protocol-info-of.ts'
 import type { SearchTexts } from '../../kit/search.ts'
-import { currentLanguage, t } from '../../kit/text.ts'
+import { t } from '../../kit/text.ts'
 
 export interface PresetTexts extends SearchTexts {
   /** The title of its protocol. */
@@ -11,7 +11,7 @@ export interface PresetTexts extends SearchTexts {
 /** Returns a preset's searchable texts. Titles and keywords match in both languages, whichever is displayed. */
 export function usePresetTexts(): (preset: Preset) => PresetTexts {
   return (preset) => {
-    const { id, title, story, keywords, formerName, topic, expected, experiment } = preset
+    const { id, title, keywords, formerName, topic, expected, experiment } = preset
     const info = findProtocolInfo(experiment)
     const protocol = info === null ? experiment.protocol : t(info.title)
     // Interleaved, so that a keyword's position counts the same in either language.
@@ -23,7 +23,6 @@ export function usePresetTexts(): (preset: Preset) => PresetTexts {
       protocol,
       names: [...Object.values(title), ...ranked, id, protocol],
       details: [
-        story[currentLanguage.value],
         formerName ?? '',
         info === null ? '' : t(`family.${info.family}`),
         topic === undefined ? '' : t(`question.${topic}`),

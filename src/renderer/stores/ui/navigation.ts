@@ -25,7 +25,13 @@ export const useNavigation = defineStore('navigation', () => {
   const runAccess = computed(() =>
     isRunHidden.value ? 'none' : (runAccessByScreen[route.value.view] ?? 'none'),
   )
-  const paletteIsOpen = ref(false)
+  /** `search` lists the app's content alone, and `commands` its actions too. */
+  const palette = ref<'commands' | 'search' | null>(null)
+  const paletteIsOpen = computed({
+    get: () => palette.value !== null,
+    set: (isOpen) => void (palette.value = isOpen ? 'commands' : null),
+  })
+  const openSearch = (): void => void (palette.value = 'search')
   const helpIsOpen = ref(false)
   /** The subject of the open Report dialog. */
   const report = shallowRef<ReportSubject | null>(null)
@@ -36,5 +42,5 @@ export const useNavigation = defineStore('navigation', () => {
     paletteIsOpen.value = false
   }
 
-  return { route, runAccess, isRunHidden, paletteIsOpen, helpIsOpen, report, go }
+  return { route, runAccess, isRunHidden, palette, paletteIsOpen, helpIsOpen, report, go, openSearch }
 })
