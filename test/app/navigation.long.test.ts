@@ -101,7 +101,7 @@ test('A reload before any response loses neither a run that is being finished, n
   await user.untilSaved()
 
   await user.openTab('summary')
-  await user.button('bench.notes').click()
+  await user.choose('app.more', 'bench.notes')
   await interrupt(() => user.field('bench.notesAbout').fill('Half a thought'))
   await expect(user.field('bench.notesAbout')).toHaveValue('Half a thought')
 

@@ -49,6 +49,6 @@ test("A report has up to six moments of a running cluster and the author's text,
   await user.field('bench.notes').fill('Seen once')
   await user.button('app.close', dialog).click()
   await expect(dialog).toHaveCount(0)
-  await user.button('bench.notes').click()
+  await user.choose('app.more', 'bench.notes')
   await expect(app.getByLabel(t('bench.notesAbout'))).toHaveValue('Seen once')
 })

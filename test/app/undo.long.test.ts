@@ -142,3 +142,26 @@ test('Undo takes back all the faults of one click, and separate clicks one at a 
     await expect(user.crashedNodes).toHaveCount(count)
   }
 })
+
+test('Home leads back to an open sandbox, and the main button or a notice continues a finished one', async ({
+  app,
+}) => {
+  const { user, leader } = await quietRaft(app)
+  await user.button('bench.pause').click()
+  await user.button('app.start').click()
+  await expect(app.getByTestId('open-cluster')).toContainText('Moves is still open (paused)')
+  await user.button('start.return').click()
+  await user.finish()
+  await expect(app.getByRole('toolbar')).toHaveCount(0)
+  await user.button('bench.continue', app.getByRole('banner')).click()
+  await expect(user.phase).toHaveText(t('phase.paused'))
+
+  await user.button('app.start').click()
+  await app.locator('[data-question=crashes]').click()
+  await app.locator('[data-preset]').first().click()
+  await expect(user.phase).toHaveText(t('bench.recorded'))
+  await expect(app.getByTestId('main-button')).toHaveText(t('bench.runLive'))
+  await user.button('bench.continue', app.locator('.notices')).click()
+  await expect(user.phase).toHaveText(t('phase.paused'))
+  expect(await user.leaderId()).toBe(leader)
+})

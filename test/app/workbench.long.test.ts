@@ -131,7 +131,7 @@ test('A finished run that is deleted leaves the workbench, which then exports th
   await expect(user.phase).toHaveText(t('bench.preview'))
   expect((await user.saveReport('md')).name).toMatch(/short.*\.md$/i)
   expect(await app.host.request('runs.list')).toEqual([])
-  await user.button('bench.keep').click()
+  await user.choose('app.more', 'bench.keep')
   await expect(user.phase).toHaveText(t('bench.recorded'))
   expect(await app.host.request('runs.list')).toMatchObject([{ name: 'A short one' }])
 })
@@ -265,6 +265,7 @@ test('A link to a lost write opens the run at the linked time, where it can be b
     .getByRole('button')
     .first()
     .click()
+  await user.openTab('cluster')
   await app.until(() =>
     expect(user.seconds(), 'the violation is detected long before the end').toBeLessThan(9),
   )

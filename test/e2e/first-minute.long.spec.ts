@@ -63,6 +63,7 @@ test('A run can be started, crashed, healed, summarised and branched by keyboard
   await expect(summary.getByRole('button').first()).toBeVisible()
 
   // Step back past the heal to the crash, and crash a second node there.
+  await bench.tab('cluster').press('Enter')
   await app.keyboard.press('Shift+ArrowLeft')
   const healed = await bench.seconds()
   await app.keyboard.press('Shift+ArrowLeft')

@@ -38,8 +38,8 @@ test('A walkthrough is followed and left by keyboard, loses no move in a reload,
   await expectMoves(app, 2)
   await expect(app.getByTestId('forward')).toBeVisible()
 
-  await app.getByRole('button', { name: t('play.openOnWorkbench') }).click()
-  await expect(app.getByTestId('phase')).toHaveText(t('bench.recorded'))
+  await app.getByRole('button', { name: t('play.startCluster') }).click()
+  await expect(app.getByTestId('phase')).toHaveText(t('phase.running'))
   await app.goBack()
   await expectMoves(app, 2)
 })

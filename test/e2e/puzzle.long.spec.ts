@@ -8,11 +8,12 @@ import { axeViolations } from './axe.ts'
 import { builtInPuzzles, openPuzzle, playMoves, predict, pressOn } from './puzzle-player.ts'
 import { t } from './screen-text.ts'
 
-test('The puzzle on Home can be won by keyboard, keeps its moves after a reload, and shows the correct protocol', async ({
+test('The first puzzle can be won by keyboard, keeps its moves after a reload, and shows the correct protocol', async ({
   app,
 }) => {
   const deliver = 'deliver c1>n1 Request'
-  await app.getByRole('button', { name: t('board.offer') }).press('Enter')
+  await app.getByRole('heading', { level: 1 }).waitFor()
+  await app.evaluate(() => void (location.hash = '#screen=puzzle'))
   await expect(app.getByRole('heading', { level: 1 })).toBeFocused()
   await playMoves(app, ['drop c1>n1 Request'], 'keyboard')
   await app.getByRole('button', { name: t('board.undo') }).press('Enter')

@@ -10,7 +10,7 @@ import ActiveFaults from '../../src/renderer/panels/faults/ActiveFaults.vue'
 import LabQuestion from '../../src/renderer/screens/labs/LabQuestion.vue'
 import NoticeList from '../../src/renderer/app/NoticeList.vue'
 import Prose from '../../src/renderer/kit/Prose.vue'
-import PastFaults from '../../src/renderer/panels/faults/PastFaults.vue'
+import LiveChart from '../../src/renderer/panels/timeline/LiveChart.vue'
 import SeriesTable from '../../src/renderer/panels/controls/SeriesTable.vue'
 import RunsView from '../../src/renderer/screens/runs/RunsView.vue'
 import { useDraft } from '../../src/renderer/stores/experiment/draft.ts'
@@ -162,7 +162,7 @@ describe('Add fault', () => {
 })
 
 describe('The schedule', () => {
-  test('flags a fault that did nothing', () => {
+  test('says in a bar’s tooltip that its fault did nothing', () => {
     installApp()
     const events = trace(injected({ kind: 'loss', links: 'n1', probability: 1 }, ['n1']), {
       kind: 'healed',
@@ -171,16 +171,7 @@ describe('The schedule', () => {
       effect: noEffect,
     })
     useSession().handleFrames(frame({ events }))
-    const effect = mounted(PastFaults).find('.effect')
-    expect(effect.classes()).toContain('inert')
-    expect(effect.text()).toContain('affected no message or node')
-  })
-
-  test('lists the faults that a finished run never injected', () => {
-    installApp()
-    const faults = [crashAt(4_000)]
-    useSession().handleFrames(frame({ state: state({ phase: 'done', experiment: experiment({ faults }) }) }))
-    expect(mounted(PastFaults).find('[data-testid=unreached]').text()).toContain('not injected')
+    expect(mounted(LiveChart).get('[data-fault] title').text()).toContain('affected no message or node')
   })
 
   test('heals an active fault on click', async () => {

@@ -4,7 +4,6 @@ import { useDraft } from '../../src/renderer/stores/experiment/draft.ts'
 import SettingsColumn from '../../src/renderer/panels/set-up/SettingsColumn.vue'
 import { useNavigation } from '../../src/renderer/stores/ui/navigation.ts'
 import { openDebugMenu } from './debug-menu.ts'
-import NodeActions from '../../src/renderer/panels/faults/NodeActions.vue'
 import { useFaults, type Faults } from '../../src/renderer/stores/actions/use-faults.ts'
 import { useFaultLimit } from '../../src/renderer/stores/actions/use-fault-limit.ts'
 import { useNodeActions } from '../../src/renderer/panels/faults/use-node-actions.ts'
@@ -65,7 +64,7 @@ test('a drag can partition etcd members but not cut one link, and explains why',
 
 test('a finished etcd run offers no branch or re-run, and explains why', async () => {
   showExternal('done')
-  expect(mounted(NodeActions, { node: 'n1' }).text()).toContain('cannot be replayed, continued')
+  expect(useNodeActions(() => 'n1').value.main[0]!.disabledReason).toContain('cannot be replayed, continued')
   const item = await openDebugMenu()
   for (const id of ['explore', 'rerun']) {
     expect(item(id).attributes('aria-disabled')).toBe('true')

@@ -4,7 +4,6 @@ import { nextTick } from 'vue'
 import type { RunSnapshot } from '../../src/contract/run.ts'
 import type { Recording } from '../../src/core/trace/recording.ts'
 import { noEffect } from '../../src/core/trace/fault-effect.ts'
-import PastFaults from '../../src/renderer/panels/faults/PastFaults.vue'
 import NodeInspector from '../../src/renderer/panels/inspector/NodeInspector.vue'
 import { useNavigation } from '../../src/renderer/stores/ui/navigation.ts'
 import { useWorkbench } from '../../src/renderer/stores/run/workbench.ts'
@@ -56,20 +55,4 @@ test('The inspector explains the limits of a light recording, and requests no sn
   await flushPromises()
   expect(inspector.text()).toContain('a light recording omits')
   expect(app.calls.map(({ channel }) => channel)).not.toContain('runs.moment')
-})
-
-test('Clicking a past fault of a run in progress moves the playhead to it', async () => {
-  installApp(appWith('full'))
-  const crash = { fault: 'f1', faultKind: 'crash' } as const
-  const events = trace(
-    { kind: 'injected', ...crash, targets: ['n1'], text: 'n1', atMs: 4_000 },
-    { kind: 'healed', ...crash, effect: noEffect, atMs: 5_000 },
-  )
-  const nowUs = 6_000_000
-  useNavigation().go({ view: 'workbench' })
-  useSession().handleFrames(frame({ state: state({ nowUs }), events }))
-  const schedule = mounted(PastFaults)
-  await schedule.find('button.over').trigger('click')
-  expect(useWorkbench().nowUs).toBe(4_000_000)
-  expect(useWorkbench().isInProgress).toBe(true)
 })

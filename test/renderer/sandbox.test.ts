@@ -6,7 +6,7 @@ import { useDraft } from '../../src/renderer/stores/experiment/draft.ts'
 import { useEditor } from '../../src/renderer/stores/run/editor.ts'
 import { useWitness } from '../../src/renderer/stores/run/use-witness.ts'
 import { useNotices } from '../../src/renderer/stores/ui/notices.ts'
-import NodeActions from '../../src/renderer/panels/faults/NodeActions.vue'
+import { useNodeActions } from '../../src/renderer/panels/faults/use-node-actions.ts'
 import { useOperations } from '../../src/renderer/stores/run/operations.ts'
 import { recentMessages, withRecentNotes } from '../../src/renderer/stores/run/retention.ts'
 import { useSelection } from '../../src/renderer/stores/run/selection.ts'
@@ -173,7 +173,7 @@ test('a run that reaches the time limit shows a notice, and a run that is stoppe
   useSession().handleFrames(frame({ state: state({ runId: 'run-2', phase: 'done', experiment: sandbox }) }))
   await flushPromises()
   expect(useNotices().notices.map(({ text }) => text)).toEqual([
-    'The run reached the limit of 60 minutes. It was stopped and saved in Runs.',
+    'The run reached the limit of 60 minutes. It was stopped and saved in Results.',
   ])
 })
 
@@ -292,14 +292,15 @@ describe('The actions of a node', () => {
   test('inject a fault, and a disabled action shows the reason', async () => {
     const app = installApp(fakeApp({ 'session.inject': () => Promise.resolve('f1') }))
     await runTo(1)
-    const [crash, pause] = mounted(NodeActions, { node: 'n2' }).findAll('button')
-    await crash!.trigger('click')
+    const actions = useNodeActions(() => 'n2')
+    actions.value.main[0]!.run()
     await flushPromises()
     expect(app.calls.at(-1)!.parameters).toEqual([{ kind: 'crash', target: 'n2', atMs: 0, untilMs: null }])
     useSession().handleFrames(frame({ nodes: [nodeFrame('n2', { up: false, view: null })] }))
     await flushPromises()
-    expect(crash!.text()).toBe('Restart')
-    expect(pause!.attributes()).toMatchObject({ disabled: '', title: 'n2 has crashed.' })
+    const [crash, pause] = actions.value.main
+    expect(crash!.label).toBe('Restart')
+    expect(pause!.disabledReason).toBe('n2 has crashed.')
   })
 
   test('restart a node that has stopped by itself, with one click', async () => {
@@ -308,7 +309,7 @@ describe('The actions of a node', () => {
     )
     const nodes = [nodeFrame('n2', { up: false, view: null })]
     useSession().handleFrames(frame({ nodes }))
-    await mounted(NodeActions, { node: 'n2' }).find('button').trigger('click')
+    useNodeActions(() => 'n2').value.main[0]!.run()
     await flushPromises()
     const fault = { kind: 'crash', target: 'n2', atMs: 0, untilMs: null } as const
     const activeFaults = [{ id: 'f1', fault, targets: ['n2'], sides: [] }]
@@ -320,8 +321,8 @@ describe('The actions of a node', () => {
   test('say what to do after the run has ended', () => {
     installApp()
     useSession().handleFrames(frame({ state: state({ phase: 'done' }) }))
-    const actions = mounted(NodeActions, { node: 'n2' })
-    expect(actions.findAll('button:disabled')).toHaveLength(3)
-    expect(actions.text()).toContain('The run has ended. Click Continue, or an earlier moment')
+    expect(useNodeActions(() => 'n2').value.main.map(({ disabledReason }) => disabledReason)).toEqual(
+      Array(3).fill(expect.stringContaining('The run has ended. Click Continue, or an earlier moment')),
+    )
   })
 })

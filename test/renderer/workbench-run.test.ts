@@ -224,7 +224,7 @@ describe('A run in progress that makes way for another', () => {
       isInProgress: true,
       runId: 'live',
     })
-    expect(useNotices().notices).toMatchObject([{ text: 'The run was finished and saved in Runs.' }])
+    expect(useNotices().notices).toMatchObject([{ text: 'The run was finished and saved in Results.' }])
   })
 
   test('takes no more commands while it is being discarded', async () => {

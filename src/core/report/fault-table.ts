@@ -91,7 +91,7 @@ export function slowRestart(
   ]
 }
 
-function effectsOf({ faults }: FaultPeriod, startsSlowly: boolean): readonly CatalogueText[] {
+export function effectsOf({ faults }: FaultPeriod, startsSlowly: boolean): readonly CatalogueText[] {
   const [first] = faults
   if (first.refusals !== undefined) return refusalTexts(first)
   if (first.effect === null) return []

@@ -20,6 +20,8 @@ export interface ChartFault {
   readonly plannedUntilUs?: number
   readonly state: 'blamed' | 'unblamed' | 'active' | 'planned'
   readonly remark: string | null
+  /** The fault's effects, for its tooltip. */
+  readonly effects?: string
   /** The room to keep free for a button, which follows the bar. */
   readonly actionWidth?: number
   /** It stands for all the bars that share one button. */

@@ -306,8 +306,8 @@ function drawBars(bars: readonly Bar[], y: number, frame: ChartFrame): Content {
   )
 }
 
-function nameOf({ label: name, remark }: ChartFault): string {
-  return remark === null ? name : `${name} · ${remark}`
+function nameOf({ label: name, remark, effects }: ChartFault): string {
+  return [name, remark, effects].filter(Boolean).join(' · ')
 }
 
 export function isHighlighted({ state }: ChartFault): boolean {

@@ -91,9 +91,9 @@ export const screens: Readonly<Record<ScreenId, Screen>> = {
     help: 'board.theory',
   },
   claims: {
-    component: lazyComponent(() => import('../../screens/claims/ClaimsView.vue')),
+    component: lazyComponent(() => import('../../screens/glossary/GlossaryView.vue')),
     title: 'claims.title',
-    bar: 'learn',
+    parent: 'glossary',
     help: 'board.check-a-claim',
   },
   glossary: {

@@ -7,6 +7,7 @@ import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useTurningPointStore } from '../../stores/run/turning-point.ts'
 import { useCanBranch } from '../../stores/actions/use-what-if.ts'
 import { usePlayhead } from '../../stores/actions/use-playhead.ts'
+import DebugMenu from './DebugMenu.vue'
 import ExplorePanel from './ExplorePanel.vue'
 
 /** The results of the Debug menu's searches: the exploration and the point of no return. */
@@ -32,6 +33,7 @@ watch(resultSection, (element) => element?.scrollIntoView({ block: 'nearest' }))
   <div>
     <p v-if="canBranch" class="said small soft">
       {{ t(hasViolation ? 'story.debugViolation' : 'story.debugWhatIf') }}
+      <DebugMenu />
     </p>
     <ExplorePanel />
     <section v-if="pointOfNoReturn !== null" ref="resultSection">

@@ -14,7 +14,6 @@ import { useSelection } from '../../stores/run/selection.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import ActiveFaults from './ActiveFaults.vue'
 import FaultForm from './FaultForm.vue'
-import PastFaults from './PastFaults.vue'
 
 const workbench = useWorkbench()
 const selection = useSelection()
@@ -74,7 +73,6 @@ function submit({ target }: Event): void {
           </div>
         </form>
         <ActiveFaults />
-        <PastFaults />
       </PopoverContent>
     </PopoverPortal>
   </PopoverRoot>

@@ -16,7 +16,6 @@ import InspectorMessages from './InspectorMessages.vue'
 import InspectorState from './InspectorState.vue'
 import NodeStderr from '../processes/NodeStderr.vue'
 import { useNodeAlias } from '../../stores/run/use-maelstrom-names.ts'
-import NodeActions from '../faults/NodeActions.vue'
 
 const workbench = useWorkbench()
 const selection = useSelection()
@@ -83,7 +82,6 @@ const epoch = computed(() => {
         <Icon name="close" />
       </button>
     </header>
-    <NodeActions :node="node" />
     <div v-if="roleTexts.length > 0" class="section small soft" data-testid="role-explanation">
       <p v-for="text in roleTexts" :key="text">{{ text }}</p>
     </div>

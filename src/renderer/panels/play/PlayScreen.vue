@@ -1,13 +1,11 @@
 <script setup lang="ts">
 import { computed, useTemplateRef } from 'vue'
-import type { Experiment } from '../../../core/experiment/experiment.ts'
 import { startOfPlay, type PlayState, type PlayView } from '../../../core/lab/saved-play.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
-import { apiClient } from '../../api/api-client.ts'
 import Icon from '../../kit/Icon.vue'
 import { currentLanguage, localize, t } from '../../kit/text.ts'
-import { useOpenRun } from '../../stores/actions/use-open-run.ts'
-import { useNotices } from '../../stores/ui/notices.ts'
+import { useSandbox } from '../../stores/actions/use-sandbox.ts'
+import { useSettings } from '../../stores/ui/settings.ts'
 import { commandText } from '../board/board-text.ts'
 import BoardTerms from '../board/BoardTerms.vue'
 import ClusterBoard from '../board/ClusterBoard.vue'
@@ -23,13 +21,12 @@ import { usePlay } from './use-play.ts'
 export interface PlaySource {
   readonly start: PlayState
   readonly view: (state: PlayState) => Promise<PlayView>
-  readonly experiment: (state: PlayState) => Promise<Experiment>
 }
 
 /** A walkthrough, a question or a free board. The slot `end` leads on from its script, and `tools` is below its rules. */
 const { source, name = undefined } = defineProps<{ source: PlaySource; name?: string | undefined }>()
-const notices = useNotices()
-const openRun = useOpenRun()
+const sandbox = useSandbox()
+const settings = useSettings()
 const root = useTemplateRef<HTMLElement>('root')
 
 const {
@@ -117,11 +114,6 @@ function keepFocus(): Promise<void> {
   const onBoard = hasLeft.value ? [newest, '[data-move]:enabled'] : []
   // No choice gets the focus, so that Enter held down does not answer.
   return restoreFocus(isAsking.value ? ['[role="status"]'] : [...onBoard, '.buttons button', 'h1'])
-}
-
-async function openOnWorkbench(): Promise<void> {
-  const at = state.value
-  await openRun(async () => apiClient().request('runs.carryOut', await source.experiment(at), null))
 }
 </script>
 
@@ -262,8 +254,13 @@ async function openOnWorkbench(): Promise<void> {
       />
       <div class="tools">
         <slot name="tools" />
-        <button class="button" type="button" @click="notices.attempt(openOnWorkbench)">
-          {{ t('play.openOnWorkbench') }}
+        <button
+          v-if="protocol.code === undefined"
+          class="button"
+          type="button"
+          @click="sandbox.start(protocol.id)"
+        >
+          {{ t(settings.isWebEdition ? 'play.simulateCluster' : 'play.startCluster') }}
         </button>
       </div>
     </div>

@@ -1,21 +1,24 @@
 <script setup lang="ts">
-import Hint from '../../kit/Hint.vue'
+/** Compares the recorded run with its parent, or else with its last branch. */
 import Icon from '../../kit/Icon.vue'
 import { t } from '../../kit/text.ts'
 import { useOpenComparison } from '../../stores/actions/use-open-comparison.ts'
 import { useBranchTree } from '../../stores/run/branch-tree.ts'
-import { useStageView } from '../../stores/run/stage-views.ts'
+import { useWorkbench } from '../../stores/run/workbench.ts'
+import { useNavigation } from '../../stores/ui/navigation.ts'
 
-/** Compares the recorded run with its parent, or else with its last branch. */
 const branchTree = useBranchTree()
-const stage = useStageView()
+const workbench = useWorkbench()
+const navigation = useNavigation()
 const openComparison = useOpenComparison()
 </script>
 
 <template>
-  <Hint v-if="branchTree.pair !== null && stage.view !== 'compare'" :text="t('compare.besideHint')">
+  <p v-if="branchTree.pair !== null && navigation.runAccess === 'full'" data-no-picture>
     <button class="button" type="button" @click="openComparison.pair(branchTree.pair)">
-      <Icon name="compare" /><span class="word">{{ t('compare.beside') }}</span>
+      <Icon name="compare" />{{
+        t(branchTree.pair.right === workbench.runId ? 'compare.beside' : 'compare.besideLater')
+      }}
     </button>
-  </Hint>
+  </p>
 </template>

@@ -1,30 +1,25 @@
 <script setup lang="ts">
-/** Starts the workbench's experiment, live if it can, and finishes the run in progress. */
+/** Starts the workbench's experiment, continues a saved sandbox, or finishes the run in progress. */
 import { computed } from 'vue'
 import { t } from '../../kit/text.ts'
 import { useRunControl } from '../../stores/actions/use-run-control.ts'
+import { useStartActions } from '../../stores/actions/use-start-actions.ts'
 import { useSession } from '../../stores/run/session.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
-import { useSettings } from '../../stores/ui/settings.ts'
 
 const workbench = useWorkbench()
 const session = useSession()
-const settings = useSettings()
 const control = useRunControl()
+const { anew, onward } = useStartActions()
 
-const start = computed(() => {
-  const hint = settings.isWebEdition ? t('bench.simulatedHint') : control.simulationOnlyReason.value
-  return hint === null
-    ? { label: t('bench.runLive'), hint: t('bench.liveHint') }
-    : { label: t('bench.playSimulation'), hint }
-})
 const action = computed(() => {
-  if (!workbench.isInProgress) return { ...start.value, isEnabled: !session.isChanging, run: control.runLive }
+  if (!workbench.isInProgress)
+    return { ...(onward.value ?? anew.value), isEnabled: !session.isChanging && !session.isContinuing }
   const isEnabled = control.canFinish.value
   const busyKey = workbench.phase === 'starting' ? 'bench.whyStarting' : 'bench.whyStopping'
   return {
     label: t('bench.finish'),
-    hint: t(isEnabled ? 'bench.finishHint' : busyKey),
+    description: t(isEnabled ? 'bench.finishHint' : busyKey),
     isEnabled,
     run: control.finish,
   }
@@ -43,11 +38,17 @@ function onClick({ detail }: MouseEvent): void {
     type="button"
     data-testid="main-button"
     :aria-disabled="!action.isEnabled"
-    :title="action.hint"
+    :title="action.description"
     @click="onClick"
   >
     <span>{{ action.label }}</span>
-    <span class="room" aria-hidden="true" :data-label="start.label" />
+    <span
+      v-for="label in [anew.label, t('bench.continue')]"
+      :key="label"
+      class="room"
+      aria-hidden="true"
+      :data-label="label"
+    />
   </button>
 </template>
 

@@ -5,6 +5,7 @@ import { localize, t } from '../../kit/text.ts'
 import { useContinue } from '../../stores/actions/use-continue.ts'
 import { useContinueDisabledReason } from '../../stores/actions/use-injection-disabled-reason.ts'
 import { usePlayhead } from '../../stores/actions/use-playhead.ts'
+import { useStartActions } from '../../stores/actions/use-start-actions.ts'
 import { useQuery } from '../../stores/host/use-query.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
@@ -21,6 +22,8 @@ const notices = useNotices()
 const undo = useUndo()
 const seek = usePlayhead()
 const { fromPlayhead } = useContinue()
+/** The main button, if it already continues from the end. */
+const { onward } = useStartActions()
 const knownReason = useContinueDisabledReason()
 
 const { data: refusal } = useQuery(
@@ -50,7 +53,7 @@ const hint = computed(
 <template>
   <div class="past" :class="{ explains }" data-testid="past">
     <button
-      v-if="navigation.runAccess === 'full'"
+      v-if="navigation.runAccess === 'full' && !(onward && workbench.isAfterWorkload)"
       class="button"
       :class="{ primary: explains }"
       type="button"

@@ -21,7 +21,7 @@ const choiceOf = (rate: number | null): number =>
 const chosen = computed(() => choiceOf(inForceAfter(workbench.experiment, workbench.pastMoves).ratePerSecond))
 const choices = computed(() => {
   const initial = choiceOf(workbench.experiment.workload.ratePerSecond)
-  return [...new Set([0, 1, 8, 20, 100, initial, chosen.value])].sort((a, b) => a - b)
+  return [...new Set([0, 1, 20, 100, initial, chosen.value])].sort((a, b) => a - b)
 })
 
 function labelOf(rate: number): string {

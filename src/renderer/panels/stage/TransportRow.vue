@@ -4,28 +4,23 @@ import { withSystemKeys } from '../../kit/shortcuts.ts'
 import { driverCapabilities } from '../../../core/experiment/experiment.ts'
 import { growthProblem } from '../../../core/experiment/added-nodes.ts'
 import AddNodeButton from './AddNodeButton.vue'
-import CompareButton from './CompareButton.vue'
 import { useElementSize } from '../../kit/element-size.ts'
 import Hint from '../../kit/Hint.vue'
 import Icon from '../../kit/Icon.vue'
 import AppLink from '../controls/AppLink.vue'
-import DebugMenu from '../debug/DebugMenu.vue'
 import AddFaultButton from '../faults/AddFaultButton.vue'
 import { clockText } from '../../kit/time-text.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 import { t } from '../../kit/text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
-import { useReplay } from '../../stores/run/replay.ts'
 import PastActions from './PastActions.vue'
 import PauseWhen from './PauseWhen.vue'
-import RerunButton from './RerunButton.vue'
 import SendRequest from './SendRequest.vue'
 import SpeedControl from './SpeedControl.vue'
 import TrafficControl from './TrafficControl.vue'
 import { useSession } from '../../stores/run/session.ts'
 import { useRunControl } from '../../stores/actions/use-run-control.ts'
 import { useSelection } from '../../stores/run/selection.ts'
-import { useNotices } from '../../stores/ui/notices.ts'
 import { useLabs } from '../../stores/library/labs.ts'
 import { useUndo } from '../../stores/run/undo.ts'
 import { useOnCall } from '../../stores/run/on-call.ts'
@@ -36,9 +31,7 @@ const { isSteering } = defineProps<{
   isSteering?: boolean
 }>()
 const workbench = useWorkbench()
-const replay = useReplay()
 const selection = useSelection()
-const notices = useNotices()
 const session = useSession()
 const control = useRunControl()
 const onCall = useOnCall()
@@ -114,10 +107,6 @@ const stepReason = computed(() => {
   if (session.isContinuing) return t('bench.continuing')
   return control.canPause.value ? t('bench.whyRunning') : busyReason.value
 })
-const panel = computed(() => {
-  if (workbench.isSaved) return { id: 'notes', label: t('bench.notes') } as const
-  return control.isPaused.value ? ({ id: 'steps', label: t('bench.nextSteps') } as const) : null
-})
 
 /** A component of its own, so that a frame does not render the whole row again. */
 const ClockText = (): string => clockText(workbench.nowUs)
@@ -180,22 +169,6 @@ const ClockText = (): string => clockText(workbench.nowUs)
     <SendRequest v-if="canSend" :tells-response="!isSteering" />
     <slot />
     <AppLink v-if="isOnWorkbench">{{ t('bench.getLive') }}</AppLink>
-    <template v-if="isOnWorkbench && !isSteering">
-      <RerunButton v-if="workbench.isSaved && !isLookingBack" />
-      <button v-if="replay.isPreview" class="button" type="button" @click="notices.attempt(replay.keep)">
-        {{ t('bench.keep') }}
-      </button>
-      <button
-        v-if="panel !== null"
-        class="button"
-        type="button"
-        :aria-pressed="selection.isPanelShown(panel.id)"
-        @click="selection.togglePanel(panel.id)"
-      >
-        {{ panel.label }}
-      </button>
-      <CompareButton />
-    </template>
     <button
       v-if="isOnWorkbench && onCall.shown"
       class="button primary"
@@ -204,7 +177,6 @@ const ClockText = (): string => clockText(workbench.nowUs)
     >
       {{ t('bench.toLab') }}
     </button>
-    <DebugMenu v-if="workbench.isSaved && !isMainRow && !onCall.isShown" />
     <AddNodeButton v-if="canSteer && canGrow" />
     <AddFaultButton v-if="isMainRow && workbench.hasRun && workbench.phase !== 'failed'" />
   </div>

@@ -21,6 +21,7 @@ import ResultChart from '../result/ResultChart.vue'
 import ResultPicture from '../result/ResultPicture.vue'
 import ResultRemedies from '../result/ResultRemedies.vue'
 import ResultWarnings from '../result/ResultWarnings.vue'
+import CompareButton from '../stage/CompareButton.vue'
 import { useStepView } from '../timeline/use-workbench-chart.ts'
 import SequenceDiagram from './SequenceDiagram.vue'
 import SummaryDetails from './SummaryDetails.vue'
@@ -170,6 +171,7 @@ async function goTo(atUs: number): Promise<void> {
         :experiment="{ ...workbench.wholeExperiment, deadlineMs: page.measures.deadlineMs }"
         :result="page.result"
       />
+      <CompareButton />
       <p v-if="live" class="small soft" data-testid="live-figures">{{ localize(live) }}</p>
       <p v-if="tested" class="small" data-testid="tested">{{ tested }}</p>
       <p v-if="isDone && untested" class="small soft" data-testid="untested">

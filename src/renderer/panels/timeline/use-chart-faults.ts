@@ -5,6 +5,7 @@ import { isOwnRequest } from '../../../core/model/intervention.ts'
 import { interventionTexts } from '../../../core/narrative/intervention-text.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 import { formatFaultLabel } from '../../../core/narrative/fault-name.ts'
+import { effectsOf } from '../../../core/report/fault-table.ts'
 import { chartFaults, interventionBars, type ChartFault } from '../../../core/report/result/chart-faults.ts'
 import { currentLanguage, localizeAll, t } from '../../kit/text.ts'
 import { useRunSummary } from '../../stores/run/run-summary.ts'
@@ -37,7 +38,10 @@ export function useChartFaults(): ComputedRef<readonly ChartFault[]> {
     ),
   )
   const begun = computed(() => [
-    ...chartFaults(periods.value, result.value !== null, currentLanguage.value),
+    ...chartFaults(periods.value, result.value !== null, currentLanguage.value).map((bar, i) => ({
+      ...bar,
+      effects: localizeAll(effectsOf(periods.value[i]!, false)),
+    })),
     ...interventionBars(
       interventionMarks(workbench.faultEvents, workbench.protocol?.id),
       currentLanguage.value,

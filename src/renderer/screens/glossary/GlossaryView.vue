@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref, watchEffect } from 'vue'
+import { computed, nextTick, ref, useTemplateRef, watch, watchEffect } from 'vue'
 import type { Preset } from '../../../contract/preset.ts'
 import { usePresets } from '../../stores/library/presets.ts'
 import Icon from '../../kit/Icon.vue'
@@ -9,8 +9,11 @@ import { useNavigation } from '../../stores/ui/navigation.ts'
 import { useRunControl } from '../../stores/actions/use-run-control.ts'
 import { relatedPresets } from './related-presets.ts'
 import { useGlossary } from '../../stores/library/use-glossary.ts'
+import { useQuery } from '../../stores/host/use-query.ts'
+import { falseClaims } from '../../stores/library/false-claims.ts'
+import { usePlays } from '../../stores/library/plays.ts'
 
-/** The searchable glossary, with the presets that demonstrate each term. */
+/** The searchable glossary: terms with the presets that demonstrate them, and false claims with their refutations. */
 const { simulate } = useRunControl()
 const glossary = useGlossary()
 const navigation = useNavigation()
@@ -25,6 +28,25 @@ const entries = useFilter(
   () => glossary.value,
   (entry) => entry,
 )
+
+const plays = usePlays()
+useQuery(plays.load, () => [])
+const allClaims = computed(() => falseClaims(plays.protocols))
+const claims = useFilter(
+  query,
+  () => allClaims.value,
+  ({ texts }) => texts,
+)
+const topics = computed(() => [...new Set(claims.value.map(({ topic }) => topic[currentLanguage.value]))])
+const claimsTitle = useTemplateRef<HTMLElement>('claimsHeading')
+
+function showClaims(): void {
+  claimsTitle.value?.scrollIntoView({ block: 'start' })
+  claimsTitle.value?.focus()
+}
+// The page has its full height only once the plays are there.
+const opensAtClaims = computed(() => navigation.route.view === 'claims' && plays.protocols.length > 0)
+watch(opensAtClaims, (opens) => opens && nextTick(showClaims), { immediate: true })
 
 function presetsOf(term: string): readonly Preset[] {
   return (relatedPresets[term] ?? []).flatMap((id) => presets.presets.filter((preset) => preset.id === id))
@@ -48,6 +70,9 @@ function presetsOf(term: string): readonly Preset[] {
       <p class="soft" role="status">
         {{ t('app.termCount', { count: entries.length, all: glossary.length }) }}
       </p>
+      <button v-if="claims.length > 0" class="preset" type="button" @click="showClaims">
+        {{ t('claims.title') }}<Icon name="next" />
+      </button>
       <dl>
         <div v-for="{ id, label, english, definition } in entries" :key="id" class="entry" :data-term="id">
           <dt>
@@ -72,6 +97,31 @@ function presetsOf(term: string): readonly Preset[] {
           </dd>
         </div>
       </dl>
+      <section v-if="claims.length > 0">
+        <h2 ref="claimsHeading" tabindex="-1">{{ t('claims.title') }}</h2>
+        <p class="soft">{{ t('claims.about') }}</p>
+        <dl>
+          <div v-for="name in topics" :key="name" class="entry">
+            <dt>{{ name }}</dt>
+            <dd>
+              <div
+                v-for="{ id, claim, answer, proof } in claims.filter(
+                  ({ topic }) => topic[currentLanguage] === name,
+                )"
+                :key="id"
+                class="claim"
+                :data-claim="id"
+              >
+                <q>{{ claim[currentLanguage] }}</q>
+                <p>{{ t('claims.answer', { answer: answer[currentLanguage] }) }}</p>
+                <button class="preset" type="button" @click="navigation.go(proof.route)">
+                  <Icon name="run" />{{ proof.title[currentLanguage] }}
+                </button>
+              </div>
+            </dd>
+          </div>
+        </dl>
+      </section>
     </div>
   </div>
 </template>
@@ -81,7 +131,15 @@ function presetsOf(term: string): readonly Preset[] {
   flex-wrap: wrap;
 }
 
-dl {
+h2 {
+  padding-top: 18px;
+  color: var(--text);
+  font-size: var(--size-title);
+  outline: none;
+}
+
+dl,
+.claim + .claim {
   margin-top: 8px;
 }
 
@@ -93,7 +151,8 @@ dl {
   border-top: 1px solid var(--line);
 }
 
-dt {
+dt,
+q {
   font-weight: 600;
 }
 

@@ -21,7 +21,6 @@ const source: PlaySource = {
     stored.value = formatPlayState(view.state) ?? ''
     return view
   },
-  experiment: (state) => host().request('labs.experimentOfPlay', labReference(lab.id), step.id, state),
 }
 </script>
 

@@ -74,8 +74,7 @@ function openRoute(): void {
     if (shown.state.step === shown.play.script.length - 1) plays.noteFinished(id)
     return shown
   }
-  const experiment: PlaySource['experiment'] = (at) => plays.experiment(id, at, revision)
-  opened.value = { id, source: { start, view, experiment } }
+  opened.value = { id, source: { start, view } }
   remember(id, revision, state)
 }
 

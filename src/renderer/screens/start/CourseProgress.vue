@@ -39,9 +39,6 @@ const next = computed(() => labs.next)
       </button>
     </template>
     <p v-else-if="labs.listed.length > 0" class="soft">{{ t('start.allPassed') }}</p>
-    <button class="offer" type="button" @click="navigation.go({ view: 'puzzle' })">
-      {{ t('board.offer') }}
-    </button>
   </section>
 </template>
 
@@ -72,9 +69,5 @@ const next = computed(() => labs.next)
   display: block;
   margin: 4px 0 12px;
   font-size: var(--size-title);
-}
-
-[data-lab] {
-  margin-right: 12px;
 }
 </style>

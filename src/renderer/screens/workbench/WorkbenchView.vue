@@ -7,6 +7,7 @@ import LibraryProgress from '../../panels/library/LibraryProgress.vue'
 import PlaybackPanel from '../../panels/stage/PlaybackPanel.vue'
 import TransportRow from '../../panels/stage/TransportRow.vue'
 import WorkbenchStage from '../../panels/stage/WorkbenchStage.vue'
+import TimeTracks from '../../panels/timeline/TimeTracks.vue'
 import { useComparison } from '../../stores/run/comparison.ts'
 import { useStageView } from '../../stores/run/stage-views.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
@@ -18,11 +19,8 @@ import { usePauseInPast } from './use-pause-in-past.ts'
 const comparison = useComparison()
 const stage = useStageView()
 const workbench = useWorkbench()
-/** Cluster has its own chart. Timeline needs the height, so it has the bar only to pause a run in progress. */
-const hasPlayback = computed(() => {
-  if (stage.view === 'timeline') return workbench.isInProgress
-  return stage.view === 'summary' && workbench.hasRun
-})
+/** Summary and Timeline need the height, so they have the bar only to pause a run in progress. */
+const hasPlayback = computed(() => stage.showsRun && stage.view !== 'cluster' && workbench.isInProgress)
 const isBarAbove = computed(() => stage.view === 'cluster')
 usePreviewOnDemand()
 useSummaryOnFinish()
@@ -38,6 +36,7 @@ usePauseInPast()
         <LibraryProgress class="work" />
         <WorkbenchStage class="fill" />
         <PlaybackPanel v-if="hasPlayback" class="time" />
+        <TimeTracks v-else-if="stage.view === 'summary' && workbench.hasRun" class="time" />
         <PairPlayback v-else-if="stage.view === 'compare' && comparison.pair !== null" class="time" />
       </div>
       <WorkbenchSide class="side" />
@@ -76,7 +75,7 @@ usePauseInPast()
 /*
  * As tall as its tracks, up to about half of the column; in a small window the stage keeps enough room for a whole cluster.
  */
-.time {
+.column > .time {
   flex: none;
   max-height: min(55%, 100% - 266px);
   border-top: 1px solid var(--line);

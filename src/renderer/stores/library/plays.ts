@@ -21,8 +21,6 @@ export const usePlays = defineStore('plays', () => {
 
   const view = (id: string, state: PlayState, revision: string | null = null) =>
     apiClient().request('plays.view', id, state, revision)
-  const experiment = (id: string, state: PlayState, revision: string | null = null) =>
-    apiClient().request('plays.experiment', id, state, revision)
 
   const finished = (): string[] => settings.getPreference<string>(finishedPreference, '').split(' ')
   const isFinished = (id: string): boolean => finished().includes(id)
@@ -33,5 +31,5 @@ export const usePlays = defineStore('plays', () => {
     settings.setPreference(finishedPreference, [...finished(), id].join(' ').trim()).catch(() => undefined)
   }
 
-  return { protocols, lastRoute, load, view, experiment, isFinished, noteFinished }
+  return { protocols, lastRoute, load, view, isFinished, noteFinished }
 })

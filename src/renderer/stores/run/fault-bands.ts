@@ -1,15 +1,9 @@
 /** Turns fault periods into bands on the time axis. */
 import type { Experiment } from '../../../core/experiment/experiment.ts'
-import type { FaultReport } from '../../../core/measure/measures.ts'
 import type { Fault } from '../../../core/model/fault.ts'
 import { faultsIn } from '../../../core/moves/recorded.ts'
 import { faultTitle, plannedFault } from '../../../core/narrative/fault-name.ts'
-import {
-  faultPeriods,
-  withRealEnds,
-  type FaultPeriod,
-  withRefusals,
-} from '../../../core/narrative/fault-periods.ts'
+import { faultPeriods, withRealEnds, type FaultPeriod } from '../../../core/narrative/fault-periods.ts'
 import type { CatalogueText } from '../../../core/text/catalogue-text.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 
@@ -22,24 +16,22 @@ export interface FaultBand {
   /** The end time; null while the fault is active. */
   readonly toUs: number | null
   readonly isPlanned: boolean
-  /** Whether the fault had no effect; null until it has ended. */
-  readonly isInert: boolean | null
 }
 
-/** One for each injected fault, for lists in which each can be healed. Only `reports` show whether a command was refused. */
-export function faultBands(events: readonly TraceEvent[], reports: readonly FaultReport[] = []): FaultBand[] {
-  return withRealEnds(withRefusals(faultsIn(events), reports), events).map((report) =>
+/** One for each injected fault, for lists in which each can be healed. */
+export function faultBands(events: readonly TraceEvent[]): FaultBand[] {
+  return withRealEnds(faultsIn(events), events).map((report) =>
     bandOf({ ...report, faults: [report], title: faultTitle([report]) }),
   )
 }
 
 export function bandOf({
-  faults: [{ fault: id, kind, inert: isInert }],
+  faults: [{ fault: id, kind }],
   title,
   fromUs,
   untilUs: toUs,
 }: Pick<FaultPeriod, 'faults' | 'title' | 'fromUs' | 'untilUs'>): FaultBand {
-  return { id, kind, title, fromUs, toUs, isPlanned: false, isInert }
+  return { id, kind, title, fromUs, toUs, isPlanned: false }
 }
 
 /** The scheduled faults that have not started yet. Their bands can be dragged, so they keep their scheduled ends. */

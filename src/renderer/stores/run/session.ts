@@ -74,6 +74,8 @@ export const useSession = defineStore('session', () => {
   const heldFrames = shallowRef<SessionFrame[] | null>(null)
   const isContinuing = computed(() => heldFrames.value !== null)
   const acceptsFaults = computed(() => isUnderway(state.value) && !isChanging.value && !isContinuing.value)
+  /** The latest run that was saved to make way for something else, as it was before that. */
+  const displaced = shallowRef<SessionState | null>(null)
   const releasedId = shallowRef<string | null>(null)
   /** The run once it is saved, until it is dismissed or the next one starts. */
   const savedId = computed(() => {
@@ -201,9 +203,10 @@ export const useSession = defineStore('session', () => {
     throw error
   }
 
-  /** Finishes the run in progress, and waits until it is saved, has failed or was replaced. A notice says that it is saved. */
+  /** Finishes the run in progress, and waits until it is saved, has failed or was replaced. */
   async function finishAndWait(): Promise<void> {
-    const { runId } = state.value!
+    const running = state.value!
+    const { runId } = running
     const phase = (): SessionState['phase'] | null =>
       state.value?.runId === runId ? state.value.phase : null
     if (phase() === 'starting') await until(phase).not.toBe('starting')
@@ -212,7 +215,7 @@ export const useSession = defineStore('session', () => {
         if (phase() !== null) throw error
       })
     await until(() => !isActive.value || phase() === null).toBe(true)
-    if (phase() === 'done') useNotices().notify(t('editor.runSaved'))
+    if (phase() === 'done') displaced.value = running
   }
 
   /** Ends the run in progress to make way for another. A run that cannot be repeated is saved, once it has begun. */
@@ -266,7 +269,7 @@ export const useSession = defineStore('session', () => {
       try {
         await lastChange
         const started = await begin()
-        if (isActive.value && state.value!.runId !== parentId) useNotices().notify(t('editor.runSaved'))
+        if (isActive.value && state.value!.runId !== parentId) displaced.value = state.value
         showStarted(started, state.value?.runId)
       } finally {
         heldFrames.value = null
@@ -369,6 +372,7 @@ export const useSession = defineStore('session', () => {
     isContinuing,
     continueRun,
     savedId,
+    displaced,
     leave,
     release,
     listen,
