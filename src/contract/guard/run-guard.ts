@@ -186,6 +186,7 @@ const disruptionGuard = record({
 const latencyMs = v.nullable(record({ p50: amount, p95: amount, p99: amount, mean: amount, max: amount }))
 
 const requestCounts = { onTime: count, slow: count, unanswered: count }
+const outcomeCounts = { slow: count, refused: count, unanswered: count, waiting: count }
 
 export const measuresGuard = record({
   operations: record({ ok: count, fail: count, info: count }),
@@ -195,6 +196,7 @@ export const measuresGuard = record({
     writes: record(requestCounts),
     refusal: v.nullable(v.string()),
     atStartup: v.exactOptional(record({ slow: count, unanswered: count })),
+    outcomes: v.exactOptional(record({ ...outcomeCounts, atStartup: record(outcomeCounts) })),
   }),
   impact: v.nullable(
     record({
@@ -335,6 +337,7 @@ export const measuresGuard = record({
           isAfterFault: v.exactOptional(flag()),
         }),
       ),
+      outages: v.exactOptional(downtimes),
       settledUs: v.exactOptional(amount),
       noQuorum: v.exactOptional(v.array(record({ fromUs: amount, untilUs: amount }))),
       reads: v.exactOptional(

@@ -17,6 +17,7 @@ import { ServiceLog } from './availability/service-log.ts'
 import { union } from './availability/spans.ts'
 import { ConsistencyMeter, type ConsistencyOptions } from './consistency/consistency-meter.ts'
 import { wrongReadKindOf } from './consistency/wrong-reads.ts'
+import { timesOf } from './curves/curve-outages.ts'
 import { ReadCurveLog } from './curves/read-curve.ts'
 import { ServedCurve } from './curves/served-curve.ts'
 import { withinGaps } from './curves/steps.ts'
@@ -297,7 +298,11 @@ class RunMeter implements Meter {
     const ended = ok + fail + info
     const misses = this.#requests.misses(this.#lastEventUs)
     const service = this.#service.service(this.#nowUs, this.#isWorkOver, misses)
-    const requests = this.#requests.totals(misses, typeof service === 'string' ? 0 : service.period.fromUs)
+    const requests = this.#requests.totals(
+      misses,
+      (miss) => this.#service.isAtStartup(miss, service),
+      this.#nowUs,
+    )
     const countedRequests = requests.onTime + requests.slow + requests.unanswered
     const load = this.#windows.series(this.#nowUs)
     const figures = availabilityFigures(service)
@@ -339,10 +344,12 @@ class RunMeter implements Meter {
     const elections = Math.max(0, this.#leaders.length - 1 - this.#renewals) + this.#repeatedEpochs
     const impact = beside?.impact ?? impactOf(service, misses, requests, deadlineUs)
     const track = this.#isQuorumKnown ? (disruptions.quorum ?? idleQuorum ?? []) : []
-    const lost = union(track.filter(({ state }) => state === 'lost'))
-    const settledUs =
-      this.#served?.settledUs(service, lost, this.#nowUs, this.#service.isStarting) ?? Infinity
-    const served = this.#served?.steps(service, misses, lost, this.#nowUs) ?? []
+    const lost = timesOf(track, 'lost')
+    // The other shards serve while one has no leader.
+    const blocked = union([...lost, ...(this.#shardLeaders ? [] : timesOf(disruptions.quorum, 'no-leader'))])
+    const evidence = { service, misses, impact, track: disruptions.quorum, lost, blocked }
+    const settledUs = this.#served?.settledUs(evidence, this.#nowUs, this.#service.isStarting) ?? Infinity
+    const { served = [], outages = [] } = this.#served?.curve(evidence, this.#nowUs) ?? {}
     const noQuorum = withinGaps(union(track.filter(lacksQuorum)), served)
     const said = this.#said({ impact, startupMs: figures.startupMs, faults, interventions })
     return {
@@ -385,6 +392,7 @@ class RunMeter implements Meter {
       ...(this.#served !== null && {
         curves: {
           served,
+          outages,
           ...(noQuorum.length > 0 && { noQuorum }),
           ...(settledUs < this.#nowUs && !this.#isWorkOver && { settledUs }),
           reads: this.#reads?.curve(this.#finalReadsUs ?? this.#workUntilUs) ?? null,

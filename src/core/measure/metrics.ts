@@ -2,8 +2,10 @@
  * The table of metrics. The command line, its JSON, campaigns, Compare, reports, Timeline and labs all read it.
  * A metric's name has the message key `metric.name.<id>`, and its definition `metric.about.<id>`.
  */
+import { shownOutages } from './curves/curve-outages.ts'
+import { outcomesOf } from './availability/request-log.ts'
 import type { TraceEvent } from '../trace/event.ts'
-import type { RequestState } from './availability/answer.ts'
+import type { MissOutcome } from './availability/answer.ts'
 import type { Consistency } from './consistency/consistency.ts'
 import type { Latency, Measures } from './measures.ts'
 import { isBackground, jointRecoveryMs } from './recovery.ts'
@@ -92,6 +94,8 @@ const table = {
   onTime: requestMetric('onTime'),
   slow: requestMetric('slow'),
   unanswered: requestMetric('unanswered'),
+  refused: { ...requestMetric('refused'), isRelevant: ({ requests }) => outcomesOf(requests).refused > 0 },
+  waiting: { ...requestMetric('waiting'), isRelevant: ({ requests }) => outcomesOf(requests).waiting > 0 },
   outages: {
     ...serviceMetric('count', ({ downtimes }) => downtimes.length),
     ...unlisted,
@@ -99,7 +103,7 @@ const table = {
   },
   longestOutage: {
     ...serviceMetric('ms', ({ longestOutageMs }) => longestOutageMs),
-    isRelevant: ({ impact }) => impact?.kind === 'outage',
+    isRelevant: (measures) => shownOutages(measures).length > 0,
     jsonKey: 'longestOutageMs',
     campaignKey: 'longestOutageMs',
     labKey: 'longestOutageMs',
@@ -379,11 +383,11 @@ function loadMetric(unit: Unit, read: Metric['read']): BasicMetric {
   }
 }
 
-function requestMetric(state: RequestState): BasicMetric {
+function requestMetric(state: MissOutcome | 'onTime'): BasicMetric {
   return {
     topic: 'availability',
     unit: 'count',
-    read: ({ requests }) => requests[state],
+    read: ({ requests }) => (state === 'onTime' ? requests.onTime : outcomesOf(requests)[state]),
     isRelevant: hasRequests,
   }
 }

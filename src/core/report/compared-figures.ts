@@ -1,3 +1,4 @@
+import { withShownOutage } from '../measure/curves/curve-outages.ts'
 import type { Measures } from '../measure/measures.ts'
 import { finiteValue, metricNames, metrics, type MetricName, type Unit } from '../measure/metrics.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
@@ -15,7 +16,7 @@ export function comparedFigures(first: Measures, second: Measures): ComparedFigu
   return metricNames
     .filter((id) => isRelevant(id, first) || isRelevant(id, second))
     .map((id) => {
-      const [a, b] = [finiteValue(id, first), finiteValue(id, second)]
+      const [a, b] = [finiteValue(id, withShownOutage(first)), finiteValue(id, withShownOutage(second))]
       return {
         id,
         figures: [figureOf(id, first), figureOf(id, second)],

@@ -1,3 +1,4 @@
+import { withShownOutage } from '../measure/curves/curve-outages.ts'
 import { unreachable } from '../base/unreachable.ts'
 import type { Measures } from '../measure/measures.ts'
 import {
@@ -45,7 +46,7 @@ export function isRelevant(id: MetricName, measures: Measures): boolean {
 
 export function figureOf(id: MetricName, measures: Measures, progress: Progress = 'ended'): Figure {
   const metric = metrics[id]
-  const reading = metric.read(measures)
+  const reading = metric.read(id === 'longestOutage' ? withShownOutage(measures) : measures)
   if (typeof reading === 'object' && reading !== null)
     return { id, isMeasured: false, value: textFor(`metric.reason.${reading.reason}`) }
   const value = valueText(reading, metric, progress)

@@ -1,4 +1,5 @@
 /** The types of a recorded run, and its summary for the library. */
+import { withShownOutage } from '../../core/measure/curves/curve-outages.ts'
 import type { RunSummary } from '../../contract/run.ts'
 import type { RunParent } from '../../core/debug/branch/branch.ts'
 import type { ManualRecord } from '../../core/debug/branch/moves.ts'
@@ -109,7 +110,7 @@ export function summaryOf(run: RunRecord, eventCount: number, majorEvents: Itera
     answer,
     data: result.data.state,
     dataText: inAllLanguages((language) => formatText(result.data.lead, language, { fullStop: false })),
-    outageUs: Math.max(0, ...measures.downtimes.map(({ fromUs, untilUs }) => untilUs - fromUs)),
+    outageUs: Math.round(1000 * withShownOutage(measures).longestOutageMs),
     headline: inAllLanguages((language) => formatHeadline(result, language)),
     sentence: inAllLanguages(formatFinding),
     ...(overallTone(verdicts) === 'unpromised' ? { promised: false } : {}),

@@ -31,21 +31,28 @@ export function withDeadline(file: RunFile, deadlineMs: number | undefined): Run
 
 const corrections = new WeakMap<RunFile, Partial<Measures>>()
 
-/** The measures to show. Release 0.5.0 stored no curves, and 0.6.0 wrong ones, so those are computed from the trace. */
+/** The measures to show. Releases up to 0.7.0 stored other curves or none, so those are computed from the trace. */
 export function chartedMeasures(file: RunFile): Measures {
   const { measures } = file.record
-  if (measures.curves?.reads !== undefined) return measures
+  if (measures.curves?.outages !== undefined) return measures
   if (!corrections.has(file)) corrections.set(file, correctionsOf(file))
-  const { curves: _outdated, ...others } = measures
-  return { ...others, ...corrections.get(file) }
+  const { curves, ...others } = measures
+  return { ...others, ...(curves?.reads !== undefined && { curves }), ...corrections.get(file) }
 }
 
-/** A run whose trace is partly damaged still opens, without curves. */
+/** A run whose trace is partly damaged still opens, with the curves of 0.7.0 or none. */
 function correctionsOf({ record: { experiment, measures, verdicts }, trace }: RunFile): Partial<Measures> {
   try {
     const measured = measureRun({ ...experiment, deadlineMs: measures.deadlineMs }, trace)
     const { curves, live, readAvailability, writeAvailability } = withoutFalseZeros(measured, verdicts)
-    return { readAvailability, writeAvailability, ...(curves && { curves }), ...(live && { live }) }
+    const { outcomes } = measured.requests
+    return {
+      requests: { ...measures.requests, ...(outcomes && { outcomes }) },
+      readAvailability,
+      writeAvailability,
+      ...(curves && { curves }),
+      ...(live && { live }),
+    }
   } catch (error) {
     if (error instanceof UserError) return {}
     throw error

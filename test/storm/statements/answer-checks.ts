@@ -10,6 +10,7 @@ import { isRounded } from './row-checks.ts'
 export type Sentence = readonly [RegExp, (...parts: string[]) => boolean]
 
 const time = '([\\d.]+) (m?s)'
+const unserved = '(?:had no answer|was not served|were not served)'
 
 /** Every part of the text must be a known sentence, so that new wording cannot go unchecked. */
 export function checkText(
@@ -34,17 +35,26 @@ export function checkServiceAnswer(
   answer: ResultText['service'],
   expect: Expect,
 ): void {
-  const { state, period, clients } = answer
+  const { state, period, outage, clients } = answer
   const counts = countsOf(run.requests)
   const missed = run.requests.filter(isMissed)
   const startupUs = Math.round((measures.startupMs ?? 0) * 1000)
-  const atStartup = countsOf(missed.filter(({ fromUs }) => fromUs < startupUs))
+  const outages = measures.curves!.outages!
+  const ended = outages.filter(({ isOpen }) => !isOpen)
+  const withOutcome = (outcome: string): Request[] => missed.filter((item) => run.outcomeOf(item) === outcome)
+  const isCount = (outcome: string, count: string, early = '0'): boolean =>
+    Number(count) === withOutcome(outcome).length &&
+    Number(early) === withOutcome(outcome).filter(({ fromUs }) => fromUs < startupUs).length
+  const stated = [...answer.text.matchAll(/(\d+) (?:requests? )?(?:still waiting|unanswered|refused|slow)/g)]
+  const statedCount = stated.reduce((sum, [, count]) => sum + Number(count), 0)
+  expect(state === 'unknown' || statedCount === missed.length, 'service: requests left out', answer.text)
   checkCounts(run, answer, expect)
   const expectOfState = (holds: boolean): void => expect(holds, `service: ${state}`, answer)
   if (state === 'served') expectOfState(missed.every(({ fromUs }) => fromUs < startupUs))
   else if (state !== 'unknown')
     expectOfState(state !== 'overloaded' && missed.some((item) => overlaps(item, period!)))
-  if (state === 'outage' || state === 'paused') expectOfState(run.answersIn(period!).length === 0)
+  if (state === 'outage' || state === 'paused')
+    expectOfState(run.answersIn(outage ?? period!).every(isMissed))
   if (state === 'paused') expectOfState(counts.unanswered === 0)
   if (state === 'slow')
     expectOfState(
@@ -68,6 +78,10 @@ export function checkServiceAnswer(
   const wentUnanswered = (named: readonly string[]): boolean =>
     named.some((id) => !run.answersIn(period!).some(({ client }) => client === id)) &&
     named.every((id) => 2 * longestWaitUs(id) >= lengthUs(period!) - 1)
+  const isStranded = (names: string, number: string, unit: string): boolean =>
+    (names === `${clients.length} clients` || names.match(/c\d+/g)?.join() === clients.join()) &&
+    isPeriod(number, unit) &&
+    wentUnanswered(clients)
   const ofKind = (kind: string): Request[] =>
     run.requests.filter(({ isRead }) => isRead === (kind === 'reads'))
   checkText(
@@ -90,27 +104,27 @@ export function checkServiceAnswer(
       [
         new RegExp(`Not for ${time}(?: \\(longest of (\\d+) outages\\))?`),
         (number, unit, count = '1') =>
-          isPeriod(number, unit) &&
-          Number(count) === measures.downtimes.length &&
-          lengthUs(period!) === Math.max(...measures.downtimes.map(lengthUs)),
+          isRounded(number, unit, lengthUs(outage!)) &&
+          Number(count) === outages.length &&
+          lengthUs(outage!) === Math.max(...outages.map(lengthUs)),
       ],
       [
-        new RegExp(`Not from ${time} to the end at ${time}`),
+        new RegExp(`(?:There was|There were|Before that,) (?:an|(\\d+)) outages? of (?:up to )?${time}`),
+        (count = '1', number, unit) =>
+          Number(count) === ended.length && isRounded(number, unit, Math.max(...ended.map(lengthUs))),
+      ],
+      [
+        new RegExp(`(?:Not|An outage lasted) from ${time} to the end at ${time}`),
         (number, unit, end, endUnit) =>
-          isRounded(number, unit, period!.fromUs) &&
+          isRounded(number, unit, outages.at(-1)!.fromUs) &&
           isRounded(end, endUnit, run.endUs) &&
-          period!.untilUs === run.endUs,
+          outages.at(-1)!.untilUs === run.endUs,
       ],
+      [new RegExp(`Partly: (.+?) ${unserved} for (?:up to )?${time}`), isStranded],
       [
-        new RegExp(`Partly: (.+?) had no answer for (?:up to )?${time}`),
-        (names, number, unit) =>
-          (names === `${clients.length} clients` || names.match(/c\d+/g)?.join() === clients.join()) &&
-          isPeriod(number, unit) &&
-          wentUnanswered(clients),
-      ],
-      [
-        new RegExp(`(c\\d.*?|\\d+ clients) had no answer for (?:up to )?${time}`),
+        new RegExp(`(c\\d.*?|\\d+ clients) ${unserved} for (?:up to )?${time}`),
         (names, number, unit) => {
+          if (clients.length > 0) return isStranded(names, number, unit)
           const waitsUs = new Map(run.clients.map((id) => [id, longestWaitUs(id, period!)]))
           const longer = run.clients.filter((id) => waitsUs.get(id)! >= 2 * lengthUs(period!))
           return (
@@ -129,24 +143,31 @@ export function checkServiceAnswer(
         (part, whole) => Number(part) === counts.onTime && Number(whole) === run.requests.length,
       ],
       [new RegExp(`Slowly, for ${time}`), (number, unit) => isPeriod(number, unit)],
-      [/Slowly at times/, () => counts.slow > 0],
-      [/No request was answered/, () => counts.unanswered === run.requests.length],
+      [/Slowly at times/, () => counts.slow > 1],
+      [/Slowly, once/, () => missed.length === 1],
+      [/^No\./, () => counts.onTime + withOutcome('slow').length === 0],
       [
-        /(\d+) (?:requests? )?unanswered(?: \((?:“(.*)”)?(?:; )?(?:(\d+) at start-up)?\))?,/,
-        (count, reason, early = '0') =>
-          Number(count) === counts.unanswered &&
-          (reason ?? answer.refusal) === answer.refusal &&
-          Number(early) === atStartup.unanswered,
+        /(\d+) (?:requests? )?still waiting at the end,?/,
+        (count) => Number(count) === withOutcome('waiting').length,
+      ],
+      [
+        /(\d+) (?:requests? )?unanswered(?: \((\d+) at start-up\))?,?/,
+        (count, early) => isCount('unanswered', count, early),
+      ],
+      [
+        /(\d+) (?:requests? )?refused or aborted(?: \((\d+) at start-up\))?(?: \(“(.*)”\))?,?/,
+        (count, early, reason) =>
+          isCount('refused', count, early) &&
+          withOutcome('refused').every((item) => item.reason === (reason ?? item.reason)),
       ],
       [
         new RegExp(`(\\d+) (?:requests? )?slow \\(over ${time}(?:; (\\d+) at start-up)?\\),?`),
-        (count, number, unit, early = '0') =>
-          Number(count) === counts.slow && isDeadline(number, unit) && Number(early) === atStartup.slow,
+        (count, number, unit, early) => isCount('slow', count, early) && isDeadline(number, unit),
       ],
-      [/none unanswered/, () => counts.unanswered === 0],
+      [/none unanswered/, () => withOutcome('slow').length === missed.length],
       [
         new RegExp(`the rest within ${time}`),
-        (number, unit) => counts.slow === 0 && isDeadline(number, unit),
+        (number, unit) => counts.onTime > 0 && isDeadline(number, unit),
       ],
     ],
     'service',

@@ -113,6 +113,13 @@ export class ObservedRun {
       .map(({ node, timeUs, note }) => ({ ...note, node, timeUs }))
   }
 
+  /** How the request stood when the workload ended. */
+  outcomeOf({ state, outcome, reason, untilUs }: Request): Request['state'] | 'waiting' | 'refused' {
+    if (state !== 'onTime' && untilUs > this.endUs) return 'waiting'
+    const hasReply = outcome === 'fail' && !/^(connection (refused|lost)|no answer in time)$/.test(reason)
+    return state === 'unanswered' && hasReply ? 'refused' : state
+  }
+
   /** The answers that arrived strictly inside the period. */
   answersIn({ fromUs, untilUs }: Period): Request[] {
     return this.requests.filter((item) => isAnswered(item) && item.untilUs > fromUs && item.untilUs < untilUs)

@@ -32,11 +32,27 @@ export function naiveServed(events: readonly TraceEvent[], measures: Measures, e
       : [],
   )
 
+  const stalls = measures.stalls.filter(({ fromUs, untilUs }) => {
+    const blockedUs = (measures.quorum ?? [])
+      .filter(({ state }) => state === 'lost' || state === 'no-leader')
+      .reduce(
+        (sum, span) => sum + Math.max(0, Math.min(span.untilUs, untilUs) - Math.max(span.fromUs, fromUs)),
+        0,
+      )
+    const waitsFromUs = [...new Set(requests.map(({ client }) => client))].map((client) => {
+      const own = requests.filter((item) => item.client === client && item.fromUs < untilUs)
+      const since = own.slice(own.findLastIndex((item) => item.isAnswered && item.untilUs <= fromUs) + 1)
+      return since.find(({ isMiss }) => isMiss)?.fromUs ?? -1
+    })
+    const hasWitnesses = !waitsFromUs.includes(-1) || waitsFromUs.filter((us) => us >= fromUs).length > 1
+    return measures.quorum === null || blockedUs > 100_000 || hasWitnesses
+  })
+
   function isServed(client: string, atUs: number): boolean {
     const own = requests.filter((request) => request.client === client)
     const ended = own.findIndex(({ untilUs, isMiss }) => untilUs === atUs && !isMiss)
     if (ended > 0 && own[ended - 1]!.isMiss && !own[ended - 1]!.isAnswered) return true
-    if (measures.stalls.some(({ fromUs, untilUs }) => fromUs <= atUs && atUs < untilUs)) return false
+    if (stalls.some(({ fromUs, untilUs }) => fromUs <= atUs && atUs < untilUs)) return false
     const index = own.findLastIndex(({ fromUs }) => fromUs <= atUs)
     const [previous, current, next] = [own[index - 1], own[index]!, own[index + 1]]
     // The client has a request in flight, or is idle after one.
@@ -46,14 +62,14 @@ export function naiveServed(events: readonly TraceEvent[], measures: Measures, e
     if (last === undefined || !last.isMiss) return true
     if (last.isAnswered)
       return following === undefined ? !(previous?.isMiss && previous.isAnswered) : !following.isMiss
-    const gaveUpInStall = measures.stalls.some(
+    const gaveUpInStall = stalls.some(
       ({ fromUs, untilUs }) => fromUs <= last.untilUs && last.untilUs <= untilUs && untilUs <= atUs,
     )
     return gaveUpInStall && following?.isMiss !== true
   }
 
-  function isDown(atUs: number): boolean {
-    const held = (measures.quorum ?? []).filter(({ state }) => state !== 'lost')
+  function isDown(atUs: number, states: readonly string[]): boolean {
+    const held = (measures.quorum ?? []).filter(({ state }) => !states.includes(state))
     if (measures.quorum === null || held.some((span) => span.fromUs <= atUs && atUs < span.untilUs))
       return false
     const lostUs = held.findLast(({ untilUs }) => untilUs <= atUs)?.untilUs ?? 0
@@ -69,6 +85,11 @@ export function naiveServed(events: readonly TraceEvent[], measures: Measures, e
       backUs,
       ...answered.flatMap(({ fromUs, untilUs }) => (untilUs >= atUs ? fromUs : [])),
     )
+    const isDisproved =
+      answered.some(({ fromUs }) => fromUs > lostUs) &&
+      !requests.some(({ isOnTime, fromUs, untilUs }) => !isOnTime && fromUs < afterUs && untilUs > beforeUs)
+    if (states.includes('no-leader') && (isDisproved || backUs - lostUs <= 1000 * measures.deadlineMs))
+      return false
     return answered.length === 0 || (atUs < afterUs && afterUs - beforeUs > 1000 * measures.deadlineMs)
   }
 
@@ -84,7 +105,7 @@ export function naiveServed(events: readonly TraceEvent[], measures: Measures, e
     const clients = [...new Set(requests.filter(({ fromUs }) => fromUs <= atUs).map(({ client }) => client))]
     if (atUs < startUs || clients.length === 0) return null
     const served = clients.filter((client) => isServed(client, atUs))
-    if (isDown(atUs)) return 0
+    if (isDown(atUs, ['lost']) || isDown(atUs, ['lost', 'no-leader'])) return 0
     return served.length / clients.length
   }
 }

@@ -9,5 +9,6 @@ test.each([
   const request = { client: 'c1', fromUs: 1_000, untilUs: 4_000 } as never
   curve.sent('c1', 1_000)
   if (hasEnded) curve.completed(request, false, false)
-  expect(curve.steps('no-requests', [request], [], 4_000).at(-1)!.value).toBe(value)
+  const evidence = { misses: [request], impact: null, track: null, lost: [], blocked: [] }
+  expect(curve.curve({ ...evidence, service: 'no-requests' }, 4_000).served.at(-1)!.value).toBe(value)
 })

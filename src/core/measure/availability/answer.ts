@@ -1,5 +1,5 @@
 import type { EventOf } from '../../trace/event.ts'
-import { isDecision } from '../../model/clients/rejection.ts'
+import { isClientRefusal, isDecision, isFromNode } from '../../model/clients/rejection.ts'
 
 /**
  * Whether the system answered a request. Every other failure (no leader, connection refused, an open circuit breaker,
@@ -18,4 +18,12 @@ export type RequestCounts = { readonly [state in RequestState]: number }
 export function requestState(isAnswered: boolean, latencyUs: number, deadlineUs: number): RequestState {
   if (!isAnswered) return 'unanswered'
   return latencyUs > deadlineUs ? 'slow' : 'onTime'
+}
+
+/** How a request that was not on time stood when the workload ended. The healing after that does not count. */
+export type MissOutcome = 'slow' | 'refused' | 'unanswered' | 'waiting'
+
+/** Whether a request that failed for this reason was refused or aborted, and did not just lack a reply. */
+export function isRefusal(reason: string | null): boolean {
+  return reason !== null && (isFromNode(reason) || isClientRefusal(reason))
 }

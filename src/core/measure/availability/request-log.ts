@@ -2,7 +2,14 @@
 import type { ClientId } from '../../model/identity.ts'
 import { isReadOnly } from '../../model/operation.ts'
 import type { EventOf } from '../../trace/event.ts'
-import { isAnswer, requestState, type RequestCounts, type RequestState } from './answer.ts'
+import {
+  isAnswer,
+  isRefusal,
+  requestState,
+  type MissOutcome,
+  type RequestCounts,
+  type RequestState,
+} from './answer.ts'
 import type { Span } from './spans.ts'
 
 /** All requests of the workload, start-up included. One that is pending within the deadline is not counted yet. */
@@ -13,6 +20,17 @@ export interface Requests extends RequestCounts {
   readonly refusal: string | null
   /** Those of the slow and the unanswered requests that were sent before start-up ended. Omitted if there are none. */
   readonly atStartup?: Omit<RequestCounts, 'onTime'>
+  /** The slow and the unanswered requests as results count them. Omitted if none was refused or still waiting. */
+  readonly outcomes?: Outcomes
+}
+
+type OutcomeCounts = Record<MissOutcome, number>
+type Outcomes = Readonly<OutcomeCounts & { atStartup: Readonly<OutcomeCounts> }>
+
+const noOutcomes: Readonly<OutcomeCounts> = { slow: 0, refused: 0, unanswered: 0, waiting: 0 }
+
+export function outcomesOf({ outcomes, slow, unanswered, atStartup }: Requests): Outcomes {
+  return outcomes ?? { ...noOutcomes, slow, unanswered, atStartup: { ...noOutcomes, ...atStartup } }
 }
 
 /** For each window, the on-time requests that were sent in it, and the others that were waiting in it. */
@@ -101,12 +119,24 @@ export class RequestLog {
     ]
   }
 
-  totals(misses: readonly Miss[], startupUs: number): Requests {
+  totals(misses: readonly Miss[], isAtStartup: (miss: Miss) => boolean, endUs: number): Requests {
     const reads = { onTime: this.#onTime.reads, slow: 0, unanswered: 0 }
     const writes = { onTime: this.#onTime.writes, slow: 0, unanswered: 0 }
     for (const { isRead, state } of misses) (isRead ? reads : writes)[state]++
     const atStartup = { slow: 0, unanswered: 0 }
-    for (const { fromUs, state } of misses) if (fromUs < startupUs) atStartup[state]++
+    const outcomes = { ...noOutcomes, atStartup: { ...noOutcomes } }
+    for (const [i, miss] of misses.entries()) {
+      const isWaiting = i >= this.#misses.length || miss.untilUs > endUs
+      const outcome = isWaiting
+        ? 'waiting'
+        : miss.state !== 'slow' && isRefusal(miss.refusal)
+          ? 'refused'
+          : miss.state
+      outcomes[outcome]++
+      if (!isAtStartup(miss)) continue
+      atStartup[miss.state]++
+      outcomes.atStartup[outcome]++
+    }
     const refusals = new Set(
       misses.flatMap(({ state, refusal }) => (state === 'unanswered' ? [refusal] : [])),
     )
@@ -118,6 +148,7 @@ export class RequestLog {
       writes,
       refusal: refusals.size === 1 ? [...refusals][0]! : null,
       ...(atStartup.slow + atStartup.unanswered > 0 && { atStartup }),
+      ...(outcomes.refused + outcomes.waiting > 0 && { outcomes }),
     }
   }
 

@@ -203,6 +203,12 @@ export class ServiceLog {
     )
   }
 
+  /** The user may send a cluster's first request long after its start, and may then cut it off. */
+  isAtStartup({ client, fromUs, untilUs }: Request, service: Service | NotMeasurable): boolean {
+    if (typeof service === 'string' || fromUs >= service.period.fromUs) return false
+    return !isOwnClient(client) || (fromUs < (this.#limits.startupUsMax ?? 0) && untilUs < this.#firstFaultUs)
+  }
+
   #ownRequestsIn(period: Span, misses: readonly Request[]): OwnRequestSpan[] {
     const keyOf = ({ client, fromUs }: Pick<Request, 'client' | 'fromUs'>): string => `${client} ${fromUs}`
     const missed = new Set(misses.filter(({ client }) => isOwnClient(client)).map(keyOf))

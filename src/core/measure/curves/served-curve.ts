@@ -9,11 +9,13 @@ import {
   lengthUs,
   outside,
   overlapping,
+  overlapUs,
   union,
   type Span,
 } from '../availability/spans.ts'
+import { evidentStalls, outagesOn, type OutageEvidence } from './curve-outages.ts'
 import { openQuestionsUs, type PendingRequest } from './open-questions.ts'
-import { appendStep, bounded, meanStep, type ClientStep, type ServedStep } from './steps.ts'
+import { appendStep, bounded, meanStep, type ClientStep, type Curves } from './steps.ts'
 
 /** If no request is in flight for longer than this, nobody is asking, whatever the workload's rate. */
 const silenceUsMax = 3_000_000
@@ -24,8 +26,16 @@ const patienceUsMax = 10_000_000
 type Fact = Span &
   ({ readonly kind: 'asks' | 'unserved'; readonly client: ClientId } | { readonly kind: 'down' })
 
+interface Evidence extends Omit<OutageEvidence, 'service'> {
+  readonly service: Service | NotMeasurable
+  /** The periods without a quorum. */
+  readonly lost: readonly Span[]
+  /** Those, and the periods without the leader that every request needs. */
+  readonly blocked: readonly Span[]
+}
+
 /**
- * `Service` says when a client is served, except that nobody is while there is neither a quorum nor an answer on time.
+ * `Service` says when a client is served, except that nobody is without a quorum or a leader, unless answers are on time.
  * A client of the workload asks from its first request on. In a quiet period, as with the traffic off, only the requests
  * in flight count, as they always do for own clients.
  */
@@ -84,18 +94,13 @@ export class ServedCurve {
     if (isOnTime && isQuiet) this.#quietRequests.push(request)
   }
 
-  /** `misses`: the requests that are known to be slow or unanswered. `lost`: the periods without a quorum. */
-  steps(
-    service: Service | NotMeasurable,
-    misses: readonly Request[],
-    lost: readonly Span[],
-    nowUs: number,
-  ): ServedStep[] {
+  curve(evidence: Evidence, nowUs: number): Required<Pick<Curves, 'served' | 'outages'>> {
+    const { service, misses, track } = evidence
     const quiet = this.#quietUntil(nowUs)
     const busy = outside(quiet, { fromUs: 0, untilUs: nowUs })
-    const facts = lost
-      .flatMap((span) => this.#unansweredIn(span))
-      .map((span): Fact => ({ ...span, kind: 'down' }))
+    const down = this.#down(evidence)
+    const stalls = typeof service === 'string' ? [] : evidentStalls(service, track)
+    const facts = down.map((span): Fact => ({ ...span, kind: 'down' }))
     const add = (kind: 'asks' | 'unserved', client: ClientId, span: Span, periods: readonly Span[]): void => {
       for (const period of overlapping(periods, span)) facts.push({ kind, client, ...common(span, period) })
     }
@@ -113,23 +118,21 @@ export class ServedCurve {
         const answers = waits.flatMap(({ idleFromUs, endsIdle, untilUs }) =>
           idleFromUs === null || endsIdle ? [] : { fromUs: untilUs, untilUs: untilUs + 1 },
         )
-        for (const span of unservedSpans(waits, service.stalls))
+        for (const span of unservedSpans(waits, stalls))
           for (const part of outside(answers, common(span, asking))) add('unserved', client, part, busy)
       }
     const steps = stepsOf(facts, nowUs)
     // In a silent cluster, no later event would end the last request's step.
     if (this.#isTrafficOff && this.#inFlight === 0 && steps.length > 0)
       appendStep(steps, nowUs, null, new Set())
-    return bounded(steps, meanStep).map((step) => ({ ...step, isAfterFault: false }))
+    return {
+      served: bounded(steps, meanStep).map((step) => ({ ...step, isAfterFault: false })),
+      outages: typeof service === 'string' ? [] : outagesOn(steps, down, { ...evidence, service }),
+    }
   }
 
   /** The time from which later events can still change the steps. `isStarting`: start-up may turn out to last longer. */
-  settledUs(
-    service: Service | NotMeasurable,
-    lost: readonly Span[],
-    nowUs: number,
-    isStarting: boolean,
-  ): number {
+  settledUs({ service, misses, lost, blocked }: Evidence, nowUs: number, isStarting: boolean): number {
     const deadlineUs = this.#deadlineUs
     const measured = typeof service === 'string' ? null : service
     const startUs = measured?.period.fromUs ?? 0
@@ -142,7 +145,14 @@ export class ServedCurve {
     const inFlight = [...this.#requests.pending.values()]
       .map(({ sentUs }) => sentUs)
       .filter((sentUs) => nowUs - Math.max(sentUs, startUs) <= deadlineUs && !isInStall(sentUs))
+    // An answer may yet show that a cluster serves without a leader.
+    const last = blocked.at(-1)
+    const unservedUs = Math.max(last?.fromUs ?? 0, this.#onTime.untilUs.at(-1) ?? 0)
+    const isInDoubt =
+      last?.untilUs === nowUs &&
+      (nowUs - unservedUs <= deadlineUs || !misses.some(({ untilUs }) => untilUs > unservedUs))
     const later = [
+      ...(isInDoubt ? [unservedUs] : []),
       ...(measured === null ? [] : openQuestionsUs(measured, this.#requests, deadlineUs))
         .map((atUs) => Math.max(atUs, askedFromUs))
         .filter((atUs) => !isInStall(atUs)),
@@ -162,6 +172,23 @@ export class ServedCurve {
       ...later.filter((atUs) => atUs < silentUs || this.#inFlight === 0),
     )
     return knownUs - silentUs > deadlineUs ? knownUs : Math.min(knownUs, silentUs)
+  }
+
+  /** The times in which nobody can be served. An election within the deadline need not make any request slow. */
+  #down({ lost, blocked, misses }: Evidence): Span[] {
+    const { fromUs, untilUs } = this.#onTime
+    const leaderless = blocked
+      .filter((period) => lengthUs(period) > this.#deadlineUs)
+      .flatMap((period) => {
+        // A deposed leader may go on serving, and then a pause counts only if a request is missed in it.
+        const serves = fromUs
+          .slice(countBefore(untilUs, period.fromUs), countBefore(untilUs, period.untilUs))
+          .some((sentUs) => sentUs > period.fromUs)
+        return this.#unansweredIn(period).filter(
+          (pause) => !serves || misses.some((miss) => overlapUs(miss, pause) > 0),
+        )
+      })
+    return union([...lost.flatMap((period) => this.#unansweredIn(period)), ...leaderless])
   }
 
   /** The parts of a period without an answer on time. A lease can serve without a quorum, so pauses within the deadline do not count. */

@@ -42,6 +42,8 @@ export interface ReplicaStep extends Step {
 export interface Curves {
   /** The share of the asking clients that are served on time, from 0 to 1. */
   readonly served: readonly ServedStep[]
+  /** The outages that results name; see `shownOutages`. Releases up to 0.7.0 did not store them. */
+  readonly outages?: readonly (Span & { readonly isOpen: boolean })[]
   /** From this time on, `served` depends on how later requests end. Omitted if none of it does. */
   readonly settledUs?: number
   /** The times without a quorum in the gaps of `served`, if any. */

@@ -38,7 +38,9 @@ export interface DataAnswer extends Wording {
 export interface ServiceAnswer extends Wording, Requests {
   readonly state: 'overloaded' | 'unknown' | 'outage' | 'paused' | 'partial' | 'slow' | 'served'
   readonly deadlineMs: number | null
-  /** The period of `Measures.impact`. For `outage` and `paused`, no request was answered in it. */
+  /** The outage whose length or start the answer gives, as the curve has it. */
+  readonly outage?: Span & { readonly isOpen: boolean }
+  /** The period of `Measures.impact`, which depends on the requests alone. */
   readonly period: (Span & { readonly isOpen: boolean }) | null
   /** The clients that the answer names or counts. One of them had no answer throughout `period`. */
   readonly clients: readonly ClientId[]

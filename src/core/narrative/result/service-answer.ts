@@ -1,8 +1,10 @@
-/** Answers "Were clients served?" from the requests alone. */
+/** Answers "Were clients served?" from the requests, and from the outages of their curve. */
 import type { RequestCounts } from '../../measure/availability/answer.ts'
-import { lengthUs, type Span } from '../../measure/availability/spans.ts'
+import { outcomesOf } from '../../measure/availability/request-log.ts'
+import { lengthUs, overlapping, type Span } from '../../measure/availability/spans.ts'
+import { shownOutages } from '../../measure/curves/curve-outages.ts'
 import { hasGapIn } from '../../measure/curves/steps.ts'
-import type { Measures } from '../../measure/measures.ts'
+import type { Downtime, Measures } from '../../measure/measures.ts'
 import { isLivenessCheck } from '../../model/results/check-table.ts'
 import { systemProtocol } from '../../protocol/external/system-manifest.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
@@ -46,19 +48,29 @@ export const servedRules: readonly Rule<MeasuredService, Statement>[] = [
   {
     id: 'all-on-time',
     example: { experiment: { protocol: 'dynamo' }, says: 'Yes, all … on time. None exceeded 100 ms.' },
-    apply({ requests: { onTime, slow, unanswered }, deadlineMs }) {
+    apply(run) {
+      const { onTime, slow, unanswered } = run.requests
       if (onTime === 0 || slow + unanswered > 0) return null
-      const detail = textFor('service.served.detail', { deadline: deadlineText(deadlineMs) })
+      const detail = withOutages(
+        run,
+        textFor('service.served.detail', { deadline: deadlineText(run.deadlineMs) }),
+      )
       return { state: 'served', lead: textFor('service.served', { onTime }), detail }
     },
   },
   {
     id: 'after-startup',
     example: { experiment: { workload: { ratePerSecond: 100 } }, says: 'Yes, after start-up.' },
-    apply: (run) =>
-      run.impact === null && run.notMeasurable === null && run.requests.onTime > 0
-        ? { state: 'served', lead: textFor('service.afterStartup'), detail: tallyOf(run) }
-        : null,
+    apply(run) {
+      const { onTime, atStartup } = run.requests
+      const isAllEarly = total({ ...none, ...atStartup, onTime }) === total(run.requests)
+      if (run.impact !== null || run.notMeasurable !== null || onTime === 0 || !isAllEarly) return null
+      return {
+        state: 'served',
+        lead: textFor('service.afterStartup'),
+        detail: withOutages(run, tallyOf(run)),
+      }
+    },
   },
   {
     id: 'overloaded',
@@ -80,31 +92,10 @@ export const servedRules: readonly Rule<MeasuredService, Statement>[] = [
       given: { measures: { notMeasurable: 'too-short', requests: { onTime: 0 } } },
       says: 'Unknown. The run is too short to tell.',
     },
-    apply: ({ impact }) =>
-      impact === null
+    apply: ({ impact, notMeasurable, requests }) =>
+      impact === null && (notMeasurable !== null || requests.onTime === 0)
         ? { state: 'unknown', lead: textFor('service.unknown'), detail: textFor('service.tooShort') }
         : null,
-  },
-  {
-    id: 'unasked',
-    example: {
-      given: {
-        measures: {
-          impact: { ...period, kind: 'clients', clients: ['c2'] },
-          requests: { onTime: 5, slow: 0, unanswered: 1 },
-          curves: { served: [{ fromUs: 1_100_000, value: null }] },
-        },
-      },
-      says: 'Partly: 5 of 6 requests on time.',
-    },
-    apply(run) {
-      const { impact, requests, curves } = run
-      const { onTime, slow, unanswered } = requests
-      if (unanswered === 0 || onTime + slow === 0 || !hasGapIn(curves, impact!)) return null
-      if (impact!.kind !== 'outage' && impact!.kind !== 'clients') return null
-      const state = impact!.kind === 'outage' ? 'outage' : 'partial'
-      return harm(run, state, 'partial', { onTime, count: total(requests) })
-    },
   },
   {
     id: 'open-outage',
@@ -113,27 +104,23 @@ export const servedRules: readonly Rule<MeasuredService, Statement>[] = [
       says: 'Not from 1.… s to the end at 3.0 s.',
     },
     apply(run) {
-      const { kind, isOpen, fromUs, untilUs } = run.impact!
-      if (kind !== 'outage' || !isOpen) return null
-      const key = run.isRunning ? 'outage.ongoing' : 'outage.open'
-      return harm(run, 'outage', key, { time: seconds(fromUs), end: seconds(untilUs) })
+      const outage = mainOutage(run)
+      return outage?.isOpen ? harm(run, 'outage', openText('outage', outage, run)) : null
     },
   },
   {
     id: 'outage',
     example: { experiment: { faults: crashesOf('all') }, says: 'Not for 1.… s.' },
     apply(run) {
-      const { impact, downtimes, requests } = run
-      if (impact?.kind !== 'outage') return null
-      // This computer's stalls may have caused a longer one.
-      const isLongest = downtimes.length > 1 && downtimes.every((item) => lengthUs(item) <= lengthUs(impact))
-      const values = { time: seconds(lengthUs(impact)), count: downtimes.length }
-      return harm(
-        run,
-        requests.unanswered > 0 ? 'outage' : 'paused',
-        isLongest ? 'outages' : 'outage',
-        values,
-      )
+      const { impact, requests } = run
+      const [outage, all] = [mainOutage(run), shownOutages(run)]
+      // A much longer harm of another kind comes first.
+      if (!outage || !impact || (impact.kind !== 'outage' && lengthUs(impact) > 3 * lengthUs(outage)))
+        return null
+      const isLongest = all.length > 1 && all.every((item) => lengthUs(item) <= lengthUs(outage))
+      const values = { time: seconds(lengthUs(outage)), count: all.length }
+      const state = requests.unanswered > 0 || all.at(-1)!.isOpen ? 'outage' : 'paused'
+      return harm(run, state, textFor(isLongest ? 'service.outages' : 'service.outage', values))
     },
   },
   {
@@ -143,9 +130,9 @@ export const servedRules: readonly Rule<MeasuredService, Statement>[] = [
       says: 'Partly: c2 had no answer for 1.5 s.',
     },
     apply(run) {
-      if (run.impact?.kind !== 'clients') return null
+      if (run.impact?.kind !== 'clients' || hasGapIn(run.curves, run.impact)) return null
       const wait = waitText(run.impact.clients, lengthUs(run.impact), run)
-      return harm(run, 'partial', 'partly', { wait })
+      return harm(run, 'partial', textFor('service.partly', { wait }))
     },
   },
   {
@@ -160,10 +147,14 @@ export const servedRules: readonly Rule<MeasuredService, Statement>[] = [
       says: 'Partly: … of … writes not on time.',
     },
     apply(run) {
-      const { kind } = run.impact!
+      const kind = run.impact?.kind
       if (kind !== 'reads' && kind !== 'writes') return null
       const count = total(run.requests[kind])
-      return harm(run, 'partial', kind, { missed: count - run.requests[kind].onTime, count })
+      return harm(
+        run,
+        'partial',
+        textFor(`service.${kind}`, { missed: count - run.requests[kind].onTime, count }),
+      )
     },
   },
   {
@@ -177,10 +168,19 @@ export const servedRules: readonly Rule<MeasuredService, Statement>[] = [
       },
       says: 'Partly: 5 of 7 requests on time.',
     },
-    apply: (run) =>
-      run.requests.unanswered > 0
-        ? harm(run, 'partial', 'partial', { onTime: run.requests.onTime, count: total(run.requests) })
-        : null,
+    apply(run) {
+      const { requests, impact, curves } = run
+      const { slow } = outcomesOf(requests)
+      if (requests.unanswered === 0 && slow > 0) return null
+      const values = { onTime: requests.onTime, count: total(requests) }
+      // The clients stopped asking, so this outage has no length.
+      const state = impact?.kind === 'outage' && hasGapIn(curves, impact) ? 'outage' : 'partial'
+      return harm(
+        run,
+        state,
+        textFor(requests.onTime + slow > 0 ? 'service.partial' : 'service.none', values),
+      )
+    },
   },
   {
     id: 'slow',
@@ -188,15 +188,14 @@ export const servedRules: readonly Rule<MeasuredService, Statement>[] = [
       given: { measures: { impact: { ...period, kind: 'sustained' }, requests: { slow: 9 } } },
       says: 'Slowly, for 1.5 s. 9 requests slow',
     },
-    apply: (run) =>
-      harm(
-        run,
-        'slow',
-        run.impact!.kind === 'sustained' && !hasGapIn(run.curves, run.impact!) ? 'slow' : 'slow.atTimes',
-        {
-          time: seconds(lengthUs(run.impact!)),
-        },
-      ),
+    apply(run) {
+      const { impact, curves, requests } = run
+      const lead =
+        impact?.kind === 'sustained' && !hasGapIn(curves, impact)
+          ? textFor('service.slow', { time: seconds(lengthUs(impact)) })
+          : textFor('service.slow.atTimes', { count: requests.slow })
+      return harm(run, 'slow', lead)
+    },
   },
 ]
 
@@ -208,6 +207,7 @@ export function serviceAnswer({
 }: Pick<NarratedRun, 'experiment' | 'measures' | 'isRunning'> &
   Partial<Pick<NarratedRun, 'verdicts'>>): ServiceAnswer {
   const impact = measures?.impact ?? null
+  const outage = measures && mainOutage(measures)
   return {
     ...(measures === null
       ? { state: 'unknown', lead: textFor('service.unknown'), detail: null }
@@ -217,6 +217,7 @@ export function serviceAnswer({
         )),
     ...(measures?.requests ?? { ...none, reads: none, writes: none, refusal: null }),
     deadlineMs: measures?.deadlineMs ?? null,
+    ...(outage && { outage }),
     period: impact && { fromUs: impact.fromUs, untilUs: impact.untilUs, isOpen: impact.isOpen },
     clients: impact?.clients ?? [],
     ...(measures?.processorWaits && { excused: measures.processorWaits.excused }),
@@ -240,41 +241,70 @@ function statementOf(
   return firstStatement(servedRules, { ...measures, isRunning, hasErrors, canBeSimulated })!.statement
 }
 
-/** A lead, followed by the clients that waited much longer than it says, the requests, and this computer's part. */
-function harm(
-  run: MeasuredService,
-  state: Statement['state'],
-  key: string,
-  values: CatalogueText['values'],
-): Statement {
+/** The longest, unless this computer's stalls may have caused that. */
+function mainOutage(measures: Measures): Downtime | undefined {
+  const { impact, processorWaits } = measures
+  const all = shownOutages(measures)
+  const unexcused = processorWaits?.excused && impact ? overlapping(all, impact) : all
+  return unexcused.toSorted((a, b) => lengthUs(b) - lengthUs(a))[0]
+}
+
+function openText(key: string, { fromUs, untilUs }: Span, { isRunning }: MeasuredService): CatalogueText {
+  return textFor(`service.${key}.${isRunning ? 'ongoing' : 'open'}`, {
+    time: seconds(fromUs),
+    end: seconds(untilUs),
+  })
+}
+
+/** Puts the outages that the lead has not `stated` before the detail. One that lasts to the end is never left out. */
+function withOutages(run: MeasuredService, detail: CatalogueText, stated?: Downtime): CatalogueText {
+  const others = shownOutages(run).filter((outage) => outage !== stated)
+  const ended = stated?.isOpen === false ? [] : others.filter(({ isOpen }) => !isOpen).map(lengthUs)
+  const key = stated ? 'service.also.earlier' : 'service.also'
+  return [
+    ...(ended.length > 0 ? [textFor(key, { count: ended.length, time: seconds(Math.max(...ended)) })] : []),
+    ...others.flatMap((outage) => (outage.isOpen ? openText('also', outage, run) : [])),
+    detail,
+  ].reduce((first, second) => textFor('why.sentences', { first, second }))
+}
+
+/** A lead, followed by other outages, the clients that waited much longer, the requests, and this computer's part. */
+function harm(run: MeasuredService, state: Statement['state'], lead: CatalogueText): Statement {
   const { impact, processorWaits, processorWaitMs = 0 } = run
+  const outage = state === 'outage' || state === 'paused' ? mainOutage(run) : undefined
   let detail = tallyOf(run, state === 'partial' ? run.requests.refusal : null)
-  // The longer wait overlaps the outage, so it lies within this span.
+  const longer = impact?.kind === 'clients' ? { ...impact, us: lengthUs(impact) } : impact?.longerWait
+  // The longer wait overlaps the impact, so it lies within this span.
   const around = (us: number): Span => ({ fromUs: impact!.fromUs - us, untilUs: impact!.untilUs + us })
-  if (impact?.longerWait !== undefined && !hasGapIn(run.curves, around(impact.longerWait.us))) {
-    const wait = waitText(impact.longerWait.clients, impact.longerWait.us, run)
-    detail = textFor('service.longerWait', { wait, tally: detail })
-  }
+  if (outage && longer && longer.us > 1.5 * lengthUs(outage) && !hasGapIn(run.curves, around(longer.us)))
+    detail = textFor('service.longerWait', { wait: waitText(longer.clients, longer.us, run), tally: detail })
   if (processorWaits?.excused) {
     const stalls = { seconds: longestWaitSeconds(processorWaitMs), count: processorWaits.excused }
     detail = textFor('service.excused', { ...stalls, tally: detail })
   }
-  return { state, lead: textFor(`service.${key}`, values), detail }
+  return { state, lead, detail: withOutages(run, detail, outage) }
 }
 
 /** Counts the requests that were not on time. `refusal` is the reason with which all unanswered ones failed. */
 function tallyOf(
-  { requests, deadlineMs, hasErrors }: MeasuredService,
+  { requests, deadlineMs, hasErrors, isRunning }: MeasuredService,
   refusal: string | null = null,
 ): CatalogueText {
-  const { onTime, slow, unanswered, atStartup = none } = requests
-  const early = { earlySlow: atStartup.slow, earlyUnanswered: atStartup.unanswered }
-  const values = { slow, unanswered, ...early, deadline: deadlineText(deadlineMs) }
-  if (refusal !== null)
-    return textFor(`service.tally.${hasErrors ? 'errors.' : ''}refused`, { ...values, refusal })
-  if (unanswered === 0) return textFor('service.tally.slow', values)
-  if (hasErrors) return textFor('service.tally.errors', values)
-  return textFor(`service.tally.${slow > 0 ? 'both' : onTime > 0 ? 'unanswered' : 'none'}`, values)
+  const { atStartup, ...counts } = outcomesOf(requests)
+  const deadline = deadlineText(deadlineMs)
+  const kinds = (['waiting', 'unanswered', 'refused', 'slow'] as const).filter((kind) => counts[kind] > 0)
+  const parts = kinds.map((kind, i) => {
+    const count = counts[kind]
+    const name =
+      kind === 'waiting' && isRunning ? 'pending' : kind === 'unanswered' && hasErrors ? 'errors' : kind
+    const some = textFor(i === 0 ? 'service.count.first' : 'service.count.next', { count })
+    const part = textFor(`service.count.${name}`, { some, early: atStartup[kind], deadline })
+    return kind === 'refused' && refusal !== null ? textFor('service.count.reason', { part, refusal }) : part
+  })
+  if (parts.length === 0) return textFor('service.served.detail', { deadline })
+  const list = parts.reduce((first, second) => textFor('service.count.both', { first, second }))
+  const rest = kinds[0] === 'slow' ? '.slow' : counts.slow === 0 && requests.onTime > 0 ? '.rest' : ''
+  return textFor(`service.tally${rest}`, { list, deadline })
 }
 
 function waitText(
@@ -286,7 +316,7 @@ function waitText(
   const clients = count > namedMax ? textFor('service.clients', { count }) : nameList(names)
   // Even a single client may have waited several times.
   const missed = requests.slow + requests.unanswered
-  return textFor(hasErrors ? 'service.wait.errors' : 'service.wait', {
+  return textFor(hasErrors || outcomesOf(requests).refused > 0 ? 'service.wait.errors' : 'service.wait', {
     clients,
     count,
     missed,

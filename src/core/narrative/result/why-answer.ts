@@ -157,7 +157,7 @@ function serviceExplanation(run: MeasuredRun, service: ServiceAnswer): WhyAnswer
   })
   const isStalled = statement.faults.length === 0 && measures.processorWaits !== undefined
   const answer = answerOf(mechanism, statement, [
-    ...(mechanism?.rule === 'no-quorum' && coversLostQuorum(isOutage ? service.period : null, run)
+    ...(mechanism?.rule === 'no-quorum' && coversLostQuorum(service.outage ?? null, run)
       ? []
       : lostQuorumTexts(run)),
     ...(isStalled ? [textFor('why.stalled')] : []),

@@ -1,4 +1,5 @@
 /** Results, for one run or two: the warnings, the three answers, the curves and one table. */
+import { outcomesOf } from '../../measure/availability/request-log.ts'
 import { upperInitial } from '../../comparison/setting-label.ts'
 import { finiteValue, metrics, type MetricName } from '../../measure/metrics.ts'
 import { questions } from '../../narrative/result/result-text.ts'
@@ -114,8 +115,8 @@ function figureRows(language: Language): RowSource[] {
     [
       say('chart.row.requests'),
       ({ page }) => {
-        const { onTime, slow, unanswered } = page.measures.requests
-        return say('outline.figure.requests', { onTime, slow, unanswered })
+        const { atStartup: _early, ...counts } = outcomesOf(page.measures.requests)
+        return say('outline.figure.requests', { ...counts, onTime: page.measures.requests.onTime })
       },
     ],
     [say('outline.row.unserved'), (run) => serviceCause(run, language)],

@@ -5,9 +5,9 @@ import {
   outside,
   overlapping,
   totalUs,
-  union,
   type Span,
 } from '../../measure/availability/spans.ts'
+import { shownOutages, timesOf } from '../../measure/curves/curve-outages.ts'
 import { meanStep, type ClientStep } from '../../measure/curves/steps.ts'
 import type { Measures } from '../../measure/measures.ts'
 import { operationText } from '../../model/display/operation-text.ts'
@@ -20,7 +20,7 @@ import { percent } from '../../protocol/key-figure.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import { formatText } from '../../text/format.ts'
 import { fitText, smallBold, textWidth } from '../../text/text-width.ts'
-import { overlaps, type ChartFrame } from './chart-frame.ts'
+import type { ChartFrame } from './chart-frame.ts'
 import { hasFaultInStartup, startupKey, type ChartRow, type ChartRun } from './chart-rows.ts'
 import {
   curveGutter,
@@ -54,7 +54,6 @@ const ownLabelWidthMax = 280
 const footnoteHeight = 14
 const visibleShareMin = 0.05
 const notesMax = 30
-const labelPrecisionUs = 100_000
 /** The room of an outage's label, and that of `0 %` after the curve's end. */
 const edgeWidth = 110
 const zeroValueWidth = 44
@@ -175,17 +174,9 @@ function legend(
   )
 }
 
-/** The clients whose requests were late in the span, if there are others that were not. */
-function waitingAmongIdle({ series }: Measures, span: Span): string[] {
-  const { misses = [], onTimeFrom = [] } = series.requests
-  const waiting = new Set(misses.flatMap((miss) => (overlaps(miss, span) ? miss.client : [])))
-  const hasOthers = onTimeFrom.some(({ client }) => !waiting.has(client))
-  return hasOthers ? [...waiting] : []
-}
-
 /** The parts of the spans in which the quorum's track is lost. */
 function withoutQuorum(spans: readonly Span[], quorum: Measures['quorum']): Span[] {
-  const lost = union((quorum ?? []).filter(({ state }) => state === 'lost'))
+  const lost = timesOf(quorum, 'lost')
   return spans.flatMap((span) => overlapping(lost, span).map((item) => common(item, span)))
 }
 
@@ -224,22 +215,12 @@ function notes(
   untilUs: number,
   startKey: string,
 ): Content {
-  const { downtimes, impact, requests } = measures
+  const { requests } = measures
   const zeros = stretches.filter((stretch) => stretch.value === 0 && frame.shows(stretch))
   const gaps = stretches.filter(({ value }) => value === null)
-  // An outage goes on while nobody asks, but the curve does not. Only an answer that names an outage has any drawn.
-  const named = impact?.kind === 'outage' ? downtimes : []
-  // A label measures its whole zero, which is longer than the outage if clients asked late or got slow answers.
-  const outages = zeros.flatMap((zero) => {
-    const parts = overlapping(named, zero).map((outage) => common(zero, outage))
-    const whole = parts.find((part) => lengthUs(zero) - lengthUs(part) < labelPrecisionUs)
-    const isPartial = overlapping(named, zero).some((outage) =>
-      gaps.some(
-        (gap) => lengthUs(common(gap, outage.isOpen ? { ...outage, untilUs } : outage)) >= labelPrecisionUs,
-      ),
-    )
-    return parts.length === 0 ? [] : { ...(whole ?? zero), isOutage: whole !== undefined && !isPartial }
-  })
+  const outages = shownOutages(measures)
+    .map((outage) => ({ ...outage, untilUs: Math.min(outage.untilUs, untilUs) }))
+    .filter((outage) => lengthUs(outage) > 0 && frame.shows(outage))
   // A label beside its outage stays nearer to it than to the next, so that it cannot be read as that one's length. It
   // comes before its outage only at the edge of the plot.
   const surroundings = (i: number): Span => {
@@ -253,7 +234,6 @@ function notes(
   }
   // The label of an outage that goes on may follow the curve's value, where nothing is drawn yet.
   const afterValueUs = frame.timeAt(frame.x(frame.knownUs) + zeroValueWidth)
-  const openUntilUs = downtimes.find(({ isOpen }) => isOpen)?.untilUs ?? Infinity
   const ahead = { fromUs: afterValueUs, untilUs: frame.span.untilUs }
   const tone = (span: Span): string => `toned strong tone-${toneOfOutage(measures, span)}`
   const longest = <S extends Span>(spans: readonly S[]): S[] =>
@@ -271,18 +251,10 @@ function notes(
       .sort((a, b) => lengthUs(b.outage) - lengthUs(a.outage))
       .slice(0, notesMax)
       .map(({ outage, beside }) => {
-        const text = frame.text(outage.isOutage ? 'page.outage' : 'chart.served.nobody.for', {
-          time: seconds(lengthUs(outage)),
-        })
-        const [client, ...others] = waitingAmongIdle(measures, outage)
-        const explained =
-          client !== undefined && others.length === 0
-            ? frame.text('chart.served.alone', { outage: text, client })
-            : null
+        const text = frame.text('page.outage', { time: seconds(lengthUs(outage)) })
         const note = (span: Span, around: Span): Content => plot.note(tone(outage), text, span, around)
-        const goesOn = outage.untilUs >= Math.min(untilUs, openUntilUs) && afterValueUs < frame.span.untilUs
+        const goesOn = (outage.isOpen || outage.untilUs === untilUs) && afterValueUs < frame.span.untilUs
         return (
-          (explained === null ? null : plot.note(tone(outage), explained, outage)) ??
           note(outage, beside) ??
           (goesOn ? note({ ...ahead, untilUs: afterValueUs }, ahead) : null) ??
           plot.note(tone(outage), formatText(seconds(lengthUs(outage)), frame.language), outage)
@@ -296,7 +268,7 @@ function notes(
       plot.remark(
         [
           frame.text('chart.served.except', { clients: nameList(clients) }),
-          frame.text('chart.served.except.brief', { clients: commaList(clients), count: clients.length }),
+          frame.text('chart.served.except.brief', { clients: commaList(clients) }),
         ],
         stretch,
       ),

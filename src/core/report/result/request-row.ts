@@ -1,4 +1,5 @@
 /** The chart's requests: a brick for each or, if they are too many, stacked areas. */
+import { shownOutages } from '../../measure/curves/curve-outages.ts'
 import type { RequestCounts, RequestState } from '../../measure/availability/answer.ts'
 import type { ListedMiss } from '../../measure/availability/request-log.ts'
 import type { Span } from '../../measure/availability/spans.ts'
@@ -245,7 +246,8 @@ function annotations(
   peak: number | null,
   startKey: string,
 ): Content {
-  const { downtimes, impact, startupMs, series } = measures
+  const { impact, startupMs, series } = measures
+  const downtimes = shownOutages(measures)
   const startup = { fromUs: 0, untilUs: (startupMs ?? 0) * 1000 }
   const startupWindows = Math.floor(startup.untilUs / series.windowUs)
   const { slow, unanswered } = series.requests
@@ -255,7 +257,7 @@ function annotations(
   const [longest, ...shorter] = downtimes.toSorted((a, b) => b.untilUs - b.fromUs - (a.untilUs - a.fromUs))
   const timeOf = ({ fromUs, untilUs }: Span) => seconds(untilUs - fromUs)
   const bracket = (span: Span, tone: Tone, text: string): Content => {
-    if (!frame.shows(span) || (span !== startup && hasGapIn(measures.curves, span))) return null
+    if (!frame.shows(span) || (span === impact && hasGapIn(measures.curves, span))) return null
     const [from, until] = [frame.x(span.fromUs), frame.x(span.untilUs)]
     const width = textWidth(text, smallBold)
     // A label over another bracket would be read as its length. That of the longest outage is never left out.

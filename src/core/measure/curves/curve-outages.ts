@@ -1,0 +1,101 @@
+/** The outages that results, charts and tables name. They are read from the curve, so each has one length. */
+import type { QuorumSpan } from '../../model/results/disruption.ts'
+import type { Impact } from '../availability/impact.ts'
+import { shortestOutageUs } from '../availability/outages.ts'
+import type { Request } from '../availability/request-log.ts'
+import type { Service } from '../availability/service-log.ts'
+import { common, lengthUs, overlapping, overlapUs, totalUs, union, type Span } from '../availability/spans.ts'
+import type { Downtime, Measures } from '../measures.ts'
+import { withinGaps, type Step } from './steps.ts'
+
+/** In order of time. Measures without curves have only the outages that the requests show. */
+export function shownOutages({
+  curves,
+  impact,
+  downtimes,
+}: Pick<Measures, 'curves' | 'impact' | 'downtimes'>): readonly Downtime[] {
+  return curves?.outages ?? (impact?.kind === 'outage' ? downtimes : [])
+}
+
+/** For the figures that stand beside a run's answer. */
+export function withShownOutage(measures: Measures): Measures {
+  const longestUs = shownOutages(measures).reduce((max, outage) => Math.max(max, lengthUs(outage)), 0)
+  return measures.curves?.outages ? { ...measures, longestOutageMs: longestUs / 1000 } : measures
+}
+
+/** The times in which the quorum's track has one of these states. */
+export function timesOf(track: readonly QuorumSpan[] | null, ...states: QuorumSpan['state'][]): Span[] {
+  return union((track ?? []).filter(({ state }) => states.includes(state)))
+}
+
+/** One slow request says nothing about the idle clients, if the cluster is known to have had a quorum and a leader. */
+export function evidentStalls({ stalls, waits }: Service, track: readonly QuorumSpan[] | null): Span[] {
+  const blocked = timesOf(track, 'lost', 'no-leader')
+  return stalls.filter((stall) => {
+    if (waits.size === 0) return false
+    if (track === null || timeIn(blocked, stall) > shortestOutageUs) return true
+    const waiting = [...waits.values()].flatMap((own) => overlapping(own, stall).slice(-1))
+    return waiting.length === waits.size || waiting.filter(({ fromUs }) => fromUs >= stall.fromUs).length > 1
+  })
+}
+
+export interface OutageEvidence {
+  readonly service: Service
+  /** The requests that are known to be slow or unanswered. */
+  readonly misses: readonly Request[]
+  readonly impact: Impact | null
+  readonly track: readonly QuorumSpan[] | null
+}
+
+/** A zero is one outage if answers had stopped for this share of it. In any other, the cluster was also just slow. */
+const stoppedShareMin = 2 / 3
+
+/** `down`: the times without a quorum or a leader. Their outage goes on while nobody asks. */
+export function outagesOn(
+  steps: readonly Step[],
+  down: readonly Span[],
+  evidence: OutageEvidence,
+): Downtime[] {
+  const { period } = evidence.service
+  const zeros = steps.flatMap(({ fromUs, value }, i) =>
+    value === 0 ? { fromUs, untilUs: steps[i + 1]?.fromUs ?? period.untilUs } : [],
+  )
+  // If the clients stop asking, only the track can tell how long the silence was an outage.
+  const silences = silencesOf(evidence).filter(
+    (span) => timeIn(down, span) > 0 || withinGaps([span], steps).length === 0,
+  )
+  const outages = overlapping(zeros, period).flatMap((zero) => {
+    const stopped = union([
+      // The first election is part of start-up.
+      ...overlapping(down, zero).map((span) => (span.fromUs === 0 ? common(span, period) : span)),
+      ...overlapping(silences, zero).map((span) => common(span, zero)),
+    ])
+    return totalUs(stopped) >= stoppedShareMin * lengthUs(zero) ? [zero, ...stopped] : stopped
+  })
+  return union(outages)
+    .filter((span) => lengthUs(span) > shortestOutageUs)
+    .map((span) => ({ ...span, isOpen: span.untilUs === period.untilUs }))
+}
+
+/** The times in which the requests show that answers had stopped. */
+function silencesOf({ service, misses, impact, track }: OutageEvidence): Span[] {
+  const [partial, blocked] = [timesOf(track, 'partial'), timesOf(track, 'lost', 'no-leader')]
+  // The clients were mostly free to send the requests that were still possible.
+  const isPartial = (span: Span): boolean => {
+    if (2 * timeIn(partial, span) < lengthUs(span)) return false
+    const waitedUs = misses.reduce((sum, miss) => sum + overlapUs(miss, span), 0)
+    return 2 * waitedUs < service.waits.size * lengthUs(span)
+  }
+  // The brief silences of a cluster that is slow, or that serves some clients, are no outages.
+  const stalls = service.outages.filter(
+    (span) =>
+      impact?.kind === 'outage' ||
+      span.untilUs === service.period.untilUs ||
+      timeIn(blocked, span) > shortestOutageUs,
+  )
+  return evidentStalls({ ...service, stalls }, track).filter((span) => !isPartial(span))
+}
+
+function timeIn(spans: readonly Span[], period: Span): number {
+  return totalUs(overlapping(spans, period).map((span) => common(span, period)))
+}
