@@ -13,7 +13,7 @@ const laterBundles: { readonly [name: string]: readonly string[] } = {
   explanations: ['setting', 'role', 'moment'],
   'lab-steps': ['goals', 'happened', 'labStep', 'labReport', 'onCall'],
   nodes: ['says', 'heading', 'reason', 'rule', 'choice', 'fact', 'meaning', 'lie', 'ring', 'timeline'],
-  'on-disk': ['onDisk', 'picture'],
+  'on-disk': ['onDisk', 'picture', 'steps'],
   'report-dialog': ['reportDialog'],
   requests: ['request'],
   'theory-pages': ['theoryPage'],

@@ -1,7 +1,6 @@
 /** The fault periods of a run as its key figures and key events see them: with their nodes and the leaders before. */
 import { findFaultKind } from '../fault/kinds/index.ts'
 import type { NodeId } from '../model/identity.ts'
-import { isRoleNote } from '../model/note.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
@@ -93,17 +92,6 @@ export function isolatedNodes(event: EventOf<'injected'>): readonly NodeId[] {
   if (shapeOf(event) === 'one-way') return event.targets
   const sides = [...sidesOf(event)].sort((a, b) => a.length - b.length)
   return sides.length === 2 && sides[0]!.length < sides[1]!.length ? sides[0]! : []
-}
-
-/** Finds the next event in which a node becomes leader. */
-export function nextLeader(narratedEvents: readonly TraceEvent[], afterUs: number): EventOf<'noted'> | null {
-  const isNext = (event: TraceEvent): event is EventOf<'noted'> =>
-    event.timeUs > afterUs && event.kind === 'noted' && leads(event)
-  return narratedEvents.find(isNext) ?? null
-}
-
-function leads({ note }: EventOf<'noted'>): boolean {
-  return isRoleNote(note) && note.leads
 }
 
 /** The sites of an incident; none unless each of its faults names a site. */

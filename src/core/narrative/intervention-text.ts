@@ -153,7 +153,7 @@ export function reconfigurationText({
 }
 
 /** `the next Ping message from n6`. Several messages are "each of" them, so that one verb fits all counts. */
-function patternText(
+export function patternText(
   { type, from, to, members = {}, skip = 0, count = 1 }: MessagePattern,
   when: 'next' | 'inFlight',
 ): CatalogueText {

@@ -29,8 +29,6 @@ export interface NarratedRun {
   readonly history: () => readonly HistoryOperation[]
   /** The operations of the counterexample, for a caller that does not have the whole history. */
   readonly counterexample?: readonly HistoryOperation[]
-  /** The maximum number of key moments; five by default, for the screen. With more, minor faults get moments too. */
-  readonly momentsMax?: number
 }
 
 /** The fields of an `Experiment` that a summary reads. Its name is not one of them: presets get no special text. */

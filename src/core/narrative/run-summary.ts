@@ -99,7 +99,7 @@ export function summarizeRun(input: NarratedRun): RunNarrative {
         : [...describeService(measures), ...describeSites(measures)]),
     ],
     phases: measures === null ? [] : phasesOf(measures, periods, run.history),
-    moments: momentsOf({ ...run, ...analysis, largest }),
+    moments: momentsOf({ ...run, ...analysis }),
   }
 }
 

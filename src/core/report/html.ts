@@ -81,19 +81,27 @@ function markupOf(block: Exclude<Block, { kind: 'figure' }>): Markup {
       return element(start === undefined ? 'ul' : 'ol', attributes, items.map(itemMarkup))
     }
     case 'table': {
-      const { header, rows } = block
+      const { header, rows, layout } = block
       // A column of row labels has no header.
-      const names = header?.map((name) => element(name === '' ? 'td' : 'th', {}, name))
-      const body = rows.map((row) =>
+      const names = header?.map((name, i) =>
+        element(name === '' ? 'td' : 'th', { style: layout && `width: ${layout.shares[i]}%` }, name),
+      )
+      const body = rows.map((row, i) =>
         element(
           'tr',
-          {},
-          row.map((cell) => element('td', {}, cell)),
+          { class: layout?.boldColumns[i + 1] === null ? 'continued' : undefined },
+          row.map((cell, j) =>
+            element('td', {}, layout?.boldColumns[i] === j ? element('b', {}, cell) : cell),
+          ),
         ),
       )
       const parts = [names && element('thead', {}, element('tr', {}, names)), element('tbody', {}, body)]
       if (header === null) return element('table', { class: 'facts' }, parts)
-      return element('div', { class: 'wide', tabindex: 0 }, element('table', {}, parts))
+      return element(
+        'div',
+        { class: 'wide', tabindex: 0 },
+        element('table', { class: layout && 'dense' }, parts),
+      )
     }
     case 'code':
       return element('pre', { class: block.syntax && 'data' }, block.text)

@@ -32,8 +32,6 @@ export interface ReportedMoment {
   readonly tag: RunNarrative['moments'][number]['tag']
 }
 
-/** The number of key events that a report lists. */
-const momentsMax = 10
 /** The key figures that the answers, the curves or another row of the table give. */
 const answeredFigures = ['violationMs', 'failoverMs', 'quorumLostMs', 'staleReads', 'partitionAvailability']
 
@@ -107,7 +105,6 @@ function summarizeDocument(document: ReportDocument): RunNarrative {
     measures,
     verdicts,
     history: () => history,
-    momentsMax,
   })
 }
 

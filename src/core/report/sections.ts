@@ -44,7 +44,16 @@ export type Block =
   | { readonly kind: 'link'; readonly name: string; readonly lines: readonly string[] }
   | { readonly kind: 'list'; readonly items: readonly ListItem[]; readonly start?: number }
   /** Without a header, each row is a name and a value. */
-  | { readonly kind: 'table'; readonly header: readonly string[] | null; readonly rows: Table }
+  | {
+      readonly kind: 'table'
+      readonly header: readonly string[] | null
+      readonly rows: Table
+      /** The columns' widths in per cent, and each row's bold cell. A row without one belongs to the row above. */
+      readonly layout?: {
+        readonly shares: readonly number[]
+        readonly boldColumns: readonly (number | null)[]
+      }
+    }
   | { readonly kind: 'code'; readonly text: string; readonly syntax?: 'json' }
   /** Markup, and the blocks that say the same without it. Unless it is a drawing, those lose nothing but its looks. */
   | {

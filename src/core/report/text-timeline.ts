@@ -12,6 +12,7 @@ import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { padToWidth, widthOf, wrapToWidth } from '../text/display-width.ts'
 import { formatKey, formatText } from '../text/format.ts'
 import type { Language } from '../text/language.ts'
+import { isNetwork } from './result/result-page.ts'
 
 interface DrawnRun {
   readonly experiment: Experiment
@@ -104,7 +105,8 @@ class Axis {
   }
 }
 
-function faultRows({ experiment, measures, periods }: DrawnRun, axis: Axis, language: Language): Row[] {
+function faultRows({ experiment, measures, periods: all }: DrawnRun, axis: Axis, language: Language): Row[] {
+  const periods = all.filter((period) => !isNetwork(period))
   const text = (key: string, values?: CatalogueText['values']): string =>
     formatText(textFor(key, values), language)
   const marksOf = (list: readonly FaultPeriod[]): string => {

@@ -289,7 +289,7 @@ function setupBlock(
     ...row(say('chart.row.faults'), isRandom ? say('campaign.randomFaults') : null),
     ...(steps.length === 0 && (isRandom || paths.includes('loss') || paths.includes('delay'))
       ? []
-      : stepRows([steps], language)),
+      : stepRows(steps, language)),
   ]
   return { kind: 'columns', header: null, rows }
 }

@@ -4,10 +4,28 @@ import type { TraceEvent } from '../../core/trace/event.ts'
 import { historyOf, type HistoryOperation } from '../../core/trace/history.ts'
 import { summarizeRun, type RunNarrative } from '../../core/narrative/run-summary.ts'
 import { summaryEvents } from '../../core/narrative/summary-events.ts'
+import { stepsOf, type RunStep } from '../../core/report/steps/run-steps.ts'
 import type { CheckedRun, RunRecord } from './recorded-run.ts'
+import { chartedMeasures } from './remeasure.ts'
+import type { RunFile } from './run-file.ts'
+
+export type NarratedRecord = Omit<CheckedRun, 'eventCount'>
+
+export function checkedRunOf(file: RunFile): NarratedRecord {
+  const { record, majorEvents, operationEvents } = file
+  return {
+    record: { ...record, measures: chartedMeasures(file) },
+    summaryEvents: summaryEvents(protocolInfoOf(record.experiment), majorEvents),
+    history: historyOf(operationEvents),
+  }
+}
+
+export function stepsOfRun({ record, summaryEvents: events, history }: NarratedRecord): RunStep[] {
+  return stepsOf({ ...record, events, history })
+}
 
 /** The summary of a headless run. */
-export function narrativeOfRun({ record, summaryEvents: events, history }: CheckedRun): RunNarrative {
+export function narrativeOfRun({ record, summaryEvents: events, history }: NarratedRecord): RunNarrative {
   return summarize(record, events, () => history)
 }
 

@@ -20,10 +20,13 @@ import { formatText, formatKey } from '../../core/text/format.ts'
 import { formatSummaryLine, type RunNarrative } from '../../core/narrative/run-summary.ts'
 import { checkName, verdictLabel } from '../../core/narrative/verdict-text.ts'
 import type { CheckedRun, RunRecord } from '../recording/recorded-run.ts'
-import { narrativeOfRun } from '../recording/run-narrative.ts'
+import { narrativeOfRun, stepsOfRun } from '../recording/run-narrative.ts'
 import { statusColumn } from '../status-column.ts'
 import { resultLines, type ShownRun } from './result-lines.ts'
 import { siteTable } from '../../core/report/site-figures.ts'
+import { stepTable } from '../../core/report/steps/step-table.ts'
+import { padToWidth, widthOf, wrapToWidth } from '../../core/text/display-width.ts'
+import { wasSandbox } from '../../core/workload/workload.ts'
 
 /** The number of checks that a grouped line names; the others are only counted. */
 const checkNamesMax = 3
@@ -33,8 +36,8 @@ const hintedFaultsMax = 12
 const indent = ' '.repeat(10)
 
 /**
- * A run's output for the terminal: its result, and with `verbose` the summary, checks, figures and faults. A Maelstrom
- * test always has those, because its figures are what it is run for.
+ * A run's output for the terminal: its result, and with `verbose` the steps, summary, checks, figures and faults. A sandbox
+ * always has its steps, and a Maelstrom test the rest, because that is what they are run for.
  */
 export function runLines(
   checked: CheckedRun,
@@ -61,10 +64,15 @@ export function runLines(
   const run = { ...record, periods }
   // A Maelstrom program has no known fault model or visible replicas, and its run cannot be replayed.
   const isProgram = run.experiment.protocol === 'maelstrom'
-  if (!verbose && !isProgram) return resultLines(run, runSummary.result, language, { isRound })
+  if (!verbose && !isProgram)
+    return [
+      ...resultLines(run, runSummary.result, language, { isRound }),
+      ...(wasSandbox(experiment) ? stepLines(checked, language) : []),
+    ]
   const omittedIds = without?.split(',').map((id) => id.trim()) ?? []
   return [
     ...resultLines(run, runSummary.result, language, { hasDetails: true }),
+    ...(verbose ? stepLines(checked, language) : []),
     '',
     ...runSummary.lines.map((line) => formatSummaryLine(line, language)),
     ...saidLines(runSummary, language),
@@ -86,6 +94,29 @@ export function runLines(
       : [labelled('terminal.line.budget', reportedBudget(run, language).text, language)]),
     ...(isProgram ? [] : [labelled('terminal.line.fingerprint', run.fingerprint, language)]),
   ]
+}
+
+function stepLines(checked: CheckedRun, language: Language): string[] {
+  const { header, shares, rows, legend } = stepTable(
+    stepsOfRun(checked),
+    protocolInfoOf(checked.record.experiment),
+    language,
+  )
+  const all = [header, ...rows.map(({ cells }) => cells)]
+  // A step's number and time are never broken.
+  const widths = shares.map((share, i) =>
+    Math.min(i < 2 ? Infinity : share - 2, Math.max(...all.map((cells) => widthOf(cells[i]!)))),
+  )
+  const lines = all.flatMap((cells) => {
+    const wrapped = cells.map((cell, i) => wrapToWidth(cell, widths[i]!))
+    return Array.from({ length: Math.max(...wrapped.map(({ length }) => length)) }, (_, line) =>
+      wrapped
+        .map((cell, i) => padToWidth(cell[line] ?? '', widths[i]!))
+        .join('  ')
+        .trimEnd(),
+    )
+  })
+  return ['', ...lines, ...wrapToWidth(legend, 100)]
 }
 
 function labelled(key: string, text: string, language: Language): string {

@@ -4,7 +4,7 @@ import type { JudgedRead, WrongReadKind } from '../consistency/wrong-reads.ts'
 import { appendStep, bounded, meanStep, type ClientStep, type ReadCurve } from './steps.ts'
 
 /** Beyond this many, the times of wrong reads are listed only once per window. */
-const exactTimesMax = 200
+export const exactTimesMax = 200
 
 export class ReadCurveLog {
   readonly #kind: WrongReadKind

@@ -1,4 +1,4 @@
-/** The appendix of a run's report: all its metrics, faults, key events, checks and settings, and its experiment. */
+/** The appendix of a run's report: all its metrics, faults, findings, checks and settings, and its experiment. */
 import { budgetOf } from '../../experiment/all-faults.ts'
 import { plannedExperiment } from '../../experiment/stopped-run.ts'
 import { formatSummaryLine } from '../../narrative/run-summary.ts'
@@ -69,17 +69,9 @@ function faultBlocks(document: ReportDocument, { page }: ReportOverview, languag
   ]
 }
 
-function courseBlocks({ findings, said, moments }: ReportOverview, language: Language): Block[] {
-  const events = moments.map(({ atUs, text, tag }) => ({
-    time: timeText(atUs, language),
-    text:
-      tag === null
-        ? text
-        : formatText(textFor('result.remarked', { text, remark: label(`tag.${tag}`, language) }), language),
-  }))
+function courseBlocks({ findings, said }: ReportOverview, language: Language): Block[] {
   return [
     ...paragraphs(findings),
-    ...list(events),
     ...paragraphs(said === null ? '' : formatText(said.title, language)),
     ...list(
       said?.items.map(({ atUs, sentence }) => ({

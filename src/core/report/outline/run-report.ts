@@ -1,6 +1,7 @@
 /** The report of one run, or of two side by side. */
 import { isRepeatable } from '../../debug/branch/branch.ts'
 import { driverCapabilities } from '../../experiment/experiment.ts'
+import { unreachedFaults } from '../../fault/unreached-faults.ts'
 import { listedToneOf, type Verdict } from '../../model/verdict.ts'
 import { checkName, verdictLabel } from '../../narrative/verdict-text.ts'
 import { formatText } from '../../text/format.ts'
@@ -10,14 +11,15 @@ import { evidenceBlocks } from '../evidence-section.ts'
 import { joinSentences } from '../report-overview.ts'
 import { showsSequence } from '../result/result-page.ts'
 import { paragraphs, type Block, type Report } from '../sections.ts'
+import { stepsOf } from '../steps/run-steps.ts'
+import { stepTable } from '../steps/step-table.ts'
 import { listedVerdicts } from '../verdict-summary.ts'
 import { momentFigures } from './moment-figures.ts'
-import { linkBlock, outlinedReport, wording, type AuthorWords } from './outline.ts'
+import { caption, linkBlock, outlinedReport, wording, type AuthorWords } from './outline.ts'
 import { appendixBlocks, differenceBlocks } from './run-appendix.ts'
 import { ofRun, runColumns, runTable, type RunColumn } from './run-column.ts'
 import { clockLabels, resultBlocks } from './run-results.ts'
 import { experimentFacts, factRows, factsText, type Fact } from './setup-facts.ts'
-import { recordedSteps, stepRows } from './steps.ts'
 
 /** Two runs must have been measured with the same deadline. `warnings` concern both. */
 export function runReport(
@@ -50,6 +52,7 @@ export function runReport(
         ...resultBlocks(runs, language),
       ],
       happened: runs.flatMap((run, i) => [
+        ...stepBlocks(run, i + (documents.some(({ shrunk }) => shrunk === undefined) ? 2 : 1), language),
         ...momentFigures(
           run,
           runs.flatMap(({ pictures }) => pictures),
@@ -67,6 +70,20 @@ export function runReport(
   )
 }
 
+function stepBlocks(run: RunColumn, number: number, language: Language): Block[] {
+  const { document, page } = run
+  const { header, shares, rows, legend } = stepTable(
+    stepsOf({ ...document, events: page.events }),
+    page.protocol ?? null,
+    language,
+  )
+  const layout = { shares, boldColumns: rows.map(({ step }) => (step === null ? null : 2)) }
+  return [
+    { kind: 'table', header, rows: rows.map(({ cells }) => cells), layout },
+    caption('table', number, { text: ofRun(run, legend, language) }, language),
+  ]
+}
+
 /** Shared settings are stated once. */
 function setupBlock(runs: readonly RunColumn[], language: Language): Block {
   const facts = runs.map((run, i) => [
@@ -74,19 +91,14 @@ function setupBlock(runs: readonly RunColumn[], language: Language): Block {
     ...runFacts(run, language),
   ])
   const isShared = ({ text }: Fact): boolean => facts.every((own) => own.some((fact) => fact.text === text))
-  const steps = stepRows(
-    runs.map(({ page, document }) => recordedSteps(page, document.history, language)),
-    language,
-  )
   const cells = runs.map(({ name }, i) => ({
     lead: name ?? '',
     text: factsText(facts[i]!.filter((fact) => !isShared(fact) && !name?.endsWith(` · ${fact.text}`))),
   }))
-  const differs = !facts.flat().every(isShared) || steps.some((row) => row.cells.length > 1)
+  const differs = !facts.flat().every(isShared)
   const rows = [
     ...factRows(facts[0]!.filter(isShared), language),
     ...(differs ? [{ name: wording(language)('outline.row.differs'), cells }] : []),
-    ...steps,
   ]
   return { kind: 'columns', header: null, rows }
 }
@@ -96,13 +108,14 @@ function runFacts({ document, page, shrinkNote }: RunColumn, language: Language)
   const { driver, seed, storm, recording } = document.experiment
   const labels = documentLabels(document).filter(({ kind }) => clockLabels.includes(kind))
   const isMixed = labels.some(({ kind }) => kind === 'continued')
+  const count = unreachedFaults(document.experiment.faults, page.measures.faults).length
   const run = {
     driver: say(`outline.fact.${isMixed ? 'mixed' : driver}`),
     durationSeconds: say('text.seconds', { value: Math.round(page.endUs / 1000) / 1000 }),
     seed: say('report.seedOf', { seed }),
     storm: storm && say('campaign.randomFaults'),
     recording: recording === 'light' && say('outline.fact.light'),
-    faults: shrinkNote,
+    faults: shrinkNote ?? (count > 0 && say('outline.fact.unreached', { count })),
   }
   const clock = joinSentences(
     labels.flatMap(({ details }) => details).map((text) => formatText(text, language)),

@@ -1,7 +1,7 @@
 /** The words below a picture, in Summary and in reports. */
 import { nameList } from '../../narrative/name-list.ts'
 import { seconds } from '../../narrative/result/service-answer.ts'
-import { textFor } from '../../text/catalogue-text.ts'
+import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { formatKey, formatText } from '../../text/format.ts'
 import type { Language } from '../../text/language.ts'
 import type { Picture } from './pictures.ts'
@@ -9,7 +9,13 @@ import type { Picture } from './pictures.ts'
 /** More clients than this are counted. */
 const namedMax = 5
 
-/** To the millisecond, as in the list of key events. */
+export function clientList(clients: readonly string[]): CatalogueText | string {
+  return clients.length > namedMax
+    ? textFor('comparison.value.clients', { value: clients.length })
+    : nameList(clients)
+}
+
+/** To the millisecond. */
 export function pictureTime({ eventUs }: Picture, language: Language): string {
   const value = (eventUs / 1_000_000).toFixed(3).replace(/0{1,2}$/, '')
   return formatText(textFor('story.seconds', { value }), language)
@@ -27,8 +33,7 @@ export function pictureRemarks(picture: Picture, earlier: readonly Picture[], la
   const waits =
     waiting &&
     textFor('picture.waiting', {
-      clients:
-        count > namedMax ? textFor('comparison.value.clients', { value: count }) : nameList(waiting.clients),
+      clients: clientList(waiting.clients),
       count,
       time: seconds(waiting.forUs),
     })

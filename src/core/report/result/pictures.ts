@@ -1,13 +1,16 @@
-/** Chooses the key events that a result shows as pictures. */
+/** Chooses the moments that a result shows as pictures. */
 import type { RunMoment } from '../../debug/replay/segment.ts'
 import { driverCapabilities } from '../../experiment/experiment.ts'
 import type { DiskTable, Subject } from '../../model/display/disk-table.ts'
-import type { KeyMoment } from '../../narrative/key-moments.ts'
+import type { NodeId } from '../../model/identity.ts'
+import { earlyUsMax } from '../../moves/recorded.ts'
 import type { RunNarrative } from '../../narrative/run-summary.ts'
 import { endUs } from '../../narrative/summary-violations.ts'
-import { verbatim, type CatalogueText } from '../../text/catalogue-text.ts'
+import { textFor, verbatim, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { ClusterScene, SceneDisks } from '../cluster/scene.ts'
 import type { ChosenMoment } from '../run-about.ts'
+import { worstFirst, type RunStep } from '../steps/run-steps.ts'
+import { instantUs } from '../steps/step-cluster.ts'
 import {
   picturedCluster,
   stateTable,
@@ -17,9 +20,9 @@ import {
   type PicturedRun,
 } from './pictured-cluster.ts'
 
-/** The cluster just after a key event, or at a moment that the author chose. Its title is its caption. */
+/** The cluster at the end of a step, in a counterexample, or at a moment that the author chose. Its title is its caption. */
 export interface Picture extends ClusterScene, RunMoment {
-  /** The time of the event, as the list of key events has it. A live crash and a write show only a little later. */
+  /** The time that the caption states. A write shows only a little later. */
   readonly eventUs: number
   /** At `eventUs`, which is the time that the caption states. */
   readonly waiting: Waiting | null
@@ -35,50 +38,83 @@ export interface ReplayedMoment {
   readonly disks?: DiskTable
   /** The columns in which the files disagreed before, if they agree now. */
   readonly reconciled?: DiskTable
+  /** The column of `disks` that the caption names. */
+  readonly named?: Subject
 }
 
-type Candidate = KeyMoment & { readonly state: ReplayedMoment }
-type Summary = Pick<RunNarrative, 'result' | 'moments' | 'contradiction'>
-type Shot = Pick<Picture, 'title' | 'eventUs' | 'anomaly'> & { readonly state: ReplayedMoment }
+type Caption = Pick<Picture, 'title' | 'eventUs' | 'anomaly'>
+type Shot = Caption & { readonly state: ReplayedMoment }
 
-/** In order of time. `states` has the key events by their index, as far as they were replayed. */
+export interface Candidate extends Caption {
+  /** The nodes whose writes belong to it. */
+  readonly nodes: readonly NodeId[]
+  /** The words of its caption that may be the name of a key, a decree or a transaction. */
+  readonly names: readonly string[]
+}
+
+/** The moments that are worth a picture, the best first: those of a counterexample, and the ends of the worst steps. */
+export function pictureCandidates(
+  { measures }: PicturedRun,
+  steps: readonly RunStep[],
+  { moments, contradiction }: Pick<RunNarrative, 'moments' | 'contradiction'>,
+): Candidate[] {
+  const own = steps.filter(({ kind }) => kind !== 'after')
+  const lastUs = own.at(-1)!.untilUs
+  // A live run's final healing may come a little early.
+  const healedUs = measures.faults.reduce(
+    (us, { untilUs }) => ((untilUs ?? 0) >= lastUs - earlyUsMax ? Math.min(us, untilUs ?? us) : us),
+    lastUs,
+  )
+  const { seen = null, before = null, lines = [] } = contradiction ?? {}
+  const keys = seen !== null && 'key' in seen.operation ? [seen.operation.key] : []
+  const evidence = [
+    ...moments.filter(({ tag }) => tag === 'seen'),
+    ...moments.filter(({ tag }) => tag === 'cause' || tag === 'first'),
+    ...moments
+      .filter(({ tag, atUs }) => tag === null && before !== null && atUs === endUs(before) && atUs < healedUs)
+      .slice(-1),
+  ].map(({ atUs, sentence, tag, nodes }) => ({
+    title: atUs < healedUs ? sentence : textFor('steps.picture.after', { sentence }),
+    eventUs: atUs,
+    anomaly: tag === 'seen' ? (lines[0] ?? null) : null,
+    nodes,
+    names: [...Object.values(sentence.values).filter((value) => typeof value === 'string'), ...keys],
+  }))
+  const moved = own.filter(({ kind, movedUs, untilUs }) => kind === 'move' && untilUs - movedUs >= instantUs)
+  const ends = [...worstFirst(moved), own[0]!].map(({ kind, number, name, untilUs }) => ({
+    title: textFor(`steps.picture.${own.length === 1 ? 'end' : kind}`, { number, name }),
+    eventUs: Math.max(0, Math.min(untilUs, healedUs) - 1),
+    anomaly: null,
+    nodes: [],
+    names: [],
+  }))
+  return [...evidence, ...ends]
+}
+
+/** The best candidates that differ, in order of time. `states` has them by their index, as far as they were replayed. */
 export function picturesOf(
   run: PicturedRun,
-  summary: Summary,
+  candidates: readonly Candidate[],
   states: ReadonlyMap<number, ReplayedMoment>,
   count = 3,
 ): Picture[] {
-  const { result, moments, contradiction } = summary
-  const isDamaged = result.data.state === 'lost' || result.data.state === 'wrong'
-  const candidates = moments.map((moment, i): Candidate => ({
-    ...moment,
-    state: states.get(i) ?? { moment: { atUs: picturedUs(moment) }, views: new Map() },
-  }))
-  const ranked = isDamaged ? byDamage(candidates, run, summary) : byDisruption(candidates, run)
-  const looks = new Map<Candidate, string>()
-  for (const candidate of ranked) {
-    if (looks.size === count) break
-    // At the start, the nodes and their files are still blank.
-    if (candidate.atUs === 0 && candidate.tag === null && moments.some(({ atUs }) => atUs > 0)) continue
-    const { moment, views, disks } = candidate.state
+  const shots = new Map<string, Shot>()
+  for (const [i, { title, eventUs, anomaly }] of candidates.entries()) {
+    if (shots.size === count) break
+    const state: ReplayedMoment = states.get(i) ?? { moment: { atUs: eventUs }, views: new Map() }
+    const { moment, views, disks } = state
     const { nodes, grouping } = picturedCluster(run, moment, views)
-    const look = JSON.stringify([
-      nodes,
-      grouping,
-      (disks?.columns.length ? disks : stateTable(views))?.files.map(({ cells }) => cells),
-    ])
-    // Only an event of the counterexample is worth the same drawing again.
-    if (candidate.tag !== null || ![...looks.values()].includes(look)) looks.set(candidate, look)
+    const files = (disks?.columns.length ? disks : stateTable(views))?.files ?? []
+    const cells = files.map((file) =>
+      file.cells.map((column) => column.map(({ text, note, mark }) => [text, note, mark])),
+    )
+    const look = JSON.stringify([nodes, grouping, cells])
+    if (!shots.has(look)) shots.set(look, { title, eventUs, anomaly, state })
   }
-  const shots = candidates
-    .filter((candidate) => looks.has(candidate))
-    .map(({ sentence, tag, atUs, state }) => ({
-      title: sentence,
-      eventUs: atUs,
-      anomaly: tag === 'seen' ? (contradiction?.lines[0] ?? null) : null,
-      state,
-    }))
-  return pictured(run, shots)
+  return pictured(
+    run,
+    [...shots.values()].sort((a, b) => a.eventUs - b.eventUs),
+  )
 }
 
 export function chosenPictures(
@@ -98,7 +134,7 @@ export function chosenPictures(
 /** After a picture of files that disagree, the next one shows what has become of that column. */
 function pictured(run: PicturedRun, shots: readonly Shot[]): Picture[] {
   const isLive = driverCapabilities[run.experiment.driver].hasNodeThreads
-  return shots.map(({ state: { moment, views, disks, reconciled }, ...words }, i) => {
+  return shots.map(({ state: { moment, views, disks, reconciled, named }, ...words }, i) => {
     const shown = {
       ...words,
       ...moment,
@@ -106,14 +142,21 @@ function pictured(run: PicturedRun, shots: readonly Shot[]): Picture[] {
       waiting: waitingAt(run.measures, words.eventUs),
     }
     const before = disputed(shots[i - 1]?.state.disks)
-    const isSettled = reconciled?.columns.some(({ subject }) => subject === before) === true
+    const isSettled =
+      named === undefined && reconciled?.columns.some(({ subject }) => subject === before) === true
     const table = isSettled ? reconciled : disks
     if (table === undefined || table.columns.length === 0) return { ...shown, disks: stateTable(views) }
     const { columns, files, legend } = table
     // Beside a wrong answer, ordinary lag would be taken for its cause.
-    const framed = isSettled
+    const differing = isSettled
       ? before
       : (disputed(table) ?? (words.anomaly === null ? firstMissing(table) : undefined))
+    const framed =
+      named === undefined
+        ? differing
+        : columns.some(({ subject, differs }) => differs && subject === named)
+          ? named
+          : undefined
     return { ...shown, disks: { columns, files, legend, isLive, ...(framed !== undefined && { framed }) } }
   })
 }
@@ -128,67 +171,4 @@ function firstMissing({ columns, files }: DiskTable): Subject | undefined {
   const endsBefore = (i: number): boolean =>
     files.some(({ cells }) => cells[i]!.length === 0 && cells[i - 1]!.length > 0)
   return columns.find((_, i) => isEntry(i) && isEntry(i - 1) && endsBefore(i))?.subject ?? undefined
-}
-
-/** The time at which the cluster shows a key event. */
-export function picturedUs({ atUs, shownUs = atUs }: Pick<KeyMoment, 'atUs' | 'shownUs'>): number {
-  return shownUs
-}
-
-/**
- * The counterexample's events, and then the nodes' own, above all with two leaders or with nodes that disagree. The
- * start of a fault comes after these, because the chart shows it.
- */
-function byDamage(
-  candidates: readonly Candidate[],
-  { measures }: PicturedRun,
-  { contradiction }: Summary,
-): Candidate[] {
-  const contradictedUs = contradiction?.before ? endUs(contradiction.before) : null
-  const rankOf = ({ atUs, tag, nodes, state }: Candidate): number => {
-    const reasons = [
-      tag === 'seen',
-      tag !== null || atUs === contradictedUs,
-      nodes.length > 0,
-      !measures.faults.some(({ fromUs }) => atUs === fromUs),
-      [...state.views.values()].filter(({ leads }) => leads).length > 1,
-      disputed(state.disks) !== undefined,
-    ]
-    return reasons.reduce((rank, holds) => 2 * rank + Number(holds), 0)
-  }
-  return candidates.toSorted((a, b) => rankOf(b) - rankOf(a))
-}
-
-/**
- * The nodes' last event in the worst disruption, files that disagree and then agree again, what began the disruption, the
- * nodes' first event in it, and then the events nearest to it.
- */
-function byDisruption(candidates: readonly Candidate[], { measures }: PicturedRun): Candidate[] {
-  const { impact, deadlineMs } = measures
-  const ofNodes = candidates.filter(({ nodes }) => nodes.length > 0)
-  if (impact === null) {
-    const firstFaultUs = measures.faults.find(({ fromUs }) => fromUs > 0)?.fromUs ?? 0
-    const later = ofNodes.filter(({ atUs }) => atUs >= firstFaultUs)
-    return [
-      ...later.slice(0, 2),
-      ...later.toReversed(),
-      ...candidates.filter(({ atUs }) => atUs >= firstFaultUs),
-      ...candidates,
-    ]
-  }
-  // The first request that waits can be sent a little before the fault.
-  const startsUs = measures.faults.map(({ fromUs }) => fromUs)
-  const onset = candidates.findLast(
-    ({ atUs }) => atUs <= impact.fromUs + 1000 * deadlineMs && startsUs.includes(atUs),
-  )
-  const during = ofNodes.filter(({ atUs }) => atUs > (onset?.atUs ?? impact.fromUs) && atUs <= impact.untilUs)
-  const distanceUs = ({ atUs }: Candidate): number => Math.max(0, impact.fromUs - atUs, atUs - impact.untilUs)
-  return [
-    during.slice(-1),
-    candidates.find(({ state }) => disputed(state.disks) !== undefined) ?? [],
-    candidates.find(({ state }) => state.reconciled !== undefined) ?? [],
-    onset ?? [],
-    during.slice(0, 1),
-    candidates.toSorted((a, b) => distanceUs(a) - distanceUs(b)),
-  ].flat()
 }

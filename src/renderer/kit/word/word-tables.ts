@@ -18,15 +18,20 @@ const unsplitLengthMax = 600
 export function wordTable(block: TableBlock, runs: RunWriter, hasCaption: boolean): Table {
   const isPlain = block.kind === 'table'
   const body: Cell[][] = isPlain
-    ? block.rows.map((row) => row.map((text) => ({ text })))
+    ? block.rows.map((row, i) =>
+        row.map((text, j) => (block.layout?.boldColumns[i] === j ? { lead: text, text: '' } : { text })),
+      )
     : block.rows.map(({ name, cells }) => [{ text: name }, ...cells])
   const header = block.header && [...(isPlain ? [] : ['']), ...block.header].map((text) => ({ text }))
   const rows: Cell[][] = header === null ? body : [header, ...body]
   const count = Math.max(...rows.map(({ length }) => length))
-  const shares = Array.from({ length: count }, (_, i) => {
-    if (isPlain) return shareOf(rows.map((row) => row[i]?.text ?? ''))
-    return i === 0 ? nameWidth : (pageWidth - nameWidth) / (count - 1)
-  })
+  const layout = isPlain ? block.layout : undefined
+  const shares =
+    layout?.shares ??
+    Array.from({ length: count }, (_, i) => {
+      if (isPlain) return shareOf(rows.map((row) => row[i]?.text ?? ''))
+      return i === 0 ? nameWidth : (pageWidth - nameWidth) / (count - 1)
+    })
   const widths = shares.map((share) => Math.floor((textTwips * share) / sum(shares)))
 
   function cellOf({ lead, tone, text }: Cell, i: number, row: readonly Cell[]): TableCell {

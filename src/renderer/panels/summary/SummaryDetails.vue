@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Everything about a result that its first screen leaves out: key figures, phases, key events, the nodes' words and the checks. */
+/** Everything about a result that its first screen leaves out: key figures, phases, the nodes' words and the checks. */
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
 import { verdictLabel } from '../../../core/narrative/verdict-text.ts'
 import { listedToneOf } from '../../../core/model/verdict.ts'
@@ -78,23 +78,6 @@ watch(
       <div class="course">
         <p class="lines" data-testid="key-figures"><TermText :text="lines" /></p>
         <PhaseTable />
-        <h3 class="panel-heading">{{ t('story.moments') }}</h3>
-        <ol :aria-label="t('story.moments')">
-          <li v-for="({ atUs, shownUs = atUs, sentence, tag }, i) in summaryStore.summary?.moments" :key="i">
-            <button
-              class="press-line"
-              type="button"
-              :aria-current="(workbench.isPast && Math.abs(workbench.nowUs - shownUs) < 1000) || undefined"
-              @click="seek(shownUs)"
-            >
-              <span class="mono soft line-time">{{ secondsText(atUs) }}</span>
-              <span>
-                {{ formatSummaryLine(sentence, currentLanguage) }}
-                <b v-if="tag !== null" class="tag">{{ t(`story.${tag}`) }}</b>
-              </span>
-            </button>
-          </li>
-        </ol>
         <template v-if="summaryStore.summary?.said">
           <p class="said soft">{{ localize(summaryStore.summary.said.title) }}</p>
           <ol data-testid="said">
@@ -141,13 +124,5 @@ watch(
   border: 1px solid var(--line);
   border-radius: 10px;
   background: var(--panel);
-}
-
-.tag {
-  color: var(--violation);
-}
-
-[aria-current] {
-  background: var(--accent-ground);
 }
 </style>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The result of a run: three answers, one chart, at most three pictures, Details, and the steps to a violation. */
+/** The result of a run: three answers, one chart, its steps, at most three pictures, Details, and the steps to a violation. */
 import { computed, useTemplateRef, watch } from 'vue'
 import { liveLine } from '../../../core/report/live-line.ts'
 import { testedCounts, testedText } from '../../../core/narrative/tested-text.ts'
@@ -24,6 +24,7 @@ import ResultWarnings from '../result/ResultWarnings.vue'
 import CompareButton from '../stage/CompareButton.vue'
 import { useStepView } from '../timeline/use-workbench-chart.ts'
 import SequenceDiagram from './SequenceDiagram.vue'
+import StepTable from './StepTable.vue'
 import SummaryDetails from './SummaryDetails.vue'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useDeadlines } from '../../stores/library/deadlines.ts'
@@ -105,12 +106,18 @@ const fetchedPictures = useQuery(
   // A lab's hidden bug (`secret`) may be revealed while its run is open.
   { revision: () => [workbench.experiment.secret, momentEdits.revision] },
 )
+const runSteps = useQuery(
+  'runs.steps',
+  () => (savedId.value === null ? null : [savedId.value, ...deadlines.parameter(savedId.value)]),
+  { revision: () => workbench.experiment.secret },
+)
 const pictures = computed(() => (stage.showsCounterexample ? [] : (fetchedPictures.data.value ?? [])))
 const isLoading = computed(
   () =>
     summaryStore.pending ||
     savedEvents.pending.value ||
     fetchedPictures.pending.value ||
+    runSteps.pending.value ||
     (wantsSequence.value && sequence.pending.value),
 )
 /** The chart's height depends only on the page's, so that nothing moves when the pictures arrive. */
@@ -151,6 +158,11 @@ async function goTo(atUs: number): Promise<void> {
   await seek(atUs)
   stage.show('cluster')
 }
+
+/** A live node is recorded as stopped a moment after the move. */
+function goToMove(atUs: number): Promise<void> {
+  return goTo(summaryStore.summary?.moments.find((moment) => moment.atUs === atUs)?.shownUs ?? atUs)
+}
 </script>
 
 <template>
@@ -185,7 +197,13 @@ async function goTo(atUs: number): Promise<void> {
         pins-axis
         @seek="goTo"
       />
-      <ReadFailure :error="fetchedPictures.error.value" />
+      <ReadFailure :error="fetchedPictures.error.value ?? runSteps.error.value" />
+      <StepTable
+        v-if="runSteps.data.value && !narrowed && !stage.showsCounterexample"
+        :steps="runSteps.data.value"
+        :protocol="workbench.protocol"
+        @seek="goToMove"
+      />
       <ol v-if="pictures.length > 0" class="pictures" :aria-label="t('page.pictures')">
         <li v-for="(picture, i) in pictures" :key="i">
           <ResultPicture

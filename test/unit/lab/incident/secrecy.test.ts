@@ -147,6 +147,7 @@ const revealing = [
   'runs.report',
   'runs.branch',
   'runs.pictures',
+  'runs.steps',
   'reports.draft',
   'histories.open',
 ]

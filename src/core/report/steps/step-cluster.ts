@@ -1,0 +1,107 @@
+/** The state of the cluster in a step: its quorum and leaders, its blocked nodes, and the outages of the curve. */
+import { common, lengthUs, overlapUs, union, type Span } from '../../measure/availability/spans.ts'
+import { nodeIdsOf } from '../../model/identity.ts'
+import { takeoversOf } from '../../narrative/key-moments.ts'
+import { nameList } from '../../narrative/name-list.ts'
+import { seconds } from '../../narrative/result/service-answer.ts'
+import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
+import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
+import { nodeStates } from '../result/node-states.ts'
+import { clientList } from '../result/picture-text.ts'
+import type { RequestedRun } from './step-requests.ts'
+
+/** Anything briefer is an instant: such moves share a step, and such a state is not mentioned. */
+export const instantUs = 50_000
+
+/** Returns the function that words a step. */
+export function clusterFacts(run: RequestedRun, endUs: number): (step: Span) => CatalogueText[] {
+  const { experiment, measures, events } = run
+  const takeovers = takeoversOf(protocolInfoOf(experiment), measures)
+  const states = [
+    ...nodeStates(
+      nodeIdsOf(experiment),
+      events.filter(({ timeUs }) => timeUs < endUs),
+      false,
+    ),
+  ]
+  const outages = union(
+    (measures.curves?.served ?? []).flatMap(({ fromUs, value }, i, all) =>
+      value === 0 ? { fromUs, untilUs: all[i + 1]?.fromUs ?? endUs } : [],
+    ),
+  ).filter((span) => lengthUs(span) >= instantUs)
+  return (step) => {
+    const leaders = takeovers.filter(({ timeUs }) => step.fromUs <= timeUs && timeUs < step.untilUs)
+    const blocked = states.flatMap(([node, spans]) =>
+      spans.findLast(({ fromUs }) => fromUs < step.untilUs)?.state === 'inDoubt' ? node : [],
+    )
+    const timed = [
+      ...lacksIn(step, run),
+      ...leaders
+        .slice(-1)
+        .map(({ node, timeUs }) => ({
+          atUs: timeUs,
+          text: textFor('steps.cluster.leads', { node, count: leaders.length }),
+        })),
+    ]
+    return [
+      ...timed.sort((a, b) => a.atUs - b.atUs).map(({ text }) => text),
+      ...(blocked.length > 0 ? [textFor('steps.cluster.inDoubt', { nodes: nameList(blocked) })] : []),
+      ...outagesIn(step, outages, 1000 * measures.deadlineMs, endUs),
+      ...cutOffIn(step, run),
+    ]
+  }
+}
+
+function lacksIn(step: Span, { measures, history }: RequestedRun): { atUs: number; text: CatalogueText }[] {
+  // The track follows the declared quorum. With a rule off or a lease, the answers can refute it.
+  const isRefuted = ({ fromUs, untilUs }: Span): boolean =>
+    history.some(
+      ({ outcome, callUs, returnUs }) => outcome === 'ok' && callUs > fromUs && returnUs! < untilUs,
+    )
+  return (['lost', 'partial', 'no-leader'] as const).flatMap((state) => {
+    const spans = union(
+      (measures.quorum ?? []).filter((span) => span.state === state).map((span) => common(span, step)),
+    ).filter((span) => lengthUs(span) >= instantUs)
+    const [first] = spans
+    if (first === undefined || (state !== 'partial' && spans.some(isRefuted))) return []
+    const text = textFor(`steps.cluster.${state}`)
+    const isThroughout = first.fromUs - step.fromUs < 2 * instantUs && step.untilUs - first.untilUs < 2_000
+    return { atUs: first.fromUs, text: isThroughout ? text : textFor('steps.cluster.forATime', { text }) }
+  })
+}
+
+/** An outage has its whole length in the step in which it begins, and no other length anywhere. */
+function outagesIn(step: Span, outages: readonly Span[], deadlineUs: number, endUs: number): CatalogueText[] {
+  // The first request that waits can be sent a little before the move.
+  const onsetUs = (outage: Span): number => outage.fromUs + Math.min(deadlineUs, lengthUs(outage) / 2)
+  const earlier = outages.find((outage) => onsetUs(outage) < step.fromUs && outage.untilUs > step.fromUs)
+  const own = outages.filter((outage) => step.fromUs <= onsetUs(outage) && onsetUs(outage) < step.untilUs)
+  const [longest] = own.toSorted((a, b) => lengthUs(b) - lengthUs(a))
+  const form =
+    own.length > 1
+      ? 'several'
+      : longest?.untilUs === endUs
+        ? 'open'
+        : (longest?.untilUs ?? 0) > step.untilUs
+          ? 'begins'
+          : 'whole'
+  return [
+    ...(earlier ? [textFor(`steps.outage.${earlier.untilUs < step.untilUs ? 'ends' : 'continues'}`)] : []),
+    ...(longest
+      ? [textFor(`steps.outage.${form}`, { time: seconds(lengthUs(longest)), count: own.length })]
+      : []),
+  ]
+}
+
+function cutOffIn(step: Span, { measures }: RequestedRun): CatalogueText[] {
+  const found = measures.disruptions.findLast(
+    (one) =>
+      one.cause === 'partition' &&
+      one.affects === 'clients' &&
+      one.evidence.nodes.length > 0 &&
+      overlapUs(one, step) > 1000 * measures.deadlineMs,
+  )
+  if (found === undefined) return []
+  const { subjects, evidence } = found
+  return [textFor('steps.cluster.cutOff', { clients: clientList(subjects), nodes: nameList(evidence.nodes) })]
+}

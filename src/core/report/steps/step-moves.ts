@@ -1,0 +1,92 @@
+/** The moves that begin a run's steps, with their names. */
+import { findFaultKind } from '../../fault/kinds/index.ts'
+import type { InterventionReport } from '../../measure/intervention-log.ts'
+import type { Intervention } from '../../model/intervention.ts'
+import { movesOf } from '../../moves/move-list.ts'
+import { matchInterventions } from '../../moves/recorded.ts'
+import { faultTitle } from '../../narrative/fault-name.ts'
+import { faultPeriods, type FaultPeriod } from '../../narrative/fault-periods.ts'
+import { changesText, patternText } from '../../narrative/intervention-text.ts'
+import { nameList } from '../../narrative/name-list.ts'
+import { refusalTexts } from '../../narrative/refusal-text.ts'
+import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
+import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
+import { slowRestart } from '../fault-table.ts'
+import { moveName } from '../result/move-name.ts'
+import type { PicturedRun } from '../result/pictured-cluster.ts'
+
+export interface StepMove {
+  readonly atUs: number
+  /** Of very many moves, only a few are ever named. */
+  readonly name: () => CatalogueText
+}
+
+/** In order. A request changes nothing in the cluster, so it is not among them. */
+export function stepMoves(run: PicturedRun, endUs: number): StepMove[] {
+  const { experiment, measures, events } = run
+  const periods = faultPeriods({ experiment, faults: measures.faults, narratedEvents: events })
+  const periodOf = new Map(periods.map((period) => [period.faults[0].fault, period]))
+  const reports = matchInterventions(experiment.deeds ?? [], measures.interventions ?? [])
+  const moves = movesOf({ experiment, faults: measures.faults, events }).flatMap((move): StepMove[] => {
+    const { atUs } = move
+    if (move.kind === 'intervention') {
+      const { action } = move
+      return action.kind === 'ask' ? [] : [{ atUs, name: () => actionName(action, reports.get(action), run) }]
+    }
+    const period = periodOf.get(move.fault.fault)
+    if (period === undefined) return []
+    const end = (us: number): StepMove => ({ atUs: us, name: () => endName(period, us, run) })
+    // A supervisor can end a crash before it is healed, and a rolling restart ends by itself.
+    const ownEndUs = period.untilUs ?? Infinity
+    const endsEarly = ownEndUs < (move.fault.untilUs ?? Infinity)
+    if (move.kind === 'heal') return endsEarly ? [] : [end(atUs)]
+    return [{ atUs, name: () => startName(period) }, ...(endsEarly && ownEndUs > atUs ? [end(ownEndUs)] : [])]
+  })
+  return moves.filter(({ atUs }) => atUs <= endUs).sort((a, b) => a.atUs - b.atUs)
+}
+
+function startName({ faults: [report], title }: FaultPeriod): CatalogueText {
+  if (report.refusals !== undefined) return remarked(title, refusalTexts(report))
+  if (report.inert === true) return remarked(title, [textFor('fault.effect.inert')])
+  const cutsClients =
+    'action' in report && report.action.kind === 'partition' && report.action.clients === 'home'
+  return cutsClients ? textFor('steps.move.withClients', { fault: title }) : title
+}
+
+function endName(period: FaultPeriod, atUs: number, { events, measures }: PicturedRun): CatalogueText {
+  const { faults, untilUs } = period
+  const kind = findFaultKind(faults[0].kind)
+  const nodes = [...new Set(faults.flatMap(({ targets }) => targets))]
+  const started = events.flatMap((event) =>
+    event.kind === 'started' && event.timeUs >= atUs && event.timeUs <= untilUs! ? event.node : [],
+  )
+  const stops = kind?.unavailability === 'temporary' && kind.turns === undefined && nodes.length > 0
+  return stops && nodes.every((node) => started.includes(node))
+    ? remarked(
+        textFor('steps.move.restart', { nodes: nameList(nodes) }),
+        slowRestart(period, measures.faults),
+      )
+    : textFor('steps.move.end', { fault: faultTitle(faults) })
+}
+
+function actionName(
+  action: Intervention,
+  report: InterventionReport | undefined,
+  { experiment, measures }: PicturedRun,
+): CatalogueText {
+  let name = moveName(action, experiment, protocolInfoOf(experiment)).text
+  if (action.kind === 'configure') name = changesText(action, experiment.protocol)
+  if (action.kind === 'handle' || action.kind === 'intercept') {
+    const [target, when] =
+      action.kind === 'handle' ? [action.message, 'inFlight' as const] : [action.next, 'next' as const]
+    if (typeof target !== 'number')
+      name = textFor('deed.name.handle', { how: action.how.kind, type: patternText(target, when) })
+  }
+  // A timeout for a paused node is lost if the node crashes first. Early releases measured no interventions.
+  const isLost = report === undefined && action.kind === 'fire' && measures.interventions !== undefined
+  return remarked(name, isLost || report?.matches === 0 ? [textFor('steps.move.vain')] : [])
+}
+
+function remarked(name: CatalogueText, remarks: readonly CatalogueText[]): CatalogueText {
+  return remarks.reduce((text, remark) => textFor('result.remarked', { text, remark }), name)
+}

@@ -1,0 +1,89 @@
+<script setup lang="ts">
+/** The table of a run's steps. A row leads to its moment. */
+import { computed } from 'vue'
+import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
+import type { RunStep } from '../../../core/report/steps/run-steps.ts'
+import { stepTable } from '../../../core/report/steps/step-table.ts'
+import { currentLanguage, t } from '../../kit/text.ts'
+import '../on-disk/messages.ts'
+
+const { steps, protocol } = defineProps<{ steps: readonly RunStep[]; protocol: ProtocolInfo | null }>()
+const emit = defineEmits<{ seek: [atUs: number] }>()
+const table = computed(() => stepTable(steps, protocol, currentLanguage.value))
+</script>
+
+<template>
+  <div class="run-steps">
+    <table :aria-label="t('steps.title')">
+      <thead>
+        <tr>
+          <th v-for="name in table.header" :key="name" class="soft" scope="col">{{ name }}</th>
+        </tr>
+      </thead>
+      <tbody>
+        <tr
+          v-for="({ atUs, step, cells }, i) in table.rows"
+          :key="i"
+          :class="{ step }"
+          @click="emit('seek', atUs)"
+        >
+          <td v-for="(cell, j) in cells" :key="j">
+            <button v-if="j === 2" type="button" :title="t('page.goTo')">{{ cell }}</button>
+            <template v-else>{{ cell }}</template>
+          </td>
+        </tr>
+      </tbody>
+    </table>
+    <p class="small soft">{{ table.legend }}</p>
+  </div>
+</template>
+
+<style scoped>
+.run-steps {
+  overflow-x: auto;
+}
+
+table {
+  width: 100%;
+  margin-bottom: 4px;
+  border-bottom: 1px solid var(--line);
+  border-collapse: collapse;
+  font-variant-numeric: tabular-nums;
+}
+
+th,
+td {
+  padding: 0 12px 0 0;
+  text-align: left;
+  vertical-align: baseline;
+}
+
+th,
+td:nth-child(-n + 2) {
+  white-space: nowrap;
+}
+
+tbody tr:hover {
+  background: var(--accent-ground);
+  cursor: pointer;
+}
+
+button {
+  min-height: 24px;
+  padding: 0;
+  border: 0;
+  background: none;
+  color: inherit;
+  font: inherit;
+  text-align: left;
+  cursor: pointer;
+}
+
+.step {
+  border-top: 1px solid var(--line);
+}
+
+.step button {
+  font-weight: 600;
+}
+</style>
