@@ -1,21 +1,21 @@
-// One server, which keeps a value on its disk.
+// One server, which keeps its values on its disk.
 import { defineProtocol } from 'faultline'
 
-export default defineProtocol<{ x: number | null }, never, 'register'>({
+export default defineProtocol<{ values: Map<string, number | null> }, never, 'register'>({
   name: 'server',
   workload: 'register',
   nodes: [1],
   faults: ['crash', 'pause', 'delay'],
   recoveryMs: null,
 
-  init: (_ctx, disk) => ({ x: (disk.get('x') as number | undefined) ?? null }),
+  init: (_ctx, disk) => ({ values: new Map(disk as ReadonlyMap<string, number | null>) }),
 
-  onRequest(ctx, state, request) {
-    if (request.f !== 'write') return ctx.reply(request, state.x)
-    state.x = request.value
-    ctx.persist('x', state.x)
+  onRequest(ctx, { values }, request) {
+    if (request.f !== 'write') return ctx.reply(request, values.get(request.key) ?? null)
+    values.set(request.key, request.value)
+    ctx.persist(request.key, request.value)
     ctx.reply(request)
   },
 
-  view: ({ x }) => ({ role: 'server', x: x ?? '–' }),
+  view: ({ values }) => ({ role: 'server', x: values.get('x') ?? '–' }),
 })

@@ -12,6 +12,11 @@ export interface RequestContext {
   readonly rejectsCas?: boolean | undefined
 }
 
+interface ServingProtocol {
+  readonly rejectsCas?: true
+  readonly code?: { readonly manifest: { readonly workload: string; readonly operations?: OperationShapes } }
+}
+
 export type ArgumentKind = 'key' | 'value' | 'number' | 'whole' | 'account' | 'amount'
 
 export interface RequestForm {
@@ -55,6 +60,16 @@ const forms: readonly RequestForm[] = [
 const transactionSteps: { readonly [workload in WorkloadId]?: readonly Operation['f'][] } = {
   'list-append': ['append', 'read'],
   'rw-register': ['write', 'read'],
+}
+
+export function requestContextOf(
+  { workload }: { readonly workload: RequestContext },
+  protocol: ServingProtocol | null,
+): RequestContext {
+  const manifest = protocol?.code?.manifest
+  // A user's register has only reads and writes.
+  const rejectsCas = protocol?.rejectsCas === true || manifest?.workload === 'register'
+  return { ...workload, shapes: manifest?.operations, rejectsCas }
 }
 
 /** The forms of a workload's operations, or of the steps of its transactions. */

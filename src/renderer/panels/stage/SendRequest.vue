@@ -5,7 +5,7 @@ import { computed, ref, shallowRef, useId, useTemplateRef, watch, watchEffect } 
 import { clientIds, type ClientId } from '../../../core/model/identity.ts'
 import { exampleRequest } from '../../../core/workload/example-request.ts'
 import { senderAmong } from '../../../core/workload/request-sender.ts'
-import type { RequestContext } from '../../../core/workload/typed/forms.ts'
+import { requestContextOf } from '../../../core/workload/typed/forms.ts'
 import { readRequest } from '../../../core/workload/typed/read-request.ts'
 import { localize, t } from '../../kit/text.ts'
 import { useInjectionDisabledReason } from '../../stores/actions/use-injection-disabled-reason.ts'
@@ -33,11 +33,7 @@ const sides = useClientSides()
 const purpose = computed(() =>
   selection.client === null ? t('clients.askIdle') : t('clients.ask', { client: selection.client }),
 )
-const context = computed((): RequestContext => ({
-  ...workbench.experiment.workload,
-  shapes: workbench.experiment.code?.manifest.operations,
-  rejectsCas: workbench.protocol?.rejectsCas,
-}))
+const context = computed(() => requestContextOf(workbench.experiment, workbench.protocol))
 const example = computed(() =>
   exampleRequest(workbench.experiment.workload.kind, {
     count: own.all.length,
