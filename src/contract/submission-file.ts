@@ -58,6 +58,16 @@ export function isSubmission(path: string, readStart: () => Uint8Array): boolean
   }
 }
 
+/** Only a file that has a submission's kind is told to mend its encoding. Any other, such as a Word report, is no submission. */
+export function submissionText(bytes: Uint8Array): string {
+  checkSize(bytes.length, fileBytesMax.submission)
+  try {
+    return decodeText(bytes, fileBytesMax.submission)
+  } catch (error) {
+    throw previewText(bytes).includes(submissionKind) ? error : new UserError(textFor('grades.notSubmission'))
+  }
+}
+
 /** Completes a search: adds to each file who uploaded it, according to its path or the metadata of a Gradescope export. */
 export function withUploaders({ files, skipped }: FoundSubmissions): FoundSubmissions {
   const folders = new Map<string, Uploader>()

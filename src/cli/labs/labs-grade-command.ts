@@ -5,8 +5,7 @@ import type { Settings } from '../../contract/api.ts'
 import { forSpreadsheet } from '../../contract/gradebook-file.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { parseSeedBounds } from '../../contract/seed-range.ts'
-import type { FoundSubmissions } from '../../contract/submission-file.ts'
-import { decodeText, fileBytesMax } from '../../contract/text-file.ts'
+import { submissionText, type FoundSubmissions } from '../../contract/submission-file.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { formatText } from '../../core/text/format.ts'
 import {
@@ -224,7 +223,7 @@ async function gradeWithProgress(
 ): Promise<ClassGrading> {
   const texts = files.map((found) => ({
     ...found,
-    read: () => decodeText(found.read(), fileBytesMax.submission),
+    read: () => submissionText(found.read()),
   }))
   let lastLine = ''
   const grading = await gradeClass(texts, labs, {
