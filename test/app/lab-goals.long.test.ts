@@ -60,3 +60,15 @@ test('A step offers no setting, fault or request that it would refuse, and is ch
   await expect(app.getByTestId('lab-points')).toHaveText('3 of 3 points')
   await expect(app.getByRole('banner')).toContainText(t('label.stopped'))
 })
+
+test('Run waits for the name from which the step’s seed comes', async ({ app }) => {
+  const user = await open(app, { perStudent: true, free: ['faults'] })
+  await user.button('bench.run').click()
+  await expect(app.getByText(t('labs.runNeedsName')).first()).toBeVisible()
+  await app.getByLabel(t('labs.yourName')).fill('Student 1')
+  await user.button('labs.begin').click()
+  await user.run()
+  await user.runFor(2)
+  await user.finish()
+  await expect(app.getByTestId('lab-points')).toHaveText('3 of 3 points')
+})

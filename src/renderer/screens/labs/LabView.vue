@@ -141,6 +141,10 @@ const figures = computed(() =>
 )
 watchEffect(() => {
   const steps = lab.value?.steps ?? []
+  // A text previews the next experiment, whose run would not count either.
+  labs.needsName =
+    needsStudentName.value ||
+    (student.value === '' && isPersonalized({ steps: steps.filter((other) => other === subject.value) }))
   labs.isStageLocked = steps.findIndex((candidate) => candidate === subject.value) > labs.lastReadable
 })
 watchEffect(() => {

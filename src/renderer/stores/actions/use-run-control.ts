@@ -182,6 +182,7 @@ function useStart(): (
   return async (experiment, withDriver) => {
     if (draft.isLab && labs.isStageLocked)
       return notices.showError(t('labs.runLocked', { number: labs.lastReadable + 1 }))
+    if (draft.isLab && labs.needsName) return notices.showError(t('labs.runNeedsName'))
     const isCurrent = experiment === undefined
     const invalid = isCurrent ? editor.invalidFields : []
     if (invalid.length > 0) {

@@ -66,6 +66,8 @@ export const useLabs = defineStore('labs', () => {
   )
   /** Whether the stage previews a step after `lastReadable`, which must not run yet. */
   const isStageLocked = shallowRef(false)
+  /** Whether the open step waits for the student's name, from which its seed comes. */
+  const needsName = shallowRef(false)
   /** False while the stage shows something else, such as a history. */
   const stageShowsRun = shallowRef(false)
   /** The moves that the experiment on the stage accepts; null if no step restricts them. */
@@ -167,6 +169,7 @@ export const useLabs = defineStore('labs', () => {
     progress,
     lastReadable,
     isStageLocked,
+    needsName,
     stageShowsRun,
     offered,
     lastCheckedRun,
