@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import { nodeActionKinds } from '../../core/model/operator-action.ts'
-import { choice, describeValue, id, list, problem, record, text, wholeNumber } from './field.ts'
+import { choice, flag, describeValue, id, list, problem, record, text, wholeNumber } from './field.ts'
 import { operatorActionGuard, settingValueGuard } from './operator-action-guard.ts'
 
 const name = text(100, 1)
@@ -38,6 +38,7 @@ export function incidentGuard<T extends v.GenericSchema>(localised: T) {
     actions: list(choice([...nodeActionKinds, 'add-node']), 20),
     settings: v.optional(list(record({ setting: name, values: filledList(settingValueGuard) }), 5), []),
     gone: v.optional(list(name, 20), []),
+    replaceable: v.exactOptional(flag()),
     shuffled: v.optional(list(name, shuffledMax), []),
     goals: list(goal, 10),
     hints: filledList(localised),

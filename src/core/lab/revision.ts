@@ -101,8 +101,8 @@ export function criteriaOf(step: LabStep): unknown[] {
       const checks = step.checks.map((check) => ({ ...check, help: null }))
       const experiment = { ...step.experiment, name: '', notes: '' }
       if (step.incident !== undefined) {
-        const { calledAtMs, actions, settings, gone, shuffled, goals } = step.incident
-        const rules = { calledAtMs, actions, settings, gone, shuffled }
+        const { calledAtMs, actions, settings, gone, replaceable = false, shuffled, goals } = step.incident
+        const rules = { calledAtMs, actions, settings, gone, replaceable, shuffled }
         return [step.kind, step.id, experiment, rules, goals.map((goal) => ({ ...goal, label: null }))]
       }
       return [step.kind, step.id, experiment, checks, step.free, step.against, step.perStudent]

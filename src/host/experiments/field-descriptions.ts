@@ -167,7 +167,8 @@ export const labFields: Descriptions = {
     actions:
       'They are offered on every node. A restart keeps the faults of its node, including a crash. replace-empty and replace-copied end them, but no fault of the network.',
     settings: "The protocol's settings that the student may change, each with the values on offer.",
-    gone: 'The nodes that no action brings back. Each needs a crash without an end.',
+    gone: 'The nodes whose machines and files are destroyed. Each needs a crash without an end.',
+    replaceable: 'Lets `replace-empty` start a node that is gone. It needs format 7.',
     plays: 'The ids of built-in plays, which are offered afterwards.',
   },
   served: {

@@ -168,6 +168,10 @@ function completeIncident(
   sources: LabSources,
 ): IncidentStep {
   if (format < 6) throw new UserError(problemAt(`${path}.incident`, textFor('labFile.incident.needsFormat')))
+  if (format < 7 && incident.replaceable !== undefined)
+    throw new UserError(
+      problemAt(`${path}.incident.replaceable`, textFor('labFile.incident.replaceableNeedsFormat')),
+    )
   for (const [index, play] of incident.plays.entries())
     chosenFrom(playIds(), play, `${path}.incident.plays[${index}]`)
   const raw = { driver: 'live', ...step.experiment, durationSeconds: durationSecondsMax }

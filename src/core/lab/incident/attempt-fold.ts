@@ -15,7 +15,7 @@ import type { EventKind, EventOf, TraceEvent } from '../../trace/event.ts'
 import { hasDrill, isAllowed } from './actions.ts'
 import type { AttemptMove, AttemptOutcome, AttemptState, GoalState, TakenAction } from './attempt.ts'
 import { DataAudit, isSameOperation } from './data-audit.ts'
-import type { IncidentGoal, IncidentStep } from './incident.ts'
+import type { IncidentGoal, IncidentStep, Replacements } from './incident.ts'
 import { Opening, type MoveEvent } from './opening.ts'
 import { Operator } from './operator.ts'
 import { OrderedMoves } from './ordered-moves.ts'
@@ -81,6 +81,10 @@ export class AttemptFold {
     return this.#outcome
   }
 
+  get replacements(): Replacements {
+    return this.#operator.replacements
+  }
+
   get state(): AttemptState {
     const { incident, experiment } = this.#step
     const { actions, leader } = this.#operator
@@ -89,6 +93,7 @@ export class AttemptFold {
     const servedAfterMs =
       actedUs === undefined || servedUs === null ? null : Math.round((servedUs - actedUs) / 1000)
     return {
+      ...this.replacements,
       goals: incident.goals.map((goal) => ({ kind: goal.kind, ...this.#judge(goal) })),
       actions: actions.map((taken) =>
         taken.status === 'pending' && this.#outcome !== null

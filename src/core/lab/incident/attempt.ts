@@ -4,9 +4,9 @@ import type { NodeId } from '../../model/identity.ts'
 import type { InterventionAction } from '../../model/intervention.ts'
 import type { OperatorAction } from '../../model/operator-action.ts'
 import type { CatalogueText } from '../../text/catalogue-text.ts'
-import type { IncidentGoal, WayOutcome } from './incident.ts'
+import type { IncidentGoal, Replacements, WayOutcome } from './incident.ts'
 
-export interface AttemptState {
+export interface AttemptState extends Replacements {
   /** One for each of the incident's goals, in order. */
   readonly goals: readonly GoalState[]
   readonly actions: readonly TakenAction[]

@@ -15,8 +15,10 @@ export interface LabIncident {
     readonly setting: string
     readonly values: readonly (number | boolean | string)[]
   }[]
-  /** The nodes whose machines and files are destroyed. No action brings them back. */
+  /** The nodes whose machines and files are destroyed. */
   readonly gone: readonly NodeId[]
+  /** Whether `replace-empty` starts a node that is gone. No other action does. */
+  readonly replaceable?: boolean
   /** The nodes that swap their parts from student to student, in the experiment and in the texts. */
   readonly shuffled: readonly NodeId[]
   readonly goals: readonly IncidentGoal[]
@@ -62,6 +64,16 @@ export interface IncidentWay {
 }
 
 export type IncidentStep = ExperimentStep & { readonly incident: LabIncident }
+
+export interface Replacements {
+  /** For each destroyed node that has started on a new machine, the time at which it did. */
+  readonly replacedUs?: { readonly [node: NodeId]: number }
+}
+
+/** The destroyed nodes that no new machine has replaced by that time. */
+export function goneAt({ gone }: LabIncident, { replacedUs }: Replacements, timeUs: number): NodeId[] {
+  return gone.filter((node) => replacedUs?.[node] === undefined || timeUs < replacedUs[node])
+}
 
 export function isIncidentStep(step: LabStep | null | undefined): step is IncidentStep {
   return step?.kind === 'experiment' && step.incident !== undefined

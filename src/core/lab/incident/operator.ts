@@ -14,7 +14,7 @@ import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import { clusterAfter, clusterAtStart, leaderOf, type ClusterAtTime } from '../../trace/playback.ts'
 import type { AttemptMove, TakenAction } from './attempt.ts'
-import type { IncidentStep } from './incident.ts'
+import { goneAt, type IncidentStep, type Replacements } from './incident.ts'
 import type { OrderedMoves } from './ordered-moves.ts'
 
 type Result = Pick<TakenAction, 'status' | 'result'>
@@ -39,6 +39,7 @@ export class Operator {
   #current: { readonly index: number; readonly procedure: Procedure<Result> } | null = null
   #cluster: ClusterAtTime
   #config: Config
+  #replacements: Replacements = {}
   #nowUs = 0
   /** The number of commands that have been ordered, and that no node has received yet. */
   #commandCount = 0
@@ -53,6 +54,10 @@ export class Operator {
 
   get actions(): readonly TakenAction[] {
     return this.#actions
+  }
+
+  get replacements(): Replacements {
+    return this.#replacements
   }
 
   get isBusy(): boolean {
@@ -80,6 +85,8 @@ export class Operator {
       this.#cluster = clusterAfter(this.#cluster, [event])
     if (event.kind === 'intervened' && event.deed.kind === 'configure')
       this.#config = { ...this.#config, ...event.deed.config }
+    if (event.kind === 'started' && this.#actions.length > 0 && this.#isGone(event.node))
+      this.#replacements = { replacedUs: { ...this.#replacements.replacedUs, [event.node]: event.timeUs } }
     if (event.kind === 'crashed' && event.reason !== undefined && this.#starts.has(event.node))
       this.#settle(this.#starts.get(event.node)!, this.#done('stoppedAgain', { node: event.node }))
     while ((this.#current ??= this.#nextAction()) !== null) {
@@ -104,7 +111,10 @@ export class Operator {
       const { kind, node } = action
       if (!this.#cluster.nodes.some((known) => known.node === node))
         return this.#refused('unknownNode', { node })
-      if (kind !== 'remove' && this.#step.incident.gone.includes(node)) return this.#refused('gone', { node })
+      if (kind !== 'remove' && this.#isGone(node)) {
+        if (kind !== 'replace-empty') return this.#refused('gone', { node })
+        if (this.#step.incident.replaceable !== true) return this.#refused('irreplaceable', { node })
+      }
     }
     switch (action.kind) {
       case 'restart':
@@ -223,6 +233,10 @@ export class Operator {
   #rejection(event: TraceEvent, node: NodeId, key: string): Result | null {
     if (event.kind !== 'noted' || !isCommandRejectedNote(event.note) || event.note.node !== node) return null
     return this.#refused(key, { node, reason: textFor(`fault.refusal.${event.note.reason}`) })
+  }
+
+  #isGone(node: NodeId): boolean {
+    return goneAt(this.#step.incident, this.#replacements, this.#nowUs).includes(node)
   }
 
   #isUp(node: NodeId): boolean {

@@ -2,7 +2,7 @@
 import type { AttemptView } from '../../../contract/lab.ts'
 import type { SessionState } from '../../../contract/session.ts'
 import { reasonOf, UserError } from '../../../contract/user-error.ts'
-import { isIncidentStep, type IncidentStep } from '../../../core/lab/incident/incident.ts'
+import { goneAt, isIncidentStep, type IncidentStep } from '../../../core/lab/incident/incident.ts'
 import { labFormat, type Lab } from '../../../core/lab/lab.ts'
 import { isPermanent } from '../../../core/model/fault.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
@@ -116,18 +116,24 @@ export class Attempts {
     // Whether a saved attempt is hidden depends on its result.
     await (attempt === undefined ? this.#recovery : this.#unrecorded.get(attempt))
     const incident = this.#hiddenIncident(runId)
-    return incident && new Symptoms(incident.step.incident, (await this.#savedView(incident, runId)).endUs!)
+    if (incident === null) return null
+    const { endUs, status } = await this.#savedView(incident, runId)
+    return new Symptoms(incident.step.incident, endUs!, status)
   }
 
-  /** The nodes that are gone for good at that time, if the run is an attempt. */
-  goneAt(runId: string, timeUs: number): NodeId[] {
+  /** The nodes that are destroyed and not replaced at that time, if the run is an attempt. */
+  async goneAt(runId: string, timeUs: number): Promise<NodeId[]> {
     const run = this.#progress.checkedRuns.all.find((checked) => checked.runId === runId)
-    const step = run && this.#incidentOf(run)?.step
-    const crashes = step?.experiment.faults.filter(
+    const incident = run === undefined ? null : this.#incidentOf(run)
+    if (incident === null) return []
+    const { step } = incident
+    const replacements =
+      step.incident.replaceable === true ? (await this.#savedView(incident, runId)).status : {}
+    const crashes = step.experiment.faults.filter(
       (fault) => isPermanent(fault) && fault.atMs * 1000 <= timeUs,
     )
-    return (step?.incident.gone ?? []).filter((node) =>
-      crashes?.some((fault) => 'target' in fault && fault.target === node),
+    return goneAt(step.incident, replacements, timeUs).filter((node) =>
+      crashes.some((fault) => 'target' in fault && fault.target === node),
     )
   }
 

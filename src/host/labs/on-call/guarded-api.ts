@@ -11,8 +11,8 @@ type Handler = (...parameters: unknown[]) => Promise<unknown>
 
 /** A route that reads a hidden run is refused, unless `hiddenRunApi` has it. */
 export function guardedApi<A extends Api>(api: A, attempts: Attempts): A {
-  const disks: Api['runs.disks'] = (id, timeUs, query, seq) =>
-    api['runs.disks'](id, timeUs, { ...query, destroyed: attempts.goneAt(id, timeUs) }, seq)
+  const disks: Api['runs.disks'] = async (id, timeUs, query, seq) =>
+    api['runs.disks'](id, timeUs, { ...query, destroyed: await attempts.goneAt(id, timeUs) }, seq)
   const guarded = Object.entries({ ...api, 'runs.disks': disks } as unknown as Record<string, Handler>)
     .filter(([channel]) => /^(runs\.|reports\.|histories\.open$)/.test(channel))
     .map(([channel, handler]): [string, Handler] => [
@@ -49,9 +49,9 @@ function hiddenRunApi(api: Api, symptoms: Symptoms): Partial<Api> {
     'runs.clusterEvents': async (id) => symptoms.events(await api['runs.clusterEvents'](id)),
     'runs.messages': async (id, query) => symptoms.messages(await api['runs.messages'](id, query)),
     'runs.moment': async (id, timeUs, seq) =>
-      symptoms.snapshot(await api['runs.moment'](id, upToEnd(timeUs), seq)),
+      symptoms.snapshot(await api['runs.moment'](id, upToEnd(timeUs), seq), timeUs),
     'runs.disks': (id, timeUs, query, seq) =>
-      api['runs.disks'](id, upToEnd(timeUs), symptoms.diskQuery(query), seq),
+      api['runs.disks'](id, upToEnd(timeUs), symptoms.diskQuery(query, timeUs), seq),
     'runs.moves': async () => [],
     'runs.refusal': async () => textFor('run.attempt.onlyActions'),
     'runs.chosenMoments': api['runs.chosenMoments'],

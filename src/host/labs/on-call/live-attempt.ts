@@ -4,7 +4,7 @@ import { UserError } from '../../../contract/user-error.ts'
 import { isAllowed } from '../../../core/lab/incident/actions.ts'
 import { AttemptFold } from '../../../core/lab/incident/attempt-fold.ts'
 import type { AttemptMove, AttemptState } from '../../../core/lab/incident/attempt.ts'
-import type { IncidentStep } from '../../../core/lab/incident/incident.ts'
+import { goneAt, type IncidentStep } from '../../../core/lab/incident/incident.ts'
 import type { OperatorAction } from '../../../core/model/operator-action.ts'
 import { durationSecondsMax } from '../../../core/model/settings/run-length.ts'
 import { earlyUsMax } from '../../../core/moves/recorded.ts'
@@ -30,7 +30,7 @@ export function attemptView(
     ...names,
     step: id,
     status: { ...status, causes: [] },
-    gone: incident.gone,
+    gone: goneAt(incident, status, Infinity),
     endUs,
     isRecorded: false,
     passed: false,
@@ -68,7 +68,7 @@ export class LiveAttempt implements SessionOwner {
   }
 
   get symptoms(): Symptoms {
-    return new Symptoms(this.#step.incident, this.#fold.outcome?.atUs)
+    return new Symptoms(this.#step.incident, this.#fold.outcome?.atUs, this.#fold.replacements)
   }
 
   async begin(): Promise<void> {

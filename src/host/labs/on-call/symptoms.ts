@@ -3,7 +3,7 @@ import type { EventWindow, RunDetail, RunSnapshot } from '../../../contract/run.
 import type { ActiveFault, MessageMark, MessageSample, NodeFrame } from '../../../contract/session.ts'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
 import { kindOfFault } from '../../../core/fault/kinds/index.ts'
-import type { LabIncident } from '../../../core/lab/incident/incident.ts'
+import { goneAt, type LabIncident, type Replacements } from '../../../core/lab/incident/incident.ts'
 import type { Measures } from '../../../core/measure/measures.ts'
 import type { DiskQuery } from '../../../core/model/display/disk-table.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
@@ -15,16 +15,18 @@ import { memberChangesOf } from '../../../core/measure/disruption/cluster-states
 
 export class Symptoms {
   readonly #incident: LabIncident
+  readonly #replacements: Replacements
   /** The end of the attempt. Finishing the run heals its faults, so nothing later is shown. */
   readonly endUs: number
 
-  constructor(incident: LabIncident, endUs = Infinity) {
+  constructor(incident: LabIncident, endUs = Infinity, replacements: Replacements = {}) {
+    this.#replacements = replacements
     this.#incident = incident
     this.endUs = endUs
   }
 
-  isGone(node: NodeId): boolean {
-    return this.#incident.gone.includes(node)
+  isGone(node: NodeId, timeUs = this.endUs): boolean {
+    return goneAt(this.#incident, this.#replacements, timeUs).includes(node)
   }
 
   experiment(experiment: Experiment): Experiment {
@@ -103,12 +105,14 @@ export class Symptoms {
     }
   }
 
-  diskQuery(query: DiskQuery): DiskQuery {
-    return { ...query, destroyed: this.#incident.gone }
+  diskQuery(query: DiskQuery, timeUs = this.endUs): DiskQuery {
+    return { ...query, destroyed: goneAt(this.#incident, this.#replacements, timeUs) }
   }
 
-  snapshot(snapshot: RunSnapshot): RunSnapshot {
-    const nodes = snapshot.nodes.map((node) => (this.isGone(node.node) ? { ...node, tables: [] } : node))
+  snapshot(snapshot: RunSnapshot, timeUs: number): RunSnapshot {
+    const nodes = snapshot.nodes.map((node) =>
+      this.isGone(node.node, timeUs) ? { ...node, tables: [] } : node,
+    )
     return { ...snapshot, nodes }
   }
 

@@ -23,7 +23,7 @@ test.each<[string, OperatorAction, string]>([
   [
     'full-disk',
     { kind: 'replace-copied', node: 'n1' },
-    'No effect. n1 is gone for good, and so is its file.',
+    'No effect. The machine of n1 is destroyed, and so is its file.',
   ],
   ['full-disk', { kind: 'restart', node: 'n2' }, 'n2 started, and then stopped by itself.'],
   ['full-disk', { kind: 'restart', node: 'n9' }, 'No effect. The cluster has no node n9.'],
