@@ -110,3 +110,12 @@ test('Two proposals in one pause go to different proposers at once, and get the 
   await user.button('bench.resume').click()
   await expect(app.getByTestId('heading')).toHaveText(/→ "?(rice|soup).*→ "?\1/)
 })
+
+test('A healthy cluster’s heading moves on from its first election', async ({ app }) => {
+  await app.host.request('session.start', { ...sandboxOf(textbookCluster('raft')), driver: 'simulated' }, 1)
+  const user = new User(app)
+  await user.button('app.workbench').click()
+  await user.openTab('cluster')
+  const leader = await user.leaderId()
+  await expect(app.getByTestId('heading')).toHaveText(`5 of 5 nodes are up, and ${leader} is the leader`)
+})

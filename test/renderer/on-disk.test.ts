@@ -2,6 +2,7 @@ import { flushPromises } from '@vue/test-utils'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import type { DiskQuery } from '../../src/core/model/display/disk-table.ts'
 import { readDisks, type DiskSource } from '../../src/core/protocol/on-disk/read-disks.ts'
+import { columnWidths } from '../../src/renderer/panels/on-disk/column-widths.ts'
 import OnDisk from '../../src/renderer/panels/on-disk/OnDisk.vue'
 import { useOnDisk } from '../../src/renderer/stores/run/on-disk.ts'
 import { useReplay } from '../../src/renderer/stores/run/replay.ts'
@@ -189,4 +190,26 @@ test.each([
   if (isUnmounted) panel.unmount()
   await vi.runOnlyPendingTimersAsync()
   expect(read).toHaveBeenCalledTimes(readCount)
+})
+
+test('a long value takes the empty room, and then what its neighbour does not need', () => {
+  expect([4, 12, 16, 500].map((needed) => columnWidths([5, 5], [needed, 3], 20))).toEqual([
+    [5, 5],
+    [12, 5],
+    [16, 4],
+    [17, 3],
+  ])
+})
+
+test('the time up to which nodes are quoted passes a sync only once the files have been read', async () => {
+  const at = (nowUs: number) => ({ state: state({ nowUs, speed: 0.1 }) })
+  await shown(raftDisks([raftDisk([1])], [1]), at(1_000))
+  const onDisk = useOnDisk()
+  useSession().handleFrames(frame(at(2_000)))
+  expect(onDisk.shownUs).toBe(2_000)
+  useSession().handleFrames(frame({ ...at(3_000), events: trace({ kind: 'synced', node: 'n1' }) }))
+  expect(onDisk.shownUs).toBe(2_000)
+  onDisk.refresh()
+  await flushPromises()
+  expect(onDisk.shownUs).toBe(3_000)
 })

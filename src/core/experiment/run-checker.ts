@@ -158,6 +158,11 @@ export class RunChecker {
     if (this.#protocol.external !== undefined) this.#abort ??= abortNoteOf(event)
   }
 
+  /** See `Meter.advance`. */
+  advance(timeUs: number): boolean {
+    return this.#meter.advance(timeUs)
+  }
+
   /** The number of events observed. */
   get length(): number {
     return this.#traceMonitor.length

@@ -106,6 +106,8 @@ export function meterOptions(
 export interface Meter {
   /** Consumes the next event of the trace. */
   observe(event: TraceEvent): void
+  /** Lets time pass without an event. No later event may be earlier. Returns whether the measures' time has moved. */
+  advance(timeUs: number): boolean
   /** Moves the end of the workload phase. Returns false if a later event has already been measured. */
   workUntil(timeUs: number): boolean
   /** Returns all measures as of the last event. */
@@ -283,6 +285,14 @@ class RunMeter implements Meter {
       default:
         return
     }
+  }
+
+  advance(timeUs: number): boolean {
+    if (timeUs <= this.#lastEventUs || timeUs >= this.#workUntilUs) return false
+    this.#consistency.advance(timeUs)
+    this.#lastEventUs = this.#nowUs = timeUs
+    this.#windows.advance(timeUs)
+    return true
   }
 
   workUntil(timeUs: number): boolean {

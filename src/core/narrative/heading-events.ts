@@ -1,5 +1,5 @@
 /** Selects the events that the Cluster view's heading may state. */
-import { isOwnRequest } from '../model/intervention.ts'
+import { isOwnRequest, isWorkloadChange } from '../model/intervention.ts'
 import { isBlockedNote, isRepairNote, isRoleNote } from '../model/note.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
@@ -45,6 +45,15 @@ export function headingEvent(
   if (key !== null && isStuck(key)) return key
   const note = narratedEvents.findLast((event) => event.kind === 'noted' && subjectOf(event) === null)
   return note !== undefined && (key === null || note.timeUs > key.timeUs + settledUs) ? note : key
+}
+
+/** Whether the nodes have only started and done their work: there was no fault, blockage or move but requests. */
+export function isUndisturbed(narratedEvents: readonly TraceEvent[]): boolean {
+  return narratedEvents.every((event) =>
+    event.kind === 'intervened'
+      ? isWorkloadChange(event.deed)
+      : !isTrouble(event) && event.kind !== 'damaged',
+  )
 }
 
 /** Whether a node says that it cannot go on. Unlike a fault, that shows nowhere else in words. */

@@ -17,7 +17,8 @@ import type { EventOf, TraceEvent } from '../trace/event.ts'
 import { describesState, isTrouble } from './heading-events.ts'
 import { commaList, nameList } from './name-list.ts'
 import { narrate } from './narration.ts'
-import { checkName } from './verdict-text.ts'
+import type { RuleSwitch } from './rule-switches.ts'
+import { checkTitle } from './verdict-text.ts'
 
 /** The cluster at the playhead. */
 export interface Playhead {
@@ -66,7 +67,11 @@ export function stateHeading(event: TraceEvent | null, playhead: Playhead): Head
     isFast,
     nameList,
   })
-  return state ?? (event === null ? running : null)
+  if (state || event !== null) return state ?? null
+  const [leader, rival] = nodes.filter(({ up, view }) => up && view?.leads)
+  return leader === undefined || rival !== undefined || info.leadsBriefly === true
+    ? running
+    : textFor('heading.led', { running, node: leader.node, role: textFor(leader.view!.role) })
 }
 
 export function eventHeading(event: TraceEvent | null, playhead: Playhead): CatalogueText {
@@ -106,25 +111,39 @@ export interface Violation {
 }
 
 /**
- * The first check that was violated up to the playhead. One that the protocol does not promise counts only if it is among
- * `decisive`, the checks on which the run's verdict rests.
+ * A check that was violated up to the playhead, if possible the one that the chart names: the first of `decisive`, the checks
+ * on which the run's verdict rests. One that the protocol does not promise counts only if it is among them.
  */
 export function violationAt(
   verdicts: readonly Verdict[],
   { info, nowUs }: Playhead,
   decisive: readonly string[] = [],
 ): Violation | null {
-  const found = verdicts.find(
+  const violated = verdicts.filter(
     ({ check, answer, promised, atUs = Infinity }) =>
       answer === 'illegal' && (promised !== false || decisive.includes(check)) && atUs <= nowUs,
   )
+  const found = violated.find(({ check }) => check === decisive[0]) ?? violated[0]
   if (found === undefined) return null
   const { check, sentence: explanation, atUs = 0 } = found
   const text =
     checkInfoOf(check).kind === 'durability'
       ? textFor('heading.early', explanation.values)
-      : textFor('story.violated.at', { name: checkName(check, info), seconds: (atUs / 1_000_000).toFixed(3) })
+      : textFor('story.violated.at', {
+          name: checkTitle(check, info),
+          seconds: (atUs / 1_000_000).toFixed(3),
+        })
   return { atUs, text, explanation }
+}
+
+/** Names the rules that have been off since before the violation. It does not say that they caused it. */
+export function withRuleOff({ atUs, text }: Violation, rules: readonly RuleSwitch[]): CatalogueText {
+  const numbers = rules.flatMap(({ number, isSwitched, sinceMs }) =>
+    number !== null && isSwitched && 1000 * (sinceMs ?? 0) <= atUs ? String(number) : [],
+  )
+  return numbers.length === 0
+    ? text
+    : textFor('heading.withRuleOff', { text, numbers: nameList(numbers), count: numbers.length })
 }
 
 /** The fate of the user's latest requests, of which there are several if they were sent together. */

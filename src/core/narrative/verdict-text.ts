@@ -10,6 +10,7 @@ import { hasMessage } from '../text/catalogue.ts'
 type CheckProtocol = Pick<ProtocolInfo, 'id' | 'names'> | null
 
 interface Property {
+  readonly title: CatalogueText
   readonly name: CatalogueText
   readonly holds: CatalogueText
   readonly fails: CatalogueText
@@ -18,6 +19,11 @@ interface Property {
 /** "Election Safety (R1)". A check without wording, such as one of a user's model, is named by its id. */
 export function checkName(check: string, protocolInfo: CheckProtocol): CatalogueText {
   return propertyOf(check, protocolInfo)?.name ?? verbatim(check)
+}
+
+/** "Election Safety". Beside the numbered rules, an id such as R1 would be taken for rule 1. */
+export function checkTitle(check: string, protocolInfo: CheckProtocol): CatalogueText {
+  return propertyOf(check, protocolInfo)?.title ?? verbatim(check)
 }
 
 /** "at most one leader per term" */
@@ -103,6 +109,7 @@ function propertyOf(check: string, protocolInfo: CheckProtocol): Property | null
     const [name, holds, fails] = propertyKeys(protocol, check)
     if (!hasMessage(name)) continue
     return {
+      title: textFor(name),
       name:
         protocol === null ? textFor(name) : textFor('result.invariant', { name: textFor(name), id: check }),
       holds: textFor(holds),

@@ -8,6 +8,11 @@ export function useStageScale(): ComputedRef<number> {
   return computed(() => Math.max(1, Math.floor(20 * Math.min(width.value / 1366, height.value / 768)) / 20))
 }
 
+/** The CSS `zoom` of an element. It is 1 in a browser that cannot tell, so nothing that is pointed at is zoomed there. */
+export function zoomOf(element: Element): number {
+  return element.currentCSSZoom || 1
+}
+
 /** A length of the layout in CSS. The view sets `--px` to one scaled pixel. */
 export function scaled(px: number): string {
   return `calc(${Math.round(10 * px) / 10} * var(--px))`

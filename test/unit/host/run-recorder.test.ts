@@ -4,7 +4,7 @@ import { MessageChannel, type MessagePort } from 'node:worker_threads'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { portTraceSink, backpressureTraceSink } from '../../../src/drivers/trace-sink.ts'
-import { checkRun } from '../../../src/core/experiment/run-checker.ts'
+import { checkRun, RunChecker } from '../../../src/core/experiment/run-checker.ts'
 import type { RecordedRun } from '../../../src/host/recording/recorded-run.ts'
 import { openRunFile, RunFileWriter } from '../../../src/host/recording/run-file.ts'
 import { RunRecorder, type CheckerNotice } from '../../../src/host/recording/run-recorder.ts'
@@ -69,6 +69,29 @@ test('events that arrive during an interim check are written before the check en
   vi.advanceTimersByTime(100)
   expect(kinds()).toContain('judged')
   expect(durableEventCount()).toBe(run.events.length)
+})
+
+test('the measures follow the clock of a quiet cluster, but do not pass events that still wait', async () => {
+  vi.spyOn(performance, 'now').mockReturnValue(performance.now())
+  const windowCount = () =>
+    notices.findLast((notice) => notice.kind === 'measured')!.measures.series.throughput.length
+  await sendEvents(0, 1)
+  recorder.tracedUntil(550_000)
+  vi.advanceTimersByTime(250)
+  post(run.events.slice(1, 2))
+  vi.advanceTimersByTime(250)
+  expect(windowCount()).toBeLessThanOrEqual(1)
+  vi.advanceTimersByTime(500)
+  expect(windowCount()).toBeGreaterThanOrEqual(5)
+})
+
+test('time that passes between events does not change the final measures', () => {
+  const [plain, clocked] = [new RunChecker(run.experiment), new RunChecker(run.experiment)]
+  for (const event of run.events) {
+    if (clocked.advance(event.timeUs - 1) && event.seq % 50 === 0) void clocked.measures
+    for (const checker of [plain, clocked]) checker.observe(event)
+  }
+  expect(clocked.measures).toEqual(plain.measures)
 })
 
 test('every update says up to which time the run is measured, also if no event has arrived', async () => {

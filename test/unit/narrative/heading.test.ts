@@ -6,13 +6,16 @@ import {
   causeOfStepDown,
   currentKeyEvents,
   headingEvent,
+  isUndisturbed,
 } from '../../../src/core/narrative/heading-events.ts'
 import {
   eventHeading,
   requestsHeading,
   stateHeading,
   violationAt,
+  withRuleOff,
 } from '../../../src/core/narrative/heading.ts'
+import { ruleSwitches } from '../../../src/core/narrative/rule-switches.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
 import { protocolInfos } from '../../../src/core/protocol/protocol-infos.ts'
 import { textFor } from '../../../src/core/text/catalogue-text.ts'
@@ -139,9 +142,36 @@ test('a violation is stated from its time on, and only if it was promised or dec
     return found && formatText(found.text, 'en')
   }
   expect(stated({ check: 'durable-before-send' })).toBe('n2 sent Vote before its state was on disk')
-  expect(stated({})).toMatch(/\(R3\) was violated at 4\.100 s$/)
+  expect(stated({})).toBe('Log Matching was violated at 4.100 s')
   expect(stated({ promised: false }, ['R3'])).toBe(stated({}))
   expect([stated({ promised: false }), stated({ atUs: 6e6 })]).toEqual([null, null])
+})
+
+test('a violation names the chart’s check, and a rule only if that was off by then', () => {
+  const now = playhead(5e6)
+  const verdicts = ['R3', 'R4'].map((check): Verdict => ({
+    check,
+    answer: 'illegal',
+    sentence: textFor('app.name'),
+    witness: noWitness,
+    atUs: 4e6,
+  }))
+  const run = { config: {}, mutant: null }
+  const { flip } = ruleSwitches(now.info, run).find(({ number }) => number === 7)!
+  const stated = (atMs: number) =>
+    formatText(
+      withRuleOff(
+        violationAt(verdicts, now, ['R4'])!,
+        ruleSwitches(now.info, { ...run, deeds: [{ ...flip!, atMs }] }),
+      ),
+      'en',
+    )
+  expect(stated(3000)).toBe('Leader Completeness was violated at 4.000 s, with rule 7 off')
+  expect(stated(4500)).toBe('Leader Completeness was violated at 4.000 s')
+})
+
+test('a crash disturbs a run, and a change of role does not', () => {
+  expect([[stepDown], [crash, stepDown]].map(isUndisturbed)).toEqual([true, false])
 })
 
 const write = {

@@ -41,7 +41,17 @@ function idleHead(node: PaxosNode, view: NodeView, decree: Decree | undefined): 
   const title = textFor('paxos.role.isAcceptor')
   if (!decree?.promised) return { ...head, title, subtitle: textFor('face.paxos.noPromise') }
   const promise = textFor('face.paxos.hasPromised', { ballot: ballotText(decree.promised) })
-  return { ...head, title, subtitle: aboutSubject(decree.key, promise), proposer: decree.promised.node }
+  const { vote } = decree
+  const addition =
+    vote &&
+    textFor('face.paxos.hasAccepted', { value: canonicalJson(vote.value), ballot: ballotText(vote.ballot) })
+  return {
+    ...head,
+    title,
+    subtitle: aboutSubject(decree.key, promise),
+    ...(addition && { addition }),
+    proposer: decree.promised.node,
+  }
 }
 
 /** Only a proposer that is also a learner hears of the acceptances. */

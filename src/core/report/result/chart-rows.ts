@@ -54,6 +54,8 @@ export interface ChartRun {
   readonly limits?: readonly ChartLimit[]
   /** The names of the moves after this many are faded. */
   readonly pastMoveCount?: number
+  /** The protocol's numbered rules are on the same screen, so checks are named without their ids. */
+  readonly isBesideRules?: boolean
   /** At an incident, the operator's actions take the place of the moves. */
   readonly attempt?: { readonly calledUs: number; readonly actions: readonly TakenAction[] }
 }

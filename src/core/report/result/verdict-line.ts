@@ -1,7 +1,7 @@
 /** The checkers' verdict in a few words, as the chart gives it under "Consistency". */
 import { isFreshnessCheck } from '../../model/results/check-table.ts'
 import { formatText } from '../../text/format.ts'
-import { checkName } from '../../narrative/verdict-text.ts'
+import { checkName, checkTitle } from '../../narrative/verdict-text.ts'
 import { answerText } from '../../narrative/result/result-text.ts'
 import { fitText, smallBold, textWidth } from '../../text/text-width.ts'
 import type { ChartFrame } from './chart-frame.ts'
@@ -45,7 +45,8 @@ export function verdictOf(run: ChartRun, frame: ChartFrame, isRunning: boolean):
     return { icon: 'tick', tone: 'good', texts, title, violation: null }
   }
   const main = run.verdicts?.find(({ check, answer }) => check === data.checks[0] && answer === 'illegal')
-  const name = main && formatText(checkName(main.check, run.protocol ?? null), frame.language)
+  const nameOf = run.isBesideRules ? checkTitle : checkName
+  const name = main && formatText(nameOf(main.check, run.protocol ?? null), frame.language)
   const named = (key: string): string => frame.text(`chart.verdict.${key}`, { name: name! })
   const atUs = main?.atUs
   return {

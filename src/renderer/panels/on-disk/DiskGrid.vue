@@ -5,6 +5,7 @@ import type { DiskCell, DiskColumn, DiskTable } from '../../../core/model/displa
 import { faceOf } from '../../../core/model/display/node-face.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import { withBriefNames } from '../../../core/text/brief-name.ts'
+import { textWidth } from '../../../core/text/text-width.ts'
 import { useResize } from '../../kit/element-size.ts'
 import Icon from '../../kit/Icon.vue'
 import { formatNumber, localize, t } from '../../kit/text.ts'
@@ -12,6 +13,7 @@ import { useOnDisk } from '../../stores/run/on-disk.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { addressColour } from '../board/address-colour.ts'
 import CellDetails from './CellDetails.vue'
+import { columnWidths } from './column-widths.ts'
 import DiskPaging from './DiskPaging.vue'
 import { moveInGrid } from './move-in-grid.ts'
 import { useFileNames } from './use-file-names.ts'
@@ -42,9 +44,28 @@ const rowHeight = computed(() => Math.min(sizes.rowMax, Math.max(sizes.lowRow, f
 /** The columns share the room in proportion, but a few do not stretch over all of it. */
 const widths = computed(() => {
   const total = table.columns.reduce((sum, { width }) => sum + width, 0)
-  const unit = Math.min(1.25 * sizes.entry, (room.value.width - sizes.names - sizes.margin) / total)
-  return table.columns.map(({ width }) => `${width * unit}em`)
+  const free = room.value.width - sizes.names - sizes.margin
+  const unit = Math.min(1.25 * sizes.entry, free / total)
+  const usual = table.columns.map(({ width }) => width * unit)
+  return columnWidths(usual, titles.value.map(neededWidth), free).map((width) => `${width}em`)
 })
+
+/** For a column's cells, and for its title on two lines. */
+function neededWidth(title: string, position: number): number {
+  const small = (text: string): number => textWidth(text, { size: 0.923 })
+  const cellWidth = ({ text, note }: DiskCell): number =>
+    1 +
+    Math.max(
+      textWidth(localize(text), { size: 1, isMono: true }),
+      note && !isLow.value ? small(localize(note)) : 0,
+    )
+  const groups = table.files.map(({ cells }) => cells[position] ?? [])
+  return Math.max(
+    2 + small(title) / 2,
+    ...title.split(' ').map((word) => 1 + small(word)),
+    ...groups.map((cells) => cells.length * Math.max(0, ...cells.map(cellWidth))),
+  )
+}
 const fixedCount = computed(() => table.columns.filter(({ subject }) => subject === null).length)
 const titles = computed(() =>
   table.columns.map(({ title, shortTitle = title }, i) =>

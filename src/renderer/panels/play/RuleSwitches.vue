@@ -126,6 +126,10 @@ li {
   border-radius: 6px;
 }
 
+li:has(> strong) {
+  margin-bottom: 4px;
+}
+
 .number {
   padding-right: 0.7em;
   text-align: right;

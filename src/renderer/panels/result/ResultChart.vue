@@ -5,6 +5,7 @@ import { commaList } from '../../../core/narrative/name-list.ts'
 import { layoutChart, type ChartOptions, type ChartRun } from '../../../core/report/result/chart.ts'
 import { useElementSize } from '../../kit/element-size.ts'
 import { MarkupView } from '../../kit/markup-view.ts'
+import { zoomOf } from '../../kit/stage-scale.ts'
 import { currentLanguage, t } from '../../kit/text.ts'
 import { boxStyle } from './box-style.ts'
 
@@ -71,7 +72,7 @@ const pointed = computed(() => {
 })
 
 function point(event: MouseEvent): void {
-  const x = event.clientX - root.value!.getBoundingClientRect().left
+  const x = (event.clientX - root.value!.getBoundingClientRect().left) / zoomOf(root.value!)
   const isOnControl = event.target instanceof Element && event.target.closest('button') !== null
   pointedUs.value = x < layout.value.plot.left || isOnControl ? null : layout.value.frame.timeAt(x)
 }

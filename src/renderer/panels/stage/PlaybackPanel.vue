@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** The run's chart unless the open tab has one itself, below the playback bar unless that is above the cluster. */
 import { computed } from 'vue'
+import { useStageScale } from '../../kit/stage-scale.ts'
 import { t } from '../../kit/text.ts'
 import { useStageView } from '../../stores/run/stage-views.ts'
 import { useTimeView } from '../../stores/run/time-view.ts'
@@ -21,11 +22,13 @@ const hasOverview = computed(() => stage.view === 'cluster' && workbench.hasRun 
 
 const settings = useSettings()
 const isShown = useOptionalTracks()
+const scale = useStageScale()
+const zoom = computed(() => (isBarAbove && 'currentCSSZoom' in Element.prototype ? scale.value : 1))
 /** Below the cluster only the window and the user's choices set the height, so that a run never resizes the stage. */
 const height = computed(() => {
   if (!isBarAbove) return undefined
-  if (settings.getPreference('chart.isFolded', false)) return '104px'
-  return `calc(27vh + ${28 + 56 * optionalRows.filter(isShown).length + (isShown('table') ? 120 : 0)}px)`
+  if (settings.getPreference('chart.isFolded', false)) return `${104 * zoom.value}px`
+  return `calc(27vh + ${zoom.value} * ${28 + 56 * optionalRows.filter(isShown).length + (isShown('table') ? 120 : 0)}px)`
 })
 </script>
 
@@ -38,7 +41,7 @@ const height = computed(() => {
     <div v-else class="overview">
       <TimeOverview v-if="hasOverview" :bands="bands" :at-us="workbench.nowUs" />
     </div>
-    <TimeTracks v-if="stage.view !== 'timeline'" />
+    <TimeTracks v-if="stage.view !== 'timeline'" :zoom="zoom" />
   </section>
 </template>
 

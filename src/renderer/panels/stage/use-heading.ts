@@ -1,13 +1,14 @@
 /** The Cluster view's one subject at the playhead: the user's request, else the pause, else the latest key event. */
 import { computed, type ComputedRef } from 'vue'
 import type { Focus } from '../../../core/diagram/bubbles.ts'
-import { eventHeading, stateHeading, violationAt } from '../../../core/narrative/heading.ts'
+import { eventHeading, stateHeading, violationAt, withRuleOff } from '../../../core/narrative/heading.ts'
 import {
   causeOfStepDown,
   currentKeyEvents,
   headingEvent,
   isStuck,
   isTrouble,
+  isUndisturbed,
 } from '../../../core/narrative/heading-events.ts'
 import { handlingOf, quotationOn, type Quotation, type Topic } from '../../../core/narrative/quotation.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
@@ -20,6 +21,7 @@ import { useDataAnswer } from '../../stores/run/data-answer.ts'
 import { useEditor } from '../../stores/run/editor.ts'
 import { usePastStep } from '../../stores/run/past-step.ts'
 import { useInFlight } from '../../stores/run/in-flight.ts'
+import { useOnDisk } from '../../stores/run/on-disk.ts'
 import { useRules } from '../../stores/run/rules.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { momentName } from '../experiment/explanations.ts'
@@ -61,6 +63,8 @@ interface Subject {
 const momentUs = 50_000
 /** A key event is still news for this long: on the wall clock, and at least in run time. */
 const news = { wallUs: 2_000_000, runUs: 150_000 }
+/** In an undisturbed run, an event such as the first election gives way to the cluster's state after this long. */
+const routineUs = 1_000_000
 /** On call, a node's reason and the answer to the user's request are shown for this long. */
 const onCallUs = 4_000_000
 
@@ -75,6 +79,7 @@ export function useHeading(): ComputedRef<Heading> {
   const inFlight = useInFlight()
   const request = useRequestHeading()
   const rules = useRules()
+  const onDisk = useOnDisk()
   const activities = useActivities()
 
   const isPlaying = computed(() => workbench.isPlaying)
@@ -93,7 +98,7 @@ export function useHeading(): ComputedRef<Heading> {
   const events = computed(() => {
     const narrated = workbench.feedEvents.slice(0, eventCount.value)
     const keys = workbench.protocol === null ? [] : currentKeyEvents(workbench.protocol, narrated)
-    return { keys, latest: headingEvent(keys, narrated) }
+    return { keys, latest: headingEvent(keys, narrated), isUndisturbed: isUndisturbed(narrated) }
   })
   // A key event goes at once when it is no longer true, and a note of the routine when a key event comes.
   const event = useHeld(
@@ -150,7 +155,11 @@ export function useHeading(): ComputedRef<Heading> {
       }
     }
     if (violation !== null && (violation.atUs >= keyUs || workbench.nowUs - keyUs > newsUs.value))
-      return { id: 'violation', title: titleOf(violation.text), line: localize(violation.explanation) }
+      return {
+        id: 'violation',
+        title: titleOf(withRuleOff(violation, rules.all)),
+        line: localize(violation.explanation),
+      }
     // A narrated event takes precedence over the step that caused it.
     if (
       step !== null &&
@@ -161,7 +170,10 @@ export function useHeading(): ComputedRef<Heading> {
         title: titleOf(step.description),
         topic: { kind: 'steps', sinceUs: step.sinceUs + 1 },
       }
-    const shown = event.value
+    const isOutdated =
+      events.value.isUndisturbed &&
+      workbench.nowUs - (event.value?.timeUs ?? 0) > Math.max(routineUs, newsUs.value)
+    const shown = isOutdated ? null : event.value
     const fact = stateHeading(shown, playhead.value)
     if (fact !== null || shown === null) return { id: 'state', title: titleOf(fact!), name: fact!.subject }
     const topic = { kind: 'event', event: shown } as const
@@ -209,7 +221,8 @@ export function useHeading(): ComputedRef<Heading> {
   })
   const latestReason = stable(() => {
     const { quotation } = found.value
-    return quotation && { ...quotation, context: contextOf(quotation.node) }
+    if (quotation === null || quotation.atUs > onDisk.shownUs) return null
+    return { ...quotation, context: contextOf(quotation.node) }
   })
   const reason = useHeld(
     () => latestReason.value,

@@ -69,6 +69,7 @@ const latest = useInTurn('chart', () => ({
   run: {
     ...run.value,
     faults: faults.value,
+    isBesideRules: stage.view === 'cluster',
     ...(workbench.isPast &&
       stage.view === 'cluster' &&
       !run.value.attempt && { pastMoveCount: workbench.moveCount }),

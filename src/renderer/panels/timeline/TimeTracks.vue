@@ -21,6 +21,7 @@ import { useStepView, useWorkbenchChart } from './use-workbench-chart.ts'
 import type { ChartLayout } from '../../../core/report/result/chart.ts'
 
 /** The strip below the cluster: the run's two curves, and the rows that the user has added, or in which a lab's step sets a limit. */
+const { zoom = 1 } = defineProps<{ zoom?: number }>()
 const workbench = useWorkbench()
 const isShown = useOptionalTracks()
 const settings = useSettings()
@@ -30,7 +31,8 @@ const titleOf = useRunTitle()
 const run = useWorkbenchChart()
 const stepView = useStepView()
 const area = ref<HTMLElement | null>(null)
-const { height: windowHeight } = useWindowSize()
+const { height } = useWindowSize()
+const windowHeight = computed(() => Math.floor(height.value / zoom))
 
 const isFolded = computed(() => settings.getPreference('chart.isFolded', false))
 const offered = computed(() => optionalRows.filter((id) => hasRow(id, run.value)))
@@ -78,7 +80,7 @@ function futureOf({ frame, plot, rows: places }: ChartLayout): CSSProperties {
 </script>
 
 <template>
-  <div class="time">
+  <div class="time" :style="{ zoom }">
     <div v-if="rows.length > 0" ref="area" class="tracks">
       <TimeArea :at-us="playheadUs" :gutter="curveGutter">
         <template #gutter>

@@ -1,5 +1,6 @@
 /** Pointer and wheel handling for the time axis. */
 import type { Ref } from 'vue'
+import { zoomOf } from '../../kit/stage-scale.ts'
 import { axisEdgesPx, handleAxisWheel, type TimeAxis } from '../../kit/time-axis.ts'
 import { useTimeView } from '../../stores/run/time-view.ts'
 import { usePlayhead } from '../../stores/actions/use-playhead.ts'
@@ -37,8 +38,9 @@ export function useAxisGestures(
 
   function fractionAt({ clientX }: Pick<MouseEvent, 'clientX'>): number {
     const { left, right } = area.value!.getBoundingClientRect()
-    const from = left + edgesPx.left
-    return (clientX - from) / (right - edgesPx.right - from)
+    const zoom = zoomOf(area.value!)
+    const from = left + zoom * edgesPx.left
+    return (clientX - from) / (right - zoom * edgesPx.right - from)
   }
 
   function pinch({ pointerId, clientX }: PointerEvent): void {
@@ -57,7 +59,7 @@ export function useAxisGestures(
     drag.isDrag ||= Math.abs(event.clientX - drag.x) > clickTolerancePx
     if (!drag.isDrag) return
     const width = area.value!.clientWidth - edgesPx.left - edgesPx.right
-    view.move((drag.lastX - event.clientX) / width)
+    view.move((drag.lastX - event.clientX) / zoomOf(area.value!) / width)
     drag.lastX = event.clientX
   }
 

@@ -86,7 +86,7 @@ function toggle({ detail: clickCount }: MouseEvent): void {
     <div
       v-if="place.label !== null"
       class="label"
-      :class="place.label.align"
+      :class="[place.label.align, { tall: label.addition }]"
       :style="boxStyle(place.label)"
       aria-hidden="true"
     >
@@ -103,6 +103,13 @@ function toggle({ detail: clickCount }: MouseEvent): void {
         <span v-for="(isThere, i) in label.dots" :key="i" class="dot" :class="{ there: isThere }" />
         <b v-if="label.count !== ''">{{ label.count }}</b>
       </span>
+      <span
+        v-if="label.addition"
+        class="soft truncate"
+        :style="{ fontSize: scaled(label.linePx) }"
+        :title="label.addition"
+        >{{ label.addition }}</span
+      >
     </div>
     <NodeBadges
       v-if="look.badges.length > 0"
@@ -204,6 +211,12 @@ function toggle({ detail: clickCount }: MouseEvent): void {
     0 0 2px var(--ground),
     0 0 4px var(--ground);
   pointer-events: none;
+}
+
+/* A third line reaches into the gaps above and below. */
+.label.tall {
+  contain: size layout;
+  line-height: 1.2;
 }
 
 .label.left {

@@ -14,6 +14,7 @@ export interface FittedLabel {
   readonly role: string
   readonly rolePx: number
   readonly line: string
+  readonly addition: string
   readonly linePx: number
   /** Whether each vote is there. Empty if there are none, or too many to count at a glance. */
   readonly dots: readonly boolean[]
@@ -31,7 +32,7 @@ const badgesPxMax = 130
 
 /** A label of one line says of a node that does not run only that. */
 export function fittedLabel(
-  { role, line, tally, appearance, status }: NodeLook,
+  { role, line, addition, tally, appearance, status }: NodeLook,
   size: NodeSize,
 ): FittedLabel {
   const isStopped = appearance === 'down' || appearance === 'paused'
@@ -41,8 +42,9 @@ export function fittedLabel(
   const dots = hasDots ? Array.from({ length: shown.needed }, (_, i) => i < shown.count) : []
   const count = shown === null || hasDots ? '' : `${shown.count}/${shown.needed}`
   const tallyPx = shown === null ? 0 : 4 + dots.length * dotPx + textWidth(count, { size: linePx })
-  const second = size.isRoomy ? line : ''
-  const [roleEm, lineEm] = [textWidth(title, { size: 1, isBold: true }), textWidth(second, { size: 1 })]
+  const [second, third] = size.isRoomy ? [line, addition] : ['', '']
+  const roleEm = textWidth(title, { size: 1, isBold: true })
+  const lineEm = Math.max(textWidth(second, { size: 1 }), textWidth(third, { size: 1 }))
   const fitting = (em: number, room: number, px: number): number =>
     Math.max(fontPxMin, Math.min(px, Math.floor(room / em)))
   const fonts = {
@@ -50,7 +52,7 @@ export function fittedLabel(
     linePx: fitting(lineEm, size.label.width - tallyPx, linePx),
   }
   const width = Math.min(size.label.width, Math.max(roleEm * fonts.rolePx, lineEm * fonts.linePx + tallyPx))
-  return { role: title, line: second, dots, count, ...fonts, width }
+  return { role: title, line: second, addition: third, dots, count, ...fonts, width }
 }
 
 export function hasCompactBadges({ badges }: NodeLook, { isRoomy }: NodeSize): boolean {

@@ -25,6 +25,7 @@ export interface NodeLook {
   /** Its role in the protocol's own word, or why it does not run. */
   readonly status: string
   readonly line: string
+  readonly addition: string
   readonly tally: { readonly count: number; readonly needed: number } | null
   readonly badges: readonly BadgeDisplay[]
   /** The accessible name, which begins with the id and the status. */
@@ -91,10 +92,12 @@ export function useNodeLooks(
       return member !== undefined && appearance === 'follower' ? member.colour : appearanceColour(appearance)
     }
     const tally = appearance === 'paused' ? null : (face?.tally ?? null)
+    const addition = face?.addition && appearance !== 'down' ? localize(face.addition) : ''
     const name = [
       id,
       status.role,
       appearance === 'paused' ? '' : line,
+      addition,
       tally === null
         ? ''
         : t('topology.tally', { label: localize(tally.label), count: tally.count, needed: tally.needed }),
@@ -111,6 +114,7 @@ export function useNodeLooks(
       role,
       status: appearance === 'idle' ? '' : status.role,
       line,
+      addition,
       tally: tally && { count: tally.count, needed: tally.needed },
       badges,
       name,

@@ -55,7 +55,7 @@ async function open(topic: PresetTopic): Promise<void> {
     </button>
     <div class="title">
       <h2>{{ t('start.ask') }}</h2>
-      <p class="soft">{{ t('start.presetsSimulated') }}</p>
+      <p class="soft fill">{{ t('start.presetsSimulated') }}</p>
     </div>
     <p v-if="presets.presets.length === 0" class="soft none">{{ t('start.noPresets') }}</p>
     <ul v-if="openTopic === null" class="questions">

@@ -26,6 +26,15 @@ const refreshMs = 200
 /** Requests that are typed during one pause are this close in run time. */
 const togetherMs = 1
 
+interface Reading {
+  readonly answer: DiskTable
+  /** The past time of the table, or null if it is of the present. */
+  readonly atUs: number | null
+  /** The revision and the playhead when it was asked for. */
+  readonly revision: string | null
+  readonly askedUs: number
+}
+
 export const useOnDisk = defineStore('on-disk', () => {
   const workbench = useWorkbench()
   /** The room for columns; see `DiskQuery`. */
@@ -65,10 +74,23 @@ export const useOnDisk = defineStore('on-disk', () => {
   )
   const table = stable(() => data.value?.answer ?? null)
 
-  /** `atUs` is the past time of the table, or null if it is of the present. */
-  async function read(): Promise<{ readonly answer: DiskTable; readonly atUs: number | null }> {
+  /**
+   * While a slowed run plays, the table has every write up to this time. A node's later words wait, or they would tell of
+   * a write that is not yet shown.
+   */
+  const shownUs = computed<number>((before = Infinity) => {
+    const { nowUs, isPlaying, speed } = workbench
+    if (!isPlaying || speed >= 1 || !data.value || error.value !== null || revision.value === null)
+      return Infinity
+    if (data.value.revision === revision.value) return nowUs
+    // Words that are already shown stay.
+    return Math.max(data.value.askedUs, Math.min(before, nowUs))
+  })
+
+  async function read(): Promise<Reading> {
     const { pastRunId, moment } = workbench
     const atUs = playheadUs.value
+    const asOf = { revision: revision.value, askedUs: workbench.nowUs }
     const found = table.value?.own ?? []
     const subjectOf = ({ client, seq }: Omit<OwnRequest, 'subject'>): Subject | null =>
       found.find((request) => request.client === client && request.seq === seq)?.subject ?? null
@@ -84,7 +106,7 @@ export const useOnDisk = defineStore('on-disk', () => {
     const answer = await (pastRunId === null
       ? apiClient().request('session.disks', query)
       : apiClient().request('runs.disks', pastRunId, moment.atUs, query, ...seq))
-    return { answer, atUs }
+    return { answer, atUs, ...asOf }
   }
 
   const choice = computed(() =>
@@ -133,7 +155,7 @@ export const useOnDisk = defineStore('on-disk', () => {
       requests.value.some((request) => request.client === client && request.seq === seq),
     ),
   )
-  const state = { table, isStale, error, own, width, upTo, about, file, revision, choice }
+  const state = { table, shownUs, isStale, error, own, width, upTo, about, file, revision, choice }
   return { ...state, want, refresh, reset, showNewest, openFile }
 })
 
