@@ -105,8 +105,10 @@ function checkCounts(
     'on time': 'onTime',
     slow: 'slow',
     unanswered: 'unanswered',
+    'refused or aborted': 'refused',
+    'still waiting': 'waiting',
   })) {
-    const count = run.requests.filter((request) => request.state === state).length
+    const count = run.requests.filter((request) => run.outcomeOf(request) === state).length
     // A request that is in flight at the end has no state in the history.
     const open = run.requests.filter(({ untilUs }) => untilUs === Infinity).length
     expect(Math.abs((figure(name) ?? count) - count) <= open, `${view}: requests ${name}`, {

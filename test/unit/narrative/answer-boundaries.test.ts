@@ -84,7 +84,7 @@ describe('the service', () => {
 
   test.each([
     [requests(5, 0, 2), '2 requests unanswered, the rest within 100 ms.'],
-    [requests(0, 0, 2), 'No request was answered.'],
+    [requests(0, 0, 2), 'No. 2 requests unanswered.'],
   ])('mentions no slow requests if there were none (%#)', (counts, text) => {
     expect(answersWith({ measures: { requests: counts, impact } }).service.text).toContain(text)
   })
@@ -190,7 +190,8 @@ test.each([
   [false, 'Was the data safe?', 'Not from 0.6 s to the end at 0.9 s'],
   [true, 'Is the data safe so far?', 'Not since 0.6 s'],
 ])('an open outage has an end only if the run has one (running: %s)', (isRunning, question, answer) => {
-  const measures = { requests: requests(5, 0, 2), impact: { ...impact, kind: 'outage', isOpen: true } }
+  const outage = { ...impact, kind: 'outage', isOpen: true }
+  const measures = { requests: requests(5, 0, 2), impact: outage, curves: { served: [], outages: [outage] } }
   const [data, service] = answerViews(resultOf({ ...runWith({ measures }), isRunning }), 'en', { isRunning })
   expect([data.title, service.lead.replaceAll(/\s/g, ' ')]).toEqual([question, answer])
 })

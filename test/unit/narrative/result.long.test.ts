@@ -200,7 +200,9 @@ describe('Service', () => {
     expect(answers.filter((atUs) => atUs > period.fromUs && atUs < period.untilUs)).toEqual([])
     expect(answers).toContain(period.untilUs)
     expect(longestOutageMs).toBeGreaterThan(400)
-    expect(text).toMatch(new RegExp(`^Not for ${(longestOutageMs / 1000).toFixed(1)} s.* 100 ms`))
+    const { fromUs, untilUs } = result.service.outage
+    expect([fromUs <= period.fromUs, untilUs >= period.untilUs]).toEqual([true, true])
+    expect(text).toMatch(new RegExp(`^Not for ${((untilUs - fromUs) / 1e6).toFixed(1)} s.* 100 ms`))
   })
 
   test('says since when an outage has lasted that did not end', async () => {

@@ -140,7 +140,7 @@ describe('the answer to "Why?"', () => {
   test('blames no set of faults for one slow request', async () => {
     const experiment = { faults: crashesOf('n1', 'n2') }
     const slowly = (slow: number) => ({
-      measures: { impact: { kind: 'scattered' }, requests: { slow, unanswered: 0 } },
+      measures: { impact: { kind: 'scattered' }, requests: { slow, unanswered: 0 }, curves: { outages: [] } },
     })
     expect(await whyOf(experiment, slowly(1))).toMatchObject({ state: 'unknown', faults: [] })
     expect((await whyOf(experiment, slowly(2))).faults).toEqual(['f1', 'f2'])

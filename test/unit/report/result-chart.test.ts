@@ -367,13 +367,10 @@ describe('The two curves', () => {
       expect(withFigure(0.1)).not.toContain('of the run')
     })
 
-    test.each([
-      [2.02e6, '5.0 s outage'],
-      [4e6, 'nobody on time for 5.0 s'],
-    ])('measure the whole zero if the first client waits from %i µs', (fromUs, text) => {
-      const outage = { fromUs, untilUs: 7e6 }
-      const texts = textOf({ downtimes: [outage], impact: { ...outage, kind: 'outage' } }).split('|')
-      expect(texts.filter((item) => /\d\.\d s/.test(item))).toEqual([text])
+    test('give the outage the length of the zero, although the first client waits from 4 s', () => {
+      const curves = { served: [step(0, 1), step(2, 0), step(7, 1)], outages: [lost], upToDate: null }
+      const texts = textOf({ downtimes: [{ ...lost, fromUs: 4e6 }], curves }).split('|')
+      expect(texts.filter((item) => /\d\.\d s/.test(item))).toEqual(['5.0 s outage'])
     })
 
     test.each([
@@ -384,21 +381,6 @@ describe('The two curves', () => {
         textOf({ availability: 0.5, startupMs: 60, faults: [{ kind: 'crash', fromUs: 1e4, untilUs }] }),
       ).toMatch(text)
     })
-
-    test.each([{ untilUs: 7e6 }, { untilUs: 5e6, isOpen: true }])(
-      'do not call a part of the outage %j the outage, if nobody asks during the rest',
-      (end) => {
-        const outage = { fromUs: 2e6, ...end }
-        const curves = { served: [step(0, 1), step(2, 0), step(5, null)], upToDate: null }
-        const text = textOf({
-          downtimes: [outage],
-          impact: { ...outage, kind: 'outage' },
-          quorum: [],
-          curves,
-        })
-        expect(text).toContain('nobody on time for 3.0 s')
-      },
-    )
   })
 
   test.each([
@@ -509,21 +491,6 @@ describe('The two curves', () => {
     expect(texts.filter((text) => /\b9\.0\ss/.test(text))).toEqual([])
     const { lead } = serviceAnswer({ experiment: { protocol: 'raft' } as never, measures })
     expect(formatText(lead, 'en')).toBe(`Partly: 20 of ${20 + failing.length} requests on time.`)
-  })
-
-  test('say at an outage that the other clients were idle, if only one was waiting', () => {
-    const textsOf = (waiting: string[], endMs: number | null) => {
-      const script = new TraceScript()
-      for (const client of ['c1', 'c2', 'c3']) script.steady(client, 0, 500, 50)
-      for (const client of waiting) script.operation(client, 1_000, endMs)
-      script.steady('c3', 5_000, 10_000, 50)
-      const measures = measure(script.trace(), { workUntilUs: 1e7 })
-      return curvesOf({}, {}, { measures }).texts.filter((text) => /idle/i.test(text))
-    }
-    expect(textsOf(['c1'], 4_900)).toEqual([
-      expect.stringMatching(/^3\.9\ss outage \(c1 waiting, others idle\)/),
-    ])
-    expect(textsOf(['c1', 'c2', 'c3'], 4_900)).toEqual([])
   })
 
   test('say what up to date means, and that stale reads are allowed if no check forbids them', () => {

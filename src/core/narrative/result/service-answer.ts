@@ -174,7 +174,8 @@ export const servedRules: readonly Rule<MeasuredService, Statement>[] = [
       if (requests.unanswered === 0 && slow > 0) return null
       const values = { onTime: requests.onTime, count: total(requests) }
       // The clients stopped asking, so this outage has no length.
-      const state = impact?.kind === 'outage' && hasGapIn(curves, impact) ? 'outage' : 'partial'
+      const isCutShort = impact?.kind === 'outage' && hasGapIn(curves, impact) && requests.onTime + slow > 0
+      const state = isCutShort ? 'outage' : 'partial'
       return harm(
         run,
         state,

@@ -1,0 +1,134 @@
+/** The outages and the counts that the answer about the service gives for textbook clusters. */
+import { describe, expect, test } from 'vitest'
+import { checkExperiment } from '../../../src/core/experiment/check-experiment.ts'
+import { textbookCluster } from '../../../src/core/experiment/sandbox.ts'
+import { answerText } from '../../../src/core/narrative/result/result-text.ts'
+import { serviceAnswer } from '../../../src/core/narrative/result/service-answer.ts'
+import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
+import { everyNth } from '../../soak.ts'
+
+function play(
+  protocol: string,
+  faults: readonly object[],
+  deeds: readonly object[] = [],
+  durationSeconds = 4,
+) {
+  const cluster = textbookCluster(protocol)
+  const experiment = validExperiment({
+    ...cluster,
+    ...{ name: 'test', format: 5, driver: 'simulated', durationSeconds, deeds },
+    faults: [...cluster.faults, ...faults],
+  })
+  const { measures } = checkExperiment(experiment, { fingerprinted: false })
+  const answer = serviceAnswer({ experiment, measures })
+  return { ...answer, measures, text: answerText(answer, 'en').replaceAll(/\s/g, ' ') }
+}
+
+const crash = (target: string, atMs: number, untilMs: number | null = null) => ({
+  kind: 'crash',
+  target,
+  atMs,
+  untilMs,
+})
+const momentsMs = Array.from({ length: 100 }, (_, i) => 1_001 + 17 * i)
+
+test.each(everyNth(10, momentsMs))(
+  'at %i ms, the crash of Raft’s leader is an outage, and that of a follower is none',
+  (atMs) => {
+    const { text, outage, measures } = play('raft', [crash('leader', atMs)])
+    expect(text).toMatch(/^Not for \d\.\d s\./)
+    // An answer that was in flight still arrives.
+    expect(outage!.fromUs).toBeLessThan(1000 * (atMs + 30))
+    expect(outage!.untilUs).toBeGreaterThanOrEqual(measures.leaders[1]!.timeUs)
+    const harmless = play('raft', [crash('follower', atMs)])
+    expect(harmless.text).not.toMatch(/Not |outage/)
+    expect(harmless.measures.curves!.served.map(({ value }) => value)).not.toContain(0)
+  },
+)
+
+test('requests that only the final healing answers were still waiting, although JSON counts them as slow', () => {
+  const { text, slow } = play('two-phase-commit', [crash('n1', 1_500)], [], 3)
+  expect(text).toMatch(
+    /^Not from 1\.5 s to the end at 3\.0 s\. 2 requests still waiting at the end, the rest/,
+  )
+  expect(slow).toBe(2)
+  expect(play('two-phase-commit', [crash('n1', 1_500, 3_000)]).text).toMatch(/slow .*, none unanswered/)
+})
+
+test('an outage that lasts to the end is stated beside a longer one', () => {
+  expect(play('two-phase-commit', [crash('n1', 1_000, 2_500), crash('n1', 3_500)]).text).toMatch(
+    /^Not for 1\.\d s \(longest of 2 outages\)\. An outage lasted from 3\.[45] s to the end at 4\.0 s\./,
+  )
+})
+
+test('one slow request in a working cluster is no outage', () => {
+  const drop = { kind: 'intercept', next: { type: 'Promise', count: 2 }, how: { kind: 'drop' }, atMs: 1_130 }
+  const { text, measures } = play('paxos', [], [drop])
+  expect(text).toMatch(/^Slowly, once\./)
+  expect(measures.curves!.served.map(({ value }) => value)).not.toContain(0)
+})
+
+test('refused writes are no outage while reads are possible', () => {
+  const { text } = play('erasure-coded', [crash('n4', 1_266, 4_290), crash('n5', 2_487, 4_320)], [], 6)
+  expect(text).toMatch(/^Partly: .* requests refused or aborted/)
+  expect(text).not.toMatch(/outage|unanswered/)
+})
+
+describe('with the traffic off', () => {
+  const off = { kind: 'traffic', ratePerSecond: 0, atMs: 0 }
+  const operation = { f: 'write', key: 'x', value: 1 }
+  const send = (client: string, atMs: number, how: object) => ({
+    kind: 'ask',
+    client,
+    operation,
+    byUser: true,
+    atMs,
+    ...how,
+  })
+  const leader = play('raft', [], [off], 1).measures.leaders[0]!.node
+  const follower = leader === 'n2' ? 'n3' : 'n2'
+
+  test.each([[[]], [[send('u1', 1_000, { home: leader })]]])(
+    'a Send across a failover meets an outage (%#)',
+    (earlier) => {
+      const { text, outage } = play(
+        'raft',
+        [crash(leader, 1_500)],
+        [off, ...earlier, send('u2', 1_600, { home: follower })],
+      )
+      expect(text).toMatch(/^Not for 0\.\d s\. 1 request slow \(over 200 ms\)/)
+      expect(outage!.fromUs).toBe(1_500_000)
+    },
+  )
+
+  test('a first request that is cut off is neither part of start-up nor an outage', () => {
+    const cut = {
+      kind: 'partition',
+      shape: 'isolate',
+      target: follower,
+      clients: 'home',
+      atMs: 1_001,
+      untilMs: null,
+    }
+    const { text } = play(
+      'raft',
+      [cut],
+      [off, send('u1', 1_000, { home: follower }), send('u2', 3_500, { home: leader })],
+    )
+    expect(text).toMatch(/^Partly: 1 of 2 requests on time\./)
+    expect(text).not.toMatch(/start-up|outage/)
+  })
+
+  test.each([
+    [[], /^No\. 1 request refused/],
+    [[send('u2', 3_000, { home: leader })], /^Partly: 1 of 2 requests on time\. 1 request refused/],
+  ])('a follower’s refusal is neither (%#)', (later, expected) => {
+    const { text, state } = play(
+      'raft',
+      [],
+      [off, send('u1', 2_000, { node: follower, once: true }), ...later],
+    )
+    expect(text).toMatch(expected)
+    expect(`${state} ${text}`).not.toMatch(/start-up|outage/)
+  })
+})
