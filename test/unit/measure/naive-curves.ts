@@ -88,7 +88,10 @@ export function naiveServed(events: readonly TraceEvent[], measures: Measures, e
     const isDisproved =
       answered.some(({ fromUs }) => fromUs > lostUs) &&
       !requests.some(({ isOnTime, fromUs, untilUs }) => !isOnTime && fromUs < afterUs && untilUs > beforeUs)
-    if (states.includes('no-leader') && (isDisproved || backUs - lostUs <= 1000 * measures.deadlineMs))
+    if (
+      states.includes('no-leader') &&
+      (isDisproved || lostUs === 0 || backUs - lostUs <= 1000 * measures.deadlineMs)
+    )
       return false
     return answered.length === 0 || (atUs < afterUs && afterUs - beforeUs > 1000 * measures.deadlineMs)
   }

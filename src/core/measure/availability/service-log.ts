@@ -102,6 +102,11 @@ export class ServiceLog {
   }
 
   sent(client: ClientId, timeUs: number, isRead: boolean): void {
+    // With the traffic off, the cluster may have started long before the user's first request.
+    if (isOwnClient(client) && this.#firstRequestUs > timeUs && timeUs > (this.#limits.startupUsMax ?? 0)) {
+      this.#firstAnswerUs = timeUs
+      this.#startAt(timeUs, 'keep')
+    }
     this.#firstRequestUs = Math.min(this.#firstRequestUs, timeUs)
     this.#pendingCount++
     this.#gapFromUs ??= timeUs
@@ -203,10 +208,10 @@ export class ServiceLog {
     )
   }
 
-  /** The user may send a cluster's first request long after its start, and may then cut it off. */
+  /** A request of the user's that a fault has caught is not part of start-up. */
   isAtStartup({ client, fromUs, untilUs }: Request, service: Service | NotMeasurable): boolean {
     if (typeof service === 'string' || fromUs >= service.period.fromUs) return false
-    return !isOwnClient(client) || (fromUs < (this.#limits.startupUsMax ?? 0) && untilUs < this.#firstFaultUs)
+    return !isOwnClient(client) || untilUs < this.#firstFaultUs
   }
 
   #ownRequestsIn(period: Span, misses: readonly Request[]): OwnRequestSpan[] {

@@ -66,7 +66,7 @@ export function outagesOn(
   )
   const outages = overlapping(zeros, period).flatMap((zero) => {
     const stopped = union([
-      // The first election is part of start-up.
+      // The nodes' first start is no outage.
       ...overlapping(down, zero).map((span) => (span.fromUs === 0 ? common(span, period) : span)),
       ...overlapping(silences, zero).map((span) => common(span, zero)),
     ])

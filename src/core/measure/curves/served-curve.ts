@@ -174,11 +174,11 @@ export class ServedCurve {
     return knownUs - silentUs > deadlineUs ? knownUs : Math.min(knownUs, silentUs)
   }
 
-  /** The times in which nobody can be served. An election within the deadline need not make any request slow. */
+  /** The times in which nobody can be served. The first election is start-up, and one within the deadline need not delay anybody. */
   #down({ lost, blocked, misses }: Evidence): Span[] {
     const { fromUs, untilUs } = this.#onTime
     const leaderless = blocked
-      .filter((period) => lengthUs(period) > this.#deadlineUs)
+      .filter((period) => period.fromUs > 0 && lengthUs(period) > this.#deadlineUs)
       .flatMap((period) => {
         // A deposed leader may go on serving, and then a pause counts only if a request is missed in it.
         const serves = fromUs
