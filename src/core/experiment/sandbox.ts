@@ -7,7 +7,7 @@ import { findProtocolInfo, protocolInfoOf } from '../protocol/protocol-info-of.t
 import { experimentFormatOf, withExperimentDefaults } from './experiment-of.ts'
 
 /** Light enough that requests seldom overlap. It has no compare-and-set, which mostly fails and which some systems refuse. */
-const sandboxTraffic = { clients: 3, ratePerSecond: 6, mix: { read: 40, write: 60, cas: 0 } } as const
+export const sandboxTraffic = { clients: 3, ratePerSecond: 6, mix: { read: 40, write: 60, cas: 0 } } as const
 
 /** With this seed, every client begins with a write, and a read soon follows. */
 const sandboxSeed = 148

@@ -21,3 +21,10 @@ export function faultSettingTexts(fault: FaultAction, language: Language): strin
     return `${name} ${toDisplayNumber(field, Number(value))}\u00a0${field.unit === 'share' ? '%' : field.unit}`
   })
 }
+
+/** The settings that a fault's name does not have. */
+export function unnamedSettings(fault: FaultAction, language: Language): string[] {
+  return ['partition', 'loss', 'delay', 'byzantine', 'action'].includes(fault.kind)
+    ? []
+    : faultSettingTexts(fault, language)
+}

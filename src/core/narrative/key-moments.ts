@@ -54,6 +54,10 @@ export function momentsOf(context: SummaryContext): readonly KeyMoment[] {
   const takeoversUs = new Set(measures && takeoversOf(info, measures).map(({ timeUs }) => timeUs))
   const described = [
     figures.flatMap((figure) => figure.events ?? []),
+    ['blocked', 'unblocked'].flatMap(
+      (kind) => events.find((event) => event.kind === 'noted' && event.note.kind === kind) ?? [],
+    ),
+    events.filter((event) => event.kind === 'damaged').slice(0, 1),
     events.filter((event) => event.kind === 'started' && event.incarnation > 1),
     events.filter(
       (event) =>

@@ -4,6 +4,8 @@ import { problemAt, textFor, type CatalogueText } from '../../text/catalogue-tex
 import { supervisorDefaults } from '../../recovery/supervisor.ts'
 import { workloadDefaults } from '../../workload/workload.ts'
 import type { Experiment } from '../experiment.ts'
+import { sandboxTraffic } from '../sandbox.ts'
+import { jsonDifference } from '../../base/json-difference.ts'
 import { siteNameOf } from '../../model/settings/sites.ts'
 
 /** Settings that nothing reads while the setting `cause` has its present value. */
@@ -33,9 +35,12 @@ export function ineffectiveSettings(
   explicitPaths: readonly string[] = [],
   campaignAxes: readonly string[] = [],
 ): CatalogueText[] {
+  // Every sandbox has this mix, whatever its workload.
+  const hasSandboxMix = jsonDifference(experiment.workload.mix, sandboxTraffic.mix) === null
   const isSetByUser = (path: string): boolean =>
     explicitPaths.includes(path) ||
-    ![valueAt(defaults, path), noOpValues[path], undefined].includes(valueAt(experiment, path))
+    (!(hasSandboxMix && path.startsWith('workload.mix.')) &&
+      ![valueAt(defaults, path), noOpValues[path], undefined].includes(valueAt(experiment, path)))
   const unused = unusedSettings(experiment)
     .filter(({ cause }) => !campaignAxes.includes(cause))
     .flatMap(({ paths, cause }) =>

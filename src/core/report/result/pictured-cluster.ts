@@ -134,9 +134,9 @@ export function stateTable(views: NodeViews): (SceneDisks & Pick<DiskTable, 'leg
     : { columns, files, legend: {}, isLive: false, isState: true }
 }
 
-export function waitingAt({ series }: Measures, atUs: number): Waiting | null {
+export function waitingAt({ series }: Measures, atUs: number, among?: readonly ClientId[]): Waiting | null {
   const pending = (series.requests.misses ?? []).filter(
-    ({ fromUs, untilUs }) => fromUs < atUs && atUs < untilUs,
+    ({ client, fromUs, untilUs }) => fromUs < atUs && atUs < untilUs && (among?.includes(client) ?? true),
   )
   if (!pending.some(({ fromUs }) => atUs - fromUs >= waitUsMin)) return null
   const clients = [...new Set(pending.map(({ client }) => client))]

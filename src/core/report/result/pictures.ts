@@ -2,7 +2,7 @@
 import type { RunMoment } from '../../debug/replay/segment.ts'
 import { driverCapabilities } from '../../experiment/experiment.ts'
 import type { DiskTable, Subject } from '../../model/display/disk-table.ts'
-import type { NodeId } from '../../model/identity.ts'
+import type { ClientId, NodeId } from '../../model/identity.ts'
 import { earlyUsMax } from '../../moves/recorded.ts'
 import type { RunNarrative } from '../../narrative/run-summary.ts'
 import { endUs } from '../../narrative/summary-violations.ts'
@@ -42,7 +42,10 @@ export interface ReplayedMoment {
   readonly named?: Subject
 }
 
-type Caption = Pick<Picture, 'title' | 'eventUs' | 'anomaly'>
+type Caption = Pick<Picture, 'title' | 'eventUs' | 'anomaly'> & {
+  /** The waiting clients that the step's row names. By default, the caption names all. */
+  readonly clients?: readonly ClientId[]
+}
 type Shot = Caption & { readonly state: ReplayedMoment }
 
 export interface Candidate extends Caption {
@@ -81,10 +84,14 @@ export function pictureCandidates(
     names: [...Object.values(sentence.values).filter((value) => typeof value === 'string'), ...keys],
   }))
   const moved = own.filter(({ kind, movedUs, untilUs }) => kind === 'move' && untilUs - movedUs >= instantUs)
-  const ends = [...worstFirst(moved), own[0]!].map(({ kind, number, name, untilUs }) => ({
-    title: textFor(`steps.picture.${own.length === 1 ? 'end' : kind}`, { number, name }),
+  const ends = [...worstFirst(moved), own[0]!].map(({ kind, number, names, untilUs, requests }) => ({
+    title: textFor(`steps.picture.${own.length === 1 ? 'end' : kind}`, {
+      number,
+      name: names.map(({ text }) => text).reduce((first, second) => textFor('text.both', { first, second })),
+    }),
     eventUs: Math.max(0, Math.min(untilUs, healedUs) - 1),
     anomaly: null,
+    clients: requests.waiting,
     nodes: [],
     names: [],
   }))
@@ -99,9 +106,9 @@ export function picturesOf(
   count = 3,
 ): Picture[] {
   const shots = new Map<string, Shot>()
-  for (const [i, { title, eventUs, anomaly }] of candidates.entries()) {
+  for (const [i, { nodes: _nodes, names: _names, ...caption }] of candidates.entries()) {
     if (shots.size === count) break
-    const state: ReplayedMoment = states.get(i) ?? { moment: { atUs: eventUs }, views: new Map() }
+    const state: ReplayedMoment = states.get(i) ?? { moment: { atUs: caption.eventUs }, views: new Map() }
     const { moment, views, disks } = state
     const { nodes, grouping } = picturedCluster(run, moment, views)
     const files = (disks?.columns.length ? disks : stateTable(views))?.files ?? []
@@ -109,7 +116,7 @@ export function picturesOf(
       file.cells.map((column) => column.map(({ text, note, mark }) => [text, note, mark])),
     )
     const look = JSON.stringify([nodes, grouping, cells])
-    if (!shots.has(look)) shots.set(look, { title, eventUs, anomaly, state })
+    if (!shots.has(look)) shots.set(look, { ...caption, state })
   }
   return pictured(
     run,
@@ -134,12 +141,12 @@ export function chosenPictures(
 /** After a picture of files that disagree, the next one shows what has become of that column. */
 function pictured(run: PicturedRun, shots: readonly Shot[]): Picture[] {
   const isLive = driverCapabilities[run.experiment.driver].hasNodeThreads
-  return shots.map(({ state: { moment, views, disks, reconciled, named }, ...words }, i) => {
+  return shots.map(({ state: { moment, views, disks, reconciled, named }, clients, ...words }, i) => {
     const shown = {
       ...words,
       ...moment,
       ...picturedCluster(run, moment, views),
-      waiting: waitingAt(run.measures, words.eventUs),
+      waiting: waitingAt(run.measures, words.eventUs, clients),
     }
     const before = disputed(shots[i - 1]?.state.disks)
     const isSettled =

@@ -1,5 +1,6 @@
 /** A run as a table with a row for each move. A row counts what happened until the next, and blames nothing. */
 import type { Span } from '../../measure/availability/spans.ts'
+import type { FaultAction } from '../../model/fault.ts'
 import { dataAnswer } from '../../narrative/result/data-answer.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { clusterFacts, instantUs } from './step-cluster.ts'
@@ -12,7 +13,8 @@ export interface RunStep extends Span {
   readonly kind: 'start' | 'move' | 'folded' | 'after'
   /** `3`, or `4–9` if folded. Empty for the start, and after the end. */
   readonly number: string
-  readonly name: CatalogueText
+  /** Its moves. `fault` has the settings of a fault that begins. */
+  readonly names: readonly { readonly text: CatalogueText; readonly fault?: FaultAction | undefined }[]
   /** The time of its last move. */
   readonly movedUs: number
   readonly cluster: readonly CatalogueText[]
@@ -35,7 +37,7 @@ interface Group {
 /** Of more steps, the worst keep their rows, and those between them are folded. */
 const stepsMax = 15
 const keptMax = 6
-const namedMax = 6
+const namedMax = 10
 const singlesMax = 6
 
 export function stepsOf(run: SteppedRun): RunStep[] {
@@ -58,7 +60,7 @@ export function stepsOf(run: SteppedRun): RunStep[] {
       folded(groups, new Set([0, ...[...worst, firstDamage].flat().flatMap(({ numbers }) => numbers)])),
     )
   }
-  const factsIn = clusterFacts(run, endUs)
+  const facts = clusterFacts(run, rows.slice(0, -1))
   const singles = singleRequests(run, endUs)
   const steps = rows.map(({ numbers, moves, ...row }, i): RunStep => {
     const kind = i === 0 ? 'start' : numbers.length === 0 ? 'after' : numbers.length > 1 ? 'folded' : 'move'
@@ -70,9 +72,9 @@ export function stepsOf(run: SteppedRun): RunStep[] {
       ...row,
       kind,
       number: i === 0 ? '' : [...new Set([numbers[0], numbers.at(-1)])].join('–'),
-      name: nameOf(kind, moves),
+      names: namesOf(kind, moves),
       movedUs: moves.at(-1)?.atUs ?? row.fromUs,
-      cluster: kind === 'after' ? [] : factsIn(row),
+      cluster: facts[i] ?? [],
       singles: listed,
       unlistedCount: own.length - listed.length,
     }
@@ -80,10 +82,12 @@ export function stepsOf(run: SteppedRun): RunStep[] {
   return durationUs > endUs || damageOf(steps.at(-1)!.data) > 0 ? steps : steps.slice(0, -1)
 }
 
-/** By their wrong, missed and waiting requests; on a tie, the later first. */
-export function worstFirst<S extends Pick<RunStep, 'requests' | 'data'>>(steps: readonly S[]): S[] {
-  const harmOf = ({ requests: { slow, unanswered, refused, waiting }, data }: S): number =>
-    damageOf(data) + slow + unanswered + refused + waiting.length
+/** By their wrong, missed and waiting requests; on a tie, one in which the cluster changed, and then the later. */
+export function worstFirst<S extends Pick<RunStep, 'requests' | 'data'> & Partial<RunStep>>(
+  steps: readonly S[],
+): S[] {
+  const harmOf = ({ requests: { slow, unanswered, refused, waiting }, data, cluster = [] }: S): number =>
+    damageOf(data) + slow + unanswered + refused + waiting.length + (cluster.length > 0 ? 0.5 : 0)
   return steps.toReversed().sort((a, b) => harmOf(b) - harmOf(a))
 }
 
@@ -105,12 +109,13 @@ function folded(groups: readonly Group[], kept: ReadonlySet<number>): Group[] {
   return rows
 }
 
-function nameOf(kind: RunStep['kind'], moves: readonly StepMove[]): CatalogueText {
-  if (kind === 'folded' || kind === 'after') return textFor(`steps.name.${kind}`, { count: moves.length })
-  const named = moves.length > namedMax ? moves.slice(0, namedMax - 1) : moves
+function namesOf(kind: RunStep['kind'], moves: readonly StepMove[]): RunStep['names'] {
+  const worded = (name: string, count = moves.length) => [{ text: textFor(`steps.name.${name}`, { count }) }]
+  if (kind === 'folded' || kind === 'after') return worded(kind)
+  const named = moves.length > namedMax ? moves.slice(0, namedMax / 2) : moves
   return [
-    ...(kind === 'start' ? [textFor('steps.name.start')] : []),
-    ...named.map(({ name }) => name()),
-    ...(named === moves ? [] : [textFor('steps.name.more', { count: moves.length - named.length })]),
-  ].reduce((first, second) => textFor('text.both', { first, second }))
+    ...(kind === 'start' ? worded(kind) : []),
+    ...named.map(({ name, fault }) => ({ text: name(), fault })),
+    ...(named === moves ? [] : worded('more', moves.length - named.length)),
+  ]
 }

@@ -1,5 +1,6 @@
 /** The state of the cluster in a step: its quorum and leaders, its blocked nodes, and the outages of the curve. */
 import { common, lengthUs, overlapUs, union, type Span } from '../../measure/availability/spans.ts'
+import { shownOutages } from '../../measure/curves/curve-outages.ts'
 import { nodeIdsOf } from '../../model/identity.ts'
 import { takeoversOf } from '../../narrative/key-moments.ts'
 import { nameList } from '../../narrative/name-list.ts'
@@ -13,8 +14,9 @@ import type { RequestedRun } from './step-requests.ts'
 /** Anything briefer is an instant: such moves share a step, and such a state is not mentioned. */
 export const instantUs = 50_000
 
-/** Returns the function that words a step. */
-export function clusterFacts(run: RequestedRun, endUs: number): (step: Span) => CatalogueText[] {
+/** For each of the consecutive steps, the last of which ends with the run. */
+export function clusterFacts(run: RequestedRun, steps: readonly Span[]): CatalogueText[][] {
+  const endUs = steps.at(-1)!.untilUs
   const { experiment, measures, events } = run
   const takeovers = takeoversOf(protocolInfoOf(experiment), measures)
   const states = [
@@ -24,35 +26,40 @@ export function clusterFacts(run: RequestedRun, endUs: number): (step: Span) => 
       false,
     ),
   ]
-  const outages = union(
-    (measures.curves?.served ?? []).flatMap(({ fromUs, value }, i, all) =>
-      value === 0 ? { fromUs, untilUs: all[i + 1]?.fromUs ?? endUs } : [],
-    ),
-  ).filter((span) => lengthUs(span) >= instantUs)
-  return (step) => {
+  const deadlineUs = 1000 * measures.deadlineMs
+  const outages = shownOutages(measures).map((outage) => {
+    // The first request that waits can be sent a little before the move.
+    const slackUs = Math.min(deadlineUs, lengthUs(outage) / 2)
+    const near =
+      steps.find(({ fromUs }) => Math.abs(fromUs - outage.fromUs) <= instantUs) ??
+      steps.find(({ fromUs }) => fromUs > outage.fromUs && fromUs - outage.fromUs <= slackUs)
+    return { ...outage, onsetUs: near?.fromUs ?? outage.fromUs }
+  })
+  return steps.map((step) => {
     const leaders = takeovers.filter(({ timeUs }) => step.fromUs <= timeUs && timeUs < step.untilUs)
     const blocked = states.flatMap(([node, spans]) =>
       spans.findLast(({ fromUs }) => fromUs < step.untilUs)?.state === 'inDoubt' ? node : [],
     )
     const timed = [
       ...lacksIn(step, run),
-      ...leaders
-        .slice(-1)
-        .map(({ node, timeUs }) => ({
-          atUs: timeUs,
-          text: textFor('steps.cluster.leads', { node, count: leaders.length }),
-        })),
+      ...leaders.slice(-1).map(({ node, timeUs }) => ({
+        atUs: timeUs,
+        text: textFor('steps.cluster.leads', { node, count: leaders.length }),
+      })),
     ]
     return [
       ...timed.sort((a, b) => a.atUs - b.atUs).map(({ text }) => text),
       ...(blocked.length > 0 ? [textFor('steps.cluster.inDoubt', { nodes: nameList(blocked) })] : []),
-      ...outagesIn(step, outages, 1000 * measures.deadlineMs, endUs),
+      ...outagesIn(step, outages, endUs),
       ...cutOffIn(step, run),
     ]
-  }
+  })
 }
 
-function lacksIn(step: Span, { measures, history }: RequestedRun): { atUs: number; text: CatalogueText }[] {
+function lacksIn(
+  step: Span,
+  { experiment, measures, history }: RequestedRun,
+): { atUs: number; text: CatalogueText }[] {
   // The track follows the declared quorum. With a rule off or a lease, the answers can refute it.
   const isRefuted = ({ fromUs, untilUs }: Span): boolean =>
     history.some(
@@ -64,25 +71,28 @@ function lacksIn(step: Span, { measures, history }: RequestedRun): { atUs: numbe
     ).filter((span) => lengthUs(span) >= instantUs)
     const [first] = spans
     if (first === undefined || (state !== 'partial' && spans.some(isRefuted))) return []
-    const text = textFor(`steps.cluster.${state}`)
+    const isShard = state === 'no-leader' && protocolInfoOf(experiment).shardLeaders !== undefined
+    const text = textFor(`steps.cluster.${isShard ? 'noShardLeader' : state}`)
     const isThroughout = first.fromUs - step.fromUs < 2 * instantUs && step.untilUs - first.untilUs < 2_000
     return { atUs: first.fromUs, text: isThroughout ? text : textFor('steps.cluster.forATime', { text }) }
   })
 }
 
 /** An outage has its whole length in the step in which it begins, and no other length anywhere. */
-function outagesIn(step: Span, outages: readonly Span[], deadlineUs: number, endUs: number): CatalogueText[] {
-  // The first request that waits can be sent a little before the move.
-  const onsetUs = (outage: Span): number => outage.fromUs + Math.min(deadlineUs, lengthUs(outage) / 2)
-  const earlier = outages.find((outage) => onsetUs(outage) < step.fromUs && outage.untilUs > step.fromUs)
-  const own = outages.filter((outage) => step.fromUs <= onsetUs(outage) && onsetUs(outage) < step.untilUs)
+function outagesIn(
+  step: Span,
+  outages: readonly (Span & { onsetUs: number })[],
+  endUs: number,
+): CatalogueText[] {
+  const earlier = outages.find(({ onsetUs, untilUs }) => onsetUs < step.fromUs && untilUs >= step.fromUs)
+  const own = outages.filter(({ onsetUs }) => step.fromUs <= onsetUs && onsetUs < step.untilUs)
   const [longest] = own.toSorted((a, b) => lengthUs(b) - lengthUs(a))
   const form =
     own.length > 1
       ? 'several'
       : longest?.untilUs === endUs
         ? 'open'
-        : (longest?.untilUs ?? 0) > step.untilUs
+        : (longest?.untilUs ?? 0) >= step.untilUs
           ? 'begins'
           : 'whole'
   return [
@@ -101,7 +111,5 @@ function cutOffIn(step: Span, { measures }: RequestedRun): CatalogueText[] {
       one.evidence.nodes.length > 0 &&
       overlapUs(one, step) > 1000 * measures.deadlineMs,
   )
-  if (found === undefined) return []
-  const { subjects, evidence } = found
-  return [textFor('steps.cluster.cutOff', { clients: clientList(subjects), nodes: nameList(evidence.nodes) })]
+  return found === undefined ? [] : [textFor('steps.cluster.cutOff', { clients: clientList(found.subjects) })]
 }

@@ -12,6 +12,7 @@ export interface StepData {
   /** Wrong answers; a lower bound if `isSample`. */
   wrong: number
   readonly isSample: boolean
+  readonly areStale: boolean
   /** The lost writes that it acknowledged. The last row has those whose step is unknown, and the keys. */
   lost: number
   lostKeys: number
@@ -33,6 +34,7 @@ export function countDamage(run: CheckedRequests, answer: DataAnswer, spans: rea
   const rows = spans.map((): StepData => ({
     wrong: 0,
     isSample,
+    areStale: curves?.reads?.kind === 'stale',
     lost: 0,
     lostKeys: 0,
     discarded: 0,

@@ -1,14 +1,16 @@
 /** The moves that begin a run's steps, with their names. */
 import { findFaultKind } from '../../fault/kinds/index.ts'
 import type { InterventionReport } from '../../measure/intervention-log.ts'
+import type { FaultAction } from '../../model/fault.ts'
 import type { Intervention } from '../../model/intervention.ts'
-import { movesOf } from '../../moves/move-list.ts'
+import { interventionMoves, movesOf } from '../../moves/move-list.ts'
 import { matchInterventions } from '../../moves/recorded.ts'
 import { faultTitle } from '../../narrative/fault-name.ts'
 import { faultPeriods, type FaultPeriod } from '../../narrative/fault-periods.ts'
-import { changesText, patternText } from '../../narrative/intervention-text.ts'
+import { patternText } from '../../narrative/intervention-text.ts'
 import { nameList } from '../../narrative/name-list.ts'
 import { refusalTexts } from '../../narrative/refusal-text.ts'
+import { flippedRule, ruleSwitches } from '../../narrative/rule-switches.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { slowRestart } from '../fault-table.ts'
@@ -19,6 +21,7 @@ export interface StepMove {
   readonly atUs: number
   /** Of very many moves, only a few are ever named. */
   readonly name: () => CatalogueText
+  readonly fault?: FaultAction
 }
 
 /** In order. A request changes nothing in the cluster, so it is not among them. */
@@ -40,7 +43,10 @@ export function stepMoves(run: PicturedRun, endUs: number): StepMove[] {
     const ownEndUs = period.untilUs ?? Infinity
     const endsEarly = ownEndUs < (move.fault.untilUs ?? Infinity)
     if (move.kind === 'heal') return endsEarly ? [] : [end(atUs)]
-    return [{ atUs, name: () => startName(period) }, ...(endsEarly && ownEndUs > atUs ? [end(ownEndUs)] : [])]
+    return [
+      { atUs, name: () => startName(period), ...('action' in move.fault && { fault: move.fault.action }) },
+      ...(endsEarly && ownEndUs > atUs ? [end(ownEndUs)] : []),
+    ]
   })
   return moves.filter(({ atUs }) => atUs <= endUs).sort((a, b) => a.atUs - b.atUs)
 }
@@ -66,7 +72,9 @@ function endName(period: FaultPeriod, atUs: number, { events, measures }: Pictur
         textFor('steps.move.restart', { nodes: nameList(nodes) }),
         slowRestart(period, measures.faults),
       )
-    : textFor('steps.move.end', { fault: faultTitle(faults) })
+    : textFor(kind?.targetType === 'sides' ? 'steps.move.heal' : 'steps.move.end', {
+        fault: faultTitle(faults),
+      })
 }
 
 function actionName(
@@ -75,7 +83,7 @@ function actionName(
   { experiment, measures }: PicturedRun,
 ): CatalogueText {
   let name = moveName(action, experiment, protocolInfoOf(experiment)).text
-  if (action.kind === 'configure') name = changesText(action, experiment.protocol)
+  if (action.kind === 'configure') name = switchName(action, experiment) ?? name
   if (action.kind === 'handle' || action.kind === 'intercept') {
     const [target, when] =
       action.kind === 'handle' ? [action.message, 'inFlight' as const] : [action.next, 'next' as const]
@@ -85,6 +93,24 @@ function actionName(
   // A timeout for a paused node is lost if the node crashes first. Early releases measured no interventions.
   const isLost = report === undefined && action.kind === 'fire' && measures.interventions !== undefined
   return remarked(name, isLost || report?.matches === 0 ? [textFor('steps.move.vain')] : [])
+}
+
+/** With the number that the chart has, and the title. Null unless the move flips a numbered rule. */
+function switchName(action: Intervention, experiment: PicturedRun['experiment']): CatalogueText | null {
+  const all = interventionMoves(experiment)
+  const switches = ruleSwitches(
+    protocolInfoOf(experiment),
+    experiment,
+    all.slice(0, all.findIndex((move) => move.action === action) + 1),
+  )
+  const rule = flippedRule(switches)
+  if (rule === null || experiment.secret !== undefined) return null
+  const name = remarked(
+    textFor(rule.isSwitched ? 'deed.name.ruleOff' : 'deed.name.ruleOn', { number: rule.number }),
+    [rule.title],
+  )
+  const number = switches.find(({ isDisplaced }) => isDisplaced)?.number
+  return number ? textFor('steps.move.restoring', { name, number }) : name
 }
 
 function remarked(name: CatalogueText, remarks: readonly CatalogueText[]): CatalogueText {

@@ -1,9 +1,8 @@
 /** The requests of a run's steps: their counts, and the single ones that the user or a script has sent. */
 import { countWhile } from '../../base/count-while.ts'
 import { jsonDifference } from '../../base/json-difference.ts'
-import { isAnswer, requestState, type RequestState } from '../../measure/availability/answer.ts'
+import { isAnswer, isRefusal, requestState, type RequestState } from '../../measure/availability/answer.ts'
 import type { Span } from '../../measure/availability/spans.ts'
-import { isClientRefusal, isFromNode } from '../../model/clients/rejection.ts'
 import { byName, type ClientId } from '../../model/identity.ts'
 import type { Intervention } from '../../model/intervention.ts'
 import { interventionMoves } from '../../moves/move-list.ts'
@@ -43,8 +42,14 @@ export function countRequests(run: RequestedRun, spans: readonly Span[]): StepRe
   for (const request of run.history) {
     if (request.callUs >= endUs) break
     const last = indexAt(endOf(request))
-    counts[last]![stateOf(request, deadlineUs)]++
-    for (let i = indexAt(request.callUs + deadlineUs); i < last; i++) counts[i]!.waiting.push(request.client)
+    const state = stateOf(request, deadlineUs)
+    counts[last]![state]++
+    // At the run's end, a request that will miss its deadline is waiting too, as in the answer.
+    const overdueUs = Math.min(
+      request.callUs + deadlineUs,
+      state === 'onTime' || endOf(request) === Infinity ? Infinity : endUs - 1,
+    )
+    for (let i = indexAt(overdueUs); i < last; i++) counts[i]!.waiting.push(request.client)
   }
   for (const { waiting } of counts) waiting.sort(byName)
   return counts
@@ -81,9 +86,7 @@ export function singleRequests(run: RequestedRun, endUs: number): SingleRequest[
 function stateOf(request: HistoryOperation, deadlineUs: number): RequestState | 'refused' {
   const { outcome, reason, callUs, returnUs } = request
   if (isAnswer(request)) return requestState(true, returnUs! - callUs, deadlineUs)
-  return outcome === 'fail' && reason !== null && (isFromNode(reason) || isClientRefusal(reason))
-    ? 'refused'
-    : 'unanswered'
+  return outcome === 'fail' && isRefusal(reason) ? 'refused' : 'unanswered'
 }
 
 /** A history has no time for an unknown outcome. Unless the misses are listed, the events before it tell its step. */

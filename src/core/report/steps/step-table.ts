@@ -2,6 +2,7 @@
 import { operationText } from '../../model/display/operation-text.ts'
 import { briefAnswerText } from '../../model/results/brief-answer.ts'
 import { isReadOnly } from '../../model/operation.ts'
+import { unnamedSettings } from '../../narrative/fault-settings-text.ts'
 import { checkName } from '../../narrative/verdict-text.ts'
 import type { ProtocolInfo } from '../../protocol/contract.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
@@ -37,12 +38,16 @@ export function stepTable(
       // The names of nodes and clients keep their case.
       .replace(/^[a-z](?!\d)/, (initial) => initial.toUpperCase()) || '–'
   const rows = steps.flatMap((step) => {
-    const { number, fromUs, movedUs, name, cluster, data, singles, unlistedCount: count } = step
+    const { number, fromUs, movedUs, names, cluster, data, singles, unlistedCount: count } = step
     const verdict = data.isSafe ? '✓' : cell(dataTexts(step, info))
     const cells = [
       number,
       cell([timeOf(fromUs)]),
-      cell([name]),
+      names
+        .map(({ text, fault }) =>
+          [cell([text]), ...(fault ? unnamedSettings(fault, language) : [])].join(' · '),
+        )
+        .join(formatKey('result.separator', language)),
       cell(cluster),
       cell(requestTexts(step), 'metric.comma'),
       verdict,
@@ -67,7 +72,6 @@ export function stepTable(
   })
   const legends = {
     rows: true,
-    refused: steps.some(({ requests }) => requests.refused > 0),
     safe: steps.some(({ data }) => data.isSafe),
     open: steps.some(({ data }) => !data.isSafe && damageOf(data) === 0),
     after: steps.at(-1)?.kind === 'after',
@@ -108,10 +112,12 @@ function requestTexts({
 }
 
 function dataTexts({ kind, data }: RunStep, info: ProtocolInfo | null): CatalogueText[] {
-  const { wrong, isSample, lost, lostKeys, discarded, violated } = data
+  const { wrong, isSample, areStale, lost, lostKeys, discarded, violated } = data
   return [
+    ...counts('data', { [areStale ? 'stale' : 'wrong']: wrong }).map((text) =>
+      isSample ? textFor('steps.data.atLeast', { text }) : text,
+    ),
     ...counts('data', {
-      [isSample ? 'wrongAtLeast' : 'wrong']: wrong,
       [kind === 'after' ? 'foundLost' : 'lost']: lost,
       discarded,
       lostKeys,
