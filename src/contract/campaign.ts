@@ -26,6 +26,10 @@ export interface CampaignPlan {
   readonly generator?: GeneratorVersion
   /** Whether all cells do without compare-and-set, because one would reject it. A new campaign decides that itself. */
   readonly omitsCas?: boolean
+  /** Whether all cells do without the moves that set a varied setting. A new campaign decides that itself. */
+  readonly omitsMoves?: boolean
+  /** Whether the drawn partition cut off the leader in the user's run. The charts show a seed in which it does the same. */
+  readonly cutsLeader?: boolean
 }
 
 /** One setting and the values that it takes. */

@@ -59,7 +59,8 @@ async function compareSettings(command: CompareCommand, terminal: Terminal): Pro
   const preset = presets.find(({ id }) => id === source.toLowerCase())
   const settings = set.length > 0 ? set : [preset?.comparison?.setting ?? []].flat()
   if (settings.length === 0) throw incomplete
-  const { experiments, omitsCas } = comparedPair(experiment, settings)
+  const { experiments, omitsCas, omitsMoves } = comparedPair(experiment, settings)
+  if (omitsMoves) warn(terminal, textFor('comparison.omitsMoves'), command.language)
   if (omitsCas) warn(terminal, textFor('cli.compareOmitsCas'), command.language)
   const folder = mkdtempSync(join(tmpdir(), 'faultline-compare-'))
   try {

@@ -64,6 +64,7 @@ const seedResult = record({
       schedule: v.nullable(text(100)),
       inertFaults: count,
       ineffective: v.exactOptional(v.array(record({ kind: text(100), atMs: amount }))),
+      leaderCuts: v.exactOptional(amount),
       finalOutageMs: v.exactOptional(amount),
       doubt: v.exactOptional(catalogueTextGuard),
     }),

@@ -28,6 +28,8 @@ export const campaignGuard = record({
   swarm: flag(),
   generator: v.exactOptional(generatorGuard),
   omitsCas: v.exactOptional(flag()),
+  omitsMoves: v.exactOptional(flag()),
+  cutsLeader: v.exactOptional(flag()),
 })
 
 /** The cells of a stored campaign that cannot be run, each with its reason. */

@@ -33,6 +33,8 @@ export interface RunFacts {
   readonly ineffective?: readonly { readonly kind: string; readonly atMs: number }[]
   /** The length of the outage in which the run ended, if it never recovered. Releases up to 0.6.0 did not store it. */
   readonly finalOutageMs?: number
+  /** 1 if the first partition into named groups left the leader outside the largest, and 0 if inside. */
+  readonly leaderCuts?: number
   /** Why the safety of the data was not decided. */
   readonly doubt?: CatalogueText
 }

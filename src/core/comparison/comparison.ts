@@ -1,5 +1,5 @@
 /** Compares rows of runs with the same seeds. The result is plain data, from which screens, reports and the terminal word it. */
-import { extent, groups, max } from 'd3-array'
+import { extent, greatest, groups, max } from 'd3-array'
 import { withChangesExpanded } from '../experiment/setting-value.ts'
 import type { CatalogueText } from '../text/catalogue-text.ts'
 import {
@@ -27,6 +27,8 @@ export interface RowInput {
   readonly rejectsOperations: boolean
   /** Whether it would have, so that no row got those operations. */
   readonly limitsWorkload?: boolean
+  /** Whether the moves that would overwrite its settings are left out. */
+  readonly omitsMoves?: boolean
   readonly assumption: Assumption | null
   readonly checksFreshness: boolean
   readonly runs: readonly ComparedRun[]
@@ -85,6 +87,13 @@ export interface Comparison extends Differences {
   readonly shown: { readonly [column in Column]: ComparedMeasure }
   /** The number of seeds in which rows got different faults, although no varied setting is about faults. */
   readonly unequalSchedules: number
+  /** If a drawn partition cuts off the leader in only some runs: their number, and the first seeds with most and fewest. */
+  readonly leaderCut?: {
+    readonly count: number
+    readonly of: number
+    readonly seed: number
+    readonly otherSeed: number
+  }
 }
 
 /** Above this many seeds, a row shows a histogram instead of a dot per run. */
@@ -117,7 +126,17 @@ export function compareRows(inputs: readonly RowInput[]): Comparison {
     return { ...summaries[index]!, typical, dots, missesFault: missingFault.has(index) }
   })
   const countsDiscarded = runs.some((run) => run.countsDiscarded)
-  return { ...found, rows, seeds, damage, countsDiscarded, shown, unequalSchedules }
+  return { ...found, rows, seeds, damage, countsDiscarded, shown, unequalSchedules, ...leaderCutOf(runs) }
+}
+
+function leaderCutOf(runs: readonly ComparedRun[]): Pick<Comparison, 'leaderCut'> {
+  const countOf = (some: readonly ComparedRun[], cuts: number): number =>
+    some.filter(({ leaderCuts }) => leaderCuts === cuts).length
+  const count = countOf(runs, 1)
+  if (count === 0 || count === runs.length) return {}
+  const bySeed = groups(runs, ({ seed }) => seed)
+  const seedOf = (cuts: number): number => greatest(bySeed, ([, own]) => countOf(own, cuts))![0]
+  return { leaderCut: { count, of: runs.length, seed: seedOf(1), otherSeed: seedOf(0) } }
 }
 
 export function blocks({ blocked }: Pick<ComparisonRow, 'blocked'>): boolean {

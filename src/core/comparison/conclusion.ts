@@ -18,6 +18,7 @@ import {
 } from './comparison.ts'
 import { ruleOf, type Difference } from './differences.ts'
 import { measureName, measureValue } from './measure-text.ts'
+import { withoutOverwrites } from './overwriting-moves.ts'
 import { RowWording, type Sentence } from './row-wording.ts'
 import { systemOf } from './setting-label.ts'
 import { reconfigurationText } from '../narrative/intervention-text.ts'
@@ -165,6 +166,23 @@ const warningRules: readonly StatementRule[] = [
     example: [
       { config: { preVote: false } },
       'Only Raft has this experiment’s settings; the other systems have their defaults.',
+    ],
+  },
+  {
+    say: (w) => (w.where(({ omitsMoves }) => omitsMoves === true).length > 0 ? w.say('omitsMoves') : []),
+    example: [
+      { omitsMoves: true },
+      'The moves that would overwrite the compared setting are left out of every run.',
+    ],
+  },
+  {
+    say: (w) => {
+      const { count, of = 0 } = w.comparison.leaderCut ?? {}
+      return count === undefined ? [] : w.say('leaderCut', { count, of })
+    },
+    example: [
+      { leaderCuts: 1 },
+      'The first drawn partition keeps its nodes, whichever leads: it cuts off the leader in 20 of 40 runs.',
     ],
   },
   {
@@ -357,11 +375,15 @@ function ownSettings(w: RowWording): Sentence[] {
 
 /** A row's name gives only the settings with which its runs begin. */
 function reconfigured(w: RowWording): Sentence[] {
+  const paths = w.comparison.rows.flatMap(({ settings, omitsMoves }) =>
+    omitsMoves ? withChangesExpanded(settings).map(({ path }) => path) : [],
+  )
+  const experiment = withoutOverwrites(w.experiment, paths)
   const changesOf = (row: number): ReturnType<typeof reconfigurationText> => {
     const settings = withChangesExpanded(w.comparison.rows[row]!.settings)
     const duration = settings.find(({ path }) => path === 'durationSeconds')
     const durationSeconds = Number(duration?.value ?? w.experiment.durationSeconds)
-    return reconfigurationText({ ...w.experiment, durationSeconds })
+    return reconfigurationText({ ...experiment, durationSeconds })
   }
   const rows = w.where(
     ({ settings }) =>

@@ -7,6 +7,8 @@ import { lengthUs } from '../measure/availability/spans.ts'
 import type { Measures } from '../measure/measures.ts'
 import { recoveryMsMax } from '../measure/metrics.ts'
 import type { DataAnswer } from '../narrative/result/result.ts'
+import { shapeOf, sidesOf } from '../trace/injection.ts'
+import { wasSandbox } from '../workload/workload.ts'
 import type { RunFacts } from './compared-run.ts'
 import { guaranteeOf } from './guarantees.ts'
 
@@ -18,6 +20,7 @@ export function runFacts(experiment: Experiment, measures: Measures, answer: Dat
     ...unreachedFaults(experiment.faults, measures.faults).map(({ kind, atMs }) => ({ kind, atMs })),
   ]
   const outage = measures.downtimes.at(-1)
+  const isCut = cutsLeader(experiment, measures)
   return {
     data: dataOf(answer, measures),
     amount: answer.state === 'unknown' ? 0 : answer.count,
@@ -27,8 +30,20 @@ export function runFacts(experiment: Experiment, measures: Measures, answer: Dat
     inertFaults: inert.filter(({ kind }) => findFaultKind(kind)?.command === undefined).length,
     ...(ineffective.length > 0 && { ineffective }),
     ...(outage?.isOpen === true && neverRecovered(measures) && { finalOutageMs: lengthUs(outage) / 1000 }),
+    ...(isCut !== null && { leaderCuts: Number(isCut) }),
     ...(answer.state === 'unknown' && { doubt: answer.detail ?? answer.lead }),
   }
+}
+
+/** Whether a sandbox's first drawn partition left the leader outside its largest side. Null without either. */
+export function cutsLeader(experiment: Experiment, { faults, leaders }: Measures): boolean | null {
+  if (!wasSandbox(experiment)) return null
+  const partition = faults.find((report) => shapeOf(report) === 'groups')
+  const leader = partition && leaders.findLast(({ timeUs }) => timeUs < partition.fromUs)
+  if (partition === undefined || leader === undefined) return null
+  const [largest = [], next = []] = sidesOf(partition).toSorted((a, b) => b.length - a.length)
+  if (largest.length === next.length) return null
+  return !largest.includes(leader.node) && sidesOf(partition).flat().includes(leader.node)
 }
 
 /** Whether the run ended in an outage, which needs no fault, or in a fault's disruption. */

@@ -21,6 +21,7 @@ export function campaignComparison(file: CampaignFile): ReleasedComparison {
     problem: file.problems.get(cell) ?? null,
     rejectsOperations: plan.omitsCas !== true && rejectsCas(plan, settings),
     limitsWorkload: plan.omitsCas === true && rejectsCas(plan, settings),
+    ...(plan.omitsMoves === true && { omitsMoves: true }),
     assumption: assumptionOf(systemOf(plan.experiment, settings)),
     checksFreshness: checksFreshness(withWorkload(systemOf(plan.experiment, settings), settings)),
     runs: file.seedsOf(cell).map(comparedRunOf),

@@ -17,7 +17,9 @@ export async function campaignFileReport(
   try {
     const { plan, result, comparison } = campaign
     const samples: (SampleRun | null)[] = []
-    for (const experiment of format === 'html' ? campaign.sampleExperiments(result) : [])
+    for (const experiment of format === 'html'
+      ? campaign.sampleExperiments(result, comparison.leaderCut)
+      : [])
       samples.push(experiment && (await sampleRun(experiment)))
     return renderCampaignReport({ plan, result, comparison }, samples, format, language, text)
   } finally {

@@ -37,6 +37,7 @@ const factColumns = [
   'doubt',
   'ineffective',
   'finalOutageMs',
+  'leaderCuts',
 ] as const satisfies (keyof RunFacts)[]
 
 /** The reasons why cells cannot be run, by the number of the cell. */
@@ -314,12 +315,13 @@ function factValue(fact: RunFacts[keyof RunFacts]): SqlValue {
 
 function factsOf(values: readonly (SqlValue | undefined)[]): Pick<SeedResult, 'facts'> {
   if (values[0] === null) return {}
-  const { doubt, ineffective, finalOutageMs, ...plain } = Object.fromEntries(
+  const { doubt, ineffective, finalOutageMs, leaderCuts, ...plain } = Object.fromEntries(
     factColumns.map((name, i) => [name, values[i]]),
   )
   const facts = {
     ...plain,
     ...(finalOutageMs !== null && { finalOutageMs }),
+    ...(leaderCuts !== null && { leaderCuts }),
     ...(typeof doubt === 'string' && { doubt: JSON.parse(doubt) as unknown }),
     ...(typeof ineffective === 'string' && { ineffective: JSON.parse(ineffective) as unknown }),
   }

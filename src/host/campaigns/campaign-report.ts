@@ -11,6 +11,7 @@ import {
 import { conclusionOf } from '../../core/comparison/conclusion.ts'
 import type { SampleRun } from '../../core/comparison/sample-run.ts'
 import { rowLabel, settingTitle } from '../../core/comparison/setting-label.ts'
+import { variedExperiment } from '../../core/comparison/overwriting-moves.ts'
 import { withChangesExpanded } from '../../core/experiment/setting-value.ts'
 import { violationLabel } from '../../core/narrative/violation-label.ts'
 import { intervalText, measureTables } from '../../core/measure/campaign-tables.ts'
@@ -280,7 +281,11 @@ function setupBlock(
     ? facts.filter(({ topic, path }) => (topic === 'system' || topic === 'bug') && !paths.includes(path))
     : []
   const isRandom = plan.swarm || plan.generator !== undefined || experiment.storm !== null
-  const steps = plannedSteps(experiment, hasOwnSystem ? findProtocolInfo(experiment) : null, language)
+  const steps = plannedSteps(
+    variedExperiment(plan),
+    hasOwnSystem ? findProtocolInfo(experiment) : null,
+    language,
+  )
   const row = (name: string, text: string | null): NamedRow[] => (text ? [{ name, cells: [{ text }] }] : [])
   const rows = [
     ...factRows([...facts.filter(isShared), ...fixed], language),

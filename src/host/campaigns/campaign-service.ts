@@ -155,7 +155,7 @@ export class CampaignService {
   async samples(): Promise<(SampleRun | null)[]> {
     const state = await this.state()
     if (state === null || (state.plan.experiment.code !== undefined && !this.#wasLaunched)) return []
-    const experiments = this.#campaign!.sampleExperiments(state.result)
+    const experiments = this.#campaign!.sampleExperiments(state.result, state.comparison.leaderCut)
     const key = `${state.id} ${experiments.map(Boolean).join()}`
     if (this.#sampling?.key !== key) {
       this.#sampleController.abort()

@@ -8,6 +8,7 @@ import type {
   ViolationGroup,
 } from '../../contract/campaign.ts'
 import type { Comparison } from '../../core/comparison/comparison.ts'
+import { variedExperiment } from '../../core/comparison/overwriting-moves.ts'
 import { conclusionOf, conclusionText } from '../../core/comparison/conclusion.ts'
 import { noCasSetting } from '../../core/experiment/shared-workload.ts'
 import { changesPath, changeTexts } from '../../core/experiment/setting-value.ts'
@@ -81,12 +82,11 @@ function withDeadline(settings: readonly Setting[], { deadlineMs }: CampaignResu
 }
 
 /** The arguments that reproduce that run: the same experiment, settings and seed. */
-function runArguments(
-  { source, swarm, generator, omitsCas }: CampaignPlan,
-  settings: readonly Setting[],
-  seed: number,
-): string[] {
-  const set = [...settings, ...(omitsCas === true ? [noCasSetting] : [])]
+function runArguments(plan: CampaignPlan, settings: readonly Setting[], seed: number): string[] {
+  const { source, swarm, generator, omitsCas, omitsMoves } = plan
+  const moves =
+    omitsMoves === true ? [{ path: 'deeds', value: JSON.stringify(variedExperiment(plan).deeds) }] : []
+  const set = [...settings, ...moves, ...(omitsCas === true ? [noCasSetting] : [])]
     .flatMap((setting) =>
       setting.path === changesPath ? changeTexts(String(setting.value)) : settingText(setting),
     )

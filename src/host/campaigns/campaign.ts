@@ -96,7 +96,7 @@ export class Campaign {
   }
 
   /** The id that a campaign of this plan has in this build. */
-  static idOf({ omitsCas: _derived, ...plan }: CampaignPlan, versions = buildId()): string {
+  static idOf({ omitsCas: _cas, omitsMoves: _moves, ...plan }: CampaignPlan, versions = buildId()): string {
     return hashOf(canonicalJson(JSON.parse(JSON.stringify([plan, versions])) as Json))
   }
 
@@ -181,15 +181,19 @@ export class Campaign {
   }
 
   /**
-   * The first seed of each of the first cells, if it has finished. Another build's are left out, since they could
+   * One seed of each of the first cells, if it has finished. Another build's are left out, since they could
    * contradict its figures. `result` is the campaign's, whose file may be closed.
    */
-  sampleExperiments({ cells, otherBuild }: CampaignResult): (Experiment | null)[] {
+  sampleExperiments(
+    { cells, otherBuild }: CampaignResult,
+    cut?: ReleasedComparison['leaderCut'],
+  ): (Experiment | null)[] {
+    const { seeds, cutsLeader } = this.plan
+    const seed =
+      cutsLeader === undefined || cut === undefined ? seeds.from : cutsLeader ? cut.seed : cut.otherSeed
     return cells.slice(0, otherBuild ? 0 : sampledCellsMax).map(({ settings, runs, measures }) =>
       // A run without metrics never finished, and would not now.
-      runs === 0 || measures.dataSafe?.runs !== runs
-        ? null
-        : this.experimentOf(settings, this.plan.seeds.from),
+      runs === 0 || measures.dataSafe?.runs !== runs ? null : this.experimentOf(settings, seed),
     )
   }
 

@@ -4,6 +4,7 @@ import { campaignGuard } from '../../contract/guard/campaign-guard.ts'
 import { validateWith } from '../../contract/guard/validate.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { required } from '../../core/base/assert.ts'
+import { variedExperiment } from '../../core/comparison/overwriting-moves.ts'
 import { shouldOmitCas, withoutCas } from '../../core/experiment/shared-workload.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { changesPath, changeTexts } from '../../core/experiment/setting-value.ts'
@@ -51,7 +52,8 @@ export function cellSettingsOf({ grid, seeds }: CampaignPlan): Setting[][] {
 
 /** The cells of the grid. Throws a `UserError` if none of them has a valid experiment. */
 export function cellsOf(plan: CampaignPlan): Cell[] {
-  const experiment = plan.omitsCas === true ? withoutCas(plan.experiment) : plan.experiment
+  const varied = variedExperiment(plan)
+  const experiment = plan.omitsCas === true ? withoutCas(varied) : varied
   const simulated = { ...experiment, driver: 'simulated' } as const
   const cells = cellSettingsOf(plan).map((settings): Cell => {
     try {
@@ -67,11 +69,13 @@ export function cellsOf(plan: CampaignPlan): Cell[] {
   return cells
 }
 
-/** The plan and the cells of a new campaign, whose systems get the operations that all of them serve. */
-export function withSharedWorkload({ omitsCas: _, ...given }: CampaignPlan): {
+/** The plan and the cells of a new campaign, whose systems get the operations that all of them serve, and keep their settings. */
+export function withSharedWorkload({ omitsCas: _, omitsMoves: _moves, ...asked }: CampaignPlan): {
   readonly plan: CampaignPlan
   readonly cells: readonly Cell[]
 } {
+  const omitting = { ...asked, omitsMoves: true }
+  const given = variedExperiment(omitting) === asked.experiment ? asked : omitting
   const cells = cellsOf(given)
   const valid = cells.filter(({ experiment }) => experiment !== null)
   const variants = valid.map(({ experiment }) => experiment!)

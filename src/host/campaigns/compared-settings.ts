@@ -1,3 +1,4 @@
+import { withoutOverwrites } from '../../core/comparison/overwriting-moves.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { shouldOmitCas, withoutCas } from '../../core/experiment/shared-workload.ts'
 import { overrideOf } from './setting-text.ts'
@@ -13,9 +14,10 @@ export function withComparedSettings(experiment: Experiment, settings: readonly 
 export function comparedPair(
   experiment: Experiment,
   settings: readonly string[],
-): { readonly experiments: readonly Experiment[]; readonly omitsCas: boolean } {
-  const pair = [experiment, withComparedSettings(experiment, settings)]
+): { readonly experiments: readonly Experiment[]; readonly omitsCas: boolean; readonly omitsMoves: boolean } {
   const paths = settings.map((text) => overrideOf(text).path)
+  const varied = withoutOverwrites(experiment, paths)
+  const pair = [varied, withComparedSettings(varied, settings)]
   const omitsCas = shouldOmitCas(experiment, pair, paths)
-  return { experiments: omitsCas ? pair.map(withoutCas) : pair, omitsCas }
+  return { experiments: omitsCas ? pair.map(withoutCas) : pair, omitsCas, omitsMoves: varied !== experiment }
 }

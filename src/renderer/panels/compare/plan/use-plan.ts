@@ -1,6 +1,7 @@
 /** The plan that the Compare tab's controls show. Every change of it starts a campaign. */
 import { computed, watch, type ComputedRef } from 'vue'
 import type { CampaignPlan } from '../../../../contract/campaign.ts'
+import { cutsLeader } from '../../../../core/comparison/run-facts.ts'
 import {
   offeredSettings,
   runnablePart,
@@ -92,10 +93,9 @@ export function usePlan(): Planning {
       earlier.grid.every((axis) => offered.some(({ path }) => path === axis.path))
     if (!isRepeated) {
       const first = firstSetting(offered, editor.protocol, replay.detail?.measures ?? null)
-      return planOf(
-        editor.experiment,
-        first.map((setting) => runnablePart(setting, editor.experiment)),
-      )
+      const axes = first.map((setting) => runnablePart(setting, editor.experiment))
+      const isCut = replay.detail ? cutsLeader(editor.experiment, replay.detail.measures) : null
+      return { ...planOf(editor.experiment, axes), ...(isCut !== null && { cutsLeader: isCut }) }
     }
     const count = seedCountOf(earlier) > repeatedSeedsMax ? defaultSeedCount : seedCountOf(earlier)
     const { experiment, seeds } = planOf(editor.experiment, [], count)
