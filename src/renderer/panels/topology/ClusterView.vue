@@ -158,11 +158,12 @@ const strokePath = computed(() =>
 )
 
 function partitionBy(points: readonly Point[]): StrokePartition {
-  const { ids } = stage.value
+  const { ids, grouping } = stage.value
   // In the order of the nodes, which the sides keep.
   return partitionFromStroke(
     points,
     new Map([...positions.value].sort(([a], [b]) => ids.indexOf(a) - ids.indexOf(b))),
+    grouping.groups.map(({ members }) => members),
   )
 }
 

@@ -1,4 +1,5 @@
 import { distance, interpolate, type Point } from '../../../core/diagram/geometry.ts'
+import { without } from '../../../core/model/identity.ts'
 import type { StrokePartition } from '../../stores/actions/use-faults.ts'
 
 type Pair = readonly [string, string]
@@ -8,12 +9,26 @@ const farPx = 100_000
 
 /**
  * Interprets a stroke. It splits two groups if it crosses most of the links between them, and would cross the others if
- * it were longer or closed. Otherwise it cuts only the links that it crosses.
+ * it were longer or closed. Otherwise it cuts only the links that it crosses. `sides` are those of the active
+ * partitions: the links between them are not drawn, and a stroke may split one of them.
  */
 export function partitionFromStroke(
   stroke: readonly Point[],
   positions: ReadonlyMap<string, Point>,
+  sides: readonly (readonly string[])[] = [],
 ): StrokePartition {
+  const whole = cutOf(stroke, positions)
+  if (whole.kind !== 'links' || sides.length < 2) return whole
+  const [cut, ...others] = sides
+    .map((side) => cutOf(stroke, new Map([...positions].filter(([node]) => side.includes(node)))))
+    .filter(({ kind }) => kind !== 'nothing')
+  if (cut === undefined || others.length > 0) return whole
+  if (cut.kind !== 'groups') return cut
+  const parts = cut.groups.toSorted((a, b) => a.length - b.length).slice(0, -1)
+  return { kind: 'groups', groups: [...parts, without([...positions.keys()], parts.flat())] }
+}
+
+function cutOf(stroke: readonly Point[], positions: ReadonlyMap<string, Point>): StrokePartition {
   const nodes = [...positions.keys()]
   const links = nodes.flatMap((a, i) => nodes.slice(i + 1).map((b): Pair => [a, b]))
   const crossedBy = (line: readonly Point[]): Pair[] =>
