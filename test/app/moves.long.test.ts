@@ -39,7 +39,7 @@ test('A replaced leader gives a stale read once rule 11 is off, and the whole sc
       `${follower} times out`,
       `write x 2 to ${follower}`,
       'Rule 3 off',
-      'Rule 11 off',
+      'Rule 11 off, rule 3 on',
       `read x to ${leader}`,
     ]),
   )

@@ -11,6 +11,7 @@ import { admittedNodes } from '../measure/intervention-log.ts'
 import type { Measures } from '../measure/measures.ts'
 import { clientIds, nodeIdsOf, type NodeId } from '../model/identity.ts'
 import type { LayoutHints } from '../model/display/layout-hints.ts'
+import { unsureMembersFromUs } from '../moves/known-quorum.ts'
 import type { MemberChange, Need } from '../model/results/need.ts'
 import type { Operation } from '../model/operation.ts'
 import { completeConfig, type ProtocolInfo } from '../protocol/contract.ts'
@@ -121,6 +122,7 @@ function workloadNeedsOf(
     return Array.from({ length: Math.ceil(sampleSize / workload.clients) }, () => source.next())
   })
   return (changes) => {
+    if (changes.length > 0 && unsureMembersFromUs(experiment) < Infinity) return []
     const table = new NeedsTable(needs)
     return [...new Set(sample.map((operation) => table.needsOf(operation, changes)))].filter(
       (list) => list.length > 0,

@@ -66,6 +66,22 @@ export function faultTitle(faults: readonly RecordedFault[], roleOf?: RoleOf): C
   return action === null ? name : withSetting(name, action)
 }
 
+/** Adds the nodes that were added during a partition: `partition isolating n1 and n2, later n6 beside n1`. */
+export function withJoinedNodes(
+  title: CatalogueText,
+  report: FaultReport,
+  { deeds = [] }: NarratedExperiment,
+): CatalogueText {
+  if (sidesOf(report).length === 0) return title
+  return deeds
+    .filter((one) => one.kind === 'addNode')
+    .filter(
+      ({ atMs, beside }) =>
+        beside && report.fromUs < 1000 * atMs && 1000 * atMs < (report.untilUs ?? Infinity),
+    )
+    .reduce((name, { node, beside }) => textFor('fault.joined', { name, node, beside: beside! }), title)
+}
+
 /** Words about the files to which another program has done the same thing. */
 export function outsideText(form: 'name' | 'statement', faults: readonly Injection[]): CatalogueText {
   const files = [...new Set(faults.flatMap(({ targets }) => targets))].map((node) => `${node}.db`)

@@ -6,7 +6,8 @@ import { linkConditions, linkIdsAmong } from '../moves/links.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
 import { namedSites } from '../trace/injection.ts'
-import { faultRoles, faultTitle, isLinkName } from './fault-name.ts'
+import { wasSandbox } from '../workload/workload.ts'
+import { faultRoles, faultTitle, isLinkName, withJoinedNodes } from './fault-name.ts'
 import type { NarratedExperiment } from './narrated-run.ts'
 import type { WhyAnswer } from './result/result.ts'
 
@@ -20,6 +21,8 @@ export interface FaultPeriod {
   /** A delay or bandwidth limit of the whole run, which describes the network and is not an event. */
   readonly isBackground: boolean
   readonly isBlamed: boolean
+  /** A move of a sandbox, which is neither blamed nor cleared. */
+  readonly isByHand?: true
   /** The result of leaving out a blamed fault, or that an unblamed one did nothing. */
   readonly remark: CatalogueText | null
 }
@@ -40,8 +43,11 @@ const rolesMax = 50
 
 /** In order of start. */
 export function faultPeriods({ experiment, faults, narratedEvents, why }: FaultedRun): FaultPeriod[] {
-  const blamed = new Set(why?.faults)
+  const isByHand = wasSandbox(experiment)
   const background = linkIdsAmong(linkConditions(experiment), faults)
+  const blamed = new Set(
+    why?.faults.filter((id) => !isByHand || (background.has(id) && !experiment.deeds?.length)),
+  )
   const groups: [FaultReport, ...FaultReport[]][] = []
   /** The groups that a later fault may still join, by their settings. */
   const open = new Map<string, FaultReport[][]>()
@@ -64,11 +70,12 @@ export function faultPeriods({ experiment, faults, narratedEvents, why }: Faulte
     const isBlamed = blamed.has(fault)
     return {
       faults: group,
-      title: faultTitle(group, roleOf),
+      title: withJoinedNodes(faultTitle(group, roleOf), first, experiment),
       fromUs,
       untilUs,
       isBackground: background.has(fault),
       isBlamed,
+      ...(isByHand && !background.has(fault) && { isByHand }),
       remark: isBlamed
         ? (why?.effects.find((item) => item.fault === fault)?.text ?? null)
         : inertRemark(first),

@@ -3,7 +3,7 @@ import { isLivenessCheck } from '../model/results/check-table.ts'
 import { lengthUs } from '../measure/availability/spans.ts'
 import { mainDisruption } from '../measure/disruption/suspects.ts'
 import type { Disruption } from '../model/results/disruption.ts'
-import { injectedBugOf } from '../model/intervention.ts'
+import { bugRemovalMsOf, initialBugOf } from '../model/intervention.ts'
 import { nodeIdsOf } from '../model/identity.ts'
 import { faultsIn } from '../moves/recorded.ts'
 import type { Language } from '../text/language.ts'
@@ -31,6 +31,7 @@ import {
 import { initialPeriodUs, incidentsOf, withoutBackground, withoutUnmatchedFaults } from './incidents.ts'
 import type { Incident } from '../trace/incident.ts'
 import type { NarratedExperiment, NarratedRun } from './narrated-run.ts'
+import { configAtViolation } from './result/allowing-settings.ts'
 import { dataAnswer } from './result/data-answer.ts'
 import type { Result } from './result/result.ts'
 import { serviceAnswer } from './result/service-answer.ts'
@@ -146,12 +147,15 @@ function withContext(run: NarratedRun): RunInContext {
   const nodes = nodeIdsOf(experiment)
   const periods = faultPeriods({ ...run, faults: measures?.faults ?? faultsIn(run.narratedEvents) })
   const narratedEvents = withoutBackground(run.narratedEvents, periods)
+  const violation = clientVisibleViolation(violatedChecks(info, run.verdicts ?? []))
   return {
     ...run,
     info,
     nodes,
     narratedEvents,
-    config: completeConfig(info.configFields, experiment.config),
+    config: violation
+      ? configAtViolation(info, experiment, violation)
+      : completeConfig(info.configFields, experiment.config),
     periods,
     incidents: withoutUnmatchedFaults(incidentsOf(periods, narratedEvents, nodes)),
   }
@@ -194,9 +198,9 @@ function counterexampleOf(violations: readonly ViolatedCheck[], run: NarratedRun
   )
 }
 
-/** Describes the injected bug. Returns nothing while a lab keeps the bug secret. */
+/** Describes the bug of the whole run; one that a move switches is a step. Returns nothing while a lab keeps the bug secret. */
 function describeInjectedBug(info: ProtocolInfo, experiment: NarratedExperiment): readonly CatalogueText[] {
-  const name = injectedBugOf(experiment)
+  const name = bugRemovalMsOf(experiment) === null ? initialBugOf(experiment) : null
   if (name === null || experiment.secret !== undefined || !info.names.mutant.includes(name)) return []
   return [textFor('story.bug', { name, description: textFor(mutantKey(info, name)) })]
 }

@@ -47,6 +47,7 @@ describe('the example of each rule', () => {
       problem = null,
       rejectsOperations = false,
       limitsWorkload = false,
+      omitsMoves = false,
       assumption = null,
       checksFreshness = true,
     } = change
@@ -56,6 +57,7 @@ describe('the example of each rule', () => {
         problem,
         rejectsOperations,
         limitsWorkload,
+        omitsMoves,
         assumption,
         checksFreshness,
       },

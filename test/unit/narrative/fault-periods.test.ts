@@ -11,7 +11,7 @@ import { faultPeriods } from '../../../src/core/narrative/fault-periods.ts'
 import { textFor } from '../../../src/core/text/catalogue-text.ts'
 import { formatText } from '../../../src/core/text/format.ts'
 
-const experiment = { protocol: 'raft', nodes: 5, faults: [], durationSeconds: 10 }
+const experiment = { protocol: 'raft', nodes: 5, workload: {}, faults: [], durationSeconds: 10 }
 
 /** A fault's action, its period in milliseconds, and other fields of its report. */
 type Given = readonly [action: FaultAction, fromMs: number, untilMs: number, rest?: object]

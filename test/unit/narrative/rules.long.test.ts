@@ -110,7 +110,7 @@ describe('the answer to "Why?"', () => {
     expect((await whyOf({ faults: crashesOf('leader') })).text).not.toContain('quorum')
   })
 
-  test('names the only intervention, and counts several outside a sandbox', async () => {
+  test('names up to three interventions, and counts more', async () => {
     const delay = {
       kind: 'intercept',
       next: { type: 'Prepare', to: 'n2' },
@@ -119,8 +119,8 @@ describe('the answer to "Why?"', () => {
     const textWith = async (...times: number[]) =>
       (await whyOf({ protocol: 'two-phase-commit', deeds: times.map((atMs) => ({ ...delay, atMs })) })).text
     expect(await textWith(1000)).toContain('Move: the next Prepare message to n2 is delayed')
-    expect(await textWith(1000, 2000)).toContain('The run has 2 interventions.')
-    const deeds = [1000, 2000].map((atMs) => ({ ...delay, atMs }))
+    expect(await textWith(1000, 1001, 1002, 1003)).toContain('4 interventions had acted')
+    const deeds = [1000, 1001].map((atMs) => ({ ...delay, atMs }))
     const sandbox = await whyOf({ protocol: 'two-phase-commit', deeds, workload: { finalReadRetries: 5 } })
     expect(sandbox.text.match(/the next Prepare message/g)).toHaveLength(2)
   })

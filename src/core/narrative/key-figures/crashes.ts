@@ -3,7 +3,7 @@ import type { NodeId } from '../../model/identity.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { totalUs } from '../../measure/availability/spans.ts'
 import { countFigure, duration, withEvents, timeFigure, type KeyFigure } from '../../protocol/key-figure.ts'
-import { isQuorumKnown } from '../../protocol/tolerance.ts'
+import { isQuorumKnown } from '../../moves/known-quorum.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { FigureSource, MeasuredRun } from './figure-source.ts'
 
@@ -20,7 +20,7 @@ export function lostQuorumTexts(run: MeasuredRun): CatalogueText[] {
   const { quorum: track, curves } = run.measures
   const spans = track?.filter(({ connected, needed }) => connected < needed && needed > 1)
   const lostUs = totalUs(spans ?? curves?.noQuorum ?? [])
-  if (lostUs === 0 || !isQuorumKnown(run)) return []
+  if (lostUs === 0 || !isQuorumKnown(run, spans)) return []
   const isPartial = spans?.some(({ state }) => state !== 'lost') === true
   return [textFor(isPartial ? 'why.quorum.partial' : 'why.quorum.lost', { time: duration(lostUs) })]
 }

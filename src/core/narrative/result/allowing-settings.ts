@@ -1,7 +1,36 @@
 /** Finds the settings because of which a protocol does not guarantee a check. */
 import { sessionCheckNames } from '../../check/run/check-names.ts'
 import type { WorkloadId } from '../../model/operation.ts'
-import type { Config, ConfigField, ConfigValue, ProtocolInfo } from '../../protocol/contract.ts'
+import type { Verdict } from '../../model/verdict.ts'
+import { settingsHistory } from '../../moves/in-force.ts'
+import { interventionMoves, movesUntil } from '../../moves/move-list.ts'
+import {
+  completeConfig,
+  type Config,
+  type ConfigField,
+  type ConfigValue,
+  type ProtocolInfo,
+} from '../../protocol/contract.ts'
+import type { NarratedExperiment } from '../narrated-run.ts'
+
+/** The complete settings at a violation. One that they allow may show only after they were restored, so it gets the last that did. */
+export function configAtViolation(
+  info: ProtocolInfo,
+  experiment: NarratedExperiment,
+  { check, atUs = Infinity, promised }: Verdict,
+): Config {
+  const history = settingsHistory(experiment, movesUntil(interventionMoves(experiment), atUs))
+  const configs = history.map(({ config }) => completeConfig(info.configFields, config))
+  const allows = (config: Config): boolean =>
+    promised === false && !guarantees(info, config, experiment.workload.kind, check)
+  return configs.findLast(allows) ?? configs.at(-1)!
+}
+
+function guarantees(info: ProtocolInfo, config: Config, workload: WorkloadId, check: string): boolean {
+  // Linearizability implies the session guarantees.
+  const wanted = sessionCheckNames({ workload }).includes(check) ? 'linearizable' : check
+  return info.guarantees?.(config, workload).includes(wanted) ?? false
+}
 
 /**
  * The names of the settings of which one, or else two together, can be changed so that the protocol guarantees
@@ -13,10 +42,7 @@ export function allowingSettings(
   workload: WorkloadId,
   check: string,
 ): string[] {
-  // Linearizability implies the session guarantees.
-  const wanted = sessionCheckNames({ workload }).includes(check) ? 'linearizable' : check
-  const helps = (change: Config): boolean =>
-    info.guarantees?.({ ...config, ...change }, workload).includes(wanted) ?? false
+  const helps = (change: Config): boolean => guarantees(info, { ...config, ...change }, workload, check)
   const changes = info.configFields.flatMap((field) =>
     valuesOf(field).map((value) => ({ [field.name]: value })),
   )

@@ -1,14 +1,12 @@
 /** Says which faults are to blame, and claims no more than the re-runs bear out. */
 import type { FaultReport } from '../../measure/measures.ts'
-import { isWorkloadChange } from '../../model/intervention.ts'
 import type { Blame } from '../../model/results/blame.ts'
+import { isBaseLatency, linkIdsAmong } from '../../moves/links.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { faultName, faultRoles } from '../fault-name.ts'
-import { interventionResult } from '../intervention-text.ts'
 import type { MeasuredRun } from '../key-figures/figure-source.ts'
 import type { WhyAnswer } from './result.ts'
-import type { InterventionReport } from '../../measure/intervention-log.ts'
-import { wasSandbox } from '../../workload/workload.ts'
+import { actingBefore, interventionSentences } from './moves-in-force.ts'
 
 export interface BlameStatement extends Pick<WhyAnswer, 'state' | 'faults' | 'effects'> {
   /** At least one. */
@@ -33,6 +31,10 @@ interface Context {
   readonly isSlight?: boolean
   /** The time by which the harm had begun, if that is known. */
   readonly harmUs?: number
+  /** Whether most of the requests that the answer counts are served in a re-run without some fault. */
+  readonly needsFault?: boolean | undefined
+  /** Later moves cannot have caused it. */
+  readonly untilUs: number
 }
 
 /** A fault is needed if less of the effect remains without it, and a set suffices if it has this much alone. */
@@ -45,26 +47,39 @@ export function blameStatement<R>(
   blame: Blame<R>,
   outcomeOf: (remainder: R) => Outcome,
   run: MeasuredRun,
-  { hasMechanism, areSeparate = false, active = [], isSlight = false, harmUs = Infinity }: Context,
+  {
+    hasMechanism,
+    areSeparate = false,
+    active = [],
+    isSlight = false,
+    needsFault = false,
+    untilUs,
+    harmUs = untilUs,
+  }: Context,
 ): BlameStatement {
   const { measures } = run
   const { method, sets, without = [] } = blame
   const reports = measures.faults.filter(({ fault }) => sets.flat().includes(fault))
   const faults = reports.map(({ fault }) => fault)
   const count = faults.length
-  const others = interventionSentences(run)
+  const acting = actingBefore(run, untilUs)
+  const others = interventionSentences(acting, run)
   if (measures.faults.length === 0)
     return { state: 'no-fault', faults: [], effects: [], sentences: [textFor('why.noFaults'), ...others] }
   if (method === 'inferred') {
     // No re-run has told the faults from the interventions that came between them and the harm.
     const sinceUs = Math.max(...reports.map(({ fromUs }) => fromUs))
-    const between = (measures.interventions ?? []).filter(
-      (one) => hasActed(one) && sinceUs < one.atUs && one.atUs <= harmUs,
+    const switches = measures.interventions?.filter(({ action }) => action.kind === 'configure') ?? []
+    const isBetween = [...acting, ...switches].some(
+      ({ atUs }) => count === 0 || (sinceUs < atUs && atUs <= harmUs),
     )
-    if (count > 0 && between.length > 0 && blame.twinSeed === undefined) {
-      const lead = textFor(hasMechanism ? 'why.faultsUnclear' : 'why.unknown')
-      return { state: 'unknown', faults: [], effects: [], sentences: [lead, ...others] }
-    }
+    if (isBetween && blame.twinSeed === undefined)
+      return {
+        state: 'unknown',
+        faults: [],
+        effects: [],
+        sentences: [...others, textFor('why.faultsUnclear')],
+      }
     const state = count === 0 && blame.twinSeed === undefined ? 'unknown' : 'inferred'
     return { state, faults, effects: [], sentences: inferredSentences(blame, reports, run, hasMechanism) }
   }
@@ -82,8 +97,12 @@ export function blameStatement<R>(
     const sentences = [...(hasMechanism ? [] : [lead]), textFor('why.timing')]
     return { state: 'unknown', faults: [], effects, sentences }
   }
-  if (count === 0)
-    return { state: 'no-fault', faults, effects, sentences: [textFor('why.no-fault'), ...others] }
+  if (count === 0 && needsFault)
+    return { state: 'unknown', faults, effects, sentences: [textFor('why.faultsUnclear')] }
+  // The re-runs keep the interventions, so they cannot tell those from the links.
+  if (acting.length > 0 && reports.every((report) => isPlainLink(report, run)))
+    return { state: 'no-fault', faults: [], effects, sentences: others }
+  if (count === 0) return { state: 'no-fault', faults, effects, sentences: [textFor('why.no-fault')] }
   if (isSlight && count > 1)
     return { state: 'unknown', faults: [], effects, sentences: [textFor('why.slight')] }
   const relation = relationOf(blame)
@@ -112,24 +131,15 @@ export function blameStatement<R>(
   return { state, faults, effects, sentences: [textFor(key, { faults: names, sets: sets.length })] }
 }
 
-const hasActed = ({ action, matches }: InterventionReport): boolean =>
-  matches !== 0 && !isWorkloadChange(action)
-
-const namedMovesMax = 3
-
-/**
- * Names the only intervention that acted on the cluster, or a sandbox's few, or else counts all.
- * A name could give away a lab's secret bug.
- */
-function interventionSentences({
-  experiment,
-  measures: { interventions = [] },
-}: MeasuredRun): CatalogueText[] {
-  const acting = interventions.filter(hasActed)
-  const namedMax = wasSandbox(experiment) ? namedMovesMax : 1
-  if (acting.length > 0 && acting.length <= namedMax && experiment.secret === undefined)
-    return acting.map((one) => interventionResult(one, experiment.protocol))
-  return interventions.length === 0 ? [] : [textFor('why.interventions', { count: interventions.length })]
+/** Whether it is only the distance between the machines, with a round trip that is shorter than every timeout. */
+export function isPlainLink(
+  report: FaultReport,
+  { experiment, measures, info, config }: MeasuredRun,
+): boolean {
+  const timeoutsMs = (info.faultModel.timeouts ?? []).map((name) => Number(config[name]))
+  const limitMs = Math.min(...timeoutsMs, experiment.workload.policy.timeoutMs)
+  const links = experiment.faults.filter((fault) => isBaseLatency(fault) && 2 * fault.meanMs < limitMs)
+  return linkIdsAmong(links, measures.faults).has(report.fault)
 }
 
 /** An observed mechanism needs no "Probably": the faults are then only said to have come before it. */
@@ -149,7 +159,7 @@ function inferredSentences(
 }
 
 /** `the crash of n3 and the pause of n2`, or `5 faults (Crash, Pause)`. */
-function faultList(
+export function faultList(
   reports: readonly FaultReport[],
   { experiment, measures, narratedEvents }: MeasuredRun,
   conjunction: 'and' | 'or' = 'and',

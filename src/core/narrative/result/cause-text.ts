@@ -1,9 +1,10 @@
 /** Words the facts that the trace shows about a disruption: a missing quorum, node or leader, and the clients' waits. */
 import type { Disruption } from '../../model/results/disruption.ts'
 import { duration } from '../../protocol/key-figure.ts'
-import { isQuorumKnown } from '../../protocol/tolerance.ts'
+import { isQuorumKnown } from '../../moves/known-quorum.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { MeasuredRun } from '../key-figures/figure-source.ts'
+import { wasSandbox } from '../../workload/workload.ts'
 import { nameList } from '../name-list.ts'
 import { leaderWord } from '../../protocol/leader-word.ts'
 import { isOwnClient } from '../../model/identity.ts'
@@ -45,12 +46,16 @@ export function neededNodesText(item: Disruption, run: MeasuredRun): CatalogueTe
   })
 }
 
-export function failoverText({ cause, evidence }: Disruption, { info }: MeasuredRun): CatalogueText {
+export function failoverText(item: Disruption, run: MeasuredRun): CatalogueText {
+  const { cause, evidence } = item
   const { nodes, leaderWas, successor, leaderlessUs = 0 } = evidence
-  const loss = textFor('why.cause.leader', { role: leaderWord(info), node: nameList(nodes), was: leaderWas! })
+  const was = leaderWas === 'down' ? stoppedState(item, run) : leaderWas!
+  const loss = textFor('why.cause.leader', { role: leaderRole(run), node: nameList(nodes), was })
   const isStuck = cause === 'stuck-leader'
   if (successor === undefined || (isStuck && nodes.includes(successor)))
     return isStuck ? textFor('why.cause.leader.stuck', { loss }) : loss
+  // The steps have this time. Beside the answer about service, it would be a second length of one outage.
+  if (wasSandbox(run.experiment)) return textFor('why.cause.leader.succeeded', { loss, node: successor })
   return textFor('why.cause.leader.replaced', { loss, node: successor, time: duration(leaderlessUs) })
 }
 
@@ -59,11 +64,16 @@ export function strandedClientsText(item: Disruption, run: MeasuredRun): Catalog
   const values = { clients: clientsText(item.subjects, run), nodes: nameList(nodes) }
   if (nodes.length === 0) return textFor('why.cause.stranded', values)
   const needed = run.measures.quorum?.find(({ untilUs }) => untilUs > item.fromUs)?.needed ?? 0
-  const hasOneQuorum = ['consensus', 'byzantine'].includes(run.info.family) && isQuorumKnown(run)
+  const hasOneQuorum = ['consensus', 'byzantine'].includes(run.info.family) && isQuorumKnown(run, [item])
   if (hasOneQuorum && nodes.length < needed) return textFor('why.cause.minority', { ...values, needed })
   return leader === undefined
     ? textFor('why.cause.reached', values)
-    : textFor('why.cause.noLeader', { ...values, role: leaderWord(run.info), leader })
+    : textFor('why.cause.noLeader', { ...values, role: leaderRole(run), leader })
+}
+
+/** Where each shard has a leader, the protocol's word fits only one of them. */
+function leaderRole({ info }: MeasuredRun): CatalogueText {
+  return info.shardLeaders === undefined ? leaderWord(info) : textFor('why.leader', { role: 'leader' })
 }
 
 /** For clients that ask only their home node, which is stopped or does not serve them. */

@@ -1,6 +1,6 @@
 /** Answers "Was the data safe?", and claims no more than was checked. */
 import { commaList } from '../name-list.ts'
-import { checkName } from '../verdict-text.ts'
+import { checkFailure, checkName } from '../verdict-text.ts'
 import { workloadsWithoutData } from '../../model/operation.ts'
 import {
   collections,
@@ -13,7 +13,7 @@ import { ownKeysOf } from '../../model/intervention.ts'
 import type { ViolationKind } from '../../model/results/finding.ts'
 import { briefReason, isAbortNote } from '../../model/external/process-note.ts'
 import type { Verdict } from '../../model/verdict.ts'
-import { completeConfig, type ProtocolInfo } from '../../protocol/contract.ts'
+import type { ProtocolInfo } from '../../protocol/contract.ts'
 import { systemProtocol } from '../../protocol/external/system-manifest.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { textFor, verbatim, type CatalogueText } from '../../text/catalogue-text.ts'
@@ -21,7 +21,7 @@ import { unreadKeyOf } from '../../workload/unread-key.ts'
 import type { NarratedRun } from '../narrated-run.ts'
 import { anomalyOf, clientVisibleViolation, violatedChecks } from '../summary-violations.ts'
 import { namedSettings } from '../named-settings.ts'
-import { allowingSettings } from './allowing-settings.ts'
+import { allowingSettings, configAtViolation } from './allowing-settings.ts'
 import type { DataAnswer } from './result.ts'
 import { firstStatement, type Rule } from './rule.ts'
 
@@ -108,8 +108,18 @@ export const dataRules: readonly Rule<Findings, Statement>[] = [
     apply(found) {
       const { seen, anomaly, consistency } = found
       if (seen === null || anomaly === null || !consistency.staleReads) return null
-      const isStale = mayBeStaleRead(seen.check, anomaly)
-      return isStale ? counted('wrong', 'stale', consistency.staleReads, violationText(found)) : null
+      if (!mayBeStaleRead(seen.check, anomaly)) return null
+      // A later write hides a lost one from the final reads, but not from the invariants.
+      const invariant = found.info.names.invariant.find((id) =>
+        found.violated.some(({ check }) => check === id),
+      )
+      const [detail, failure] = [violationText(found)!, invariant && checkFailure(invariant, found.info)]
+      return counted(
+        'wrong',
+        'stale',
+        consistency.staleReads,
+        failure ? textFor('data.also', { detail, failure }) : detail,
+      )
     },
   },
   {
@@ -278,9 +288,10 @@ export function dataAnswer(run: CheckedRun): DataAnswer {
 }
 
 /** Names the settings because of which the check is not guaranteed, if others would guarantee it. */
-function allowance({ experiment }: CheckedRun, { check }: Verdict): CatalogueText {
+function allowance({ experiment }: CheckedRun, verdict: Verdict): CatalogueText {
+  const { check } = verdict
   const info = protocolInfoOf(experiment)
-  const config = completeConfig(info.configFields, experiment.config)
+  const config = configAtViolation(info, experiment, verdict)
   const names = allowingSettings(info, config, experiment.workload.kind, check)
   return names.length === 0
     ? textFor('data.neverGuaranteed', { name: checkName(check, info) })

@@ -10,7 +10,7 @@ import { clientIds } from '../../model/identity.ts'
 import type { Disruption } from '../../model/results/disruption.ts'
 import { topologyOf } from '../../model/settings/sites.ts'
 import { duration, sum } from '../../protocol/key-figure.ts'
-import { isQuorumKnown } from '../../protocol/tolerance.ts'
+import { hasInitialNeeds, isQuorumKnown } from '../../moves/known-quorum.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { blockagesOf } from '../../trace/blockages.ts'
 import { preemptionsOf } from '../key-figures/ballots.ts'
@@ -41,10 +41,10 @@ export interface LostService {
 type Test = (item: Disruption, run: MeasuredRun) => boolean
 
 /** A quorum of one is a needed node. */
-const lacksQuorum: Test = ({ cause, evidence }, run) =>
-  cause === 'no-quorum' && evidence.needed !== 1 && isQuorumKnown(run)
-const lacksNode: Test = ({ evidence: { role, needed, nodes } }) =>
-  nodes.length > 0 && (role !== undefined || needed === 1)
+const lacksQuorum: Test = (item, run) =>
+  item.cause === 'no-quorum' && item.evidence.needed !== 1 && isQuorumKnown(run, [item])
+const lacksNode: Test = ({ evidence: { role, needed, nodes }, ...span }, run) =>
+  nodes.length > 0 && (role !== undefined || needed === 1) && hasInitialNeeds(run, [span])
 /** A leader that stepped down was not missing, and the nodes' notes say why it did. */
 const lacksLeader: Test = ({ evidence: { leaderWas } }) => leaderWas !== undefined && leaderWas !== 'deposed'
 const isStranded: Test = ({ affects, evidence }) =>
@@ -134,7 +134,8 @@ export const serviceRules: readonly Rule<LostService, Mechanism>[] = [
     apply(lost) {
       const { info, measures } = lost.run
       const spans = measures.quorum?.filter(({ state }) => state === 'no-leader') ?? []
-      if (info.family !== 'consensus' || !isQuorumKnown(lost.run) || !fillsHalf(spans, lost)) return null
+      if (info.family !== 'consensus' || !isQuorumKnown(lost.run, [lost.period]) || !fillsHalf(spans, lost))
+        return null
       const time = duration(timeIn(spans, lost.period))
       return { statements: [textFor('why.cause.leaderless', { time }), ...quotations(lost)] }
     },

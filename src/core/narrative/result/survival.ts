@@ -2,7 +2,7 @@
 import { memberChangesOf } from '../../measure/disruption/cluster-states.ts'
 import { isBackground } from '../../measure/recovery.ts'
 import type { FaultReport } from '../../measure/measures.ts'
-import { isQuorumKnown } from '../../protocol/tolerance.ts'
+import { isQuorumKnown } from '../../moves/known-quorum.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import type { MeasuredRun } from '../key-figures/figure-source.ts'
 import type { Mechanism } from './result.ts'

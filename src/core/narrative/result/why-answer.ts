@@ -1,6 +1,8 @@
 /** Answers "Why?" about the data or, if that was not damaged, about the service: first the mechanism, then the faults. */
 import { answeredPeriod } from '../../measure/availability/impact.ts'
 import { overlapUs, totalUs, type Span } from '../../measure/availability/spans.ts'
+import { shownOutages } from '../../measure/curves/curve-outages.ts'
+import type { Measures } from '../../measure/measures.ts'
 import { dataSuspects, faultsDuring, mainDisruption } from '../../measure/disruption/suspects.ts'
 import {
   inferredBlame,
@@ -8,17 +10,25 @@ import {
   type DataRemainder,
   type ServiceRemainder,
 } from '../../model/results/blame.ts'
-import { injectedBugOf } from '../../model/intervention.ts'
 import { outsideChanges } from '../../model/fault.ts'
-import { interventionMoves, movesUntil } from '../../moves/move-list.ts'
-import { mutantKey } from '../../protocol/contract.ts'
+import { settingsAt } from '../../moves/in-force.ts'
+import { completeConfig, mutantKey } from '../../protocol/contract.ts'
 import { sum } from '../../protocol/key-figure.ts'
 import { systemProtocol } from '../../protocol/external/system-manifest.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
+import { wasSandbox } from '../../workload/workload.ts'
+import { withRealEnds } from '../fault-periods.ts'
+import { periodText } from '../period-text.ts'
 import { outsideText } from '../fault-name.ts'
 import { lostQuorumTexts } from '../key-figures/crashes.ts'
 import type { MeasuredRun } from '../key-figures/figure-source.ts'
-import { blameStatement, type BlameStatement, type Outcome } from './blame-statement.ts'
+import {
+  blameStatement,
+  faultList,
+  isPlainLink,
+  type BlameStatement,
+  type Outcome,
+} from './blame-statement.ts'
 import { damageRules } from './data-mechanism.ts'
 import type { DataAnswer, Mechanism, Result, ServiceAnswer, WhyAnswer } from './result.ts'
 import { crashesOf, firstStatement, type Rule } from './rule.ts'
@@ -31,24 +41,37 @@ import {
   systemDeathStatement,
   systemServiceStatement,
 } from './system-blame.ts'
-import { ruleSwitches } from '../rule-switches.ts'
+import { actingBefore, interventionSentences, switchedOff, switchedOffText } from './moves-in-force.ts'
 
 /** A mechanism, with the id of the rule that found it. */
 type Chosen = { readonly rule: string; readonly statement: Mechanism } | null
 
+/** `rules` were off at its time, or earlier. */
+type Harm = {
+  readonly run: MeasuredRun
+  readonly blame: Blame<unknown>
+  readonly rules: ReturnType<typeof switchedOff>
+}
+
 /** These come before the rules about the data and about the service. */
-export const rerunRules: readonly Rule<{ run: MeasuredRun; blame: Blame<unknown> }, Mechanism>[] = [
+export const rerunRules: readonly Rule<Harm, Mechanism>[] = [
   {
     id: 'injected-bug',
     example: {
       experiment: { mutant: 'keeps-log-in-memory', workload: { kind: 'set' }, faults: crashesOf('all') },
       says: 'Injected bug: Acknowledged entries are kept only in memory',
     },
-    apply({ run, blame }) {
-      const name = shownBug(run)
-      if (name === null || blame.needsBug !== true) return null
-      const description = textFor(mutantKey(run.info, name))
-      return { cause: 'injected-bug', statements: [textFor('why.bug', { description })] }
+    apply({ run: { info, experiment }, blame, rules }) {
+      const [name] = rules.flatMap(({ change }) => ('mutant' in change! ? change.mutant : []))
+      if (name === undefined || blame.needsBug !== true) return null
+      const description = textFor(mutantKey(info, name))
+      if (name === experiment.mutant && !wasSandbox(experiment))
+        return { cause: 'injected-bug', statements: [textFor('why.bug', { description })] }
+      const index = rules.findIndex(isBug)
+      const statements = rules
+        .map(switchedOffText)
+        .toSpliced(index + 1, 0, rules[index]!.changeText ?? description)
+      return { cause: 'injected-bug', statements }
     },
   },
 ]
@@ -71,8 +94,8 @@ function explanation(run: MeasuredRun, { data, service }: Pick<Result, 'data' | 
   const episode = episodeStatement(measures, verdicts ?? [])
   if (episode !== null) return answerOf(null, episode)
   if (data.state === 'lost' || data.state === 'wrong') {
-    if (!isRealSystem) return dataExplanation(run, data)
     const violatedUs = verdicts?.find(({ check }) => check === data.checks[0])?.atUs ?? Infinity
+    if (!isRealSystem) return dataExplanation(run, data, Math.min(violatedUs, run.endUs))
     return answerOf(null, systemDataStatement(measures, data.state, violatedUs))
   }
   const diedUs = verdicts?.find(({ kind }) => kind === 'node-died')?.atUs
@@ -88,7 +111,7 @@ function explanation(run: MeasuredRun, { data, service }: Pick<Result, 'data' | 
     : serviceExplanation(run, service)
 }
 
-function dataExplanation(run: MeasuredRun, data: DataAnswer): WhyAnswer {
+function dataExplanation(run: MeasuredRun, data: DataAnswer, untilUs: number): WhyAnswer {
   const blame = run.measures.dataBlame ?? inferredBlame(dataSuspects(run.measures))
   const outcomeOf = ({ count }: DataRemainder): Outcome => {
     if (count === 0) return { name: `${data.state}.none`, isGone: true }
@@ -96,34 +119,75 @@ function dataExplanation(run: MeasuredRun, data: DataAnswer): WhyAnswer {
   }
   const isTested = blame.method === 'rerun' || blame.twinSeed !== undefined
   const damage = { run, data, blamed: isTested ? blame.sets.flat() : null }
-  const mechanism = firstStatement(rerunRules, { run, blame }) ?? firstStatement(damageRules, damage)
+  const harm = { run, blame, rules: switchedOff(run, { fromUs: untilUs, untilUs }) }
+  const mechanism = firstStatement(rerunRules, harm) ?? firstStatement(damageRules, damage)
   const deletions = run.measures.faults.filter(({ outside }) => outside === 'deleted')
   const isAllDeleted = run.nodes.every((node) => deletions.some(({ targets }) => targets.includes(node)))
   const named = !isTested && isAllDeleted ? { ...blame, sets: [deletions.map(({ fault }) => fault)] } : blame
-  const statement = blameStatement(named, outcomeOf, run, { hasMechanism: mechanism !== null })
-  const isUnexplained = mechanism === null && statement.state === 'unknown' && blame.needsBug === undefined
-  const sentences = isUnexplained ? switchedOffTexts(run, data) : []
-  if (sentences.length > 0) return answerOf(null, { ...statement, sentences }, lostQuorumTexts(run))
-  // An injected bug that no re-run has tested is a fact, though not a finding.
-  const bug = blame.needsBug === undefined ? shownBug(run) : null
-  const untested = bug === null ? [] : [textFor('why.bug.untested', { name: bug })]
-  return answerOf(mechanism, statement, [...untested, ...lostQuorumTexts(run)])
+  const statement = blameStatement(named, outcomeOf, run, { hasMechanism: mechanism !== null, untilUs })
+  if (wasSandbox(run.experiment)) {
+    const sentences = [...ruleFacts(harm), ...moveFacts(harm, { fromUs: 0, untilUs }, 'why.before')]
+    return answerOf(mechanism, { ...statement, sentences })
+  }
+  const facts = ruleFacts(harm)
+  const isUnexplained = mechanism === null && statement.state === 'unknown' && facts.length > 0
+  const sentences = isUnexplained
+    ? [...facts, textFor('why.ruleOff.untested')]
+    : [...statement.sentences, ...facts]
+  return answerOf(mechanism, { ...statement, sentences }, lostQuorumTexts(run))
 }
 
-/** The rules that were off at the time of the violation, as facts. */
-function switchedOffTexts({ experiment, info, verdicts }: MeasuredRun, data: DataAnswer): CatalogueText[] {
-  const atUs = verdicts?.find(({ check }) => check === data.checks[0])?.atUs
-  if (atUs === undefined || experiment.secret !== undefined) return []
-  const moves = movesUntil(interventionMoves(experiment), atUs - 1)
-  const facts = ruleSwitches(info, experiment, moves).flatMap(({ isSwitched, number, title }) =>
-    isSwitched && number !== null ? textFor('why.ruleOff', { number, title }) : [],
+const isBug = ({ change }: Harm['rules'][number]): boolean => 'mutant' in change!
+
+/** The switched rules, unless re-runs have confirmed a bug, which states them, or have cleared it. */
+function ruleFacts({ rules, blame: { needsBug } }: Harm): CatalogueText[] {
+  if (needsBug === true && rules.some(isBug)) return []
+  return rules
+    .filter((rule) => (isBug(rule) ? needsBug !== false : rule.sinceMs !== null))
+    .map(switchedOffText)
+}
+
+/** The faults and interventions of the span. The last move before it counts too, since its effect may show only later. */
+function moveFacts({ run, blame, rules }: Harm, { fromUs, untilUs }: Span, key: string): CatalogueText[] {
+  const begun = withRealEnds(run.measures.faults, run.narratedEvents).filter(
+    (report) => report.inert !== true && report.fromUs < untilUs && !isPlainLink(report, run),
   )
-  return facts.length === 0 ? [] : [...facts, textFor('why.ruleOff.untested')]
+  const active = begun.filter((report) => (report.untilUs ?? Infinity) >= fromUs)
+  const acting = actingBefore(run, untilUs)
+  const timesUs = [...begun.map((report) => report.fromUs), ...acting.map(({ atUs }) => atUs)]
+  const sinceUs = active.length > 0 ? fromUs : Math.max(0, ...timesUs.filter((atUs) => atUs <= fromUs))
+  const interventions = acting.filter(({ atUs, action }) => {
+    if (
+      action.kind === 'configure' &&
+      rules.some(
+        ({ change }) =>
+          'config' in change! && Object.keys(change.config).some((name) => name in action.config!),
+      )
+    )
+      return false
+    const lasts =
+      'how' in action && (action.how.kind === 'hold' || ('next' in action && action.next.count === null))
+    return lasts || atUs >= sinceUs - 1000 * run.measures.deadlineMs
+  })
+  const isUntouched = timesUs.length + rules.length + (run.experiment.deeds?.length ?? 0) === 0
+  const faults = isUntouched
+    ? run.measures.faults.filter(({ fault }) => blame.sets.flat().includes(fault))
+    : begun.filter((report) => active.includes(report) || report.fromUs === sinceUs)
+  const named =
+    faults.length === 0
+      ? []
+      : [textFor(active.length > 0 || isUntouched ? key : 'why.observed', { faults: faultList(faults, run) })]
+  return [...named, ...interventionSentences(interventions, run)]
 }
 
-function serviceExplanation(run: MeasuredRun, service: ServiceAnswer): WhyAnswer {
-  const { measures } = run
+function serviceExplanation(whole: MeasuredRun, service: ServiceAnswer): WhyAnswer {
   const isOutage = service.state === 'outage' || service.state === 'paused'
+  const outage = isOutage ? service.outage : undefined
+  // The re-runs and the quotations are about the period that cost the requests most, which may be another.
+  const isOther = outage !== undefined && overlapUs(outage, answeredPeriod(whole.measures)) === 0
+  const blamesNothing = isOther || wasSandbox(whole.experiment)
+  const run = outage && blamesNothing ? { ...whole, measures: aboutOutage(whole.measures, outage) } : whole
+  const { measures } = run
   const outcomeOf = ({ outageUs, missed }: ServiceRemainder): Outcome => {
     if (!isOutage)
       return missed === 0
@@ -133,7 +197,14 @@ function serviceExplanation(run: MeasuredRun, service: ServiceAnswer): WhyAnswer
     // The re-run's missed requests may belong to an outage at another time.
     return { name: missed === 0 ? 'outage.none' : 'outage.notThen', values: { count: missed }, isGone: true }
   }
-  const lost = lostServiceOf(run)
+  const period = answeredPeriod(measures)
+  // A wait counts from its request's start, which can precede its cause.
+  const harmUs = period.fromUs + 1000 * measures.deadlineMs
+  const config = completeConfig(
+    run.info.configFields,
+    settingsAt(run.experiment, measures.impact?.untilUs ?? harmUs).config,
+  )
+  const lost = lostServiceOf({ ...run, config })
   const observed = firstStatement(serviceRules, lost)
   const disruption = observed?.statement.disruption ?? mainDisruption(measures)
   // A statement about the whole period rests on all of its disruptions.
@@ -145,25 +216,62 @@ function serviceExplanation(run: MeasuredRun, service: ServiceAnswer): WhyAnswer
   // Outside an outage, effects add up. Faults act together only if no request is missed without any one of them.
   const isNeeded = (id: string): boolean => blame.without?.find(({ fault }) => fault === id)?.missed === 0
   const areSeparate = !isOutage && !blame.sets.flat().every(isNeeded)
-  const mechanism = firstStatement(rerunRules, { run, blame }) ?? observed
-  const active = faultsDuring(measures, answeredPeriod(measures))
+  const span = {
+    fromUs: outage?.fromUs ?? Math.max(period.fromUs, lost.disruptions[0]?.fromUs ?? 0),
+    untilUs: Math.min(
+      period.untilUs,
+      Math.max(measures.impact?.untilUs ?? Infinity, ...lost.disruptions.map(({ untilUs }) => untilUs)),
+    ),
+  }
+  const harm = {
+    run,
+    blame,
+    rules: switchedOff(run, span).filter(({ isRestored }) => !isRestored || blame.needsBug),
+  }
+  const mechanism = firstStatement(rerunRules, harm) ?? observed
   const statement = blameStatement(blame, outcomeOf, run, {
     hasMechanism: mechanism !== null,
     areSeparate,
-    active,
-    // A wait counts from its request's start, which can precede its cause.
-    harmUs: answeredPeriod(measures).fromUs + 1000 * measures.deadlineMs,
+    active: faultsDuring(measures, period),
+    harmUs,
+    untilUs: span.untilUs,
+    needsFault:
+      !isOutage && blame.without?.some(({ missed }) => 2 * missed < service.slow + service.unanswered),
     isSlight: service.state === 'slow' && measures.requests.slow === 1,
   })
   const isStalled = statement.faults.length === 0 && measures.processorWaits !== undefined
-  const answer = answerOf(mechanism, statement, [
-    ...(mechanism?.rule === 'no-quorum' && coversLostQuorum(service.outage ?? null, run)
+  const sentences = blamesNothing
+    ? [
+        ...moveFacts(
+          harm,
+          span,
+          outage && shownOutages(measures).length > 1 ? 'why.inForce.dated' : 'why.inForce',
+        ),
+        ...ruleFacts(harm),
+      ]
+    : statement.sentences
+  const answer = answerOf(mechanism, { ...statement, sentences }, [
+    ...(mechanism?.rule === 'no-quorum' && (blamesNothing || coversLostQuorum(service.outage ?? null, run))
       ? []
       : lostQuorumTexts(run)),
     ...(isStalled ? [textFor('why.stalled')] : []),
   ])
   const isKnown = disruption !== undefined && !['unexplained', 'recovery'].includes(disruption.cause)
   return { ...answer, cause: answer.cause ?? (isKnown ? disruption.cause : null) }
+}
+
+function aboutOutage(
+  { said, ...measures }: Measures,
+  outage: NonNullable<ServiceAnswer['outage']>,
+): Measures {
+  const quotations = said?.quotations.filter(
+    ({ timeUs }) => outage.fromUs <= timeUs && timeUs < outage.untilUs,
+  )
+  return {
+    ...measures,
+    impact: { clients: [], ...measures.impact, ...outage, kind: 'outage' },
+    ...(quotations && { said: { ...said!, quotations } }),
+  }
 }
 
 /** Whether the stated outage has nine tenths of any time in which no operation had a quorum. It begins only when a client asks. */
@@ -175,17 +283,11 @@ function coversLostQuorum(outage: Span | null, { measures }: MeasuredRun): boole
 function survivalExplanation(run: MeasuredRun): WhyAnswer {
   const margin = marginOf(run)
   const lost = lostQuorumTexts(run)
-  const key =
-    lost.length > 0 ? 'why.unnoticed' : run.measures.faults.length === 0 ? 'why.noFaults' : 'why.nothing'
+  const harmless = shownOutages(run.measures).length > 0 ? 'why.unfelt' : 'why.nothing'
+  const key = lost.length > 0 ? 'why.unnoticed' : run.measures.faults.length === 0 ? 'why.noFaults' : harmless
   const sentences = [...lost, textFor(key)]
   const mechanism = margin && firstStatement(survivalRules, margin)
   return answerOf(mechanism, { state: 'nothing', faults: [], effects: [], sentences })
-}
-
-/** Null while a lab keeps the bug secret. */
-function shownBug({ experiment, info }: MeasuredRun): string | null {
-  const name = injectedBugOf(experiment)
-  return name !== null && experiment.secret === undefined && info.names.mutant.includes(name) ? name : null
 }
 
 /** The first sentence is the lead, and all others are the detail. */
@@ -201,7 +303,7 @@ function answerOf(
     ...blame,
     rule: mechanism?.rule ?? null,
     cause: mechanism?.statement.cause ?? null,
-    lead: lead!,
+    lead: lead ?? textFor('system.why.none'),
     detail: joined(rest),
   }
 }

@@ -172,7 +172,7 @@ function lookOf(
     ...(command.kind === 'decide' && { request: { client: command.client, seq: command.seq } }),
   })
   if (command.kind === 'prepare' || command.kind === 'end')
-    return isRefused && !isCommitted ? look('refused') : look('prepare', 'open')
+    return isRefused && !isCommitted ? { ...look('refused'), isAborted: true } : look('prepare', 'open')
   if (command.decision === 'commit') return look('commit', isCommitted ? 'done' : 'open')
-  return look(command.kind === 'decide' ? 'abort' : 'release')
+  return { ...look(command.kind === 'decide' ? 'abort' : 'release'), isAborted: true }
 }

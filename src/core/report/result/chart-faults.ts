@@ -18,7 +18,8 @@ export interface ChartFault {
   /** Null while the fault is active. */
   readonly untilUs: number | null
   readonly plannedUntilUs?: number
-  readonly state: 'blamed' | 'unblamed' | 'active' | 'planned'
+  /** `made`: by hand, so that the result neither blames nor clears it. */
+  readonly state: 'blamed' | 'unblamed' | 'made' | 'active' | 'planned'
   readonly remark: string | null
   /** The fault's effects, for its tooltip. */
   readonly effects?: string
@@ -36,7 +37,7 @@ export function chartFaults(
   hasResult: boolean,
   language: Language,
 ): ChartFault[] {
-  return periods.map(({ faults, title, fromUs, untilUs, isBackground, isBlamed, remark }) => ({
+  return periods.map(({ faults, title, fromUs, untilUs, isBackground, isBlamed, isByHand, remark }) => ({
     id: faults[0].fault,
     ids: faults.map(({ fault }) => fault),
     label: formatFaultLabel(title, language),
@@ -44,7 +45,7 @@ export function chartFaults(
     ...(isBackground && { isBackground }),
     fromUs,
     untilUs,
-    state: !hasResult ? 'active' : isBlamed ? 'blamed' : 'unblamed',
+    state: !hasResult ? 'active' : isByHand ? 'made' : isBlamed ? 'blamed' : 'unblamed',
     remark: remark && formatText(remark, language),
   }))
 }

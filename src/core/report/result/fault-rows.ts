@@ -68,7 +68,7 @@ export function faultRows(
     return { x: Math.floor(from), y: top + lineCount * lineHeight + 4, width, height: 14 }
   }
   const unlabelled = (isBlamed: boolean, top: number): string => {
-    const bars = others.filter(({ fault }) => (fault.state === 'blamed') === isBlamed)
+    const bars = others.filter(({ fault }) => ['blamed', 'made'].includes(fault.state) === isBlamed)
     return [...new Set(bars.map((bar) => outline(otherBox(bar, top))))].join('')
   }
   return {
@@ -199,7 +199,7 @@ function packed(
 function placementOf(bar: Bar, frame: ChartFrame, hasSpareLine: boolean): Placement {
   const { fault, from } = bar
   const font = isHighlighted(fault) ? smallBold : small
-  const extras = isHighlighted(fault) ? iconWidth : 0
+  const extras = hasBolt(fault) ? iconWidth : 0
   const action = actionOf(bar, frame)
   const [first, until] = [Math.min(from, action?.x ?? from), Math.min(bar.until, action?.x ?? Infinity)]
   const last = Math.max(bar.plannedUntil, action === null ? 0 : action.x + action.width)
@@ -236,7 +236,7 @@ function placementOfRepeats(bars: Placement['bars'], frame: ChartFrame): Placeme
   const blamed = bars.filter((bar) => bar.fault.state === 'blamed').length
   const key = blamed > 0 && blamed < bars.length ? 'chart.repeats.blamed' : 'chart.repeats'
   const isLit = bars.some((bar) => isHighlighted(bar.fault))
-  const [font, extras] = isLit ? [smallBold, iconWidth] : [small, 0]
+  const [font, extras] = [isLit ? smallBold : small, bars.some((bar) => hasBolt(bar.fault)) ? iconWidth : 0]
   const counted = frame.text(key, { name: fault.label, count: bars.length, blamed })
   const text = fitText(counted, frame.right - frame.left - extras, font)
   const width = textWidth(text, font) + extras
@@ -267,6 +267,7 @@ function extentOf({ bars, name, remark }: Placement, frame: ChartFrame): readonl
 function drawPlacement({ bars, name, remark, isAbove }: Placement, top: number, frame: ChartFrame): Content {
   const [y, nameY] = isAbove ? [top + lineHeight, top + 5] : [top, top]
   const isLit = bars.some(({ fault }) => isHighlighted(fault))
+  const isBolted = bars.some(({ fault }) => hasBolt(fault))
   const states = new Set(bars.map(({ fault }) => fault.state))
   return [
     [...states].map((state) =>
@@ -276,8 +277,8 @@ function drawPlacement({ bars, name, remark, isAbove }: Placement, top: number, 
         frame,
       ),
     ),
-    isLit && iconAt('bolt', 'fault', name.x - 1, nameY + 4.5, 13),
-    label(isLit ? 'strong' : 'soft', name.x + (isLit ? iconWidth : 0), nameY + 15.5, name.text),
+    isBolted && iconAt('bolt', 'fault', name.x - 1, nameY + 4.5, 13),
+    label(isLit ? 'strong' : 'soft', name.x + (isBolted ? iconWidth : 0), nameY + 15.5, name.text),
     remark && label('soft end', remark.x + remark.width, y + 15.5, remark.text),
   ]
 }
@@ -310,6 +311,10 @@ function nameOf({ label: name, remark, effects }: ChartFault): string {
   return [name, remark, effects].filter(Boolean).join(' · ')
 }
 
-export function isHighlighted({ state }: ChartFault): boolean {
+export function isHighlighted(fault: ChartFault): boolean {
+  return hasBolt(fault) || fault.state === 'made'
+}
+
+function hasBolt({ state }: ChartFault): boolean {
   return state === 'blamed' || state === 'active'
 }

@@ -66,11 +66,14 @@ function switchName(move: Intervention, experiment: Experiment, info: ProtocolIn
   if (experiment.secret !== undefined) return null
   const all = interventionMoves(experiment)
   const soFar = all.slice(0, all.findIndex(({ action }) => action === move) + 1)
-  const rule = flippedRule(ruleSwitches(info, experiment, soFar))
+  const switches = ruleSwitches(info, experiment, soFar)
+  const rule = flippedRule(switches)
   if (rule === null) return null
   const { number, isSwitched } = rule
+  const name = textFor(isSwitched ? 'deed.name.ruleOff' : 'deed.name.ruleOn', { number })
+  const restored = switches.find(({ isDisplaced }) => isDisplaced)?.number
   return {
-    text: textFor(isSwitched ? 'deed.name.ruleOff' : 'deed.name.ruleOn', { number }),
+    text: restored ? textFor('deed.name.displacing', { name, number: restored }) : name,
     tone: isSwitched ? 'bad' : 'unknown',
   }
 }

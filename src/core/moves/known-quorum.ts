@@ -1,0 +1,84 @@
+/** The measures follow the quorum with which a run began. This tells in which periods the nodes counted the same one. */
+import { isInstant } from '../fault/kinds/index.ts'
+import type { Fault } from '../model/fault.ts'
+import type { Intervention } from '../model/intervention.ts'
+import type { Operation } from '../model/operation.ts'
+import type { Config, ProtocolInfo } from '../protocol/contract.ts'
+import { clusterOf } from '../protocol/tolerance.ts'
+import type { Recording } from '../trace/recording.ts'
+import { settingsHistory } from './in-force.ts'
+import { isBaseLatency } from './links.ts'
+import { interventionMoves } from './move-list.ts'
+
+interface QuorumRun {
+  readonly experiment: {
+    readonly nodes: number
+    readonly mutant: string | null
+    readonly config: Config
+    readonly recording: Recording
+    readonly faults: readonly Fault[]
+    readonly deeds?: readonly Intervention[]
+  }
+  readonly info: ProtocolInfo
+}
+
+type Periods = readonly { readonly fromUs: number; readonly untilUs: number }[]
+
+const wholeRun: Periods = [{ fromUs: 0, untilUs: Infinity }]
+
+/** Enough keys to show that a ring has changed. */
+const probes = Array.from({ length: 16 }, (_, i): Operation[] => [
+  { f: 'read', key: `k${i}` },
+  { f: 'write', key: `k${i}`, value: 0 },
+]).flat()
+
+export function isQuorumKnown(run: QuorumRun, periods = wholeRun): boolean {
+  const { quorumBugs = [] } = run.info.faultModel
+  const unsureUs = unsureMembersFromUs(run.experiment)
+  return (
+    hasInitialNeeds(run, periods) &&
+    periods.every(({ untilUs }) => untilUs <= unsureUs) &&
+    !settingsDuring(run, periods).some(({ mutant }) => quorumBugs.includes(mutant ?? ''))
+  )
+}
+
+/** Whether requests needed the same nodes under the settings of those periods as under the initial ones. */
+export function hasInitialNeeds(run: QuorumRun, periods: Periods): boolean {
+  const { info, experiment } = run
+  const needsUnder = (config: Config): string => {
+    const needsOf = info.faultModel.needs?.(clusterOf(info, experiment.nodes, config))
+    return JSON.stringify(probes.map((operation) => needsOf?.(operation, [])))
+  }
+  return settingsDuring(run, periods).every(
+    ({ move, config }) => move === null || needsUnder(config) === needsUnder(experiment.config),
+  )
+}
+
+/**
+ * A change of members that is ordered during a fault may never be committed. The measures follow that only for a node that
+ * is added beside another in a full recording. Infinity if there is no other such change.
+ */
+export function unsureMembersFromUs({ faults, deeds = [], recording }: QuorumRun['experiment']): number {
+  const isChange = ({ kind }: Fault): boolean => kind === 'add-member' || kind === 'remove-member'
+  const unfollowed = deeds.filter(
+    (one) => one.kind === 'addNode' && (recording === 'light' || one.beside === undefined),
+  )
+  const isUnderFault = ({ atMs }: { atMs: number }): boolean =>
+    faults.some(
+      (fault) =>
+        !isInstant(fault.kind) &&
+        !isBaseLatency(fault) &&
+        fault.atMs <= atMs &&
+        atMs < (fault.untilMs ?? Infinity),
+    )
+  const unsure = [...faults.filter(isChange), ...unfollowed].filter(isUnderFault)
+  return 1000 * Math.min(...unsure.map(({ atMs }) => atMs))
+}
+
+function settingsDuring({ experiment }: QuorumRun, periods: Periods): ReturnType<typeof settingsHistory> {
+  return settingsHistory(experiment, interventionMoves(experiment)).filter(({ move }, i, all) =>
+    periods.some(
+      ({ fromUs, untilUs }) => (move?.atUs ?? 0) < untilUs && (all[i + 1]?.move?.atUs ?? Infinity) > fromUs,
+    ),
+  )
+}
