@@ -8,6 +8,7 @@ import { disk as commitLayout } from '../../src/core/protocol/atomic-commitment/
 import { disk as dynamoLayout } from '../../src/core/protocol/dynamo/disk.ts'
 import { disk as paxosLayout } from '../../src/core/protocol/paxos/disk.ts'
 import { disk as pbftLayout } from '../../src/core/protocol/pbft/disk.ts'
+import { disk as shardedLayout } from '../../src/core/protocol/sharded-commit/disk.ts'
 import { formatText } from '../../src/core/text/format.ts'
 import { noDiskActivity } from '../../src/core/trace/disk-activity.ts'
 import { diskQuery, raftDisk, raftDisks, shownRows } from './disk-samples.ts'
@@ -151,6 +152,16 @@ test('a participant that has aborted the user’s transfer shows it, but is not 
   )
   expect(table.files[1]!.cells[1]).toMatchObject([{ isOwn: true }])
   expect(table.own).toMatchObject([{ nodes: ['n1'] }])
+})
+
+test.each([
+  ['abort', []],
+  ['commit', ['n1']],
+])('a shard’s record to %s counts as holding the user’s transfer on %j', (decision, nodes) => {
+  const value = { kind: 'finish', txid: '1.8', decision }
+  const log = { 1: { term: 1, kind: 'command', operation: { f: 'append', value } } }
+  const table = tableOf(shardedLayout, [{ 's1.log': log }], { requests: [{ ...request(4), subject: '1.8' }] })
+  expect(table.own).toMatchObject([{ nodes }])
 })
 
 test('a total that is not the bank’s opening total is marked, and names that total', () => {

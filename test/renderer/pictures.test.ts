@@ -15,6 +15,20 @@ const square = new Map([
 ])
 
 describe('A stroke across the topology', () => {
+  test('within one side of a partition isolates the node that it cuts off there', () => {
+    const stroke = [
+      { x: 50, y: -20 },
+      { x: 50, y: 20 },
+    ]
+    const groups = [['n1'], ['n2', 'n3', 'n4']]
+    expect(
+      partitionFromStroke(stroke, square, [
+        ['n1', 'n2'],
+        ['n3', 'n4'],
+      ]),
+    ).toEqual({ kind: 'groups', groups })
+  })
+
   test('between two groups of nodes partitions them', () => {
     const cut = partitionFromStroke(
       [

@@ -4,6 +4,7 @@ import type { ResultText } from '../../../src/core/narrative/result/result-text.
 import { checkCounts, countsOf } from './figure-checks.ts'
 import { coveredUs, isAnswered, isMissed, lengthUs, overlaps } from './observed-run.ts'
 import type { Expect, ObservedRun, Period, Request } from './observed-run.ts'
+import { isByHand } from './move-checks.ts'
 import { isRounded } from './row-checks.ts'
 
 /** A sentence, and its test on the captured parts. */
@@ -179,6 +180,7 @@ export interface CheckAnswer {
   readonly check: string
   readonly answer: string
   readonly promised?: false
+  readonly atUs?: number
 }
 
 export function checkDataAnswer(
@@ -300,6 +302,8 @@ export function checkWhyAnswer(
   rerun: Rerun,
   expect: Expect,
 ): void {
+  // Such an answer claims nothing of re-runs; `checkMovesInForce` tests it.
+  if (isByHand(run) || why.text.includes('Active in ')) return
   const ids = run.faults.map(({ fault }) => fault)
   const named = run.faults.filter(({ fault }) => why.faults.includes(fault))
   const isAboutData = data.state === 'lost' || data.state === 'wrong'

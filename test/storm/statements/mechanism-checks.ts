@@ -5,6 +5,7 @@ import type { Disruption } from '../../../src/core/model/results/disruption.ts'
 import type { ResultText } from '../../../src/core/narrative/result/result-text.ts'
 import { checkText, type Sentence } from './answer-checks.ts'
 import { coveredUs, isLeaderNote, type Expect, type ObservedRun, type Period } from './observed-run.ts'
+import { isByHand } from './move-checks.ts'
 import { isRounded } from './row-checks.ts'
 
 const leader = '(?:leader|primary|coordinator|controller|publisher)'
@@ -36,9 +37,11 @@ export function checkMechanism(
 /** The evidence of the disruptions is tested against the trace by itself, so a sentence may rest on it. */
 function lostService(run: ObservedRun, measures: Measures, service: ResultText['service']): Sentence[] {
   const namesPeriod = measures.impact?.kind === 'outage' || measures.impact?.kind === 'sustained'
-  const period: Period = namesPeriod
+  const costliest: Period = namesPeriod
     ? service.period!
     : { fromUs: measures.startupMs! * 1000, untilUs: run.endUs }
+  const outage = /outage|paused/.test(service.state) ? service.outage : undefined
+  const period = outage && (isByHand(run) || coveredUs(outage, [costliest]) === 0) ? outage : costliest
   /** A sentence that holds for one disruption in the period of the answer about service. */
   const about = (pattern: string, holds: (row: Disruption, ...parts: string[]) => boolean): Sentence => [
     new RegExp(`^${dated}${pattern}`, 'i'),
@@ -100,11 +103,16 @@ function lostService(run: ObservedRun, measures: Measures, service: ResultText['
             row.subjects.every((client) => !run.areLinked(client, leader, middleOf(row))))),
     ),
     about(
-      String.raw`the ${leader} (n\d+) had (stopped|fallen silent|been cut off)(?: and was not replaced|, and it took ([\d.]+) (m?s) until (n\d+) took over)?`,
+      String.raw`the ${leader} (n\d+) had (stopped|been paused|fallen silent|been cut off)(?: and was not replaced|, and (?:it took ([\d.]+) (m?s) until )?(n\d+) took over)?`,
       ({ evidence: { nodes, leaderWas, successor, leaderlessUs } }, old, how, number, unit, next) =>
         nodes.join() === old &&
-        leaderWas === { stopped: 'down', 'fallen silent': 'silent', 'been cut off': 'cut-off' }[how] &&
-        (next === undefined || (successor === next && isRounded(number, unit, leaderlessUs!))),
+        (how !== 'been paused' || run.events('paused').some(({ node }) => node === old)) &&
+        leaderWas ===
+          { stopped: 'down', 'been paused': 'down', 'fallen silent': 'silent', 'been cut off': 'cut-off' }[
+            how
+          ] &&
+        (next === undefined ||
+          (successor === next && (number === undefined || isRounded(number, unit, leaderlessUs!)))),
     ),
     about(
       `${clientList} spent time ((?:waiting for|backing off|held back).*)`,
@@ -230,7 +238,13 @@ function damage(run: ObservedRun): Sentence[] {
           ),
     ],
     [/R \+ W ≤ N \((\d+) \+ (\d+) ≤ (\d+)\)/g, (r, w, n) => Number(r) + Number(w) <= Number(n)],
-    [/Asynchronous replication/g, () => run.experiment.config['mode'] === 'asynchronous'],
+    [
+      /Asynchronous replication/g,
+      () =>
+        [run.experiment, ...(run.experiment.deeds ?? [])].some(
+          (one) => 'config' in one && one.config?.['mode'] === 'asynchronous',
+        ),
+    ],
     [/Disks ignored fsync/g, () => run.faults.some(({ faultKind }) => faultKind === 'lost-sync')],
     [/Injected bug/g, () => run.experiment.mutant !== null],
     // A setting that the experiment does not name has its default.

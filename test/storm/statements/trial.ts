@@ -29,6 +29,7 @@ import {
 } from './answer-checks.ts'
 import { checkFigures } from './figure-checks.ts'
 import { checkMechanism } from './mechanism-checks.ts'
+import { checkMovesInForce } from './move-checks.ts'
 import { ObservedRun, type Expect } from './observed-run.ts'
 import { checkQuotations, quotationPattern, type Utterance } from './quotation-checks.ts'
 import { checkDisruptions } from './row-checks.ts'
@@ -97,7 +98,7 @@ export function mechanismOf({ lead, detail, rule }: WhyAnswer): string[] {
       ? Object.values(text.values).flatMap((part) => flattened(part as CatalogueText))
       : [text]
   const isAboutFaults =
-    /Caused |contribute|enough alone|fault disrupted|without any fault|No fault|The run has|^Move: |too little to tell|Re-runs|followed|unclear which|re-run/
+    /Caused |contribute|enough alone|fault disrupted|without any fault|No fault|^Active in |^Before the violation|^Rule \d|^The bug |^No outage made|had acted on|^Move: |too little to tell|Re-runs|followed|unclear which|re-run/
   return [lead, ...(detail === null ? [] : flattened(detail))]
     .map((text) => formatText(text, 'en', { fullStop: true }))
     .filter((text) => rule !== null && !isAboutFaults.test(text))
@@ -120,6 +121,7 @@ export function checkStatements({ run, statements }: Trial): { found: FalseState
   const others = mechanism.filter((text) => !quoted.includes(text))
   checkMechanism(run, measures, result, others, expect)
   checkQuotations(run, measures, [...quoted, ...said], utterancesOf(run, measures), expect)
+  checkMovesInForce(run, verdicts, result, expect)
   checkWhyAnswer(run, measures, result, rerunOf(run), expect)
   return { found, count }
 }

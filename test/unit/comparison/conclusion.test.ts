@@ -355,3 +355,10 @@ test('a switch is named only for the rows whose runs last until it', () => {
   expect(warningsOf('durationSeconds', [5, 12])).toEqual([expect.stringMatching(/^With [^5]*12[^5]*$/)])
   expect(warningsOf('durationSeconds', [10, 12])).toEqual([expect.stringMatching(/^In both cases/)])
 })
+
+test('a comparison has the first seeds in which a drawn partition does and does not cut off the leader', () => {
+  const cutOf = (fromSeed: number) =>
+    compareRows([rowOf([], (seed) => ({ leaderCuts: Number(seed >= fromSeed) }))]).leaderCut
+  expect(cutOf(7)).toEqual({ count: 14, of: 20, seed: 7, otherSeed: 1 })
+  expect(cutOf(1)).toBeUndefined()
+})

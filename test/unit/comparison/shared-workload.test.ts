@@ -58,3 +58,30 @@ test.each([
   const { experiments } = comparedPair(planOf(setting).experiment, [setting])
   expect(experiments.map(({ workload }) => workload.mix.cas)).toEqual([weight, weight])
 })
+
+test('a new comparison leaves out the moves that set its varied setting, and a stored one keeps them', () => {
+  const deeds = [
+    { kind: 'configure', atMs: 100, config: { R: 1, W: 1 } },
+    { kind: 'configure', atMs: 200, config: { W: 2 } },
+  ]
+  const kept = [{ kind: 'configure', atMs: 100, config: { R: 1 } }]
+  const plan = planOf('config.W=1,3', { protocol: 'dynamo', deeds })
+  const movesOf = (given: CampaignPlan) =>
+    cellsOf(validatePlan(given)).map(({ experiment }) => experiment!.deeds)
+  const campaign = Campaign.create(plan, null)
+  onTestFinished(() => campaign.close())
+  expect(campaign.id).toBe(Campaign.idOf(plan))
+  expect(movesOf(campaign.plan)).toEqual([kept, kept])
+  expect(campaignReport(campaign, 'en', (args) => args.join(' ')).cells[0]!.open).toContain(
+    `--set deeds=${JSON.stringify(kept)}`,
+  )
+  expect(movesOf(plan)).toEqual([deeds, deeds])
+  expect(movesOf(withSharedWorkload({ ...campaign.plan, grid: [parseAxis('loss=0,5')] }).plan)).toEqual([
+    deeds,
+    deeds,
+  ])
+  expect(comparedPair(plan.experiment, ['config.W=3']).experiments).toMatchObject([
+    { deeds: kept },
+    { deeds: kept },
+  ])
+})

@@ -52,6 +52,10 @@ export function actingBefore({ measures }: MeasuredRun, untilUs: number): Interv
   )
 }
 
+export function isLasting({ action }: InterventionReport): boolean {
+  return 'how' in action && (action.how.kind === 'hold' || ('next' in action && action.next.count === null))
+}
+
 /** Names a few, or else counts them. A name could give away a lab's secret bug. */
 export function interventionSentences(
   reports: readonly InterventionReport[],

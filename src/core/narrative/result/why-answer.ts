@@ -41,7 +41,13 @@ import {
   systemDeathStatement,
   systemServiceStatement,
 } from './system-blame.ts'
-import { actingBefore, interventionSentences, switchedOff, switchedOffText } from './moves-in-force.ts'
+import {
+  actingBefore,
+  interventionSentences,
+  isLasting,
+  switchedOff,
+  switchedOffText,
+} from './moves-in-force.ts'
 
 /** A mechanism, with the id of the rule that found it. */
 type Chosen = { readonly rule: string; readonly statement: Mechanism } | null
@@ -156,28 +162,23 @@ function moveFacts({ run, blame, rules }: Harm, { fromUs, untilUs }: Span, key: 
   const acting = actingBefore(run, untilUs)
   const timesUs = [...begun.map((report) => report.fromUs), ...acting.map(({ atUs }) => atUs)]
   const sinceUs = active.length > 0 ? fromUs : Math.max(0, ...timesUs.filter((atUs) => atUs <= fromUs))
-  const interventions = acting.filter(({ atUs, action }) => {
-    if (
-      action.kind === 'configure' &&
-      rules.some(
-        ({ change }) =>
-          'config' in change! && Object.keys(change.config).some((name) => name in action.config!),
-      )
-    )
-      return false
-    const lasts =
-      'how' in action && (action.how.kind === 'hold' || ('next' in action && action.next.count === null))
-    return lasts || atUs >= sinceUs - 1000 * run.measures.deadlineMs
-  })
-  const isUntouched = timesUs.length + rules.length + (run.experiment.deeds?.length ?? 0) === 0
+  const stated = rules.flatMap(({ change }) => ('config' in change! ? Object.keys(change.config) : []))
+  const interventions = acting
+    .filter(({ action }) => action.kind !== 'configure' || !stated.some((name) => name in action.config!))
+    .filter((one) => isLasting(one) || one.atUs >= sinceUs - 1000 * run.measures.deadlineMs)
+  // Without any move, re-runs may have blamed the links.
+  const isUntouched = begun.length + rules.length === 0 && !run.experiment.deeds?.length
   const faults = isUntouched
     ? run.measures.faults.filter(({ fault }) => blame.sets.flat().includes(fault))
     : begun.filter((report) => active.includes(report) || report.fromUs === sinceUs)
-  const named =
-    faults.length === 0
-      ? []
-      : [textFor(active.length > 0 || isUntouched ? key : 'why.observed', { faults: faultList(faults, run) })]
-  return [...named, ...interventionSentences(interventions, run)]
+  const others = interventionSentences(interventions, run)
+  if (faults.length === 0) return others
+  const values = {
+    faults: faultList(faults, run),
+    period: periodText({ fromUs, untilUs: Math.min(untilUs, run.endUs) }),
+  }
+  const named = textFor(active.length > 0 || isUntouched ? key : 'why.observed', values)
+  return interventions.some(isLasting) ? [...others, named] : [named, ...others]
 }
 
 function serviceExplanation(whole: MeasuredRun, service: ServiceAnswer): WhyAnswer {

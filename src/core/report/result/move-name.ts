@@ -12,6 +12,8 @@ import { operatorActionText } from '../../narrative/operator-action-text.ts'
 
 export interface MoveName {
   readonly text: CatalogueText
+  /** For the switch of a rule: with its title. */
+  readonly titled?: CatalogueText
   /** `bad`: it switches a rule off, or injects a bug. */
   readonly tone: 'own' | 'bad' | 'unknown'
 }
@@ -72,8 +74,10 @@ function switchName(move: Intervention, experiment: Experiment, info: ProtocolIn
   const { number, isSwitched } = rule
   const name = textFor(isSwitched ? 'deed.name.ruleOff' : 'deed.name.ruleOn', { number })
   const restored = switches.find(({ isDisplaced }) => isDisplaced)?.number
+  const titled = textFor('result.remarked', { text: name, remark: rule.title })
   return {
     text: restored ? textFor('deed.name.displacing', { name, number: restored }) : name,
+    titled: restored ? textFor('steps.move.restoring', { name: titled, number: restored }) : titled,
     tone: isSwitched ? 'bad' : 'unknown',
   }
 }

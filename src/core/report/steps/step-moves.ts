@@ -3,14 +3,13 @@ import { findFaultKind } from '../../fault/kinds/index.ts'
 import type { InterventionReport } from '../../measure/intervention-log.ts'
 import type { FaultAction } from '../../model/fault.ts'
 import type { Intervention } from '../../model/intervention.ts'
-import { interventionMoves, movesOf } from '../../moves/move-list.ts'
+import { movesOf } from '../../moves/move-list.ts'
 import { matchInterventions } from '../../moves/recorded.ts'
 import { faultTitle } from '../../narrative/fault-name.ts'
 import { faultPeriods, type FaultPeriod } from '../../narrative/fault-periods.ts'
 import { patternText } from '../../narrative/intervention-text.ts'
 import { nameList } from '../../narrative/name-list.ts'
 import { refusalTexts } from '../../narrative/refusal-text.ts'
-import { flippedRule, ruleSwitches } from '../../narrative/rule-switches.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { slowRestart } from '../fault-table.ts'
@@ -82,8 +81,8 @@ function actionName(
   report: InterventionReport | undefined,
   { experiment, measures }: PicturedRun,
 ): CatalogueText {
-  let name = moveName(action, experiment, protocolInfoOf(experiment)).text
-  if (action.kind === 'configure') name = switchName(action, experiment) ?? name
+  const { text, titled } = moveName(action, experiment, protocolInfoOf(experiment))
+  let name = titled ?? text
   if (action.kind === 'handle' || action.kind === 'intercept') {
     const [target, when] =
       action.kind === 'handle' ? [action.message, 'inFlight' as const] : [action.next, 'next' as const]
@@ -93,24 +92,6 @@ function actionName(
   // A timeout for a paused node is lost if the node crashes first. Early releases measured no interventions.
   const isLost = report === undefined && action.kind === 'fire' && measures.interventions !== undefined
   return remarked(name, isLost || report?.matches === 0 ? [textFor('steps.move.vain')] : [])
-}
-
-/** With the number that the chart has, and the title. Null unless the move flips a numbered rule. */
-function switchName(action: Intervention, experiment: PicturedRun['experiment']): CatalogueText | null {
-  const all = interventionMoves(experiment)
-  const switches = ruleSwitches(
-    protocolInfoOf(experiment),
-    experiment,
-    all.slice(0, all.findIndex((move) => move.action === action) + 1),
-  )
-  const rule = flippedRule(switches)
-  if (rule === null || experiment.secret !== undefined) return null
-  const name = remarked(
-    textFor(rule.isSwitched ? 'deed.name.ruleOff' : 'deed.name.ruleOn', { number: rule.number }),
-    [rule.title],
-  )
-  const number = switches.find(({ isDisplaced }) => isDisplaced)?.number
-  return number ? textFor('steps.move.restoring', { name, number }) : name
 }
 
 function remarked(name: CatalogueText, remarks: readonly CatalogueText[]): CatalogueText {

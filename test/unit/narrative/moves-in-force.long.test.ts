@@ -1,0 +1,177 @@
+import { expect, test } from 'vitest'
+import { sandboxOf, textbookCluster } from '../../../src/core/experiment/sandbox.ts'
+import { isQuorumKnown } from '../../../src/core/moves/known-quorum.ts'
+import { faultPeriods } from '../../../src/core/narrative/fault-periods.ts'
+import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
+import { chartFaults } from '../../../src/core/report/result/chart-faults.ts'
+import { moveName } from '../../../src/core/report/result/move-name.ts'
+import { formatText } from '../../../src/core/text/format.ts'
+import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
+import { checkStatements, trialOf } from '../../storm/statements/trial.ts'
+
+function sandbox(protocol: string, faults: object[], deeds: object[] = [], change = {}) {
+  const base = sandboxOf(textbookCluster(protocol))
+  const all = [...base.faults, ...faults]
+  return validExperiment({
+    ...base,
+    name: 'Moves',
+    format: 5,
+    driver: 'simulated',
+    durationSeconds: 6,
+    faults: all,
+    deeds,
+    ...change,
+  })
+}
+const resultOf = async (...given: Parameters<typeof sandbox>) =>
+  (await trialOf(sandbox(...given))).statements.result
+const crash = (target: string, atMs: number, untilMs: number | null = null) => ({
+  kind: 'crash',
+  target,
+  atMs,
+  untilMs,
+})
+const configure = (atMs: number, change: object) => ({ kind: 'configure', atMs, ...change })
+const intercept = (atMs: number, next: object, kind = 'drop') => ({
+  kind: 'intercept',
+  next,
+  how: { kind },
+  atMs,
+})
+const split = {
+  kind: 'partition',
+  shape: 'groups',
+  groups: [
+    ['n1', 'n4'],
+    ['n2', 'n3', 'n5'],
+  ],
+  clients: 'home',
+  atMs: 1823,
+  untilMs: 5050,
+}
+
+test('a violation names the rule that was off, then the one that it restored, and no later one', async () => {
+  const experiment = sandbox(
+    'raft',
+    [{ kind: 'partition', shape: 'isolate', target: 'n5', clients: 'everywhere', atMs: 1795, untilMs: 3750 }],
+    [
+      configure(1081, { mutant: 'quorum-is-half' }),
+      configure(1538, { mutant: 'ignores-candidates-log' }),
+      { kind: 'fire', node: 'n5', timer: 'election', atMs: 3750.1 },
+      configure(5900, { mutant: 'applies-retries-twice' }),
+    ],
+    { seed: 4974 },
+  )
+  const trial = await trialOf(experiment)
+  const { result } = trial.statements
+  expect(result.why.text.match(/Rule \d+/g)).toEqual(['Rule 7', 'Rule 4'])
+  expect(result.why.text).toMatch(/^Rule 7, “No vote for a log that is behind”, was off\./)
+  expect(result.data.text).toContain('a leader lacked a committed entry')
+  expect(
+    formatText(moveName(experiment.deeds![1]!, experiment, protocolInfoOf(experiment)).titled!, 'en'),
+  ).toBe('Rule 7 off (No vote for a log that is behind), rule 4 on again')
+  const foundIn = (text: string) =>
+    checkStatements({
+      ...trial,
+      statements: { ...trial.statements, result: { ...result, why: { ...result.why, text } } },
+    })
+      .found.map(({ kind }) => kind)
+      .filter((kind) => kind.startsWith('why'))
+  expect(foundIn(result.why.text)).toEqual([])
+  expect(foundIn('Rule 4, “A majority elects”, was off.')).toEqual(['why: rule of its time'])
+  expect(foundIn('Before the violation: the crash of n5.')).toEqual(['why: fault of its time'])
+  expect(foundIn('It also happens without any fault.')).toEqual(['why: blames a move'])
+})
+
+test('stale reads are explained by the quorum sizes of their time', async () => {
+  const deeds = [configure(1000, { config: { R: 1, W: 1 } }), configure(5900, { config: { R: 2, W: 2 } })]
+  expect((await resultOf('dynamo', [split], deeds)).why.text).toMatch(/^With R \+ W ≤ N \(1 \+ 1 ≤ 3\)/)
+})
+
+test('a lost quorum is stated after a switch that leaves its size alone', async () => {
+  const crashes = ['n1', 'n2', 'n3'].map((node) => crash(node, 2000))
+  const { why } = await resultOf('raft', crashes, [configure(1000, { config: { preVote: true } })])
+  expect(why.text).toMatch(/^No quorum: it needs 3 nodes, and only 2 were available\. Active in/)
+})
+
+test('the quorum is unknown only while its size is switched, or after members change during a fault', () => {
+  const knownAt = (experiment: ReturnType<typeof sandbox>) =>
+    [1, 3, 5].map((second) =>
+      isQuorumKnown({ experiment, info: protocolInfoOf(experiment) }, [
+        { fromUs: second * 1e6, untilUs: second * 1e6 + 1 },
+      ]),
+    )
+  const switched = (protocol: string, off: object, on: object) =>
+    knownAt(sandbox(protocol, [], [configure(2000, off), configure(4000, on)]))
+  expect(switched('dynamo', { config: { W: 1 } }, { config: { W: 2 } })).toEqual([true, false, true])
+  expect(switched('raft', { mutant: 'quorum-is-half' }, { mutant: null })).toEqual([true, false, true])
+  const raft = sandbox('raft', [split])
+  const adding = (atMs: number) =>
+    knownAt({ ...raft, faults: [...raft.faults, { kind: 'add-member', target: 'n5', atMs, untilMs: null }] })
+  expect(adding(2000)).toEqual([true, false, false])
+  expect(adding(500)).toEqual([true, true, true])
+  const deeds = [{ kind: 'addNode', node: 'n6', beside: 'n1', atMs: 2000 }] as const
+  expect(knownAt({ ...raft, deeds, recording: 'light' })).toEqual([true, false, false])
+  expect(knownAt({ ...raft, deeds, recording: 'full' })).toEqual([true, true, true])
+})
+
+test('the links are not named for a dropped message, but are if they outlast a timeout', async () => {
+  const deeds = [intercept(2734, { type: 'Prepare', to: 'n2' })]
+  const { why } = await resultOf('two-phase-commit', [], deeds)
+  expect(why.faults).toEqual([])
+  expect(why.text).toContain('Prepare message to n2 is dropped')
+  expect(why.text).not.toContain('delay')
+  const faults = [{ kind: 'delay', links: 'all', meanMs: 400, jitterMs: 0, atMs: 0, untilMs: null }]
+  expect((await resultOf('two-phase-commit', [], deeds, { faults })).why.text).toContain('400 ms delay')
+})
+
+test('a request that a crash leaves unanswered is not said to happen without any fault', async () => {
+  const ask = (atMs: number, client: string) => ({
+    kind: 'ask',
+    client,
+    node: 'n1',
+    operation: { f: 'propose', key: 'd1', value: client },
+    atMs,
+  })
+  const deeds = [
+    { kind: 'traffic', ratePerSecond: 0, atMs: 0 },
+    intercept(0, { type: 'Accepted', count: 3 }),
+    { ...ask(100, 'c1'), once: true },
+    ask(500, 'c2'),
+  ]
+  const paxos = {
+    name: 'Crash',
+    protocol: 'paxos',
+    nodes: 3,
+    driver: 'simulated',
+    config: { catchUpMs: 10_000, learners: 1 },
+  }
+  const { service, why } = (
+    await trialOf(validExperiment({ ...paxos, durationSeconds: 5, deeds, faults: [crash('n1', 150, 490)] }))
+  ).statements.result
+  expect(service.unanswered).toBe(1)
+  expect(why.state).not.toBe('no-fault')
+  expect(why.text).not.toContain('without any fault')
+})
+
+test('a shard’s leader is not called the coordinator', async () => {
+  expect((await resultOf('sharded-commit', [crash('n4', 2272)])).why.text).toMatch(
+    /^The leader n4 had stopped/,
+  )
+})
+
+test('a sandbox’s bars are neither blamed nor cleared, and a partition names the node that joins it', async () => {
+  const { experiment, measures, events } = (await trialOf(sandbox('raft', [split, crash('n2', 3000)])))
+    .recording
+  const deeds = [{ kind: 'addNode', node: 'n6', beside: 'n1', atMs: 2000 }] as const
+  const periods = faultPeriods({
+    experiment: { ...experiment, deeds },
+    faults: measures.faults,
+    narratedEvents: events,
+    why: { faults: ['f3'], effects: [] },
+  })
+  expect(chartFaults(periods, true, 'en').slice(1)).toMatchObject([
+    { state: 'made', label: 'Partition isolating n1 and n4, later n6 beside n1' },
+    { state: 'made', remark: null },
+  ])
+})
