@@ -159,8 +159,10 @@ test.each([
   ['commit', ['n1']],
 ])('a shard’s record to %s counts as holding the user’s transfer on %j', (decision, nodes) => {
   const value = { kind: 'finish', txid: '1.8', decision }
-  const log = { 1: { term: 1, kind: 'command', operation: { f: 'append', value } } }
-  const table = tableOf(shardedLayout, [{ 's1.log': log }], { requests: [{ ...request(4), subject: '1.8' }] })
+  const entry = { term: 1, kind: 'command', operation: { f: 'append', value } }
+  const node = { node: 'n1', view: null, disk: new Map([['s1.log', new Map([[1, entry]])]]) }
+  const source = imageSource({ tables: { 's1.log': 'integer' }, disk: shardedLayout }, [node], null)
+  const table = readDisks(source, diskQuery({ requests: [{ ...request(4), subject: '1.8' }] }))
   expect(table.own).toMatchObject([{ nodes }])
 })
 

@@ -30,6 +30,7 @@ const wholeRun: Periods = [{ fromUs: 0, untilUs: Infinity }]
 const probes = Array.from({ length: 16 }, (_, i): Operation[] => [
   { f: 'read', key: `k${i}` },
   { f: 'write', key: `k${i}`, value: 0 },
+  { f: 'put', key: `k${i}`, value: 0, context: null, over: [] },
 ]).flat()
 
 export function isQuorumKnown(run: QuorumRun, periods = wholeRun): boolean {

@@ -10,11 +10,11 @@ import { isRounded } from './row-checks.ts'
 
 const leader = '(?:leader|primary|coordinator|controller|publisher)'
 const nodeList = String.raw`(n\d+(?:(?:, | and )n\d+)*)`
-const clientList = String.raw`(c\d+(?:(?:, | and )c\d+)*|(?:[Aa]t least|[Aa]ll) \d+ clients)`
+const clientList = String.raw`([cu]\d+(?:(?:, | and )[cu]\d+)*|(?:[Aa]t least|[Aa]ll) \d+ clients)`
 /** The period with which a sentence may begin. */
 const dated = String.raw`(?:Between ([\d.]+) and ([\d.]+) s, )?`
 
-const namesIn = (list: string): string => list.match(/[nc]\d+/g)?.join() ?? ''
+const namesIn = (list: string): string => list.match(/[ncu]\d+/g)?.join() ?? ''
 const takeoversOf = (run: ObservedRun, node: string): number[] =>
   run.notes('role').flatMap((note) => (note.node === node && isLeaderNote(note) ? note.timeUs : []))
 
@@ -145,7 +145,7 @@ function lostService(run: ObservedRun, measures: Measures, service: ResultText['
       },
     ],
     [
-      /^For ([\d.]+) (m?s) there was no working leader/,
+      /^(?:For ([\d.]+) (m?s) t|T)here was no working leader/,
       (number, unit) => {
         const spans = measures.quorum!.filter(
           (span) => span.state === 'no-leader' && coveredUs(period, [span]) > 0,
@@ -158,7 +158,10 @@ function lostService(run: ObservedRun, measures: Measures, service: ResultText['
               item.fromUs > Math.max(fromUs, period.fromUs) &&
               item.untilUs < Math.min(untilUs, period.untilUs),
           )
-        return isRounded(number, unit, coveredUs(period, spans)) && !spans.some(isWrittenIn)
+        return (
+          (number === undefined ? spans.length > 0 : isRounded(number, unit, coveredUs(period, spans))) &&
+          !spans.some(isWrittenIn)
+        )
       },
     ],
   ]

@@ -13,6 +13,7 @@ import { duration, sum } from '../../protocol/key-figure.ts'
 import { hasInitialNeeds, isQuorumKnown } from '../../moves/known-quorum.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { blockagesOf } from '../../trace/blockages.ts'
+import { wasSandbox } from '../../workload/workload.ts'
 import { preemptionsOf } from '../key-figures/ballots.ts'
 import type { MeasuredRun } from '../key-figures/figure-source.ts'
 import { periodText } from '../period-text.ts'
@@ -137,7 +138,8 @@ export const serviceRules: readonly Rule<LostService, Mechanism>[] = [
       if (info.family !== 'consensus' || !isQuorumKnown(lost.run, [lost.period]) || !fillsHalf(spans, lost))
         return null
       const time = duration(timeIn(spans, lost.period))
-      return { statements: [textFor('why.cause.leaderless', { time }), ...quotations(lost)] }
+      const key = wasSandbox(lost.run.experiment) ? 'why.cause.leaderless.untimed' : 'why.cause.leaderless'
+      return { statements: [textFor(key, { time }), ...quotations(lost)] }
     },
   },
   {
