@@ -7,6 +7,7 @@ import { experimentDefaults, type Experiment } from '../../src/core/experiment/e
 import { measure } from '../../src/core/measure/measures.ts'
 import { commaList } from '../../src/core/narrative/name-list.ts'
 import { protocolInfoOf } from '../../src/core/protocol/protocol-info-of.ts'
+import { stepsOf } from '../../src/core/report/steps/run-steps.ts'
 import { summarizeRun } from '../../src/core/narrative/run-summary.ts'
 import { workloadDefaults } from '../../src/core/workload/workload.ts'
 import { useNavigation } from '../../src/renderer/stores/ui/navigation.ts'
@@ -85,32 +86,34 @@ describe('The summary of a run', () => {
     expect(stage.view).toBe('cluster')
   })
 
-  test('lists the key events under Details, and a click moves the playhead there', async () => {
+  test('lists the steps, and a click on a row moves the playhead there', async () => {
     const none = { sample: [], of: 0 }
     installApp(
       fakeApp({
         'runs.open': () => Promise.resolve({ ...recorded, measures: measure(events) }),
         'runs.window': () => Promise.resolve({ before, events, of: events.length }),
         'runs.messages': () => Promise.resolve(none),
+        'runs.steps': () =>
+          Promise.resolve(
+            stepsOf({ ...recorded, measures: measure(events), durationUs: 5e6, events, history: [] }),
+          ),
       }),
     )
     await useReplay().open('run-1')
     useNavigation().go({ view: 'workbench' })
     useStageView().show('summary')
     const page = mounted(SummaryView)
-    expect(page.find('.course').exists()).toBe(false)
-    await page.get('[data-testid=details]').trigger('click')
-    const keyEvents = () => page.findAll('.course ol button')
-    expect(keyEvents().map((element) => element.get('span:last-child').text())).toEqual([
-      'n1 is elected leader for term 1.',
-      'n1, the leader, crashes.',
-      'n3 is elected leader for term 2.',
-      'The run ends.',
-    ])
-    await keyEvents()[2]!.trigger('click')
     await flushPromises()
-    expect(useReplay().timeUs).toBe(1_400_000)
-    expect(keyEvents()[2]!.attributes('aria-current')).toBe('true')
+    const [start, crash] = page.findAll('.run-steps tbody tr')
+    expect([start!.text(), crash!.text()].join()).toMatch(
+      /Start.*,1.*Crash of n1 \(leader\).*n3 takes the lead/,
+    )
+    await crash!.trigger('click')
+    await flushPromises()
+    expect([useReplay().timeUs, useStageView().view]).toEqual([
+      events.find(({ kind }) => kind === 'crashed')!.timeUs,
+      'cluster',
+    ])
   })
 })
 

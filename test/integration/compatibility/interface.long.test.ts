@@ -63,7 +63,6 @@ const documentedValues: Record<string, Observations> = {
     'report @79d9bcb0/systems/faults.faultline --format json': [
       'result.service.state: "overloaded" -> "partial"',
       'result.why.state: "unknown" -> "inferred"',
-      'text.moments.length: 8 -> 7',
     ],
   },
 }

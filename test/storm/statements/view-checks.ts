@@ -148,28 +148,20 @@ function checkCitedOperations(run: ObservedRun, view: string, text: string, expe
   }
 }
 
-/** The report's key events that say what a node did. */
+/** The report's steps that say what a node did. */
 function checkPhrases(run: ObservedRun, markdown: string, expect: Expect): void {
-  const isAt = (time: string, timeUs: number): boolean => Math.abs(timeUs / 1e6 - Number(time)) < 0.001
-  for (const [words, time, node] of markdown.matchAll(/^- ([\d.]+) s: (n\d+)(?:, the [^,]+,)? crashes\./gm))
+  const isAt = (time: string, timeUs: number): boolean => Math.abs(timeUs / 1e6 - Number(time)) < 0.006
+  for (const [words, time, node] of markdown.matchAll(/^\| \d+ \| ([\d.]+)\ss \| Crash of (n\d+)/gm))
     expect(
-      run.events('crashed').some((event) => event.node === node && isAt(time!, event.timeUs)),
-      'key event: crash',
+      run.faults.some(({ targets, fromUs }) => targets.includes(node!) && isAt(time!, fromUs)),
+      'step: crash',
       words,
     )
-  for (const [words, time, node] of markdown.matchAll(/^- ([\d.]+) s: (n\d+) restarts/gm))
+  for (const [words, time, node] of markdown.matchAll(/^\| \d+ \| ([\d.]+)\ss \| Restart of (n\d+)/gm))
     expect(
       run.events('started').some((event) => event.node === node && isAt(time!, event.timeUs)),
-      'key event: restart',
+      'step: restart',
       words,
     )
-  for (const [words, time, node] of markdown.matchAll(/^- ([\d.]+) s: (n\d+)\b[^.]* sends /gm)) {
-    const isMute = ({ action, targets, fromUs, untilUs }: Fault): boolean =>
-      action['behaviour'] === 'mute' &&
-      targets.includes(node!) &&
-      fromUs < Number(time) * 1e6 &&
-      Number(time) * 1e6 < untilUs
-    expect(!run.faults.some(isMute), 'key event: a silent node sends', words)
-  }
   expect(!/The request to .* ends|request ends/.test(markdown), 'a command is said to end')
 }

@@ -99,7 +99,7 @@ describe('faults', () => {
     const served = events.filter(({ outcome, timeUs }) => outcome === 'ok' && timeUs > 4.1e6 && timeUs < 9e6)
     expect(served).toEqual([])
     expect(measures.disruptions.map(({ cause }) => cause)).toContain('no-quorum')
-    const { sentence } = summary().moments[0] as { sentence: CatalogueText }
+    const { sentence } = summary().moments.find(({ atUs }) => atUs === 4e6) as { sentence: CatalogueText }
     expect(formatSummaryLine(sentence, 'en')).toBe(`Site ${name} is lost, with n1 and n2.`)
     expect(formatSummaryLine(sentence, 'zh-CN')).toContain(`站点 ${name}`)
   })

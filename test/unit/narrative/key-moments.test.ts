@@ -4,8 +4,6 @@ import { noWitness } from '../../../src/core/model/verdict.ts'
 import { faultPeriods } from '../../../src/core/narrative/fault-periods.ts'
 import { formatSummaryLine, summarizeRun } from '../../../src/core/narrative/run-summary.ts'
 import { faultRowsOf } from '../../../src/core/report/fault-table.ts'
-import { pictureTime } from '../../../src/core/report/result/picture-text.ts'
-import { picturesOf } from '../../../src/core/report/result/pictures.ts'
 import { verbatim } from '../../../src/core/text/catalogue-text.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { noEffect } from '../../../src/core/trace/fault-effect.ts'
@@ -18,7 +16,7 @@ const experiment = validExperiment({ name: 'Moments', protocol: 'dynamo', driver
 function summaryOf(narratedEvents: TraceEvent[], rest = {}) {
   const measures = measure(narratedEvents)
   const run = { experiment, narratedEvents, measures, endUs: 7e6, verdicts: [], history: () => [] }
-  return summarizeRun({ ...run, momentsMax: 10, ...rest })
+  return summarizeRun({ ...run, ...rest })
 }
 
 describe('Live crashes that are recorded late, and whose nodes restart slowly,', () => {
@@ -43,14 +41,6 @@ describe('Live crashes that are recorded late, and whose nodes restart slowly,',
       [1_504_000, 1_693_000, 'n2 crashes.'],
       [1_543_000, 1_693_000, 'n1 crashes.'],
     ])
-  })
-
-  test('share one picture, with the time of the first', () => {
-    const run = { experiment, measures: measure(narratedEvents), events: narratedEvents }
-    const crashes = picturesOf(run, summaryOf(narratedEvents), new Map()).filter(
-      ({ atUs }) => atUs === 1_693_000,
-    )
-    expect(crashes.map((picture) => pictureTime(picture, 'en').slice(0, -2))).toEqual(['1.504'])
   })
 
   test('last until the restart for the key figures too', () => {

@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { experimentDefaults } from '../../../src/core/experiment/experiment.ts'
-import { nodeIds } from '../../../src/core/model/identity.ts'
 import { protocolInfos } from '../../../src/core/protocol/protocol-infos.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
 import { historyOf } from '../../../src/core/trace/history.ts'
@@ -41,22 +40,6 @@ const highlights = ({ moments: texts }: RunNarrative): string[] =>
   texts.map(({ sentence, tag }) => `${tag === null ? '' : `${tag}: `}${formatSummaryLine(sentence, 'en')}`)
 
 describe('A run summary', () => {
-  test('starts when all nodes are up', () => {
-    const nodes = nodeIds(3)
-    const summary = nodes.map(
-      (node, i) => ({ kind: 'started', node, incarnation: 1, seq: i + 1, timeUs: 900 * i }) as const,
-    )
-    const run = {
-      experiment: shortExperiment('raft', { nodes: 3 }),
-      narratedEvents: summary,
-      endUs: 1e6,
-      measures: null,
-      verdicts: null,
-      history: () => [],
-    }
-    expect(summarizeRun(run).moments[0]).toMatchObject({ atUs: 1800, sentence: { key: 'caption.began' } })
-  })
-
   test('has the restart that ended an outage, although the crash of another node began it', async () => {
     const faults = [5500, null, null].map((untilMs, i) => ({
       kind: 'crash',
@@ -66,7 +49,7 @@ describe('A run summary', () => {
     }))
     const run = await simulate(shortExperiment('raft', { nodes: 5, durationSeconds: 7, faults }))
     const { node } = run.narratedEvents.find(({ kind }) => kind === 'crashed')!
-    const restart = summarizeRun({ ...run, momentsMax: 10 }).moments.find(({ atUs }) => atUs === 5_500_000)
+    const restart = summarizeRun(run).moments.find(({ atUs }) => atUs === 5_500_000)
     expect(restart && formatSummaryLine(restart.sentence, 'en')).toBe(
       `${node} restarts with only what is on its disk.`,
     )
@@ -77,10 +60,9 @@ describe('A run summary', () => {
     expect(headline(summary)).toMatch(/^Data safe\? Yes, 0 writes lost\. Served\? Not for 0\.\d s\. Why\? /)
     expect(headline(summary)).toMatch(/n\d took over/)
     expect(highlights(summary).map((text) => text.replaceAll(/n\d/g, 'n'))).toEqual([
+      'n is elected leader for term 1.',
       'n, the leader, crashes.',
-      'n’s election timeout fires; it starts a pre-vote.',
       'n is elected leader for term 2.',
-      'Requests are answered again.',
       'n restarts with only what is on its disk.',
     ])
   })
@@ -101,9 +83,13 @@ describe('A run summary', () => {
     const summary = summarizeRun(run)
     expect(headline(summary)).toContain(`No, at least ${run.measures.consistency.lostWrites} writes lost.`)
     const texts = highlights(summary)
-    expect(texts[0]).toMatch(/^first: n\d sends \w+ to n\d before the state it depends on is durable\.$/)
+    expect(texts.find((text) => text.startsWith('first'))).toMatch(
+      /^first: n\d sends \w+ to n\d before the state it depends on is durable\.$/,
+    )
     expect(texts).toContain('All nodes crash and lose their volatile state.')
-    expect(texts.at(-1)).toMatch(/^seen: c\d reads k\d+ and gets no value\.$/)
+    expect(texts.find((text) => text.startsWith('seen'))).toMatch(
+      /^seen: c\d reads k\d+ and gets no value\.$/,
+    )
     // Before the counterexample has loaded, the headline is the same and only cluster events are highlighted.
     const early = summarizeRun({ ...run, counterexample: [] })
     expect(early.moments.some(({ tag }) => tag === 'seen')).toBe(false)
@@ -151,9 +137,8 @@ function expectWellFormedSummary(run: NarratedRun): RunNarrative {
     ).toEqual([])
   }
   const times = summary.moments.map(({ atUs }) => atUs)
-  expect(times).toEqual([...new Set(times)].sort((a, b) => a - b))
+  expect(times).toEqual(times.toSorted((a, b) => a - b))
   expect(times.length).toBeGreaterThan(0)
-  expect(times.length).toBeLessThanOrEqual(5)
   expect(times.at(-1)).toBeLessThanOrEqual(run.endUs)
   return summary
 }

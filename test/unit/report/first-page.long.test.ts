@@ -47,16 +47,14 @@ describe('The report of a coordinator crash after Prepare', () => {
     expect(text.lead).toMatch(/needed the coordinator n1, which was not running\. “n\d is in doubt/)
   })
 
-  test('lists the in-doubt participants, their transactions and the second crash in the timeline', () => {
+  test('lists an in-doubt participant, its transaction and the second crash in the timeline', () => {
     expect(text.moments.map(({ atUs, text }) => `${(atUs / 1_000_000).toFixed(1)} ${text}`)).toEqual([
       '4.0 n1, the coordinator, crashes.',
       '4.4 n3 is in doubt: it voted yes on T1-50 and has no decision. a2 stays locked.',
-      '4.4 n2 is in doubt: it voted yes on T1-50 and has no decision. a4 stays locked.',
       '8.0 n1 restarts with only what is on its disk.',
       '8.1 n3 learns from n1 that T1-50 aborted, after 4.2 s in doubt.',
-      '8.2 Requests are answered again.',
       '10.0 n1, the coordinator, crashes.',
-      '13.1 n3 learns from n1 that T2-33 aborted, after 3.2 s in doubt.',
+      '13.0 n1 restarts with only what is on its disk.',
     ])
   })
 
@@ -88,7 +86,7 @@ describe('The report of a coordinator crash after Prepare', () => {
     expect(html).toContain('一 </span>实验目的</h2><p class="notes">Q &amp; A?</p>')
     expect(html).not.toContain('预测：')
     expect(html).not.toMatch(/<td>(simulated|bank)|report\.[a-z]/)
-    expect(renderReport({ ...document, about }, 'md', 'zh-CN')).toContain('## 四 实验结论\n\n只能等待')
+    expect(renderReport({ ...document, about }, 'md', 'zh-CN')).toContain('## 五 实验结论\n\n只能等待')
   })
 })
 

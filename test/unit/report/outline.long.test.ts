@@ -105,7 +105,7 @@ describe('Chosen moments', () => {
   })
 })
 
-test('Set-up names the user’s moves among the faults, and a figure stays at their request', async () => {
+test('the table of steps names the user’s moves among the faults, and a figure stays at their request', async () => {
   const file = await fileOf({
     faults: [{ kind: 'crash', target: 'n2', atMs: 1500, untilMs: null }],
     deeds: [
@@ -115,34 +115,9 @@ test('Set-up names the user’s moves among the faults, and a figure stays at th
   })
   const body = bodyOf(withRecord(file, { chosenMoments: [{ atUs: 1_400_000, caption: '' }] }))
   expect(body).toMatch(
-    /At 0\.5 s .*write y 1 · .*acknowledged to c1\. \|\n\| From 1\.5 s on \| Crash of n2.*\n\| At 1\.7 s .*turned off/,
+    /c1 sends “write y 1” .*Acknowledged.*\n\| 1 \| 1\.50 s \| Crash of n2.*\n\| 2 \| 1\.70 s \| Traffic off/,
   )
   expect(body.match(/y=1/g)).toHaveLength(3)
-})
-
-test('Set-up marks an answer that came only after the end, and no earlier one', async () => {
-  const ask = (client: string, atMs: number) => ({
-    kind: 'ask',
-    atMs,
-    client,
-    operation: { f: 'read', key: 'y' },
-    byUser: true,
-  })
-  const file = await fileOf({
-    durationSeconds: 2,
-    faults: [{ kind: 'pause', target: 'all', atMs: 1800, untilMs: null }],
-    deeds: [ask('u1', 1000), ask('u2', 1900)],
-  })
-  expect(bodyOf(file).match(/(?<=after the final healing · [^|<]*?)u\d/g)).toEqual(['u2'])
-})
-
-test('Set-up says that a busy client sent the user’s request late, which an own client never does', async () => {
-  const operation = { f: 'read', key: 'y' }
-  const file = await fileOf({
-    faults: [{ kind: 'pause', target: 'all', atMs: 500, untilMs: 1500 }],
-    deeds: ['c1', 'u1'].map((client) => ({ kind: 'ask', atMs: 1200, client, operation, byUser: true })),
-  })
-  expect(bodyOf(file).match(/\w+(?= sent it only \d+\sms later)/g)).toEqual(['c1'])
 })
 
 test('two runs state shared settings once, share the longer deadline, and each have a link that repeats them', async () => {
@@ -178,24 +153,6 @@ test('a report whose “Why?” explains damaged data also says why clients were
 })
 
 describe('The report of an unusual run', () => {
-  test('says that it had no faults', async () => {
-    expect(bodyOf(await fileOf({ faults: [] }))).toContain('| Faults | No faults were injected. |')
-  })
-
-  test('counts those of 200 faults that it does not list', async () => {
-    const faults = Array.from({ length: 200 }, (_, i) => ({
-      kind: 'pause',
-      target: 'n2',
-      atMs: 120 * i + 500,
-      untilMs: 120 * i + 510,
-    }))
-    const body = bodyOf(
-      await fileOf({ faults, durationSeconds: 25, workload: { ratePerSecond: 1 }, recording: 'light' }),
-    )
-    expect(body.match(/ s \| Pause of n2/g)!.length + Number(/(\d+) more steps/.exec(body)![1])).toBe(200)
-    expect(body).toContain('light recording')
-  })
-
   test('draws each of 20 nodes', async () => {
     const [drawing] = drawingsOf(
       reportOfRuns(

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
 import { linkBlock } from '../../../src/core/report/outline/outline.ts'
-import { stepRows } from '../../../src/core/report/outline/steps.ts'
 import { renderReport } from '../../../src/core/report/report.ts'
 import { linkedFingerprint, linkedText, printedLink } from '../../../src/host/experiments/experiment-link.ts'
 import { sampleDocument } from './sample-document.ts'
@@ -22,15 +21,7 @@ test.each([
 
 test('a section that the author left empty has no heading and no number', () => {
   const markdown = renderReport({ ...sampleDocument(), verdicts: [], notes: ' ' }, 'md', 'en')
-  expect(headingsOf(markdown).slice(0, -1)).toEqual(['1 Set-up', '2 Results'])
-})
-
-test('two runs share the cell of a step only if both have it', () => {
-  const crash = { fromUs: 2_000_000, untilUs: null, text: 'crash' }
-  const pause = { fromUs: 500_000, untilUs: 1_000_000, text: 'pause' }
-  expect(
-    stepRows([[crash], [{ ...crash }, pause]], 'en').map(({ cells }) => cells.map(({ text }) => text)),
-  ).toEqual([['–', 'pause'], ['crash']])
+  expect(headingsOf(markdown).slice(0, -1)).toEqual(['1 Set-up', '2 Results', '3 What happened'])
 })
 
 test('a printed link opens as a PDF viewer copies it: in lines, and without a hyphen at the end of one', () => {

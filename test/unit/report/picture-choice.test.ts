@@ -2,7 +2,9 @@ import { expect, test } from 'vitest'
 import { textbookCluster } from '../../../src/core/experiment/sandbox.ts'
 import { faultsIn } from '../../../src/core/moves/recorded.ts'
 import { waitingAt } from '../../../src/core/report/result/pictured-cluster.ts'
-import { picturesOf } from '../../../src/core/report/result/pictures.ts'
+import { pictureCandidates, picturesOf } from '../../../src/core/report/result/pictures.ts'
+import { verbatim } from '../../../src/core/text/catalogue-text.ts'
+import { formatText } from '../../../src/core/text/format.ts'
 import { injected, traceOf } from '../moves/hand-made.ts'
 import { sampleDocument } from './sample-document.ts'
 
@@ -27,65 +29,58 @@ const tableOf = (text: unknown, differs = false) => ({
   files: [{ cells: [[{ text }], []] }],
 })
 
-/** A key event in each second from 0 to 8, each with other files. Faults begin at 0, 2 and 3 s. */
-function picturesWith(
-  changes: Record<number, object>,
-  { count = 9, state = 'safe', impact = null as object | null } = {},
-) {
-  const moments = Array.from({ length: 9 }, (_, s) => ({
-    atUs: s * 1e6,
-    tag: null,
-    nodes: ['n1'],
+/** A candidate in each second from 1 to 8, each with other files. */
+function picturesWith(changes: Record<number, object>) {
+  const candidates = [1, 2, 3, 4, 5, 6, 7, 8].map((s) => ({
+    eventUs: s * 1e6,
+    anomaly: null,
     disks: tableOf(s),
     ...changes[s],
   }))
   const states = new Map(
-    moments.map((moment, i) => [i, { ...moment, moment: { atUs: moment.atUs + 5 }, views: new Map() }]),
+    candidates.map((one, i) => [i, { ...one, moment: { atUs: one.eventUs + 5 }, views: new Map() }]),
   )
-  const summary = { result: { data: { state } }, moments, contradiction: { lines: ['stale', 'other'] } }
-  return picturesOf(
-    { experiment, measures: { ...measures, impact }, events: [] } as never,
-    summary as never,
-    states as never,
-    count,
-  )
+  return picturesOf({ experiment, measures, events: [] } as never, candidates as never, states as never, 8)
 }
 
-/** The seconds of the events, in the order in which they get a picture as the room grows. */
-function ranking(changes: Record<number, object>, options = {}): number[] {
-  const pictures = [1, 2, 3, 4, 5, 6, 7].flatMap((count) => picturesWith(changes, { ...options, count }))
-  return [...new Set(pictures.map(({ eventUs }) => eventUs / 1e6))]
-}
-
-test.each(['lost', 'wrong'])(
-  'with %s data, the counterexample comes first, then files that disagree, and faults last',
-  (state) => {
-    const changes = {
-      1: { nodes: [] },
-      6: { disks: tableOf(6, true) },
-      7: { tag: 'cause' },
-      8: { tag: 'seen', nodes: [] },
-    }
-    expect(ranking(changes, { state })).toEqual([8, 7, 6, 4, 5, 2, 3])
-  },
-)
-
-test('a disruption shows its last event, the files’ dispute and its end, its fault, its first event, and then the nearest', () => {
-  const impact = { fromUs: 2.9e6, untilUs: 6e6 }
-  expect(ranking({ 1: { disks: tableOf(1, true) }, 8: { reconciled: tableOf(8) } }, { impact })).toEqual([
-    6, 1, 8, 3, 4, 5, 2,
+test('a counterexample comes first, then the ends of the steps by their harm, the later first, and never the final healing', () => {
+  const steps = [9, 0, 2, 0, 2, 3, 9].map((slow, s) => ({
+    kind: { 0: 'start', 6: 'after' }[s] ?? 'move',
+    names: [{ text: '' }],
+    movedUs: s * 1e6,
+    untilUs: (s + 1) * 1e6,
+    requests: { slow, unanswered: 0, refused: 0, waiting: [] },
+    data: { wrong: 0, lost: 0, lostKeys: 0, discarded: 0, violated: [] },
+  }))
+  const moments = [
+    [0.5e6, 'cause'],
+    [6.2e6, null],
+    [6.5e6, 'seen'],
+  ].map(([atUs, tag]) => ({ atUs, tag, sentence: verbatim('it') }))
+  const candidates = pictureCandidates({ measures } as never, steps as never, { moments } as never)
+  expect(candidates.map(({ eventUs }) => eventUs)).toEqual([
+    6.5e6,
+    0.5e6,
+    ...[6, 5, 3, 4, 2, 1].map((s) => s * 1e6 - 1),
+  ])
+  expect(candidates.slice(0, 2).map(({ title }) => formatText(title, 'en'))).toEqual([
+    'after the end, with all faults healed: it',
+    'it',
   ])
 })
 
-test('an undisturbed run shows the nodes’ first two events since the first fault, and then their last', () => {
-  expect(ranking({ 2: { nodes: [] } })).toEqual([3, 4, 8, 7, 6, 5, 2])
+test('a repeated drawing is left out', () => {
+  expect(picturesWith({ 4: { disks: tableOf(3) } }).map(({ eventUs }) => eventUs / 1e6)).toEqual([
+    1, 2, 3, 5, 6, 7, 8,
+  ])
 })
 
-test('the blank start is left out, and so is a repeated drawing unless it is of the counterexample', () => {
-  const disks = tableOf(3)
-  expect(
-    picturesWith({ 4: { disks }, 5: { disks, tag: 'cause' } }).map(({ eventUs }) => eventUs / 1e6),
-  ).toEqual([1, 2, 3, 5, 6, 7, 8])
+test('the frame is on no other column than the one that the caption names', () => {
+  const pictures = picturesWith({
+    1: { disks: tableOf(1, true), named: 2 },
+    2: { disks: tableOf(2, true), named: 1 },
+  })
+  expect(pictures.slice(0, 2).map(({ disks }) => disks!.framed)).toEqual([undefined, 1])
 })
 
 test('the frame is on a dispute, then on its result, or else on a missing entry unless an answer is wrong', () => {
@@ -93,8 +88,8 @@ test('the frame is on a dispute, then on its result, or else on a missing entry 
   const pictures = picturesWith({
     1: { disks: tableOf(1, true) },
     2: { reconciled },
-    3: { reconciled, tag: 'cause' },
-    4: { tag: 'seen' },
+    3: { reconciled },
+    4: { anomaly: 'stale' },
   })
   expect(
     pictures

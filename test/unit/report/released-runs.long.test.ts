@@ -27,6 +27,7 @@ test.each(releases)('a run of release %s has its faults named and its answers in
   const { verbose, markdown, html } = viewsOf(run, 'en')
   for (const text of [verbose, markdown, html]) {
     expect(text).toMatch(/Crash of n\d/)
+    expect(text).toMatch(/Start.*\d+ on time.*A row counts/s)
     expect(text).toMatch(/No, (at least )?\d+ writes? lost/)
     expect(text).not.toMatch(/Stopped at|Passed/)
   }

@@ -63,19 +63,17 @@ describe('The pictures of a result', () => {
     })
   })
 
-  test('show a crashed leader and the election of its successor, whose first entry has reached only its own disk', async () => {
+  test('show the leader before its crash, its successor, and its return as a follower', async () => {
     const { pictures, measures } = await picturedRun(preset('leader-dies'))
     const [first, second] = measures.leaders.map(({ node }) => node)
     expect(pictures.map((picture) => captionText(picture, 'en'))).toEqual([
-      `${first}, the leader, crashes.`,
-      expect.stringContaining('election timeout fires'),
-      `${second} is elected leader for term 2.`,
+      'Before the first step.',
+      `The end of step 1 · crash of ${first} (leader).`,
+      `The end of step 2 · restart of ${first}.`,
     ])
-    expect(looksOf(pictures[2]!)).toEqual(expect.arrayContaining([`${first} down`, `${second} leader`]))
-    const holders = pictures[2]!.disks!.files.filter(({ cells }) =>
-      cells.flat().some(({ epoch }) => epoch === 2),
-    )
-    expect(holders.map(({ node }) => node)).toEqual([second])
+    expect(looksOf(pictures[0]!)).toContain(`${first} leader`)
+    expect(looksOf(pictures[1]!)).toEqual(expect.arrayContaining([`${first} down`, `${second} leader`]))
+    expect(looksOf(pictures[2]!)).toEqual(expect.arrayContaining([`${first} follower`, `${second} leader`]))
   })
 
   test('show the value of a stale read beside the acknowledged one, across the partition', async () => {
@@ -98,10 +96,10 @@ describe('The pictures of a result', () => {
   })
 
   test.each(['multi-primary-last-writer-wins', 'publish-subscribe-fire-and-forget'])(
-    'of %s end with what a client missed',
+    'of %s show what a client missed',
     async (id) => {
       const { pictures } = await picturedRun(preset(id))
-      expect(pictures.at(-1)!.anomaly).not.toBeNull()
+      expect(pictures.filter(({ anomaly }) => anomaly !== null)).toHaveLength(1)
     },
   )
 

@@ -9,7 +9,7 @@ import { writeMarkdown } from '../../../src/core/report/markdown.ts'
 import { wording } from '../../../src/core/report/outline/outline.ts'
 import { runColumns, type RunColumn } from '../../../src/core/report/outline/run-column.ts'
 import { resultBlocks } from '../../../src/core/report/outline/run-results.ts'
-import { plannedSteps, recordedSteps, stepRows } from '../../../src/core/report/outline/steps.ts'
+import { plannedSteps, stepRows } from '../../../src/core/report/outline/steps.ts'
 import { verbatim } from '../../../src/core/text/catalogue-text.ts'
 import { historyOf } from '../../../src/core/trace/history.ts'
 import type { RecordedRun } from '../../../src/host/recording/recorded-run.ts'
@@ -140,44 +140,33 @@ test('two runs each keep their column, under the longer deadline, and their figu
 })
 
 describe('The pictures of a report', () => {
-  test('show the crash and the election, in order, with the nodes and the waiting clients of those times', () => {
+  test('show the ends of the steps, in order, with the nodes and the files of those times', () => {
     const { captions, rows, drawings, chart, text } = reportOf(raft)
     const [old, next] = raft.events.flatMap((event) =>
       event.kind === 'noted' && isRoleNote(event.note) && event.note.leads ? event : [],
     )
-    expect(captions).toHaveLength(4)
-    expect(captions[1]).toContain(`Figure 2. At 0.8 s: ${old!.node}, the leader, crashes.** The ring`)
-    expect(captions[3]).toContain(
-      `Figure 4. At ${(next!.timeUs / 1e6).toFixed(3)} s: ${next!.node} is elected`,
-    )
+    expect(captions.slice(1).map((caption) => caption.split('**')[1])).toEqual([
+      'Figure 2. At 0.8 s: Before the first step.',
+      `Figure 3. At 1.5 s: The end of step 1 · crash of ${old!.node} (leader).`,
+      `Figure 4. At 2.0 s: The end of step 2 · restart of ${old!.node}.`,
+    ])
     expect(textsOf(chart).filter((label) => /^[1-9]$/.test(label))).toEqual(['2', '3', '4'])
-    expect(rows(old!.node).map(([state]) => state)).toEqual(['Crashed', 'Crashed', 'Crashed'])
-    const [before, , after] = rows(next!.node)
+    expect(rows(old!.node).map(([state]) => state)).toEqual([
+      'Leader · term 1',
+      expect.stringMatching(/^Crashed/),
+      'Follower · term 2',
+    ])
+    const [before, after] = rows(next!.node)
     expect(before!.slice(0, 2)).toEqual(['Follower · term 1', `1 for ${old!.node}`])
     expect(after!.slice(0, 2)).toEqual(['Leader · term 2', `2 for ${next!.node}`])
-    expect([before![2]!.at(-1), after!.at(-1), rows(old!.node)[2]!.at(-1)]).toEqual([
-      '✓',
-      'no-op term 2 ?',
-      '–',
-    ])
-    expect(drawings.map((svg) => svg.includes(`fill="${colours.accent}" stroke`))).toEqual([
-      false,
-      false,
-      true,
-    ])
-    expect(drawings[2]).toMatch(/has 2, needs 2.*class="framed"/s)
-
-    const waiting = requestsOf(raft).all.filter(
-      ({ callUs, returnUs }) => callUs < next!.timeUs && returnUs! > Math.max(next!.timeUs, callUs + 100_000),
-    )
-    expect(captions[3]!.match(/c\d/g)).toEqual(waiting.map(({ client }) => client).sort())
-    expect(captions[3]).toContain(`up to ${((next!.timeUs - waiting[0]!.callUs) / 1e6).toFixed(1)} s`)
-    expect(text.match(/Green: committed|Dashed: stored/g)).toHaveLength(2)
+    expect([before![2]!.at(-1), rows(old!.node)[1]!.at(-1)]).toEqual(['✓', '–'])
+    expect(drawings[1]).toContain('has 2, needs 2')
+    expect(text.match(/Green: committed/g)).toHaveLength(1)
   })
 
-  test('end with the stale read of a split brain, and draw what their tables say', () => {
+  test('show the stale read of a split brain, and draw what their tables say', () => {
     const { captions, rows, drawings } = reportOf(split)
-    expect(captions.map((caption) => caption.includes('Stale read:'))).toEqual([false, false, false, true])
+    expect(captions.map((caption) => caption.includes('Stale read:'))).toEqual([false, false, true, false])
     for (const [i, svg] of drawings.entries()) {
       const nodes = ['n1', 'n2', 'n3', 'n4'].map((node) => ({ node, cells: rows(node)[i]! }))
       const [ring, files] = textsOf(svg).join(' ').split('On disk')
@@ -214,7 +203,7 @@ describe('The pictures of a report', () => {
   })
 })
 
-test('Set-up gives the initial cluster, the clients and each step, and a picture has a node once it is added', async () => {
+test('Set-up gives the initial cluster and the clients, and a picture has a node once it is added', async () => {
   const run = await runOf({
     nodes: 4,
     config: { initialVoters: 3 },
@@ -234,9 +223,6 @@ test('Set-up gives the initial cluster, the clients and each step, and a picture
   })
   expect(numbersIn(row('Cluster')[0])).toEqual([3, 5, 2])
   expect(row('Clients')[0]).toMatch(/^4 clients · 40 requests .* 2 keys · 25 % reads, 75 % writes/)
-  expect(['At 0.6 s', '0.7 to 0.75 s', 'From 1.5 s on'].flatMap(row).join()).toMatch(
-    /write y 1 · .*acknowledged.*,Pause of n2.*,Crash of n2/,
-  )
   expect(row('During the fault')).toEqual([])
   expect([row('n2')[0], rows('n4').length]).toEqual([expect.stringMatching(/^Paused/), 1])
 })
@@ -248,7 +234,7 @@ test('of many steps, the decisive one is listed, and those left out are counted'
     text: `${i}`,
     isDecisive: i === 30,
   }))
-  const texts = stepRows([steps], 'en').map(({ cells }) => cells[0]!.text)
+  const texts = stepRows(steps, 'en').map(({ cells }) => cells[0]!.text)
   expect(numbersIn(texts.pop())).toEqual([40 - texts.length])
   expect([texts[0], texts.at(-1)]).toEqual(['0', '30'])
 })
@@ -303,53 +289,6 @@ describe('Results', () => {
 })
 
 describe('The steps of Set-up', () => {
-  const stepsWith = (change: object, history: object[] = []) =>
-    recordedSteps({ ...page, ...change }, history as never, 'en')
-
-  test('give each request its own answer, and its delay from 50 ms on', () => {
-    const request = { client: 'c1', operation: { f: 'read', key: 'x' } }
-    const deeds = [100, 101].map((atMs) => ({ kind: 'ask', ...request, byUser: true, atMs }))
-    const history = [
-      { callUs: 99_999 },
-      { client: 'c2' },
-      { operation: { f: 'read', key: 'y' } },
-      { callUs: 149_999 },
-      { callUs: 151_000 },
-    ].map((change, i) => ({
-      ...request,
-      callUs: 110_000,
-      returnUs: 200_000,
-      outcome: 'ok',
-      value: 70 + i,
-      ...change,
-    }))
-    const steps = stepsWith({ experiment: { ...page.experiment, deeds } }, history)
-    expect(steps.slice(0, 2).map(({ text }) => numbersIn(text).filter((value) => value > 1))).toEqual([
-      [73],
-      [50, 74],
-    ])
-  })
-
-  test('say whether a fault ended, was to blame, had no effect or was never reached', () => {
-    for (const isBlamed of [true, false])
-      expect(stepsWith({ periods: [{ ...period, isBlamed, untilUs: page.endUs }] })).toMatchObject([
-        { fromUs: 800_000, untilUs: null, isDecisive: isBlamed },
-      ])
-    for (const inert of [true, false, null])
-      expect(
-        stepsWith({ periods: [{ ...period, faults: [{ ...period.faults[0], inert }] }] })[0]!.text.includes(
-          say('fault.effect.inert'),
-        ),
-      ).toBe(inert === true)
-    expect(stepsWith({ periods: [{ ...period, untilUs: 800_001 }] })[1]!.text).toContain('healed')
-    const faults = [...page.experiment.faults, { kind: 'pause', target: 'n1', atMs: 5_000, untilMs: 6_000 }]
-    expect(stepsWith({ experiment: { ...page.experiment, faults } })[1]).toEqual({
-      fromUs: 5e6,
-      untilUs: 6e6,
-      text: expect.stringContaining(say('fault.unreached')),
-    })
-  })
-
   test('of a plan leave out the links, make a command an instant and a switch decisive', () => {
     const faults = [
       { kind: 'delay', links: 'all', meanMs: 5, jitterMs: 0, atMs: 0, untilMs: null },
@@ -375,12 +314,12 @@ describe('The steps of Set-up', () => {
       text: `${i}`,
       isDecisive: i === 2,
     }))
-    expect(stepRows([steps], 'en').map(({ name, cells }) => plain(`${name}: ${cells[0]!.text}`))).toEqual([
+    expect(stepRows(steps, 'en').map(({ name, cells }) => plain(`${name}: ${cells[0]!.text}`))).toEqual([
       'At 1.235 s: 0',
       'From 1.235 s on: 1',
       'At 1.235 s: 2',
     ])
     const many = Array.from({ length: 15 }, (_, i) => ({ fromUs: i * 1e6, untilUs: null, text: 'crash' }))
-    expect(stepRows([many], 'en').map(({ cells }) => cells[0]!.text)).toEqual(many.map(({ text }) => text))
+    expect(stepRows(many, 'en').map(({ cells }) => cells[0]!.text)).toEqual(many.map(({ text }) => text))
   })
 })
