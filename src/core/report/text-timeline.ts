@@ -1,4 +1,5 @@
 /** A run's faults, requests and anomalies on one time axis, drawn in characters. */
+import { drawnMisses, outcomesOf } from '../measure/availability/request-log.ts'
 import type { Experiment } from '../experiment/experiment.ts'
 import { unreachedFaults } from '../fault/unreached-faults.ts'
 import type { Span } from '../measure/availability/spans.ts'
@@ -159,17 +160,18 @@ function faultRows({ experiment, measures, periods: all }: DrawnRun, axis: Axis,
 
 function requestRow({ experiment, measures }: DrawnRun, axis: Axis, language: Language): Row {
   const { requests, series, deadlineMs } = measures
-  const { misses } = series.requests
+  const misses = drawnMisses(requests, series.requests)
+  const counts = { ...outcomesOf(requests), onTime: requests.onTime }
   const layer = (state: 'onTime' | 'slow' | 'unanswered'): readonly Span[] =>
     state === 'onTime' || misses === undefined
       ? windowsWith(series.requests[state], series.windowUs)
       : misses.filter((miss) => miss.state === state)
   const deadline = textFor('story.milliseconds', { value: deadlineMs })
-  const legend = (['onTime', 'slow', 'unanswered'] as const)
-    .filter((state) => state === 'onTime' || requests[state] > 0)
+  const legend = (['onTime', 'slow', 'unanswered', 'refused', 'waiting'] as const)
+    .filter((state) => state === 'onTime' || counts[state] > 0)
     .map((state) => {
       const name = state === 'unanswered' && experiment.system !== undefined ? 'errors' : state
-      return textFor(`terminal.${name}`, { count: requests[state], deadline })
+      return textFor(`terminal.${name}`, { count: counts[state], deadline })
     })
   return {
     label: formatKey('terminal.requests', language),

@@ -45,8 +45,12 @@ test('The timeline puts faults and requests in the columns of their times', asyn
   expect(marks('Crash of n1')).toMatch(/^ {8}[-=]{24}(?![-=])/)
   expect(marks('Crash of n3')).toMatch(/^ {16}={24}(?!=)/)
   expect(marks('Requests')).toMatch(/^\.{16}x{16,18}~*\.+$/)
-  const { onTime, slow, unanswered } = result.service
-  for (const item of [`${onTime} within 100 ms`, `${slow} slow(~)`, `${unanswered} unanswered(x)`])
+  const { onTime, slow, unanswered, refused } = { ...result.service, ...result.service.outcomes }
+  for (const item of [
+    `${onTime} within 100 ms`,
+    `${slow} slow(~)`,
+    `${unanswered} unanswered(x), ${refused} refused(x)`,
+  ])
     expect(lines().join('\n')).toContain(item)
   expect(lines('en', { verbose: true }).join('\n')).toMatch(/^fingerprint: /m)
 })

@@ -33,6 +33,20 @@ export function outcomesOf({ outcomes, slow, unanswered, atStartup }: Requests):
   return outcomes ?? { ...noOutcomes, slow, unanswered, atStartup: { ...noOutcomes, ...atStartup } }
 }
 
+/** A chart has three marks, and draws a request that only the final healing answers like an unanswered one. */
+export function drawnCounts(requests: Requests): RequestCounts {
+  const { slow, refused, unanswered, waiting } = outcomesOf(requests)
+  return { onTime: requests.onTime, slow, unanswered: refused + unanswered + waiting }
+}
+
+/** The misses are in order of their ends, so such requests are the last slow ones. */
+export function drawnMisses(requests: Requests, { misses }: RequestSeries): ListedMiss[] | undefined {
+  let slowLeft = requests.outcomes?.slow ?? Infinity
+  return misses?.map((miss) =>
+    miss.state === 'slow' && --slowLeft < 0 ? { ...miss, state: 'unanswered' } : miss,
+  )
+}
+
 /** For each window, the on-time requests that were sent in it, and the others that were waiting in it. */
 export type RequestSeries = { readonly [state in RequestState]: readonly number[] } & {
   /** Every request that was not on time. Omitted if there are more than `listedMissesMax`. */

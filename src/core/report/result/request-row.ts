@@ -1,7 +1,7 @@
 /** The chart's requests: a brick for each or, if they are too many, stacked areas. */
 import { shownOutages } from '../../measure/curves/curve-outages.ts'
 import type { RequestCounts, RequestState } from '../../measure/availability/answer.ts'
-import type { ListedMiss } from '../../measure/availability/request-log.ts'
+import { drawnCounts, drawnMisses, type ListedMiss } from '../../measure/availability/request-log.ts'
 import type { Span } from '../../measure/availability/spans.ts'
 import { hasGapIn } from '../../measure/curves/steps.ts'
 import type { Measures } from '../../measure/measures.ts'
@@ -58,7 +58,7 @@ const annotatedHeightMin = 70
 export function requestStacks(measures: Measures | null, frame: ChartFrame): RequestStacks {
   if (measures === null) return { counts: [], served: [], waiting: [], bricks: [], peak: 0 }
   const { requests, windowUs } = measures.series
-  const misses = requests.misses?.filter((miss) => frame.shows(miss))
+  const misses = drawnMisses(measures.requests, requests)?.filter((miss) => frame.shows(miss))
   const counts = frame.columns.map(({ firstWindow, endWindow, fromUs, untilUs }): RequestCounts => {
     const waitingIn = (state: ListedMiss['state']): number =>
       misses?.filter(
@@ -330,7 +330,7 @@ function legend(measures: Measures | null, frame: ChartFrame, bottom: number, ha
     element('tspan', { class: 'soft', dx: 6 }, unit),
   )
   if (measures === null) return frame.legend(heading)
-  const { requests } = measures
+  const requests = drawnCounts(measures.requests)
   return frame.legend(
     heading,
     requestStates.map((state, i) => {

@@ -1,0 +1,70 @@
+import { beforeAll, describe, expect, test } from 'vitest'
+import { sandboxOf, textbookCluster } from '../../src/core/experiment/sandbox.ts'
+import { protocolInfoOf } from '../../src/core/protocol/protocol-info-of.ts'
+import { validExperiment } from '../../src/host/experiments/experiment-text.ts'
+import { breadth } from '../soak.ts'
+import { brokenLaws, laws, type Page } from './statements/page-laws.ts'
+import { randomSandbox } from './statements/random-user.ts'
+import { pageOf } from './statements/sandbox-page.ts'
+
+const [first = 0, count = breadth(8, 2_000)] = process.env.FAULTLINE_SANDBOXES?.split(':').map(Number) ?? []
+
+test.each(Array.from({ length: count }, (_, i) => first + i))(
+  'the report of random sandbox %i keeps the laws of a page',
+  async (seed) => {
+    const page = await pageOf(randomSandbox(seed))
+    expect(brokenLaws(page), `${page.service} ${page.why}`).toEqual([])
+  },
+)
+
+describe('a page that is made wrong breaks the law:', () => {
+  let page: Page
+  beforeAll(async () => {
+    const sandbox = sandboxOf(textbookCluster('raft'))
+    const bugs = protocolInfoOf(sandbox).rules!.flatMap(({ change }) =>
+      change && 'mutant' in change ? change : [],
+    )
+    const deeds = bugs.slice(0, 2).map((bug, i) => ({ kind: 'configure', ...bug, atMs: 2_400 + 200 * i }))
+    const crash = (target: string, atMs: number) => ({ kind: 'crash', target, atMs, untilMs: null })
+    const faults = [...sandbox.faults, crash('leader', 1_311), crash('all', 3_000)]
+    page = await pageOf(
+      validExperiment({ ...sandbox, name: 'test', driver: 'simulated', durationSeconds: 4.5, faults, deeds }),
+    )
+    expect(brokenLaws(page)).toEqual([])
+  })
+
+  const withCells = (cells: object): Partial<Page> => ({
+    steps: page.steps.map((step) => ({ ...step, ...cells })),
+  })
+  const mistakes: Record<keyof typeof laws, () => Partial<Page>> = {
+    'the answer, the chart and the steps give an outage one length': () => ({ labels: ['1.2 s outage'] }),
+    'that length is the length of a zero of the curve': () => ({ service: 'Not for 1.2 s.' }),
+    'the curve is not zero when a request is answered on time': () => ({
+      curve: [{ fromUs: 1e6, value: 0 }],
+    }),
+    'the curve is zero while Raft has no leader and serves nobody': () => ({
+      curve: [{ fromUs: 0, value: 2 / 3 }],
+    }),
+    'a cluster that is still down at the end is said to be': () => ({ service: 'Not for 1.5 s.' }),
+    'the answer counts each request as it stood at the end': () => ({
+      service: page.service.replace('still waiting at the end', 'slow'),
+    }),
+    'the steps count the same requests': () => withCells({ requests: '1 slow' }),
+    'only a violation is pictured after the end, and its caption says so': () => ({
+      captions: ['At 4.502 s: n1 restarts.'],
+    }),
+    'the links of the textbook cluster are not blamed': () => ({
+      why: 'Caused by the 20 ms delay between all nodes.',
+    }),
+    'harm by a move is not explained by re-runs': () => ({ why: 'It also happens without any fault.' }),
+    'a rule that is said to be off was off at a violation': () => ({
+      why: `Rule 1, “${page.bugs[0]!.title}”, was off.`,
+      violationsUs: [2_900_000],
+    }),
+    'a rule that another switch restores is said to be on again': () => withCells({ move: 'Rule 2 off' }),
+  }
+
+  test.each(Object.entries(mistakes))('%s', (law, mistake) => {
+    expect(brokenLaws({ ...page, ...mistake() })).toContain(law)
+  })
+})
