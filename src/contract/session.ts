@@ -4,16 +4,16 @@ import type { Experiment } from '../core/experiment/experiment.ts'
 import type { Fault } from '../core/model/fault.ts'
 import type { Json } from '../core/base/json.ts'
 import type { NodeId } from '../core/model/identity.ts'
-import type { MessageFields } from '../core/model/display/message-fields.ts'
+import type { MessageMark } from '../core/narrative/message-mark.ts'
 import type { NodeActivity } from '../core/model/display/node-activity.ts'
 import type { NodeView } from '../core/model/display/node-view.ts'
 import type { Verdict } from '../core/model/verdict.ts'
 import type { Measures } from '../core/measure/measures.ts'
 import type { CatalogueText } from '../core/text/catalogue-text.ts'
-import type { DropReason, TraceEvent } from '../core/trace/event.ts'
-import type { LogicalTimestamp } from '../core/trace/logical-clocks.ts'
+import type { TraceEvent } from '../core/trace/event.ts'
 import type { AttemptView } from './lab.ts'
 
+export type { MessageMark }
 export type { InFlight } from '../core/driver/run-snapshot.ts'
 
 /** The state of the current session's run. There is at most one. */
@@ -102,33 +102,6 @@ export interface SessionFrame {
 export interface MessageSample {
   readonly sample: readonly MessageMark[]
   readonly of: number
-}
-
-/** A message summarised for display: its endpoints, its type and its outcome. */
-export interface MessageMark {
-  readonly id: number
-  /** The `seq` of its send event in the trace. */
-  readonly seq: number
-  readonly from: string
-  readonly to: string
-  readonly type: string
-  /** The main fields of the message. */
-  readonly says: MessageFields
-  /** The message in its sender's words, if its protocol has them. A recording gives them only on request. */
-  readonly words?: CatalogueText
-  /** With the words: the decree, transaction or lock that they are about, and whether they belong to a periodic poll. */
-  readonly subject?: string
-  readonly isHousekeeping?: true
-  readonly sentUs: number
-  /** The time of its delivery or loss. For a message in flight, its due time in the simulator and null in a live run. */
-  readonly endUs: number | null
-  /**
-   * The outcome: delivered, or the reason for the drop. Null if the message was still in flight when the frame was
-   * built.
-   */
-  readonly fate: 'delivered' | DropReason | null
-  /** Only on request, and only for messages between nodes. `received` is null unless it was delivered. */
-  readonly timestamps?: { readonly sent: LogicalTimestamp; readonly received: LogicalTimestamp | null }
 }
 
 /** A page of one table of a node's database. */

@@ -5,7 +5,7 @@ import { driverCapabilities, type DriverKind } from '../core/experiment/experime
 import type { MessageSnapshot } from '../core/driver/run-snapshot.ts'
 import type { NodeId } from '../core/model/identity.ts'
 import type { EventOf, TraceEvent } from '../core/trace/event.ts'
-import { messageMark, type Speaker } from './message-mark.ts'
+import { messageMark, type Speaker } from '../core/narrative/message-mark.ts'
 
 /**
  * The limit on marks (message summaries for display) per frame. A viewer cannot follow more, and each costs

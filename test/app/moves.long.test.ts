@@ -26,6 +26,7 @@ test('A replaced leader gives a stale read once rule 11 is off, and the whole sc
   await send('write x 2', follower)
   await expect(heading).toContainText('Your write x 2 was acknowledged')
 
+  await user.button('steer.rules').click()
   await app.getByRole('switch', { name: 'One vote in each term' }).click()
   await app.getByRole('switch', { name: 'Check before a read' }).click()
   await expect(app.getByTestId('rules')).toContainText('“One vote in each term” is on again')

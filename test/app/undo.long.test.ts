@@ -20,6 +20,7 @@ test('Undo takes back the moves of one pause in turn, and another move continues
   host,
 }) => {
   const { user, leader, send, timeOut, heading } = await pausedRaft(app)
+  await user.button('steer.rules').click()
   const rule = app.getByRole('switch', { name: 'Check before a read' })
   await user.button('editor.undo').click()
   await expect(user.notices).toContainText(t('bench.noMove'))

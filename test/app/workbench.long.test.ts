@@ -235,9 +235,8 @@ test.runIf(isSoak)(
     await expect(user.phase).toHaveText(t('phase.paused'))
 
     // Fire the leader's heartbeat timer, which sends a message to each follower.
-    await user.button('bench.nextSteps').click()
     const next = app.getByRole('region', { name: t('message.whatNext') })
-    await next.getByRole('button', { name: new RegExp(`^heartbeat timer\\s+${leader}`) }).click()
+    await next.getByRole('button', { name: new RegExp(`^${leader}\\s*Fire the heartbeat timer`) }).click()
     await app.press(leader.slice(1))
     await user.inspector.getByRole('tab', { name: t('inspector.messages') }).click()
     const sent = user.inspector.getByRole('row', { name: t('fate.travelling') }).first()
@@ -245,13 +244,13 @@ test.runIf(isSoak)(
 
     const message = app.getByRole('region', { name: t('message.title'), exact: true })
     await message.getByRole('button', { name: t('message.hold') }).click()
+    await expect(message).toContainText('held, sent')
+    await app.press('Escape')
+    await expect(message).toHaveCount(0)
     const held = next.getByRole('button', { name: t('message.held') })
     await expect(held).toHaveCount(1)
     await held.click()
     await expect(held).toHaveCount(0)
-    await expect(message).toContainText('delivered after')
-    await app.press('Escape')
-    await expect(message).toHaveCount(0)
   },
 )
 

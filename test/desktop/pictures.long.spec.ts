@@ -71,6 +71,7 @@ for (const language of isSoak ? languages : []) {
     await send('x=100', newLeader)
     await expect(answered.filter({ hasText: '100' })).toBeVisible()
 
+    await button('steer.rules').click()
     await rule.click()
     await send('get x', oldLeader)
     await expect(app.locator('.clients .own.misled')).toBeVisible()

@@ -38,7 +38,7 @@ export function controlsInSight(): string[] {
   const controls =
     'button, a[href], input, select, textarea, summary, [role=tab], [role=radio], [role=slider], [role=switch]'
   const rows =
-    'tbody, .list [data-rule], button.row, button.one, .times, .lasting, .press-line:not([aria-expanded])'
+    'tbody, .list [data-rule], button.row, [data-row], .times, .lasting, .press-line:not([aria-expanded])'
   const data = `${rows}, .lane, [data-bar], .go, .clients, .place, [data-lab], [data-preset], [data-sandbox], [data-step]`
   const isInSight = (element: HTMLElement): boolean => {
     const { x, y, width, height } = element.getBoundingClientRect()

@@ -6,7 +6,7 @@ import { primaryBackupInfo } from '../../src/core/protocol/primary-backup/info.t
 import { twoPhaseCommitInfo } from '../../src/core/protocol/two-phase-commit/info.ts'
 import { formatText } from '../../src/core/text/format.ts'
 import type { TraceEvent } from '../../src/core/trace/event.ts'
-import { messageMark } from '../../src/drivers/message-mark.ts'
+import { messageMark } from '../../src/core/narrative/message-mark.ts'
 import {
   contentText,
   effectLines,

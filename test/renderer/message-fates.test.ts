@@ -36,11 +36,10 @@ const stage = {
 } as unknown as Parameters<typeof useBubbles>[0]
 
 test.for([
-  [['hand', 'hand'], 'to n2, n3 (lost)'],
-  [['hand', null], 'to n2, n3 (dropped for n2)'],
-  [['delivered', null], 'to n2, n3'],
-  [['down', 'down'], 'to n2, n3'],
-] as const)('the bubble of messages that end as %j in a pause says “%s”', async ([fates, address]) => {
+  [[null, null], ['to n2, n3']],
+  [['hand', null], ['to n3']],
+  [['delivered', 'down'], []],
+] as const)('only in a pause, messages that end as %j have the bubbles %j', async ([fates, addresses]) => {
   installApp()
   const paused = state({ phase: 'paused' })
   useSession().handleFrames(frame({ state: paused }))
@@ -50,7 +49,9 @@ test.for([
   const retold = fates.map((fate, i) => ({ ...sample[i]!, fate }))
   useSession().handleFrames(frame({ state: paused, retold }))
   await flushPromises()
-  expect(bubbles.value.map((one) => one.address || one.lines[0])).toEqual([address])
+  expect(bubbles.value.map((one) => one.address || one.lines[0])).toEqual(addresses)
+  useSession().handleFrames(frame({ state: state({ phase: 'running', speed: 0.1 }) }))
+  expect(bubbles.value).toEqual([])
 })
 
 test.for([

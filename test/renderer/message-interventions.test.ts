@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import type { MessageMark, InFlight } from '../../src/contract/session.ts'
 import WorkbenchSide from '../../src/renderer/screens/workbench/WorkbenchSide.vue'
 import StageHeading from '../../src/renderer/panels/stage/StageHeading.vue'
+import PendingRows from '../../src/renderer/panels/transcript/PendingRows.vue'
 import { useReplay } from '../../src/renderer/stores/run/replay.ts'
 import { useSelection } from '../../src/renderer/stores/run/selection.ts'
 import { useSession } from '../../src/renderer/stores/run/session.ts'
@@ -79,19 +80,17 @@ test('a selected message shows its fields and progress, and can be held, or its 
   expect(sentInterventions().at(-1)).toEqual({ kind: 'intercept', next: pattern, how: { kind: 'drop' } })
 })
 
-test('while paused, pending timers and messages are listed soonest first, and a click executes one', async () => {
+test('while paused, pending timers and messages are listed soonest first, after the held ones, and a click executes one', async () => {
   const { lab: app, done: sentInterventions } = installPausedApp()
-  useStageView().show('timeline')
-  const side = mounted(WorkbenchSide)
-  useSelection().openPanel('steps')
+  const list = mounted(PendingRows)
   await flushPromises()
-  const rows = side.findAll('.next li')
+  const rows = list.findAll('li')
   expect(rows.map((row) => row.text().replace(/\s+/g, ' '))).toEqual([
-    expect.stringMatching(/election.*n1.*\+4.0 ms/),
-    expect.stringMatching(/VoteResponse.*n3 → n2.*\+10 ms/),
     expect.stringMatching(/Heartbeat.*held/),
+    expect.stringMatching(/n1.*election.*\+4.0 ms/),
+    expect.stringMatching(/n3 → n2.*VoteResponse.*\+10 ms/),
   ])
-  await rows[1]!.get('button').trigger('click')
+  await rows[2]!.get('button').trigger('click')
   await flushPromises()
   expect(sentInterventions()).toEqual([{ kind: 'handle', message: 7, how: { kind: 'deliver' } }])
   expect(app.calls.some(({ channel }) => channel === 'session.step')).toBe(true)

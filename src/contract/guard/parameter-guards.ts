@@ -42,6 +42,13 @@ export const windowQuery = record({
   kinds: v.nullable(list(choice(eventKinds), eventKinds.length)),
   node: v.nullable(text(40, 1)),
 })
+export const transcriptQuery = record({
+  timeUs: wholeNumber(0, Number.MAX_SAFE_INTEGER),
+  seq: v.exactOptional(wholeNumber(0, Number.MAX_SAFE_INTEGER)),
+  onlyMoves: v.exactOptional(flag()),
+  hidesFaults: v.exactOptional(flag()),
+})
+
 export const messageQuery = record({
   ...timeRange,
   node: v.nullable(text(40, 1)),

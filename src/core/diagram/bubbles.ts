@@ -1,8 +1,6 @@
 /** Chooses the messages that the Cluster view quotes, and finds room for each beside its sender. */
 import type { NodeId } from '../model/identity.ts'
-import { isRoleNote } from '../model/note.ts'
 import { fitText, textWidth, wrapText } from '../text/text-width.ts'
-import type { TraceEvent } from '../trace/event.ts'
 import {
   distance,
   intersects,
@@ -59,28 +57,6 @@ export function inFocus<M extends { readonly sentUs: number; readonly subject?: 
     (isOngoing ? subjects[0] : named[0]?.subject) ??
     [...new Set(sent.flatMap(({ subject }) => subject ?? []))].at(-1)
   return sent.filter(({ subject = chosen }) => subject === chosen)
-}
-
-/** The events of one step of a live node are this close. */
-const stepUs = 1_000
-
-/**
- * Whether a message still speaks for its sender after these events: not once the sender has restarted or changed its role
- * or epoch, nor once a partition has begun.
- */
-export function isCurrent(
-  { from, sentUs }: Pick<Utterance, 'from' | 'sentUs'>,
-  events: readonly TraceEvent[],
-  nowUs: number,
-): boolean {
-  for (let i = events.length - 1; i >= 0 && events[i]!.timeUs > sentUs + stepUs; i--) {
-    const event = events[i]!
-    if (event.timeUs > nowUs) continue
-    if (event.kind === 'injected' && event.faultKind === 'partition') return false
-    if (event.kind === 'started' && event.node === from) return false
-    if (event.kind === 'noted' && event.node === from && isRoleNote(event.note)) return false
-  }
-  return true
 }
 
 /**

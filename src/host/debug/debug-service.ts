@@ -2,6 +2,7 @@
 import { UserError } from '../../contract/user-error.ts'
 import type { SnapshotNode, RunCauses, RunSnapshot } from '../../contract/run.ts'
 import type { TablePage } from '../../contract/session.ts'
+import type { Transcript, TranscriptQuery } from '../../core/narrative/transcript/transcript.ts'
 import type { RunMoment } from '../../core/debug/replay/segment.ts'
 import { differingKeys } from '../../core/measure/differing-keys.ts'
 import type { DiskQuery, DiskTable } from '../../core/model/display/disk-table.ts'
@@ -18,6 +19,7 @@ import { checkCopyable } from './copied-code-state.ts'
 import { StateCache } from './state-cache.ts'
 import { runCauses } from './run-causes.ts'
 import { replayRunTo } from './run-snapshot.ts'
+import { TranscriptReader } from './run-transcript.ts'
 import { divergenceError } from './run-version.ts'
 import { type SnapshotStore, type WrittenRun, reasonsKeptUs } from './replayed-run.ts'
 
@@ -28,6 +30,8 @@ const rowsMax = 200
 interface DebuggedRun {
   /** Returns the part of the run that has been recorded so far. */
   readonly written: () => WrittenRun
+  /** The same, for a reader that mostly wants the latest events. */
+  readonly recent?: () => WrittenRun
   readonly states: SnapshotStore
   readonly close?: () => void
 }
@@ -41,6 +45,7 @@ interface OpenRun extends DebuggedRun {
   atUs: number
   /** Null unless the run is of a user's protocol. */
   readonly codeStates: CodeStates | null
+  transcript?: TranscriptReader
 }
 
 /** Answers requests one at a time, and reuses the replayer while the user moves through a run. */
@@ -107,6 +112,16 @@ export class DebugService {
         if (error instanceof UserError) return error.sentence
         throw error
       }
+    })
+  }
+
+  transcript(path: string, query: TranscriptQuery): Promise<Transcript> {
+    const { hidesFaults = false } = query
+    return this.#enqueue(path, async (opened) => {
+      const { written, recent = written, states, controller } = opened
+      if (opened.transcript?.hidesFaults !== hidesFaults)
+        opened.transcript = new TranscriptReader({ states, signal: controller.signal }, hidesFaults)
+      return opened.transcript.read(recent(), query)
     })
   }
 

@@ -5,7 +5,7 @@ import { downsample } from '../../core/base/downsample.ts'
 import { driverCapabilities } from '../../core/experiment/experiment.ts'
 import { findProtocolInfo } from '../../core/protocol/protocol-info-of.ts'
 import type { EventOf, TraceEvent } from '../../core/trace/event.ts'
-import { messageMark } from '../../drivers/message-mark.ts'
+import { messageMark } from '../../core/narrative/message-mark.ts'
 import { withTimestamps } from './message-timestamps.ts'
 import type { WrittenRun } from './replayed-run.ts'
 

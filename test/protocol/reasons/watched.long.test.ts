@@ -8,7 +8,7 @@ import { hasMessage } from '../../../src/core/text/catalogue.ts'
 import { formatText } from '../../../src/core/text/format.ts'
 import { languages } from '../../../src/core/text/language.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
-import { messageMark } from '../../../src/drivers/message-mark.ts'
+import { messageMark } from '../../../src/core/narrative/message-mark.ts'
 import { breadth } from '../../soak.ts'
 
 const untilUs = breadth(600_000, 8_000_000)

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { messageMark } from '../../../src/drivers/message-mark.ts'
+import { messageMark } from '../../../src/core/narrative/message-mark.ts'
 import { withTimestamps } from '../../../src/host/debug/message-timestamps.ts'
 import type { WrittenRun } from '../../../src/host/debug/replayed-run.ts'
 import { simulateAttempt } from '../../../src/host/labs/lab-attempt.ts'

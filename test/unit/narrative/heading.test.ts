@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { inFocus, isCurrent, type Focus } from '../../../src/core/diagram/bubbles.ts'
+import { inFocus, type Focus } from '../../../src/core/diagram/bubbles.ts'
 import { nodeIds } from '../../../src/core/model/identity.ts'
 import { noWitness, type Verdict } from '../../../src/core/model/verdict.ts'
 import {
@@ -218,13 +218,6 @@ test('bubbles keep to the user’s request, and otherwise to one transaction', (
   expect([times(['T1'], null), times(['T0'], null)]).toEqual([[10, 30], [20]])
   const during = (subject: string) => inFocus(sent, { subjects: [subject], request: null, isOngoing: true })
   expect([during('T0'), during('T2')]).toEqual([[], [sent[1]]])
-})
-
-test('a message stops speaking for its sender once that has changed its role in a later step', () => {
-  const speaks = (from: string, sentMs: number, nowMs: number) =>
-    isCurrent({ from, sentUs: 1000 * sentMs }, [crash, stepDown], 1000 * nowMs)
-  expect(speaks('n1', 4250, 4310)).toBe(false)
-  expect([speaks('n1', 4250, 4290), speaks('n1', 4300, 4310), speaks('n2', 4250, 4310)]).not.toContain(false)
 })
 
 test.each([

@@ -1,7 +1,7 @@
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { Message } from '../../model/message.ts'
 
-/** A message in its sender's words, for the bubbles of a slowed cluster. */
+/** A message in its sender's words, for the transcript and the bubbles. */
 export function paraphrase({ type }: Message): CatalogueText | null {
   return type === 'Heartbeat' ? textFor('template.says.Heartbeat') : null
 }

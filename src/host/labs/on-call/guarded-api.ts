@@ -52,6 +52,8 @@ function hiddenRunApi(api: Api, symptoms: Symptoms): Partial<Api> {
       symptoms.snapshot(await api['runs.moment'](id, upToEnd(timeUs), seq), timeUs),
     'runs.disks': (id, timeUs, query, seq) =>
       api['runs.disks'](id, upToEnd(timeUs), symptoms.diskQuery(query, timeUs), seq),
+    'runs.transcript': (id, query) =>
+      api['runs.transcript'](id, { ...query, timeUs: upToEnd(query.timeUs), hidesFaults: true }),
     'runs.moves': async () => [],
     'runs.refusal': async () => textFor('run.attempt.onlyActions'),
     'runs.chosenMoments': api['runs.chosenMoments'],

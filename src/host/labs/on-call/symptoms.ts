@@ -57,13 +57,7 @@ export class Symptoms {
   }
 
   events(events: readonly TraceEvent[]): TraceEvent[] {
-    return events.flatMap((event) => {
-      if (event.timeUs > this.endUs || event.kind === 'injected' || event.kind === 'healed') return []
-      // A node's wait for this computer would pass for the incident's cause. The attempt's note reports it instead.
-      if (event.kind === 'starved') return []
-      if (event.kind === 'intervened' && !isObservable(event.deed)) return []
-      return event.kind === 'dropped' ? { ...event, reason: observedReason(event.reason) } : event
-    })
+    return events.flatMap((event) => (event.timeUs > this.endUs ? [] : (observedEvent(event) ?? [])))
   }
 
   window({ before, events, of }: EventWindow): EventWindow {
@@ -123,6 +117,15 @@ export class Symptoms {
         mark.fate === null || mark.fate === 'delivered' ? mark : { ...mark, fate: observedReason(mark.fate) },
       )
   }
+}
+
+/** The event as an operator sees it, or null if they do not. */
+export function observedEvent(event: TraceEvent): TraceEvent | null {
+  if (event.kind === 'injected' || event.kind === 'healed') return null
+  // A node's wait for this computer would pass for the incident's cause. The attempt's note reports it instead.
+  if (event.kind === 'starved') return null
+  if (event.kind === 'intervened' && !isObservable(event.deed)) return null
+  return event.kind === 'dropped' ? { ...event, reason: observedReason(event.reason) } : event
 }
 
 /** An operator knows their own actions and requests, the cluster's nodes and its settings. */

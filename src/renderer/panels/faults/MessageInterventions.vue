@@ -41,10 +41,9 @@ watch(
   () => (edited.value = {}),
 )
 
-/** A message that the user holds is still theirs to release. */
-async function apply(handling: Handling): Promise<void> {
-  await controls.apply(handling)
-  if (handling.kind !== 'hold') emit('ended')
+function apply(handling: Handling): void {
+  void controls.apply(handling)
+  emit('ended')
 }
 
 function edit(name: string, event: Event): void {

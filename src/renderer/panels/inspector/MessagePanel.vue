@@ -14,7 +14,6 @@ import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useCauses } from './causes.ts'
 import MessageInterventions from '../faults/MessageInterventions.vue'
 import MessageMark from '../topology/MessageMark.vue'
-import NextSteps from './NextSteps.vue'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useMessageLabels } from '../../stores/run/use-message-labels.ts'
 import { useMessageInterventions } from '../../stores/actions/use-message-interventions.ts'
@@ -154,7 +153,6 @@ const unavailableReason = computed(() => {
       <p v-if="unavailableReason !== ''" class="soft small unknown">{{ unavailableReason }}</p>
       <ReadFailure :error="causes.error" />
       <MessageInterventions />
-      <NextSteps />
     </div>
   </section>
 </template>

@@ -1,7 +1,8 @@
 <script setup lang="ts">
-/** The cluster at the playhead: the heading, the topology and the chart, and beside them the files above the rules or the open details. */
+/** The cluster at the playhead: the heading, the topology and the chart, and beside them the files above the transcript, the rules or the open details. */
 import { computed, shallowRef, useTemplateRef } from 'vue'
 import type { Point } from '../../../core/diagram/geometry.ts'
+import { useElementSize } from '../../kit/element-size.ts'
 import { lazyComponent } from '../../kit/lazy-component.ts'
 import { useStageScale } from '../../kit/stage-scale.ts'
 import { t } from '../../kit/text.ts'
@@ -12,7 +13,9 @@ import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 import { momentName } from '../experiment/explanations.ts'
 import ClusterView from '../topology/ClusterView.vue'
+import TranscriptList from '../transcript/TranscriptList.vue'
 import NoRun from './NoRun.vue'
+import PanelTabs from './PanelTabs.vue'
 import PastActions from './PastActions.vue'
 import PlaybackPanel from './PlaybackPanel.vue'
 import RuleList from './RuleList.vue'
@@ -31,12 +34,26 @@ const view = useTemplateRef<InstanceType<typeof ClusterView>>('view')
 const messageAt = shallowRef<Point | null>(null)
 /** Details would cover a lab's events while the student chooses one. */
 const details = computed(() =>
-  side.value === 'code' || messageAt.value !== null || selection.eventPicker !== null ? null : side.value,
+  side.value === 'code' ||
+  messageAt.value !== null ||
+  (side.value === 'message' && selection.messageIsInRow) ||
+  selection.eventPicker !== null
+    ? null
+    : side.value,
 )
 
-const panel = computed(() => {
-  if (workbench.isSaved) return 'notes'
-  return workbench.phase === 'paused' && !workbench.isPast ? 'steps' : null
+/** Both the transcript and the rules are shown if the files leave them this height. */
+const bothPx = 560
+const { height: columnPx } = useElementSize(useTemplateRef<HTMLElement>('beside'))
+const { height: disksPx } = useElementSize(useTemplateRef<HTMLElement>('disks'))
+const hasTabs = computed(() => rules.all.length > 0 && columnPx.value - disksPx.value < bothPx * scale.value)
+const rulesTab = computed(() => {
+  const switched = rules.all.filter(({ kind, isSwitched }) => isSwitched && kind !== 'extension')
+  const key = switched[0]?.kind === 'rule' ? 'transcript.switchedOff' : 'transcript.switchedOn'
+  return {
+    other: t(rules.all.some(({ kind }) => kind === 'rule') ? 'steer.rules' : 'steer.bugs'),
+    alert: switched.length === 0 ? '' : t(key, { count: switched.length }),
+  }
 })
 
 /** The note ends with the node's crash, because its messages will then never leave. */
@@ -69,29 +86,36 @@ const pauseNote = computed(() => {
           ><PastActions explains
         /></template>
         <button
-          v-if="navigation.runAccess === 'full' && panel !== null"
+          v-if="navigation.runAccess === 'full' && workbench.isSaved"
           class="button quiet steps"
           type="button"
-          :aria-pressed="selection.isPanelShown(panel)"
-          @click="selection.togglePanel(panel)"
+          :aria-pressed="selection.isPanelShown('notes')"
+          @click="selection.togglePanel('notes')"
         >
-          {{ t(panel === 'notes' ? 'bench.notes' : 'bench.nextSteps') }}
+          {{ t('bench.notes') }}
         </button>
       </ClusterView>
       <PlaybackPanel class="time" is-bar-above />
     </div>
-    <div class="beside">
-      <div class="part disks">
-        <OnDisk :is-brief="details !== null || rules.all.length > 0 || !!$slots.beside" />
+    <div ref="beside" class="beside">
+      <div ref="disks" class="part disks">
+        <OnDisk is-brief />
       </div>
       <div v-if="details !== null" class="part lower opened">
         <RunDetails class="details" :content="details" />
       </div>
-      <RuleList
-        v-else-if="rules.all.length > 0 && !$slots.beside"
-        class="part lower"
-        :quoted="heading?.rule?.id"
-      />
+      <template v-else-if="!$slots.beside">
+        <TranscriptList v-if="!hasTabs || !rules.isShown" class="part lower listed">
+          <template v-if="hasTabs" #default><PanelTabs v-model="rules.isShown" v-bind="rulesTab" /></template>
+        </TranscriptList>
+        <RuleList
+          v-if="hasTabs ? rules.isShown : rules.all.length > 0"
+          class="part lower listed"
+          :quoted="heading?.rule?.id"
+        >
+          <template v-if="hasTabs" #default><PanelTabs v-model="rules.isShown" v-bind="rulesTab" /></template>
+        </RuleList>
+      </template>
       <div v-if="$slots.beside" v-show="details === null" class="part lower added">
         <slot name="beside" />
       </div>
@@ -165,12 +189,12 @@ const pauseNote = computed(() => {
   flex: 0 1 auto;
 }
 
-.disks:only-child {
-  flex: 1;
-}
-
 .lower {
   flex: 1 0 30%;
+}
+
+.listed {
+  flex-basis: calc(250 * var(--px));
 }
 
 .opened,
@@ -178,12 +202,12 @@ const pauseNote = computed(() => {
   flex-basis: 50%;
 }
 
-/* A chosen cell or an open file takes the place of the rules. */
+/* A chosen cell or an open file takes the place of the transcript and the rules. */
 .disks:has(> .expanded) {
   flex-grow: 1;
 }
 
-.disks:has(> .expanded) + .rules {
+.disks:has(> .expanded) ~ .listed {
   display: none;
 }
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The protocol's rules, with the switches that change them at the playhead. */
-import { computed, shallowRef, useId, watch } from 'vue'
+import { computed, shallowRef, watch } from 'vue'
 import type { RuleSwitch } from '../../../core/narrative/rule-switches.ts'
 import '../../kit/node-words.ts'
 import { t } from '../../kit/text.ts'
@@ -18,7 +18,6 @@ defineProps<{ quoted?: string | undefined }>()
 const workbench = useWorkbench()
 const navigation = useNavigation()
 const rules = useRules()
-const titleId = useId()
 const disabledReason = useInjectionDisabledReason()
 const { intervene } = useContinue()
 
@@ -42,9 +41,9 @@ function flip({ id, flip: change }: RuleSwitch): void {
 </script>
 
 <template>
-  <section class="rules" :aria-labelledby="titleId" data-testid="rules">
+  <section class="rules" :aria-label="t(hasRules ? 'steer.rules' : 'steer.bugs')" data-testid="rules">
     <header>
-      <h2 :id="titleId">{{ t(hasRules ? 'steer.rules' : 'steer.bugs') }}</h2>
+      <slot><h2>{{ t(hasRules ? 'steer.rules' : 'steer.bugs') }}</h2></slot>
       <span v-if="disabledReason === null" class="soft truncate">{{
         t(hasRules ? 'play.rulesSwitch' : 'steer.bugsHint')
       }}</span>
@@ -79,15 +78,17 @@ function flip({ id, flip: change }: RuleSwitch): void {
 header {
   display: flex;
   flex: none;
-  align-items: baseline;
-  gap: 0.6em;
-  padding: 0.5em 1em 0.1em;
+  align-items: center;
+  gap: 1em;
+  height: calc(32 * var(--px));
+  padding: 0 1em;
+  border-bottom: 1px solid var(--line);
 }
 
 h2 {
   flex: none;
   color: var(--text);
-  font-size: 1.23em;
+  font-size: 1.15em;
   line-height: 1.5;
 }
 </style>

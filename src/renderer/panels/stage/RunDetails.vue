@@ -1,9 +1,8 @@
 <script setup lang="ts">
-/** The details of the selected item, the next steps of a paused run, or the notes of a saved one. */
+/** The details of the selected item, or the notes of a saved run. */
 import { t } from '../../kit/text.ts'
 import type { SideContent } from '../../stores/run/use-side-panel.ts'
 import MessagePanel from '../inspector/MessagePanel.vue'
-import NextSteps from '../inspector/NextSteps.vue'
 import NodeInspector from '../inspector/NodeInspector.vue'
 import PanelFrame from './PanelFrame.vue'
 import RunNotes from './RunNotes.vue'
@@ -14,6 +13,5 @@ defineProps<{ content: Exclude<SideContent, 'code'> }>()
 <template>
   <MessagePanel v-if="content === 'message'" />
   <NodeInspector v-else-if="content === 'node'" />
-  <PanelFrame v-else-if="content === 'steps'" :title="t('bench.nextSteps')"><NextSteps /></PanelFrame>
   <PanelFrame v-else :title="t('bench.notes')"><RunNotes /></PanelFrame>
 </template>

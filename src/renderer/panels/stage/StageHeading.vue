@@ -34,7 +34,7 @@ onUnmounted(() => (onDisk.about = undefined))
 function openRule(id: string): void {
   selection.closeDrawers()
   if (selection.panel !== 'code') selection.panel = null
-  rules.opened = id
+  rules.show(id)
 }
 
 const scale = useStageScale()

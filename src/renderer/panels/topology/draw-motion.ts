@@ -1,5 +1,6 @@
 /** The moving parts of the topology: the arrowheads with their links, and the rings of the timers. */
-import { curvePoint, type Point } from '../../../core/diagram/geometry.ts'
+import { curvePoint, intersects, type Box, type Point } from '../../../core/diagram/geometry.ts'
+import { smallBold, textWidth } from '../../../core/text/text-width.ts'
 import type { DrawingContext } from '../../kit/drawing.ts'
 import { colourOf } from '../../kit/theme-colours.ts'
 import type { PlacedMark, Route } from './message-flights.ts'
@@ -13,7 +14,9 @@ export interface MarkStyle {
   readonly lightsLink: boolean
 }
 
-export interface StyledMark extends PlacedMark, MarkStyle {}
+export interface StyledMark extends PlacedMark, MarkStyle {
+  readonly isHeld?: boolean
+}
 
 export interface TimerRing extends Point {
   /** The part of the timer that is left, from 0 to 1. */
@@ -82,7 +85,7 @@ function strokeRoute(
   context.stroke()
 }
 
-/** A response is hollow, a heartbeat is small, and a lost message ends as a cross. */
+/** A response is hollow, a heartbeat is small, a held message is boxed in, and a lost message ends as a cross. */
 export function drawMarks(
   context: DrawingContext,
   marks: readonly StyledMark[],
@@ -90,7 +93,7 @@ export function drawMarks(
 ): void {
   context.lineJoin = 'round'
   context.lineCap = 'round'
-  for (const { mark, at, heading, cross, colour, isAnswer, isHeartbeat } of marks) {
+  for (const { mark, at, heading, cross, colour, isAnswer, isHeartbeat, isHeld } of marks) {
     const size = isHeartbeat ? 0.6 : 1
     context.beginPath()
     if (cross === null) {
@@ -112,10 +115,44 @@ export function drawMarks(
     context.lineWidth = isHeartbeat ? 1.3 : 1.8
     context.stroke()
     context.globalAlpha = 1
+    if (isHeld) {
+      context.strokeStyle = colourOf('fault')
+      context.strokeRect(at.x - 10, at.y - 10, 20, 20)
+    }
     if (mark.id !== selectedId) continue
     context.strokeStyle = colourOf('text')
     context.beginPath()
     context.arc(at.x, at.y, 14, 0, 2 * Math.PI)
     context.stroke()
+  }
+}
+
+const name = { fontPx: 12, abovePx: 13 }
+
+/** Writes each name once, above the first of its arrowheads that has room. */
+export function drawNames(
+  context: DrawingContext,
+  marks: readonly StyledMark[],
+  nameOf: (mark: StyledMark) => string | null,
+  taken: readonly Box[],
+): void {
+  const placed = new Map<string, Box>()
+  for (const styled of marks) {
+    const text = styled.cross === null ? nameOf(styled) : null
+    if (text === null || placed.has(text)) continue
+    const width = textWidth(text, smallBold)
+    const box = {
+      left: styled.at.x - width / 2,
+      top: styled.at.y - name.abovePx - name.fontPx,
+      width,
+      height: name.fontPx + 3,
+    }
+    if ([...taken, ...placed.values()].some((other) => intersects(box, other))) continue
+    placed.set(text, box)
+    context.clearRect(box.left, box.top, box.width, box.height)
+    context.font = `600 ${name.fontPx}px ${colourOf('text-family')}`
+    context.textAlign = 'center'
+    context.fillStyle = colourOf(styled.colour)
+    context.fillText(text, styled.at.x, styled.at.y - name.abovePx)
   }
 }

@@ -12,9 +12,13 @@ export function messageWords(
   info: ProtocolInfo,
   { type, words, says }: MessageMark,
 ): { readonly name: string; readonly text: string } {
-  // The prefix of a wrapped message, as in `Raft.AppendEntries`, says nothing on a group's own links.
-  const name = info.code === undefined ? messageName(info, type).replace(/^Raft\./, '') : type
+  const name = shortName(info, type)
   if (words !== undefined) return { name, text: localize(words) }
   const fields = Object.entries(says).slice(0, fieldsMax)
   return { name, text: fields.map(([field, value]) => `${fieldName(info, type, field)} ${value}`).join(', ') }
+}
+
+/** The prefix of a wrapped message, as in `Raft.AppendEntries`, says nothing on a group's own links. */
+export function shortName(info: ProtocolInfo, type: string): string {
+  return info.code === undefined ? messageName(info, type).replace(/^Raft\./, '') : type
 }

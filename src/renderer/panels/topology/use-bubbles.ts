@@ -1,10 +1,9 @@
-/** The bubbles of the topology: what the latest senders said, and where that stands. */
-import { computed, shallowRef, watch, type ComputedRef, type Ref } from 'vue'
+/** The bubbles of the topology: what the messages in flight say in a pause, and where that stands. */
+import { computed, type ComputedRef, type Ref } from 'vue'
 import type { MessageMark } from '../../../contract/session.ts'
 import {
   bubbleAt,
   inFocus,
-  isCurrent,
   quotesOf,
   type Bubble,
   type BubbleText,
@@ -45,11 +44,7 @@ interface BubbleInput {
 
 type Said = BubbleText & Pick<ShownBubble, 'node' | 'colour' | 'mark'>
 
-/** A bubble goes after this much run time, unless its message is still in flight. */
-const lifetimeUs = 200_000
-const rememberedMax = 48
-
-/** Empty in real time, where nobody could read them, and in a crowded layout. */
+/** Empty while the run plays, when nobody could read them, and in a crowded layout. */
 export function useBubbles(input: BubbleInput): ComputedRef<readonly ShownBubble[]> {
   const { topology, looks } = input
   const said = useSaid(input)
@@ -63,7 +58,7 @@ export function useBubbles(input: BubbleInput): ComputedRef<readonly ShownBubble
   const corners = computed(() => ({ layout: topology.layout.value, boxes: new Map<string, Box>() }))
 
   return computed((before = []) => {
-    if (topology.isMoving.value) return []
+    if (said.value.length === 0 || topology.isMoving.value) return before.length === 0 ? before : []
     const { layout, boxes } = corners.value
     const shown = (text: Said): Bubble | undefined =>
       before.find((bubble) => bubble.node === text.node && boxes.has(text.node))
@@ -110,8 +105,6 @@ function fixturesOf({ clients, regions }: StageLayout): Box[] {
   ]
 }
 
-const isLost = ({ fate }: MessageMark): boolean => fate !== null && fate !== 'delivered'
-
 function useSaid({ topology, inFlight, styles, looks, focus }: BubbleInput): ComputedRef<readonly Said[]> {
   const workbench = useWorkbench()
   const operations = useOperations()
@@ -126,34 +119,14 @@ function useSaid({ topology, inFlight, styles, looks, focus }: BubbleInput): Com
   })
   const isQuoted = (mark: MessageMark): boolean =>
     !isClient(mark.from) && !isClient(mark.to) && !mark.isHousekeeping && !styles.styleOf(mark).isHeartbeat
-  const played = shallowRef<readonly MessageMark[]>([])
-  watch([() => workbench.runId, () => workbench.isPast], () => (played.value = []))
-  watch(inFlight.messages, ({ sample }) => {
-    const quoted = sample.filter(isQuoted)
-    if (quoted.length > 0) played.value = [...played.value, ...quoted].slice(-rememberedMax)
-  })
-  watch(inFlight.updated, (updates) => {
-    // After a live crash, `down` is only presumed.
-    const lost = new Map(
-      updates.filter((mark) => isLost(mark) && mark.fate !== 'down').map((mark) => [mark.id, mark]),
-    )
-    if (played.value.some(({ id }) => lost.has(id)))
-      played.value = played.value.map((mark) => ({ ...mark, ...lost.get(mark.id) }))
-  })
 
   const marks = computed((before: readonly MessageMark[] = []) => {
     const frozen = inFlight.frozen.value
-    const isReadable = (frozen !== null || inFlight.speed.value < 1) && topology.layout.value.size.isRoomy
-    if (!isReadable) return before.length === 0 ? before : []
-    const { nowUs } = workbench
-    const recent = played.value.filter(({ sentUs }) => sentUs <= nowUs && nowUs - sentUs < lifetimeUs)
+    if (frozen === null || !topology.layout.value.size.isRoomy) return before.length === 0 ? before : []
     const isRunning = ({ from }: MessageMark): boolean =>
       (looks.value.get(from)?.appearance ?? 'down') !== 'down'
-    const byId = new Map([...(frozen ?? []).filter(isQuoted), ...recent].map((mark) => [mark.id, mark]))
-    const current = [...byId.values()]
-      .filter(
-        (mark) => isRunning(mark) && styles.isShown(mark) && isCurrent(mark, workbench.feedEvents, nowUs),
-      )
+    const current = frozen
+      .filter((mark) => isQuoted(mark) && isRunning(mark) && styles.isShown(mark))
       .sort((a, b) => a.seq - b.seq)
     const next = inFocus(current, extended.value)
     return next.length === before.length && next.every((mark, i) => mark === before[i]) ? before : next
@@ -171,27 +144,18 @@ function useSaid({ topology, inFlight, styles, looks, focus }: BubbleInput): Com
 
   const listOf = (nodes: readonly string[]): string => nodes.join(t('text.listSeparator'))
   const isToAll = ({ to }: Quote): boolean => to.length > 2 && to.length >= looks.value.size - 1
-  function addressOf(quote: Quote): string {
-    const address = isToAll(quote) ? t('topology.toAll') : t('topology.to', { nodes: listOf(quote.to) })
-    const sent = quote.to.map((node) =>
-      marks.value.findLast(({ from, to }) => from === quote.from && to === node)!,
-    )
-    if (sent.every(isLost)) return t('topology.lost', { address })
-    const dropped = sent.flatMap(({ fate, to }) => (fate === 'hand' ? to : []))
-    return dropped.length === 0 ? address : t('topology.droppedFor', { address, nodes: listOf(dropped) })
-  }
   return stable(() =>
     quotes.value.map((quote) => {
       // The bubble's address must hold for the others, too.
       const others = quote.others.filter((node) => {
-        const { to, fate } = marks.value.findLast(({ from }) => from === node)!
-        return (fate === 'hand') === (quote.last.fate === 'hand') && (isToAll(quote) || quote.to.includes(to))
+        const { to } = marks.value.findLast(({ from }) => from === node)!
+        return isToAll(quote) || quote.to.includes(to)
       })
       return {
         node: quote.from,
         mark: quote.last,
         name: quote.name,
-        address: addressOf(quote),
+        address: isToAll(quote) ? t('topology.toAll') : t('topology.to', { nodes: listOf(quote.to) }),
         text:
           others.length === 0 ? quote.text : t('topology.too', { text: quote.text, nodes: listOf(others) }),
         colour: styles.styleOf(quote.last).colour,

@@ -1,15 +1,27 @@
 /** The canvas over the topology, with everything that moves. */
 import { computed, onBeforeUnmount, ref, watch, type Ref } from 'vue'
 import type { MessageMark } from '../../../contract/session.ts'
-import type { Point } from '../../../core/diagram/geometry.ts'
+import { boxAround, type Point } from '../../../core/diagram/geometry.ts'
 import { reachOf } from '../../../core/diagram/ring-layout.ts'
 import { drawOn } from '../../kit/drawing.ts'
+import { t } from '../../kit/text.ts'
+import { useIsHeld } from '../../stores/run/held-message.ts'
+import { useInFlight } from '../../stores/run/in-flight.ts'
 import { useRunSnapshot } from '../../stores/run/run-snapshot.ts'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useSettings } from '../../stores/ui/settings.ts'
-import { drawClientLinks, drawLitLinks, drawMarks, drawTimers, type TimerRing } from './draw-motion.ts'
+import {
+  drawClientLinks,
+  drawLitLinks,
+  drawMarks,
+  drawNames,
+  drawTimers,
+  type StyledMark,
+  type TimerRing,
+} from './draw-motion.ts'
 import { clientOf, MessageFlights } from './message-flights.ts'
+import { shortName } from './message-words.ts'
 import { wordsBox } from './node-label.ts'
 import { useActivities } from '../../stores/run/use-activities.ts'
 import { useClientLinks } from './use-client-links.ts'
@@ -75,13 +87,35 @@ export function useMessageCanvas(
       return (look && wordsBox(look, place, topology.layout.value.size)) ?? []
     }),
   )
+  const occupied = computed(() => [
+    ...words.value,
+    ...[...topology.positions.value.values()].map((at) => boxAround(at, reachOf(topology.layout.value.size))),
+  ])
+  const isHeld = useIsHeld()
+  const pending = useInFlight()
+  /** In a pause, the bubbles name the messages. */
+  function nameOf({ mark, lightsLink, isHeld }: StyledMark): string | null {
+    const isNamed =
+      lightsLink && !mark.isHousekeeping && inFlight.frozen.value === null && inFlight.speed.value < 1
+    if (workbench.protocol === null || !(isNamed || isHeld)) return null
+    const name = shortName(workbench.protocol, mark.type)
+    return isHeld ? t('topology.held', { name }) : name
+  }
   let frameRequest = 0
   let dueMs = 0
   let timer: ReturnType<typeof setTimeout> | undefined
 
   useFlights(flights, input, redraw)
   watch(
-    [words, () => selection.message, () => settings.theme, () => workbench.nowUs, clientLinks, replayed],
+    [
+      words,
+      () => selection.message,
+      () => settings.theme,
+      () => workbench.nowUs,
+      clientLinks,
+      replayed,
+      () => pending.pending,
+    ],
     redraw,
     {
       flush: 'post',
@@ -111,7 +145,7 @@ export function useMessageCanvas(
     const { size, scale, layout } = topology
     const marks = flights
       .placed(nowMs, routeOf)
-      .map((placed) => ({ ...placed, ...styles.styleOf(placed.mark) }))
+      .map((placed) => ({ ...placed, ...styles.styleOf(placed.mark), isHeld: isHeld(placed.mark) }))
     const { rings, isRunning } = ringsAt(nowMs)
     // A client's line is that of its arrowhead, or else leads to the node for which it waits.
     const links = clients.value.flatMap(({ client, waitUs, isOwn }) => {
@@ -127,6 +161,7 @@ export function useMessageCanvas(
       if (!isStill.value || !isPlaying) drawMarks(context, marks, selection.message?.id ?? null)
       // Links and arrowheads pass behind a node's words.
       for (const { left, top, width, height } of words.value) context.clearRect(left, top, width, height)
+      if (!isStill.value || !isPlaying) drawNames(context, marks, nameOf, occupied.value)
       drawTimers(context, rings, reachOf(layout.value.size) - 3)
     })
     const isMoving = flights.isMoving(nowMs) && !isStill.value

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { SplitterGroup, SplitterPanel, SplitterResizeHandle } from 'reka-ui'
-import { computed, inject } from 'vue'
+import { computed, inject, ref } from 'vue'
 import type { ExperimentStep } from '../../../core/lab/lab.ts'
 import type { StepFocus } from '../../../core/lab/step-focus.ts'
 import { t } from '../../kit/text.ts'
@@ -9,16 +9,18 @@ import { useSideContent } from '../../stores/run/use-side-panel.ts'
 import { useStageView } from '../../stores/run/stage-views.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import EventFeed from '../../panels/events/EventFeed.vue'
+import PanelTabs from '../../panels/stage/PanelTabs.vue'
 import RunDetails from '../../panels/stage/RunDetails.vue'
 import SummaryPanel from '../../panels/summary/SummaryPanel.vue'
 import PlaybackPanel from '../../panels/stage/PlaybackPanel.vue'
 import TransportRow from '../../panels/stage/TransportRow.vue'
 import WorkbenchStage from '../../panels/stage/WorkbenchStage.vue'
+import TranscriptList from '../../panels/transcript/TranscriptList.vue'
 import LabCrashes from './LabCrashes.vue'
 import LabFigures from './LabFigures.vue'
 import { liveStepKey } from './use-live-step.ts'
 
-/** The workbench of a lab. Below On disk it has the step's figures and the events, or else the slot `beside`. */
+/** The workbench of a lab. Below On disk it has the step's figures and the transcript, or else the slot `beside`. */
 const { figures = null, needsEvents } = defineProps<{
   figures?: { readonly lab: string; readonly step: ExperimentStep; readonly focus: StepFocus } | null
   /** Whether the student has to search the events, which then keep all their room. */
@@ -29,12 +31,13 @@ const details = computed(() => (side.value === 'code' ? null : side.value))
 const stage = useStageView()
 const workbench = useWorkbench()
 const { step, view, error } = inject(liveStepKey)!
-/** In a step about a crashed node, what that node kept takes the place of the events. */
+/** In a step about a crashed node, what that node kept takes the place of the transcript. */
 const showsCrashes = computed(
   () => !needsEvents && (error.value !== null || (view.value?.crashes.length ?? 0) > 0),
 )
 /** Only a finished run has figures. */
 const shownFigures = computed(() => (needsEvents || workbench.isInProgress ? null : figures))
+const showsEvents = ref(false)
 const rows = usePanes('labRows', [64, 36])
 </script>
 
@@ -61,7 +64,14 @@ const rows = usePanes('labRows', [64, 36])
             :initial="workbench.hasRun && !workbench.isSaved ? null : (view?.accepted ?? null)"
             :error="error"
           />
-          <EventFeed v-else class="fill" />
+          <EventFeed v-else-if="needsEvents" class="fill" />
+          <template v-else-if="showsEvents">
+            <PanelTabs v-model="showsEvents" class="feed-tabs" :other="t('timeline.eventList')" />
+            <EventFeed class="fill" />
+          </template>
+          <TranscriptList v-else class="fill">
+            <PanelTabs v-model="showsEvents" :other="t('timeline.eventList')" />
+          </TranscriptList>
         </slot>
       </template>
     </WorkbenchStage>
@@ -89,6 +99,10 @@ const rows = usePanes('labRows', [64, 36])
 .staged {
   position: relative;
   display: flex;
+}
+
+.feed-tabs {
+  padding: 0 1em;
 }
 
 .cluster {

@@ -6,7 +6,7 @@ import { movesOf } from '../../../core/moves/move-list.ts'
 import { useNotices } from '../ui/notices.ts'
 import { t } from '../../kit/text.ts'
 import { useWorkbench } from '../run/workbench.ts'
-import { isHeldAt } from '../run/held-message.ts'
+import { useIsHeld } from '../run/held-message.ts'
 import { useSelection } from '../run/selection.ts'
 import { useSession } from '../run/session.ts'
 import { useInFlight } from '../run/in-flight.ts'
@@ -106,7 +106,8 @@ export function useMessageInterventions(): MessageInterventionControls {
     return takesNext.value ? t('message.gone', { type, from, to }) : t('message.goesBack')
   })
   const canAct = computed(() => mark.value !== null && disabledReason.value === null)
-  const isHeld = useIsHeld({ mark, isInFlight })
+  const holds = useIsHeld()
+  const isHeld = computed(() => isInFlight.value && holds(mark.value!))
 
   async function apply(how: Handling): Promise<void> {
     const selected = mark.value
@@ -137,20 +138,6 @@ export function useMessageInterventions(): MessageInterventionControls {
   }
 
   return { mark, isInFlight, isHeld, canAct, disabledReason, note, apply }
-}
-
-function useIsHeld({ mark, isInFlight }: SelectedMessage): ComputedRef<boolean> {
-  const workbench = useWorkbench()
-  const inFlight = useInFlight()
-  return computed(() => {
-    const selected = mark.value
-    if (selected === null || !isInFlight.value) return false
-    // A paused run reports its held messages exactly.
-    if (inFlight.pending !== null)
-      return inFlight.pending.messages.some(({ id, dueUs }) => id === selected.id && dueUs === null)
-    const workloadEndUs = workbench.experiment.durationSeconds * 1_000_000
-    return isHeldAt(selected, workbench.faultEvents, { atUs: workbench.nowUs, workloadEndUs })
-  })
 }
 
 const patternOf = ({ type, from, to }: MessageMark): MessagePattern => ({ type, from, to })

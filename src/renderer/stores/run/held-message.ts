@@ -1,7 +1,27 @@
 /** Determines whether an intervention holds a message. */
+import { computed } from 'vue'
 import type { MessageMark } from '../../../contract/session.ts'
 import type { MessagePattern } from '../../../core/model/intervention.ts'
 import type { EventOf, TraceEvent } from '../../../core/trace/event.ts'
+import { useInFlight } from './in-flight.ts'
+import { useWorkbench } from './workbench.ts'
+
+/** Whether a message is held at the playhead. */
+export function useIsHeld(): (mark: MessageMark) => boolean {
+  const workbench = useWorkbench()
+  const inFlight = useInFlight()
+  const hasHolds = computed(() =>
+    workbench.experiment.deeds?.some((deed) => 'how' in deed && deed.how.kind === 'hold'),
+  )
+  return (mark) => {
+    // A paused run reports its held messages exactly.
+    if (inFlight.pending !== null)
+      return inFlight.pending.messages.some(({ id, dueUs }) => id === mark.id && dueUs === null)
+    if (!hasHolds.value) return false
+    const workloadEndUs = workbench.experiment.durationSeconds * 1_000_000
+    return isHeldAt(mark, workbench.faultEvents, { atUs: workbench.nowUs, workloadEndUs })
+  }
+}
 
 /**
  * Returns whether a message is held at `atUs`. The trace records interventions by pattern, and several messages in

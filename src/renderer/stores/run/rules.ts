@@ -18,9 +18,17 @@ export const useRules = defineStore('rules', () => {
   })
   /** The rule whose explanation the user has opened. */
   const opened = ref<string | null>(null)
+  /** The rules take the transcript's place, if there is room for only one. */
+  const isShown = ref(false)
   watch(
     () => workbench.runId,
-    (_, before) => workbench.parent?.id === before || (opened.value = null),
+    (_, before) => workbench.parent?.id === before || show(null),
   )
-  return { all, opened }
+
+  /** Opens a rule or, with null, returns to the transcript. */
+  function show(id: string | null): void {
+    opened.value = id
+    isShown.value = id !== null
+  }
+  return { all, opened, isShown, show }
 })

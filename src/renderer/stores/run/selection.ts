@@ -7,7 +7,7 @@ import type { TraceEvent } from '../../../core/trace/event.ts'
 import { useStoredForm } from '../../kit/use-stored-form.ts'
 import type { RunMoment } from '../../../core/debug/replay/segment.ts'
 
-export type SidePanel = 'steps' | 'notes' | 'code'
+export type SidePanel = 'notes' | 'code'
 
 export const useSelection = defineStore('selection', () => {
   const node = ref<NodeId | null>(null)
@@ -15,6 +15,8 @@ export const useSelection = defineStore('selection', () => {
   const client = ref<ClientId | null>(null)
   /** The message shown in the side panel. */
   const message = shallowRef<MessageMark | null>(null)
+  /** It is open in its row of the transcript, and so needs no panel there. */
+  const messageIsInRow = ref(false)
   /** The time that was clicked. */
   const pinnedUs = ref<number | null>(null)
   /** The playhead that Undo has set, which may lie between the events of one microsecond. */
@@ -43,7 +45,8 @@ export const useSelection = defineStore('selection', () => {
     inspectorIsOpen.value = true
   }
 
-  function selectMessage(mark: MessageMark): void {
+  function selectMessage(mark: MessageMark, { isInRow = false } = {}): void {
+    messageIsInRow.value = isInRow
     inspectorIsOpen.value = false
     message.value = mark
   }
@@ -84,6 +87,7 @@ export const useSelection = defineStore('selection', () => {
     node,
     client,
     message,
+    messageIsInRow,
     pinnedUs,
     undone,
     feedNode,

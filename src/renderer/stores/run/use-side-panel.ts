@@ -20,8 +20,8 @@ export function useSideContent(): ComputedRef<SideContent | null> {
       if (selection.inspectorIsOpen) return 'node'
     }
     if (navigation.runAccess === 'guided') return null
-    if (panel === 'steps') return stage.showsRun && workbench.phase === 'paused' ? panel : null
     if (panel === 'notes') return stage.showsRun && workbench.isSaved ? panel : null
-    return panel
+    // An earlier release may have stored another panel.
+    return panel === 'code' ? panel : null
   })
 }

@@ -159,6 +159,7 @@ function guarded(attempts: Attempts): (channel: string, ...parameters: unknown[]
     ...revealing,
     'runs.disks',
     'runs.moves',
+    'runs.transcript',
     'session.disks',
     'session.tables',
     'session.table',
@@ -238,6 +239,10 @@ describe('The routes, for the saved run of a failed attempt,', () => {
       atUs: endUs,
       nodes: [{ tables: [] }, { tables: ['log'] }],
     })
+    expect(await ask('runs.transcript', 'failed', { timeUs: 2 * endUs, hidesFaults: false })).toEqual([
+      'failed',
+      { timeUs: endUs, hidesFaults: true },
+    ])
     expect(await ask('runs.disks', 'failed', 2 * endUs, query, 3)).toEqual([
       'failed',
       endUs,

@@ -1,0 +1,40 @@
+/** Words the moves of a transcript. */
+import type { Experiment } from '../../experiment/experiment.ts'
+import type { ProtocolInfo } from '../../protocol/contract.ts'
+import { moveName } from '../../report/result/move-name.ts'
+import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
+import type { TraceEvent } from '../../trace/event.ts'
+import { faultTitle } from '../fault-name.ts'
+import { changesText } from '../intervention-text.ts'
+import { narrate } from '../narration.ts'
+
+export interface MoveContext {
+  readonly experiment: Experiment
+  readonly info: ProtocolInfo
+  readonly injections: ReadonlyMap<string, TraceEvent>
+}
+
+/** Successive moves with the same key are one row: `Crash of n1 and n5`. */
+export function moveKey(move: TraceEvent): string {
+  return move.kind === 'injected' && 'action' in move && move.faultKind !== 'partition'
+    ? JSON.stringify([{ ...move.action, target: null, links: null }, move.outside])
+    : String(move.seq)
+}
+
+export function moveText(
+  moves: readonly TraceEvent[],
+  { experiment, info, injections }: MoveContext,
+): CatalogueText {
+  const move = moves[0]!
+  if (move.kind === 'injected')
+    return faultTitle(
+      moves.flatMap((one) => (one.kind === 'injected' ? { ...one, kind: one.faultKind } : [])),
+    )
+  if (move.kind !== 'intervened')
+    return narrate(move, () => null, info.id, move.kind === 'healed' ? [injections.get(move.fault)!] : [])[0]!
+  const { deed, isVain, timeUs } = move
+  if (deed.kind === 'configure')
+    return experiment.secret === undefined ? changesText(deed, info.id) : textFor('transcript.configured')
+  const { text } = moveName({ ...deed, atMs: timeUs / 1000 }, experiment, info)
+  return isVain ? textFor('deed.result', { intervention: text, result: textFor('deed.vain') }) : text
+}

@@ -1,0 +1,37 @@
+/** Finds the messages, reasons and notes that a cluster also has without any move. All others are consequences. */
+import type { Experiment } from '../../experiment/experiment.ts'
+import { runSetup } from '../../experiment/run-setup.ts'
+import { isBaseLatency } from '../../moves/links.ts'
+import { experimentAfter } from '../../moves/in-force.ts'
+import { Simulation } from '../../simulator/simulation.ts'
+import { listened, Utterances } from './utterances.ts'
+import type { Reason } from '../../model/display/guide.ts'
+
+/** The first election is over by `fromUs`. */
+const sample = { fromUs: 1_500_000, untilUs: 6_000_000, stepUs: 100_000, eventsMax: 10_000, ratePerSecond: 6 }
+
+/** The `sort` of everything that is said in a short simulation of the healthy cluster under light traffic. */
+export function routineOf(experiment: Experiment): Set<string> {
+  const setup = runSetup({
+    ...experimentAfter(experiment, []),
+    driver: 'simulated',
+    recording: 'full',
+    mutant: null,
+    storm: null,
+    faults: experiment.faults.filter(isBaseLatency),
+    durationSeconds: sample.untilUs / 1_000_000 + 1,
+    workload: { ...experiment.workload, ratePerSecond: sample.ratePerSecond },
+  })
+  const reasons: Reason[] = []
+  const protocol = listened(setup.protocol, reasons)
+  const utterances = new Utterances(protocol, true)
+  let count = 0
+  const simulation = new Simulation({ ...setup, protocol, fingerprinted: false }, (event) => {
+    if (event.timeUs < sample.fromUs) return void reasons.splice(0)
+    utterances.observe(event, [], null)
+    count++
+  })
+  for (let us = sample.fromUs; us <= sample.untilUs && count < sample.eventsMax; us += sample.stepUs)
+    simulation.advance(us)
+  return new Set([...reasons.map(({ text }) => text.key), ...utterances.all.map(({ sort }) => sort)])
+}

@@ -1,0 +1,84 @@
+/** Divides a run into the subjects of its transcript: moves that belong together or, before the first, the traffic. */
+import type { Experiment } from '../../experiment/experiment.ts'
+import { isBaseLatency, LinkMatcher } from '../../moves/links.ts'
+import type { TraceEvent } from '../../trace/event.ts'
+
+export type Position = Pick<TraceEvent, 'seq' | 'timeUs'>
+
+export interface Subject {
+  /** Its events begin here, a little before its first move, which may interrupt an exchange. */
+  readonly fromUs: number
+  /** Empty for the traffic. */
+  readonly moves: readonly TraceEvent[]
+  /** The previous subject's last moment. */
+  readonly earlier: Position | null
+}
+
+/** A move's consequences are followed for this long, and through this many events. */
+export const followed = { us: 15_000_000, events: 40_000 }
+/** The kinds of fault that say no more than the node's own events. */
+export const stoppingFaults = ['crash', 'pause']
+/** A move joins the previous one within this time, which takes half a minute at the default speed. */
+const joiningUs = 3_000_000
+const movesMax = 24
+const leadUs = 500_000
+/** The traffic has a new exchange this often. At the default speed, that is the time to read 80 words. */
+const exchangeUs = 2_000_000
+
+/** A fold over a trace, or over its major events. */
+export class Subjects {
+  readonly #groups: TraceEvent[][] = []
+  readonly #links: LinkMatcher
+  readonly #hidesFaults: boolean
+  /** The start of each fault but the links, by its id. */
+  readonly injections = new Map<string, TraceEvent>()
+
+  /** With `hidesFaults`, a node that stops takes the place of the fault. */
+  constructor({ faults }: Experiment, hidesFaults: boolean) {
+    this.#links = new LinkMatcher(faults.filter(isBaseLatency))
+    this.#hidesFaults = hidesFaults
+  }
+
+  observe(event: TraceEvent): void {
+    if (event.kind === 'injected' && !this.#links.isLink(event.faultKind, event))
+      this.injections.set(event.fault, event)
+    if (!this.#isMove(event)) return
+    const group = this.#groups.at(-1)
+    if (group !== undefined && this.#joins(event, group)) group.push(event)
+    else this.#groups.push([event])
+  }
+
+  at({ seq, timeUs }: Position): Subject {
+    const isPast = (move: TraceEvent): boolean => move.seq <= seq && move.timeUs <= timeUs
+    const index = this.#groups.findLastIndex(([first]) => isPast(first!))
+    if (index < 0) return { fromUs: timeUs - (timeUs % exchangeUs), moves: [], earlier: null }
+    const moves = this.#groups[index]!.filter(isPast)
+    const first = moves[0]!
+    const earlier = index === 0 ? null : { seq: first.seq - 1, timeUs: first.timeUs }
+    return { fromUs: Math.max(0, first.timeUs - leadUs), moves, earlier }
+  }
+
+  #isMove(event: TraceEvent): boolean {
+    // A node's return says more than the end of its fault, and may precede it.
+    if (event.kind === 'healed' && stoppingFaults.includes(event.faultKind)) return false
+    if (event.kind === 'injected' || event.kind === 'healed') return this.injections.has(event.fault)
+    if (event.kind === 'intervened') {
+      const { deed } = event
+      return deed.kind === 'ask' ? deed.byUser === true : deed.kind !== 'traffic'
+    }
+    if (event.kind === 'crashed') return this.#hidesFaults || event.reason !== undefined
+    return event.kind === 'resumed' || (event.kind === 'started' && event.incarnation > 1)
+  }
+
+  #joins(move: TraceEvent, group: readonly TraceEvent[]): boolean {
+    if (group.length >= movesMax || move.seq - group[0]!.seq > followed.events) return false
+    const endsOwnFault = group.some(
+      (one) =>
+        one.kind === 'injected' &&
+        (move.kind === 'healed'
+          ? one.fault === move.fault
+          : 'node' in move && one.targets.includes(move.node)),
+    )
+    return move.timeUs - group.at(-1)!.timeUs <= (endsOwnFault ? followed.us : joiningUs)
+  }
+}

@@ -1,0 +1,65 @@
+/** The messages, moves and decisive reasons of one subject, as rows. */
+import type { Address } from '../../model/identity.ts'
+import type { CatalogueText } from '../../text/catalogue-text.ts'
+import type { MessageMark } from '../message-mark.ts'
+import type { Position } from './subjects.ts'
+
+export interface Transcript {
+  /** In the order of the trace. */
+  readonly rows: readonly TranscriptRow[]
+  /** The number of less important rows that the limit leaves out. */
+  readonly omitted: number
+  readonly hasMoves: boolean
+  /** No exchange of the traffic is listed. */
+  readonly onlyMoves: boolean
+  readonly earlier: Position | null
+  /** The time after which the last move is no longer followed, once it has passed. */
+  readonly endedUs: number | null
+  /** Why the nodes' reasons are missing: a light recording, too many events, or a run that this build replays differently. */
+  readonly limit: 'light' | 'heavy' | 'diverged' | null
+}
+
+/** Its position is that of its first event. */
+export interface TranscriptRow extends Position {
+  readonly kind: 'move' | 'request' | 'answer' | 'message' | 'reason' | 'event'
+  /** The senders, the nodes that give the reason, or the client. */
+  readonly from: readonly Address[]
+  readonly to: readonly Address[]
+  /** The receivers that have lost all of the row's messages. */
+  readonly missed: readonly Address[]
+  /** The first of its messages. In a row of that kind, all have the same words. */
+  readonly marks: readonly MessageMark[]
+  /** Null if the messages speak for themselves. */
+  readonly text: CatalogueText | null
+  readonly rule?: string | undefined
+  readonly isOwn: boolean
+  /** How often the like has happened again, perhaps with other operands. */
+  readonly repeats: number
+  /** Where room is short, the lightest rows give way. */
+  readonly weight: number
+}
+
+export interface TranscriptQuery {
+  readonly timeUs: number
+  readonly seq?: number
+  /** Lists no exchange of the traffic. */
+  readonly onlyMoves?: boolean
+  /** Lists only what an operator could observe. */
+  readonly hidesFaults?: boolean
+}
+
+/** The heaviest rows whose sizes fit into `room`, in their order. Of equally heavy ones, the later stay. */
+export function fitting<R extends { readonly weight: number }>(
+  rows: readonly R[],
+  room: number,
+  sizeOf: (row: R) => number = () => 1,
+): R[] {
+  const kept = new Set<R>()
+  let left = room
+  for (const row of rows.toReversed().sort((a, b) => b.weight - a.weight)) {
+    left -= sizeOf(row)
+    if (left < 0 && kept.size > 0) break
+    kept.add(row)
+  }
+  return rows.filter((row) => kept.has(row))
+}

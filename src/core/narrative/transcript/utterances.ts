@@ -1,0 +1,229 @@
+/** Collects everything that a transcript may list, and attributes it to the request or timeout that caused it. */
+import { selectMessages } from '../../fault/message-rules.ts'
+import type { Reason } from '../../model/display/guide.ts'
+import { purposeOf } from '../../model/display/purpose.ts'
+import type { Response } from '../../model/envelope.ts'
+import { isClient, isOwnClient, type Address } from '../../model/identity.ts'
+import { isRoleNote } from '../../model/note.ts'
+import type { Operation } from '../../model/operation.ts'
+import { reasonOf } from '../../protocol/commentary.ts'
+import type { Protocol, ProtocolInfo } from '../../protocol/contract.ts'
+import type { Say } from '../../protocol/guide.ts'
+import type { CatalogueText } from '../../text/catalogue-text.ts'
+import type { DropReason, EventOf, TraceEvent } from '../../trace/event.ts'
+import { messageMark, type MessageMark } from '../message-mark.ts'
+import { narrate } from '../narration.ts'
+
+/** A request, a timeout or a start, with all the steps that it causes. */
+export interface Exchange {
+  readonly cause: TraceEvent
+  readonly request?: { readonly client: Address; readonly operation: Operation; readonly isOwn: boolean }
+  answer?: EventOf<'completed'>
+  /** The `seq` of the first move that met it: on one of its messages, or on the node that had just written for it. */
+  metSeq?: number
+}
+
+/** One input of a node. */
+export interface Step {
+  exchange: Exchange
+  readonly reasons: readonly Reason[]
+  /** The sorts of its notes that the event list has. */
+  readonly notes: string[]
+  /** It is the node's first start, at which all nodes say the same. */
+  isFirst?: boolean
+  beginsToLead?: boolean
+  changesRole?: boolean
+  /** It writes or sends. */
+  acts?: boolean
+  /** It sends a message that is no response. */
+  asks?: boolean
+  reply?: string | undefined
+}
+
+export interface Sending {
+  readonly mark: MessageMark
+  readonly isBackground: boolean
+  end?: { readonly event: TraceEvent; readonly fate: DropReason | 'delivered' }
+}
+
+/** Utterances of one `sort` differ only in their operands. */
+export type Utterance = { readonly event: TraceEvent; readonly step: Step; readonly sort: string } & (
+  | ({ readonly kind: 'message' } & Sending)
+  | { readonly kind: 'note'; readonly text: CatalogueText }
+  | { readonly kind: 'reasons' | 'request' | 'answer' | 'event' }
+)
+
+/** The protocol with nodes that append their reasons to `reasons`. */
+export function listened(protocol: Protocol, reasons: Reason[]): Protocol {
+  const { guide } = protocol
+  if (guide === undefined) return protocol
+  return {
+    ...protocol,
+    create(context, disk) {
+      const say: Say = (id, operands = {}) => void reasons.push(reasonOf(guide, context, id, operands))
+      return protocol.create({ ...context, say }, disk)
+    },
+  }
+}
+
+/** A fault meets the exchange for which its node has written this recently. */
+const meetingUs = 50_000
+
+/** A fold over a part of a trace. */
+export class Utterances {
+  readonly all: Utterance[] = []
+  readonly #info: ProtocolInfo
+  readonly #recordsEveryDrop: boolean
+  /** By the `seq` of their inputs and writes. */
+  readonly #steps = new Map<number, Step>()
+  readonly #lastSteps = new Map<Address, Step>()
+  readonly #lastWrites = new Map<Address, TraceEvent>()
+  readonly #inFlight = new Map<number, Utterance & Sending>()
+  /** Each client's open request, and those of the user's that have yet to begin. */
+  readonly #requests = new Map<Address, Exchange>()
+  readonly #asked: Exchange[] = []
+  readonly #byOwnKey = new Map<unknown, Exchange>()
+  readonly #bySubject = new Map<string, Exchange>()
+
+  constructor(info: ProtocolInfo, recordsEveryDrop: boolean) {
+    this.#info = info
+    this.#recordsEveryDrop = recordsEveryDrop
+  }
+
+  /** `reasons` and the node's `causes` come from a replay. Without one, an output belongs to the node's last input. */
+  observe(event: TraceEvent, reasons: readonly Reason[], causes: readonly number[] | null): void {
+    const stepOf = (node: Address): Step =>
+      (causes === null ? this.#lastSteps.get(node) : this.#steps.get(causes[0]!)) ?? stepIn({ cause: event })
+    if (event.kind === 'sent') this.#onSent(event, stepOf(event.from))
+    else if (event.kind === 'delivered' || event.kind === 'dropped') this.#onArrival(event, reasons)
+    else if (event.kind === 'noted') this.#onNote(event, stepOf(event.node))
+    else if (event.kind === 'invoked' || event.kind === 'completed') this.#onOperation(event)
+    else if (event.kind === 'wrote') {
+      this.#steps.set(event.seq, Object.assign(stepOf(event.node), { acts: true }))
+      this.#lastWrites.set(event.node, event)
+    } else if (event.kind === 'synced') {
+      const write = causes?.[1] ?? this.#lastWrites.get(event.node)?.seq
+      this.#begin(event, event.node, reasons, this.#steps.get(write!)?.exchange)
+    } else {
+      this.#onOther(event)
+      if ('node' in event) this.#begin(event, event.node, reasons)
+    }
+  }
+
+  #begin(event: TraceEvent, node: Address, reasons: readonly Reason[], exchange?: Exchange): void {
+    const step = stepIn(exchange ?? { cause: event }, reasons)
+    // A live node takes that step when it first reads its clock.
+    if (event.kind === 'woke') step.isFirst = this.#lastSteps.get(node)?.isFirst === true
+    if (event.kind === 'started') step.isFirst = event.incarnation === 1
+    this.#steps.set(event.seq, step)
+    this.#lastSteps.set(node, step)
+    if (reasons.length > 0) this.all.push({ kind: 'reasons', event, step, sort: '' })
+  }
+
+  #onSent(event: EventOf<'sent'>, cause: Step): void {
+    const { id, from, to } = event
+    cause.acts = true
+    if (isClient(to)) {
+      const request = this.#requests.get(to)
+      if (request !== undefined && cause.exchange.request?.isOwn !== true) cause.exchange = request
+      // An intervention or a Byzantine node may have put it out of shape.
+      cause.reply = (event.message as Partial<Response>).reply?.kind
+      return
+    }
+    const step = isClient(from) ? stepIn(this.#requests.get(from) ?? { cause: event }) : cause
+    const mark = messageMark(event, { endUs: null, fate: null }, this.#info)
+    const { purpose, isAnswer } = purposeOf(this.#info.messages, mark.type)
+    const isBackground = mark.isHousekeeping ?? purpose === 'life'
+    step.asks ||= !isAnswer && !isBackground
+    if (!isBackground && !isClient(from)) this.#attribute(step, event, mark.subject)
+    const words = mark.subject === undefined ? mark.words : (mark.words!.values.value as CatalogueText)
+    const sort = `${mark.type} ${words?.key}`
+    const utterance = { kind: 'message', event, step, sort, mark, isBackground } as const
+    this.all.push(utterance)
+    this.#inFlight.set(id, utterance)
+  }
+
+  /** Causes alone lose a request that was queued or waits for a timer. Its messages still name its client, key or subject. */
+  #attribute(step: Step, { message }: EventOf<'sent'>, subject: string | undefined): void {
+    if (step.exchange.request?.isOwn !== true)
+      for (const [client, request] of this.#requests)
+        if (isOwnClient(client) && JSON.stringify(message).includes(`"client":"${client}"`))
+          step.exchange = request
+    if (step.exchange.request === undefined && 'key' in message)
+      step.exchange = this.#byOwnKey.get(message.key) ?? step.exchange
+    if (subject === undefined || isWrapped(message.type)) return
+    if (step.exchange.request !== undefined) this.#bySubject.set(subject, step.exchange)
+    else step.exchange = this.#bySubject.get(subject) ?? step.exchange
+  }
+
+  #onArrival(event: EventOf<'delivered' | 'dropped'>, reasons: readonly Reason[]): void {
+    const sending = this.#inFlight.get(event.id)
+    const fate = event.kind === 'dropped' ? event.reason : event.kind
+    if (sending !== undefined) sending.end = { event, fate }
+    if (sending !== undefined && fate === 'hand') sending.step.exchange.metSeq ??= event.seq
+    // A duplicate may still arrive after a loss.
+    if (fate !== 'delivered') return
+    this.#inFlight.delete(event.id)
+    if (!isClient(event.to)) this.#begin(event, event.to, reasons, sending?.step.exchange)
+  }
+
+  #onNote(event: EventOf<'noted'>, step: Step): void {
+    const [text] = narrate(event, (note, node) => this.#info.explain(note, node))
+    if (isRoleNote(event.note)) Object.assign(step, { changesRole: true, beginsToLead: event.note.leads })
+    if (text === undefined) return
+    step.notes.push(text.key)
+    this.all.push({ kind: 'note', event, step, sort: text.key, text })
+  }
+
+  #onOperation(event: EventOf<'invoked' | 'completed'>): void {
+    const { client } = event
+    if (event.kind === 'invoked') {
+      const at = this.#asked.findIndex(({ request }) => request!.client === client)
+      const request = { client, operation: event.operation, isOwn: false }
+      this.#requests.set(client, at < 0 ? this.#ask(event, request) : this.#asked.splice(at, 1)[0]!)
+      return
+    }
+    const exchange = this.#requests.get(client) ?? { cause: event }
+    exchange.answer = event
+    this.#requests.delete(client)
+    this.all.push({ kind: 'answer', event, step: stepIn(exchange), sort: `${event.outcome} ${event.reason}` })
+  }
+
+  #ask(event: TraceEvent, request: NonNullable<Exchange['request']>): Exchange {
+    const exchange = { cause: event, request }
+    this.all.push({ kind: 'request', event, step: stepIn(exchange), sort: 'request' })
+    if (request.isOwn && 'key' in request.operation) this.#byOwnKey.set(request.operation.key, exchange)
+    return exchange
+  }
+
+  #onOther(event: TraceEvent): void {
+    if (event.kind === 'fired') return
+    const deed = event.kind === 'intervened' ? event.deed : null
+    if (deed?.kind === 'ask' && deed.byUser === true)
+      return void this.#asked.push(this.#ask(event, { ...deed, isOwn: true }))
+    this.all.push({ kind: 'event', event, step: stepIn({ cause: event }), sort: event.kind })
+    const open = [...this.#inFlight.values()].filter(({ end }) => end === undefined)
+    if (deed?.kind === 'handle') {
+      const sent = open.map((sending) => sending.event as EventOf<'sent'>)
+      const met = selectMessages(deed.message, deed.how, sent)
+      if (typeof met !== 'string')
+        for (const { id } of met) this.#inFlight.get(id)!.step.exchange.metSeq ??= event.seq
+    }
+    if (event.kind !== 'crashed' && event.kind !== 'paused') return
+    const write = this.#lastWrites.get(event.node)
+    if (write !== undefined && event.timeUs - write.timeUs <= meetingUs)
+      this.#steps.get(write.seq)!.exchange.metSeq ??= event.seq
+    // On the live driver, no event records what was waiting for the thread.
+    if (event.kind === 'crashed' && !this.#recordsEveryDrop)
+      for (const sending of open) if (sending.mark.to === event.node) sending.end = { event, fate: 'down' }
+  }
+}
+
+/** Whether it is a message of a group's own protocol, such as `Raft.AppendEntries`. */
+export function isWrapped(type: string): boolean {
+  return type.includes('.')
+}
+
+function stepIn(exchange: Exchange, reasons: readonly Reason[] = []): Step {
+  return { exchange, reasons, notes: [] }
+}

@@ -1,0 +1,330 @@
+<script setup lang="ts">
+/** The transcript's rows. Those that do not fit are folded, the least important first, so that nothing decisive scrolls away. */
+import { computed, ref, useTemplateRef, watch } from 'vue'
+import { fitting, type TranscriptRow } from '../../../core/narrative/transcript/transcript.ts'
+import { wrapText } from '../../../core/text/text-width.ts'
+import { useElementSize } from '../../kit/element-size.ts'
+import ReadFailure from '../../kit/ReadFailure.vue'
+import { useStageScale } from '../../kit/stage-scale.ts'
+import { localize, t } from '../../kit/text.ts'
+import { secondsText } from '../../kit/time-text.ts'
+import { useInjectionDisabledReason } from '../../stores/actions/use-injection-disabled-reason.ts'
+import { useIsHeld } from '../../stores/run/held-message.ts'
+import { useRules } from '../../stores/run/rules.ts'
+import { useSelection } from '../../stores/run/selection.ts'
+import { useWorkbench } from '../../stores/run/workbench.ts'
+import PendingRows from './PendingRows.vue'
+import RowMessages from './RowMessages.vue'
+import { rowWords } from './row-words.ts'
+import { useTranscript } from './use-transcript.ts'
+
+const workbench = useWorkbench()
+const selection = useSelection()
+const rules = useRules()
+const isHeld = useIsHeld()
+const disabledReason = useInjectionDisabledReason('interventions')
+const isPointedAt = ref(false)
+const { transcript, error, earlier, visited, visit } = useTranscript(isPointedAt)
+const list = useTemplateRef<HTMLElement>('list')
+const { width, height } = useElementSize(list, undefined, { box: 'border-box' })
+const scale = useStageScale()
+const showsAll = ref(false)
+const clicked = ref<string | null>(null)
+
+/** As in the styles. The fonts are a little smaller, because `wrapText` errs on the wide side. */
+const px = { who: 108, around: 28, line: 17, padding: 7, pending: 72, font: 12.4, smallFont: 11.4 }
+const linesMax = 5
+const keyOf = ({ kind, seq }: TranscriptRow): string => `${kind} ${seq}`
+
+const all = computed(() =>
+  (workbench.protocol === null ? [] : (transcript.value?.rows ?? [])).map((row) => {
+    const words = rowWords(row, workbench.protocol!, isHeld)
+    const rule = rules.all.find(({ id, number }) => id === row.rule && number !== null)
+    const who = [words.who, ...words.receivers.map(({ name }, i) => (i === 0 ? `→ ${name}` : name))].join(' ')
+    const text = [words.name, words.text, words.fates, words.repeats].join(' ').trim()
+    const lines = Math.max(
+      wrapText(who, px.who, { size: px.smallFont }, linesMax).length + (rule && row.from.length > 2 ? 1 : 0),
+      wrapText(
+        text,
+        Math.max(px.who, width.value / scale.value - px.who - px.around),
+        { size: px.font },
+        linesMax,
+      ).length,
+    )
+    return { ...words, row, rule, key: keyOf(row), heightPx: px.padding + lines * px.line }
+  }),
+)
+const isPaused = computed(() => workbench.isAtNow && workbench.phase === 'paused')
+const hasPending = computed(() => isPaused.value && disabledReason.value === null && earlier.value === null)
+type Line = (typeof all.value)[number]
+const fitted = computed((before?: readonly Line[]): readonly Line[] => {
+  if (height.value === 0) return all.value
+  // No row moves from under the pointer that has clicked it.
+  if (visited.value !== null && before)
+    return all.value.filter(({ key }) => before.some((line) => line.key === key))
+  const isCurrent = ({ row, key }: Line): boolean =>
+    !workbench.isPlaying &&
+    (key === clicked.value ||
+      (row.kind === 'message' && row.repeats === 0 && row.marks.some(({ fate }) => fate === null)))
+  const weighed = all.value.map((line) => ({ ...line, weight: line.row.weight + (isCurrent(line) ? 8 : 0) }))
+  return fitting(
+    weighed,
+    height.value / scale.value - (hasPending.value ? px.pending : 0),
+    ({ heightPx }) => heightPx,
+  )
+})
+const foldedCount = computed(() => all.value.length - fitted.value.length)
+const lines = computed(() => (showsAll.value ? all.value : fitted.value))
+const missed = computed(() => lines.value.find(({ row }) => row.missed.length > 0)?.row.missed[0])
+const note = computed(() => {
+  if (transcript.value === null) return ''
+  const { limit, omitted, endedUs, onlyMoves } = transcript.value
+  return [
+    limit !== null ? t(`transcript.limit.${limit}`) : onlyMoves ? t('transcript.onlyMoves') : [],
+    omitted > 0 ? t('transcript.omitted', { count: omitted }) : [],
+    endedUs === null ? [] : t('transcript.ended', { seconds: secondsText(endedUs) }),
+  ]
+    .flat()
+    .join(t('text.sentenceSeparator'))
+})
+
+function open({ row, key }: Line): void {
+  clicked.value = key
+  visit(row)
+}
+watch(
+  () => workbench.isPlaying,
+  (isPlaying) => {
+    if (!isPlaying) return
+    clicked.value = null
+    if (selection.messageIsInRow) selection.message = null
+  },
+)
+
+function focusRow(event: KeyboardEvent, step: number): void {
+  const rows = [...list.value!.querySelectorAll<HTMLElement>('[data-row] > .row')]
+  rows[rows.indexOf(event.target as HTMLElement) + step]?.focus()
+}
+</script>
+
+<template>
+  <section class="transcript" :aria-label="t('transcript.title')" data-testid="transcript">
+    <header>
+      <slot><h2>{{ t('transcript.title') }}</h2></slot>
+      <span class="fill" />
+      <button v-if="transcript?.earlier" type="button" @click="earlier = transcript.earlier">
+        {{ t('transcript.earlier') }}
+      </button>
+      <button v-if="earlier" type="button" @click="earlier = null">{{ t('transcript.latest') }}</button>
+      <button v-if="foldedCount > 0" type="button" :aria-expanded="showsAll" @click="showsAll = !showsAll">
+        {{ showsAll ? t('transcript.fewer') : t('transcript.more', { count: foldedCount }) }}
+      </button>
+    </header>
+    <div ref="list" class="list" @pointerenter="isPointedAt = true" @pointerleave="isPointedAt = false">
+      <ReadFailure :error="error" />
+      <p v-if="transcript?.rows.length === 0 && disabledReason === null" class="soft">
+        {{ t('transcript.empty') }}
+      </p>
+      <ol>
+        <li
+          v-for="line in lines"
+          :key="line.key"
+          :data-row="line.row.kind"
+          :class="{ own: line.row.isOwn, later: visited !== null && line.row.seq > visited.seq }"
+        >
+          <button
+            class="row"
+            type="button"
+            :aria-current="visited !== null && line.key === clicked"
+            @click="open(line)"
+            @keydown.down.prevent.stop="focusRow($event, 1)"
+            @keydown.up.prevent.stop="focusRow($event, -1)"
+          >
+            <span class="who" :class="{ 'above-rule': line.rule && line.row.from.length > 2 }">
+              {{ line.who }}{{ line.receivers.length > 0 ? ' → ' : ' ' }}
+              <template v-for="{ name, isMissed } in line.receivers" :key="`${isMissed}`">
+                <s v-if="isMissed"
+                  >{{ name }}<span class="hidden-text"> ({{ t('transcript.missed') }}) </span></s
+                >
+                <template v-else>{{ `${name} ` }}</template>
+              </template>
+            </span>
+            <span class="words">
+              <b v-if="line.name">{{ line.name }}</b> {{ line.text }}
+              <span v-if="line.fates" class="fates">{{ `${line.fates} ` }}</span>
+              <small v-if="line.repeats">{{ line.repeats }}</small>
+            </span>
+          </button>
+          <button
+            v-if="line.rule"
+            class="rule"
+            :class="{ broken: line.rule.isSwitched }"
+            type="button"
+            :title="localize(line.rule.title)"
+            @click="rules.show(line.rule.id)"
+          >
+            {{ t('heading.rule', { number: line.rule.number! }) }}
+          </button>
+          <RowMessages
+            v-if="line.key === clicked && selection.messageIsInRow && selection.message !== null"
+            :marks="line.row.marks"
+            @choose="visit(line.row, $event)"
+          />
+        </li>
+      </ol>
+      <PendingRows v-if="hasPending" />
+    </div>
+    <p v-if="note" class="foot soft">{{ note }}</p>
+    <p v-else class="foot soft truncate">
+      {{ t('transcript.hint') }}
+      <template v-if="missed"><s>{{ missed }}</s> {{ t('transcript.legend') }}</template>
+    </p>
+  </section>
+</template>
+
+<style scoped>
+.transcript {
+  display: flex;
+  flex-direction: column;
+  min-height: 0;
+}
+
+header {
+  display: flex;
+  flex: none;
+  align-items: center;
+  gap: 1em;
+  height: calc(32 * var(--px));
+  padding: 0 1em;
+  border-bottom: 1px solid var(--line);
+  white-space: nowrap;
+}
+
+h2 {
+  color: var(--text);
+  font-size: 1.15em;
+}
+
+header > button,
+.rule {
+  min-height: 24px;
+  padding: 0;
+  border: 0;
+  background: none;
+  color: var(--accent);
+  font-size: 0.923em;
+}
+
+.list {
+  flex: 1;
+  contain: strict;
+  overflow: hidden auto;
+  scrollbar-width: thin;
+}
+
+p {
+  padding: 0.25em 1em;
+}
+
+li {
+  position: relative;
+}
+
+.list :deep(li > .row) {
+  display: grid;
+  grid-template-columns: calc(108 * var(--px)) minmax(0, 1fr);
+  align-items: start;
+  gap: calc(6 * var(--px));
+  width: 100%;
+  padding: calc(3.5 * var(--px)) calc(10 * var(--px)) calc(3.5 * var(--px)) calc(12 * var(--px));
+  border: 0;
+  outline-offset: -2px;
+  background: none;
+  font-size: inherit;
+  line-height: calc(17 * var(--px));
+  text-align: left;
+}
+
+.list :deep(li > button.row:hover) {
+  background: var(--hover);
+}
+
+.row[aria-current='true'] {
+  box-shadow: inset 3px 0 0 var(--accent);
+}
+
+.who,
+small,
+.foot {
+  color: var(--text-soft);
+  font-size: 0.923em;
+  font-weight: 400;
+}
+
+small {
+  line-height: 1;
+  white-space: nowrap;
+}
+
+.above-rule {
+  padding-bottom: calc(17 * var(--px));
+}
+
+.words {
+  display: -webkit-box;
+  overflow: hidden;
+  overflow-wrap: anywhere;
+  -webkit-box-orient: vertical;
+  -webkit-line-clamp: 5;
+}
+
+b {
+  color: var(--accent);
+}
+
+s,
+.fates,
+[data-row='move'] .words {
+  color: var(--fault);
+}
+
+b,
+.rule,
+:is([data-row='move'], [data-row='request']) .words {
+  font-weight: 600;
+}
+
+.own:is([data-row='request'], [data-row='answer']) .words {
+  color: var(--own-request);
+}
+
+[data-row='reason'] {
+  background: var(--accent-ground);
+  box-shadow: inset 0 -1px 0 var(--panel);
+}
+
+.rule {
+  position: absolute;
+  top: 0;
+  right: calc(100% - 116 * var(--px));
+}
+
+.row:has(.above-rule) + .rule {
+  top: calc(17 * var(--px));
+}
+
+.broken {
+  color: var(--violation);
+  text-decoration: line-through;
+}
+
+.list li.later :is(.words, b) {
+  color: var(--text-soft);
+  font-weight: 400;
+}
+
+.foot {
+  flex: none;
+  border-top: 1px solid var(--line);
+}
+</style>

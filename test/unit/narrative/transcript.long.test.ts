@@ -1,0 +1,226 @@
+import { describe, expect, test } from 'vitest'
+import type { Experiment } from '../../../src/core/experiment/experiment.ts'
+import { textbookCluster } from '../../../src/core/experiment/sandbox.ts'
+import { SimulatedAttempt } from '../../../src/core/lab/incident/simulate-way.ts'
+import type { Fault } from '../../../src/core/model/fault.ts'
+import { isOwnRequest, type Intervention } from '../../../src/core/model/intervention.ts'
+import type { Operation } from '../../../src/core/model/operation.ts'
+import { fitting, type Transcript } from '../../../src/core/narrative/transcript/transcript.ts'
+import { protocolInfos } from '../../../src/core/protocol/protocol-infos.ts'
+import { TranscriptReader, transcriptRowsMax } from '../../../src/host/debug/run-transcript.ts'
+import { breadth, everyNth } from '../../soak.ts'
+import { randomSandbox } from '../../storm/statements/random-user.ts'
+import { incidentIds, incidentOf } from '../lab/incident/incidents.ts'
+import { rowText, traceUntil, writtenRun } from './transcribed.ts'
+
+const crash = (target: string, atMs: number, untilMs: number | null = null): Fault => ({
+  kind: 'crash',
+  target,
+  atMs,
+  untilMs,
+})
+const send = (client: string, node: string, operation: Operation, atMs: number): Intervention => ({
+  kind: 'ask',
+  client,
+  node,
+  operation,
+  atMs,
+  byUser: true,
+  once: true,
+})
+const drop = (type: string, to: string, atMs: number): Intervention => ({
+  kind: 'intercept',
+  next: { type, to },
+  how: { kind: 'drop' },
+  atMs,
+})
+const quiet: Intervention = { kind: 'traffic', ratePerSecond: 0, atMs: 0 }
+const n1Leads: Intervention = { kind: 'fire', node: 'n1', timer: 'election', atMs: 1 }
+
+function transcriptOf(
+  protocol: string,
+  { faults = [], ...rest }: Partial<Experiment>,
+  atMs: number,
+): Promise<Transcript> {
+  const cluster = textbookCluster(protocol)
+  const experiment: Experiment = {
+    ...cluster,
+    driver: 'simulated',
+    durationSeconds: 3600,
+    faults: [...cluster.faults, ...faults],
+    ...rest,
+  }
+  return new TranscriptReader().read(writtenRun(experiment, traceUntil(experiment, atMs * 1000)), {
+    timeUs: atMs * 1000,
+  })
+}
+
+/** As many rows as a small window has room for. */
+const keyRows = ({ rows }: Transcript): string => fitting(rows, 8).map(rowText).join('\n')
+
+describe('The key rows, long after the last move,', () => {
+  test('say why Raft overwrites a write that only a crashed leader has stored', async () => {
+    const write = send('u1', 'n1', { f: 'write', key: 'room', value: 101 }, 4000)
+    const deeds = [n1Leads, write, ...['n2', 'n3', 'n4', 'n5'].map((to) => drop('AppendEntries', to, 4000))]
+    const transcript = await transcriptOf(
+      'raft',
+      { deeds: [quiet, ...deeds], faults: [crash('n1', 4050, 9000)] },
+      12_000,
+    )
+    expect(keyRows(transcript)).toMatch(
+      /write room 101.*~n2 ~n3 ~n4 ~n5.*crash of n1.*so I lead term.*n1 restarts.*The leader’s log wins/s,
+    )
+  })
+
+  test('say why a Paxos proposer adopts another value', async () => {
+    const propose = (value: string): Operation => ({ f: 'propose', key: 'colour', value })
+    const deeds = [
+      quiet,
+      send('u1', 'n1', propose('blue'), 2000),
+      drop('Accept', 'n4', 2010),
+      drop('Accept', 'n5', 2010),
+      send('u2', 'n2', propose('red'), 2200),
+    ]
+    const transcript = await transcriptOf(
+      'paxos',
+      { deeds, faults: [crash('n1', 2150), crash('n5', 2150)] },
+      5000,
+    )
+    expect(keyRows(transcript)).toMatch(
+      /n1 → n3 ~n4 ~n5: .*crash of n1 and n5.*"red".*So I propose "blue".*The result is "blue"/s,
+    )
+  })
+
+  test('say how a participant of two-phase commit learns the decision without its coordinator', async () => {
+    const deeds = [
+      quiet,
+      send('u1', 'n1', { f: 'transfer', from: 'a1', to: 'a2', amount: 7 }, 2000),
+      drop('Commit', 'n2', 2000),
+    ]
+    const transcript = await transcriptOf('two-phase-commit', { deeds, faults: [crash('n1', 2120)] }, 5000)
+    expect(keyRows(transcript)).toMatch(/n1 → ~n2 n3: .*crash of n1.*I keep my lock.*n2 learns from n3/s)
+  })
+
+  test('keep the election while the traffic goes on', async () => {
+    const run = { faults: [crash('leader', 2000)] }
+    const [early, late] = [await transcriptOf('raft', run, 4000), await transcriptOf('raft', run, 12_000)]
+    expect(keyRows(early)).toMatch(/crash of.*not heard from a leader.*so I lead term/s)
+    expect(keyRows(late)).toBe(keyRows(early))
+  })
+})
+
+describe('The list is bounded, and says what it leaves out:', () => {
+  test('an election that never ends', async () => {
+    const faults = ['n1', 'n2', 'n3'].map((node) => crash(node, 1000))
+    const { rows, endedUs } = await transcriptOf('raft', { faults, deeds: [n1Leads] }, 30_000)
+    expect(rows.length).toBeLessThan(40)
+    expect(rows.findLast(({ marks }) => marks[0]?.type === 'RequestVote')!.repeats).toBeGreaterThan(5)
+    expect(endedUs).toBe(16_000_000)
+  })
+
+  test('20 nodes', async () => {
+    const { rows } = await transcriptOf('membership', { nodes: 20, faults: [crash('n1', 500)] }, 1500)
+    expect(rows.find((row) => rowText(row).includes('suspect'))!.from).toHaveLength(19)
+    expect(rows.length).toBeLessThan(10)
+  })
+
+  test('1,000 requests a second', async () => {
+    const workload = { ...textbookCluster('raft').workload, clients: 50, ratePerSecond: 1000 }
+    expect(await transcriptOf('raft', { workload }, 900)).toMatchObject({ rows: [], onlyMoves: true })
+    const transcript = await transcriptOf('raft', { workload, faults: [crash('leader', 1500)] }, 3000)
+    expect(keyRows(transcript)).toMatch(/crash of.*(so I lead|leader) .*term 2/s)
+    expect(transcript.rows.length).toBeLessThan(40)
+  })
+
+  test('a light recording', async () => {
+    const transcript = await transcriptOf(
+      'raft',
+      { recording: 'light', faults: [crash('leader', 1500)] },
+      3000,
+    )
+    expect(transcript.limit).toBe('light')
+    expect(keyRows(transcript)).toMatch(/crash of.*leader/s)
+  })
+
+  test('a long series of moves', async () => {
+    const faults = Array.from({ length: 14 }, (_, i) => crash('leader', 1000 * (i + 1), 1000 * (i + 1) + 900))
+    const { rows, omitted } = await transcriptOf('raft', { faults }, 12_500)
+    expect([rows.length, omitted > 0]).toEqual([transcriptRowsMax, true])
+  })
+})
+
+test.for(
+  Array.from(
+    { length: breadth(16, 320) },
+    (_, seed) => [seed, protocolInfos[seed % protocolInfos.length]!.id] as const,
+  ),
+)(
+  'Under random user %i of %s, the rows are true to the trace, however it is read',
+  async ([seed, protocol]) => {
+    const experiment = randomSandbox(seed, protocol)
+    const endUs = Math.floor(experiment.durationSeconds * 1_000_000) - 1
+    const events = traceUntil(experiment, endUs)
+    const following = new TranscriptReader()
+    const listed = new Set<number>()
+    const moments = [
+      ...Array.from({ length: Math.floor(endUs / 400_000) }, (_, i) => (i + 1) * 400_000),
+      endUs,
+    ]
+    const seen: Transcript[] = []
+    for (const timeUs of moments) {
+      const past = events.filter((event) => event.timeUs <= timeUs)
+      const transcript = await following.read(writtenRun(experiment, past), { timeUs })
+      seen.push(transcript)
+      const seqs = transcript.rows.map(({ seq }) => seq)
+      expect([seqs, transcript.limit]).toEqual([seqs.toSorted((a, b) => a - b), null])
+      const delivered = new Set(past.flatMap((event) => (event.kind === 'delivered' ? event.id : [])))
+      for (const { seq, timeUs: rowUs, kind, marks, missed, from } of transcript.rows) {
+        const event = past[seq - 1]!
+        listed.add(seq)
+        expect(event.timeUs).toBe(rowUs)
+        if (kind === 'reason')
+          expect(from).toContain('node' in event ? event.node : 'to' in event && event.to)
+        for (const { id, to, type, ...mark } of marks) {
+          expect(past[mark.seq - 1]).toMatchObject({
+            kind: 'sent',
+            id,
+            from: mark.from,
+            to,
+            message: { type },
+          })
+          expect([mark.fate === 'delivered', delivered.has(id) && missed.includes(to)]).toEqual([
+            delivered.has(id),
+            false,
+          ])
+        }
+      }
+    }
+    const own = events.filter((event) =>
+      event.kind === 'intervened'
+        ? isOwnRequest(event.deed)
+        : event.kind === 'completed' && event.client.startsWith('u'),
+    )
+    expect(own.filter(({ seq }) => !listed.has(seq))).toEqual([])
+    const saved = new TranscriptReader()
+    for (const timeUs of moments.toReversed())
+      expect(await saved.read(writtenRun(experiment, events), { timeUs })).toEqual(seen.pop())
+  },
+)
+
+test.for(everyNth(3, incidentIds))('The transcript of the incident %s names no fault', async (id) => {
+  const step = incidentOf(id)
+  const attempt = new SimulatedAttempt(step)
+  attempt.wait(500)
+  const { experiment, events } = attempt.finish()
+  const run = writtenRun(experiment, events)
+  async function revealing(reader: TranscriptReader): Promise<string[]> {
+    const found: string[] = []
+    for (let timeUs = 500_000; timeUs <= 1000 * (step.incident.calledAtMs + 500); timeUs += 500_000)
+      for (const row of (await reader.read(run, { timeUs })).rows)
+        if ('fault' in events[row.seq - 1]! || /"key":"fault\.|"fate":"(cut|hand)"/.test(JSON.stringify(row)))
+          found.push(rowText(row))
+    return found
+  }
+  expect(await revealing(new TranscriptReader({}, true))).toEqual([])
+  expect(await revealing(new TranscriptReader())).not.toEqual([])
+})
