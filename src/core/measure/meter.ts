@@ -310,7 +310,7 @@ class RunMeter implements Meter {
     const service = this.#service.service(this.#nowUs, this.#isWorkOver, misses)
     const requests = this.#requests.totals(
       misses,
-      (miss) => this.#service.isAtStartup(miss, service),
+      typeof service === 'string' ? 0 : service.period.fromUs,
       this.#nowUs,
     )
     const countedRequests = requests.onTime + requests.slow + requests.unanswered

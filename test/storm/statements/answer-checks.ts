@@ -45,7 +45,10 @@ export function checkServiceAnswer(
   const withOutcome = (outcome: string): Request[] => missed.filter((item) => run.outcomeOf(item) === outcome)
   const isCount = (outcome: string, count: string, early = '0'): boolean =>
     Number(count) === withOutcome(outcome).length &&
-    Number(early) === withOutcome(outcome).filter(({ fromUs }) => fromUs < startupUs).length
+    Number(early) ===
+      withOutcome(outcome).filter(
+        ({ fromUs, untilUs }) => fromUs < startupUs && untilUs <= startupUs + run.deadlineUs,
+      ).length
   const stated = [...answer.text.matchAll(/(\d+) (?:requests? )?(?:still waiting|unanswered|refused|slow)/g)]
   const statedCount = stated.reduce((sum, [, count]) => sum + Number(count), 0)
   expect(state === 'unknown' || statedCount === missed.length, 'service: requests left out', answer.text)

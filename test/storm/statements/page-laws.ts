@@ -62,13 +62,15 @@ export const laws = {
   'that length is the length of a zero of the curve'(page) {
     const us = 1e6 * answeredOutage(page)
     const [whole, zeros] = [{ fromUs: 0, untilUs: page.run.endUs }, timesWith(0, page)]
-    // An outage may go on while nobody asks, and a zero while the answers are slow.
+    // An outage may go on while nobody asks, and a zero while the answers are slow or only one client asks.
     const fits = (span: Period): boolean =>
       us <= lengthUs(span) + 50_000 &&
       zeros.some(
         (zero) =>
           coveredUs(zero, [span]) > 0 &&
-          (us >= lengthUs(zero) - 50_000 || page.run.answersIn(zero).length > 0),
+          (us >= lengthUs(zero) - 50_000 ||
+            page.run.answersIn(zero).length > 0 ||
+            lengthUs(span) > lengthUs(zero)),
       )
     return us === 0 || gapsIn(whole, gapsIn(whole, [...zeros, ...timesWith(null, page)])).some(fits)
   },

@@ -48,6 +48,10 @@ export function naiveServed(events: readonly TraceEvent[], measures: Measures, e
     return measures.quorum === null || blockedUs > 100_000 || hasWitnesses
   })
 
+  const failuresUs = (measures.quorum ?? []).flatMap(({ state, fromUs }, i, all) =>
+    /lost|no-leader/.test(state) && /available|partial/.test(all[i - 1]?.state ?? '') ? fromUs : [],
+  )
+
   function isServed(client: string, atUs: number): boolean {
     const own = requests.filter((request) => request.client === client)
     const ended = own.findIndex(({ untilUs, isMiss }) => untilUs === atUs && !isMiss)
@@ -60,6 +64,8 @@ export function naiveServed(events: readonly TraceEvent[], measures: Measures, e
     if (isInFlight && current.isMiss) return false
     const [last, following] = isInFlight ? [previous, current] : [current, next]
     if (last === undefined || !last.isMiss) return true
+    const nextUs = (following?.fromUs ?? endUs) + 1000 * measures.deadlineMs
+    if (last.isAnswered && failuresUs.some((us) => last.untilUs <= us && us < nextUs)) return true
     if (last.isAnswered)
       return following === undefined ? !(previous?.isMiss && previous.isAnswered) : !following.isMiss
     const gaveUpInStall = stalls.some(

@@ -20,7 +20,7 @@ export interface Requests extends RequestCounts {
   readonly refusal: string | null
   /** Those of the slow and the unanswered requests that were sent before start-up ended. Omitted if there are none. */
   readonly atStartup?: Omit<RequestCounts, 'onTime'>
-  /** The slow and the unanswered requests as results count them. Omitted if none was refused or still waiting. */
+  /** The slow and the unanswered requests as results count them. Omitted unless one was refused, still waited, or outlasted start-up. */
   readonly outcomes?: Outcomes
 }
 
@@ -133,12 +133,13 @@ export class RequestLog {
     ]
   }
 
-  totals(misses: readonly Miss[], isAtStartup: (miss: Miss) => boolean, endUs: number): Requests {
+  totals(misses: readonly Miss[], startupUs: number, endUs: number): Requests {
     const reads = { onTime: this.#onTime.reads, slow: 0, unanswered: 0 }
     const writes = { onTime: this.#onTime.writes, slow: 0, unanswered: 0 }
     for (const { isRead, state } of misses) (isRead ? reads : writes)[state]++
     const atStartup = { slow: 0, unanswered: 0 }
     const outcomes = { ...noOutcomes, atStartup: { ...noOutcomes } }
+    let outlastsStartup = false
     for (const [i, miss] of misses.entries()) {
       const isWaiting = i >= this.#misses.length || miss.untilUs > endUs
       const outcome = isWaiting
@@ -147,9 +148,10 @@ export class RequestLog {
           ? 'refused'
           : miss.state
       outcomes[outcome]++
-      if (!isAtStartup(miss)) continue
+      if (miss.fromUs >= startupUs) continue
       atStartup[miss.state]++
-      outcomes.atStartup[outcome]++
+      if (miss.untilUs > startupUs + this.#deadlineUs) outlastsStartup = true
+      else outcomes.atStartup[outcome]++
     }
     const refusals = new Set(
       misses.flatMap(({ state, refusal }) => (state === 'unanswered' ? [refusal] : [])),
@@ -162,7 +164,7 @@ export class RequestLog {
       writes,
       refusal: refusals.size === 1 ? [...refusals][0]! : null,
       ...(atStartup.slow + atStartup.unanswered > 0 && { atStartup }),
-      ...(outcomes.refused + outcomes.waiting > 0 && { outcomes }),
+      ...((outcomes.refused + outcomes.waiting > 0 || outlastsStartup) && { outcomes }),
     }
   }
 

@@ -208,12 +208,6 @@ export class ServiceLog {
     )
   }
 
-  /** A request of the user's that a fault has caught is not part of start-up. */
-  isAtStartup({ client, fromUs, untilUs }: Request, service: Service | NotMeasurable): boolean {
-    if (typeof service === 'string' || fromUs >= service.period.fromUs) return false
-    return !isOwnClient(client) || untilUs < this.#firstFaultUs
-  }
-
   #ownRequestsIn(period: Span, misses: readonly Request[]): OwnRequestSpan[] {
     const keyOf = ({ client, fromUs }: Pick<Request, 'client' | 'fromUs'>): string => `${client} ${fromUs}`
     const missed = new Set(misses.filter(({ client }) => isOwnClient(client)).map(keyOf))

@@ -61,16 +61,17 @@ export function outagesOn(
     value === 0 ? { fromUs, untilUs: steps[i + 1]?.fromUs ?? period.untilUs } : [],
   )
   // If the clients stop asking, only the track can tell how long the silence was an outage.
-  const silences = silencesOf(evidence).filter(
-    (span) => timeIn(down, span) > 0 || withinGaps([span], steps).length === 0,
-  )
+  const silences = silencesOf(evidence).filter((span) => withinGaps([span], steps).length === 0)
   const outages = overlapping(zeros, period).flatMap((zero) => {
     const stopped = union([
       // The nodes' first start is no outage.
       ...overlapping(down, zero).map((span) => (span.fromUs === 0 ? common(span, period) : span)),
       ...overlapping(silences, zero).map((span) => common(span, zero)),
     ])
-    return totalUs(stopped) >= stoppedShareMin * lengthUs(zero) ? [zero, ...stopped] : stopped
+    if (totalUs(stopped) < stoppedShareMin * lengthUs(zero)) return stopped
+    // The only client that asks may have been waiting for another reason.
+    const rest = { ...zero, fromUs: stopped[0]!.fromUs }
+    return [lengthUs(rest) < stoppedShareMin * lengthUs(zero) ? rest : zero, ...stopped]
   })
   return union(outages)
     .filter((span) => lengthUs(span) > shortestOutageUs)
@@ -80,9 +81,11 @@ export function outagesOn(
 /** The times in which the requests show that answers had stopped. */
 function silencesOf({ service, misses, impact, track }: OutageEvidence): Span[] {
   const [partial, blocked] = [timesOf(track, 'partial'), timesOf(track, 'lost', 'no-leader')]
-  // The clients were mostly free to send the requests that were still possible.
-  const isPartial = (span: Span): boolean => {
-    if (2 * timeIn(partial, span) < lengthUs(span)) return false
+  // Requests were possible, and the clients were mostly free to send them.
+  const isIdle = (span: Span): boolean => {
+    if (track === null || timeIn(blocked, span) > shortestOutageUs) return false
+    const sent = misses.filter(({ fromUs }) => span.fromUs <= fromUs && fromUs < span.untilUs)
+    if (sent.length > 1 && 2 * timeIn(partial, span) < lengthUs(span)) return false
     const waitedUs = misses.reduce((sum, miss) => sum + overlapUs(miss, span), 0)
     return 2 * waitedUs < service.waits.size * lengthUs(span)
   }
@@ -93,7 +96,7 @@ function silencesOf({ service, misses, impact, track }: OutageEvidence): Span[] 
       span.untilUs === service.period.untilUs ||
       timeIn(blocked, span) > shortestOutageUs,
   )
-  return evidentStalls({ ...service, stalls }, track).filter((span) => !isPartial(span))
+  return evidentStalls({ ...service, stalls }, track).filter((span) => !isIdle(span))
 }
 
 function timeIn(spans: readonly Span[], period: Span): number {

@@ -99,6 +99,7 @@ export class ServedCurve {
     const quiet = this.#quietUntil(nowUs)
     const busy = outside(quiet, { fromUs: 0, untilUs: nowUs })
     const down = this.#down(evidence)
+    const onsetsUs = evidence.blocked.map(({ fromUs }) => fromUs)
     const stalls = typeof service === 'string' ? [] : evidentStalls(service, track)
     const facts = down.map((span): Fact => ({ ...span, kind: 'down' }))
     const add = (kind: 'asks' | 'unserved', client: ClientId, span: Span, periods: readonly Span[]): void => {
@@ -118,7 +119,14 @@ export class ServedCurve {
         const answers = waits.flatMap(({ idleFromUs, endsIdle, untilUs }) =>
           idleFromUs === null || endsIdle ? [] : { fromUs: untilUs, untilUs: untilUs + 1 },
         )
-        for (const span of unservedSpans(waits, stalls))
+        // After a slow answer, a client is served again if only a new failure made its next request wait.
+        const separate = waits.map((wait, i) =>
+          wait.continues &&
+          countBefore(onsetsUs, wait.fromUs + this.#deadlineUs) > countBefore(onsetsUs, waits[i - 1]!.untilUs)
+            ? { ...wait, continues: false }
+            : wait,
+        )
+        for (const span of unservedSpans(separate, stalls))
           for (const part of outside(answers, common(span, asking))) add('unserved', client, part, busy)
       }
     const steps = stepsOf(facts, nowUs)

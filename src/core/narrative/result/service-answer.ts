@@ -62,9 +62,7 @@ export const servedRules: readonly Rule<MeasuredService, Statement>[] = [
     id: 'after-startup',
     example: { experiment: { workload: { ratePerSecond: 100 } }, says: 'Yes, after start-up.' },
     apply(run) {
-      const { onTime, atStartup } = run.requests
-      const isAllEarly = total({ ...none, ...atStartup, onTime }) === total(run.requests)
-      if (run.impact !== null || run.notMeasurable !== null || onTime === 0 || !isAllEarly) return null
+      if (run.impact !== null || run.notMeasurable !== null || run.requests.onTime === 0) return null
       return {
         state: 'served',
         lead: textFor('service.afterStartup'),
@@ -92,8 +90,8 @@ export const servedRules: readonly Rule<MeasuredService, Statement>[] = [
       given: { measures: { notMeasurable: 'too-short', requests: { onTime: 0 } } },
       says: 'Unknown. The run is too short to tell.',
     },
-    apply: ({ impact, notMeasurable, requests }) =>
-      impact === null && (notMeasurable !== null || requests.onTime === 0)
+    apply: ({ impact }) =>
+      impact === null
         ? { state: 'unknown', lead: textFor('service.unknown'), detail: textFor('service.tooShort') }
         : null,
   },
