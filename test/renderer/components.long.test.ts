@@ -74,7 +74,7 @@ const oneLab: Lab = {
   hash: '0',
 }
 const labListing = { ...labMetadata, isShipped: true, stepCount: 2 }
-const crashAt = (atMs: number) => ({ kind: 'crash', target: 'leader', atMs, untilMs: null }) as const
+
 const noProgress = { passed: [], answers: {}, runs: {} }
 
 describe('The experiment editor', () => {

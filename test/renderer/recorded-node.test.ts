@@ -8,7 +8,7 @@ import { useReplay } from '../../src/renderer/stores/run/replay.ts'
 import { useSelection } from '../../src/renderer/stores/run/selection.ts'
 import { fakeApp, type FakeApp } from './fake-app.ts'
 import { mounted, installApp } from './mounted.ts'
-import { experiment, frame, nodeFrame, runDetail, state, trace } from './samples.ts'
+import { experiment, nodeFrame, runDetail } from './samples.ts'
 
 const played = { node: 'n1', up: true, paused: false, incarnation: 1, role: null }
 

@@ -88,7 +88,8 @@ test('the measures follow the clock of a quiet cluster, but do not pass events t
 test('time that passes between events does not change the final measures', () => {
   const [plain, clocked] = [new RunChecker(run.experiment), new RunChecker(run.experiment)]
   for (const event of run.events) {
-    if (clocked.advance(event.timeUs - 1) && event.seq % 50 === 0) void clocked.measures
+    clocked.advance(event.timeUs - 1)
+    if (event.seq % 50 === 0) expect(clocked.measures.operations).toEqual(plain.measures.operations)
     for (const checker of [plain, clocked]) checker.observe(event)
   }
   expect(clocked.measures).toEqual(plain.measures)

@@ -65,18 +65,26 @@ export const useOwnRequest = defineStore('own-request', () => {
       ([, end]) => end !== null && end.outcome !== 'ok' && end.timeUs >= sentUs,
     )?.[0]
   })
-  /** The clients that the stage draws. An idle own client takes no room, unless it has failed or was the latest and misled. */
+  /** The clients that the stage draws. An idle own client takes no room, unless it has failed or was the latest and misled or outvoted. */
   const shownClients = stable(() => {
     const { experiment, nowUs, speed, measures } = workbench
     const last = issued.value
     const isMisled =
       last?.completion && wrongKindOf({ ...last, completion: last.completion }, measures?.curves?.reads)
+    const isOutvoted =
+      last?.operation.f === 'propose' &&
+      last.completion &&
+      jsonDifference(last.operation.value, last.completion.value) !== null
     const recent = endingAfter(nowUs - answerShownUs * Math.min(1, speed))
     const own = completions.value
       .map(([client]) => client)
       .filter((client) => client === failedClient.value || recent.includes(client))
     return [
-      ...new Set([...clientIds(experiment.workload.clients), ...own, ...(isMisled ? [last.client] : [])]),
+      ...new Set([
+        ...clientIds(experiment.workload.clients),
+        ...own,
+        ...(isMisled || isOutvoted ? [last.client] : []),
+      ]),
     ]
   })
 
