@@ -92,8 +92,12 @@ export interface StepGoalsView {
   readonly goals: readonly StepGoal[]
 }
 
-/** How far the student has come in a run of a step with `restarted` checks. */
+/** How far the student has come in a run of a step whose fault they inject. */
 export interface LiveStepView {
+  /** Present while the run has a goal to wait for, besides its restarts. `fault`: the fault must last until it is met. */
+  readonly awaits?: 'fault' | 'goal'
+  /** In a saved run without `restarted` checks: a time at which the judged fault is in force. */
+  readonly faultUs?: number
   /** One for each of these checks. `node` is null until a suitable node is crashed. */
   readonly tasks: readonly { readonly node: NodeId | null; readonly isRestarted: boolean }[]
   /** The nodes that suit the first unfinished task now. */

@@ -74,10 +74,10 @@ function measureOrNote<M extends v.ObjectEntries, N extends v.ObjectEntries>(
   )
 }
 
-const help = { help: v.exactOptional(localised) }
+const goalTexts = { label: v.exactOptional(localised), help: v.exactOptional(localised) }
 const faultFilter = { fault: v.exactOptional(choice(faultKinds)) }
 const minMs = numberWithin(0, 3_600_000)
-const ratio = { kind: v.literal('ratio'), ...bounds, ...help }
+const ratio = { kind: v.literal('ratio'), ...bounds, ...goalTexts }
 
 const plainCheck = v.variant(
   'kind',
@@ -86,14 +86,14 @@ const plainCheck = v.variant(
       kind: v.literal('fault'),
       fault: choice(faultKinds),
       target: v.optional(choice(['leader', 'any']), 'any'),
-      ...help,
+      ...goalTexts,
     }),
-    record({ kind: v.literal('fail-over'), ...faultFilter, ...help }),
-    record({ kind: v.literal('served-after-fault'), ...faultFilter, ...help }),
-    record({ kind: v.literal('minority-silent'), ...help }),
-    record({ kind: v.literal('majority-served'), ...help }),
-    record({ kind: v.literal('blocked'), minMs, ...help }),
-    record({ kind: v.literal('down'), count: wholeNumber(1, 100), minMs, ...help }),
+    record({ kind: v.literal('fail-over'), ...faultFilter, ...goalTexts }),
+    record({ kind: v.literal('served-after-fault'), ...faultFilter, ...goalTexts }),
+    record({ kind: v.literal('minority-silent'), ...goalTexts }),
+    record({ kind: v.literal('majority-served'), ...goalTexts }),
+    record({ kind: v.literal('blocked'), minMs, ...goalTexts }),
+    record({ kind: v.literal('down'), count: wholeNumber(1, 100), minMs, ...goalTexts }),
     record({
       kind: v.literal('restarted'),
       target: v.optional(text(100, 1), 'any'),
@@ -101,17 +101,17 @@ const plainCheck = v.variant(
         list(name, 10),
         v.minLength(1, () => problem('labFile.noTables')),
       ),
-      ...help,
+      ...goalTexts,
     }),
-    record({ kind: v.literal('no-inert-fault'), ...help }),
+    record({ kind: v.literal('no-inert-fault'), ...goalTexts }),
     record({
       kind: v.literal('verdict'),
       check: name,
       answer: choice(['ok', 'violated', 'illegal']),
-      ...help,
+      ...goalTexts,
     }),
-    record({ kind: v.literal('measure'), ...measure, ...bounds, ...help }),
-    record({ kind: v.literal('noted'), ...noteFields, ...bounds, ...help }),
+    record({ kind: v.literal('measure'), ...measure, ...bounds, ...goalTexts }),
+    record({ kind: v.literal('noted'), ...noteFields, ...bounds, ...goalTexts }),
   ],
   (issue) =>
     problem('labFile.unknownCheckKind', {

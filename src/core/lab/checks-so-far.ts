@@ -3,8 +3,10 @@ import type { TraceEvent } from '../trace/event.ts'
 import { laneOf } from '../trace/lane.ts'
 import { evaluateChecks } from './evaluate.ts'
 import type { LabCheck, LabCheckItem } from './lab.ts'
+import { unmeasured } from './number-check.ts'
 import { noteKindsFor } from './quantity.ts'
 import type { LabRun } from './run-data.ts'
+import type { StudentTask } from './student-task.ts'
 
 /** These ask that something happens. The checklist of `restarted` follows the nodes' files instead. */
 const eventChecks: readonly LabCheck['kind'][] = [
@@ -19,11 +21,13 @@ const eventChecks: readonly LabCheck['kind'][] = [
 /** Keeps the few events that the checks read, so that a growing trace is read only once. */
 export class ChecksSoFar {
   readonly #checks: readonly LabCheck[]
+  readonly #experiment: StudentTask['experiment']
   readonly #noteKinds: ReadonlySet<string>
   readonly #events: TraceEvent[] = []
   #last: TraceEvent | null = null
 
-  constructor(checks: readonly LabCheck[]) {
+  constructor({ checks, experiment }: StudentTask) {
+    this.#experiment = experiment
     this.#checks = checks
     this.#noteKinds = noteKindsFor(checks)
   }
@@ -38,10 +42,11 @@ export class ChecksSoFar {
     const events =
       this.#last === null || this.#isRead(this.#last) ? this.#events : [...this.#events, this.#last]
     const early = this.#checks.filter((check) => earlyOutcome(check, run) !== null)
-    const { items } = evaluateChecks(early, { ...run, events })
+    const { items } = evaluateChecks(early, { ...run, events }, null, this.#experiment)
     return this.#checks.map((check) => {
       const item = items[early.indexOf(check)]
-      return item?.passed === earlyOutcome(check, run) ? item : null
+      const isMeasured = item?.sentence.values['value'] !== unmeasured
+      return isMeasured && item?.passed === earlyOutcome(check, run) ? item : null
     })
   }
 
@@ -49,6 +54,11 @@ export class ChecksSoFar {
     if (event.kind === 'sent') return event.message.type === 'Response'
     return laneOf(event, () => event.kind === 'noted' && this.#noteKinds.has(event.note.kind)) !== 'details'
   }
+}
+
+/** Whether a run in progress can meet the check, so that the student can wait for that. */
+export function canBeMetEarly(check: LabCheck): boolean {
+  return earlyOutcome(check, { verdicts: [] }) === true
 }
 
 /** The outcome that waiting cannot undo once the check has it: true for a pass. Null if only the end decides. */
@@ -60,7 +70,10 @@ function earlyOutcome(check: LabCheck, { verdicts }: Pick<LabRun, 'verdicts'>): 
     return isViolated ? check.answer === 'illegal' : null
   }
   // A count only grows.
-  if (check.kind === 'noted' && (check.take ?? 'count') === 'count')
+  if (
+    (check.kind === 'noted' && (check.take ?? 'count') === 'count') ||
+    (check.kind === 'measure' && ['staleReads', 'operations'].includes(check.measure))
+  )
     return check.max === undefined ? true : check.min === undefined ? false : null
   return eventChecks.includes(check.kind) ? true : null
 }

@@ -13,12 +13,13 @@ import {
   type LabRun,
 } from './run-data.ts'
 import type { ExperimentStep, LabCheck, LabCheckItem, LabCheckResult } from './lab.ts'
-import { hitLeader, mainFault, findNextLeader } from './main-fault.ts'
-import { peakNodesDown } from './nodes-down.ts'
+import { hitLeader, mainFault, mainPartition, findNextLeader } from './main-fault.ts'
+import { isOutage, peakNodesDown } from './nodes-down.ts'
 import { numberCheck, ratioCheck } from './number-check.ts'
 import { crashesOf } from './crashes.ts'
 import { checkRestart } from './restart-check.ts'
 import { runMismatchProblem } from './run-match.ts'
+import { askedFaults, needsLastingFault, type StudentTask } from './student-task.ts'
 import { noteKindsFor } from './quantity.ts'
 import { isIncidentStep } from './incident/incident.ts'
 import { attemptOf, resultOfAttempt } from './incident/recorded-attempt.ts'
@@ -28,16 +29,17 @@ export function evaluateStep(step: ExperimentStep, run: LabRun, baselineRun: Lab
   if (isIncidentStep(step)) return resultOfAttempt(attemptOf(step, run))
   const problem = runMismatchProblem(step, run.experiment)
   if (problem !== null) return { passed: false, items: [{ passed: false, sentence: problem }] }
-  return evaluateChecks(step.checks, run, baselineRun)
+  return evaluateChecks(step.checks, run, baselineRun, step.experiment)
 }
 
-/** Evaluates every check on a recorded run, each with a sentence that states its finding. */
+/** Evaluates every check on a recorded run, each with a sentence that states its finding. `experiment` is the step's. */
 export function evaluateChecks(
   checks: readonly LabCheck[],
   run: LabRun,
   baselineRun: LabRun | null = null,
+  experiment: StudentTask['experiment'] = { faults: [] },
 ): LabCheckResult {
-  const runData = collectRunData(run, noteKindsFor(checks))
+  const runData = withJudgedTry(collectRunData(run, noteKindsFor(checks)), { checks, experiment })
   const ratios = checks.filter((check) => check.kind === 'ratio')
   const baselineData =
     baselineRun === null || ratios.length === 0 ? null : collectRunData(baselineRun, noteKindsFor(ratios))
@@ -46,6 +48,44 @@ export function evaluateChecks(
     return item.passed || check.help === undefined ? item : { ...item, help: check.help }
   })
   return { passed: items.every((item) => item.passed), items }
+}
+
+/**
+ * A student may try a fault several times in one run. All checks and facts are then about one try: the first that meets
+ * the checks or, failing that, the latest of those that come closest.
+ */
+export function withJudgedTry(runData: LabRunData, task: StudentTask): LabRunData {
+  const checks = task.checks.filter(
+    (check) =>
+      check.kind !== 'ratio' && (check.kind === 'fault' || 'since' in check || needsLastingFault(check)),
+  )
+  // A try that hit the wrong node is further off than any that hit the right one.
+  const missed = (data: LabRunData): number =>
+    checks
+      .filter((check) => !evaluate(check, data, null).passed)
+      .reduce((sum, { kind }) => sum + (kind === 'fault' ? checks.length : 1), 0)
+  const former = { ...runData, hasFormerRules: true } as const
+  if (/^0\.[0-7]\./.test(runData.run.appVersion ?? '') && missed(former) === 0) return former
+  const asked: readonly string[] = askedFaults(task)
+  const faults = runData.faults.filter(({ isLatency }) => !isLatency)
+  const tries = faults.filter(({ kind }) => asked.includes(kind))
+  if (tries.length === 0) return runData
+  if (faults.length === 1) return { ...runData, judged: tries[0]! }
+  // In a step with several kinds of fault, a check that names no kind may be meant for any of them.
+  const isMixed =
+    asked.length > 1 || faults.some(({ kind }) => task.experiment.faults.some((fault) => fault.kind === kind))
+  const main = mainFault(runData, asked[0])
+  const candidates = [
+    isMixed || main === null ? runData : { ...runData, judged: main },
+    ...tries.map((judged) => ({ ...runData, judged })),
+  ]
+  let closest = { data: runData, count: Infinity }
+  for (const data of candidates) {
+    const count = missed(data)
+    if (count === 0) return data
+    if (count <= closest.count) closest = { data, count }
+  }
+  return closest.data
 }
 
 function createItem(passed: boolean, key: string, values: CatalogueText['values'] = {}): LabCheckItem {
@@ -92,7 +132,8 @@ function evaluate(check: LabCheck, runData: LabRunData, baselineData: LabRunData
 }
 
 function checkFaultInjected(kind: string, target: 'leader' | 'any', runData: LabRunData): LabCheckItem {
-  const ofKind = runData.faults.filter((fault) => fault.kind === kind)
+  const main = runData.hasFormerRules ? null : mainFault(runData, kind)
+  const ofKind = main === null ? runData.faults.filter((fault) => fault.kind === kind) : [main]
   const hit = target === 'leader' ? ofKind.find(hitLeader) : ofKind[0]
   const reported = hit ?? ofKind[0]
   const values = {
@@ -131,10 +172,8 @@ function checkServedAfterFault(fault: FaultSpan | null, runData: LabRunData): La
 function acknowledgementsBySide(
   runData: LabRunData,
 ): { fault: FaultSpan; small: number; large: number } | null {
-  const fault = runData.faults.find(
-    (candidate) => candidate.sides.length === 2 && candidate.sides[0]!.length < candidate.sides[1]!.length,
-  )
-  if (fault === undefined) return null
+  const fault = mainPartition(runData, ({ sides }) => sides[0]!.length < sides[1]!.length)
+  if (fault === null) return null
   return {
     fault,
     small: acknowledgedDuring(fault, 0, runData),
@@ -166,8 +205,11 @@ function checkBlocked(minMs: number, runData: LabRunData): LabCheckItem {
   return createItem(ms >= minMs, 'blocked', { node: longest?.node ?? '', ms, min: minMs })
 }
 
-function checkNodesDown(required: number, minMs: number, { faults }: LabRunData): LabCheckItem {
-  const { count, ms } = peakNodesDown(faults)
+function checkNodesDown(required: number, minMs: number, { faults, judged }: LabRunData): LabCheckItem {
+  const { fromUs = 0, untilUs = Infinity } = judged !== undefined && isOutage(judged) ? judged : {}
+  const { count, ms } = peakNodesDown(
+    faults.filter((fault) => fault.fromUs <= untilUs && fault.untilUs >= fromUs),
+  )
   if (count !== required) return createItem(false, 'down-count', { count, required })
   return createItem(ms >= minMs, 'down', { count, ms, min: minMs })
 }

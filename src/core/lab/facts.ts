@@ -3,9 +3,11 @@ import { injectedBugOf } from '../model/intervention.ts'
 import type { Language } from '../text/language.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { acknowledgedDuring, collectRunData, type LabRunData, type LabRun } from './run-data.ts'
+import { withJudgedTry } from './evaluate.ts'
+import type { StudentTask } from './student-task.ts'
 import { mapProse, withoutFormulas } from './formulas.ts'
 import type { Lab } from './lab.ts'
-import { mainFault, servedAgainMs, findNextLeader } from './main-fault.ts'
+import { mainFault, mainPartition, servedAgainMs, findNextLeader } from './main-fault.ts'
 import { labMeasures } from '../measure/metric-keys.ts'
 import { noteKindsFor, quantityOf, formatQuantity, type RunQuantity } from './quantity.ts'
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
@@ -34,8 +36,8 @@ const readers = {
     const fault = mainFault(runData)
     return fault === null ? null : servedAgainMs(fault, runData)
   },
-  smallSide: (runData) => nonEmptyOrNull(firstPartition(runData)?.sides[0]),
-  largeSide: (runData) => nonEmptyOrNull(firstPartition(runData)?.sides[1]),
+  smallSide: (runData) => nonEmptyOrNull(mainPartition(runData)?.sides[0]),
+  largeSide: (runData) => nonEmptyOrNull(mainPartition(runData)?.sides[1]),
   smallSideServed: (runData) => servedBySide(0, runData),
   largeSideServed: (runData) => servedBySide(1, runData),
   blockedNode: (runData) => longestBlockage(runData)?.node ?? null,
@@ -55,9 +57,14 @@ const readers = {
 /** The names of the built-in facts. A fact that does not occur in a run is null. */
 export const factNames: readonly string[] = [...Object.keys(readers), ...labMeasures]
 
-/** All facts of a run: the standard ones, and those that its step defines. */
-export function factsOf(run: LabRun, stepFacts: { readonly [name: string]: RunQuantity } = {}): Facts {
-  const runData = collectRunData(run, noteKindsFor(Object.values(stepFacts)))
+/** All facts of a run: the standard ones, and those that its step defines. They are about the try that `task` judges. */
+export function factsOf(
+  run: LabRun,
+  stepFacts: { readonly [name: string]: RunQuantity } = {},
+  task: StudentTask = { checks: [], experiment: run.experiment },
+): Facts {
+  const noteKinds = noteKindsFor([...Object.values(stepFacts), ...task.checks])
+  const runData = withJudgedTry(collectRunData(run, noteKinds), task)
   return {
     ...mapValues(readers, (read) => read(runData)),
     ...Object.fromEntries(labMeasures.map((measure) => [measure, quantityOf({ measure }, runData)])),
@@ -147,12 +154,8 @@ function nextLeader(runData: LabRunData): LabRunData['leaderships'][number] | nu
   return fault === null ? null : findNextLeader(fault, runData)
 }
 
-function firstPartition({ faults }: LabRunData): LabRunData['faults'][number] | null {
-  return faults.find((fault) => fault.sides.length === 2) ?? null
-}
-
 function servedBySide(side: number, runData: LabRunData): number | null {
-  const fault = firstPartition(runData)
+  const fault = mainPartition(runData)
   return fault === null ? null : acknowledgedDuring(fault, side, runData)
 }
 

@@ -12,7 +12,7 @@ import type { PlayStep } from './saved-play.ts'
 /** Markdown. A language that the lab lacks holds the text of its first language. */
 export type LocalizedText = { readonly [language in Language]: string }
 
-/** The newest format of `lab.json`. Formats 5 and 6 differ from 4 in their experiments, and in the `liars` of a board. Format 6 adds incidents. */
+/** The newest format of `lab.json`. Formats 5 and 6 differ from 4 in their experiments, and in the `liars` of a board. Format 6 adds incidents, and 7 the `label` of a check. */
 export const labFormat = 7
 
 /**
@@ -246,8 +246,8 @@ export interface HistoryStep {
   readonly hint: LocalizedText
 }
 
-/** A condition on a recorded run. `help` is shown if it is not met. */
-export type LabCheck = LabCheckKind & { readonly help?: LocalizedText }
+/** A condition on a recorded run. `label` replaces the generated title of its goal. `help` is shown if it is not met. */
+export type LabCheck = LabCheckKind & { readonly label?: LocalizedText; readonly help?: LocalizedText }
 
 type LabCheckKind =
   /**

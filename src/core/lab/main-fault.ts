@@ -2,13 +2,25 @@
 import type { LabRunData, FaultSpan } from './run-data.ts'
 
 /**
- * The fault that a check refers to, optionally of one `kind`: the first that hit the leader, or else the first that had an
- * effect. Background latency counts only if there is no other fault.
+ * The fault that a check refers to, optionally of one `kind`: the judged try, or else the first that hit the leader, or
+ * else the first that had an effect. Background latency counts only if there is no other fault.
  */
 export function mainFault(runData: LabRunData, kind?: string): FaultSpan | null {
+  const { judged } = runData
+  if (judged !== undefined && (kind ?? judged.kind) === judged.kind) return judged
   const effective = runData.faults.filter((fault) => !fault.inert && (kind ?? fault.kind) === fault.kind)
   const foreground = effective.filter(({ isLatency }) => !isLatency)
   return foreground.find(hitLeader) ?? foreground[0] ?? effective[0] ?? null
+}
+
+/** The partition that checks and facts refer to; null unless it has two sides and is suitable. */
+export function mainPartition(
+  runData: LabRunData,
+  isSuitable: (fault: FaultSpan) => boolean = () => true,
+): FaultSpan | null {
+  const main = runData.hasFormerRules ? null : mainFault(runData, 'partition')
+  const candidates = main === null ? runData.faults : [main]
+  return candidates.find((fault) => fault.sides.length === 2 && isSuitable(fault)) ?? null
 }
 
 /**

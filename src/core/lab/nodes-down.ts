@@ -1,9 +1,13 @@
 /** Measures how many nodes of a run were down at once. */
 import type { FaultSpan } from './run-data.ts'
 
+export function isOutage({ kind }: FaultSpan): boolean {
+  return kind === 'crash' || kind === 'wipe'
+}
+
 /** The largest number of nodes that were down at the same time, and the longest period for which that many were. */
 export function peakNodesDown(faults: readonly FaultSpan[]): { count: number; ms: number } {
-  const outages = faults.filter(({ kind }) => kind === 'crash' || kind === 'wipe')
+  const outages = faults.filter(isOutage)
   const times = [...new Set(outages.flatMap(({ fromUs, untilUs }) => [fromUs, untilUs]))].sort(
     (a, b) => a - b,
   )

@@ -4,6 +4,7 @@ import type { Note } from '../model/effect.ts'
 import type { FaultAction } from '../model/fault.ts'
 import type { NodeId } from '../model/identity.ts'
 import { isRoleNote } from '../model/note.ts'
+import { ConsistencyMeter } from '../measure/consistency/consistency-meter.ts'
 import type { Measures } from '../measure/measures.ts'
 import { createMeter, meterOptions } from '../measure/meter.ts'
 import { isReleasedLabMeasure, labMetrics, type LabMeasure } from '../measure/metric-keys.ts'
@@ -170,7 +171,23 @@ function measureValue({ measure, during = 'run' }: MeasureQuantity, runData: Lab
   const read = readerOf(measure)
   if (during === 'run') return read(runData.measures, runData, wholeRun)
   const fault = faultFor(during, runData)
-  return fault === null ? null : read(measuresDuring(fault, runData), runData, fault)
+  if (fault === null) return null
+  if (measure === 'staleReads') return staleReadsDuring(fault, runData)
+  return read(measuresDuring(fault, runData), runData, fault)
+}
+
+/** A read can miss a write from before the fault, so the meter needs the earlier operations too. */
+function staleReadsDuring({ fromUs, untilUs }: FaultSpan, { run }: LabRunData): number | null {
+  if (run.measures.consistency.staleReads === null) return null
+  let count = 0
+  const meter = new ConsistencyMeter({ workload: run.experiment.workload.kind }, Infinity, (read) => {
+    if (read.isWrong && read.callUs >= fromUs) count++
+  })
+  for (const event of run.events) {
+    if (event.timeUs > untilUs) break
+    if (event.kind === 'invoked' || event.kind === 'completed') meter.observe(event)
+  }
+  return count
 }
 
 /** The metrics over only the operations invoked while the fault was active. */

@@ -58,6 +58,10 @@ export interface LabRunData {
   readonly notes: readonly EventOf<'noted'>[]
   /** The run's measures, as shown in reports and the run list. */
   readonly measures: Measures
+  /** The one of the student's tries that checks and facts are about, in place of the default of `mainFault`. */
+  readonly judged?: FaultSpan
+  /** Up to release 0.7.0, each check chose its own fault. A run that passed then keeps its points. */
+  readonly hasFormerRules?: true
 }
 
 /**

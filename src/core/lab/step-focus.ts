@@ -5,6 +5,7 @@ import { labMetrics, type LabMeasure } from '../measure/metric-keys.ts'
 import { metrics, type MetricName } from '../measure/metrics.ts'
 import type { ExperimentStep, LabCheck, LabStep } from './lab.ts'
 import type { Quantity } from './quantity.ts'
+import { restartChecksOf } from './restart-check.ts'
 
 export type NumberCheck = Extract<LabCheck, { readonly kind: 'measure' | 'noted' | 'ratio' }>
 
@@ -42,12 +43,12 @@ const serviceMeasures: readonly LabMeasure[] = [
 const settingMeasures: readonly LabMeasure[] = ['operations', 'nodes']
 
 export function stepFocus(steps: readonly LabStep[], step: ExperimentStep): StepFocus {
-  const isAboutData = step.checks.some(
-    (check) => check.kind === 'verdict' || topicOf(check) === 'consistency',
-  )
-  const isAboutService = step.checks.some(
-    (check) => serviceChecks.includes(check.kind) || topicOf(check) === 'availability',
-  )
+  const hasBothCurves = restartChecksOf(step).length > 0 && !isIdle(step)
+  const isAboutData =
+    hasBothCurves || step.checks.some((check) => check.kind === 'verdict' || topicOf(check) === 'consistency')
+  const isAboutService =
+    hasBothCurves ||
+    step.checks.some((check) => serviceChecks.includes(check.kind) || topicOf(check) === 'availability')
   const experiments = steps.filter((other) => other.kind === 'experiment')
   const own = figureChecksOf(step)
   const compared = experiments
@@ -86,6 +87,14 @@ export function stepFocus(steps: readonly LabStep[], step: ExperimentStep): Step
   }
 }
 
+/** Whether the clients send only the requests that the step scripts or the student types. */
+export function isIdle({ experiment: { workload, deeds = [], durationSeconds } }: ExperimentStep): boolean {
+  return (
+    (workload.ratePerSecond ?? Infinity) * durationSeconds < 1 &&
+    !deeds.some(({ kind }) => kind === 'traffic')
+  )
+}
+
 function numberChecksOf({ checks }: ExperimentStep): NumberCheck[] {
   return checks
     .filter((check) => check.kind === 'measure' || check.kind === 'noted' || check.kind === 'ratio')
@@ -109,13 +118,20 @@ function hasFigure(step: ExperimentStep, quantity: Quantity): boolean {
   return numberChecksOf(step).some((check) => keyOf(check) === keyOf(quantity))
 }
 
-function quantityIn({ kind: _kind, min: _min, max: _max, help: _help, ...quantity }: NumberCheck): Quantity {
+function quantityIn({
+  kind: _kind,
+  min: _min,
+  max: _max,
+  help: _help,
+  label: _label,
+  ...quantity
+}: NumberCheck): Quantity {
   return quantity
 }
 
 /** Equal for two checks of the same quantity, whether or not they spell out its defaults. */
 function keyOf(quantity: Quantity): string {
-  const bounds = { kind: null, min: null, max: null, help: null }
+  const bounds = { kind: null, min: null, max: null, help: null, label: null }
   return canonicalJson({ during: 'run', since: 'run', take: 'count', ...quantity, ...bounds } as Json)
 }
 

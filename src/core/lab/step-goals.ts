@@ -15,6 +15,8 @@ export interface StepGoal {
   readonly kind: LabCheck['kind'] | 'experiment'
   readonly state: 'open' | 'met' | 'failed'
   readonly title: CatalogueText
+  /** The lab's own words, which are shown in place of `title`. */
+  readonly label?: LocalizedText
   readonly detail: CatalogueText | null
   readonly help?: LocalizedText
 }
@@ -23,12 +25,23 @@ type Wording = Pick<StepGoal, 'title' | 'detail'>
 
 /** `items` are the results of the step's checks, in their order. A check without one is open. */
 export function stepGoals(step: ExperimentStep, items: readonly (LabCheckItem | null)[] = []): StepGoal[] {
+  const isRestMet =
+    items.length > 0 &&
+    step.checks.every(
+      (check, index) => ensuresWholeRun(check) || check.kind === 'restarted' || items[index]?.passed,
+    )
   return step.checks.flatMap((check, index): StepGoal[] => {
     const item = items[index] ?? null
     const state = item === null ? 'open' : item.passed ? 'met' : 'failed'
-    if (ensuresWholeRun(check) && state !== 'failed') return []
+    if (ensuresWholeRun(check) && (state === 'met' || (state === 'open' && !isRestMet))) return []
     return [
-      { kind: check.kind, state, ...wordingOf(check, item, step), ...(item?.help && { help: item.help }) },
+      {
+        kind: check.kind,
+        state,
+        ...wordingOf(check, item, step),
+        ...(check.label && { label: check.label }),
+        ...(item?.help && { help: item.help }),
+      },
     ]
   })
 }
@@ -41,7 +54,7 @@ export function goalsOfOtherRun(step: ExperimentStep, problem: CatalogueText): S
   ]
 }
 
-/** Whether the check only rules out a run that was cut short. A student sees it only if it fails. */
+/** Whether the check only rules out a run that was cut short. A student sees it only if it fails, or is the last one open. */
 export function ensuresWholeRun(check: LabCheck | undefined): boolean {
   return check?.kind === 'measure' && check.measure === 'operations' && check.max === undefined
 }
@@ -103,7 +116,9 @@ function numberWording(check: NumberCheck, item: LabCheckItem | null): Wording {
   // The bound is the size that the student has to find.
   if (check.kind === 'measure' && check.measure === 'nodes' && check.min === undefined)
     return worded('goals.smallCluster', 'goals.nodes')
-  return worded('goals.number', 'goals.value')
+  const wording = worded('goals.number', 'goals.value')
+  // The label says that something happens, so a count beneath it would have no unit.
+  return check.label !== undefined && check.kind === 'noted' ? { ...wording, detail: null } : wording
 }
 
 function boundValues({ min, max }: Bounds): CatalogueText['values'] {

@@ -61,11 +61,11 @@ async function marksUnder(
   const answer = progress.answers[step.id]
   if (answer === undefined) return []
   if (step.kind === 'observation' && step.about === experiment.id)
-    return figureMarks(step, answer.last, await figuresOfRun(step, runId, library))
+    return figureMarks(step, answer.last, await figuresOfRun(work.lab, step, runId, library))
   if (step.kind !== 'estimate' || step.theoretical !== undefined) return []
   const [about, fact] = parseFactReference(step.fact)
   if (about !== experiment.id || typeof answer.first !== 'number') return []
-  const measured = (await library.call('facts', runId, experiment.facts))[fact]
+  const measured = (await library.call('facts', runId, experiment.facts, experiment))[fact]
   return [typeof measured === 'number' && isClose(step, answer.first, measured)]
 }
 

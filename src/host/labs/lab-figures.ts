@@ -15,18 +15,18 @@ export async function stepFiguresOf(
   library: LibraryThread,
 ): Promise<StepFigures> {
   const focus = stepFocus(steps, step)
-  const figuresOf = async (id: string | null | undefined): Promise<RunFigures | null> => {
+  const figuresOf = async (of: ExperimentStep, id: string | null | undefined): Promise<RunFigures | null> => {
     if (id === null || id === undefined) return null
     try {
       const { experiment } = await library.call('open', id)
-      return runFigures(focus, experiment, await library.call('facts', id, figureFacts(focus)))
+      return runFigures(focus, experiment, await library.call('facts', id, figureFacts(focus), of))
     } catch (error) {
       if (error instanceof UserError) return null
       throw error
     }
   }
   return {
-    own: await figuresOf(runId),
-    baseline: await figuresOf(focus.baseline && runs[focus.baseline.step.id]),
+    own: await figuresOf(step, runId),
+    baseline: focus.baseline && (await figuresOf(focus.baseline.step, runs[focus.baseline.step.id])),
   }
 }

@@ -121,6 +121,8 @@ function completeStep(step: FileStep, path: string, file: CompleteFile, sources:
       return file.format === 2 ? step : { ...step, isMarkedByFigure: true }
     case 'experiment': {
       if ('incident' in step) return completeIncident(step, path, file, sources)
+      if (file.format < 7 && step.checks.some(({ label }) => label !== undefined))
+        throw new UserError(problemAt(`${path}.checks`, textFor('labFile.labelNeedsFormat')))
       const { solution: _solution, wrongAttempts: _wrongAttempts, ...visible } = step
       const { experiment, against = null } = step
       const defaultFree = step.perStudent

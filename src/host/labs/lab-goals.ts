@@ -1,11 +1,23 @@
 /** The goals of an experiment step in one of the student's runs. Reading them records nothing. */
 import type { LabProgress, StepGoalsView } from '../../contract/lab.ts'
-import type { ExperimentStep } from '../../core/lab/lab.ts'
+import type { ExperimentStep, LabCheckItem } from '../../core/lab/lab.ts'
 import { runMismatchProblem } from '../../core/lab/run-match.ts'
 import { goalsOfOtherRun, stepGoals } from '../../core/lab/step-goals.ts'
 import { UserError } from '../../contract/user-error.ts'
+import type { Session } from '../run/session.ts'
 import type { Workbench } from '../run/workbench.ts'
 import type { LibraryThread } from '../run-store/library-thread.ts'
+
+/** The results of the checks that a run in progress has decided; null once the run is saved. */
+export async function itemsSoFar(
+  { checks, experiment: { faults } }: ExperimentStep,
+  session: Session,
+): Promise<readonly (LabCheckItem | null)[] | null> {
+  const { state, measures, verdicts } = session.frame
+  if (state.phase === 'failed' || measures === null) return []
+  const run = { experiment: state.experiment, measures, verdicts: verdicts ?? [] }
+  return session.soFar('checks', { checks, experiment: { faults } }, run)
+}
 
 /** Without `runId`, they are those of the step's checked run, and all open if there is none or it has been deleted. */
 export async function goalsOfStep(
@@ -19,10 +31,9 @@ export async function goalsOfStep(
   const open = { runId: id, passed: null, goals: stepGoals(step) }
   if (id === null) return open
   if (session?.state.runId === id && session.state.phase !== 'done') {
-    const { state, measures, verdicts } = session.frame
-    if (state.phase === 'failed' || measures === null) return open
-    const run = { experiment: state.experiment, measures, verdicts: verdicts ?? [] }
-    const items = await session.soFar('checks', step.checks, run)
+    const problem = runMismatchProblem(step, session.state.experiment)
+    if (problem !== null) return { ...open, goals: goalsOfOtherRun(step, problem) }
+    const items = await itemsSoFar(step, session)
     if (items !== null) return { ...open, goals: stepGoals(step, items) }
     if (!(await session.saved)) return open
   }

@@ -13,6 +13,7 @@ import {
 import { textFor } from '../../core/text/catalogue-text.ts'
 import type { LibraryThread } from '../run-store/library-thread.ts'
 import type { LabProgressStore } from './lab-progress.ts'
+import { stepOf } from './labs.ts'
 
 /** Records an answer. Throws a `UserError`, and counts no attempt, if there is no run in which it could be right. */
 export async function answerObservation(
@@ -26,7 +27,7 @@ export async function answerObservation(
   const number = lab.steps.findIndex(({ id }) => id === step.about) + 1
   const runId = passed.includes(step.about) ? runs[step.about] : undefined
   if (runId === undefined) throw new UserError(textFor('lab.observationNeedsRun', { number }))
-  const accepted = await figuresOfRun(step, runId, library)
+  const accepted = await figuresOfRun(lab, step, runId, library)
   if (accepted === null) throw new UserError(textFor('lab.runLacksFigure', { number }))
   const marks = figureMarks(step, answer, accepted)
   const isRight = marks.every(Boolean)
@@ -43,16 +44,18 @@ export async function recheckObservations(
 ): Promise<void> {
   const { answers, runs } = progress.of(lab.id)
   for (const step of observationsAbout(lab, experiment).filter(({ id }) => id in answers)) {
-    const accepted = await figuresOfRun(step, runs[experiment]!, library)
+    const accepted = await figuresOfRun(lab, step, runs[experiment]!, library)
     const marks = figureMarks(step, answers[step.id]!.last, accepted)
     if (!marks.every(Boolean)) progress.revoke(lab, step, marks)
   }
 }
 
 export async function figuresOfRun(
+  lab: Lab,
   step: ObservationStep,
   runId: string,
   { call }: LibraryThread,
 ): Promise<AcceptedFigures | null> {
-  return acceptedFigures(step, await call('facts', runId, observedQuantities(step)))
+  const about = stepOf(lab, step.about, ['experiment'])
+  return acceptedFigures(step, await call('facts', runId, observedQuantities(step), about))
 }

@@ -17,6 +17,7 @@ import {
   observationsAbout,
   observedQuantities,
 } from '../../core/lab/observation.ts'
+import { isOwnRequest } from '../../core/model/intervention.ts'
 import { narrate } from '../../core/narrative/narration.ts'
 import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
 import type { Language } from '../../core/text/language.ts'
@@ -218,9 +219,14 @@ function tryLate({ experiment, faults, finishAtMs }: Attempt, trial: Trial): Cat
     return [
       problemAt(`${trial.path}.experiment.durationSeconds`, textFor('labFile.liveStepTooShort', { seconds })),
     ]
-  return evaluate({ experiment, faults: delayed, finishAtMs: later(finishAtMs) }, trial).failed.map(
-    ({ sentence }) =>
-      problemAt(`${trial.path}.solution`, textFor('labFile.solutionFailsLate', { reason: sentence })),
+  const deeds = (experiment.deeds ?? []).map((deed) =>
+    isOwnRequest(deed) ? { ...deed, atMs: deed.atMs + hesitationMs } : deed,
+  )
+  return evaluate(
+    { experiment: { ...experiment, deeds }, faults: delayed, finishAtMs: later(finishAtMs) },
+    trial,
+  ).failed.map(({ sentence }) =>
+    problemAt(`${trial.path}.solution`, textFor('labFile.solutionFailsLate', { reason: sentence })),
   )
 }
 
@@ -252,7 +258,7 @@ function tryUnchanged(trial: Trial): LabRun | null {
 }
 
 function recordPass(run: LabRun, { lab, path, seed, result }: Trial): void {
-  const facts = factsOf(run, result.step.facts)
+  const facts = factsOf(run, result.step.facts, result.step)
   result.seeds.push(seed)
   result.facts ??= facts
   for (const name of factsUsedBy(lab, result.step.id))
@@ -266,7 +272,7 @@ function recordFigures(run: LabRun, { lab, seed, result }: Trial): void {
     const path = `steps[${lab.steps.indexOf(step)}]`
     if (bySeed.size === 0 && (!result.step.perStudent || result.step.free.includes('seed')))
       result.warnings.push(problemAt(path, textFor('labFile.sharedFigures', { about: step.about })))
-    const facts = factsOf(run, observedQuantities(step))
+    const facts = factsOf(run, observedQuantities(step), result.step)
     const [figures, accepted] = [expectedFigures(step, facts), acceptedFigures(step, facts)]
     if (figures === null) {
       result.problems.push(problemAt(path, textFor('labFile.figureHasNoValue', { seed })))

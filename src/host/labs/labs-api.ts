@@ -286,7 +286,7 @@ class RunFacts {
   #factsOfRun(run: string, step: ExperimentStep, name: string): Promise<Facts | null> {
     const cached = this.#cache.get(name)
     if (cached !== undefined) return cached
-    const pending = this.#library.call('facts', run, step.facts).catch(() => {
+    const pending = this.#library.call('facts', run, step.facts, step).catch(() => {
       // Do not cache the failure: the run may be restored from the bin.
       this.#cache.delete(name)
       return null

@@ -1,13 +1,16 @@
-/** Follows the run of a step with `restarted` checks while it is in progress. */
+/** Follows the run of a step whose fault the student injects, while it is in progress. */
 import type { CrashView, LiveStepView } from '../../contract/lab.ts'
 import type { TablePage } from '../../contract/session.ts'
 import { driverCapabilities, type Experiment } from '../../core/experiment/experiment.ts'
+import { canBeMetEarly } from '../../core/lab/checks-so-far.ts'
+import { needsLastingFault } from '../../core/lab/student-task.ts'
 import { tailRowsMax, type Crash } from '../../core/lab/crashes.ts'
 import type { ExperimentStep, RestartCheck } from '../../core/lab/lab.ts'
 import { closestCrash, emptyTableOf, isTarget, restartChecksOf } from '../../core/lab/restart-check.ts'
 import type { NodeId } from '../../core/model/identity.ts'
 import type { RunCrashes } from '../debug/run-crashes.ts'
 import type { Session } from '../run/session.ts'
+import { itemsSoFar } from './lab-goals.ts'
 
 export class LiveRunWatch {
   readonly session: Session
@@ -32,7 +35,15 @@ export class LiveRunWatch {
       (check) => closestCrash(check, crashes)?.state !== 'restarted',
     )
     const candidates = open === undefined || !this.#acceptsFaults ? [] : await this.#candidatesFor(open)
-    return { ...this.viewOf(crashes), candidates }
+    return { ...this.viewOf(crashes), candidates, ...(await this.#awaited()) }
+  }
+
+  async #awaited(): Promise<Pick<LiveStepView, 'awaits'>> {
+    const { checks } = this.#step
+    if (!checks.some(canBeMetEarly)) return {}
+    const items = await itemsSoFar(this.#step, this.session)
+    const open = checks.filter((check, index) => canBeMetEarly(check) && !items?.[index]?.passed)
+    return open.length === 0 ? {} : { awaits: open.some(needsLastingFault) ? 'fault' : 'goal' }
   }
 
   /** The view of this run, with the rows that were read from files. */
@@ -49,6 +60,7 @@ export class LiveRunWatch {
   async #update(): Promise<boolean> {
     const { events, state } = this.session.frame
     if (state.phase === 'done') return false
+    if (restartChecksOf(this.#step).length === 0) return true
     const { seq = 0 } = events.findLast(({ kind }) => ['crashed', 'healed', 'started'].includes(kind)) ?? {}
     if (seq <= this.#knownSeq) return true
     const recorded = await this.session.soFar('crashes', state.experiment)

@@ -1,5 +1,5 @@
 /**
- * The steps in which the student crashes and restarts a node. Their runs are open-ended, so one may end when nobody
+ * The steps in which the student injects the fault. Their runs wait for the student, so one may end when nobody
  * is looking: at the limit on run length, for another run, or with the app. If it passes, it is recorded all the same.
  */
 import type { LiveStepView } from '../../contract/lab.ts'
@@ -8,6 +8,7 @@ import { isIncidentStep } from '../../core/lab/incident/incident.ts'
 import type { ExperimentStep, Lab } from '../../core/lab/lab.ts'
 import { restartChecksOf } from '../../core/lab/restart-check.ts'
 import { runMismatchProblem } from '../../core/lab/run-match.ts'
+import { askedFaults, isHandsOn } from '../../core/lab/student-task.ts'
 import type { Workbench } from '../run/workbench.ts'
 import type { LibraryThread } from '../run-store/library-thread.ts'
 import type { LabProgressStore } from './lab-progress.ts'
@@ -71,6 +72,8 @@ export class LiveSteps {
     const watch = this.#watched?.watch.session.state.runId === runId ? this.#watched.watch : null
     const inProgress = (await watch?.view()) ?? null
     if (inProgress !== null) return inProgress
+    if (restartChecksOf(step).length === 0)
+      return { ...liveStepView(step, step.experiment, []), ...(await this.#faultTime(step, runId)) }
     const { crashes } = await this.#library.call('crashes', runId)
     return (
       watch?.viewOf(crashes) ??
@@ -78,10 +81,21 @@ export class LiveSteps {
     )
   }
 
+  /** A crash shows at once. Any other fault needs time to have an effect, so it is shown halfway through. */
+  async #faultTime(step: ExperimentStep, runId: string): Promise<Pick<LiveStepView, 'faultUs'>> {
+    const [fault] = askedFaults(step)
+    if (fault === undefined) return {}
+    const span = { from: { fault, take: 'startSeconds' }, until: { fault, take: 'endSeconds' } } as const
+    const { from, until } = await this.#library.call('facts', runId, span, step)
+    if (typeof from !== 'number' || typeof until !== 'number') return {}
+    // The times are rounded to milliseconds.
+    return { faultUs: Math.round(fault === 'crash' ? from * 1e6 + 499 : ((from + until) / 2) * 1e6) }
+  }
+
   /** Resolves when the progress includes every run of this lab that has ended. */
   async settled(lab: Lab): Promise<void> {
     if (lab.steps.some(isIncidentStep)) await this.attempts.settled()
-    if (!lab.steps.some((step) => restartChecksOf(step).length > 0)) return
+    if (!lab.steps.some(isHandsOn)) return
     await this.#recovery
     if (this.#watched?.watch.session.state.phase === 'done') await this.#watched.recorded
   }
@@ -91,8 +105,8 @@ export class LiveSteps {
     const watched = this.#watched
     const session = watched?.lab.id === lab.id ? watched.watch.session : null
     if (session !== null && session === this.#workbench.session && session.state.phase !== 'failed') {
-      const { tasks = [] } = (await watched!.watch.view()) ?? {}
-      if (tasks.every(({ isRestarted }) => isRestarted)) {
+      const { tasks = [], awaits } = (await watched!.watch.view()) ?? {}
+      if (awaits === undefined && tasks.every(({ isRestarted }) => isRestarted)) {
         if (['running', 'paused'].includes(session.state.phase)) await session.finish()
         await watched!.recorded
       }
@@ -130,7 +144,7 @@ export class LiveSteps {
 /** A recovered run has a suffix after its name. */
 function isRunOf(step: ExperimentStep, experiment: Experiment): boolean {
   return (
-    restartChecksOf(step).length > 0 &&
+    isHandsOn(step) &&
     experiment.name.startsWith(`${step.experiment.name} `) &&
     runMismatchProblem(step, experiment) === null
   )

@@ -459,10 +459,11 @@ async function figuresOfSubmittedRun(
   step: ObservationStep,
   work: StudentWork,
 ): Promise<AcceptedFigures | null> {
-  const { items } = await checkRun(stepOf(work.lab, step.about, ['experiment']), work)
+  const about = stepOf(work.lab, step.about, ['experiment'])
+  const { items } = await checkRun(about, work)
   if (!items.every(({ passed }) => passed)) return null
   const { run } = await work.replays.of(step.about)
-  return acceptedFigures(step, factsOf(run, observedQuantities(step)))
+  return acceptedFigures(step, factsOf(run, observedQuantities(step), about))
 }
 
 async function isCloseEstimate(
@@ -475,7 +476,8 @@ async function isCloseEstimate(
   const [id, fact] = parseFactReference(step.fact)
   const replay = await replayOf(id, work)
   if (replay === null || replay.proof === 'changed') return false
-  const measured = factsOf(replay.run, stepOf(work.lab, id!, ['experiment']).facts)[fact]
+  const about = stepOf(work.lab, id!, ['experiment'])
+  const measured = factsOf(replay.run, about.facts, about)[fact]
   return typeof measured === 'number' && isClose(step, guess, measured)
 }
 

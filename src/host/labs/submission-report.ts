@@ -88,7 +88,11 @@ async function labWorkOf(work: GradedWork, options: LabReportOptions): Promise<L
       const figuresOf = async (id: string | null): Promise<RunFigures | null> => {
         if (focus.figures.length === 0 || !isReplayed(id)) return null
         const { run } = await replays.of(id)
-        return runFigures(focus, run.experiment, factsOf(run, figureFacts(focus)))
+        return runFigures(
+          focus,
+          run.experiment,
+          factsOf(run, figureFacts(focus), stepOf(lab, id, ['experiment'])),
+        )
       }
       return { own: await figuresOf(step.id), baseline: await figuresOf(focus.baseline?.step.id ?? null) }
     }),
@@ -102,7 +106,8 @@ async function labWorkOf(work: GradedWork, options: LabReportOptions): Promise<L
       const [id, fact] = parseFactReference(step.fact)
       if (!isReplayed(id)) return null
       const { run, proof } = await replays.of(id)
-      const value = factsOf(run, stepOf(lab, id, ['experiment']).facts)[fact]
+      const about = stepOf(lab, id, ['experiment'])
+      const value = factsOf(run, about.facts, about)[fact]
       return typeof value === 'number' && proof !== 'changed' ? value : null
     }),
     figures: await byStep(async (step) => {

@@ -48,7 +48,7 @@ describe('the goals of a step', () => {
 
 describe('a run in progress', () => {
   function outcomes(check: LabCheck, run: LabRun = failover): (boolean | null)[] {
-    const soFar = new ChecksSoFar([check])
+    const soFar = new ChecksSoFar({ checks: [check], experiment: run.experiment })
     return [50, 200, 345, 800].map((ms) => {
       const events = [...run.events].filter(({ timeUs }) => timeUs <= ms * 1000)
       return soFar.items(run, (after) => events.filter(({ seq }) => seq > after))[0]?.passed ?? null

@@ -4,8 +4,9 @@ import type { Experiment } from '../../experiment/experiment.ts'
 import type { ExperimentStep } from '../../lab/lab.ts'
 import { restartChecksOf } from '../../lab/restart-check.ts'
 import { defaultFreeFields } from '../../lab/run-match.ts'
-import { stepFocus } from '../../lab/step-focus.ts'
+import { isIdle, stepFocus } from '../../lab/step-focus.ts'
 import { ensuresWholeRun } from '../../lab/step-goals.ts'
+import { needsLastingFault } from '../../lab/student-task.ts'
 import type { ReportDocument } from '../document.ts'
 import { reportOverviewOf } from '../report-overview.ts'
 import { element, markupText } from '../result/markup.ts'
@@ -45,10 +46,12 @@ export function runBlocks(
     ...labelLines(run, language).map((text) => text.charAt(0).toUpperCase() + text.slice(1)),
   ].map((text) => parts.note(text))
   const figures = figureBlocks(figureBars(focus, parts.work.checked[step.id]!, language))
-  // The cluster of such a step is idle, so its requests and the three answers say nothing.
-  if (restartChecksOf(step).length > 0) {
+  const hasRestarts = restartChecksOf(step).length > 0
+  const crashes = hasRestarts ? crashBlocks(step, run.experiment, parts) : []
+  // The curves and the three answers of an idle cluster say nothing.
+  if (hasRestarts && isIdle(step) && !step.checks.some(needsLastingFault)) {
     const lanes = { ...chartBlock(run, page, { language, rows: ['nodes'], height: 0 }), text: () => [] }
-    return [task, ...notes, ...figures, ...checks, lanes, ...crashBlocks(step, run.experiment, parts)]
+    return [task, ...notes, ...figures, ...checks, lanes, ...crashes]
   }
   const answers = questions.length === 0 ? [] : [answersBlock(page, language, questions)]
   const { curves, limits } = view
@@ -75,6 +78,7 @@ export function runBlocks(
     ...checks,
     // In characters, the chart has only the curves.
     { ...chart, html: () => caption + chart.html(), text: () => (hasCurves ? chart.text() : []) },
+    ...crashes,
   ]
 }
 

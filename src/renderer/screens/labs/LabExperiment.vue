@@ -27,9 +27,9 @@ const settings = useSettings()
 const listed = computed(() =>
   goals
     .filter(({ kind, state }) => kind !== 'restarted' || state === 'failed')
-    .map(({ state, title, detail, help }): Goal => ({
+    .map(({ state, title, label, detail, help }): Goal => ({
       state,
-      title: localize(title),
+      title: label?.[currentLanguage.value] ?? localize(title),
       detail: detail === null ? undefined : localize(detail),
       help: help?.[currentLanguage.value],
     })),

@@ -76,6 +76,7 @@ const restartTasks = computed(() =>
     const { node = null, isRestarted = false } = view.value?.tasks[index] ?? {}
     const who = restartTargetText(check, step.experiment)
     const candidates = view.value?.candidates ?? []
+    const staysDown = view.value?.awaits === 'fault' && index === view.value.tasks.length - 1
     // The view lags behind a click, and must not offer a second crash meanwhile.
     const isTaken =
       pending.nodes.size > 0 || candidates.some((candidate) => crashed.value.includes(candidate))
@@ -91,7 +92,8 @@ const restartTasks = computed(() =>
       {
         text: t('restart.task.restart'),
         isDone: isRestarted,
-        actions: node !== null && crashed.value.includes(node) ? [restartAction(node)] : [],
+        actions: node !== null && crashed.value.includes(node) && !staysDown ? [restartAction(node)] : [],
+        waitsFor: staysDown ? t('restart.staysDown') : '',
       },
     ]
   }),
@@ -101,7 +103,8 @@ const tasks = computed((): Task[] => [
   {
     text: t('restart.task.finish'),
     isDone: !isRunning.value && view.value !== null && restartTasks.value.every(({ isDone }) => isDone),
-    actions: [{ label: t('restart.finish'), run: inPresent(control.finish) }],
+    actions: view.value?.awaits ? [] : [{ label: t('restart.finish'), run: inPresent(control.finish) }],
+    waitsFor: t(view.value?.awaits === 'fault' ? 'restart.tryAgain' : 'restart.goalOpen'),
   },
 ])
 const current = computed(() => (acceptsFaults.value ? tasks.value.find(({ isDone }) => !isDone) : undefined))

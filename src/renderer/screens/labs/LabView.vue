@@ -6,10 +6,10 @@ import { isPrediction } from '../../../core/lab/answers.ts'
 import { isPersonalized } from '../../../core/lab/for-student.ts'
 import { illustrationOf } from '../../../core/lab/illustration.ts'
 import type { ExperimentStep } from '../../../core/lab/lab.ts'
-import { restartChecksOf } from '../../../core/lab/restart-check.ts'
 import { currentLabId } from '../../../core/lab/revision.ts'
 import { offeredMoves } from '../../../core/lab/run-match.ts'
 import { stepFocus } from '../../../core/lab/step-focus.ts'
+import { isHandsOn } from '../../../core/lab/student-task.ts'
 import { stepView } from '../../../core/report/lab/step-view.ts'
 import { apiClient as host } from '../../api/api-client.ts'
 import { proseImages } from '../../kit/prose-images.ts'
@@ -260,16 +260,17 @@ async function showRunOf(experimentId: string, atMs?: number): Promise<void> {
   })
 }
 
-/** The crash that the step's check accepted, which need not be the student's first, or else the first fault. */
+/** The try that the step's checks accepted, which need not be the student's first, or else the first fault. */
 async function keyTimeOf(stepId: string, run: string): Promise<number | null> {
-  if (restartChecksOf(lab.value?.steps.find((other) => other.id === stepId)).length > 0) {
-    const { crashes, accepted } = await host().request(
+  if (isHandsOn(lab.value?.steps.find((other) => other.id === stepId) ?? null)) {
+    const { crashes, accepted, faultUs } = await host().request(
       'labs.liveStep',
       labReference(lab.value!.id),
       stepId,
       run,
     )
     if (accepted !== null) return crashes[accepted]!.atUs
+    if (faultUs !== undefined) return faultUs
   }
   return firstFaultUs(replay.faultEvents)
 }

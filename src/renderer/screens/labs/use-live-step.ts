@@ -1,9 +1,10 @@
-/** The state of the step on the stage, if the student has to crash and restart a node in it. */
+/** The state of the step on the stage, if the student has to inject its fault. */
 import { useIntervalFn } from '@vueuse/core'
 import { computed, provide, ref, shallowRef, watch, type ComputedRef, type InjectionKey, type Ref } from 'vue'
 import type { LiveStepView } from '../../../contract/lab.ts'
 import type { ExperimentStep, Lab } from '../../../core/lab/lab.ts'
 import { restartChecksOf } from '../../../core/lab/restart-check.ts'
+import { isHandsOn } from '../../../core/lab/student-task.ts'
 import { labReference, useLabs } from '../../stores/library/labs.ts'
 import { useSession } from '../../stores/run/session.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
@@ -37,7 +38,7 @@ export function provideLiveStep(
   const session = useSession()
   const workbench = useWorkbench()
   const notices = useNotices()
-  const step = computed(() => (restartChecksOf(staged.value).length > 0 ? staged.value : null))
+  const step = computed(() => (isHandsOn(staged.value) ? staged.value : null))
   const runId = computed(() => {
     if (step.value === null) return null
     const isOnStage = workbench.experiment.name === step.value.experiment.name && workbench.phase !== 'failed'
@@ -66,10 +67,15 @@ export function provideLiveStep(
     () =>
       latest.value !== null &&
       latest.value.runId === session.state?.runId &&
+      latest.value.view.awaits === undefined &&
       latest.value.view.tasks.every(({ isRestarted }) => isRestarted) &&
       index.value > positionOf(latest.value) &&
       session.acceptsFaults,
     (isLeft) => isLeft && void notices.attempt(session.finish),
   )
-  provide(liveStepKey, { step, view: computed(() => data.value ?? null), error })
+  provide(liveStepKey, {
+    step: computed(() => (restartChecksOf(step.value).length > 0 ? step.value : null)),
+    view: computed(() => data.value ?? null),
+    error,
+  })
 }

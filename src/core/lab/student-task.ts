@@ -1,0 +1,35 @@
+/** The faults that a step leaves to the student, and the checks that depend on them. */
+import type { Fault } from '../model/fault.ts'
+import type { ExperimentStep, LabCheck, LabStep } from './lab.ts'
+
+/** The part of a step that decides which of a run's faults it is about. */
+export interface StudentTask {
+  readonly checks: readonly LabCheck[]
+  readonly experiment: Pick<ExperimentStep['experiment'], 'faults'>
+}
+
+/** The kinds of fault that the checks require and that the step does not schedule. */
+export function askedFaults({ checks, experiment }: StudentTask): Fault['kind'][] {
+  const kinds = checks.flatMap((check): Fault['kind'][] => {
+    if (check.kind === 'fault') return [check.fault as Fault['kind']]
+    if (check.kind === 'restarted') return ['crash']
+    return check.kind === 'minority-silent' || check.kind === 'majority-served' ? ['partition'] : []
+  })
+  return [...new Set(kinds)].filter((kind) => !experiment.faults.some((fault) => fault.kind === kind))
+}
+
+/** Whether the student injects the step's fault, and so also decides when the run ends. */
+export function isHandsOn(step: LabStep | null): boolean {
+  if (step?.kind !== 'experiment' || !step.free.includes('faults')) return false
+  return step.checks.some(({ kind }) => kind === 'restarted') || askedFaults(step).length > 0
+}
+
+/** Whether the check is about the time in which a fault lasts. */
+export function needsLastingFault(check: LabCheck): boolean {
+  return (
+    ['fail-over', 'served-after-fault', 'minority-silent', 'majority-served', 'blocked', 'down'].includes(
+      check.kind,
+    ) ||
+    ('during' in check && check.during !== 'run')
+  )
+}
