@@ -5,6 +5,8 @@ import { expect, type Locator, type Page } from '@playwright/test'
 import { studentSetting } from '../../src/contract/api.ts'
 import { unreachable } from '../../src/core/base/unreachable.ts'
 import { selectedIn } from '../../src/core/lab/answers.ts'
+import { canBeMetEarly } from '../../src/core/lab/checks-so-far.ts'
+import { isIncidentStep, type IncidentStep } from '../../src/core/lab/incident/incident.ts'
 import { factsOf } from '../../src/core/lab/facts.ts'
 import { forStudent } from '../../src/core/lab/for-student.ts'
 import { illustrationOf, type LabComparison } from '../../src/core/lab/illustration.ts'
@@ -18,8 +20,9 @@ import {
   type ObservationStep,
 } from '../../src/core/lab/lab.ts'
 import { expectedFigures, observedQuantities } from '../../src/core/lab/observation.ts'
-import { restartChecksOf } from '../../src/core/lab/restart-check.ts'
+import { isLiveStep, restartChecksOf } from '../../src/core/lab/restart-check.ts'
 import type { SavedPlay } from '../../src/core/lab/saved-play.ts'
+import { isOwnRequest } from '../../src/core/model/intervention.ts'
 import { narrate } from '../../src/core/narrative/narration.ts'
 import { protocolInfoOf } from '../../src/core/protocol/protocol-info-of.ts'
 import { correctReplay } from '../../src/core/puzzle/correct-replay.ts'
@@ -39,8 +42,11 @@ import { chooseEvent, figureFields } from './observation-form.ts'
 import { answerRightly } from './play-player.ts'
 import { playMoves, predict } from './puzzle-player.ts'
 import { uiTexts } from './screen-text.ts'
+import { Workbench } from './workbench.ts'
 
 const student = 'Ada'
+/** On a busy machine, a live cluster's clock runs up to 16 times slower. */
+const timeout = 300_000
 
 export class LabPlayer {
   readonly lab: Lab
@@ -103,7 +109,9 @@ export class LabPlayer {
         await this.#button('grading.saveAnswer').click()
         return this.#untilSaid('grading.answerSaved')
       case 'experiment':
-        return restartChecksOf(step).length > 0 ? this.#crashAndRestart(step) : this.#run(step)
+        if (isIncidentStep(step)) return this.#repair(step)
+        if (restartChecksOf(step).length > 0) return this.#crashAndRestart(step)
+        return isLiveStep(step) ? this.#cut(step) : this.#run(step)
       case 'observation':
         return this.#observe(step)
       case 'history':
@@ -159,8 +167,70 @@ export class LabPlayer {
   async #crashAndRestart(step: ExperimentStep): Promise<void> {
     const tasks = this.#page.getByTestId('restart-tasks')
     await this.#page.getByTestId('run-step').click()
-    for (let task = 0; task <= 2 * restartChecksOf(step).length; task++)
-      await tasks.getByRole('listitem').nth(task).getByRole('button').first().click()
+    await this.#untilRunning(step)
+    await request(this.#page, 'session.setSpeed', 1)
+    for (let task = 0; task <= 2 * restartChecksOf(step).length; task++) {
+      await this.#runFor(1)
+      if (task === 1) await this.#sendOwnRequests(step)
+      await tasks.getByRole('listitem').nth(task).getByRole('button').first().click({ timeout })
+    }
+    await this.#untilPassed(step)
+  }
+
+  async #sendOwnRequests(step: ExperimentStep): Promise<void> {
+    const { deeds = [] } = solutionsOf(this.#file('lab.json'), this.lab).get(step.id)!.solution!.experiment
+    for (const deed of deeds) {
+      if (deed.kind !== 'ask' || !isOwnRequest(deed)) continue
+      await this.#page
+        .getByRole('textbox', { name: this.#t('clients.askIdle') })
+        .fill(Object.values(deed.operation).join(' '))
+      await this.#page
+        .getByRole('combobox', { name: this.#t('steer.toHint') })
+        .selectOption({ label: deed.node! })
+      await this.#button('clients.send').click()
+    }
+  }
+
+  /** Drags a line that isolates the leader or, if there is none, n1. */
+  async #cut(step: ExperimentStep): Promise<void> {
+    const bench = new Workbench(this.#page, this.language)
+    await this.#page.getByTestId('run-step').click()
+    await this.#untilRunning(step)
+    await this.#runFor(2)
+    const node = step.experiment.protocol === 'raft' ? await bench.leaderId() : 'n1'
+    await bench.dragPartition([node], ['n1', 'n2', 'n3'])
+    const met = this.#page.getByTestId('goals').locator('[data-state=met]')
+    await expect(met).toHaveCount(step.checks.filter(canBeMetEarly).length, { timeout })
+    await this.#runFor(2)
+    await this.#button('bench.finish').click()
+    await this.#untilPassed(step)
+  }
+
+  /** Makes a repair that consists of actions on nodes. */
+  async #repair({ incident }: IncidentStep): Promise<void> {
+    await this.#button('onCall.start').click()
+    await expect(this.#button('bench.pause')).toBeEnabled()
+    for (const action of incident.ways.find(({ outcome }) => outcome === 'repaired')!.actions) {
+      if ('node' in action) await this.#page.locator(`.cluster-view [data-node=${action.node}]`).click()
+      await this.#page
+        .getByRole('menu')
+        .getByText(this.#t(`incident.menu.${action.kind}`), { exact: true })
+        .click()
+    }
+    await expect(this.#page.getByTestId('outcome')).toHaveAttribute('data-verdict', 'passed', { timeout })
+  }
+
+  async #untilRunning({ experiment: { name } }: ExperimentStep): Promise<void> {
+    await expect
+      .poll(async () => (await request(this.#page, 'session.get'))?.state)
+      .toMatchObject({ phase: 'running', experiment: { name } })
+  }
+
+  #runFor(seconds: number): Promise<void> {
+    return new Workbench(this.#page, this.language).runFor(seconds)
+  }
+
+  async #untilPassed(step: ExperimentStep): Promise<void> {
     await expect(this.#page.getByTestId('lab-result')).toContainText(this.#t('labs.stepPassed'))
     this.#runs.set(step.id, (await request(this.#page, 'session.get'))!.state.runId)
   }
@@ -207,7 +277,7 @@ export class LabPlayer {
     const step = stepOf(this.lab, id, ['experiment'])
     await loadCode(step.experiment)
     const run = await runExperiment(await this.#solvedExperiment(step))
-    return Math.round(Number(factsOf(run, step.facts)[name]))
+    return Math.round(Number(factsOf(run, step.facts, step)[name]))
   }
 
   async #observe(step: ObservationStep): Promise<void> {

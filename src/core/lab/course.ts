@@ -8,6 +8,7 @@ export const corePath = [
   'one-phase-more',
   'whose-value',
   'leader-dies',
+  'cut-the-network',
   'full-disk',
   'design-a-store',
 ] as const
@@ -44,7 +45,7 @@ export interface Lesson {
 
 /**
  * The labs whose subject is taught elsewhere under Learn, each with that lesson. The app lists one only for a student
- * who has started it. They keep their place in the order, because other labs name them in `needs`.
+ * who has started it. They keep their place in the order, because other unlisted labs name them in `needs`.
  */
 export const coveredLabs: ReadonlyMap<string, Lesson> = new Map([
   ['kinds-of-failure', { view: 'glossary', id: 'faultModel' }],
@@ -58,6 +59,7 @@ export const coveredLabs: ReadonlyMap<string, Lesson> = new Map([
   ['three-of-five-disks', { view: 'play', id: 'raft-old-entry' }],
   ['new-disk', { view: 'glossary', id: 'stableStorage' }],
   ['whose-clock', { view: 'glossary', id: 'lease' }],
+  ['replication-lag', { view: 'glossary', id: 'readYourWrites' }],
   ['one-shard-down', { view: 'play', id: 'ring-crash' }],
   ['replicated-coordinator', { view: 'glossary', id: 'replicatedCoordinator' }],
   ['automatic-restart', { view: 'glossary', id: 'automaticRestart' }],

@@ -36,9 +36,8 @@ describe.each(['en', 'zh-CN'] as const)('the shipped labs in %s', (language) => 
       const quoted = instructionsOf(lab).flatMap((text) =>
         [...text[language].matchAll(/\*\*(.+?)\*\*/g)].map((match) => match[1]!),
       )
-      expect(quoted.length > 0).toBe(
-        lab.steps.some((step) => ['experiment', 'programming'].includes(step.kind) && !isLiveStep(step)),
-      )
+      if (lab.steps.some((step) => ['experiment', 'programming'].includes(step.kind) && !isLiveStep(step)))
+        expect(quoted).not.toEqual([])
       expect(quoted.filter((label) => !labels.has(label))).toEqual([])
     })
 

@@ -7,6 +7,7 @@ import { isIncidentStep } from '../../../src/core/lab/incident/incident.ts'
 import { isLiveStep } from '../../../src/core/lab/restart-check.ts'
 import { runMismatchProblem } from '../../../src/core/lab/run-match.ts'
 import { stepFocus } from '../../../src/core/lab/step-focus.ts'
+import { isHandsOn } from '../../../src/core/lab/student-task.ts'
 import { solutionsOf } from '../../../src/host/labs/lab-solutions.ts'
 import { hasFixedSeed, verifyExperiments } from '../../../src/host/labs/lab-verification.ts'
 import { findLab, readLabs, stepOf } from '../../../src/host/labs/labs.ts'
@@ -72,6 +73,20 @@ describe('the core path', () => {
   )
 })
 
+test('no listed lab needs an unlisted one, or gives points for subtracting', () => {
+  for (const { id, needs, steps } of labs.filter((lab) => !coveredLabs.has(lab.id))) {
+    const figures = steps.flatMap((step) => (step.kind === 'observation' ? step.figures : []))
+    expect(
+      needs.filter((needed) => coveredLabs.has(needed)),
+      id,
+    ).toEqual([])
+    expect(
+      figures.filter((figure) => 'minus' in figure),
+      id,
+    ).toEqual([])
+  }
+})
+
 test('a lab that the course does not list still exists, and a play that covers it has its protocol', () => {
   for (const [id, lesson] of coveredLabs) {
     const protocols = findLab(labs, id).steps.flatMap((step) =>
@@ -117,13 +132,16 @@ test('no figure can be copied from the screen: each is an event to find, or a fo
   expect(copied).toEqual([])
 })
 
-test('every lab beyond the core path whose seeds can vary asks about a run of the student’s own', () => {
+test('every lab beyond the core path whose seeds can vary has the student make a run of their own by hand, or asks about one', () => {
   const without = labs
     .slice(corePath.length)
     .filter(
       ({ steps }) =>
         steps.some((step) => step.kind === 'experiment' && !hasFixedSeed(step)) &&
-        !steps.some(({ kind }) => kind === 'observation'),
+        !steps.some(
+          (step) =>
+            step.kind === 'observation' || (isHandsOn(step) && 'perStudent' in step && step.perStudent),
+        ),
     )
   expect(without.map(({ id }) => id)).toEqual([])
 })

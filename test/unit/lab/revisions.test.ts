@@ -66,7 +66,7 @@ describe.each(releases)('release %s', (release) => {
 test('a question of the core path has the id of a released one only if it has the same options and key', () => {
   const keyOf = (step: LabStep): string => JSON.stringify(criteriaOf(step))
   const reused = corePath.flatMap((id) => {
-    const released = findRevision(labs, id, releases[0]!)!.steps
+    const released = findRevision(labs, id, releases[0]!)?.steps ?? []
     return findLab(labs, id)
       .steps.filter((step) => 'options' in step)
       .filter((step) => released.some((former) => former.id === step.id && keyOf(former) !== keyOf(step)))
