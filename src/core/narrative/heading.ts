@@ -18,7 +18,7 @@ import { describesState, isTrouble } from './heading-events.ts'
 import { commaList, nameList } from './name-list.ts'
 import { narrate } from './narration.ts'
 import type { RuleSwitch } from './rule-switches.ts'
-import { checkTitle } from './verdict-text.ts'
+import { checkTitle, plainViolation } from './verdict-text.ts'
 
 /** The cluster at the playhead. */
 export interface Playhead {
@@ -129,10 +129,11 @@ export function violationAt(
   const text =
     checkInfoOf(check).kind === 'durability'
       ? textFor('heading.early', explanation.values)
-      : textFor('story.violated.at', {
+      : (plainViolation(found) ??
+        textFor('story.violated.at', {
           name: checkTitle(check, info),
           seconds: (atUs / 1_000_000).toFixed(3),
-        })
+        }))
   return { atUs, text, explanation }
 }
 

@@ -36,6 +36,12 @@ export function checkFailure(check: string, protocolInfo: CheckProtocol): Catalo
   return propertyOf(check, protocolInfo)?.fails ?? null
 }
 
+/** "Acknowledged writes lost", for a violation whose check's name would tell a beginner nothing; otherwise null. */
+export function plainViolation({ check, kind }: Verdict): CatalogueText | null {
+  if (check === 'exception') return textFor('result.plain.exception')
+  return check === 'set' && kind === 'lost-write' ? textFor('result.plain.lostWrites') : null
+}
+
 /** "Definition: at most one leader per term." */
 export function checkDefinition(check: string, protocolInfo: CheckProtocol): CatalogueText | null {
   const clause = checkMeaning(check, protocolInfo)

@@ -1,7 +1,7 @@
 /** The checkers' verdict in a few words, as the chart gives it under "Consistency". */
 import { isFreshnessCheck } from '../../model/results/check-table.ts'
 import { formatText } from '../../text/format.ts'
-import { checkName, checkTitle } from '../../narrative/verdict-text.ts'
+import { checkName, checkTitle, plainViolation } from '../../narrative/verdict-text.ts'
 import { answerText } from '../../narrative/result/result-text.ts'
 import { fitText, smallBold, textWidth } from '../../text/text-width.ts'
 import type { ChartFrame } from './chart-frame.ts'
@@ -47,7 +47,9 @@ export function verdictOf(run: ChartRun, frame: ChartFrame, isRunning: boolean):
   const main = run.verdicts?.find(({ check, answer }) => check === data.checks[0] && answer === 'illegal')
   const nameOf = run.isBesideRules ? checkTitle : checkName
   const name = main && formatText(nameOf(main.check, run.protocol ?? null), frame.language)
-  const named = (key: string): string => frame.text(`chart.verdict.${key}`, { name: name! })
+  const plain = main && plainViolation(main)
+  const named = (key: string): string =>
+    plain ? formatText(plain, frame.language) : frame.text(`chart.verdict.${key}`, { name: name! })
   const atUs = main?.atUs
   return {
     icon: 'octagon',

@@ -70,7 +70,8 @@ async function openFile(): Promise<void> {
           type="button"
           @click="navigation.go({ view: 'lab', id: next.id })"
         >
-          {{ t(labs.nextLabelKey) }}: {{ next.title[currentLanguage] }}<Icon name="next" />
+          {{ t('text.setting', { title: t(labs.nextLabelKey), value: next.title[currentLanguage] })
+          }}<Icon name="next" />
         </button>
       </header>
       <ProgressBackup />

@@ -26,7 +26,11 @@ const goals = computed(() =>
   step.incident.goals.map(({ label }, i): Goal => {
     const [title, goal] = [label[currentLanguage.value], status.value?.goals[i]]
     if (goal === undefined) return { state: 'open', title }
-    return { state: goal.status === 'unmet' ? 'failed' : goal.status, title, detail: localize(goal.sentence) }
+    return {
+      state: goal.status === 'unmet' ? 'failed' : goal.status,
+      title,
+      detail: localize(goal.sentence, { shortTimes: true }),
+    }
   }),
 )
 /** The newest comes first, so that its result is in sight. */
@@ -105,7 +109,7 @@ async function showHint(): Promise<void> {
     <template v-if="onCall.attempt || isPassed" #footer>
       <p v-if="verdict" class="outcome" role="status" data-testid="outcome" :data-verdict="verdict">
         <strong>{{ t(`onCall.verdict.${verdict}`) }}</strong>
-        {{ status?.outcome && localize(status.outcome.sentence) }}
+        {{ status?.outcome && localize(status.outcome.sentence, { shortTimes: true }) }}
       </p>
       <p v-if="onCall.attempt?.note" class="outcome soft small" role="status">
         {{ localize(onCall.attempt.note) }}
