@@ -40,7 +40,10 @@ async function tenPasses(lab: string, step: string): Promise<{ idle: boolean; pa
   let passes = 0
   for (let round = 0; round < 10; round++) {
     await player.run()
-    await player.crashAndRestart(({ crashes }) => expect(crashes.at(-1)!.source).toBe('file'))
+    await player.crashAndRestart(({ crashes }) => {
+      expect(crashes.at(-1)!.source).toBe('file')
+      return player.sendOwnRequests()
+    })
     if ((await player.finishAndCheck()).passed) passes++
   }
   player.server.child.kill('SIGTERM')

@@ -1,3 +1,4 @@
+import { labFormat } from '../../src/core/lab/lab.ts'
 import { t } from '../e2e/screen-text.ts'
 import { crashStep, labText, text } from '../unit/lab/small-lab.ts'
 import { test, type App } from './harness/app.ts'
@@ -71,4 +72,41 @@ test('Run waits for the name from which the step’s seed comes', async ({ app }
   await user.runFor(2)
   await user.finish()
   await expect(app.getByTestId('lab-points')).toHaveText('3 of 3 points')
+})
+
+test('A second try counts without Finish, and the explanation opens during it', async ({ app }) => {
+  const step = {
+    ...crashStep,
+    experiment: { ...crashStep.experiment, protocol: 'raft', durationSeconds: 60, faults: [] },
+    checks: [{ kind: 'fault', fault: 'partition', target: 'leader' }, { kind: 'majority-served' }],
+  }
+  const content = labText(step, { kind: 'explanation', id: 'why', about: step.id, text })
+  await app.host.request('labs.openFile', { name: 'lab.json', mediaType: '', encoding: 'utf8', content })
+  await app.goto('#lab=small')
+  const user = new User(app)
+  await user.run()
+  await user.runFor(1)
+  const leader = await user.leaderId()
+  const follower = leader === 'n1' ? 'n2' : 'n1'
+  await user.chooseFromNodeMenu(follower, 'faults.isolate')
+  await user.runFor(0.5)
+  await user.chooseFromNodeMenu(follower, 'faults.reconnect')
+  await user.chooseFromNodeMenu(leader, 'faults.isolate')
+  const cutAt = user.seconds()
+  await user.runFor(4)
+  await expect(app.getByTestId('goals').locator('[data-state=met]')).toHaveCount(2)
+  const leftAt = user.seconds()
+  await user.button('labs.next').click()
+  await expect(app.getByTestId('lab-points')).toHaveText('3 of 3 points')
+  await expect.poll(() => user.seconds() > cutAt && user.seconds() < leftAt).toBe(true)
+})
+
+test('A run that cannot count ticks no goal, and says why before it ends', async ({ app }) => {
+  const user = await open(app, { free: [] })
+  const { steps } = await app.host.request('labs.open', { id: 'small', format: labFormat })
+  const { experiment } = steps.find((step) => step.kind === 'experiment')!
+  await app.host.request('session.start', { ...experiment, seed: experiment.seed + 1 })
+  await expect(app.getByTestId('goals').locator('[data-state=failed]')).toContainText('seed')
+  await user.runFor(1)
+  await expect(app.getByTestId('goals').locator('[data-state=met]')).toHaveCount(0)
 })

@@ -17,7 +17,7 @@ import { hitLeader, mainFault, mainPartition, findNextLeader } from './main-faul
 import { isOutage, peakNodesDown } from './nodes-down.ts'
 import { numberCheck, ratioCheck } from './number-check.ts'
 import { crashesOf } from './crashes.ts'
-import { checkRestart } from './restart-check.ts'
+import { checkRestart, crashesSinceTry } from './restart-check.ts'
 import { runMismatchProblem } from './run-match.ts'
 import { askedFaults, needsLastingFault, type StudentTask } from './student-task.ts'
 import { noteKindsFor } from './quantity.ts'
@@ -59,6 +59,7 @@ export function withJudgedTry(runData: LabRunData, task: StudentTask): LabRunDat
     (check) =>
       check.kind !== 'ratio' && (check.kind === 'fault' || 'since' in check || needsLastingFault(check)),
   )
+  if (checks.length === 0) return runData
   // A try that hit the wrong node is further off than any that hit the right one.
   const missed = (data: LabRunData): number =>
     checks
@@ -110,7 +111,8 @@ function evaluate(check: LabCheck, runData: LabRunData, baselineData: LabRunData
       return checkNodesDown(check.count, check.minMs, runData)
     case 'restarted': {
       const { experiment, events } = runData.run
-      return checkRestart(check, crashesOf(experiment, events), experiment)
+      const crashes = crashesSinceTry([check], crashesOf(experiment, events), runData.judged?.fromUs ?? 0)
+      return checkRestart(check, crashes, experiment)
     }
     case 'no-inert-fault': {
       const all = runData.faults.length

@@ -1,6 +1,7 @@
 /** Compares a node's memory before a crash with its memory after the restart. */
 import type { NodeView } from '../model/display/node-view.ts'
 import { hasMessage } from '../text/catalogue.ts'
+import { shownRoleKey } from '../protocol/code-explain.ts'
 import { textFor, verbatim, type CatalogueText } from '../text/catalogue-text.ts'
 
 /** A variable of a node. Null means that it is empty. */
@@ -48,7 +49,11 @@ export function variableGloss({ key }: CatalogueText): CatalogueText | null {
 
 function variablesOf({ role, facts, store }: NodeView): Map<string, Variable> {
   const variables = new Map<string, Variable>()
-  variables.set('role', { label: textFor('restart.role'), value: textFor(role), isInitial: false })
+  variables.set('role', {
+    label: textFor('restart.role'),
+    value: textFor(shownRoleKey(role)),
+    isInitial: false,
+  })
   for (const { label, value, isKey } of facts) {
     if (emptyValues.includes(value)) continue
     const text = isKey === true ? textFor(value) : verbatim(value)

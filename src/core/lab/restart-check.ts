@@ -56,6 +56,17 @@ export function closestCrash(
   return hits.length > 0 ? { crash: hits.at(-1)!, state: 'early' } : null
 }
 
+/** Leaves out the crashes before the judged try, which began at `fromUs`, if the later ones meet the checks. */
+export function crashesSinceTry<C extends Crash>(
+  checks: readonly RestartCheck[],
+  crashes: readonly C[],
+  fromUs: number,
+): readonly C[] {
+  // Facts give the time of a fault rounded to a millisecond.
+  const later = crashes.filter(({ atUs }) => atUs >= fromUs - 1000)
+  return checks.every((check) => closestCrash(check, later)?.state === 'restarted') ? later : crashes
+}
+
 export function checkRestart(
   check: RestartCheck,
   crashes: readonly Crash[],

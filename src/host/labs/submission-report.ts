@@ -8,10 +8,11 @@ import { isIncidentStep, type IncidentStep } from '../../core/lab/incident/incid
 import type { ExperimentStep, Lab, LabStep, ObservationStep } from '../../core/lab/lab.ts'
 import { numbersOf } from '../../core/lab/observation.ts'
 import { shownSeconds } from '../../core/lab/quantity.ts'
-import { restartChecksOf } from '../../core/lab/restart-check.ts'
+import { crashesSinceTry, restartChecksOf } from '../../core/lab/restart-check.ts'
 import type { LabRun } from '../../core/lab/run-data.ts'
 import { runMismatchProblem } from '../../core/lab/run-match.ts'
 import { figureFacts, runFigures, type RunFigures } from '../../core/lab/step-figures.ts'
+import { needsLastingFault } from '../../core/lab/student-task.ts'
 import { stepFocus } from '../../core/lab/step-focus.ts'
 import { narrate } from '../../core/narrative/narration.ts'
 import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
@@ -98,8 +99,11 @@ async function labWorkOf(work: GradedWork, options: LabReportOptions): Promise<L
     }),
     crashes: await byStep(async (step) => {
       if (restartChecksOf(step).length === 0 || !isReplayed(step.id)) return null
-      const { file } = await replays.of(step.id)
-      return (await runCrashes(file, file.record.experiment)).crashes
+      const { file, run } = await replays.of(step.id)
+      const { crashes } = await runCrashes(file, file.record.experiment)
+      if (step.kind !== 'experiment' || !step.checks.some(needsLastingFault)) return crashes
+      const { from } = factsOf(run, { from: { fault: 'crash', take: 'startSeconds' } }, step)
+      return crashesSinceTry(restartChecksOf(step), crashes, Number(from) * 1e6)
     }),
     measured: await byStep(async (step) => {
       if (step.kind !== 'estimate') return null

@@ -15,13 +15,19 @@ import { startServer } from '../server-process.ts'
 import { observe, type Observations } from './interface-probe.ts'
 import { changedValues, releasedValues, systemCommands } from './values.ts'
 
-/** Prerequisites that a lab of the core path no longer has. The labs that they name still exist. */
+/** Prerequisites that a listed lab no longer has. The labs that they name still exist. */
 const formerPrerequisites = [
   'whose-value/kinds-of-failure',
   'holding-the-lock/dead-or-slow',
   'design-a-store/r-plus-w',
   'design-a-store/last-writer-wins',
   'design-a-store/nines',
+  'no-answer/dead-or-slow',
+  'byzantine-replicas/kinds-of-failure',
+  'r-plus-w/fourth-node',
+  'redundancy/kinds-of-failure',
+  'write-raft/minority-cut-off',
+  'write-raft/catching-up',
 ]
 
 /** The differences that docs/compatibility.md lists. */
@@ -33,12 +39,8 @@ const documented: Record<string, Observations> = {
     'check @pending.edn --model register --json': ['exit=0'],
   },
   [secondRelease]: {
-    'ids of labs': ['holding-the-lock/dead-or-slow'],
     'labs check @hand-ins/two-phase-commit-blocks --json': ['exit=2'],
   },
-  '28ac5f2d': { 'ids of labs': formerPrerequisites },
-  '001e295a': { 'ids of labs': formerPrerequisites },
-  '79d9bcb0': { 'ids of labs': formerPrerequisites },
 }
 
 /** The values that docs/compatibility.md lists as changed, or as corrected. */
@@ -88,7 +90,13 @@ test('every release keeps its commands, flags, ids, JSON keys, CSV columns and r
       readFileSync(join(releasedFixtures, release, 'interface.json'), 'utf8'),
     ) as Observations
     const missing = Object.entries(only(released))
-      .map(([subject, words]) => [subject, words.filter((word) => !seen[subject]?.includes(word))] as const)
+      .map(
+        ([subject, words]) =>
+          [
+            subject,
+            words.filter((word) => !seen[subject]?.includes(word) && !formerPrerequisites.includes(word)),
+          ] as const,
+      )
       .filter(([, words]) => words.length > 0)
     expect.soft(Object.fromEntries(missing), release).toEqual(only(documented[release] ?? {}))
     expect.soft(changedValues(release, values), release).toEqual(only(documentedValues[release] ?? {}))

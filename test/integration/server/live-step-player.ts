@@ -1,4 +1,5 @@
 /** Takes a step with `restarted` checks through the host's API, doing only what the screen's checklist offers. */
+import { readFileSync } from 'node:fs'
 import { vi } from 'vitest'
 import type { FileContent } from '../../../src/contract/api.ts'
 import type { LabInfo, LiveStepView } from '../../../src/contract/lab.ts'
@@ -6,6 +7,9 @@ import type { SessionFrame, SessionState } from '../../../src/contract/session.t
 import type { DriverKind } from '../../../src/core/experiment/experiment.ts'
 import { labFormat, type ExperimentStep, type Lab, type LabCheckResult } from '../../../src/core/lab/lab.ts'
 import type { SubmissionGrade } from '../../../src/core/lab/submission.ts'
+import { isOwnRequest } from '../../../src/core/model/intervention.ts'
+import { solutionsOf } from '../../../src/host/labs/lab-solutions.ts'
+import { readLab } from '../../../src/host/labs/labs.ts'
 import { scaledTimeout } from '../../patience.ts'
 import type { ServerProcess } from '../server-process.ts'
 
@@ -59,12 +63,21 @@ export class LiveStepPlayer {
       const target = (await this.viewWith(({ candidates }) => candidates.length > 0)).candidates.at(-1)
       const fault = await this.server.ask('session.inject', { kind: 'crash', target, atMs: 0, untilMs: null })
       await whileDown(await this.viewWith(({ tasks }) => tasks[task]!.node !== null))
+      await this.viewWith(({ awaits }) => awaits !== 'fault')
       await this.server.ask('session.heal', fault)
       view = await this.viewWith(
         ({ tasks, crashes }) => tasks[task]!.isRestarted && crashes.at(-1)!.memory !== null,
       )
     }
     return view
+  }
+
+  /** Sends the requests that the model solution of a built-in lab types. */
+  async sendOwnRequests(): Promise<void> {
+    const path = `resources/labs/${this.#lab.id}/lab.json`
+    const { solution } = solutionsOf(readFileSync(path, 'utf8'), readLab(path)).get(this.#step.id)!
+    for (const { atMs: _, ...request } of (solution!.experiment.deeds ?? []).filter(isOwnRequest))
+      await this.server.ask('session.act', request)
   }
 
   async finishAndCheck(): Promise<LabCheckResult> {

@@ -158,7 +158,7 @@ export function useHeading(): ComputedRef<Heading> {
       return {
         id: 'violation',
         title: titleOf(withRuleOff(violation, rules.all)),
-        line: localize(violation.explanation),
+        line: localize(violation.explanation, { shortTimes: true }),
       }
     // A narrated event takes precedence over the step that caused it.
     if (

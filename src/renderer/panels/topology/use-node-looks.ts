@@ -5,6 +5,7 @@ import { faceOf, type NodeFace } from '../../../core/model/display/node-face.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import { definitionsIn } from '../../kit/glossary-terms.ts'
 import { addressToken } from '../../../core/diagram/address-token.ts'
+import { shownRoleKey } from '../../../core/protocol/code-explain.ts'
 import { localize, t } from '../../kit/text.ts'
 import { useLastViews } from '../../stores/run/last-views.ts'
 import { appearanceColour, nodeAppearance, type NodeAppearance } from '../../stores/run/node-appearance.ts'
@@ -52,7 +53,7 @@ export function useNodeLooks(
     status: string,
   ): [string, string] {
     const title = (of: NodeFace | null): string =>
-      of === null ? '' : localize(of.title, { initial: 'upper' })
+      of === null ? '' : localize({ ...of.title, key: shownRoleKey(of.title.key) }, { initial: 'upper' })
     if (appearance === 'idle') return ['', t('bench.notStarted')]
     if (appearance === 'paused') return [title(face), status]
     if (appearance !== 'down')
