@@ -148,6 +148,11 @@ export function checkServiceAnswer(
       ],
       [new RegExp(`Slowly, for ${time}`), (number, unit) => isPeriod(number, unit)],
       [/Slowly at times/, () => counts.slow > 1],
+      [
+        new RegExp(`From ${time} to the end, the cluster lacked the nodes to serve`),
+        (number, unit) =>
+          isRounded(number, unit, measures.quorum!.findLast((span) => span.state !== 'lost')?.untilUs ?? 0),
+      ],
       [/Slowly, once/, () => missed.length === 1],
       [/^No\./, () => counts.onTime + withOutcome('slow').length === 0],
       [

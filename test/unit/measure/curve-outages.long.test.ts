@@ -106,6 +106,14 @@ describe('with the traffic off', () => {
     },
   )
 
+  test.each([
+    [null, true],
+    [3_000, false],
+  ])('a cluster that is down from 2 s until %s is said to end so: %s', (untilMs, isSaid) => {
+    const { text } = play('two-phase-commit', [crash('n1', 2_000, untilMs)], [{ ...off, atMs: 1_500 }])
+    expect(/^Yes, .* From 2\.0 s to the end, the cluster lacked the nodes/.test(text)).toBe(isSaid)
+  })
+
   test('a first request that is cut off is neither part of start-up nor an outage', () => {
     const cut = {
       kind: 'partition',

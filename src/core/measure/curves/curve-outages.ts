@@ -85,7 +85,9 @@ function silencesOf({ service, misses, impact, track }: OutageEvidence): Span[] 
   const isIdle = (span: Span): boolean => {
     if (track === null || timeIn(blocked, span) > shortestOutageUs) return false
     const sent = misses.filter(({ fromUs }) => span.fromUs <= fromUs && fromUs < span.untilUs)
-    if (sent.length > 1 && 2 * timeIn(partial, span) < lengthUs(span)) return false
+    const hasWitnesses =
+      sent.length > service.waits.size || sent.filter((miss) => lengthUs(miss) > shortestOutageUs).length > 1
+    if (hasWitnesses && 2 * timeIn(partial, span) < lengthUs(span)) return false
     const waitedUs = misses.reduce((sum, miss) => sum + overlapUs(miss, span), 0)
     return 2 * waitedUs < service.waits.size * lengthUs(span)
   }

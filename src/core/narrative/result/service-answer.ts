@@ -2,10 +2,11 @@
 import type { RequestCounts } from '../../measure/availability/answer.ts'
 import { outcomesOf } from '../../measure/availability/request-log.ts'
 import { lengthUs, overlapping, type Span } from '../../measure/availability/spans.ts'
-import { shownOutages } from '../../measure/curves/curve-outages.ts'
+import { shownOutages, timesOf } from '../../measure/curves/curve-outages.ts'
 import { hasGapIn } from '../../measure/curves/steps.ts'
 import type { Downtime, Measures } from '../../measure/measures.ts'
 import { isLivenessCheck } from '../../model/results/check-table.ts'
+import { isQuorumKnown } from '../../moves/known-quorum.ts'
 import { systemProtocol } from '../../protocol/external/system-manifest.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
@@ -236,8 +237,18 @@ function statementOf(
   isRunning: boolean,
 ): Statement {
   const hasErrors = experiment.protocol === systemProtocol
-  const canBeSimulated = protocolInfoOf(experiment).external === undefined
-  return firstStatement(servedRules, { ...measures, isRunning, hasErrors, canBeSimulated })!.statement
+  const info = protocolInfoOf(experiment)
+  const run = { ...measures, isRunning, hasErrors, canBeSimulated: info.external === undefined }
+  const { statement } = firstStatement(servedRules, run)!
+  // With the traffic off, the curve has no outage for a cluster that is down at the end.
+  const lost = measures.quorum?.at(-1)?.state === 'lost' ? timesOf(measures.quorum, 'lost').slice(-1) : []
+  const isUnstated =
+    !isRunning && !shownOutages(run).at(-1)?.isOpen && lost.some((span) => hasGapIn(run.curves, span))
+  if (!isUnstated || !isQuorumKnown({ experiment, info }, lost)) return statement
+  return {
+    ...statement,
+    detail: textFor('service.endsDown', { tally: statement.detail!, time: seconds(lost[0]!.fromUs) }),
+  }
 }
 
 /** The longest, unless this computer's stalls may have caused that. */

@@ -103,7 +103,7 @@ function outagesIn(
   ]
 }
 
-function cutOffIn(step: Span, { measures }: RequestedRun): CatalogueText[] {
+function cutOffIn(step: Span, { measures, history }: RequestedRun): CatalogueText[] {
   const found = measures.disruptions.findLast(
     (one) =>
       one.cause === 'partition' &&
@@ -111,5 +111,9 @@ function cutOffIn(step: Span, { measures }: RequestedRun): CatalogueText[] {
       one.evidence.nodes.length > 0 &&
       overlapUs(one, step) > 1000 * measures.deadlineMs,
   )
-  return found === undefined ? [] : [textFor('steps.cluster.cutOff', { clients: clientList(found.subjects) })]
+  // A client of the user's does not exist before its request.
+  const clients = found?.subjects.filter((id) =>
+    history.some(({ client, callUs }) => client === id && callUs < step.untilUs),
+  )
+  return clients?.length ? [textFor('steps.cluster.cutOff', { clients: clientList(clients) })] : []
 }
