@@ -80,7 +80,7 @@ export function stepTable(
     header: ['step', 'from', 'move', 'cluster', 'requests', 'data'].map((name) =>
       formatKey(`steps.column.${name}`, language),
     ),
-    shares: steps.some(({ data }) => damageOf(data) > 0) ? [6, 8, 26, 21, 19, 20] : [6, 8, 28, 28, 24, 6],
+    shares: steps.some(({ data }) => damageOf(data) > 0) ? [6, 8, 26, 21, 19, 20] : [6, 8, 27, 31, 22, 6],
     rows,
     legend: cell(
       Object.entries(legends).flatMap(([name, applies]) => (applies ? textFor(`steps.legend.${name}`) : [])),

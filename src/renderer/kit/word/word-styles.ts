@@ -73,6 +73,8 @@ export function wordStyles(language: Language): IStylesOptions {
       style('Author Text', barred(colours.line)),
       style('Warning', barred(colours.warning), { bold: true }),
       style('Table Text', tight),
+      // Chinese fonts have much taller lines by default.
+      style('Dense Text', { spacing: { ...tight.spacing, line: 200, lineRule: 'exact' } }, { size: 16 }),
       style('Code', tight, { font: mono, size: 15, noProof: true }),
       style('Run Link', { ...tight, keepLines: true }, { font: mono, size: 12, noProof: true }),
     ],

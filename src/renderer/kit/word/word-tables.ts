@@ -49,7 +49,7 @@ export function wordTable(block: TableBlock, runs: RunWriter, hasCaption: boolea
       columnSpan,
       width: { type: 'dxa', size: sum(widths.slice(i, i + columnSpan)) },
       borders: { bottom: rule(isHeader ? colours.text : colours.line) },
-      children: lines.map((children) => new Paragraph({ style: 'TableText', keepNext, children })),
+      children: lines.map((children) => new Paragraph({ style: layout ? 'DenseText' : 'TableText', keepNext, children })),
     })
   }
 
@@ -58,7 +58,7 @@ export function wordTable(block: TableBlock, runs: RunWriter, hasCaption: boolea
     width: { type: 'dxa', size: sum(widths) },
     columnWidths: widths,
     borders: TableBorders.NONE,
-    margins: { top: 35, bottom: 35, left: 0, right: 120 },
+    margins: { top: layout ? 20 : 35, bottom: layout ? 20 : 35, left: 0, right: 120 },
     rows: rows.map(
       (row) =>
         new TableRow({
