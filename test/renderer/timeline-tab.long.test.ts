@@ -125,7 +125,7 @@ test('Timeline opens on the election after a leader has crashed, and all that it
   await tab.get('[aria-label="Previous key event"]').trigger('click')
   await flushPromises()
   expect(textOf(tab, 'event-counter')).toBe('Key event 2 of 4')
-  expect(textOf(tab, 'window-heading')).toMatch(/the leader, crashes$/)
+  expect(textOf(tab, 'window-heading')).toMatch(/the leader, crashes\.$/)
 })
 
 test.each([

@@ -3,7 +3,7 @@ import { findFaultKind } from '../fault/kinds/index.ts'
 import type { Leadership, Measures } from '../measure/measures.ts'
 import { checkInfoOf } from '../model/results/check-table.ts'
 import type { NodeId } from '../model/identity.ts'
-import { isRoleNote } from '../model/note.ts'
+import { isBlockedNote, isRoleNote } from '../model/note.ts'
 import { movesOf } from '../moves/move-list.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { Verdict } from '../model/verdict.ts'
@@ -52,11 +52,14 @@ export function momentsOf(context: SummaryContext): readonly KeyMoment[] {
     return move.event ?? []
   })
   const takeoversUs = new Set(measures && takeoversOf(info, measures).map(({ timeUs }) => timeUs))
+  const doubts = events.flatMap((event) =>
+    event.kind === 'noted' && isBlockedNote(event.note)
+      ? { event, subject: `${event.node} ${event.note.about}` }
+      : [],
+  )
   const described = [
     figures.flatMap((figure) => figure.events ?? []),
-    ['blocked', 'unblocked'].flatMap(
-      (kind) => events.find((event) => event.kind === 'noted' && event.note.kind === kind) ?? [],
-    ),
+    doubts.filter(({ subject }) => subject === doubts[0]!.subject).map(({ event }) => event),
     events.filter((event) => event.kind === 'damaged').slice(0, 1),
     events.filter((event) => event.kind === 'started' && event.incarnation > 1),
     events.filter(
@@ -71,8 +74,7 @@ export function momentsOf(context: SummaryContext): readonly KeyMoment[] {
       momentOf(event, info),
     ),
   ].filter(({ atUs }) => atUs < lastUs)
-  const moments = [...during, ...violationMoments(context)].sort((a, b) => a.atUs - b.atUs)
-  return moments.length > 0 ? moments : [untaggedMoment(lastUs, textFor('story.over'))]
+  return [...during, ...violationMoments(context)].sort((a, b) => a.atUs - b.atUs)
 }
 
 /** A restarted node may claim an old epoch, a leader may enter a new one, and a Paxos proposer leads for one round trip. */

@@ -80,10 +80,7 @@ export function faultRowsOf(
 }
 
 /** Says why a fault lasted noticeably beyond its healing. */
-export function slowRestart(
-  { faults, untilUs }: FaultPeriod,
-  measured: readonly FaultReport[],
-): CatalogueText[] {
+function slowRestart({ faults, untilUs }: FaultPeriod, measured: readonly FaultReport[]): CatalogueText[] {
   const healedUs = measured.find(({ fault }) => fault === faults[0].fault)?.untilUs ?? null
   if (healedUs === null || untilUs === null || untilUs - healedUs <= shortestOutageUs) return []
   return [

@@ -74,11 +74,17 @@ export function reportOverviewOf(document: ReportDocument, language: Language): 
     ),
     shrinkNote,
     said: runSummary.said,
-    moments: runSummary.moments.map(({ atUs, sentence: text, tag }) => ({
-      atUs,
-      text: formatLine(text),
-      tag,
-    })),
+    moments: [
+      { atUs: 0, sentence: textFor('steps.name.start'), tag: null },
+      ...runSummary.moments,
+      { atUs: page.endUs, sentence: textFor('story.over'), tag: null },
+    ]
+      .sort((a, b) => a.atUs - b.atUs)
+      .map(({ atUs, sentence: text, tag }) => ({
+        atUs,
+        text: formatLine(text),
+        tag,
+      })),
   }
 }
 

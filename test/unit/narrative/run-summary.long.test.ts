@@ -138,8 +138,7 @@ function expectWellFormedSummary(run: NarratedRun): RunNarrative {
   }
   const times = summary.moments.map(({ atUs }) => atUs)
   expect(times).toEqual(times.toSorted((a, b) => a - b))
-  expect(times.length).toBeGreaterThan(0)
-  expect(times.at(-1)).toBeLessThanOrEqual(run.endUs)
+  expect(times.at(-1) ?? 0).toBeLessThanOrEqual(run.endUs)
   return summary
 }
 

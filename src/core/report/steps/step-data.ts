@@ -19,6 +19,8 @@ export interface StepData {
   discarded: number
   /** The checks that were first violated in it. */
   readonly violated: string[]
+  /** Early releases did not record a violation's time, so the last row has it. */
+  isUndated?: true
   /** A check reports only its first violation, so no step after the first damage is known to be safe. */
   isSafe: boolean
 }
@@ -50,7 +52,7 @@ export function countDamage(run: CheckedRequests, answer: DataAnswer, spans: rea
     .filter((one) => one.answer === 'illegal' && isSafetyCheck(one))
     .toSorted((a, b) => (a.atUs ?? 0) - (b.atUs ?? 0))) {
     rowAt(atUs ?? Infinity).violated.push(check)
-    if (atUs === undefined) safeUntilUs = 0
+    if (atUs === undefined) [safeUntilUs, last.isUndated] = [0, true]
   }
   // Losses are counted by the window of their acknowledgement, in which a step may end.
   const rowsByWindow = new Map<number, StepData>()

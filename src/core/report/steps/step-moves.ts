@@ -1,5 +1,7 @@
 /** The moves that begin a run's steps, with their names. */
+import { jsonDifference } from '../../base/json-difference.ts'
 import { findFaultKind } from '../../fault/kinds/index.ts'
+import { shortestOutageUs } from '../../measure/availability/outages.ts'
 import type { InterventionReport } from '../../measure/intervention-log.ts'
 import type { FaultAction } from '../../model/fault.ts'
 import type { Intervention } from '../../model/intervention.ts'
@@ -7,12 +9,12 @@ import { movesOf } from '../../moves/move-list.ts'
 import { matchInterventions } from '../../moves/recorded.ts'
 import { faultTitle } from '../../narrative/fault-name.ts'
 import { faultPeriods, type FaultPeriod } from '../../narrative/fault-periods.ts'
-import { patternText } from '../../narrative/intervention-text.ts'
+import { changesText, patternText } from '../../narrative/intervention-text.ts'
 import { nameList } from '../../narrative/name-list.ts'
 import { refusalTexts } from '../../narrative/refusal-text.ts'
+import { duration } from '../../protocol/key-figure.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
-import { slowRestart } from '../fault-table.ts'
 import { moveName } from '../result/move-name.ts'
 import type { PicturedRun } from '../result/pictured-cluster.ts'
 
@@ -43,7 +45,11 @@ export function stepMoves(run: PicturedRun, endUs: number): StepMove[] {
     const endsEarly = ownEndUs < (move.fault.untilUs ?? Infinity)
     if (move.kind === 'heal') return endsEarly ? [] : [end(atUs)]
     return [
-      { atUs, name: () => startName(period), ...('action' in move.fault && { fault: move.fault.action }) },
+      {
+        atUs,
+        name: () => startName(period),
+        ...('action' in move.fault && !move.fault.outside && { fault: move.fault.action }),
+      },
       ...(endsEarly && ownEndUs > atUs ? [end(ownEndUs)] : []),
     ]
   })
@@ -58,7 +64,7 @@ function startName({ faults: [report], title }: FaultPeriod): CatalogueText {
   return cutsClients ? textFor('steps.move.withClients', { fault: title }) : title
 }
 
-function endName(period: FaultPeriod, atUs: number, { events, measures }: PicturedRun): CatalogueText {
+function endName(period: FaultPeriod, atUs: number, { events, experiment }: PicturedRun): CatalogueText {
   const { faults, untilUs } = period
   const kind = findFaultKind(faults[0].kind)
   const nodes = [...new Set(faults.flatMap(({ targets }) => targets))]
@@ -66,11 +72,14 @@ function endName(period: FaultPeriod, atUs: number, { events, measures }: Pictur
     event.kind === 'started' && event.timeUs >= atUs && event.timeUs <= untilUs! ? event.node : [],
   )
   const stops = kind?.unavailability === 'temporary' && kind.turns === undefined && nodes.length > 0
+  const delay =
+    untilUs! > experiment.durationSeconds * 1_000_000
+      ? [textFor('steps.move.unfinished')]
+      : untilUs! - atUs > shortestOutageUs
+        ? [textFor('steps.move.took', { time: duration(untilUs! - atUs) })]
+        : []
   return stops && nodes.every((node) => started.includes(node))
-    ? remarked(
-        textFor('steps.move.restart', { nodes: nameList(nodes) }),
-        slowRestart(period, measures.faults),
-      )
+    ? remarked(textFor('steps.move.restart', { nodes: nameList(nodes) }), delay)
     : textFor(kind?.targetType === 'sides' ? 'steps.move.heal' : 'steps.move.end', {
         fault: faultTitle(faults),
       })
@@ -83,6 +92,14 @@ function actionName(
 ): CatalogueText {
   const { text, titled } = moveName(action, experiment, protocolInfoOf(experiment))
   let name = titled ?? text
+  // The name of a rule does not say which number its switch has set.
+  if (
+    action.kind === 'configure' &&
+    Object.values(action.config ?? {}).some((value) => typeof value === 'number')
+  ) {
+    const clause = changesText(action, experiment.protocol)
+    if (jsonDifference(name, clause) !== null) name = textFor('result.explained', { label: name, clause })
+  }
   if (action.kind === 'handle' || action.kind === 'intercept') {
     const [target, when] =
       action.kind === 'handle' ? [action.message, 'inFlight' as const] : [action.next, 'next' as const]

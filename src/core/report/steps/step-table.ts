@@ -74,6 +74,7 @@ export function stepTable(
     rows: true,
     safe: steps.some(({ data }) => data.isSafe),
     open: steps.some(({ data }) => !data.isSafe && damageOf(data) === 0),
+    undated: steps.some(({ data }) => data.isUndated),
     after: steps.at(-1)?.kind === 'after',
   }
   return {
