@@ -85,15 +85,6 @@ const pauseNote = computed(() => {
         <template v-if="navigation.runAccess === 'full' && workbench.isPast" #hint
           ><PastActions explains
         /></template>
-        <button
-          v-if="navigation.runAccess === 'full' && workbench.isSaved"
-          class="button quiet steps"
-          type="button"
-          :aria-pressed="selection.isPanelShown('notes')"
-          @click="selection.togglePanel('notes')"
-        >
-          {{ t('bench.notes') }}
-        </button>
       </ClusterView>
       <PlaybackPanel class="time" is-bar-above />
     </div>
@@ -149,12 +140,6 @@ const pauseNote = computed(() => {
   height: calc(70 * var(--px));
   padding-top: calc(5 * var(--px));
   overflow: auto;
-}
-
-.steps {
-  min-height: 24px;
-  padding: 0 6px;
-  color: var(--accent);
 }
 
 .time {

@@ -280,7 +280,6 @@ async function endStroke(points: readonly Point[], hasMoved: boolean): Promise<v
       <slot v-else name="hint"><span class="fill truncate" :title="hint">{{ hint }}</span></slot>
       <span v-if="isStill && perSecond > 0">{{ t('topology.perSecond', { count: perSecond }) }}</span>
       <span v-else-if="samplingRatio > 1">{{ t('topology.sampled', { count: samplingRatio }) }}</span>
-      <slot />
       <MessageFilter
         v-if="workbench.hasRun"
         :key="styles.view.value"

@@ -11,6 +11,7 @@ import type { ReadError } from '../../kit/read-error.ts'
 import { stable } from '../../kit/stable.ts'
 import { useRunControl } from '../../stores/actions/use-run-control.ts'
 import { useQuery } from '../../stores/host/use-query.ts'
+import { useOnDisk } from '../../stores/run/on-disk.ts'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useSession } from '../../stores/run/session.ts'
 import { useTimeView } from '../../stores/run/time-view.ts'
@@ -33,6 +34,7 @@ const refreshMs = 300
 export function useTranscript(isPointedAt: Readonly<Ref<boolean>>): ShownTranscript {
   const workbench = useWorkbench()
   const session = useSession()
+  const onDisk = useOnDisk()
   const selection = useSelection()
   const view = useTimeView()
   const control = useRunControl()
@@ -57,9 +59,10 @@ export function useTranscript(isPointedAt: Readonly<Ref<boolean>>): ShownTranscr
         return null
       // A move in a pause is recorded a little after the time that the clock shows.
       const timeUs = moment.atUs + (workbench.isAtNow ? 1_000 : 0)
+      const waitsForFiles = onDisk.shownUs < workbench.nowUs
       const playhead = {
-        timeUs,
-        ...(moment.seq !== undefined && { seq: moment.seq }),
+        timeUs: waitsForFiles ? Math.floor(onDisk.shownUs) : timeUs,
+        ...(moment.seq !== undefined && !waitsForFiles && { seq: moment.seq }),
         onlyMoves: isPlaying && speed >= 1,
       }
       return [runId, earlier.value ?? playhead]

@@ -80,7 +80,14 @@ export const useOnDisk = defineStore('on-disk', () => {
    */
   const shownUs = computed<number>((before = Infinity) => {
     const { nowUs, isPlaying, speed } = workbench
-    if (!isPlaying || speed >= 1 || !data.value || error.value !== null || revision.value === null)
+    if (
+      !isPlaying ||
+      speed >= 1 ||
+      !isWanted.value ||
+      !data.value ||
+      error.value !== null ||
+      revision.value === null
+    )
       return Infinity
     if (data.value.revision === revision.value) return nowUs
     // Words that are already shown stay.
