@@ -149,7 +149,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
     zones: ['core/base', 'core/text', 'core/model', 'core/trace', 'core/disk', 'core/recovery'],
   },
   'core/moves': {
-    zones: ['core/base', 'core/model', 'core/trace', 'core/protocol', 'core/fault'],
+    zones: ['core/base', 'core/model', 'core/trace', 'core/fault'],
   },
   'core/workload': { zones: ['core/base', 'core/text', 'core/model'] },
   'core/recovery': { zones: ['core/base', 'core/text', 'core/model'] },
@@ -283,6 +283,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
   },
   'core/diagram': {
     zones: [
+      'core/moves',
       'core/base',
       'core/text',
       'core/model',

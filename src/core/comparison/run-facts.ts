@@ -7,7 +7,6 @@ import { lengthUs } from '../measure/availability/spans.ts'
 import type { Measures } from '../measure/measures.ts'
 import { recoveryMsMax } from '../measure/metrics.ts'
 import type { DataAnswer } from '../narrative/result/result.ts'
-import { shapeOf, sidesOf } from '../trace/injection.ts'
 import { wasSandbox } from '../workload/workload.ts'
 import type { RunFacts } from './compared-run.ts'
 import { guaranteeOf } from './guarantees.ts'
@@ -38,12 +37,14 @@ export function runFacts(experiment: Experiment, measures: Measures, answer: Dat
 /** Whether a sandbox's first drawn partition left the leader outside its largest side. Null without either. */
 export function cutsLeader(experiment: Experiment, { faults, leaders }: Measures): boolean | null {
   if (!wasSandbox(experiment)) return null
-  const partition = faults.find((report) => shapeOf(report) === 'groups')
+  const partition = faults
+    .filter((report) => 'action' in report)
+    .find(({ action }) => action.kind === 'partition' && action.shape === 'groups')
   const leader = partition && leaders.findLast(({ timeUs }) => timeUs < partition.fromUs)
   if (partition === undefined || leader === undefined) return null
-  const [largest = [], next = []] = sidesOf(partition).toSorted((a, b) => b.length - a.length)
+  const [largest = [], next = []] = partition.sides.toSorted((a, b) => b.length - a.length)
   if (largest.length === next.length) return null
-  return !largest.includes(leader.node) && sidesOf(partition).flat().includes(leader.node)
+  return !largest.includes(leader.node) && partition.sides.flat().includes(leader.node)
 }
 
 /** Whether the run ended in an outage, which needs no fault, or in a fault's disruption. */

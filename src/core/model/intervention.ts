@@ -225,3 +225,11 @@ export function injectedBugOf(run: BugSchedule & { readonly secret?: string }): 
     null
   return bug !== null && bug === run.mutant && run.secret !== undefined ? 'secret' : bug
 }
+
+/** Like `injectedBugOf`, but null if interventions replace that bug with another, so that none stands for the run. */
+export function onlyBugOf(run: BugSchedule & { readonly secret?: string }): string | null {
+  const bug = injectedBugOf(run)
+  const isOther = ({ atMs, mutant }: { atMs: number; mutant: string | null }): boolean =>
+    atMs > 0 && mutant !== null && mutant !== bug
+  return bug !== 'secret' && bugChangesOf(run).some(isOther) ? null : bug
+}

@@ -1,14 +1,16 @@
 /** The measures follow the quorum with which a run began. This tells in which periods the nodes counted the same one. */
 import { isInstant } from '../fault/kinds/index.ts'
 import type { Fault } from '../model/fault.ts'
+import { nodeIds, type NodeId } from '../model/identity.ts'
 import type { Intervention } from '../model/intervention.ts'
 import type { Operation } from '../model/operation.ts'
-import type { Config, ProtocolInfo } from '../protocol/contract.ts'
-import { clusterOf } from '../protocol/tolerance.ts'
+import type { NeedsOf } from '../model/results/need.ts'
 import type { Recording } from '../trace/recording.ts'
-import { settingsHistory } from './in-force.ts'
+import { settingsHistory, type Settings } from './in-force.ts'
 import { isBaseLatency } from './links.ts'
 import { interventionMoves } from './move-list.ts'
+
+type Config = Settings['config']
 
 interface QuorumRun {
   readonly experiment: {
@@ -19,7 +21,13 @@ interface QuorumRun {
     readonly faults: readonly Fault[]
     readonly deeds?: readonly Intervention[]
   }
-  readonly info: ProtocolInfo
+  readonly info: {
+    readonly configFields: readonly { readonly name: string; readonly default: Config[string] }[]
+    readonly faultModel: {
+      readonly quorumBugs?: readonly string[]
+      needs?(cluster: { nodes: readonly NodeId[]; config: Config }): NeedsOf
+    }
+  }
 }
 
 type Periods = readonly { readonly fromUs: number; readonly untilUs: number }[]
@@ -47,7 +55,11 @@ export function isQuorumKnown(run: QuorumRun, periods = wholeRun): boolean {
 export function hasInitialNeeds(run: QuorumRun, periods: Periods): boolean {
   const { info, experiment } = run
   const needsUnder = (config: Config): string => {
-    const needsOf = info.faultModel.needs?.(clusterOf(info, experiment.nodes, config))
+    const defaults = Object.fromEntries(info.configFields.map((field) => [field.name, field.default]))
+    const needsOf = info.faultModel.needs?.({
+      nodes: nodeIds(experiment.nodes),
+      config: { ...defaults, ...config },
+    })
     return JSON.stringify(probes.map((operation) => needsOf?.(operation, [])))
   }
   return settingsDuring(run, periods).every(

@@ -2,7 +2,7 @@ import { protectionOf } from '../disk/protection.ts'
 import type { RunLabel } from '../experiment/run-label.ts'
 import { faultSettingTexts } from '../narrative/fault-settings-text.ts'
 import { protectionTexts } from '../narrative/protection-text.ts'
-import { injectedBugOf } from '../model/intervention.ts'
+import { onlyBugOf } from '../model/intervention.ts'
 import { operationText } from '../model/display/operation-text.ts'
 import { isReadOnly } from '../model/operation.ts'
 import type { Placement } from '../model/settings/sites.ts'
@@ -28,7 +28,7 @@ export function setupTable(document: ReportDocument, language: Language): Table 
       ? ''
       : `, ${perSecond(workload.ratePerSecond, language)}`
   const protections = protectionTexts(protectionOf(experiment)).map((item) => formatText(item, language))
-  const bug = injectedBugOf(experiment)
+  const bug = onlyBugOf(experiment)
   return [
     ...(bug === null
       ? []

@@ -1,6 +1,6 @@
 /** A run's result for the terminal: the three answers, the violated checks and a timeline. */
 import { verdictLabel } from '../../core/narrative/verdict-text.ts'
-import { injectedBugOf } from '../../core/model/intervention.ts'
+import { onlyBugOf } from '../../core/model/intervention.ts'
 import type { Verdict } from '../../core/model/verdict.ts'
 import type { FaultPeriod } from '../../core/narrative/fault-periods.ts'
 import { liveLine } from '../../core/report/live-line.ts'
@@ -67,7 +67,7 @@ export function resultLines(
 function titleLine({ experiment }: RunRecord, language: Language): string {
   const { name, driver, seed } = experiment
   const protocol = experiment.system?.name ?? experiment.protocol
-  const bug = injectedBugOf(experiment)
+  const bug = onlyBugOf(experiment)
   const values = { protocol, driver: formatKey(`report.driver.${driver}`, language), seed, bug: bug ?? '' }
   const variant = bug !== null ? '.bug' : name === experiment.system?.name ? '.named' : ''
   const setup = formatText(textFor(`terminal.setup${variant}`, values), language)

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { sandboxOf, textbookCluster } from '../../../src/core/experiment/sandbox.ts'
+import { onlyBugOf } from '../../../src/core/model/intervention.ts'
 import { isQuorumKnown } from '../../../src/core/moves/known-quorum.ts'
 import { faultPeriods } from '../../../src/core/narrative/fault-periods.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
@@ -62,6 +63,8 @@ test('a violation names the rule that was off, then the one that it restored, an
     ],
     { seed: 4974 },
   )
+  expect(onlyBugOf(experiment)).toBeNull()
+  expect(onlyBugOf({ ...experiment, deeds: experiment.deeds!.slice(0, 1) })).toBe('quorum-is-half')
   const trial = await trialOf(experiment)
   const { result } = trial.statements
   expect(result.why.text.match(/Rule \d+/g)).toEqual(['Rule 7', 'Rule 4'])
@@ -152,6 +155,16 @@ test('a request that a crash leaves unanswered is not said to happen without any
   expect(service.unanswered).toBe(1)
   expect(why.state).not.toBe('no-fault')
   expect(why.text).not.toContain('without any fault')
+})
+
+test('messages that are held throughout come before a later crash', async () => {
+  const { why } = await resultOf(
+    'paxos',
+    [crash('n3', 1500, 2500)],
+    [intercept(0, { type: 'Accept', count: null }, 'hold')],
+    { durationSeconds: 3 },
+  )
+  expect(why.text).toMatch(/every later Accept message is held .* the crash of n3/)
 })
 
 test('a shard’s leader is not called the coordinator', async () => {

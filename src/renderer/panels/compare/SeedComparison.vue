@@ -191,7 +191,7 @@ async function openPair(left: number, right: number, seed: number): Promise<void
               type="button"
               data-no-picture
               :disabled="isOpening || isReplaced"
-              @click="openPair(firstRow, row, state.plan.seeds.from)"
+              @click="openPair(firstRow, row, samples?.[row]?.experiment.seed ?? state.plan.seeds.from)"
             >
               {{ t('comparison.openBeside', { name: names[firstRow]!.name }) }}
             </button>
