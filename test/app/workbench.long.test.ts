@@ -258,16 +258,12 @@ test('A link to a lost write opens the run at the linked time, where it can be b
   const user = new User(app)
   await user.openLink(linkTo('lost-write'))
   await user.runToEnd()
-  await user.unfold('details')
   await app
-    .getByRole('list', { name: t('story.moments') })
-    .getByRole('button')
+    .getByRole('table', { name: t('steps.title') })
+    .getByRole('button', { name: /^Crash/ })
     .first()
     .click()
-  await user.openTab('cluster')
-  await app.until(() =>
-    expect(user.seconds(), 'the violation is detected long before the end').toBeLessThan(9),
-  )
+  await app.until(() => expect(user.seconds(), 'the crash is long before the end').toBeLessThan(9))
   const linkedSeconds = user.seconds()
   await user.choose('app.more', 'link.copy')
   await expect(user.notices).toContainText(`${linkedSeconds.toFixed(1)} s`)

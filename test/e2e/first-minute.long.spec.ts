@@ -23,11 +23,11 @@ test('A preset plays a cluster whose leader crashes, and the summary gives the t
   await expect(app.getByTestId('preset-description')).toContainText('Raft, five nodes')
   await expect(bench.verdict).toHaveText('Linearizability held')
   await bench.verdict.click()
-  await bench.openDetails()
-  const keyEvents = app.getByRole('list', { name: t('story.moments') }).getByRole('button')
-  await expect(keyEvents.first()).toContainText(/n\d, the leader, crashes\./)
-  await keyEvents.first().click()
-  await expect(keyEvents.first()).toHaveAttribute('aria-current', 'true')
+  await app
+    .getByRole('table', { name: t('steps.title') })
+    .getByRole('button', { name: /^Crash of n\d \(leader\)/ })
+    .click()
+  await expect(bench.tab('cluster')).toBeChecked()
 
   await bench.open('app.runs')
   const row = app.locator('[data-run]')
