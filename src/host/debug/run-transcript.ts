@@ -31,6 +31,8 @@ interface Reading {
   readonly replayer: Replayer | null
   readonly limit: Transcript['limit']
   last: Position
+  /** The latest rows, which no longer change once the last move has been followed to its end. */
+  folded?: { readonly key: string; readonly rows: Transcript['rows'] }
 }
 
 export class TranscriptReader {
@@ -74,16 +76,21 @@ export class TranscriptReader {
     await this.#advance(run, reading, subject.fromUs, until)
     const { utterances, replayer, limit } = reading
     const choices = replayer?.protocol.guide?.questions.flatMap((question) => Object.values(question)) ?? []
-    const all = rowsOf(utterances.all, {
-      experiment,
-      info: protocolInfoOf(experiment),
-      injections: subjects.injections,
-      routine: this.#routine,
-      decisions: new Set(choices.flatMap(({ reasons }) => reasons)),
-      moves,
-      until,
-      onlyMoves,
-    })
+    const key = JSON.stringify([until, reading.last.seq, onlyMoves])
+    const all =
+      reading.folded?.key === key
+        ? reading.folded.rows
+        : rowsOf(utterances.all, {
+            experiment,
+            info: protocolInfoOf(experiment),
+            injections: subjects.injections,
+            routine: this.#routine,
+            decisions: new Set(choices.flatMap(({ reasons }) => reasons)),
+            moves,
+            until,
+            onlyMoves,
+          })
+    reading.folded = { key, rows: all }
     const rows = fitting(all, transcriptRowsMax)
     const endUs = Math.min(
       until.timeUs,
@@ -105,7 +112,9 @@ export class TranscriptReader {
   #scan(run: WrittenRun): Subjects {
     this.#subjects ??= new Subjects(run.record.experiment, this.hidesFaults)
     const [seq, { length }] = [this.#scannedSeq, run.trace]
-    for (const event of length - seq > batchEvents ? run.majorEvents : run.after(seq)) {
+    for (const event of length - seq > batchEvents
+      ? (run.majorAfter?.(seq) ?? run.majorEvents)
+      : run.after(seq)) {
       const shown = event.seq > seq && event.seq <= length ? this.#shown(event) : null
       if (shown !== null) this.#subjects.observe(shown)
     }

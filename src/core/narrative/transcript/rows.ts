@@ -329,7 +329,7 @@ function repeat({ repeats }: Draft, link: string): void {
   repeats.set(link, (repeats.get(link) ?? 0) + 1)
 }
 
-export function isLost({ fate }: MessageMark): boolean {
+function isLost({ fate }: MessageMark): boolean {
   return fate !== null && fate !== 'delivered'
 }
 

@@ -207,7 +207,7 @@ h2 {
 
 header > button,
 .rule {
-  min-height: 24px;
+  min-height: calc(24 * var(--px));
   padding: 0;
   border: 0;
   background: none;
