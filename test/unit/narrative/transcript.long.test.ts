@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { codeExperiment } from '../../../src/core/experiment/code-experiment.ts'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { textbookCluster } from '../../../src/core/experiment/sandbox.ts'
 import { SimulatedAttempt } from '../../../src/core/lab/incident/simulate-way.ts'
@@ -7,9 +8,11 @@ import { isOwnRequest, type Intervention } from '../../../src/core/model/interve
 import type { Operation } from '../../../src/core/model/operation.ts'
 import { fitting, type Transcript } from '../../../src/core/narrative/transcript/transcript.ts'
 import { protocolInfos } from '../../../src/core/protocol/protocol-infos.ts'
+import { loadCode } from '../../../src/drivers/code/load-code.ts'
 import { TranscriptReader, transcriptRowsMax } from '../../../src/host/debug/run-transcript.ts'
 import { breadth, everyNth } from '../../soak.ts'
 import { randomSandbox } from '../../storm/statements/random-user.ts'
+import { loadProtocolCode } from '../code/sources.ts'
 import { incidentIds, incidentOf } from '../lab/incident/incidents.ts'
 import { rowText, traceUntil, writtenRun } from './transcribed.ts'
 
@@ -140,6 +143,42 @@ describe('The list is bounded, and says what it leaves out:', () => {
     )
     expect(transcript.limit).toBe('light')
     expect(keyRows(transcript)).toMatch(/crash of.*leader/s)
+  })
+
+  test('a user’s own protocol, with 500 characters in a value', async () => {
+    const code = await loadProtocolCode(`export default {
+      name: 'mine', nodes: [3], faults: [], workload: 'register', init: () => ({}), onMessage() {},
+      onRequest(ctx, _, request) {
+        for (const to of ['n2', 'n3']) ctx.send(to, { type: 'Copy' })
+        ctx.reply(request, null)
+      },
+    }`)
+    const write = send('u1', 'n1', { f: 'write', key: 'x', value: 'v'.repeat(500) }, 200)
+    const experiment = { ...codeExperiment(code), faults: [crash('n3', 100)], deeds: [quiet, write] }
+    await loadCode(experiment)
+    const run = writtenRun(experiment, traceUntil(experiment, 500_000))
+    expect(keyRows(await new TranscriptReader().read(run, { timeUs: 500_000 }))).toMatch(
+      /crash of n3.*write x "v+.*n1 → n2 ~n3: Copy.*Done/s,
+    )
+  })
+
+  test('an hour’s run, which is not read beyond its last move’s consequences', async () => {
+    const experiment: Experiment = {
+      ...textbookCluster('two-phase-commit'),
+      driver: 'simulated',
+      durationSeconds: 3600,
+      faults: [crash('n2', 100)],
+      deeds: [quiet],
+    }
+    const events = traceUntil(experiment, 20_000_000)
+    events.push({ kind: 'paced', speed: 1, seq: events.length + 1, timeUs: 1_800_000_000 })
+    const [reader, run] = [new TranscriptReader(), writtenRun(experiment, events)]
+    const early = await reader.read(run, { timeUs: 20_000_000 })
+    const after = (seq: number): never[] => (seq < events.length ? expect.unreachable() : [])
+    expect(await reader.read({ ...run, after }, { timeUs: 3_599_000_000 })).toEqual({
+      ...early,
+      endedUs: 15_100_000,
+    })
   })
 
   test('a long series of moves', async () => {
