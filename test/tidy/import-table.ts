@@ -20,7 +20,7 @@ export const coreStages = {
   check: ['history', 'check', 'measure', 'experiment'],
   search: ['untimed', 'campaign', 'debug'],
   teach: ['theory', 'lab', 'puzzle'],
-  show: ['narrative', 'comparison', 'diagram', 'report'],
+  show: ['narrative', 'comparison', 'diagram', 'report', 'transcript'],
 }
 
 /** The zones of a stage and of all earlier ones. */
@@ -224,7 +224,10 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
   'core/debug': { zones: coreUpTo('search') },
   'core/narrative': {
     zones: core.filter(
-      (zone) => !['core/comparison', 'core/diagram', 'core/report', 'core/experiment'].includes(zone),
+      (zone) =>
+        !['core/comparison', 'core/diagram', 'core/report', 'core/transcript', 'core/experiment'].includes(
+          zone,
+        ),
     ),
   },
   'core/comparison': {
@@ -295,8 +298,9 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
     ],
     types: ['core/trace'],
   },
+  'core/transcript': { zones: core },
   'core/report': {
-    zones: core.filter((zone) => zone !== 'core/simulator'),
+    zones: core.filter((zone) => zone !== 'core/simulator' && zone !== 'core/transcript'),
     packages: ['d3-array', 'd3-scale', 'd3-shape', 'marked'],
   },
 

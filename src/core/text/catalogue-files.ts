@@ -38,7 +38,7 @@ export const sharedFiles: { readonly [file: string]: string } = {
   system: 'adapter power process processes proxy',
   theory: 'theories theoryPage',
   workbench: `answer bench clients evidence fate feed heading inspector message phase purpose simulation stage status
-    steer timeline topology tracks verdict`,
+    steer timeline topology transcript tracks verdict`,
 }
 
 /** Released keys cannot be renamed, and some call a protocol by a short name. New keys use the protocol's id. */

@@ -2,7 +2,7 @@
 import { UserError } from '../../contract/user-error.ts'
 import type { SnapshotNode, RunCauses, RunSnapshot } from '../../contract/run.ts'
 import type { TablePage } from '../../contract/session.ts'
-import type { Transcript, TranscriptQuery } from '../../core/narrative/transcript/transcript.ts'
+import type { Transcript, TranscriptQuery } from '../../core/transcript/transcript.ts'
 import type { RunMoment } from '../../core/debug/replay/segment.ts'
 import { differingKeys } from '../../core/measure/differing-keys.ts'
 import type { DiskQuery, DiskTable } from '../../core/model/display/disk-table.ts'

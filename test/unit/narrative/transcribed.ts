@@ -2,7 +2,7 @@
 import { experimentFormatOf } from '../../../src/core/experiment/experiment-of.ts'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { runSetup } from '../../../src/core/experiment/run-setup.ts'
-import type { TranscriptRow } from '../../../src/core/narrative/transcript/transcript.ts'
+import type { TranscriptRow } from '../../../src/core/transcript/transcript.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import { formatText } from '../../../src/core/text/format.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'

@@ -6,7 +6,7 @@ import { SimulatedAttempt } from '../../../src/core/lab/incident/simulate-way.ts
 import type { Fault } from '../../../src/core/model/fault.ts'
 import { isOwnRequest, type Intervention } from '../../../src/core/model/intervention.ts'
 import type { Operation } from '../../../src/core/model/operation.ts'
-import { fitting, type Transcript } from '../../../src/core/narrative/transcript/transcript.ts'
+import { fitting, type Transcript } from '../../../src/core/transcript/transcript.ts'
 import { protocolInfos } from '../../../src/core/protocol/protocol-infos.ts'
 import { loadCode } from '../../../src/drivers/code/load-code.ts'
 import { TranscriptReader, transcriptRowsMax } from '../../../src/host/debug/run-transcript.ts'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The transcript's rows. Those that do not fit are folded, the least important first, so that nothing decisive scrolls away. */
 import { computed, ref, useTemplateRef, watch } from 'vue'
-import { fitting, type TranscriptRow } from '../../../core/narrative/transcript/transcript.ts'
+import { fitting, type TranscriptRow } from '../../../core/transcript/transcript.ts'
 import { wrapText } from '../../../core/text/text-width.ts'
 import { useElementSize } from '../../kit/element-size.ts'
 import ReadFailure from '../../kit/ReadFailure.vue'

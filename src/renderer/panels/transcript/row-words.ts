@@ -1,7 +1,7 @@
 /** A row of the transcript in the reader's language. */
 import type { MessageMark } from '../../../contract/session.ts'
 import { groupBy } from '../../../core/base/group-by.ts'
-import type { TranscriptRow } from '../../../core/narrative/transcript/transcript.ts'
+import type { TranscriptRow } from '../../../core/transcript/transcript.ts'
 import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
 import { localize, t } from '../../kit/text.ts'
 import { secondsText } from '../../kit/time-text.ts'

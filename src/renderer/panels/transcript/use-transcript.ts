@@ -2,11 +2,7 @@
 import { computed, shallowRef, watch, type ComputedRef, type Ref } from 'vue'
 import type { MessageMark } from '../../../contract/session.ts'
 import { isClient } from '../../../core/model/identity.ts'
-import type {
-  Transcript,
-  TranscriptQuery,
-  TranscriptRow,
-} from '../../../core/narrative/transcript/transcript.ts'
+import type { Transcript, TranscriptQuery, TranscriptRow } from '../../../core/transcript/transcript.ts'
 import type { ReadError } from '../../kit/read-error.ts'
 import { stable } from '../../kit/stable.ts'
 import { useRunControl } from '../../stores/actions/use-run-control.ts'

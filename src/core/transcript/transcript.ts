@@ -1,7 +1,7 @@
 /** The messages, moves and decisive reasons of one subject, as rows. */
-import type { Address } from '../../model/identity.ts'
-import type { CatalogueText } from '../../text/catalogue-text.ts'
-import type { MessageMark } from '../message-mark.ts'
+import type { Address } from '../model/identity.ts'
+import type { CatalogueText } from '../text/catalogue-text.ts'
+import type { MessageMark } from '../narrative/message-mark.ts'
 import type { Position } from './subjects.ts'
 
 export interface Transcript {

@@ -1,12 +1,12 @@
 /** Words the moves of a transcript. */
-import type { Experiment } from '../../experiment/experiment.ts'
-import type { ProtocolInfo } from '../../protocol/contract.ts'
-import { moveName } from '../../report/result/move-name.ts'
-import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
-import type { TraceEvent } from '../../trace/event.ts'
-import { faultTitle } from '../fault-name.ts'
-import { changesText } from '../intervention-text.ts'
-import { narrate } from '../narration.ts'
+import type { Experiment } from '../experiment/experiment.ts'
+import type { ProtocolInfo } from '../protocol/contract.ts'
+import { moveName } from '../report/result/move-name.ts'
+import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
+import type { TraceEvent } from '../trace/event.ts'
+import { faultTitle } from '../narrative/fault-name.ts'
+import { changesText } from '../narrative/intervention-text.ts'
+import { narrate } from '../narrative/narration.ts'
 
 export interface MoveContext {
   readonly experiment: Experiment

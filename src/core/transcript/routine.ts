@@ -1,11 +1,11 @@
 /** Finds the messages, reasons and notes that a cluster also has without any move. All others are consequences. */
-import type { Experiment } from '../../experiment/experiment.ts'
-import { runSetup } from '../../experiment/run-setup.ts'
-import { isBaseLatency } from '../../moves/links.ts'
-import { experimentAfter } from '../../moves/in-force.ts'
-import { Simulation } from '../../simulator/simulation.ts'
+import type { Experiment } from '../experiment/experiment.ts'
+import { runSetup } from '../experiment/run-setup.ts'
+import { isBaseLatency } from '../moves/links.ts'
+import { experimentAfter } from '../moves/in-force.ts'
+import { Simulation } from '../simulator/simulation.ts'
 import { listened, Utterances } from './utterances.ts'
-import type { Reason } from '../../model/display/guide.ts'
+import type { Reason } from '../model/display/guide.ts'
 
 /** The first election is over by `fromUs`. */
 const sample = { fromUs: 1_500_000, untilUs: 6_000_000, stepUs: 100_000, eventsMax: 10_000, ratePerSecond: 6 }

@@ -1,7 +1,7 @@
 /** Divides a run into the subjects of its transcript: moves that belong together or, before the first, the traffic. */
-import type { Experiment } from '../../experiment/experiment.ts'
-import { isBaseLatency, LinkMatcher } from '../../moves/links.ts'
-import type { TraceEvent } from '../../trace/event.ts'
+import type { Experiment } from '../experiment/experiment.ts'
+import { isBaseLatency, LinkMatcher } from '../moves/links.ts'
+import type { TraceEvent } from '../trace/event.ts'
 
 export type Position = Pick<TraceEvent, 'seq' | 'timeUs'>
 
