@@ -3,7 +3,7 @@ import { sandboxOf, textbookCluster } from '../../src/core/experiment/sandbox.ts
 import { protocolInfoOf } from '../../src/core/protocol/protocol-info-of.ts'
 import { validExperiment } from '../../src/host/experiments/experiment-text.ts'
 import { breadth } from '../soak.ts'
-import { brokenLaws, laws, type Page } from './statements/page-laws.ts'
+import { brokenLaws, type laws, type Page } from './statements/page-laws.ts'
 import { randomSandbox } from './statements/random-user.ts'
 import { pageOf } from './statements/sandbox-page.ts'
 

@@ -43,11 +43,22 @@ const documented: Record<string, Observations> = {
   },
 }
 
+/** A failover is an outage, even if few clients ask in it. */
+const failover = {
+  'report @9a6ca551/runs/steered.faultline --format json': ['result.service.state: "slow" -> "paused"'],
+}
+
 /** The values that docs/compatibility.md lists as changed, or as corrected. */
 const documentedValues: Record<string, Observations> = {
+  '713ecdee': {
+    ...failover,
+    // "Why?" names the rule, which a further line called an injected bug.
+    'report @713ecdee/runs/undone.faultline --format json': ['summary.lines.length: 4 -> 3'],
+  },
   '9a6ca551': {
+    ...failover,
     // Idle clients no longer give the curve zeros and gaps.
-    'report @14b05486/runs/backup-target.faultline --format json': ['measures.curves.served.length: 7 -> 4'],
+    'report @14b05486/runs/backup-target.faultline --format json': ['measures.curves.served.length: 7 -> 6'],
     'report @14b05486/systems/episode.faultline --format json': ['measures.curves.served.length: 4 -> 3'],
     'report @79d9bcb0/runs/blame.faultline --format json': ['measures.curves.served.length: 5 -> 4'],
   },

@@ -36,7 +36,7 @@ export function checkMovesInForce(
         ...config,
         ...(mutant !== undefined && { mutant }),
       })),
-    )
+    ) as Record<string, unknown>
   const timesUs = [0, fromUs, ...switches.map(({ atMs }) => 1000 * atMs)].filter((atUs) => atUs <= untilUs)
   const { rules = [], names } = protocolInfoOf(experiment)
   const changes = [
