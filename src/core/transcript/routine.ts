@@ -8,7 +8,7 @@ import { listened, Utterances } from './utterances.ts'
 import type { Reason } from '../model/display/guide.ts'
 
 /** The first election is over by `fromUs`. */
-const sample = { fromUs: 1_500_000, untilUs: 6_000_000, stepUs: 100_000, eventsMax: 10_000, ratePerSecond: 6 }
+const sample = { fromUs: 2_500_000, untilUs: 7_000_000, stepUs: 100_000, eventsMax: 10_000, ratePerSecond: 6 }
 
 /** The `sort` of everything that is said in a short simulation of the healthy cluster under light traffic. */
 export function routineOf(experiment: Experiment): Set<string> {

@@ -49,6 +49,7 @@ type Content = Pick<Draft, 'kind' | 'text' | 'rule' | 'weight'>
 const weights = {
   move: 12,
   ownAnswer: 10,
+  answer: 2.5,
   leads: 9,
   narrated: 7,
   unusual: 5.5,
@@ -58,6 +59,8 @@ const weights = {
 }
 /** A row loses this much with each later move, unless that follows within `togetherUs`. */
 const fading = { weight: 1, togetherUs: 100_000 }
+/** Earlier moves and answers than these give way to the reasons. */
+const keptMoves = 6
 const marksMax = 24
 
 export function rowsOf(utterances: readonly Utterance[], options: RowOptions): TranscriptRow[] {
@@ -83,6 +86,7 @@ class RowFolder {
     this.#moveSeqs = new Set(options.moves.map(({ seq }) => seq))
     const past = utterances.filter(({ event }) => this.#isPast(event))
     this.#chooseExchanges(past)
+    if (!options.onlyMoves && options.moves.length > 0) this.#chooseStuckRequest(past)
     for (const utterance of past) this.#take(utterance)
   }
 
@@ -90,6 +94,8 @@ class RowFolder {
     const bursts = this.#options.moves.filter(
       ({ timeUs }, i, all) => i > 0 && timeUs - all[i - 1]!.timeUs > fading.togetherUs,
     )
+    for (const move of this.#drafts.filter(({ weight }) => weight >= weights.ownAnswer).slice(0, -keptMoves))
+      move.weight -= weights.unusual
     return this.#drafts.map(({ first, from, repeats, weight, ...draft }) => {
       const { seq, timeUs } = first.event
       const marks = [...draft.marks.values()]
@@ -154,6 +160,18 @@ class RowFolder {
     }
   }
 
+  /** The first request that is lost twice. One loss may only mean that its client asks another node. */
+  #chooseStuckRequest(past: readonly Utterance[]): void {
+    const lost = new Set<Exchange>()
+    for (const utterance of past) {
+      if (utterance.kind !== 'message' || !isClient(utterance.mark.from) || !isLost(this.#markOf(utterance)))
+        continue
+      const { exchange } = utterance.step
+      if (lost.has(exchange)) return void this.#told.add(exchange)
+      lost.add(exchange)
+    }
+  }
+
   #take(utterance: Utterance): void {
     const { event, step } = utterance
     const isTold = this.#told.has(step.exchange)
@@ -166,7 +184,7 @@ class RowFolder {
     else if (utterance.kind === 'request' && isTold) this.#takeRequest(utterance, weights.decisive)
     else if (utterance.kind === 'note') this.#takeNote(utterance)
     else if (event.kind === 'completed' && (isTold || isOwn(utterance))) {
-      const weight = isOwn(utterance) ? weights.ownAnswer : weights.decisive
+      const weight = isOwn(utterance) ? weights.ownAnswer : weights.answer
       this.#add(utterance, { kind: 'answer', text: answerText(event, step.exchange), weight }).from.add(
         event.client,
       )
@@ -270,7 +288,7 @@ class RowFolder {
     const isListed = isBackground
       ? (isTold && exchange.request !== undefined && !isDetail) || (isLost(mark) && !isAnswer)
       : isUnusual || (!isDetail && (isTold || this.#unusualSteps.has(step)))
-    if (!isListed) return
+    if (!isListed || (isBackground && !isTold && !this.#fitsLosses(sort, mark))) return
     // The last steps for one request are often the first for the next.
     const isOpen = isTold && event.seq < (exchange.answer?.seq ?? Infinity) && !isWrapped(mark.type)
     const weight = isBackground
@@ -280,6 +298,12 @@ class RowFolder {
         : weights.ordinary - Number(isAnswer && isLost(mark))
     const rowsMax = isBackground ? 1 : isOpen ? 3 : isUnusual ? 2 : 1
     this.#fold(utterance, { kind: 'message', text: null, weight }, { sort, rowsMax, from: mark.from, mark })
+  }
+
+  /** A row of lost heartbeats has one sender or one receiver, because others of its nodes may still hear each other. */
+  #fitsLosses(sort: string, mark: MessageMark): boolean {
+    const marks = [...(this.#bySort.get(`0 ${sort}`)?.[0]?.marks.values() ?? [])]
+    return marks.every(({ from }) => from === mark.from) || marks.every(({ to }) => to === mark.to)
   }
 
   #fold(

@@ -104,6 +104,15 @@ describe('The key rows, long after the last move,', () => {
     expect(keyRows(transcript)).toMatch(/n1 → ~n2 n3: .*crash of n1.*I keep my lock.*n2 learns from n3/s)
   })
 
+  test('strike out no node for a heartbeat that it still gets from a listed sender', async () => {
+    const faults: Fault[] = [
+      { kind: 'partition', shape: 'isolate', target: 'n3', clients: 'home', atMs: 500, untilMs: null },
+    ]
+    const { rows } = await transcriptOf('membership', { faults, deeds: [quiet] }, 1500)
+    const { from, missed } = rows.find(({ kind }) => kind === 'message')!
+    expect([from, missed]).toContainEqual(['n3'])
+  })
+
   test('keep the election while the traffic goes on', async () => {
     const run = { faults: [crash('leader', 2000)] }
     const [early, late] = [await transcriptOf('raft', run, 4000), await transcriptOf('raft', run, 12_000)]
