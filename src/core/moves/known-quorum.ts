@@ -1,5 +1,5 @@
 /** The measures follow the quorum with which a run began. This tells in which periods the nodes counted the same one. */
-import { isInstant } from '../fault/kinds/index.ts'
+import { findFaultKind } from '../fault/kinds/index.ts'
 import type { Fault } from '../model/fault.ts'
 import { nodeIds, type NodeId } from '../model/identity.ts'
 import type { Intervention } from '../model/intervention.ts'
@@ -68,7 +68,7 @@ export function hasInitialNeeds(run: QuorumRun, periods: Periods): boolean {
 }
 
 /**
- * A change of members that is ordered during a fault may never be committed. The measures follow that only for a node that
+ * A change of members that is ordered during a network fault may never be committed. The measures follow that only for a node that
  * is added beside another in a full recording. Infinity if there is no other such change.
  */
 export function unsureMembersFromUs({ faults, deeds = [], recording }: QuorumRun['experiment']): number {
@@ -79,7 +79,7 @@ export function unsureMembersFromUs({ faults, deeds = [], recording }: QuorumRun
   const isUnderFault = ({ atMs }: { atMs: number }): boolean =>
     faults.some(
       (fault) =>
-        !isInstant(fault.kind) &&
+        findFaultKind(fault.kind)?.group === 'network' &&
         !isBaseLatency(fault) &&
         fault.atMs <= atMs &&
         atMs < (fault.untilMs ?? Infinity),
