@@ -11,7 +11,7 @@ import { breadth } from '../soak.ts'
 import { ContinuingHost } from './continuing-host.ts'
 import { frameWith } from './frame-with.ts'
 
-/** A move as the trace, Results and the report must have it. A report has a fault's end in the fault's own step. */
+/** A move as the trace, Results and the report must have it. In a report, a request is no step. */
 interface Noted {
   readonly traced: string
   readonly listed: string
@@ -77,7 +77,12 @@ class User {
 
   async heal({ begins: id, listed }: Noted): Promise<void> {
     await this.#api['session.heal'](id!)
-    this.notes.push({ traced: `heal ${id}`, listed: `${listed}.* healed`, ends: id! })
+    this.notes.push({
+      traced: `heal ${id}`,
+      listed: `${listed}.* healed`,
+      reported: '^(Restart|End|Healing) of',
+      ends: id!,
+    })
   }
 
   /** No move waits for the previous one to show. */
@@ -101,20 +106,18 @@ class User {
         heal,
         heal,
         () => act({ kind: 'ask', client, byUser: true, operation: write }, `write.*${n}`),
-        () => act({ kind: 'traffic', ratePerSecond: n }, `Traffic ${n}`, `set to ${n} ops`),
+        () => act({ kind: 'traffic', ratePerSecond: n }, `Traffic ${n}`),
         () => act({ kind: 'configure', config: { electionTimeoutMs: n + 500 } }, `set to ${n + 500} ms`),
-        () => act({ kind: 'intercept', ...drop }, 'Drop AppendEntries', 'AppendEntries message is dropped'),
+        () => act({ kind: 'intercept', ...drop }, 'Drop AppendEntries', 'Drop the next AppendEntries'),
         () =>
-          !notes.some(({ traced }) => traced === 'addNode') &&
-          act({ kind: 'addNode', node: 'n4' }, 'Add n4', 'n4 is added'),
+          !notes.some(({ traced }) => traced === 'addNode') && act({ kind: 'addNode', node: 'n4' }, 'Add n4'),
         async () => {
           // A live node takes a timeout at the next move or step, so one follows.
           if (!isPaused || notes.length === end - 1) return
           const { timer } = (await this.#api['session.underWay']()).timers.find(({ node }) => node === 'n1')!
-          await act({ kind: 'fire', node: 'n1', timer }, 'n1 times out', 'timer of n1 fires').catch(
-            (error: Error) =>
-              // The previous move may have cancelled it.
-              expect(error.message).toContain('no pending timer'),
+          await act({ kind: 'fire', node: 'n1', timer }, 'n1 times out').catch((error: Error) =>
+            // The previous move may have cancelled it.
+            expect(error.message).toContain('no pending timer'),
           )
         },
       ])()
@@ -172,18 +175,15 @@ async function expectSameMoves(lab: ContinuingHost, file: RunFile, notes: readon
     .soft(moves!.en.split(' · '), 'Results')
     .toEqual([...earlier, ...notes.slice(-4).map(({ listed }) => like(listed))])
 
-  // A report counts the steps beyond the 15th.
-  const reported = notes.flatMap((note) => note.reported ?? [])
+  // A report only counts the later moves of a crowded row.
+  const reported = notes.flatMap((note) => (note.traced === 'ask' ? [] : note.reported!))
   const { md } = await api['reports.draft']({ run: id }, 'en')
-  const steps = [
-    ...md.matchAll(/^\| \**(?:At |From )?[\d.]+(?:\sto\s|–)?[\d.]*\ss(?: on)?\** \| (.*) \|$/gm),
-  ].flatMap(([, cell]) => cell!.split(/; (?![a-z])/))
-  const starts = steps.filter((step) => !step.endsWith(' healed'))
-  if (notes.length <= 15) expect.soft(starts, 'report').toEqual(reported.map(like))
-  else
-    expect
-      .soft(15 + Number(/(\d+) more steps/.exec(md)?.[1]), 'report')
-      .toBeGreaterThanOrEqual(reported.length)
+  const names = [...md.matchAll(/^\| [\d–]+ \| [\d.]+\ss \| (.*?) \| /gm)]
+    .flatMap(([, cell]) => cell!.split('; '))
+    .flatMap((name) => (/^\d+ (more )?moves/.test(name) ? Array<null>(parseInt(name)).fill(null) : name))
+  expect
+    .soft(names, 'report')
+    .toEqual(reported.map((pattern, i) => (names[i] === null ? null : like(pattern))))
 
   const rerun = (schedule: object) =>
     lab.record({ ...schedule, driver: 'simulated', durationSeconds: experiment.durationSeconds })
