@@ -159,7 +159,7 @@ export function withRefusals(
 }
 
 function inertRemark({ inert, refusals }: FaultReport): CatalogueText | null {
-  return inert === true ? textFor(refusals ? 'terminal.refused' : 'terminal.inert') : null
+  return inert === true ? textFor(refusals ? 'terminal.commandRefused' : 'terminal.inert') : null
 }
 
 /** Everything but the fault's nodes or link; null if it has a period of its own. */

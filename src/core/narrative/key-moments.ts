@@ -48,7 +48,12 @@ export function momentsOf(context: SummaryContext): readonly KeyMoment[] {
   const { experiment, info, narratedEvents: events, measures, incidents, figures } = context
   const lastUs = Math.min(context.endUs, Math.round(experiment.durationSeconds * 1_000_000))
   const moved = movesOf({ experiment, events }).flatMap((move) => {
-    if (move.kind === 'fault' || (move.kind === 'intervention' && move.action.kind === 'ask')) return []
+    // A shrunk run scripts every request, message and timeout.
+    if (
+      move.kind === 'fault' ||
+      (move.kind === 'intervention' && ['ask', 'handle', 'intercept', 'fire'].includes(move.action.kind))
+    )
+      return []
     return move.event ?? []
   })
   const takeoversUs = new Set(measures && takeoversOf(info, measures).map(({ timeUs }) => timeUs))

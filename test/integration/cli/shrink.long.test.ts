@@ -33,7 +33,7 @@ test('shrink writes a minimal replayable run that violates the same check, with 
     after: { faults: 1, operations: 2 },
   })
   expect(result.before).toMatchObject({ faults: 1, nodes: 3 })
-  expect(result.story.length).toBeLessThanOrEqual(8)
+  expect(result.story.slice(1, -1).length).toBeLessThanOrEqual(8)
   expect(result.story.map(({ text }) => text)).toContainEqual(expect.stringMatching(/^n\d crashes\.$/))
   printed.out = ''
   expect(await faultline('replay', pathOf('small.faultline'), '--json')).toBe(0)

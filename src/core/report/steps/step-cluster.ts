@@ -29,7 +29,8 @@ export function clusterFacts(run: RequestedRun, steps: readonly Span[]): Catalog
   const deadlineUs = 1000 * measures.deadlineMs
   const outages = shownOutages(measures).map((outage) => {
     // The first request that waits can be sent a little before the move.
-    const slackUs = Math.min(deadlineUs, lengthUs(outage)) / 2
+    const isBeforeMoves = outage.fromUs < steps[0]!.untilUs
+    const slackUs = Math.min(isBeforeMoves ? 2 * deadlineUs : deadlineUs, lengthUs(outage)) / 2
     const near =
       steps.find(({ fromUs }) => Math.abs(fromUs - outage.fromUs) <= instantUs) ??
       steps.find(({ fromUs }) => fromUs > outage.fromUs && fromUs - outage.fromUs <= slackUs)
