@@ -11,7 +11,7 @@ const expectMoves = (page: Page, count: number): Promise<void> =>
 const follow = (page: Page, link: Record<string, string>): Promise<void> =>
   page.evaluate((hash) => void (location.hash = hash), new URLSearchParams(link).toString())
 
-test('A walkthrough is followed and left by keyboard, loses no move in a reload, and opens on the workbench', async ({
+test('A walkthrough is followed and left by keyboard, loses no move in a reload, and leads to a live cluster', async ({
   app,
 }) => {
   await app.getByRole('button', { name: t('start.learn') }).press('Enter')

@@ -5,7 +5,7 @@ import { t } from '../../kit/text.ts'
 import TrialPuzzle from '../../panels/puzzle/TrialPuzzle.vue'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 
-/** The puzzle that Home offers. */
+/** The first puzzle, which the palette and released links open. */
 const navigation = useNavigation()
 </script>
 
