@@ -284,7 +284,8 @@ function coversLostQuorum(outage: Span | null, { measures }: MeasuredRun): boole
 function survivalExplanation(run: MeasuredRun): WhyAnswer {
   const margin = marginOf(run)
   const lost = lostQuorumTexts(run)
-  const harmless = shownOutages(run.measures).length > 0 ? 'why.unfelt' : 'why.nothing'
+  const endsDown = run.measures.quorum?.at(-1)?.state === 'lost'
+  const harmless = endsDown || shownOutages(run.measures).length > 0 ? 'why.unfelt' : 'why.nothing'
   const key = lost.length > 0 ? 'why.unnoticed' : run.measures.faults.length === 0 ? 'why.noFaults' : harmless
   const sentences = [...lost, textFor(key)]
   const mechanism = margin && firstStatement(survivalRules, margin)
