@@ -4,7 +4,7 @@ import type { DriverKind, Recording } from '../../core/experiment/experiment.ts'
 import type { ExperimentFile } from '../../core/experiment/experiment-file.ts'
 import { faultKinds } from '../../core/fault/kinds/index.ts'
 import { faultBudgetKinds } from '../../core/model/results/budget.ts'
-import { decreeChoices, workloadIds } from '../../core/model/operation.ts'
+import { decreeChoices, openings, workloadIds } from '../../core/model/operation.ts'
 import { durationSecondsMax, durationSecondsMin } from '../../core/model/settings/run-length.ts'
 import { configGuard, interventionGuard } from './intervention-guard.ts'
 import { faultGuard } from './fault-guard.ts'
@@ -82,6 +82,7 @@ const workload = record({
   keys: v.exactOptional(wholeNumber(1, 1_000)),
   accounts: v.exactOptional(wholeNumber(2, 10_000)),
   decrees: v.exactOptional(choice(decreeChoices)),
+  opening: v.exactOptional(choice(openings)),
   finalReadRetries: v.exactOptional(wholeNumber(0, 100)),
   mix: v.exactOptional(
     record({

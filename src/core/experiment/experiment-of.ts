@@ -70,10 +70,11 @@ export function withExperimentDefaults(file: ExperimentFile, protocol: ProtocolI
 /**
  * Format 2 adds power loss, the workload `lock` and the selector `backup`. Format 3 adds `workload.decrees`,
  * `workload.finalReadRetries`, the user's own requests, and the interventions `traffic` and `addNode`. Format 4 adds
- * `once` and `operate`, and format 5 own clients and `beside`.
+ * `once` and `operate`, and format 5 own clients, `beside` and `workload.opening`.
  */
 export function experimentFormatOf(file: ExperimentFile): Experiment['format'] {
   const { faults = [], deeds = [], storm, workload, system } = file
+  if (workload?.opening !== undefined) return 5
   const steered = deeds.reduce((format, one) => Math.max(format, interventionFormatOf(one)), 1)
   if (steered > 2) return steered as Experiment['format']
   if (workload?.decrees !== undefined || workload?.finalReadRetries !== undefined) return 3

@@ -2,6 +2,8 @@ import { canonicalJson } from '../base/canonical-json.ts'
 import type { Json } from '../base/json.ts'
 import { experimentDefaults, type Experiment } from './experiment.ts'
 import { durationSecondsMax } from '../model/settings/run-length.ts'
+import type { Opening } from '../model/operation.ts'
+import type { TextbookMove } from '../protocol/textbook-move.ts'
 import { linkConditions } from '../moves/links.ts'
 import { findProtocolInfo, protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import { experimentFormatOf, withExperimentDefaults } from './experiment-of.ts'
@@ -9,18 +11,18 @@ import { experimentFormatOf, withExperimentDefaults } from './experiment-of.ts'
 /** Light enough that requests seldom overlap. It has no compare-and-set, which mostly fails and which some systems refuse. */
 export const sandboxTraffic = { clients: 3, ratePerSecond: 6, mix: { read: 40, write: 60, cas: 0 } } as const
 
-/** With this seed, every client begins with a write, and a read soon follows. */
 const sandboxSeed = 148
 
 /** The cluster that a built-in protocol declares, on links that are slow enough for messages to be seen in flight. */
 export function textbookCluster(protocol: string): Experiment {
   const info = protocolInfoOf({ protocol })
+  const { opening: _opening, move: _move, ...cluster } = info.sandbox ?? {}
   return withExperimentDefaults(
     {
       name: '',
       protocol,
       seed: sandboxSeed,
-      ...info.sandbox,
+      ...cluster,
       workload: { ...sandboxTraffic, ...info.sandbox?.workload },
       faults: [{ kind: 'delay', links: 'all', meanMs: 20, jitterMs: 5, atMs: 0, untilMs: null }],
     },
@@ -28,10 +30,33 @@ export function textbookCluster(protocol: string): Experiment {
   )
 }
 
+/** The sandbox that Home starts: the textbook cluster, whose first requests show the protocol's idea with any seed. */
+export function textbookSandbox(protocol: string): Experiment {
+  const cluster = textbookCluster(protocol)
+  return sandboxOf({ ...cluster, workload: { ...cluster.workload, opening: openingOf(cluster) } })
+}
+
+function openingOf(experiment: Experiment): Opening {
+  return protocolInfoOf(experiment).sandbox?.opening ?? 'write-read'
+}
+
+/** The move to suggest. It names nodes and keys, so it suits only the sandbox for which it was written. */
+export function textbookMoveOf(experiment: Experiment): TextbookMove | null {
+  const suits =
+    experiment.workload.opening !== undefined && isOpenEnded(experiment) && isTextbookCluster(experiment)
+  return (suits && protocolInfoOf(experiment).sandbox!.move) || null
+}
+
 /** The experiment with the nodes, settings and traffic of its protocol's textbook cluster. */
 export function withTextbookCluster(experiment: Experiment): Experiment {
   const { nodes, config, workload } = textbookCluster(experiment.protocol)
-  const changed = { ...experiment, nodes, config, workload: { ...experiment.workload, ...workload } }
+  const opening = experiment.workload.opening && { opening: openingOf(experiment) }
+  const changed = {
+    ...experiment,
+    nodes,
+    config,
+    workload: { ...experiment.workload, ...workload, ...opening },
+  }
   return { ...changed, format: experimentFormatOf(changed) }
 }
 

@@ -194,3 +194,7 @@ export type Outcome = 'ok' | 'fail' | 'info'
 /** How the clients of the workload `decree` choose their decrees. */
 export const decreeChoices = ['shared', 'new'] as const
 export type DecreeChoice = (typeof decreeChoices)[number]
+
+/** With an opening, each client begins with a write, and reads as soon as that has ended. In a race, all begin at once. */
+export const openings = ['write-read', 'race'] as const
+export type Opening = (typeof openings)[number]

@@ -17,7 +17,7 @@ import type { NoteTable } from '../model/note.ts'
 import type { MessagePurposes } from '../model/display/purpose.ts'
 import type { NodeFace } from '../model/display/node-face.ts'
 import type { LogKind, NodeView } from '../model/display/node-view.ts'
-import type { DecreeChoice, Operation, WorkloadId } from '../model/operation.ts'
+import type { DecreeChoice, Opening, Operation, WorkloadId } from '../model/operation.ts'
 import type { Specification } from '../model/clients/specification.ts'
 import type { GeneralStrategyName } from '../model/settings/strategy.ts'
 import { literal, type CatalogueText } from '../text/catalogue-text.ts'
@@ -29,6 +29,7 @@ import type { ProtocolCode } from '../code/manifest.ts'
 import type { Guide, RuleDefinition, Say } from './guide.ts'
 import type { ProtocolFigures } from './key-figure.ts'
 import type { DiskLayout } from './on-disk/layout.ts'
+import type { TextbookMove } from './textbook-move.ts'
 import type { KeyMoment } from './key-moment.ts'
 import type { SystemManifest } from './external/system-manifest.ts'
 import { delaysPerOperation, longestOneWayMs, type Placement } from '../model/settings/sites.ts'
@@ -298,6 +299,9 @@ export interface SandboxDeclaration {
   readonly nodes: number
   /** Replaces the common seed, if that gives the protocol a poor start. */
   readonly seed?: number
+  /** The default is `write-read`. */
+  readonly opening?: Opening
+  readonly move?: TextbookMove
   /** The textbook's variant, with timeouts that suit links of 20 ms. */
   readonly config?: Config
   readonly workload?: {

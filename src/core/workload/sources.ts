@@ -79,15 +79,18 @@ export function decreeSource(unique: () => number): OperationSource {
 /** Sets a value apart from the number of its decree. */
 const valueOffset = 100
 
-/** Each request opens a decree, so it takes a round of Paxos. The final read proposes again for the client's last one. */
-export function newDecreeSource(unique: () => number): OperationSource {
+/**
+ * Each request opens a decree, so it takes a round of Paxos, but in a race all clients begin with the same one. The final
+ * read proposes again for the client's last decree.
+ */
+export function newDecreeSource(unique: () => number, isRace: boolean): OperationSource {
   let last: string | null = null
   const propose = (key: string | null): Operation => {
     const number = unique()
     last = key ?? `d${number}`
     return { f: 'propose', key: last, value: valueOffset + number }
   }
-  return { next: () => propose(null), finalReads: () => [propose(last)] }
+  return { next: () => propose(isRace && last === null ? 'd1' : null), finalReads: () => [propose(last)] }
 }
 
 /** A user's own operations, all equally likely. The final reads are those that are read-only. */

@@ -13,7 +13,7 @@ import {
   transactionSource,
 } from './sources.ts'
 import type { Json } from '../base/json.ts'
-import type { DecreeChoice, Operation, WorkloadId } from '../model/operation.ts'
+import type { DecreeChoice, Opening, Operation, WorkloadId } from '../model/operation.ts'
 import type { OperationShapes } from '../model/clients/specification.ts'
 
 /** The weights of the kinds of operation, on any positive scale. A workload ignores the kinds that it lacks. */
@@ -34,6 +34,7 @@ export interface WorkloadSettings {
   readonly accounts?: number | undefined
   /** For `decree`. `shared`, the default: the clients contend for each decree. `new`: each request opens its own. */
   readonly decrees?: DecreeChoice
+  readonly opening?: Opening
   /** How often each client may repeat a final read that did not succeed. The default is 0. */
   readonly finalReadRetries?: number
   /** For `custom`, from the protocol's manifest. An experiment does not store them here. */
@@ -87,6 +88,24 @@ export function operationSource(
 ): OperationSource {
   let count = 0
   const unique = (): number => 1 + clientIndex + settings.clients * count++
+  const source = sourceOf(settings, clientIndex, unique, prng)
+  // A proposal both writes and reads.
+  if (settings.opening === undefined || settings.kind === 'decree') return source
+  const first = openingMixes.map((mix) => sourceOf({ ...settings, mix }, clientIndex, unique, prng))
+  return { ...source, next: () => (first.shift() ?? source).next() }
+}
+
+const openingMixes: readonly Mix[] = [
+  { read: 0, write: 1, cas: 0 },
+  { read: 1, write: 0, cas: 0 },
+]
+
+function sourceOf(
+  settings: WorkloadSettings,
+  clientIndex: number,
+  unique: () => number,
+  prng: Prng,
+): OperationSource {
   const key = (prefix: string): string => `${prefix}${prng.integer(1, settings.keys)}`
   switch (settings.kind) {
     case 'register':
@@ -126,7 +145,9 @@ export function operationSource(
     case 'siblings':
       return siblingsSource(settings, key, unique, prng)
     case 'decree':
-      return settings.decrees === 'new' ? newDecreeSource(unique) : decreeSource(unique)
+      return settings.decrees === 'new'
+        ? newDecreeSource(unique, settings.opening === 'race')
+        : decreeSource(unique)
     case 'members':
       return { next: () => ({ f: 'read-members' }), finalReads: () => [{ f: 'read-members' }] }
     case 'broadcast': {

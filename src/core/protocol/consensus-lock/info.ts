@@ -13,6 +13,7 @@ import {
   type Cluster,
   type RoleDeclaration,
 } from '../contract.ts'
+import { crashLeaderAt } from '../textbook-move.ts'
 import { raftInfo } from '../raft/info.ts'
 import { lockGroupOf, resourceOf, workersOf, lockGroupName } from './membership.ts'
 import type { LockMessage } from './messages.ts'
@@ -87,6 +88,8 @@ export const consensusLockInfo: ProtocolInfo = {
     nodes: 6,
     config: { sessionMs: 4000, tickMs: 1000, retryMs: 250, heartbeatMs: 150, electionTimeoutMs: 400 },
     workload: { clients: 2, ratePerSecond: 3, keys: 1, policy: { timeoutMs: 1500, giveUpMs: 3000 } },
+    opening: 'race',
+    move: crashLeaderAt('lockGranted'),
   },
   roleNames: { leader: 'lockLeader', follower: 'other' },
   roles,

@@ -98,6 +98,12 @@ export const dynamoInfo: ProtocolInfo = {
     nodes: 5,
     config: { timeoutMs: 100, handoffMs: 300, antiEntropy: false, virtualNodes: 1 },
     workload: { kind: 'kv' },
+    move: {
+      actions: ({ requestCount }) => [
+        { fault: { kind: 'crash', target: 'n3' }, forMs: 1000 },
+        { request: { f: 'write', key: 'k1', value: 1001 + requestCount }, to: 'n1' },
+      ],
+    },
   },
   roles: ({ nodes }) => [{ key: 'dynamo.role.replica', holders: 'all', nodes, isBackup: true }],
   configFields,

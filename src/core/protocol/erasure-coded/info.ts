@@ -62,7 +62,16 @@ export const erasureCodedInfo: ProtocolInfo = {
   },
   nodeCount: { min: 3, max: 9, default: 6 },
   // Three data fragments and two of parity, with the paper's write quorum.
-  sandbox: { nodes: 5, config: { writeSlack: 1, padding: 'random', scanMs: 1000, retryMs: 200 } },
+  sandbox: {
+    nodes: 5,
+    config: { writeSlack: 1, padding: 'random', scanMs: 1000, retryMs: 200 },
+    move: {
+      actions: () => [
+        { fault: { kind: 'crash', target: 'n1' } },
+        { request: { f: 'read', key: 'k1' }, to: 'n2' },
+      ],
+    },
+  },
   roles,
   configFields: [
     { kind: 'number', name: 'k', default: 0, min: 0, max: 9 },

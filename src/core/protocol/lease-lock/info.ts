@@ -12,6 +12,7 @@ import {
 import { layoutOf } from './membership.ts'
 import type { LeaseLockMessage } from './messages.ts'
 import { explain, explainRow, paraphrase, subjectOf } from './explain.ts'
+import { pausedHolder } from './textbook-move.ts'
 import { rules } from './reasons.ts'
 
 const nodesMax = 9
@@ -102,6 +103,8 @@ export const leaseLockInfo: ProtocolInfo = {
     nodes: 4,
     config: { variant: 'fencing', ttlMs: 600, workMs: 50, pollMs: 100, giveUpMs: 1400 },
     workload: { clients: 2, ratePerSecond: 3, keys: 1, policy: { timeoutMs: 1500, giveUpMs: 3000 } },
+    opening: 'race',
+    move: pausedHolder,
   },
   roleNames: { leader: 'lockStore', follower: 'other' },
   roles,

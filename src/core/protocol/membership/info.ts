@@ -67,7 +67,11 @@ export const membershipInfo: ProtocolInfo = {
     beyond: ['wipe', 'byzantine', 'clock'],
   },
   nodeCount: { min: 2, max: 100, default: 5 },
-  sandbox: { nodes: 4, config: { intervalMs: 200 } },
+  sandbox: {
+    nodes: 4,
+    config: { intervalMs: 200 },
+    move: { actions: () => [{ fault: { kind: 'pause', target: 'n4' }, forMs: 1500 }] },
+  },
   roles: ({ nodes }) => [{ key: 'membership.role.member', holders: 'all', nodes }],
   configFields,
   strategies: [{ name: 'detector', isFixed: true }],

@@ -2,6 +2,7 @@ import { majorityNeed } from '../../model/results/need.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { MessagePurposes } from '../../model/display/purpose.ts'
 import type { ProtocolInfo, Config, ConfigField, Cluster, RoleDeclaration } from '../contract.ts'
+import { crashLeaderAt } from '../textbook-move.ts'
 import { leaderElected } from '../key-moment.ts'
 import { settingsOf, tables } from './state.ts'
 import type { PaxosMessage } from './messages.ts'
@@ -66,6 +67,7 @@ export const multiPaxosInfo: ProtocolInfo = {
     nodes: 3,
     config: { heartbeatMs: 100, suspectMs: 400, suspectTimer: 'reset' },
     workload: { kind: 'register' },
+    move: crashLeaderAt('commandExecuted'),
   },
   roleNames: { leader: 'distinguishedProposer', follower: 'acceptor' },
   roles,

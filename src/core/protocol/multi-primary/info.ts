@@ -47,6 +47,13 @@ export const multiPrimaryInfo: ProtocolInfo = {
     nodes: 3,
     config: { gossipMs: 300 },
     workload: { kind: 'kv', ratePerSecond: 4, targeting: 'home' },
+    move: {
+      actions: ({ requestCount }) => [
+        { fault: { kind: 'partition', shape: 'isolate', target: 'n1', clients: 'everywhere' }, forMs: 1000 },
+        { request: { f: 'write', key: 'k1', value: 1001 + requestCount }, to: 'n1' },
+        { request: { f: 'write', key: 'k1', value: 1002 + requestCount }, to: 'n2' },
+      ],
+    },
   },
   roles: ({ nodes }) => [{ key: 'multi-primary.role.primary', holders: 'all', nodes, isBackup: true }],
   configFields,

@@ -5,7 +5,7 @@ import type { MessagePurposes } from '../../model/display/purpose.ts'
 import type { ProtocolInfo, Config, ConfigField, Cluster, RoleDeclaration } from '../contract.ts'
 import { majorityOf, rolesOf } from './membership.ts'
 import type { PaxosMessage } from './messages.ts'
-import { doublingsMax, tables } from './state.ts'
+import { doublingsMax, isNewVote, tables } from './state.ts'
 import { explain, explainRow, headline, paraphrase, subjectOf } from './explain.ts'
 import { rules } from './reasons.ts'
 
@@ -71,6 +71,13 @@ export const paxosInfo: ProtocolInfo = {
     nodes: 5,
     config: { proposers: 2, acceptors: 3, learners: 2, retryMs: 300, backOffMs: 100, catchUpMs: 2000 },
     workload: { clients: 2, ratePerSecond: 4, decrees: 'new' },
+    opening: 'race',
+    move: {
+      actions: ({ requestCount }) => [
+        { request: { f: 'propose', key: `p${requestCount + 1}`, value: 'blue' }, to: 'n1' },
+        { request: { f: 'propose', key: `p${requestCount + 1}`, value: 'red' }, to: 'n2' },
+      ],
+    },
   },
   roleNames: { leader: 'proposer', follower: 'other' },
   roles,
@@ -79,6 +86,7 @@ export const paxosInfo: ProtocolInfo = {
   keyMoments: [
     { id: 'ballotBegins', when: { kind: 'prepared' } },
     { id: 'valueAdopted', when: { kind: 'adopted' } },
+    { id: 'valueAccepted', when: { kind: 'put', table: 'acceptor' }, isRow: isNewVote },
     { id: 'ballotPreempted', when: { kind: 'preempted' } },
     { id: 'valueLearned', when: { kind: 'learned' } },
   ],

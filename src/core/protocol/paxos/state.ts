@@ -1,6 +1,6 @@
 import { required } from '../../base/assert.ts'
 import type { Json } from '../../base/json.ts'
-import type { Ballot } from '../../model/algorithms/ballot.ts'
+import { compareBallots, type Ballot } from '../../model/algorithms/ballot.ts'
 import type { DurableWrite, TableSpec } from '../../model/durable.ts'
 import type { Effect } from '../../model/effect.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
@@ -130,6 +130,12 @@ export function decreeOf(node: PaxosNode, key: string): Decree {
 export function acceptorWrite(node: PaxosNode, { key, promised, vote }: Decree): DurableWrite {
   const persisted = node.rules.rowToPersist({ promised, vote })
   return { kind: 'put', table: 'acceptor', key, value: { ...persisted } }
+}
+
+/** Whether an acceptor has written this row for a vote. A promise is always above the vote that it reports. */
+export function isNewVote(row: Json): boolean {
+  const { promised, vote } = row as AcceptorRow
+  return vote !== null && compareBallots(vote.ballot, promised) >= 0
 }
 
 export function retryTimer(key: string): string {

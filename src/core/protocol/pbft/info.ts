@@ -64,6 +64,7 @@ export const pbftInfo: ProtocolInfo = {
     nodes: 4,
     config: { requestMs: 500, viewChangeMs: 500, statusMs: 150 },
     workload: { clients: 2, ratePerSecond: 4 },
+    move: { actions: () => [{ fault: { kind: 'byzantine', target: 'leader', behaviour: 'equivocate' } }] },
   },
   roleNames: { leader: 'primary', follower: 'backup' },
   roles,

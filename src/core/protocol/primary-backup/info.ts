@@ -102,6 +102,7 @@ export const primaryBackupInfo: ProtocolInfo = {
     nodes: 4,
     config: { pingMs: 150, checkMs: 450, heartbeatMs: 150 },
     workload: { kind: 'register' },
+    move: { actions: () => [{ fault: { kind: 'crash', target: 'leader' } }] },
   },
   roleNames: { leader: 'primary', follower: 'other' },
   roles,

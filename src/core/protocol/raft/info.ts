@@ -13,6 +13,7 @@ import {
   type DisabledInvariants,
   type RoleDeclaration,
 } from '../contract.ts'
+import { crashLeaderAt } from '../textbook-move.ts'
 import { leaderElected } from '../key-moment.ts'
 import type { RaftMessage } from './messages.ts'
 import { explain, explainRow, paraphrase } from './explain.ts'
@@ -113,6 +114,7 @@ export const raftInfo: ProtocolInfo = {
     // One node times out early and alone, so the first election is short.
     seed: 4974,
     config: { heartbeatMs: 100, electionTimeoutMs: 400, preVote: false, checkQuorum: false },
+    move: crashLeaderAt('entryCommitted'),
   },
   roles,
   configFields,

@@ -6,6 +6,7 @@ import { textFor } from '../../text/catalogue-text.ts'
 import { paperNamesWithin } from '../../model/display/message-names.ts'
 import { purposesWithin, type MessagePurposes } from '../../model/display/purpose.ts'
 import type { ProtocolInfo, ConfigField, Cluster, RoleDeclaration } from '../contract.ts'
+import { crashLeaderAt } from '../textbook-move.ts'
 import { raftInfo } from '../raft/info.ts'
 import { groupsOf, shardOf } from './membership.ts'
 import type { InterGroupMessage } from './messages.ts'
@@ -93,6 +94,7 @@ export const shardedCommitInfo: ProtocolInfo = {
       inquiryTimeoutMs: 1000,
     },
     workload: { clients: 1, ratePerSecond: 3, accounts: 2, policy: { timeoutMs: 1000, giveUpMs: 4000 } },
+    move: crashLeaderAt('decisionReplicated'),
   },
   roleNames: { leader: 'coordinator', follower: 'other' },
   roles,

@@ -53,7 +53,12 @@ export const shardingInfo: ProtocolInfo = {
   },
   nodeCount: { min: 3, max: 9, default: 5 },
   // Two owners share three keys, and the first node that joins takes one over.
-  sandbox: { nodes: 3, config: { virtualNodes: 1, retryMs: 500 }, workload: { keys: 3 } },
+  sandbox: {
+    nodes: 3,
+    config: { virtualNodes: 1, retryMs: 500 },
+    workload: { keys: 3 },
+    move: { actions: () => [{ intervention: { kind: 'addNode', node: 'n4', beside: 'n1' } }] },
+  },
   roleNames: { leader: 'controller', follower: 'other' },
   roles,
   configFields,

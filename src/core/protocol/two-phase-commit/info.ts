@@ -4,6 +4,7 @@ import { commitNeeds, commitRoles, coordinatorOf } from '../atomic-commitment/me
 import type { MessagePurposes } from '../../model/display/purpose.ts'
 import { commitmentPaperNames, explainRow, subjectOf } from '../atomic-commitment/explain.ts'
 import type { ProtocolInfo, ConfigField } from '../contract.ts'
+import { crashLeaderAt } from '../textbook-move.ts'
 import type { TwoPhaseMessage } from './messages.ts'
 import { explain, paraphrase } from './explain.ts'
 import { rules } from './reasons.ts'
@@ -74,7 +75,11 @@ export const twoPhaseCommitInfo: ProtocolInfo = {
   },
   nodeCount: { min: 3, max: 9, default: 4 },
   // Each participant holds one account, so every transfer spans two nodes.
-  sandbox: { nodes: 4, workload: { clients: 2, accounts: 3 } },
+  sandbox: {
+    nodes: 4,
+    workload: { clients: 2, accounts: 3 },
+    move: crashLeaderAt('decisionOnDisk'),
+  },
   roleNames: { leader: 'coordinator', follower: 'participant' },
   roles: ({ nodes }) => commitRoles('two-phase-commit', nodes),
   configFields,

@@ -25,6 +25,7 @@ import OpenMessage from './OpenMessage.vue'
 import RegionLayer from './RegionLayer.vue'
 import RegionMenu from './RegionMenu.vue'
 import ServiceBoxes from './ServiceBoxes.vue'
+import TextbookMove from './TextbookMove.vue'
 import TopologyNode from './TopologyNode.vue'
 import { serviceColumnPx, servicePositions } from './service-layout.ts'
 import { partitionFromStroke } from './stroke-partition.ts'
@@ -135,7 +136,7 @@ const { samplingRatio, perSecond, hasTimers, markAt } = useMessageCanvas(
   },
 )
 /** A narrower stage has room for one hint. */
-const twoHintsPx = 700
+const twoHintsPx = 950
 const hint = computed(() =>
   [
     ...(onCall.canAct ? [t('stage.onCallHint')] : []),
@@ -277,7 +278,9 @@ async function endStroke(points: readonly Point[], hasMoved: boolean): Promise<v
     </section>
     <div class="foot" data-no-picture @pointerdown="beginOutside">
       <strong v-if="note !== ''" class="fill truncate note" role="status" :title="note">{{ note }}</strong>
-      <slot v-else name="hint"><span class="fill truncate" :title="hint">{{ hint }}</span></slot>
+      <slot v-else name="hint">
+        <TextbookMove><span class="fill truncate" :title="hint">{{ hint }}</span></TextbookMove>
+      </slot>
       <span v-if="isStill && perSecond > 0">{{ t('topology.perSecond', { count: perSecond }) }}</span>
       <span v-else-if="samplingRatio > 1">{{ t('topology.sampled', { count: samplingRatio }) }}</span>
       <MessageFilter

@@ -5,6 +5,7 @@ import type { ClientId, NodeId } from '../../../core/model/identity.ts'
 import { ownClientsOf } from '../../../core/model/intervention.ts'
 import type { Operation } from '../../../core/model/operation.ts'
 import { homeAmong } from '../../../core/workload/request-home.ts'
+import { useClicks } from '../run/clicks.ts'
 import { useOwnRequest } from '../run/own-request.ts'
 import { useSession } from '../run/session.ts'
 import { useWorkbench } from '../run/workbench.ts'
@@ -13,12 +14,13 @@ import { useContinue } from './use-continue.ts'
 export const useSend = defineStore('send', () => {
   const workbench = useWorkbench()
   const session = useSession()
+  const clicks = useClicks()
   const own = useOwnRequest()
   const { move } = useContinue()
   /** The run's experiment lists a client only from the next frame on. */
   let created: { runId: string | null; client: ClientId; home: NodeId }[] = []
 
-  function newClient(node: NodeId | null): { client: ClientId; home?: NodeId } {
+  function newClient(node: NodeId | null, click: symbol): { client: ClientId; home?: NodeId } {
     const { runId, experiment, ids } = workbench
     const listed = ownClientsOf(experiment.deeds ?? [], ids)
     created = created.filter((one) => one.runId === runId && !listed.has(one.client))
@@ -26,6 +28,7 @@ export const useSend = defineStore('send', () => {
     const client = `u${1 + Math.max(0, ...taken.map((id) => Number(id.slice(1))))}`
     const home =
       node ?? bestHome([...own.openClients.map((id) => listed.get(id)!), ...created.map((one) => one.home)])
+    clicks.note('asked', client, click)
     created.push({ runId, client, home })
     return node === null ? { client, home } : { client }
   }
@@ -48,11 +51,16 @@ export const useSend = defineStore('send', () => {
   }
 
   /** Without a `client`, the request gets one of its own. Without a `node`, any may answer. Rejects with the host's reason. */
-  const send = (operation: Operation, client: ClientId | null, node: NodeId | null): Promise<void> =>
+  const send = (
+    operation: Operation,
+    client: ClientId | null,
+    node: NodeId | null,
+    click = Symbol('click'),
+  ): Promise<void> =>
     move(() =>
       session.intervene({
         kind: 'ask',
-        ...(client === null ? newClient(node) : { client }),
+        ...(client === null ? newClient(node, click) : { client }),
         operation,
         ...(node !== null && { node, once: true }),
         byUser: true,

@@ -1,4 +1,4 @@
-/** Remembers which faults one click has begun or ended, so that Undo takes them back together. A run does not store that. */
+/** Remembers which moves one click has made, so that Undo takes them back together. A run does not store that. */
 import { defineStore } from 'pinia'
 import { watch } from 'vue'
 import type { TraceEvent } from '../../../core/trace/event.ts'
@@ -17,11 +17,14 @@ export const useClicks = defineStore('clicks', () => {
     { immediate: true, flush: 'sync' },
   )
 
-  function note(kind: 'injected' | 'healed', fault: string, click: symbol): void {
-    byRun.get(session.state?.runId ?? null)?.set(`${kind} ${fault}`, click)
+  /** `id` is that of the fault, or of the own client that has asked. */
+  function note(kind: 'injected' | 'healed' | 'asked', id: string, click: symbol): void {
+    byRun.get(session.state?.runId ?? null)?.set(`${kind} ${id}`, click)
   }
 
   function clickOf(runId: string | null, event: TraceEvent): symbol | undefined {
+    if (event.kind === 'intervened' && event.deed.kind === 'ask')
+      return byRun.get(runId)?.get(`asked ${event.deed.client}`)
     const isFault = event.kind === 'injected' || event.kind === 'healed'
     return isFault ? byRun.get(runId)?.get(`${event.kind} ${event.fault}`) : undefined
   }

@@ -1,0 +1,67 @@
+<script setup lang="ts">
+/** The button of the sandbox's textbook move. Beside it stands what the move waits for, or what to watch, or else the slot. */
+import { computed } from 'vue'
+import { t } from '../../kit/text.ts'
+import { useTextbookMove } from '../../stores/actions/use-textbook-move.ts'
+import { useWorkbench } from '../../stores/run/workbench.ts'
+import { momentName } from '../experiment/explanations.ts'
+
+const workbench = useWorkbench()
+const textbook = useTextbookMove()
+
+const isWaiting = computed(() => textbook.stage === 'answers' || textbook.stage === 'moment')
+const question = computed(() => t(`textbook.${workbench.experiment.protocol}.watch`))
+const status = computed(() => {
+  if (!isWaiting.value) return textbook.isRecent ? question.value : ''
+  if (textbook.stage === 'answers' || textbook.move === null) return t('steer.awaitsAnswers')
+  const moment = momentName(textbook.move.moment!)
+  return t(textbook.isTrafficOff ? 'steer.awaitsWithoutTraffic' : 'steer.awaits', { moment })
+})
+
+/** The second click of a double click would cancel the move. */
+function onClick({ detail }: MouseEvent): void {
+  if (detail > 1) return
+  if (isWaiting.value) textbook.cancel()
+  else void textbook.start()
+}
+</script>
+
+<template>
+  <button
+    v-if="textbook.move !== null && !textbook.hasFaults"
+    class="button suggested"
+    type="button"
+    data-testid="textbook-move"
+    :title="question"
+    @click="onClick"
+  >
+    {{ t(isWaiting ? 'steer.cancelMove' : `textbook.${workbench.experiment.protocol}.move`) }}
+  </button>
+  <strong
+    v-if="status !== ''"
+    class="fill truncate"
+    role="status"
+    data-testid="textbook-status"
+    :title="status"
+  >
+    {{ status }}
+  </strong>
+  <slot v-else />
+</template>
+
+<style scoped>
+.suggested {
+  flex: none;
+  min-height: calc(24 * var(--px));
+  padding: 0 0.8em;
+  border-color: var(--accent);
+  background: var(--accent-ground);
+  font-size: inherit;
+  font-weight: 600;
+}
+
+.suggested,
+strong {
+  color: var(--accent);
+}
+</style>

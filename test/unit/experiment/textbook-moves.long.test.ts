@@ -1,0 +1,194 @@
+import { describe, expect, test } from 'vitest'
+import { textbookMoveOf, textbookSandbox } from '../../../src/core/experiment/sandbox.ts'
+import { isReadOnly } from '../../../src/core/model/operation.ts'
+import { protocolInfos } from '../../../src/core/protocol/protocol-infos.ts'
+import type { TraceEvent } from '../../../src/core/trace/event.ts'
+import { PacedSimulation } from '../../../src/drivers/simulated/paced-simulation.ts'
+import { isSoak } from '../../soak.ts'
+import { sandboxRun } from './sandbox-run.ts'
+
+const upTo = (count: number) => Array.from({ length: count }, (_, i) => i + 1)
+
+function started(protocol: string, seed = textbookSandbox(protocol).seed) {
+  const events: TraceEvent[] = []
+  const run = new PacedSimulation({ ...textbookSandbox(protocol), seed, driver: 'simulated' }, (event) =>
+    events.push(event),
+  )
+  return { run, events, play: (ms: number) => run.advance(ms, () => false) }
+}
+
+/** The 2.5 s after the move, if its button is clicked at that time. */
+function afterMove(protocol: string, clickMs: number) {
+  const { run, events, play } = started(protocol)
+  const { moment, actions } = textbookMoveOf(textbookSandbox(protocol))!
+  play(clickMs)
+  if (moment !== undefined) {
+    run.pauseWhen(moment)
+    play(5000)
+    run.pauseWhen(null)
+  }
+  const { nodes, nowUs } = run.frame()
+  events.length = 0
+  for (const [i, action] of actions({ nodes, requestCount: 0 }).entries())
+    if ('fault' in action)
+      run.inject({ ...action.fault, atMs: 0, untilMs: action.forMs ? nowUs / 1000 + action.forMs : null })
+    else if ('intervention' in action) run.act(action.intervention)
+    else
+      run.act({
+        kind: 'ask',
+        client: `u${i + 1}`,
+        operation: action.request,
+        node: action.to,
+        once: true,
+        byUser: true,
+      })
+  run.resume()
+  play(2500)
+  const answers = events.flatMap((event) =>
+    event.kind === 'completed' && event.outcome === 'ok' ? event : [],
+  )
+  return {
+    has: (kind: string, fields = {}) => notersOf(events, { kind, ...fields }).length > 0,
+    ownAnswers: answers.filter(({ client }) => client.startsWith('u')).map(({ value }) => value),
+    servesAgain: answers.some(({ timeUs }) => timeUs > nowUs + 500_000),
+    views: run.frame().nodes.flatMap(({ view }) => view ?? []),
+    preparedCount: nodes.filter(({ node }) => run.simulation.diskOf(node).get('prepared')?.size).length,
+  }
+}
+
+function notersOf(events: readonly TraceEvent[], fields: object): string[] {
+  const matches = (note: object) =>
+    Object.entries(fields).every(([name, value]) => Reflect.get(note, name) === value)
+  return events.flatMap((event) => (event.kind === 'noted' && matches(event.note) ? event.node : []))
+}
+
+const lessons: Record<string, [string, (after: ReturnType<typeof afterMove>) => boolean]> = {
+  raft: ['another leader serves', ({ has, servesAgain }) => has('role', { leads: true }) && servesAgain],
+  'multi-paxos': [
+    'another leader serves',
+    ({ has, servesAgain }) => has('role', { leads: true }) && servesAgain,
+  ],
+  paxos: [
+    'a ballot is preempted, and both clients get one value',
+    ({ has, ownAnswers }) => has('preempted') && ownAnswers.length === 2 && ownAnswers[0] === ownAnswers[1],
+  ],
+  'two-phase-commit': [
+    'participants block, and stay prepared',
+    ({ has, preparedCount }) => has('blocked') && preparedCount > 0,
+  ],
+  'three-phase-commit': [
+    'participants terminate, and none stays prepared',
+    ({ has, preparedCount }) => has('terminating') && preparedCount === 0,
+  ],
+  'sharded-commit': [
+    'another coordinator finishes',
+    ({ has, servesAgain }) => has('tookOver') && has('ended') && servesAgain,
+  ],
+  'primary-backup': ['a backup takes over', ({ has, servesAgain }) => has('tookOver') && servesAgain],
+  pbft: [
+    'the view changes, and service goes on',
+    ({ has, servesAgain }) => has('viewEntered') && servesAgain,
+  ],
+  membership: [
+    'a live node is suspected for a while',
+    ({ has, views }) => has('detector-silent') && views.every(({ suspects = [] }) => suspects.length === 0),
+  ],
+  'publish-subscribe': [
+    'the subscriber catches up',
+    ({ has, ownAnswers }) => has('caughtUp') && ownAnswers.length === 1,
+  ],
+  'lease-lock': ['the old token is rejected', ({ has }) => has('fenced')],
+  'consensus-lock': [
+    'the lock outlives its leader',
+    ({ has }) => has('tookOver') && has('released') && !has('expired'),
+  ],
+  dynamo: [
+    'a hint is handed off',
+    ({ has, ownAnswers }) => has('hinted', { key: 'k1' }) && has('handedOff') && ownAnswers.length === 1,
+  ],
+  'multi-primary': [
+    'both writes succeed, and one is overwritten',
+    ({ has, ownAnswers }) => ownAnswers.length === 2 && has('overwritten', { isConcurrent: true, key: 'k1' }),
+  ],
+  sharding: [
+    'n4 takes over one of the three keys',
+    ({ views }) => Object.keys(views[3]!.store).filter((key) => key.startsWith('k')).length === 1,
+  ],
+  'erasure-coded': [
+    'a value is decoded with parity',
+    ({ has, ownAnswers }) => has('degraded') && (ownAnswers[0] ?? null) !== null,
+  ],
+}
+
+describe.each(protocolInfos)('The sandbox of $id', ({ id }) => {
+  const [lesson, isShown] = lessons[id]!
+
+  test(`shows after its textbook move, at 95 % of the moments, that ${lesson}`, () => {
+    const count = isSoak ? 100 : 3
+    const misses = upTo(count)
+      .map((i) => 1000 + (i * 4700) / count)
+      .filter((ms) => !isShown(afterMove(id, ms)))
+    expect(misses.length, misses.join()).toBeLessThanOrEqual(count / 20)
+  })
+
+  // That is five seconds at the sandbox's speed.
+  test.skipIf(id === 'membership')(
+    'begins with a write, and has both curves 500 ms after the first answer',
+    () => {
+      for (const seed of upTo(isSoak ? 20 : 2)) {
+        const { measures, history, final } = sandboxRun({ ...textbookSandbox(id), seed }, 3)
+        const answerUs = Math.min(
+          ...history.flatMap(({ outcome, returnUs }) => (outcome === 'ok' ? returnUs! : [])),
+        )
+        const { served, reads } = measures.curves!
+        expect(isReadOnly(history.toSorted((a, b) => a.callUs - b.callUs)[0]!.operation)).toBe(false)
+        for (const steps of [served, reads!.right])
+          expect
+            .soft(steps.find(({ value }) => value !== null)!.fromUs - answerUs, `seed ${seed}`)
+            .toBeLessThan(500_000)
+        expect.soft(measures.availability, `seed ${seed}`).toBe(1)
+        expect(
+          final.verdicts.filter(({ answer, promised }) => answer !== 'ok' && promised !== false),
+        ).toEqual([])
+      }
+    },
+  )
+})
+
+test.each([
+  ['paxos', 'both proposers begin a ballot for d1', { kind: 'prepared', key: 'd1' }, ['n1', 'n2']],
+  ['paxos', 'the lower ballot is preempted', { kind: 'preempted', key: 'd1' }, ['n1']],
+  ['lease-lock', 'the workers take turns', { kind: 'writes' }, ['n3', 'n4']],
+  ['consensus-lock', 'the workers take turns', { kind: 'holds' }, ['n5', 'n6']],
+])('in the opening of %s, %s with any seed', (id, _, note, nodes) => {
+  for (const seed of upTo(isSoak ? 100 : 10)) {
+    const { events, play } = started(id, seed)
+    play(3000)
+    expect(notersOf(events, note).slice(0, nodes.length).sort(), `seed ${seed}`).toEqual(nodes)
+  }
+})
+
+test('Paxos pauses when a value is accepted, and not at a promise', () => {
+  const { run, events, play } = started('paxos')
+  run.pauseWhen('valueAccepted')
+  play(3000)
+  const { node } = run.frame().pace!.pausedAt!
+  const sent = events.flatMap((event) =>
+    event.kind === 'sent' && event.from === node ? event.message.type : [],
+  )
+  expect([sent[0], sent.at(-1)]).toEqual(['Promise', 'Accepted'])
+})
+
+test.each([0, 520])('an opening adds no request once the traffic is off (at %i ms)', (ms) => {
+  const { run, events, play } = started('paxos')
+  play(ms)
+  run.act({ kind: 'traffic', ratePerSecond: 0 })
+  play(3000)
+  expect(events.filter(({ kind }) => kind === 'invoked')).toHaveLength(ms === 0 ? 0 : 2)
+})
+
+test('a cluster that differs from the sandbox has no textbook move', () => {
+  const sandbox = textbookSandbox('paxos')
+  for (const change of [{ nodes: 7 }, { config: {} }, { durationSeconds: 10 }])
+    expect(textbookMoveOf({ ...sandbox, ...change })).toBeNull()
+})
