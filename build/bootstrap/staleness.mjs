@@ -13,6 +13,7 @@ const derivedSources = [
   'src/host',
   'resources/labs',
   'resources/locales',
+  'resources/demonstrations',
   'resources/plays',
   'resources/presets',
   'build/derived-files.ts',

@@ -3,7 +3,7 @@ import { put } from '../platform/web/file-store.ts'
 
 const texts: { readonly [path: string]: string } = import.meta.glob(
   [
-    '../../resources/{presets,plays,labs,lab-revisions,histories}/**/*',
+    '../../resources/{presets,demonstrations,plays,labs,lab-revisions,histories}/**/*',
     '../../resources/protocols/{starter,abd,chain,raft,broadcast}.ts',
   ],
   { query: '?raw', import: 'default', eager: true },

@@ -1,0 +1,41 @@
+import * as v from 'valibot'
+import { faultKinds } from '../../core/fault/kinds/index.ts'
+import { faultActionGuard } from './fault-guard.ts'
+import {
+  choice,
+  flag,
+  isObject,
+  list,
+  mapOf,
+  record,
+  selectVariant,
+  text,
+  translated,
+  wholeNumber,
+} from './field.ts'
+import { configGuard, interventionActionGuard } from './intervention-guard.ts'
+
+const sentence = translated(text(220, 1))
+const name = text(100, 1)
+const milliseconds = wholeNumber(1, 20_000)
+
+const inject = record({ inject: faultActionGuard })
+const heal = record({ heal: record({ fault: choice(faultKinds), target: v.exactOptional(name) }) })
+const act = record({ act: interventionActionGuard })
+const move = selectVariant([inject, heal, act], (given) =>
+  isObject(given) && 'inject' in given ? inject : isObject(given) && 'heal' in given ? heal : act,
+)
+
+/** A file `resources/demonstrations/<protocol>/<rule>.json`. `cluster` has its differences from the protocol's sandbox. */
+export const demonstrationGuard = record({
+  when: sentence,
+  cluster: v.optional(
+    v.looseObject({ config: v.exactOptional(configGuard), workload: v.exactOptional(mapOf(v.unknown())) }),
+    {},
+  ),
+  startMs: v.optional(milliseconds, 100),
+  steps: list(record({ say: sentence, moves: list(move, 20), runMs: milliseconds }), 20),
+  harm: name,
+  finishes: v.optional(flag(), false),
+  reason: v.exactOptional(record({ node: name, id: name })),
+})

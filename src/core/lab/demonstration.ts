@@ -1,0 +1,92 @@
+/** A demonstration: the moves after which a cluster does harm without one of its rules, and none with it. */
+import type { Experiment } from '../experiment/experiment.ts'
+import type { Fault, FaultAction, FaultKind } from '../model/fault.ts'
+import type { NodeId } from '../model/identity.ts'
+import type { Intervention, InterventionAction } from '../model/intervention.ts'
+import type { Verdict } from '../model/verdict.ts'
+import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
+import type { Language } from '../text/language.ts'
+import type { HistoryOperation } from '../trace/history.ts'
+
+type Translated = Readonly<Record<Language, string>>
+
+/** Ends the active faults of that kind, or only those with that target. */
+export interface Healing {
+  readonly fault: FaultKind
+  readonly target?: string
+}
+
+export type ScriptedMove =
+  | { readonly inject: FaultAction }
+  | { readonly heal: Healing }
+  | { readonly act: InterventionAction }
+
+export interface DemonstrationStep {
+  /** Shown before the moves. It must be true with the rule and without it. */
+  readonly say: Translated
+  readonly moves: readonly ScriptedMove[]
+  /** The run time until the next pause. */
+  readonly runMs: number
+}
+
+export interface DemonstrationEntry {
+  readonly protocol: string
+  /** The id of the rule, or of the injected bug of a protocol without rules. */
+  readonly rule: string
+  /** When the rule matters, in one sentence. */
+  readonly when: Translated
+}
+
+export interface Demonstration extends DemonstrationEntry {
+  /** Sandboxes without traffic. */
+  readonly clusters: { readonly withRule: Experiment; readonly withoutRule: Experiment }
+  /** The time of the first pause. */
+  readonly startMs: number
+  readonly steps: readonly DemonstrationStep[]
+  /** The check that fails, or `unserved` if the last request does not succeed. */
+  readonly harm: string
+  /** The check needs the final reads, so the run is finished after the last step. */
+  readonly finishes: boolean
+  /** The decision with which a node prevents the harm. Its last one with this id is quoted. */
+  readonly reason?: { readonly node: NodeId; readonly id: string }
+}
+
+export function isHealedBy({ fault: kind, target }: Healing, fault: FaultAction): boolean {
+  return fault.kind === kind && (target === undefined || ('target' in fault && fault.target === target))
+}
+
+/** The time of the pause before that step. After the last step comes the end. */
+export function pauseMsOf({ startMs, steps }: Demonstration, step: number = steps.length): number {
+  return steps.slice(0, step).reduce((ms, { runMs }) => ms + runMs, startMs)
+}
+
+/** The demonstration on one of its clusters, as a schedule without pauses. Each move has a microsecond of its own. */
+export function scheduledExperiment(demonstration: Demonstration, cluster: Experiment): Experiment {
+  let faults: Fault[] = []
+  const deeds: Intervention[] = [...(cluster.deeds ?? [])]
+  for (const [step, { moves }] of demonstration.steps.entries())
+    for (const [index, move] of moves.entries()) {
+      const atMs = pauseMsOf(demonstration, step) + (index + 1) / 1000
+      if ('act' in move) deeds.push({ ...move.act, atMs })
+      else if ('inject' in move) faults.push({ ...move.inject, atMs, untilMs: null })
+      else
+        faults = faults.map((fault) =>
+          fault.untilMs === null && isHealedBy(move.heal, fault) ? { ...fault, untilMs: atMs } : fault,
+        )
+    }
+  const durationSeconds = pauseMsOf(demonstration) / 1000
+  return { ...cluster, faults: [...cluster.faults, ...faults], deeds, durationSeconds }
+}
+
+/** The demonstration's harm in the checker's words; null if the run does not have it. */
+export function harmOf(
+  { harm }: Pick<Demonstration, 'harm'>,
+  verdicts: readonly Verdict[],
+  history: readonly HistoryOperation[],
+): CatalogueText | null {
+  if (harm !== 'unserved')
+    return verdicts.find(({ check, answer }) => check === harm && answer === 'illegal')?.sentence ?? null
+  const last = history.at(-1)
+  if (last === undefined || last.outcome === 'ok') return null
+  return textFor('demonstration.unserved', { client: last.client, outcome: last.outcome })
+}
