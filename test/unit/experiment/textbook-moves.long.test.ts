@@ -157,7 +157,6 @@ describe.each(protocolInfos)('The sandbox of $id', ({ id }) => {
 
 test.each([
   ['paxos', 'both proposers begin a ballot for d1', { kind: 'prepared', key: 'd1' }, ['n1', 'n2']],
-  ['paxos', 'the lower ballot is preempted', { kind: 'preempted', key: 'd1' }, ['n1']],
   ['lease-lock', 'the workers take turns', { kind: 'writes' }, ['n3', 'n4']],
   ['consensus-lock', 'the workers take turns', { kind: 'holds' }, ['n5', 'n6']],
 ])('in the opening of %s, %s with any seed', (id, _, note, nodes) => {

@@ -26,6 +26,7 @@ const configFields: readonly ConfigField[] = [
   { kind: 'number', name: 'sessionMs', default: 400, min: 50, max: 60_000 },
   { kind: 'number', name: 'tickMs', default: 25, min: 5, max: 1_000 },
   { kind: 'number', name: 'retryMs', default: 60, min: 5, max: 10_000 },
+  { kind: 'flag', name: 'spreadsClients', default: false },
   { kind: 'flag', name: 'watchesLease', default: false },
   { kind: 'number', name: 'driftPercent', default: 10, min: 0, max: 100 },
   { kind: 'number', name: 'heartbeatMs', default: 50, min: 10, max: 10_000 },
@@ -86,7 +87,14 @@ export const consensusLockInfo: ProtocolInfo = {
   // Two workers contend for one lock. A session outlasts a failover, and its renewals do not fill the log.
   sandbox: {
     nodes: 6,
-    config: { sessionMs: 4000, tickMs: 1000, retryMs: 250, heartbeatMs: 150, electionTimeoutMs: 400 },
+    config: {
+      sessionMs: 4000,
+      tickMs: 1000,
+      retryMs: 250,
+      heartbeatMs: 150,
+      electionTimeoutMs: 400,
+      spreadsClients: true,
+    },
     workload: { clients: 2, ratePerSecond: 3, keys: 1, policy: { timeoutMs: 1500, giveUpMs: 3000 } },
     opening: 'race',
     move: crashLeaderAt('lockGranted'),

@@ -18,6 +18,7 @@ export interface Settings {
   readonly sessionMs: number
   readonly tickMs: number
   readonly retryUs: number
+  readonly spreadsClients?: true
   readonly watchesLease: boolean
   /**
    * The time for which a worker may rely on its session after sending a keep-alive that was acknowledged, by its own
@@ -34,6 +35,7 @@ export function settingsOf(config: Config): Settings {
     sessionMs: setting('sessionMs'),
     tickMs: setting('tickMs'),
     retryUs: Math.round(setting('retryMs') * 1000),
+    ...(config['spreadsClients'] === true && { spreadsClients: true }),
     watchesLease: config['watchesLease'] === true,
     leaseUs: Math.floor((setting('sessionMs') * 1000 * 100) / (100 + setting('driftPercent'))),
     graceUs: (setting('sessionMs') + 4 * setting('electionTimeoutMs')) * 1000,

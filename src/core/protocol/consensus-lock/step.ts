@@ -58,7 +58,8 @@ function redirectToWorker(
   { client, seq }: LockInput & { kind: 'requested' },
 ): void {
   const workers = workersOf(node.nodes, node.group)
-  const to = workers[node.redirects++ % workers.length]!
+  const first = node.settings.spreadsClients ? node.nodes.indexOf(node.self) : 0
+  const to = workers[(first + node.redirects++) % workers.length]!
   sendReplyEarly(node, client, seq, { kind: 'redirected', reason: 'not a worker', to })
 }
 

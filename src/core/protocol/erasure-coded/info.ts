@@ -66,9 +66,9 @@ export const erasureCodedInfo: ProtocolInfo = {
     nodes: 5,
     config: { writeSlack: 1, padding: 'random', scanMs: 1000, retryMs: 200 },
     move: {
-      actions: () => [
+      actions: ({ nodes }) => [
         { fault: { kind: 'crash', target: 'n1' } },
-        { request: { f: 'read', key: 'k1' }, to: 'n2' },
+        { request: { f: 'read', key: Object.keys(nodes[1]?.view?.store ?? {})[0] ?? 'k1' }, to: 'n2' },
       ],
     },
   },

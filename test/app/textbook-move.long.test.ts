@@ -1,0 +1,90 @@
+import { textbookSandbox } from '../../src/core/experiment/sandbox.ts'
+import { t } from '../e2e/screen-text.ts'
+import { test, type App } from './harness/app.ts'
+import { expect } from './harness/expect.ts'
+import { User } from './user.ts'
+
+async function sandbox(app: App, protocol: string, driver: 'live' | 'simulated', hasTraffic = true) {
+  const user = new User(app)
+  const deeds = hasTraffic ? [] : [{ kind: 'traffic', ratePerSecond: 0, atMs: 0 } as const]
+  await app.host.request(
+    'session.start',
+    { ...textbookSandbox(protocol), name: 'Textbook', driver, deeds },
+    1,
+  )
+  await user.button('app.workbench').click()
+  await user.openTab('cluster')
+  return {
+    user,
+    button: app.getByTestId('textbook-move'),
+    status: app.getByTestId('textbook-status'),
+    pauseWhen: user.field('steer.pauseWhen'),
+    state: async () => (await app.host.request('session.get'))!.state,
+  }
+}
+
+for (const driver of ['simulated', 'live'] as const)
+  test(`the textbook move blocks 2PC, keeps the user's "Pause when", and one Undo takes it back (${driver})`, async ({
+    app,
+  }) => {
+    const { user, button, pauseWhen, state } = await sandbox(app, 'two-phase-commit', driver)
+    await pauseWhen.selectOption('participantBlocks')
+    await user.runFor(0.2)
+    await button.click()
+    await expect(user.crashedNodes).toHaveCount(1)
+    await expect(app.getByTestId('heading')).toContainText(t('moment.participantBlocks'))
+    expect((await state()).pauseWhen).toBe('participantBlocks')
+
+    await user.button('editor.undo').click()
+    await expect(user.crashedNodes).toHaveCount(0)
+    await user.button('editor.undo').click()
+    await expect(user.notices).toContainText(t('bench.noMove'))
+  })
+
+test('one Undo takes back a textbook move of a fault and two requests', async ({ app }) => {
+  const { user, button, status, state } = await sandbox(app, 'multi-primary', 'simulated', false)
+  await button.click()
+  await expect(status).toHaveText(t('textbook.multi-primary.watch'))
+  await user.runFor(0.2)
+  expect((await state()).experiment.deeds).toMatchObject([{}, { client: 'u1' }, { client: 'u2' }])
+  await user.button('editor.undo').click()
+  await expect(status).toHaveCount(0)
+  await user.button('editor.undo').click()
+  await expect(user.notices).toContainText(t('bench.noMove'))
+})
+
+test('a textbook move whose moment never comes says so, and Cancel, another moment or a fault ends its wait', async ({
+  app,
+}) => {
+  const { user, button, status, pauseWhen, state } = await sandbox(
+    app,
+    'two-phase-commit',
+    'simulated',
+    false,
+  )
+  for (const [interrupt, left] of [
+    [() => button.click(), null],
+    [() => pauseWhen.selectOption('yesVoteOnDisk'), 'yesVoteOnDisk'],
+    [() => user.chooseFromNodeMenu('n4', 'faults.crash'), 'yesVoteOnDisk'],
+  ] as const) {
+    await button.click()
+    await expect(status).toHaveText(
+      'Waiting until a decision is on disk. The traffic is off, so send a write.',
+    )
+    await user.runFor(0.2)
+    await interrupt()
+    await expect(status).toHaveCount(0)
+    await user.runFor(0.2)
+    expect((await state()).pauseWhen).toBe(left)
+  }
+  await expect(user.crashedNodes).toHaveCount(1)
+  await expect(button).toHaveCount(0)
+})
+
+test('Finish ends the wait of a textbook move without making it', async ({ app }) => {
+  const { user, button, status, state } = await sandbox(app, 'two-phase-commit', 'simulated', false)
+  await button.click()
+  await expect(status).toBeVisible()
+  await user.finish()
+  expect((await state()).experiment.faults.map(({ kind }) => kind)).toEqual(['delay'])
+})
