@@ -56,14 +56,9 @@ test('one Undo takes back a textbook move of a fault and two requests', async ({
 test('a textbook move whose moment never comes says so, and Cancel, another moment or a fault ends its wait', async ({
   app,
 }) => {
-  const { user, button, status, pauseWhen, state } = await sandbox(
-    app,
-    'two-phase-commit',
-    'simulated',
-    false,
-  )
+  const { user, button, status, pauseWhen } = await sandbox(app, 'two-phase-commit', 'simulated', false)
   for (const [interrupt, left] of [
-    [() => button.click(), null],
+    [() => button.click(), ''],
     [() => pauseWhen.selectOption('yesVoteOnDisk'), 'yesVoteOnDisk'],
     [() => user.chooseFromNodeMenu('n4', 'faults.crash'), 'yesVoteOnDisk'],
   ] as const) {
@@ -71,11 +66,10 @@ test('a textbook move whose moment never comes says so, and Cancel, another mome
     await expect(status).toHaveText(
       'Waiting until a decision is on disk. The traffic is off, so send a write.',
     )
-    await user.runFor(0.2)
+    await expect(pauseWhen).toHaveValue('decisionOnDisk')
     await interrupt()
     await expect(status).toHaveCount(0)
-    await user.runFor(0.2)
-    expect((await state()).pauseWhen).toBe(left)
+    await expect(pauseWhen).toHaveValue(left)
   }
   await expect(user.crashedNodes).toHaveCount(1)
   await expect(button).toHaveCount(0)
