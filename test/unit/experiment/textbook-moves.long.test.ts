@@ -120,7 +120,7 @@ const lessons: Record<string, [string, (after: ReturnType<typeof afterMove>) => 
   ],
 }
 
-describe.each(protocolInfos)('The sandbox of $id', ({ id }) => {
+describe.each(protocolInfos.filter(({ id, sandbox }) => sandbox?.move ?? id in lessons))('The sandbox of $id', ({ id }) => {
   const [lesson, isShown] = lessons[id]!
 
   test(`shows after its textbook move, at 95 % of the moments, that ${lesson}`, () => {

@@ -101,7 +101,7 @@ test('a calm Paxos cluster names the oldest decree that is being proposed, or el
   }
   expect(heading(['d10', 'd9'])).toBe('n2 tries to get a value chosen for d9')
   expect(heading(['d3', 'd3'], { ...at(1000), kind: 'resumed', node: 'n2' })).toBe(
-    'n1 and n2 compete to get a value chosen for d3',
+    'n1 and n2 each try to get a value chosen for d3',
   )
   expect(heading([])).toBe('A value has been learned for each of 2 decrees')
   expect(heading(['d3'], null, true)).toBe(heading([]))

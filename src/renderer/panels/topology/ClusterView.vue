@@ -136,7 +136,7 @@ const { samplingRatio, perSecond, hasTimers, markAt } = useMessageCanvas(
   },
 )
 /** A narrower stage has room for one hint. */
-const twoHintsPx = 950
+const twoHintsPx = 700
 const hint = computed(() =>
   [
     ...(onCall.canAct ? [t('stage.onCallHint')] : []),
@@ -279,7 +279,7 @@ async function endStroke(points: readonly Point[], hasMoved: boolean): Promise<v
     <div class="foot" data-no-picture @pointerdown="beginOutside">
       <strong v-if="note !== ''" class="fill truncate note" role="status" :title="note">{{ note }}</strong>
       <slot v-else name="hint">
-        <TextbookMove><span class="fill truncate" :title="hint">{{ hint }}</span></TextbookMove>
+        <TextbookMove><span class="fill hint" :title="hint">{{ hint }}</span></TextbookMove>
       </slot>
       <span v-if="isStill && perSecond > 0">{{ t('topology.perSecond', { count: perSecond }) }}</span>
       <span v-else-if="samplingRatio > 1">{{ t('topology.sampled', { count: samplingRatio }) }}</span>
@@ -338,6 +338,15 @@ async function endStroke(points: readonly Point[], hasMoved: boolean): Promise<v
   color: var(--text-soft);
   font-size: calc(12 * var(--px));
   white-space: nowrap;
+}
+
+.hint {
+  display: -webkit-box;
+  overflow: hidden;
+  line-height: calc(14 * var(--px));
+  white-space: normal;
+  -webkit-box-orient: vertical;
+  -webkit-line-clamp: 2;
 }
 
 .note {
