@@ -279,7 +279,7 @@ async function endStroke(points: readonly Point[], hasMoved: boolean): Promise<v
     <div class="foot" data-no-picture @pointerdown="beginOutside">
       <strong v-if="note !== ''" class="fill truncate note" role="status" :title="note">{{ note }}</strong>
       <slot v-else name="hint">
-        <TextbookMove><span class="fill hint" :title="hint">{{ hint }}</span></TextbookMove>
+        <TextbookMove><span class="fill advice" :title="hint">{{ hint }}</span></TextbookMove>
       </slot>
       <span v-if="isStill && perSecond > 0">{{ t('topology.perSecond', { count: perSecond }) }}</span>
       <span v-else-if="samplingRatio > 1">{{ t('topology.sampled', { count: samplingRatio }) }}</span>
@@ -340,7 +340,7 @@ async function endStroke(points: readonly Point[], hasMoved: boolean): Promise<v
   white-space: nowrap;
 }
 
-.hint {
+.advice {
   display: -webkit-box;
   overflow: hidden;
   line-height: calc(14 * var(--px));
