@@ -91,7 +91,9 @@ export function operationSource(
   const source = sourceOf(settings, clientIndex, unique, prng)
   // A proposal both writes and reads.
   if (settings.opening === undefined || settings.kind === 'decree') return source
-  const first = openingMixes.map((mix) => sourceOf({ ...settings, mix }, clientIndex, unique, prng))
+  const first = openingMixes
+    .filter(({ read }) => settings.mix[read > 0 ? 'read' : 'write'] > 0)
+    .map((mix) => sourceOf({ ...settings, mix }, clientIndex, unique, prng))
   return { ...source, next: () => (first.shift() ?? source).next() }
 }
 

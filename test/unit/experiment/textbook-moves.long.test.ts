@@ -120,40 +120,43 @@ const lessons: Record<string, [string, (after: ReturnType<typeof afterMove>) => 
   ],
 }
 
-describe.each(protocolInfos.filter(({ id, sandbox }) => sandbox?.move ?? id in lessons))('The sandbox of $id', ({ id }) => {
-  const [lesson, isShown] = lessons[id]!
+describe.each(protocolInfos.filter(({ id, sandbox }) => sandbox?.move ?? id in lessons))(
+  'The sandbox of $id',
+  ({ id }) => {
+    const [lesson, isShown] = lessons[id]!
 
-  test(`shows after its textbook move, at 95 % of the moments, that ${lesson}`, () => {
-    const count = isSoak ? 100 : 3
-    const misses = upTo(count)
-      .map((i) => 1000 + (i * 4700) / count)
-      .filter((ms) => !isShown(afterMove(id, ms)))
-    expect(misses.length, misses.join()).toBeLessThanOrEqual(count / 20)
-  })
+    test(`shows after its textbook move, at 95 % of the moments, that ${lesson}`, () => {
+      const count = isSoak ? 100 : 3
+      const misses = upTo(count)
+        .map((i) => 1000 + (i * 4700) / count)
+        .filter((ms) => !isShown(afterMove(id, ms)))
+      expect(misses.length, misses.join()).toBeLessThanOrEqual(count / 20)
+    })
 
-  // That is five seconds at the sandbox's speed.
-  test.skipIf(id === 'membership')(
-    'begins with a write, and has both curves 500 ms after the first answer',
-    () => {
-      for (const seed of upTo(isSoak ? 20 : 2)) {
-        const { measures, history, final } = sandboxRun({ ...textbookSandbox(id), seed }, 3)
-        const answerUs = Math.min(
-          ...history.flatMap(({ outcome, returnUs }) => (outcome === 'ok' ? returnUs! : [])),
-        )
-        const { served, reads } = measures.curves!
-        expect(isReadOnly(history.toSorted((a, b) => a.callUs - b.callUs)[0]!.operation)).toBe(false)
-        for (const steps of [served, reads!.right])
-          expect
-            .soft(steps.find(({ value }) => value !== null)!.fromUs - answerUs, `seed ${seed}`)
-            .toBeLessThan(500_000)
-        expect.soft(measures.availability, `seed ${seed}`).toBe(1)
-        expect(
-          final.verdicts.filter(({ answer, promised }) => answer !== 'ok' && promised !== false),
-        ).toEqual([])
-      }
-    },
-  )
-})
+    // That is five seconds at the sandbox's speed.
+    test.skipIf(id === 'membership')(
+      'begins with a write, and has both curves 500 ms after the first answer',
+      () => {
+        for (const seed of upTo(isSoak ? 20 : 2)) {
+          const { measures, history, final } = sandboxRun({ ...textbookSandbox(id), seed }, 3)
+          const answerUs = Math.min(
+            ...history.flatMap(({ outcome, returnUs }) => (outcome === 'ok' ? returnUs! : [])),
+          )
+          const { served, reads } = measures.curves!
+          expect(isReadOnly(history.toSorted((a, b) => a.callUs - b.callUs)[0]!.operation)).toBe(false)
+          for (const steps of [served, reads!.right])
+            expect
+              .soft(steps.find(({ value }) => value !== null)!.fromUs - answerUs, `seed ${seed}`)
+              .toBeLessThan(500_000)
+          expect.soft(measures.availability, `seed ${seed}`).toBe(1)
+          expect(
+            final.verdicts.filter(({ answer, promised }) => answer !== 'ok' && promised !== false),
+          ).toEqual([])
+        }
+      },
+    )
+  },
+)
 
 test.each([
   ['paxos', 'both proposers begin a ballot for d1', { kind: 'prepared', key: 'd1' }, ['n1', 'n2']],

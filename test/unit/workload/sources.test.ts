@@ -149,3 +149,13 @@ describe('the bank workload', () => {
     expect(readCount(10_000)).toBeLessThan(readCount(6) / 100)
   })
 })
+
+test.each([
+  [{ read: 1000, write: 1, cas: 0 }, ['write', 'read']],
+  [{ read: 1, write: 1000, cas: 0 }, ['write', 'read']],
+  [{ read: 1, write: 0, cas: 0 }, ['read', 'read']],
+  [{ read: 0, write: 1, cas: 0 }, ['write', 'write']],
+])('with the mix %j, an opening begins with %j', (mix, expected) => {
+  const source = operationSource({ ...workloadDefaults, mix, opening: 'write-read' }, 0, prng(1, 'opening'))
+  expect([source.next().f, source.next().f]).toEqual(expected)
+})
