@@ -1,6 +1,7 @@
 import type { RunParent } from '../core/debug/branch/branch.ts'
 import type { PaceState } from '../core/driver/pace-state.ts'
 import type { Experiment } from '../core/experiment/experiment.ts'
+import type { DemonstrationView } from '../core/lab/demonstration.ts'
 import type { Fault } from '../core/model/fault.ts'
 import type { Json } from '../core/base/json.ts'
 import type { NodeId } from '../core/model/identity.ts'
@@ -36,6 +37,8 @@ export interface SessionState extends PaceState {
   readonly parent?: RunParent
   /** Set if the run is an attempt at a lab's incident. Its state and frames then lack the faults. */
   readonly attempt?: AttemptView
+  /** Set while the run follows a demonstration. A move of the user's ends that. */
+  readonly demonstration?: DemonstrationView
   readonly nowUs: number
   readonly activeFaults: readonly ActiveFault[]
 }

@@ -35,6 +35,7 @@ export function threadDriver(
   const pace: Pace = {
     step: () => call('step'),
     pauseWhen: (moment) => call('pauseWhen', moment),
+    pauseAt: (atUs) => call('pauseAt', atUs),
     setSpeed: (speed) => call('setSpeed', speed),
   }
   let isStopped = false

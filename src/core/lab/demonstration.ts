@@ -1,5 +1,6 @@
 /** A demonstration: the moves after which a cluster does harm without one of its rules, and none with it. */
 import type { Experiment } from '../experiment/experiment.ts'
+import type { Reason } from '../model/display/guide.ts'
 import type { Fault, FaultAction, FaultKind } from '../model/fault.ts'
 import type { NodeId } from '../model/identity.ts'
 import type { Intervention, InterventionAction } from '../model/intervention.ts'
@@ -49,6 +50,28 @@ export interface Demonstration extends DemonstrationEntry {
   readonly finishes: boolean
   /** The decision with which a node prevents the harm. Its last one with this id is quoted. */
   readonly reason?: { readonly node: NodeId; readonly id: string }
+}
+
+export interface DemonstrationRequest extends Pick<Experiment, 'protocol' | 'name' | 'driver'> {
+  readonly rule: string
+  readonly hasRule: boolean
+}
+
+/** `spoiled`: the run did not go as written, so that it shows nothing about the rule. */
+export type DemonstrationOutcome =
+  | { readonly kind: 'harmed'; readonly harm: CatalogueText }
+  | { readonly kind: 'prevented'; readonly reason: Reason | null }
+  | { readonly kind: 'spoiled' }
+
+/** A demonstration in progress. */
+export interface DemonstrationView extends DemonstrationEntry {
+  readonly hasRule: boolean
+  /** The step that waits for the user or is running, from 1. It is 0 while the cluster starts. */
+  readonly step: number
+  readonly stepCount: number
+  readonly say: Translated
+  readonly isWaiting: boolean
+  readonly outcome: DemonstrationOutcome | null
 }
 
 export function isHealedBy({ fault: kind, target }: Healing, fault: FaultAction): boolean {

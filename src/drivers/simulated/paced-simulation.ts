@@ -16,7 +16,7 @@ import { watched } from '../../core/protocol/watched.ts'
 import { imageSource } from '../../core/protocol/on-disk/image-source.ts'
 import { readDisks } from '../../core/protocol/on-disk/read-disks.ts'
 import { noDiskActivity, observeDiskActivity, type DiskActivity } from '../../core/trace/disk-activity.ts'
-import { startUpUs, stepUsMax } from '../../core/model/settings/speed.ts'
+import { startUpUsBefore, stepUsMax } from '../../core/model/settings/speed.ts'
 import { prefixed, problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { Simulation, type SimulationSetup } from '../../core/simulator/simulation.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
@@ -49,6 +49,7 @@ export class PacedSimulation {
   #isPaused = false
   #isFinishing = false
   #speed = 1
+  #pauseAtUs = Infinity
   #fullSpeedUntilUs = 0
   /** The virtual time that corresponds to the real clock, in microseconds. */
   #dueUs = 0
@@ -93,11 +94,20 @@ export class PacedSimulation {
     if (this.#isPaused) return
     const hurriedUs = Math.min(elapsedMs * 1000, Math.max(0, this.#fullSpeedUntilUs - this.#dueUs))
     this.#dueUs += hurriedUs + (elapsedMs * 1000 - hurriedUs) * this.#speed
+    this.#dueUs = Math.min(this.#dueUs, this.#pauseAtUs)
     for (let count = 1; this.#simulation.nextAtUs <= this.#dueUs; count++) {
       if (!this.#simulation.step() || this.#pausesAtMoment()) return
       if (count % 64 === 0 && outOfTime()) break
     }
     this.#dueUs = Math.min(this.#dueUs, Math.max(this.#simulation.nextAtUs, this.#simulation.nowUs))
+    if (this.#dueUs < this.#pauseAtUs) return
+    this.#simulation.advance(Math.max(this.#pauseAtUs, this.#simulation.nowUs))
+    this.pauseAt(null)
+    this.pause()
+  }
+
+  pauseAt(atUs: number | null): void {
+    this.#pauseAtUs = atUs ?? Infinity
   }
 
   pause(): void {
@@ -116,9 +126,10 @@ export class PacedSimulation {
   }
 
   /** Sets the speed of a run that has not begun. A slowed run passes its start-up in real time. */
-  startAt(speed: number): void {
+  startAt(speed: number, pauseAtUs?: number): void {
+    this.pauseAt(pauseAtUs ?? null)
     this.#speed = speed
-    if (speed < 1 && !this.#isPaused) this.#fullSpeedUntilUs = startUpUs
+    if (speed < 1 && !this.#isPaused) this.#fullSpeedUntilUs = startUpUsBefore(pauseAtUs)
   }
 
   /**
@@ -128,7 +139,7 @@ export class PacedSimulation {
   step(): void {
     if (!this.#isPaused) throw new UserError(textFor('run.notPaused'))
     const simulation = this.#simulation
-    const [inputCount, untilUs] = [this.#inputCount, simulation.nowUs + stepUsMax]
+    const [inputCount, untilUs] = [this.#inputCount, Math.min(simulation.nowUs + stepUsMax, this.#pauseAtUs)]
     const earlierIds = new Set(simulation.messagesInFlight.map(({ id }) => id))
     const goesOn = (): boolean =>
       this.#experiment.recording === 'full' &&
@@ -216,6 +227,7 @@ export class PacedSimulation {
   }
 
   finish(): void {
+    this.pauseAt(null)
     if (this.#isPaused) this.resume()
     if (this.#speed < 1) this.#fullSpeedUntilUs = Infinity
     if (this.isFinishing) return

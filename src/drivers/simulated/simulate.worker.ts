@@ -15,11 +15,12 @@ export interface SimulateWorkerData {
   readonly experiment: Experiment
   readonly tracePort: Port
   readonly initialSpeed: number
+  readonly pauseAtUs: number | undefined
   readonly from: Continuation | undefined
 }
 
 const { port, data } = thisThread()
-const { experiment, tracePort, initialSpeed, from } = data as SimulateWorkerData
+const { experiment, tracePort, initialSpeed, pauseAtUs, from } = data as SimulateWorkerData
 await loadCode(experiment)
 const setup = { ...runSetup(experiment), ...(from && { from }) }
 const simulation = startSimulatedRun(
@@ -31,7 +32,7 @@ const simulation = startSimulatedRun(
   },
   setup,
 )
-simulation.startAt(initialSpeed)
+simulation.startAt(initialSpeed, pauseAtUs)
 
 const calls = {
   inject: (fault: Fault) => simulation.inject(fault),
@@ -42,6 +43,7 @@ const calls = {
   resume: () => simulation.resume(),
   step: () => simulation.step(),
   pauseWhen: (moment: string | null) => simulation.pauseWhen(moment),
+  pauseAt: (atUs: number | null) => simulation.pauseAt(atUs),
   setSpeed: (speed: number) => simulation.setSpeed(speed),
   finish: () => simulation.finish(),
   disks: (query: DiskQuery) => simulation.disks(query),

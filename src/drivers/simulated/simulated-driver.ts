@@ -23,6 +23,7 @@ export function startSimulated(
     tracePort,
     initialSpeed: options.speed ?? 1,
     from: options.from,
+    pauseAtUs: options.pauseAtUs,
   }
   const thread = startThread('simulate', import.meta.url, { data, ports: [tracePort] })
   const { call, abandon } = createCaller<SimulateCalls>(thread)
@@ -42,6 +43,7 @@ export function startSimulated(
     pace: {
       step: () => call('step'),
       pauseWhen: (moment) => call('pauseWhen', moment),
+      pauseAt: (atUs) => call('pauseAt', atUs),
       setSpeed: (speed) => call('setSpeed', speed),
     },
     pause: () => call('pause'),

@@ -139,6 +139,10 @@ export class LiveCluster {
     return this.#call('pauseWhen', moment)
   }
 
+  pauseAt(atUs: number | null): Promise<void> {
+    return this.#call('pauseAt', atUs)
+  }
+
   /** Slows the clock of every thread, or returns it to real time. Also works while the run is paused. */
   setSpeed(speed: number): Promise<void> {
     return this.#call('setSpeed', speed)
