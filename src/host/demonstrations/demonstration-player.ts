@@ -62,12 +62,16 @@ export class DemonstrationPlayer {
   /** Resumes or steps the run, after the moves of a step that waits. */
   async goOn(how: 'resume' | 'step'): Promise<void> {
     if (this.#phase === 'busy') return
-    if (this.#phase === 'waiting') await this.#whileBusy(() => this.#makeMoves())
+    if (this.#phase === 'waiting') {
+      await this.#whileBusy(() => this.#makeMoves())
+      if (this.#outcome !== null) return
+    }
     await this.#session[how]()
   }
 
   /** The run is an ordinary sandbox from now on. */
   async abandon(): Promise<void> {
+    if (this.#phase === 'abandoned') return
     this.#phase = 'abandoned'
     this.#session.refresh()
     await this.#session.pauseAt(null)
@@ -99,6 +103,8 @@ export class DemonstrationPlayer {
     await this.#session.pauseAt(this.pauseUs)
     for (const move of this.#demonstration.steps[this.#step - 1]!.moves)
       if (this.#phase === 'busy') await this.#make(move)
+    // A restart must not use up the step's time.
+    if (this.#phase === 'busy') await this.#session.pauseAt(this.pauseUs)
     if (this.#phase === 'busy') this.#phase = 'running'
   }
 

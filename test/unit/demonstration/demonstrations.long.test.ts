@@ -1,9 +1,22 @@
 import { describe, expect, test } from 'vitest'
+import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
 import {
   listDemonstrations,
   readDemonstration,
 } from '../../../src/host/demonstrations/demonstration-files.ts'
 import { simulated } from './simulated.ts'
+
+test('each of the 21 rule switches of Raft, Paxos and two-phase commit has a demonstration', () => {
+  const switches = ['raft', 'paxos', 'two-phase-commit'].flatMap((protocol) =>
+    protocolInfoOf({ protocol })
+      .rules!.filter(({ change, isExtension }) => change && !isExtension)
+      .map(({ id }) => `${protocol}/${id}`),
+  )
+  expect(switches).toHaveLength(21)
+  expect(listDemonstrations().map(({ protocol, rule }) => `${protocol}/${rule}`)).toEqual(
+    expect.arrayContaining(switches),
+  )
+})
 
 for (const { protocol, rule } of listDemonstrations())
   describe(`${protocol}/${rule}`, () => {

@@ -13,7 +13,7 @@ export const startUpUs = 400_000
 
 /** The start-up of a run that pauses by itself ends early, so that a busy computer has caught up by then. */
 export function startUpUsBefore(pauseUs: number = Infinity): number {
-  return Math.max(0, Math.min(startUpUs, pauseUs - 100_000))
+  return Math.max(0, Math.min(startUpUs, pauseUs - 200_000))
 }
 
 /** A step ends after this much run time, even if nothing was delivered and no timer fired. */

@@ -6,6 +6,9 @@ import { useElementSize } from '../../kit/element-size.ts'
 import { lazyComponent } from '../../kit/lazy-component.ts'
 import { useStageScale } from '../../kit/stage-scale.ts'
 import { t } from '../../kit/text.ts'
+import { useDemonstration } from '../../stores/run/demonstration.ts'
+import DemonstrationHeading from '../demonstration/DemonstrationHeading.vue'
+import UntestedRule from '../demonstration/UntestedRule.vue'
 import { useRules } from '../../stores/run/rules.ts'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useSideContent } from '../../stores/run/use-side-panel.ts'
@@ -23,6 +26,7 @@ import RunDetails from './RunDetails.vue'
 import StageHeading from './StageHeading.vue'
 
 const OnDisk = lazyComponent(() => import('../on-disk/OnDisk.vue'))
+const demonstration = useDemonstration()
 const workbench = useWorkbench()
 const navigation = useNavigation()
 const selection = useSelection()
@@ -73,6 +77,11 @@ const pauseNote = computed(() => {
   >
     <div class="main">
       <NoRun v-if="navigation.runAccess === 'full' && !workbench.hasRun" class="heading" />
+      <DemonstrationHeading
+        v-else-if="demonstration.atPlayhead"
+        class="heading"
+        :view="demonstration.atPlayhead"
+      />
       <StageHeading v-else ref="heading" class="heading" @pointerdown="view?.beginOutside($event)" />
       <ClusterView
         ref="view"
@@ -85,6 +94,10 @@ const pauseNote = computed(() => {
         <template v-if="navigation.runAccess === 'full' && workbench.isPast" #hint
           ><PastActions explains
         /></template>
+        <template v-else-if="demonstration.shown" #hint
+          ><span class="fill truncate">{{ t('demonstration.hint') }}</span></template
+        >
+        <template v-else-if="rules.untested" #hint><UntestedRule class="fill" /></template>
       </ClusterView>
       <PlaybackPanel class="time" is-bar-above />
     </div>

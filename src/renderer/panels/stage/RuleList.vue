@@ -5,18 +5,13 @@ import type { RuleSwitch } from '../../../core/narrative/rule-switches.ts'
 import '../../kit/node-words.ts'
 import { t } from '../../kit/text.ts'
 import { useInjectionDisabledReason } from '../../stores/actions/use-injection-disabled-reason.ts'
-import { useQuery } from '../../stores/host/use-query.ts'
 import { useRules } from '../../stores/run/rules.ts'
-import { useWorkbench } from '../../stores/run/workbench.ts'
-import { useNavigation } from '../../stores/ui/navigation.ts'
-import RuleExample from '../play/RuleExample.vue'
+import ShowMe from '../demonstration/ShowMe.vue'
 import RuleSwitches from '../play/RuleSwitches.vue'
 import { useContinue } from '../../stores/actions/use-continue.ts'
 
 /** `quoted` is the rule that the quotation names. It is only marked, so that no switch moves from under the pointer. */
 defineProps<{ quoted?: string | undefined }>()
-const workbench = useWorkbench()
-const navigation = useNavigation()
 const rules = useRules()
 const disabledReason = useInjectionDisabledReason()
 const { intervene } = useContinue()
@@ -24,10 +19,8 @@ const { intervene } = useContinue()
 const hasRules = computed(() => rules.all.some(({ kind }) => kind === 'rule'))
 const displaced = computed(() => rules.all.find(({ isDisplaced }) => isDisplaced))
 
-const plays = useQuery('plays.list', () => (rules.opened === null ? null : []), { subject: () => 'all' })
-const examples = computed(
-  () => plays.data.value?.find(({ protocol }) => protocol === workbench.experiment.protocol)?.plays ?? [],
-)
+/** Counts the times that an opened rule has grown by its links. */
+const loadCount = shallowRef(0)
 
 const refusal = shallowRef<{ readonly id: string; readonly text: string } | null>(null)
 watch(
@@ -51,20 +44,14 @@ function flip({ id, flip: change }: RuleSwitch): void {
     <RuleSwitches
       v-slot="{ rule }"
       v-model:opened="rules.opened"
-      :rules="rules.all"
+      :rules="rules.listed"
       :marked="[quoted]"
       :disabled-reason="disabledReason"
-      :revealed="[rules.opened, examples, refusal]"
+      :revealed="[rules.opened, loadCount, refusal]"
       @flip="flip"
     >
       <p v-if="refusal?.id === rule.id" class="note" role="alert">{{ refusal.text }}</p>
-      <p v-if="rules.opened === rule.id">
-        <RuleExample
-          :entries="examples"
-          :rule="rule.id"
-          @open="navigation.go({ view: 'play', id: $event })"
-        />
-      </p>
+      <ShowMe v-if="rules.opened === rule.id" :rule="rule.id" @loaded="loadCount++" />
       <p v-if="displaced && rule.isLatest && rule.isSwitched" class="note" role="status">
         {{
           t(displaced.kind === 'rule' ? 'steer.ruleRestored' : 'steer.bugRemoved', { title: displaced.title })

@@ -11,6 +11,9 @@ import { MarkupView } from '../../kit/markup-view.ts'
 import { currentLanguage, localize, t } from '../../kit/text.ts'
 import { useContinueDisabledReason } from '../../stores/actions/use-injection-disabled-reason.ts'
 import { usePlayhead } from '../../stores/actions/use-playhead.ts'
+import { useDemonstration } from '../../stores/run/demonstration.ts'
+import DemonstrationHeading from '../demonstration/DemonstrationHeading.vue'
+import UntestedRule from '../demonstration/UntestedRule.vue'
 import { useRunLabels } from '../../stores/library/use-run-labels.ts'
 import { useRunSummary } from '../../stores/run/run-summary.ts'
 import { useStageView } from '../../stores/run/stage-views.ts'
@@ -35,6 +38,7 @@ import { wasSandbox } from '../../../core/workload/workload.ts'
 import { isOwnRequest } from '../../../core/model/intervention.ts'
 
 const momentEdits = useMomentEdits()
+const demonstration = useDemonstration()
 const workbench = useWorkbench()
 const summaryStore = useRunSummary()
 const stage = useStageView()
@@ -177,6 +181,8 @@ function goToMove(atUs: number): Promise<void> {
       <p v-if="refusal === null" class="stopped" data-testid="read-back">
         {{ t('data.notReadBack.continue') }}
       </p>
+      <DemonstrationHeading v-if="demonstration.shown?.outcome" :view="demonstration.shown" data-no-picture />
+      <UntestedRule v-else />
       <ResultWarnings v-if="page" :warnings="page.warnings" />
       <ResultRemedies
         v-if="isDone && page && (narrowed?.questions.includes('why') ?? true)"

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, nextTick, ref } from 'vue'
 import { presetTopics, type PresetTopic } from '../../../contract/preset.ts'
+import { lazyComponent } from '../../kit/lazy-component.ts'
 import { t } from '../../kit/text.ts'
 import { presetsFor } from '../../stores/library/preset-topics.ts'
 import { useRunControl } from '../../stores/actions/use-run-control.ts'
@@ -11,11 +12,12 @@ import Icon from '../../kit/Icon.vue'
 import PresetRow from './PresetRow.vue'
 
 /** The presets by topic, below the box that opens the search. */
+const DemonstrationList = lazyComponent(() => import('./DemonstrationList.vue'))
 const textsOf = usePresetTexts()
 const { simulate } = useRunControl()
 const presets = usePresets()
 const navigation = useNavigation()
-const openTopic = ref<PresetTopic | null>(null)
+const openTopic = ref<PresetTopic | 'rules' | null>(null)
 const sectionElement = ref<HTMLElement | null>(null)
 
 const icons = {
@@ -30,10 +32,12 @@ const icons = {
   sharding: 'ring',
   published: 'book',
 } as const satisfies { readonly [topic in PresetTopic]: string }
-const shown = computed(() => (openTopic.value === null ? [] : presetsFor(openTopic.value, presets.presets)))
+const shown = computed(() =>
+  openTopic.value === null || openTopic.value === 'rules' ? [] : presetsFor(openTopic.value, presets.presets),
+)
 
 /** Scrolls the section to the top, because a topic's list is longer than the list of topics. */
-async function open(topic: PresetTopic): Promise<void> {
+async function open(topic: PresetTopic | 'rules'): Promise<void> {
   openTopic.value = topic
   await nextTick()
   sectionElement.value?.scrollIntoView({ block: 'start' })
@@ -55,7 +59,11 @@ async function open(topic: PresetTopic): Promise<void> {
     </button>
     <div class="title">
       <h2>{{ t('start.ask') }}</h2>
-      <p class="soft fill">{{ t('start.presetsSimulated') }}</p>
+      <template v-if="openTopic !== 'rules'"
+        ><p class="soft fill">{{ t('start.presetsSimulated') }}</p>
+        <button class="button quiet rules" type="button" @click="open('rules')">
+          {{ t('question.rules') }}<Icon name="next" /></button
+      ></template>
     </div>
     <p v-if="presets.presets.length === 0" class="soft none">{{ t('start.noPresets') }}</p>
     <ul v-if="openTopic === null" class="questions">
@@ -72,7 +80,8 @@ async function open(topic: PresetTopic): Promise<void> {
         <Icon name="back" />
         <strong>{{ t(`question.${openTopic}`) }}</strong>
       </button>
-      <ul>
+      <DemonstrationList v-if="openTopic === 'rules'" />
+      <ul v-else>
         <li v-for="preset in shown" :key="preset.id">
           <PresetRow
             :preset="preset"
@@ -103,6 +112,13 @@ async function open(topic: PresetTopic): Promise<void> {
 
 .search .key {
   margin-left: auto;
+}
+
+.rules {
+  min-height: 24px;
+  margin-left: auto;
+  padding-block: 0;
+  color: var(--accent);
 }
 
 .none {

@@ -1,13 +1,18 @@
 /** The store for the rules of the shown run, as they are switched at the playhead. */
 import { defineStore } from 'pinia'
 import { computed, ref, watch } from 'vue'
+import type { DemonstrationEntry } from '../../../core/lab/demonstration.ts'
 import { ruleSwitches } from '../../../core/narrative/rule-switches.ts'
+import { untestedRule } from '../../../core/narrative/untested-rule.ts'
+import { useQuery } from '../host/use-query.ts'
+import { useDataAnswer } from './data-answer.ts'
 import { useNavigation } from '../ui/navigation.ts'
 import { useWorkbench } from './workbench.ts'
 import { useOnCall } from './on-call.ts'
 
 export const useRules = defineStore('rules', () => {
   const workbench = useWorkbench()
+  const data = useDataAnswer()
   const onCall = useOnCall()
   const navigation = useNavigation()
   /** Empty in a lab and for a hidden bug, where the switches would give answers away. */
@@ -15,6 +20,30 @@ export const useRules = defineStore('rules', () => {
     const { protocol, experiment, pastMoves } = workbench
     const isHidden = navigation.runAccess === 'guided' || experiment.secret !== undefined || onCall.isShown
     return protocol === null || isHidden ? [] : ruleSwitches(protocol, experiment, pastMoves)
+  })
+  const demonstrations = useQuery('demonstrations.list', () => (all.value.length > 0 ? [] : null), {
+    subject: () => 'all',
+  })
+  const demonstrationOf = (id: string): DemonstrationEntry | undefined =>
+    demonstrations.data.value?.find(
+      ({ protocol, rule }) => protocol === workbench.experiment.protocol && rule === id,
+    )
+  /** Most of the built-in bugs show nothing by hand, so one is listed only if it has a demonstration or the run has had it. */
+  const listed = computed(() =>
+    all.value.filter(
+      ({ id, kind, isSwitched, sinceMs }) =>
+        kind !== 'bug' ||
+        isSwitched ||
+        sinceMs !== null ||
+        workbench.experiment.code !== undefined ||
+        demonstrationOf(id) !== undefined,
+    ),
+  )
+  /** It is about the whole run, as the verdicts are. */
+  const untested = computed(() => {
+    const { protocol, experiment, verdicts, isPast } = workbench
+    if (all.value.length === 0 || verdicts === null) return null
+    return untestedRule(isPast ? ruleSwitches(protocol!, experiment) : all.value, verdicts, data.answer)
   })
   /** The rule whose explanation the user has opened. */
   const opened = ref<string | null>(null)
@@ -30,5 +59,5 @@ export const useRules = defineStore('rules', () => {
     opened.value = id
     isShown.value = id !== null
   }
-  return { all, opened, isShown, show }
+  return { all, opened, isShown, show, listed, untested, demonstrationOf }
 })

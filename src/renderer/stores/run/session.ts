@@ -6,6 +6,7 @@ import { messageBatch } from '../../../contract/frame-flow.ts'
 import type { Program } from '../../../contract/launch.ts'
 import { driverCapabilities, type Experiment } from '../../../core/experiment/experiment.ts'
 import type { InterventionAction } from '../../../core/model/intervention.ts'
+import type { DemonstrationRequest } from '../../../core/lab/demonstration.ts'
 import type { Fault } from '../../../core/model/fault.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import type { Measures } from '../../../core/measure/measures.ts'
@@ -244,12 +245,15 @@ export const useSession = defineStore('session', () => {
     }
   }
 
-  function start(experiment: Experiment, program?: Program, speed?: number): Promise<boolean> {
+  const start = (experiment: Experiment, program?: Program, speed?: number): Promise<boolean> =>
+    startWith(() => requestStart(experiment, program, speed))
+  const demonstrate = (request: DemonstrationRequest): Promise<boolean> =>
+    startWith(() => apiClient().request('session.demonstrate', request))
+
+  function startWith(request: () => Promise<SessionState>): Promise<boolean> {
     return change(end, () => {
       const replacedId = state.value?.runId
-      return asLastChange(
-        requestStart(experiment, program, speed).then((run) => showStarted(run, replacedId)),
-      )
+      return asLastChange(request().then((run) => showStarted(run, replacedId)))
     })
   }
 
@@ -335,6 +339,7 @@ export const useSession = defineStore('session', () => {
 
   const commands = {
     start,
+    demonstrate,
     inject,
     heal,
     pause,

@@ -1,0 +1,31 @@
+/** Keeps a rule that is off from looking needless, in a run in which no client has come to harm. */
+import { checkInfoOf } from '../model/results/check-table.ts'
+import type { Verdict } from '../model/verdict.ts'
+import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
+import type { DataAnswer } from './result/result.ts'
+import type { RuleSwitch } from './rule-switches.ts'
+
+export interface UntestedRule {
+  readonly rule: RuleSwitch
+  readonly text: CatalogueText
+}
+
+/** Null if every rule is on, if a client has seen the harm, or if the checks cannot tell. */
+export function untestedRule(
+  switches: readonly RuleSwitch[],
+  verdicts: readonly Verdict[],
+  data: Pick<DataAnswer, 'state'>,
+): UntestedRule | null {
+  const off = switches.filter(({ kind, isSwitched }) => isSwitched && kind !== 'extension')
+  const rule = off.find(({ isLatest }) => isLatest) ?? off[0]
+  if (rule === undefined || data.state === 'lost' || data.state === 'unknown') return null
+  const doubts = verdicts.filter(
+    ({ answer, isPending, applies }) => answer !== 'ok' && !isPending && applies !== false,
+  )
+  if (doubts.some(({ check }) => !['invariant', 'durability'].includes(checkInfoOf(check).kind))) return null
+  const values = { kind: rule.kind, number: rule.number ?? 0 }
+  return {
+    rule,
+    text: textFor(data.state === 'safe' ? 'demonstration.notNeeded' : 'demonstration.unseen', values),
+  }
+}

@@ -1,0 +1,122 @@
+<script setup lang="ts">
+/** Says what a demonstration does next, and at its end what the run has shown. */
+import { computed } from 'vue'
+import type { DemonstrationView } from '../../../core/lab/demonstration.ts'
+import Icon from '../../kit/Icon.vue'
+import { currentLanguage, localize, t } from '../../kit/text.ts'
+import { useOpenComparison } from '../../stores/actions/use-open-comparison.ts'
+import { useDemonstration } from '../../stores/run/demonstration.ts'
+import { useSession } from '../../stores/run/session.ts'
+import { useWorkbench } from '../../stores/run/workbench.ts'
+import { useNotices } from '../../stores/ui/notices.ts'
+import { usePlace } from '../../stores/ui/place.ts'
+import { demonstratedRule, useShowMe } from './use-show-me.ts'
+
+const { view } = defineProps<{ view: DemonstrationView }>()
+const demonstration = useDemonstration()
+const session = useSession()
+const workbench = useWorkbench()
+const notices = useNotices()
+const place = usePlace()
+const comparison = useOpenComparison()
+const showMe = useShowMe()
+const rule = computed(() => demonstratedRule(view))
+
+const caption = computed(() => {
+  const { kind, number, changeText, title } = rule.value
+  const state = t(view.hasRule ? 'demonstration.on' : 'demonstration.off', { kind, number: number ?? 0 })
+  const { step, stepCount, outcome } = view
+  if (outcome?.kind === 'prevented') return t('demonstration.prevented', { state })
+  const about = t('demonstration.about', { state, text: (!view.hasRule && changeText) || title })
+  return step === 0 || outcome !== null ? about : t('demonstration.step', { step, stepCount, about })
+})
+
+const sentence = computed(() => {
+  const { outcome, say } = view
+  if (outcome === null) return say[currentLanguage.value]
+  if (outcome.kind === 'harmed') return localize(outcome.harm, { shortTimes: true })
+  if (outcome.kind === 'spoiled') return t('demonstration.spoiled')
+  const { reason } = outcome
+  return reason === null
+    ? view.when[currentLanguage.value]
+    : t('demonstration.said', { node: reason.node, text: reason.text })
+})
+
+async function compare(): Promise<void> {
+  const [pair, isLast] = [demonstration.pair!, place.claim()]
+  await session.leave({ saves: true })
+  if (isLast()) await comparison.pair(pair)
+}
+
+const action = computed(() => {
+  const { outcome, hasRule } = view
+  const { driver } = workbench.experiment
+  const { kind } = rule.value
+  if (outcome === null) return { label: t('demonstration.next'), run: session.resume }
+  if (outcome.kind === 'spoiled')
+    return { label: t('demonstration.simulate'), run: () => showMe(view, hasRule, 'simulated') }
+  if (demonstration.pair !== null) return { label: t('demonstration.compare'), run: compare }
+  return {
+    label: t(hasRule ? 'demonstration.nowOff' : 'demonstration.nowOn', { kind }),
+    run: () => showMe(view, !hasRule, driver),
+  }
+})
+const isReady = computed(() => (view.isWaiting || view.outcome !== null) && !session.isChanging)
+</script>
+
+<template>
+  <div class="demonstration" :data-outcome="view.outcome?.kind" data-testid="demonstration">
+    <div class="fill" aria-live="polite">
+      <p class="soft truncate" :title="caption">{{ caption }}</p>
+      <h2 :title="sentence">{{ sentence }}</h2>
+    </div>
+    <!-- It is never disabled, which would take the keyboard's focus from it. -->
+    <button
+      class="button"
+      :class="{ primary: isReady }"
+      type="button"
+      :aria-disabled="!isReady"
+      @click="isReady && notices.attempt(action.run)"
+    >
+      <Icon v-if="view.outcome === null" name="play" />{{ action.label }}
+    </button>
+  </div>
+</template>
+
+<style scoped>
+.demonstration {
+  display: flex;
+  align-items: start;
+  gap: 12px;
+}
+
+p {
+  font-size: calc(12 * var(--px, 1px));
+  line-height: 1.4;
+}
+
+h2 {
+  color: var(--text);
+  font-size: calc(15 * var(--px, 1px));
+  line-height: 1.3;
+}
+
+[data-outcome='harmed'] h2 {
+  color: var(--violation);
+}
+
+[data-outcome='prevented'] p {
+  color: var(--ok);
+}
+
+[data-outcome] h2 {
+  font-size: calc(14 * var(--px, 1px));
+  line-height: 1.14;
+}
+
+button {
+  flex: none;
+  align-self: center;
+  margin-right: 4px;
+}
+</style>

@@ -1,0 +1,64 @@
+<script setup lang="ts">
+/** Leads from a rule of the shown run to its demonstration and its play. `isBrief`: only to the first that it has. */
+import { computed } from 'vue'
+import { currentLanguage, t } from '../../kit/text.ts'
+import { useQuery } from '../../stores/host/use-query.ts'
+import { useRules } from '../../stores/run/rules.ts'
+import { useWorkbench } from '../../stores/run/workbench.ts'
+import { useNavigation } from '../../stores/ui/navigation.ts'
+import RuleExample from '../play/RuleExample.vue'
+import { useShowMe } from './use-show-me.ts'
+
+const { rule, isBrief = false } = defineProps<{ rule: string; isBrief?: boolean }>()
+const emit = defineEmits<{ loaded: [] }>()
+const workbench = useWorkbench()
+const navigation = useNavigation()
+const rules = useRules()
+const showMe = useShowMe()
+const entry = computed(() => rules.demonstrationOf(rule))
+const plays = useQuery('plays.list', () => (isBrief && entry.value ? null : []), {
+  onData: () => emit('loaded'),
+})
+const examples = computed(
+  () => plays.data.value?.find(({ protocol }) => protocol === workbench.experiment.protocol)?.plays ?? [],
+)
+</script>
+
+<template>
+  <p v-if="entry && !isBrief">{{ entry.when[currentLanguage] }}</p>
+  <p class="ways">
+    <button
+      v-if="entry"
+      class="button"
+      type="button"
+      :title="t('demonstration.showMeHint')"
+      @click="showMe(entry)"
+    >
+      {{ t('demonstration.showMe') }}
+    </button>
+    <RuleExample
+      :class="{ truncate: isBrief }"
+      :entries="examples"
+      :rule="rule"
+      @open="navigation.go({ view: 'play', id: $event })"
+    />
+  </p>
+</template>
+
+<style scoped>
+.ways {
+  display: flex;
+  flex-shrink: 100;
+  align-items: center;
+  gap: 8px;
+  min-width: 6.5em;
+}
+
+.button {
+  flex: none;
+  min-height: 24px;
+  padding: 0 8px;
+  color: var(--accent);
+  font-size: inherit;
+}
+</style>
