@@ -36,7 +36,7 @@ test("A demonstration ends on the checker's sentence, then on the node's reason,
   for (const step of [1, 2]) await take(step)
   await expect(heading).toContainText(/n2 said: .*So I propose "blue"/)
   await user.button('demonstration.compare').click()
-  await app.until(() => expect(app.address).toMatch(/beside=/))
+  await expect(app.getByText('Only run A violated a guarantee.')).toBeVisible()
   expect((await app.host.request('runs.list')).map(({ answer }) => answer).sort()).toEqual(['illegal', 'ok'])
 })
 

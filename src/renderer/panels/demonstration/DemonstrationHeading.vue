@@ -78,7 +78,7 @@ const isReady = computed(() => (view.isWaiting || view.outcome !== null) && !ses
       :aria-disabled="!isReady"
       @click="isReady && notices.attempt(action.run)"
     >
-      <Icon v-if="view.outcome === null" name="play" />{{ action.label }}
+      <Icon v-if="view.outcome === null" name="run" />{{ action.label }}
     </button>
   </div>
 </template>

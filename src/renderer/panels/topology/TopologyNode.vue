@@ -14,6 +14,7 @@ import NodeBadges from './NodeBadges.vue'
 import NodeMoves from './NodeMoves.vue'
 import { actionBox, badgesBox, fittedLabel, hasCompactBadges, movesBox } from './node-label.ts'
 import type { NodeLook } from './use-node-looks.ts'
+import { useDemonstration } from '../../stores/run/demonstration.ts'
 import { useOnCall } from '../../stores/run/on-call.ts'
 
 const { look, place, size } = defineProps<{
@@ -25,13 +26,15 @@ const { look, place, size } = defineProps<{
   hasAction?: boolean
 }>()
 const emit = defineEmits<{ toggle: [fault: 'crash' | 'pause', node: string] }>()
+const demonstration = useDemonstration()
 const onCall = useOnCall()
 const selection = useSelection()
 const pendingFaults = usePendingFaults()
 
 const label = computed(() => fittedLabel(look, size))
 const isDown = computed(() => look.appearance === 'down')
-const fixedBox = computed(() => actionBox(look, place))
+/** A demonstration suggests its own moves. */
+const fixedBox = computed(() => (demonstration.shown ? null : actionBox(look, place)))
 const isPaused = computed(() => look.appearance === 'paused')
 const verb = computed(() =>
   t(isDown.value ? 'faults.restart' : isPaused.value ? 'bench.resume' : 'faults.crash'),

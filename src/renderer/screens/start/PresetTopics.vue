@@ -61,7 +61,7 @@ async function open(topic: PresetTopic | 'rules'): Promise<void> {
       <h2>{{ t('start.ask') }}</h2>
       <template v-if="openTopic !== 'rules'"
         ><p class="soft fill">{{ t('start.presetsSimulated') }}</p>
-        <button class="button quiet rules" type="button" @click="open('rules')">
+        <button class="button quiet" type="button" @click="open('rules')">
           {{ t('question.rules') }}<Icon name="next" /></button
       ></template>
     </div>
@@ -112,13 +112,6 @@ async function open(topic: PresetTopic | 'rules'): Promise<void> {
 
 .search .key {
   margin-left: auto;
-}
-
-.rules {
-  min-height: 24px;
-  margin-left: auto;
-  padding-block: 0;
-  color: var(--accent);
 }
 
 .none {

@@ -11,6 +11,7 @@ import { changesPath } from '../../../../core/experiment/setting-value.ts'
 import { campaignValues } from '../../../../core/measure/metric-keys.ts'
 import type { RowName } from '../../../../core/report/comparison/row-views.ts'
 import type { ResultPage } from '../../../../core/report/result/result-page.ts'
+import { idleRatePerSecond } from '../../../../core/workload/client-timing.ts'
 import { currentLanguage, t } from '../../../kit/text.ts'
 import { reconfigurationText } from '../../../../core/narrative/intervention-text.ts'
 
@@ -30,6 +31,21 @@ export function differenceText(experiment: Experiment, other: Experiment): strin
   )
 }
 
+/** One run cannot show that a design is better, but it can show that one is unsafe. */
+function leadOf(pages: readonly ResultPage[]): Pick<Conclusion, 'headline' | 'details'> {
+  const harmed = pages.findIndex(
+    ({ experiment, result: { data } }) =>
+      experiment.mutant !== null && !data.allowed && ['lost', 'wrong'].includes(data.state),
+  )
+  const other = pages[1 - harmed]
+  return other?.experiment.mutant === null && other.result.data.state === 'safe'
+    ? {
+        headline: [{ text: t('comparison.pair.onlyUnsafe', { run: 'AB'[harmed]! }) }],
+        details: [t('comparison.pair.counterexample')],
+      }
+    : { headline: [{ text: t('comparison.oneRunEach') }], details: [t('comparison.pair.support')] }
+}
+
 /** `titles` tell the runs apart. */
 export function pairComparison(
   pages: readonly [ResultPage, ResultPage],
@@ -47,13 +63,19 @@ export function pairComparison(
       runs: [{ ...facts[i]!, seed: experiment.seed, measures: campaignValues(measures) }],
     })),
   )
+  // Without traffic, a longer run has no more load.
   const loadOf = ({ experiment: { workload, durationSeconds } }: ResultPage): string =>
-    JSON.stringify([workload.kind, workload.clients, workload.ratePerSecond, workload.mix, durationSeconds])
+    JSON.stringify([
+      workload.kind,
+      workload.clients,
+      workload.ratePerSecond,
+      workload.mix,
+      workload.ratePerSecond === idleRatePerSecond || durationSeconds,
+    ])
   return {
     comparison,
     conclusion: {
-      headline: [{ text: t('comparison.oneRunEach') }],
-      details: [t('comparison.pair.support')],
+      ...leadOf(pages),
       warnings: [
         ...pages.flatMap(({ experiment }, i) => {
           const changes = reconfigurationText(experiment)
