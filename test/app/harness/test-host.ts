@@ -62,7 +62,8 @@ export class TestHost extends EventEmitter {
     this.#process.send({ id, channel, parameters } satisfies HostRequest)
     const response = await new Promise<BridgeResponse>((resolve) => this.once(`response ${id}`, resolve))
     if ('error' in response) throw new Error(response.error)
-    if (/^session\.(start|launch|discard)/.test(channel)) this.#hasSession = channel !== 'session.discard'
+    if (/^session\.(start|demonstrate|launch|discard)/.test(channel))
+      this.#hasSession = channel !== 'session.discard'
     return response.value
   }
 

@@ -1,24 +1,23 @@
 <script setup lang="ts">
 /** Leads from a rule of the shown run to its demonstration and its play. `isBrief`: only to the first that it has. */
-import { computed } from 'vue'
+import { computed, watch } from 'vue'
 import { currentLanguage, t } from '../../kit/text.ts'
 import { useQuery } from '../../stores/host/use-query.ts'
-import { useRules } from '../../stores/run/rules.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 import RuleExample from '../play/RuleExample.vue'
+import { useDemonstrationOf } from './use-demonstration-of.ts'
 import { useShowMe } from './use-show-me.ts'
 
 const { rule, isBrief = false } = defineProps<{ rule: string; isBrief?: boolean }>()
 const emit = defineEmits<{ loaded: [] }>()
 const workbench = useWorkbench()
 const navigation = useNavigation()
-const rules = useRules()
+const demonstrationOf = useDemonstrationOf()
 const showMe = useShowMe()
-const entry = computed(() => rules.demonstrationOf(rule))
-const plays = useQuery('plays.list', () => (isBrief && entry.value ? null : []), {
-  onData: () => emit('loaded'),
-})
+const entry = computed(() => demonstrationOf(rule))
+const plays = useQuery('plays.list', () => (isBrief && entry.value !== null ? null : []))
+watch([entry, plays.data], () => emit('loaded'))
 const examples = computed(
   () => plays.data.value?.find(({ protocol }) => protocol === workbench.experiment.protocol)?.plays ?? [],
 )

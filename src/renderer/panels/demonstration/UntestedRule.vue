@@ -8,7 +8,7 @@ const rules = useRules()
 
 <template>
   <div v-if="rules.untested" class="untested" data-testid="untested-rule">
-    <span class="truncate" :title="localize(rules.untested.text)">{{ localize(rules.untested.text) }}</span>
+    <span :title="localize(rules.untested.text)">{{ localize(rules.untested.text) }}</span>
     <ShowMe :rule="rules.untested.rule.id" is-brief />
   </div>
 </template>
@@ -19,5 +19,14 @@ const rules = useRules()
   align-items: center;
   gap: 8px;
   color: var(--unknown);
+}
+
+span {
+  display: -webkit-box;
+  overflow: hidden;
+  line-height: 1.16;
+  white-space: normal;
+  -webkit-box-orient: vertical;
+  -webkit-line-clamp: 2;
 }
 </style>

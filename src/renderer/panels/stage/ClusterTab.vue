@@ -16,6 +16,7 @@ import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 import { momentName } from '../experiment/explanations.ts'
 import ClusterView from '../topology/ClusterView.vue'
+import TextbookMove from '../topology/TextbookMove.vue'
 import TranscriptList from '../transcript/TranscriptList.vue'
 import NoRun from './NoRun.vue'
 import PanelTabs from './PanelTabs.vue'
@@ -95,9 +96,13 @@ const pauseNote = computed(() => {
           ><PastActions explains
         /></template>
         <template v-else-if="demonstration.shown" #hint
-          ><span class="fill truncate">{{ t('demonstration.hint') }}</span></template
+          ><span class="fill truncate" :title="t('demonstration.hint')">{{
+            t('demonstration.hint')
+          }}</span></template
         >
-        <template v-else-if="rules.untested" #hint><UntestedRule class="fill" /></template>
+        <template v-else-if="rules.untested" #hint
+          ><TextbookMove><UntestedRule class="fill" /></TextbookMove
+        ></template>
       </ClusterView>
       <PlaybackPanel class="time" is-bar-above />
     </div>

@@ -6,17 +6,32 @@ import '../../kit/node-words.ts'
 import { t } from '../../kit/text.ts'
 import { useInjectionDisabledReason } from '../../stores/actions/use-injection-disabled-reason.ts'
 import { useRules } from '../../stores/run/rules.ts'
+import { useWorkbench } from '../../stores/run/workbench.ts'
+import { useDemonstrationOf } from '../demonstration/use-demonstration-of.ts'
 import ShowMe from '../demonstration/ShowMe.vue'
 import RuleSwitches from '../play/RuleSwitches.vue'
 import { useContinue } from '../../stores/actions/use-continue.ts'
 
 /** `quoted` is the rule that the quotation names. It is only marked, so that no switch moves from under the pointer. */
 defineProps<{ quoted?: string | undefined }>()
+const workbench = useWorkbench()
 const rules = useRules()
 const disabledReason = useInjectionDisabledReason()
 const { intervene } = useContinue()
 
 const hasRules = computed(() => rules.all.some(({ kind }) => kind === 'rule'))
+const demonstrationOf = useDemonstrationOf(() => !hasRules.value)
+/** Most of the built-in bugs show nothing by hand, so one is listed only if it has a demonstration or the run has had it. */
+const listed = computed(() =>
+  rules.all.filter(
+    ({ id, kind, isSwitched, sinceMs }) =>
+      kind !== 'bug' ||
+      isSwitched ||
+      sinceMs !== null ||
+      workbench.experiment.code !== undefined ||
+      demonstrationOf(id),
+  ),
+)
 const displaced = computed(() => rules.all.find(({ isDisplaced }) => isDisplaced))
 
 /** Counts the times that an opened rule has grown by its links. */
@@ -44,7 +59,7 @@ function flip({ id, flip: change }: RuleSwitch): void {
     <RuleSwitches
       v-slot="{ rule }"
       v-model:opened="rules.opened"
-      :rules="rules.listed"
+      :rules="listed"
       :marked="[quoted]"
       :disabled-reason="disabledReason"
       :revealed="[rules.opened, loadCount, refusal]"

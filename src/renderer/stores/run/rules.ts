@@ -1,10 +1,8 @@
 /** The store for the rules of the shown run, as they are switched at the playhead. */
 import { defineStore } from 'pinia'
 import { computed, ref, watch } from 'vue'
-import type { DemonstrationEntry } from '../../../core/lab/demonstration.ts'
 import { ruleSwitches } from '../../../core/narrative/rule-switches.ts'
 import { untestedRule } from '../../../core/narrative/untested-rule.ts'
-import { useQuery } from '../host/use-query.ts'
 import { useDataAnswer } from './data-answer.ts'
 import { useNavigation } from '../ui/navigation.ts'
 import { useWorkbench } from './workbench.ts'
@@ -21,24 +19,6 @@ export const useRules = defineStore('rules', () => {
     const isHidden = navigation.runAccess === 'guided' || experiment.secret !== undefined || onCall.isShown
     return protocol === null || isHidden ? [] : ruleSwitches(protocol, experiment, pastMoves)
   })
-  const demonstrations = useQuery('demonstrations.list', () => (all.value.length > 0 ? [] : null), {
-    subject: () => 'all',
-  })
-  const demonstrationOf = (id: string): DemonstrationEntry | undefined =>
-    demonstrations.data.value?.find(
-      ({ protocol, rule }) => protocol === workbench.experiment.protocol && rule === id,
-    )
-  /** Most of the built-in bugs show nothing by hand, so one is listed only if it has a demonstration or the run has had it. */
-  const listed = computed(() =>
-    all.value.filter(
-      ({ id, kind, isSwitched, sinceMs }) =>
-        kind !== 'bug' ||
-        isSwitched ||
-        sinceMs !== null ||
-        workbench.experiment.code !== undefined ||
-        demonstrationOf(id) !== undefined,
-    ),
-  )
   /** It is about the whole run, as the verdicts are. */
   const untested = computed(() => {
     const { protocol, experiment, verdicts, isPast } = workbench
@@ -59,5 +39,5 @@ export const useRules = defineStore('rules', () => {
     opened.value = id
     isShown.value = id !== null
   }
-  return { all, opened, isShown, show, listed, untested, demonstrationOf }
+  return { all, opened, isShown, show, untested }
 })
