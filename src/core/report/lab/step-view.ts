@@ -1,6 +1,7 @@
 /** Chooses the parts of a run's result that belong to a lab's step. */
 import type { ExperimentStep } from '../../lab/lab.ts'
-import type { StepFocus } from '../../lab/step-focus.ts'
+import { restartChecksOf } from '../../lab/restart-check.ts'
+import { isIdle, type StepFocus } from '../../lab/step-focus.ts'
 import type { FaultAction } from '../../model/fault.ts'
 import type { FaultPeriod } from '../../narrative/fault-periods.ts'
 import type { Result } from '../../narrative/result/result.ts'
@@ -26,6 +27,8 @@ export function stepView(step: ExperimentStep, { isAboutData, isAboutService }: 
   const isNormalWork = (action: FaultAction): boolean => hasNormalWork && slowsAll(action)
   const isWorkPeriod = ({ faults: [report] }: FaultPeriod): boolean =>
     'action' in report && isNormalWork(report.action)
+  // Such a step keeps its client waiting by itself, which would be blamed on the student's crash.
+  const isStaged = restartChecksOf(step).length > 0 && isIdle(step)
   return {
     curves: curveRows.filter(
       (row) => row === 'faults' || (row === 'availability' ? isAboutService : isAboutData),
@@ -40,7 +43,8 @@ export function stepView(step: ExperimentStep, { isAboutData, isAboutService }: 
       const isShown = {
         data: isAboutData,
         service: isAboutService,
-        why: (isDamaged ? isAboutData : isAboutService) && !work.some(({ isBlamed }) => isBlamed),
+        why:
+          (isDamaged ? isAboutData : isAboutService && !isStaged) && !work.some(({ isBlamed }) => isBlamed),
       }
       return {
         page: {
