@@ -77,7 +77,7 @@ test('Run waits for the name from which the step’s seed comes', async ({ app }
 test('A second try counts without Finish, and the explanation opens during it', async ({ app }) => {
   const step = {
     ...crashStep,
-    experiment: { ...crashStep.experiment, protocol: 'raft', durationSeconds: 60, faults: [] },
+    experiment: { ...crashStep.experiment, protocol: 'raft', durationSeconds: 1800, faults: [] },
     checks: [{ kind: 'fault', fault: 'partition', target: 'leader' }, { kind: 'majority-served' }],
   }
   const content = labText(step, { kind: 'explanation', id: 'why', about: step.id, text })
@@ -98,7 +98,7 @@ test('A second try counts without Finish, and the explanation opens during it', 
   const leftAt = user.seconds()
   await user.button('labs.next').click()
   await expect(app.getByTestId('lab-points')).toHaveText('3 of 3 points')
-  await expect.poll(() => user.seconds() > cutAt && user.seconds() < leftAt).toBe(true)
+  await app.until(() => expect(user.seconds() > cutAt && user.seconds() < leftAt).toBe(true))
 })
 
 test('A run that cannot count ticks no goal, and says why before it ends', async ({ app }) => {

@@ -168,9 +168,8 @@ export class LabPlayer {
     const tasks = this.#page.getByTestId('restart-tasks')
     await this.#page.getByTestId('run-step').click()
     await this.#untilRunning(step)
-    await request(this.#page, 'session.setSpeed', 1)
     for (let task = 0; task <= 2 * restartChecksOf(step).length; task++) {
-      await this.#runFor(1)
+      await this.#runFor(0.7)
       if (task === 1) await this.#sendOwnRequests(step)
       await tasks.getByRole('listitem').nth(task).getByRole('button').first().click({ timeout })
     }

@@ -61,15 +61,33 @@ export class LiveStepPlayer {
     let view = await this.view()
     for (const task of view.tasks.keys()) {
       const target = (await this.viewWith(({ candidates }) => candidates.length > 0)).candidates.at(-1)
-      const fault = await this.server.ask('session.inject', { kind: 'crash', target, atMs: 0, untilMs: null })
+      const crash = () => this.server.ask('session.inject', { kind: 'crash', target, atMs: 0, untilMs: null })
+      let fault = await crash()
       await whileDown(await this.viewWith(({ tasks }) => tasks[task]!.node !== null))
-      await this.viewWith(({ awaits }) => awaits !== 'fault')
+      // A coordinator that crashes between two transfers blocks nobody, and the step then asks for another try.
+      while (!(await this.#meetsGoalsWithin(10))) {
+        await this.server.ask('session.heal', fault)
+        const untilUs = (await this.#nowUs()) + 3e6
+        await this.frameWith(({ state }) => state.nowUs >= untilUs)
+        fault = await crash()
+      }
       await this.server.ask('session.heal', fault)
       view = await this.viewWith(
         ({ tasks, crashes }) => tasks[task]!.isRestarted && crashes.at(-1)!.memory !== null,
       )
     }
     return view
+  }
+
+  async #meetsGoalsWithin(seconds: number): Promise<boolean> {
+    const untilUs = (await this.#nowUs()) + seconds * 1e6
+    const isMet = async (): Promise<boolean> => (await this.view()).awaits !== 'fault'
+    await vi.waitUntil(async () => (await isMet()) || (await this.#nowUs()) >= untilUs, polling)
+    return isMet()
+  }
+
+  async #nowUs(): Promise<number> {
+    return (await this.server.ask<SessionFrame>('session.get')).state.nowUs
   }
 
   /** Sends the requests that the model solution of a built-in lab types. */
