@@ -315,8 +315,17 @@ class RowFolder {
     const scope = this.#told.has(exchange) ? exchange.cause.seq : 0
     const words = JSON.stringify([scope, sort, content.text ?? mark!.words ?? mark!.says])
     const similar = this.#bySort.get(`${scope} ${sort}`) ?? []
-    if (!this.#byWords.has(words)) {
-      if (similar.length >= rowsMax) return repeat(similar.at(-1)!, `${from} ${mark?.to}`)
+    const equal = this.#byWords.get(words)
+    // In the earlier row, a late response would stand above its own cause.
+    const isLate =
+      mark &&
+      equal &&
+      !equal.from.has(mark.from) &&
+      mark.sentUs - equal.first.event.timeUs > fading.togetherUs &&
+      scope > 0 &&
+      similar.length <= rowsMax
+    if (equal === undefined || isLate) {
+      if (similar.length >= rowsMax && !isLate) return repeat(similar.at(-1)!, `${from} ${mark?.to}`)
       const [first] = isOwn(utterance) ? similar : [this.#firstBySort.get(sort)]
       const isEcho =
         first !== undefined && first.first.step !== utterance.step && content.weight < weights.leads

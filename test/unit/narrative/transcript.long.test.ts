@@ -102,6 +102,10 @@ describe('The key rows, long after the last move,', () => {
     ]
     const transcript = await transcriptOf('two-phase-commit', { deeds, faults: [crash('n1', 2120)] }, 5000)
     expect(keyRows(transcript)).toMatch(/n1 → ~n2 n3: .*crash of n1.*I keep my lock.*n2 learns from n3/s)
+    expect(transcript.rows.filter(({ marks }) => marks[0]?.type === 'Ack').map(({ from }) => from)).toEqual([
+      ['n3'],
+      ['n2'],
+    ])
   })
 
   test('strike out no node for a heartbeat that it still gets from a listed sender', async () => {

@@ -31,8 +31,8 @@ const scale = useStageScale()
 const showsAll = ref(false)
 const clicked = ref<string | null>(null)
 
-/** As in the styles. The fonts are a little smaller, because `wrapText` errs on the wide side. */
-const px = { who: 108, around: 28, line: 17, padding: 7, pending: 72, font: 12.4, smallFont: 11.4 }
+/** As in the styles. */
+const px = { who: 108, around: 28, line: 17, padding: 7, pending: 72, font: 13, smallFont: 12 }
 const linesMax = 5
 const keyOf = ({ kind, seq }: TranscriptRow): string => `${kind} ${seq}`
 
