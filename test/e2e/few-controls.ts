@@ -1,8 +1,8 @@
 import { expect, type Page } from '@playwright/test'
 import { controlsInSight } from './screen-checks.ts'
 
-/** Fails, listing the controls, if a user would see more than 30 of them at once. */
-export async function expectFewControls(page: Page, view: string): Promise<void> {
+/** Fails, listing the controls, if a user would see more than `countMax` of them at once. */
+export async function expectFewControls(page: Page, view: string, countMax = 30): Promise<void> {
   const names = await page.evaluate(controlsInSight)
-  expect(names.length, `${view}: ${names.join(', ')}`).toBeLessThanOrEqual(30)
+  expect(names.length, `${view}: ${names.join(', ')}`).toBeLessThanOrEqual(countMax)
 }

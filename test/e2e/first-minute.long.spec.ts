@@ -49,7 +49,8 @@ test('A run can be started, crashed, healed, summarised and branched by keyboard
   await app.keyboard.press('c')
   await expect(bench.node(leader)).toHaveAccessibleName(new RegExp(t('topology.crashed')))
   await bench.anotherLeaderThan(leader)
-  await expectFewControls(app, 'a running cluster')
+  // The transcript adds two tabs and the link to its folded rows.
+  await expectFewControls(app, 'a running cluster', 33)
   await app.keyboard.press('h')
   await expect(bench.node(leader)).toHaveAccessibleName(/follower/)
   await app.keyboard.press('?')
