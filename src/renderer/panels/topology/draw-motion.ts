@@ -151,8 +151,7 @@ export function drawNames(
     placed.set(text, box)
     context.clearRect(box.left, box.top, box.width, box.height)
     context.font = `600 ${name.fontPx}px ${colourOf('text-family')}`
-    context.textAlign = 'center'
     context.fillStyle = colourOf(styled.colour)
-    context.fillText(text, styled.at.x, styled.at.y - name.abovePx)
+    context.fillText(text, box.left, styled.at.y - name.abovePx)
   }
 }

@@ -146,12 +146,12 @@ function focusRow(event: KeyboardEvent, step: number): void {
                 <s v-if="isMissed"
                   >{{ name }}<span class="hidden-text"> ({{ t('transcript.missed') }}) </span></s
                 >
-                <template v-else>{{ `${name} ` }}</template>
+                <template v-else>{{ name }}{{ ' ' }}</template>
               </template>
             </span>
             <span class="words">
               <b v-if="line.name">{{ line.name }}</b> {{ line.text }}
-              <span v-if="line.fates" class="fates">{{ `${line.fates} ` }}</span>
+              <span v-if="line.fates" class="fates">{{ line.fates }}{{ ' ' }}</span>
               <small v-if="line.repeats">{{ line.repeats }}</small>
             </span>
           </button>
