@@ -37,7 +37,7 @@ test('The content security policy blocks requests to other hosts in a new tab, a
     const context = await browser.newContext({ bypassCSP, storageState: await app.context().storageState() })
     const tab = await context.newPage()
     await tab.goto(app.url())
-    await expect(tab.getByPlaceholder(/^Search [1-9]\d* presets/)).toBeEnabled()
+    await expect(tab.getByTestId('search')).toBeEnabled()
     await tab.evaluate(async (host) => {
       const ended = (target: EventTarget): Promise<void> =>
         new Promise((resolve) => {
