@@ -15,6 +15,7 @@ function labelsOf(language: Language): Set<string> {
 /** Returns the teaching texts: introductions, explanations and history steps. */
 function lessonsOf({ steps }: Lab): LocalizedText[] {
   return steps.flatMap((step) => {
+    if (isIncidentStep(step)) return step.incident.why
     if (step.kind === 'history') return [step.question, step.why ?? []].flat()
     return step.kind === 'story' || step.kind === 'explanation' ? step.text : []
   })
