@@ -177,7 +177,7 @@ export class LiveCluster {
   #call<N extends CallName>(
     name: N,
     ...parameters: Parameters<ClusterCalls[N]>
-  ): Promise<ReturnType<ClusterCalls[N]>> {
+  ): Promise<Awaited<ReturnType<ClusterCalls[N]>>> {
     const number = ++this.#callCount
     return new Promise((resolve, reject) => {
       if (this.#worker.threadId < 0) return reject(new Error(this.#failureMessage()))
