@@ -9,7 +9,16 @@ test('The time since a live crash counts from its injection, not from the end of
   const experiment = validExperiment({ name: 'Live', protocol: 'raft', nodes: 3 })
   const action = { kind: 'crash', target: 'n3' }
   const narratedEvents = [
-    { kind: 'injected', timeUs: 2_245_000, fault: 'f1', faultKind: 'crash', targets: ['n3'], action },
+    {
+      kind: 'injected',
+      timeUs: 2_245_000,
+      fault: 'f1',
+      faultKind: 'crash',
+      targets: ['n3'],
+      groups: [],
+      links: [],
+      action,
+    },
     { kind: 'crashed', timeUs: 2_294_000, node: 'n3' },
   ]
   const periods = faultPeriods({ experiment, narratedEvents, faults: faultsIn(narratedEvents) })

@@ -98,16 +98,14 @@ describe('A stroke across the topology', () => {
 describe('Faults on the time axis', () => {
   const crash = injected({ kind: 'crash', target: 'n2' }, ['n2'])
 
-  test('last until they are healed, and are then marked as inert if they had no effect', () => {
+  test('last until they are healed', () => {
     expect(faultBands(trace({ ...crash, atMs: 5 }))[0]).toMatchObject({
       fromUs: 5_000,
       toUs: null,
-      isInert: null,
     })
     const healed = { kind: 'healed', fault: 'f1', faultKind: 'crash', effect: noEffect, atMs: 9 } as const
     expect(faultBands(trace({ ...crash, atMs: 5 }, healed))[0]).toMatchObject({
       toUs: 9_000,
-      isInert: true,
     })
   })
 

@@ -12,7 +12,7 @@ import { recentMessages, withRecentNotes } from '../../src/renderer/stores/run/r
 import { useSelection } from '../../src/renderer/stores/run/selection.ts'
 import { useSession } from '../../src/renderer/stores/run/session.ts'
 import { useTimeView } from '../../src/renderer/stores/run/time-view.ts'
-import { useLimitNotice } from '../../src/renderer/app/use-limit-notice.ts'
+import { useRunNotices } from '../../src/renderer/app/use-run-notices.ts'
 import EditorLock from '../../src/renderer/panels/experiment/EditorLock.vue'
 import { useSandbox } from '../../src/renderer/stores/actions/use-sandbox.ts'
 import { fakeApp } from './fake-app.ts'
@@ -163,7 +163,7 @@ test.each(['Finish and edit', 'Finish'])(
 
 test('a run that reaches the time limit shows a notice, and a run that is stopped earlier does not', async () => {
   installApp()
-  mounted(defineComponent({ setup: () => (useLimitNotice(), () => null) }))
+  mounted(defineComponent({ setup: () => (useRunNotices(), () => null) }))
   await runTo(5)
   useSession().handleFrames(
     frame({ state: state({ phase: 'done', experiment: experiment({ durationSeconds: 5 }) }) }),

@@ -1,6 +1,7 @@
 import { objectPick } from '@vueuse/core'
 import { flushPromises } from '@vue/test-utils'
 import { describe, expect, test, vi } from 'vitest'
+import { useRunNotices } from '../../src/renderer/app/use-run-notices.ts'
 import type { Experiment } from '../../src/core/experiment/experiment.ts'
 import { measure } from '../../src/core/measure/measures.ts'
 import { workloadDefaults } from '../../src/core/workload/workload.ts'
@@ -212,6 +213,7 @@ describe('A run in progress that makes way for another', () => {
 
   test('is saved first, with a notice, if it is live', async () => {
     const { control, sent } = openWorkbench()
+    inSetup(useRunNotices)
     report({ phase: 'running', experiment: experiment({ driver: 'live' }) })
     await useReplay().open('saved')
     const started = control.runLive()

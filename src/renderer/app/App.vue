@@ -16,7 +16,7 @@ import { apiClient } from '../api/api-client.ts'
 import { parseLink } from './navigation/link.ts'
 import { useAddress } from './navigation/use-address.ts'
 import { useFileNotices } from './use-file-notices.ts'
-import { useLimitNotice } from './use-limit-notice.ts'
+import { useRunNotices } from './use-run-notices.ts'
 import { usePlayback } from './use-playback.ts'
 import { useShortcuts } from './navigation/use-shortcuts.ts'
 import { useTheme } from './use-theme.ts'
@@ -55,7 +55,7 @@ const showFileNotices = useFileNotices(draftStorage.restore)
 useTheme()
 useShortcuts()
 usePlayback()
-useLimitNotice()
+useRunNotices()
 watch(currentLanguage, (language) => (document.documentElement.lang = language))
 
 useEventListener(window, 'focus', () => void settings.refresh().catch(() => undefined))

@@ -8,7 +8,6 @@ import { sandboxSpeed } from '../../../core/model/settings/speed.ts'
 import { isBaseLatency } from '../../../core/moves/links.ts'
 import { findProtocolInfo } from '../../../core/protocol/protocol-info-of.ts'
 import { t } from '../../kit/text.ts'
-import { useContinue } from '../actions/use-continue.ts'
 import { isBlank } from '../experiment/draft-edits.ts'
 import { draftProblems } from '../experiment/draft-problems.ts'
 import { useDraft } from '../experiment/draft.ts'
@@ -160,14 +159,6 @@ export const useEditor = defineStore('editor', () => {
       closeRun()
     },
     { flush: 'sync' },
-  )
-  watch(
-    () => session.displaced!,
-    ({ runId, experiment: ended }) => {
-      const canContinue = isOpenEnded(ended) && !driverCapabilities[ended.driver].needsLaunch && !draft.isLab
-      const run = (): void => void notices.attempt(() => useContinue().fromEnd(runId))
-      notices.notify(t('editor.runSaved'), canContinue ? { label: t('bench.continue'), run } : null)
-    },
   )
   // A run that another browser tab or a program has started replaces a preview.
   watch(

@@ -1,0 +1,30 @@
+import { watch } from 'vue'
+import { driverCapabilities } from '../../core/experiment/experiment.ts'
+import { durationSecondsMax } from '../../core/model/settings/run-length.ts'
+import { isOpenEnded } from '../../core/experiment/sandbox.ts'
+import { t } from '../kit/text.ts'
+import { useContinue } from '../stores/actions/use-continue.ts'
+import { useDraft } from '../stores/experiment/draft.ts'
+import { useNotices } from '../stores/ui/notices.ts'
+import { useSession } from '../stores/run/session.ts'
+
+/** Notifies the user, on whatever screen, when a run has ended to make way for another, or at the limit on its length. */
+export function useRunNotices(): void {
+  const session = useSession()
+  const notices = useNotices()
+  const draft = useDraft()
+  watch(
+    () => session.displaced!,
+    ({ runId, experiment: ended }) => {
+      const canContinue = isOpenEnded(ended) && !driverCapabilities[ended.driver].needsLaunch && !draft.isLab
+      const run = (): void => void notices.attempt(() => useContinue().fromEnd(runId))
+      notices.notify(t('editor.runSaved'), canContinue ? { label: t('bench.continue'), run } : null)
+    },
+  )
+  watch(
+    () => session.state?.phase === 'done' && isOpenEnded(session.state.experiment),
+    (reached) => {
+      if (reached) notices.notify(t('bench.limitReached', { minutes: durationSecondsMax / 60 }))
+    },
+  )
+}
