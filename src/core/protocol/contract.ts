@@ -54,7 +54,13 @@ export type ConfigField =
        */
       readonly weakerValues?: readonly number[]
     }
-  | { readonly kind: 'flag'; readonly name: string; readonly default: boolean }
+  | {
+      readonly kind: 'flag'
+      readonly name: string
+      readonly default: boolean
+      /** As for a choice. */
+      readonly preferred?: boolean
+    }
   | {
       readonly kind: 'choice'
       readonly name: string

@@ -26,7 +26,7 @@ const configFields: readonly ConfigField[] = [
   { kind: 'number', name: 'sessionMs', default: 400, min: 50, max: 60_000 },
   { kind: 'number', name: 'tickMs', default: 25, min: 5, max: 1_000 },
   { kind: 'number', name: 'retryMs', default: 60, min: 5, max: 10_000 },
-  { kind: 'flag', name: 'spreadsClients', default: false },
+  { kind: 'flag', name: 'spreadsClients', default: false, preferred: true },
   { kind: 'flag', name: 'watchesLease', default: false },
   { kind: 'number', name: 'driftPercent', default: 10, min: 0, max: 100 },
   { kind: 'number', name: 'heartbeatMs', default: 50, min: 10, max: 10_000 },

@@ -75,7 +75,7 @@ function withOtherProtocol(experiment: Experiment, info: ProtocolInfo): Experime
       ([name, value]) => configProblem({ config: { [name]: value }, nodes, unsafe: true }, info) === null,
     ),
   )
-  const preferred = info.configFields.flatMap((field): [string, string][] =>
+  const preferred = info.configFields.flatMap((field): [string, string | boolean][] =>
     'preferred' in field ? [[field.name, field.preferred]] : [],
   )
   // The clients of Maelstrom and of real systems have their own timeouts and targeting.
