@@ -15,7 +15,7 @@ test('The time since a live crash counts from its injection, not from the end of
       fault: 'f1',
       faultKind: 'crash',
       targets: ['n3'],
-      groups: [],
+      sides: [],
       links: [],
       action,
     },

@@ -40,7 +40,7 @@ test('a restart for the final reads is not counted', () => {
 test('a light recording does not claim that nothing was synced', () => {
   const line = liveLine({ ...textbookCluster('raft'), recording: 'light' }, measuresOf(started(1, 1)))
   expect(formatText(line, 'en')).toBe(
-    'Live, on the wall clock: this recording omits syncs; no restart during the workload.',
+    'Live, on the wall clock: this recording omits syncs; no completed restart during the workload.',
   )
 })
 

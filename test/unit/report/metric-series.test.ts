@@ -130,6 +130,7 @@ describe('the totals', () => {
       ...empty,
       ...shares,
       downtimes,
+      curves: { ...empty.curves, outages: kind === 'outage' ? downtimes : [] },
       impact: { kind } as never,
     })
     expect(new Set(figures.map(({ id }) => id))).toEqual(new Set(['availability', 'deadline', ...more]))

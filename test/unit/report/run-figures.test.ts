@@ -102,9 +102,6 @@ test.each([
     (event) => event.kind === 'sent' && !isClient(event.from) && !isClient(event.to) && event.timeUs < endUs,
   )
   expectWithin(numbersIn(row('Messages')[0])[0], messages.length / latenciesMs.length, 0.005)
-  const windows = run.measures.series.availability.slice(8, run.experiment.faults[0]!.untilMs! / 100)
-  const mean = windows.reduce<number>((sum, share) => sum + share!, 0) / windows.length
-  expectWithin(numbersIn(row('During the fault')[0])[0], 100 * mean, 0.002)
   expect(text).toContain('The counts in figure 1 include the final reads')
   expect(text.includes('A ring is a wrong answer')).toBe(run === split)
   expect(row('Why not served?')).toHaveLength(Number(run === split))
@@ -223,7 +220,6 @@ test('Set-up gives the initial cluster and the clients, and a picture has a node
   })
   expect(numbersIn(row('Cluster')[0])).toEqual([3, 5, 2])
   expect(row('Clients')[0]).toMatch(/^4 clients · 40 requests .* 2 keys · 25 % reads, 75 % writes/)
-  expect(row('During the fault')).toEqual([])
   expect([row('n2')[0], rows('n4').length]).toEqual([expect.stringMatching(/^Paused/), 1])
 })
 
@@ -257,17 +253,6 @@ describe('Results', () => {
     )
   const has = (key: string, change: object, document = {}): boolean =>
     JSON.stringify(blocksWith(change, document)).includes(say(key))
-
-  test('give the availability during a fault only if it is the only one, and the clients kept asking', () => {
-    const curves = { ...page.measures.curves, served: [{ value: 1 }, { value: null }] }
-    const changes = [
-      { periods: [{ ...period, isBackground: true }, period] },
-      { periods: [period, period] },
-      { periods: [] },
-      { measures: { ...page.measures, curves } },
-    ]
-    expect(changes.map((change) => has('outline.row.during', change))).toEqual([true, false, false, false])
-  })
 
   test('explain only the marks that the chart has, begin with the warnings, and have no table for a shrunk run', () => {
     for (const isBlamed of [true, false])
@@ -323,3 +308,18 @@ describe('The steps of Set-up', () => {
     expect(stepRows(many, 'en').map(({ cells }) => cells[0]!.text)).toEqual(many.map(({ text }) => text))
   })
 })
+
+test.each([
+  [null, true],
+  [1000, false],
+])(
+  'with a coordinator down until %s ms, the latency says that it counts the final healing: %s',
+  async (untilMs, says) => {
+    const faults = [{ kind: 'crash', target: 'n1', atMs: 800, untilMs }]
+    const run = await sampleRun(
+      { name: 'x', protocol: 'two-phase-commit', durationSeconds: 2, faults },
+      { skipsBlame: true },
+    )
+    expect(reportOf(run).row('Latency')[0].includes('after the end')).toBe(says)
+  },
+)

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { ruleSwitches } from '../../../src/core/narrative/rule-switches.ts'
 import { textbookCluster } from '../../../src/core/experiment/sandbox.ts'
 import { summaryEvents } from '../../../src/core/narrative/summary-events.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
@@ -167,4 +168,21 @@ describe('The Data column', () => {
     ])
     expect(column('unknown', [])).toEqual([0, 0, 0, 0])
   })
+})
+
+test('A bug without a rule says which rule it switches on again', async () => {
+  const info = protocolInfoOf({ protocol: 'paxos' })
+  const switches = ruleSwitches(info, textbookCluster('paxos')).filter(({ change }) => change?.mutant)
+  const rule = switches.find(({ number }) => number !== null)!
+  const bug = 'forgets-its-promise'
+  const deeds = [bug, rule.change.mutant, bug].map((mutant, i) => ({
+    kind: 'configure',
+    mutant,
+    atMs: 500 * (i + 1),
+  }))
+  const { moves } = await played('paxos', [], { deeds, format: 5 })
+  expect([moves[1], moves[3]].map((name) => name.includes(`rule ${rule.number} on again`))).toEqual([
+    false,
+    true,
+  ])
 })

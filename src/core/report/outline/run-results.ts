@@ -4,7 +4,6 @@ import { upperInitial } from '../../comparison/setting-label.ts'
 import { finiteValue, metrics, type MetricName } from '../../measure/metrics.ts'
 import { questions } from '../../narrative/result/result-text.ts'
 import { formatSummaryLine, serviceWhyOf } from '../../narrative/run-summary.ts'
-import { availabilityDuring } from '../../narrative/summary-phases.ts'
 import { ruleSwitches } from '../../narrative/rule-switches.ts'
 import { untestedRule } from '../../narrative/untested-rule.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
@@ -137,15 +136,12 @@ function figureRows(language: Language): RowSource[] {
     ],
     [say('outline.row.unserved'), (run) => serviceCause(run, language)],
     [
-      say('outline.row.during'),
-      ({ page }) => {
-        const share = availabilityInFault(page)
-        return share === null ? '' : say('outline.figure.availability', { value: quantity(share, 'share') })
-      },
-    ],
-    [
       say('chart.row.latency'),
-      (run) => worded('outline.figure.latency', 'p50', run, { max: valueOf('max', run) }),
+      (run) =>
+        worded('outline.figure.latency', 'p50', run, {
+          max: valueOf('max', run),
+          late: outcomesOf(run.page.measures.requests).waiting > 0 ? 'some' : 'none',
+        }),
     ],
     [say('outline.row.messages'), (run) => worded('outline.figure.messages', 'messagesPerAnswer', run)],
     [say('outline.row.own'), ({ keyFigures }) => keyFigures],
@@ -165,12 +161,4 @@ function serviceCause({ document, page: { events, result } }: RunColumn, languag
   if (why === null || why.rule === 'quotation') return ''
   const text = formatSummaryLine(why.lead, language)
   return text === formatSummaryLine(result.why.lead, language) ? '' : text
-}
-
-/** Null unless the run has one fault, and its clients kept asking: time without requests would count as served. */
-function availabilityInFault({ periods, measures }: ResultPage): number | null {
-  const [period, ...others] = periods.filter(({ isBackground }) => !isBackground)
-  const isAsked = measures.curves?.served.every(({ value }) => value !== null) === true
-  if (period === undefined || others.length > 0 || !isAsked) return null
-  return availabilityDuring(measures.series, { atUs: period.fromUs, untilUs: period.untilUs })
 }

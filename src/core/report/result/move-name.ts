@@ -28,12 +28,7 @@ export function moveName(move: Intervention, experiment: Experiment, info: Proto
       return { text, tone: byUser ? 'own' : 'unknown' }
     }
     case 'configure':
-      return (
-        switchName(move, experiment, info) ?? {
-          text: changesText(move, info.id),
-          tone: move.mutant ? 'bad' : 'unknown',
-        }
-      )
+      return switchName(move, experiment, info)
     case 'fire':
     case 'addNode':
       return plain(textFor(`deed.name.${move.kind}`, { node: move.node }))
@@ -63,17 +58,24 @@ export function moveName(move: Intervention, experiment: Experiment, info: Proto
   }
 }
 
-/** Null unless the move flips a numbered rule. */
-function switchName(move: Intervention, experiment: Experiment, info: ProtocolInfo): MoveName | null {
-  if (experiment.secret !== undefined) return null
+function switchName(
+  move: Intervention & { kind: 'configure' },
+  experiment: Experiment,
+  info: ProtocolInfo,
+): MoveName {
+  const plain = { text: changesText(move, info.id), tone: move.mutant ? 'bad' : 'unknown' } as const
+  if (experiment.secret !== undefined) return plain
   const all = interventionMoves(experiment)
   const soFar = all.slice(0, all.findIndex(({ action }) => action === move) + 1)
   const switches = ruleSwitches(info, experiment, soFar)
   const rule = flippedRule(switches)
-  if (rule === null) return null
+  const restored = switches.find(({ isDisplaced }) => isDisplaced)?.number
+  if (rule === null)
+    return restored
+      ? { ...plain, titled: textFor('steps.move.restoring', { name: plain.text, number: restored }) }
+      : plain
   const { number, isSwitched } = rule
   const name = textFor(isSwitched ? 'deed.name.ruleOff' : 'deed.name.ruleOn', { number })
-  const restored = switches.find(({ isDisplaced }) => isDisplaced)?.number
   const titled = textFor('result.remarked', { text: name, remark: rule.title })
   return {
     text: restored ? textFor('deed.name.displacing', { name, number: restored }) : name,
