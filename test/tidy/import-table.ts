@@ -106,6 +106,7 @@ export const restrictedImports: Readonly<Record<string, readonly string[]>> = {
     'src/core/comparison/varied-settings.ts',
     'src/core/protocol/protocol-info-of.ts',
     'src/host/experiments/json-schema.ts',
+    'src/renderer/screens/start/DemonstrationList.vue',
     'src/renderer/screens/start/SystemButtons.vue',
     'src/renderer/stores/experiment/draft-edits.ts',
     'src/renderer/stores/experiment/use-protocol-choices.ts',

@@ -71,6 +71,8 @@ export interface DemonstrationView extends DemonstrationEntry {
   readonly stepCount: number
   readonly say: Translated
   readonly isWaiting: boolean
+  /** The time of the latest moves. */
+  readonly movedUs: number
   readonly outcome: DemonstrationOutcome | null
 }
 

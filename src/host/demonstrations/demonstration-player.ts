@@ -37,6 +37,7 @@ export class DemonstrationPlayer {
   /** `busy`: it is making a step's moves, or reading the evidence. */
   #phase: 'running' | 'waiting' | 'busy' | 'finishing' | 'over' | 'abandoned' = 'running'
   #step = 0
+  #movedUs = 0
   #reason: Evidence['reason'] = null
   #outcome: DemonstrationOutcome | null = null
 
@@ -56,7 +57,16 @@ export class DemonstrationPlayer {
     const { protocol, rule, when, steps } = this.#demonstration
     const progress = { step: this.#step, stepCount: steps.length, isWaiting: this.#phase === 'waiting' }
     const say = steps[this.#step - 1]?.say ?? when
-    return { protocol, rule, when, say, ...progress, hasRule: this.#hasRule, outcome: this.#outcome }
+    return {
+      protocol,
+      rule,
+      when,
+      say,
+      ...progress,
+      movedUs: this.#movedUs,
+      hasRule: this.#hasRule,
+      outcome: this.#outcome,
+    }
   }
 
   /** Resumes or steps the run, after the moves of a step that waits. */
@@ -100,6 +110,7 @@ export class DemonstrationPlayer {
   }
 
   async #makeMoves(): Promise<void> {
+    this.#movedUs = 1000 * pauseMsOf(this.#demonstration, this.#step - 1)
     await this.#session.pauseAt(this.pauseUs)
     for (const move of this.#demonstration.steps[this.#step - 1]!.moves)
       if (this.#phase === 'busy') await this.#make(move)

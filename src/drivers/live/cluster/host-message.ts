@@ -38,7 +38,7 @@ export interface ClusterCalls {
   resume(): void
   step(): boolean
   pauseWhen(moment: string | null): void
-  pauseAt(atUs: number | null): Promise<void>
+  pauseAt(atUs: number | null): void
   setSpeed(speed: number): void
   tables(node: NodeId): readonly TableSummary[]
   table(node: NodeId, table: string, offset: number, limit: number): TablePage

@@ -9,6 +9,7 @@ import { useStageScale } from '../../kit/stage-scale.ts'
 import { localize, t } from '../../kit/text.ts'
 import { secondsText } from '../../kit/time-text.ts'
 import { useInjectionDisabledReason } from '../../stores/actions/use-injection-disabled-reason.ts'
+import { useDemonstration } from '../../stores/run/demonstration.ts'
 import { useIsHeld } from '../../stores/run/held-message.ts'
 import { useRules } from '../../stores/run/rules.ts'
 import { useSelection } from '../../stores/run/selection.ts'
@@ -21,6 +22,7 @@ import { useTranscript } from './use-transcript.ts'
 const workbench = useWorkbench()
 const selection = useSelection()
 const rules = useRules()
+const demonstration = useDemonstration()
 const isHeld = useIsHeld()
 const disabledReason = useInjectionDisabledReason('interventions')
 const isPointedAt = ref(false)
@@ -66,7 +68,12 @@ const fitted = computed((before?: readonly Line[]): readonly Line[] => {
     !workbench.isPlaying &&
     (key === clicked.value ||
       (row.kind === 'message' && row.repeats === 0 && row.marks.some(({ fate }) => fate === null)))
-  const weighed = all.value.map((line) => ({ ...line, weight: line.row.weight + (isCurrent(line) ? 8 : 0) }))
+  // A demonstration has so many moves that they would crowd out what its latest step has caused.
+  const isEarlier = ({ row }: Line): boolean => row.timeUs < (demonstration.atPlayhead?.movedUs ?? 0)
+  const weighed = all.value.map((line) => ({
+    ...line,
+    weight: line.row.weight + (isCurrent(line) ? 8 : isEarlier(line) ? -100 : 0),
+  }))
   return fitting(
     weighed,
     height.value / scale.value - (hasPending.value ? px.pending : 0),
