@@ -35,9 +35,12 @@ export function faultProblem(
       'untilMs',
       textFor('experiment.endNotAfterStart', { untilMs: fault.untilMs, atMs: fault.atMs }),
     )
-  const canLast = info.id === systemProtocol || (fault.kind === 'crash' && info.external === undefined)
-  if (isPermanent(fault) && (!canLast || fault.untilMs !== null))
-    return problemAt('permanent', textFor('adapter.permanentNeedsSystem'))
+  // A user can restart or replace a node that would have stayed down, and the recorded crash then has an end.
+  const canLast =
+    info.id === systemProtocol
+      ? fault.untilMs === null
+      : fault.kind === 'crash' && info.external === undefined
+  if (isPermanent(fault) && !canLast) return problemAt('permanent', textFor('adapter.permanentNeedsSystem'))
   if (isPermanent(fault) && fault.kind === 'partition' && ['bridge', 'ring'].includes(fault.shape))
     return problemAt('permanent', textFor('adapter.permanentNeedsSides'))
   const actions = experiment.system?.actions ?? []

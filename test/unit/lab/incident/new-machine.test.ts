@@ -1,5 +1,6 @@
 /** In full-disk, n1 is destroyed, n2 is down with the newest orders, and n3 lacks them. */
 import { expect, test } from 'vitest'
+import { validExperiment } from '../../../../src/host/experiments/experiment-text.ts'
 import { goneAt } from '../../../../src/core/lab/incident/incident.ts'
 import { simulateWay } from '../../../../src/core/lab/incident/simulate-way.ts'
 import { english, incidentOf } from './incidents.ts'
@@ -9,9 +10,15 @@ const field = 'steps.0.incident.replaceable'
 
 test('an empty machine replaces a destroyed node, has a file from then on, and votes the orders away', () => {
   const step = incidentOf('full-disk')
-  const { state, events } = simulateWay(step, [replace])
+  const { state, events, experiment } = simulateWay(step, [replace])
   expect(english(state.actions[0]!.result)).toBe('n1 started on a new machine, with no data.')
   expect(state.outcome?.kind).toBe('harmed')
+  // The recorded crash ends when the new machine starts.
+  const faults = step.experiment.faults.map((fault) => ({ ...fault, untilMs: fault.untilMs ?? 8500 }))
+  expect(validExperiment({ ...experiment, faults }).faults[2]).toMatchObject({
+    permanent: true,
+    untilMs: 8500,
+  })
   const { timeUs } = events.findLast((event) => event.kind === 'started' && event.node === 'n1')!
   expect([timeUs - 1, timeUs].map((atUs) => goneAt(step.incident, state, atUs))).toEqual([['n1'], []])
 })
