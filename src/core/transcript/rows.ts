@@ -289,6 +289,8 @@ class RowFolder {
       ? (isTold && exchange.request !== undefined && !isDetail) || (isLost(mark) && !isAnswer)
       : isUnusual || (!isDetail && (isTold || this.#unusualSteps.has(step)))
     if (!isListed || (isBackground && !isTold && !this.#fitsLosses(sort, mark))) return
+    // A message speaks in the first person, so a node that passes it on is not among its senders.
+    if (step.heard === sort && mark.words !== undefined && mark.fate !== 'hand') return
     // The last steps for one request are often the first for the next.
     const isOpen = isTold && event.seq < (exchange.answer?.seq ?? Infinity) && !isWrapped(mark.type)
     const weight = isBackground
@@ -298,6 +300,15 @@ class RowFolder {
         : weights.ordinary - Number(isAnswer && isLost(mark))
     const rowsMax = isBackground ? 1 : isOpen ? 3 : isUnusual ? 2 : 1
     this.#fold(utterance, { kind: 'message', text: null, weight }, { sort, rowsMax, from: mark.from, mark })
+  }
+
+  /** In the earlier row, a late response would stand above its cause, and a reason above the node's previous one. */
+  #isLate(row: Draft, from: Address, mark: MessageMark | undefined): boolean {
+    if (row.from.has(from)) return false
+    return mark === undefined
+      ? this.#drafts.findLastIndex((other) => other.kind === 'reason' && other.from.has(from)) >
+          this.#drafts.indexOf(row)
+      : mark.sentUs - row.first.event.timeUs > fading.togetherUs
   }
 
   /** A row of lost heartbeats has one sender or one receiver, because others of its nodes may still hear each other. */
@@ -316,16 +327,10 @@ class RowFolder {
     const words = JSON.stringify([scope, sort, content.text ?? mark!.words ?? mark!.says])
     const similar = this.#bySort.get(`${scope} ${sort}`) ?? []
     const equal = this.#byWords.get(words)
-    // In the earlier row, a late response would stand above its own cause.
-    const isLate =
-      mark &&
-      equal &&
-      !equal.from.has(mark.from) &&
-      mark.sentUs - equal.first.event.timeUs > fading.togetherUs &&
-      scope > 0 &&
-      similar.length <= rowsMax
+    const isLate = equal !== undefined && from !== undefined && this.#isLate(equal, from, mark)
     if (equal === undefined || isLate) {
-      if (similar.length >= rowsMax && !isLate) return repeat(similar.at(-1)!, `${from} ${mark?.to}`)
+      if (similar.length >= rowsMax + Number(isLate && (scope > 0 || !mark)))
+        return repeat(similar.at(-1)!, `${from} ${mark?.to}`)
       const [first] = isOwn(utterance) ? similar : [this.#firstBySort.get(sort)]
       const isEcho =
         first !== undefined && first.first.step !== utterance.step && content.weight < weights.leads

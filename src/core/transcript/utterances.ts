@@ -29,6 +29,8 @@ export interface Step {
   readonly reasons: readonly Reason[]
   /** The sorts of its notes that the event list has. */
   readonly notes: string[]
+  /** The sort of the message that is its input. */
+  heard?: string | undefined
   /** It is the node's first start, at which all nodes say the same. */
   isFirst?: boolean
   beginsToLead?: boolean
@@ -164,7 +166,9 @@ export class Utterances {
     // A duplicate may still arrive after a loss.
     if (fate !== 'delivered') return
     this.#inFlight.delete(event.id)
-    if (!isClient(event.to)) this.#begin(event, event.to, reasons, sending?.step.exchange)
+    if (isClient(event.to)) return
+    this.#begin(event, event.to, reasons, sending?.step.exchange)
+    this.#lastSteps.get(event.to)!.heard = sending?.sort
   }
 
   #onNote(event: EventOf<'noted'>, step: Step): void {

@@ -125,6 +125,15 @@ describe('The key rows, long after the last move,', () => {
   })
 })
 
+describe('A row with several nodes', () => {
+  test('has none that only passes the message on', async () => {
+    const { rows } = await transcriptOf('consensus-lock', { faults: [crash('leader', 2000)] }, 4000)
+    const askers = rows.filter(({ marks }) => marks[0]?.type === 'Ask').flatMap(({ from }) => from)
+    expect(askers.length).toBeGreaterThan(0)
+    expect(askers.filter((node) => !['n5', 'n6'].includes(node))).toEqual([])
+  })
+})
+
 describe('The list is bounded, and says what it leaves out:', () => {
   test('an election that never ends', async () => {
     const faults = ['n1', 'n2', 'n3'].map((node) => crash(node, 1000))
