@@ -31,7 +31,7 @@ test("A demonstration ends on the checker's sentence, then on the node's reason,
 }) => {
   const { user, heading, take } = await shown(app)
   for (const step of [1, 2]) await take(step)
-  await expect(heading).toContainText('Two values were chosen')
+  await expect(heading).toContainText('Clients got two values')
   await heading.getByRole('button', { name: 'Now with the rule' }).click()
   for (const step of [1, 2]) await take(step)
   await expect(heading).toContainText(/n2 said: .*So I propose "blue"/)

@@ -72,6 +72,7 @@ export function stepTable(
   })
   const legends = {
     rows: true,
+    locked: info?.family === 'atomic-commitment',
     safe: steps.some(({ data }) => data.isSafe),
     open: steps.some(({ data }) => !data.isSafe && damageOf(data) === 0),
     undated: steps.some(({ data }) => data.isUndated),

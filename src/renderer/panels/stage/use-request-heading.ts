@@ -1,5 +1,6 @@
 /** The fate of the user's latest requests, as of the playhead. */
 import { computed, type ComputedRef } from 'vue'
+import { isOwnClient } from '../../../core/model/identity.ts'
 import type { RequestId } from '../../../core/model/display/disk-table.ts'
 import { operationText } from '../../../core/model/display/operation-text.ts'
 import { requestsHeading, type OwnRequest } from '../../../core/narrative/heading.ts'
@@ -24,6 +25,8 @@ export interface RequestHeading {
   readonly untilUs: number
 }
 
+const sendingMsMax = 100
+
 /** Null if the user has sent none. The files are named only while a component watches them. */
 export function useRequestHeading(): ComputedRef<RequestHeading | null> {
   const workbench = useWorkbench()
@@ -33,6 +36,12 @@ export function useRequestHeading(): ComputedRef<RequestHeading | null> {
   return computed(() => {
     const { protocol: info, nowUs, nodes } = workbench
     if (own.current.length === 0 || info === null) return null
+    // An own client sends at once, so an older request without an operation is only not loaded yet.
+    const isLoading = own.current.some(
+      ({ client, issued, atMs }) =>
+        isOwnClient(client) && issued === null && nowUs / 1000 - atMs > sendingMsMax,
+    )
+    if (isLoading) return null
     const requests = own.current.map(({ client, operation, issued }): OwnRequest => {
       const { sinceUs = Infinity, completion = null, op } = issued ?? {}
       const answered =

@@ -60,7 +60,7 @@ export function useNodeLooks(
       return [title(face), aliasOf(id)?.label ?? (face?.subtitle ? localize(face.subtitle) : '')]
     const last = lastViews.of(id)
     const before = last === null ? null : faceOf(last)
-    const hadRole = before !== null && before.shape !== 'follower'
+    const hadRole = before !== null && !['follower', 'outside'].includes(before.shape)
     return [
       status.charAt(0).toUpperCase() + status.slice(1),
       hadRole ? t('topology.was', { role: before.title }) : '',

@@ -85,9 +85,10 @@ const restartTasks = computed(() =>
         text: localize(textFor(index === 0 ? 'restart.task.crash' : 'restart.task.crashNext', { who })),
         isDone: node !== null,
         actions: isTaken ? [] : candidates.map(crashAction),
-        waitsFor: isTaken
-          ? ''
-          : localize(textFor('restart.waitsForRows', { who, tables: commaList(check.tables) })),
+        waitsFor:
+          isTaken || strays.value.length > 0
+            ? ''
+            : localize(textFor('restart.waitsForRows', { who, tables: commaList(check.tables) })),
       },
       {
         text: t('restart.task.restart'),
