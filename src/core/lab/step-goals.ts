@@ -118,7 +118,8 @@ function numberWording(check: NumberCheck, item: LabCheckItem | null): Wording {
     return worded('goals.smallCluster', 'goals.nodes')
   const wording = worded('goals.number', 'goals.value')
   // The label says that something happens, so a count beneath it would have no unit.
-  return check.label !== undefined && check.kind === 'noted' ? { ...wording, detail: null } : wording
+  const onlyHappens = check.kind === 'noted' || (check.min === 1 && check.max === undefined)
+  return check.label !== undefined && onlyHappens ? { ...wording, detail: null } : wording
 }
 
 function boundValues({ min, max }: Bounds): CatalogueText['values'] {
