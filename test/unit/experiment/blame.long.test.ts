@@ -547,12 +547,12 @@ describe('what the answer may claim', () => {
     expect((await run(raft([crash('n1', 1_000)], idle))).why.text).not.toContain('quorum')
   })
 
-  it('states the time without a quorum unless the outage covers it', async () => {
+  it('gives the time without a quorum no second length, however rarely the clients ask', async () => {
     const whyAt = async (ratePerSecond: number): Promise<string> => {
       const change = { nodes: 5, seed: 43, durationSeconds: 6, workload: { ratePerSecond } }
       return (await run(raft([crash('majority', 2_000, 4_000)], change))).why.text
     }
-    expect(await whyAt(2)).toMatch(/^No quorum: .* For 2\.0\ss, no group of running nodes had a quorum/)
+    expect(await whyAt(2)).toMatch(/^No quorum: (?!.*no group)/)
     expect(await whyAt(50)).toMatch(/^No quorum: (?!.*no group)/)
   })
 })

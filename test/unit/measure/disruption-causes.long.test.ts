@@ -119,12 +119,13 @@ describe('consecutive faults', () => {
       { kind: 'crash', atMs: 500, target: 'coordinator', untilMs: 2_500 },
       { kind: 'crash', atMs: 1_600, target: 'n3', untilMs: 4_500 },
     ]
-    const { disruptions, summary, longestOutageMs } = run('two-phase-commit', { faults, durationSeconds: 6 })
+    const { disruptions, summary } = run('two-phase-commit', { faults, durationSeconds: 6 })
     expect(disruptions.slice(0, 2)).toMatchObject([
       { fromUs: 500_000, untilUs: 2_500_000, faults: ['f1'] },
       { fromUs: 2_500_000, untilUs: 4_500_000, faults: ['f2'] },
     ])
-    expect(summary.headline).toContain(`${(longestOutageMs / 1000).toFixed(1)} s`)
+    // One of the two is down for 4 s, and the clients then need a retry.
+    expect(summary.headline).toMatch(/Not for 4\.[0-3]\ss/)
   })
 
   it('are each blamed while they last when quorum requirements are unknown', () => {
