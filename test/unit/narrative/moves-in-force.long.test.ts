@@ -188,3 +188,20 @@ test('a sandbox’s bars are neither blamed nor cleared, and a partition names t
     { state: 'made', remark: null },
   ])
 })
+
+test('the moves in force begin with the wait that the answer states', async () => {
+  const deeds = [intercept(1000, { type: 'Commit', to: 'n2', count: 8 })]
+  const { service, why } = await resultOf('two-phase-commit', [crash('n4', 5500)], deeds)
+  expect(service.period.fromUs).toBeLessThan(5_000_000)
+  expect(why.text).toContain('Commit')
+})
+
+test.each([
+  [{ kind: 'addMember', node: 'n4' }, 'n1: addMember n4'],
+  [{ kind: 'transferLeadership', to: 'n2' }, 'n1: transferLeadership n2'],
+  [{ kind: 'snapshot' }, 'n1: snapshot'],
+])('the command %j names its operand apart from its receiver', (command, name) => {
+  const experiment = sandbox('raft', [])
+  const move = { kind: 'administer', node: 'n1', command, atMs: 1 }
+  expect(formatText(moveName(move, experiment, protocolInfoOf(experiment)).text, 'en')).toBe(name)
+})

@@ -32,12 +32,15 @@ function splits(run: MeasuredRun): readonly KeyFigure[] {
   ]
 }
 
-function blocking({ narratedEvents, endUs }: MeasuredRun): readonly KeyFigure[] {
+function blocking({ narratedEvents, endUs, experiment }: MeasuredRun): readonly KeyFigure[] {
   const blockages = blockagesOf(narratedEvents, endUs)
   if (blockages.length === 0) return []
   const longestUs = blockages.reduce((max, { fromUs, untilUs }) => Math.max(max, untilUs - fromUs), 0)
   const count = new Set(blockages.map(({ about }) => about)).size
-  return [timeFigure('inDoubtMsMax', longestUs, 'figure.blocked', { count })]
+  const figure = timeFigure('inDoubtMsMax', longestUs, 'figure.blocked', { count })
+  // Only the final healing has caused these.
+  const isAfterEnd = blockages.every(({ fromUs }) => fromUs >= 1_000_000 * experiment.durationSeconds)
+  return [isAfterEnd ? { ...figure, isImplied: true } : figure]
 }
 
 function termination(run: MeasuredRun): readonly KeyFigure[] {

@@ -208,7 +208,9 @@ function statedLack(
       related.filter((other) => kind(other, run)),
       period,
     )
-    return item === undefined ? [] : [dated(item, wording(item, run))]
+    if (item === undefined) return []
+    // A disruption's times are not those of each of its clients, which a sandbox's steps show.
+    return [wasSandbox(run.experiment) ? wording(item, run) : dated(item, wording(item, run))]
   }
   const statement = textOf(lack, run)
   const [wait = quotations(lost, lack.untilUs)[0]] = further(isWaiting, waitingClientsText)

@@ -218,7 +218,12 @@ function serviceExplanation(whole: MeasuredRun, service: ServiceAnswer): WhyAnsw
   const isNeeded = (id: string): boolean => blame.without?.find(({ fault }) => fault === id)?.missed === 0
   const areSeparate = !isOutage && !blame.sets.flat().every(isNeeded)
   const span = {
-    fromUs: outage?.fromUs ?? Math.max(period.fromUs, lost.disruptions[0]?.fromUs ?? 0),
+    fromUs:
+      outage?.fromUs ??
+      Math.max(
+        period.fromUs,
+        Math.min(measures.impact?.fromUs ?? Infinity, lost.disruptions[0]?.fromUs ?? 0),
+      ),
     untilUs: Math.min(
       period.untilUs,
       Math.max(measures.impact?.untilUs ?? Infinity, ...lost.disruptions.map(({ untilUs }) => untilUs)),

@@ -32,8 +32,10 @@ export function moveName(move: Intervention, experiment: Experiment, info: Proto
     case 'fire':
     case 'addNode':
       return plain(textFor(`deed.name.${move.kind}`, { node: move.node }))
-    case 'administer':
-      return plain(verbatim(`${move.command.kind} ${move.node}`))
+    case 'administer': {
+      const { kind, ...operands } = move.command
+      return plain(verbatim([`${move.node}:`, kind, ...Object.values<string>(operands)].join(' ')))
+    }
     case 'operate':
       return { text: operatorActionText(move.action, info.id), tone: 'own' }
     case 'traffic':
