@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest'
+import { resultText } from '../../../src/core/narrative/result/result-text.ts'
+import { resultOf as answersOf } from '../../../src/core/narrative/run-summary.ts'
 import { sandboxOf, textbookCluster } from '../../../src/core/experiment/sandbox.ts'
 import { onlyBugOf } from '../../../src/core/model/intervention.ts'
 import { isQuorumKnown } from '../../../src/core/moves/known-quorum.ts'
@@ -191,9 +193,20 @@ test('a sandbox’s bars are neither blamed nor cleared, and a partition names t
 
 test('the moves in force begin with the wait that the answer states', async () => {
   const deeds = [intercept(1000, { type: 'Commit', to: 'n2', count: 8 })]
-  const { service, why } = await resultOf('two-phase-commit', [crash('n4', 5500)], deeds)
-  expect(service.period.fromUs).toBeLessThan(5_000_000)
-  expect(why.text).toContain('Commit')
+  const { recording } = await trialOf(sandbox('two-phase-commit', [crash('n4', 4500)], deeds))
+  const { measures, events, durationUs } = recording
+  // A client's wait need not be among the disruptions.
+  const whyFrom = (fromUs: number) => {
+    const changed = {
+      ...measures,
+      impact: { kind: 'clients', clients: ['c1'], fromUs, untilUs: fromUs + 9e5, isOpen: false },
+      disruptions: measures.disruptions.filter((one) => one.fromUs > 4e6),
+      curves: { ...measures.curves, outages: [] },
+    }
+    const run = { ...recording, measures: changed, narratedEvents: events, endUs: durationUs }
+    return resultText(answersOf(run), 'en').why.text
+  }
+  expect([1.1e6, 4.6e6].map((fromUs) => whyFrom(fromUs).includes('Commit messages'))).toEqual([true, false])
 })
 
 test.each([

@@ -59,7 +59,11 @@ function expectTrueAccount(step: IncidentStep, run: SimulatedWay): void {
     events.some(
       (event) => event.kind === kind && 'node' in event && event.node === node && event.timeUs >= sinceUs,
     )
-  for (const node of step.incident.gone) expect(happened('started', node, 1), context).toBe(false)
+  const isReplaced = (node: string): boolean =>
+    step.incident.replaceable &&
+    actions.some(({ action }) => action.kind === 'replace-empty' && action.node === node)
+  for (const node of step.incident.gone.filter((one) => !isReplaced(one)))
+    expect(happened('started', node, 1), context).toBe(false)
   for (const { result, atUs } of actions) {
     const [, node, verb] = /^(n\d) (started|stopped|crashed)/.exec(english(result)) ?? []
     if (node !== undefined)
