@@ -17,7 +17,8 @@ const isPassed = computed(() => labs.progress.passed.includes(step.id))
 </script>
 
 <template>
-  <div v-if="result" class="result" data-testid="lab-result" :data-passed="result.passed" role="status">
+  <p v-if="labs.checkingCount > 0" class="result soft" role="status">{{ t('labs.checkingRun') }}</p>
+  <div v-else-if="result" class="result" data-testid="lab-result" :data-passed="result.passed" role="status">
     <p class="answer" :class="result.passed ? 'ok' : 'illegal'">
       <Icon :name="result.passed ? 'check' : 'cross'" />{{
         t(result.passed ? 'labs.stepPassed' : 'labs.stepFailed')

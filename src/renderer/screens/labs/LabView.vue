@@ -377,7 +377,7 @@ async function reset(): Promise<void> {
           <p class="soft">{{ t('labs.benchTakenAbout') }}</p>
           <p class="choices">
             <button
-              v-if="experiment && !labs.isStageLocked"
+              v-if="experiment && !labs.isStageLocked && !labs.needsName"
               class="button primary"
               type="button"
               @click="control.run(experiment.experiment)"

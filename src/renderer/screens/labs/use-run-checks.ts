@@ -22,10 +22,14 @@ export function useRunChecks(lab: () => Lab | null, index: () => number): void {
     if (step !== reached.at(-1) && labs.progress.passed.includes(step.id)) return
     known.add(runId)
     if (labs.progress.runs[step.id] === runId && labs.progress.passed.includes(step.id)) return
-    labs.check(lab()!.id, step.id, runId).catch((error: unknown) => {
-      known.delete(runId)
-      notices.showError(error)
-    })
+    labs.checkingCount++
+    labs
+      .check(lab()!.id, step.id, runId)
+      .catch((error: unknown) => {
+        known.delete(runId)
+        notices.showError(error)
+      })
+      .finally(() => labs.checkingCount--)
   }
 
   // A session that ends behind another step is dismissed at once.

@@ -68,6 +68,8 @@ export const useLabs = defineStore('labs', () => {
   const isStageLocked = shallowRef(false)
   /** Whether the open step waits for the student's name, from which its seed comes. */
   const needsName = shallowRef(false)
+  /** The number of finished runs that wait for their points. */
+  const checkingCount = shallowRef(0)
   /** False while the stage shows something else, such as a history. */
   const stageShowsRun = shallowRef(false)
   /** The moves that the experiment on the stage accepts; null if no step restricts them. */
@@ -170,6 +172,7 @@ export const useLabs = defineStore('labs', () => {
     lastReadable,
     isStageLocked,
     needsName,
+    checkingCount,
     stageShowsRun,
     offered,
     lastCheckedRun,
