@@ -113,7 +113,11 @@ test('Two proposals in one pause go to different proposers at once, and get the 
 })
 
 test('A healthy cluster’s heading moves on from its first election', async ({ app }) => {
-  await app.host.request('session.start', { ...sandboxOf(textbookCluster('raft')), driver: 'simulated' }, 1)
+  await app.host.request(
+    'session.start',
+    { ...sandboxOf(textbookCluster('raft')), name: 'Healthy', driver: 'simulated' },
+    1,
+  )
   const user = new User(app)
   await user.button('app.workbench').click()
   await user.openTab('cluster')
