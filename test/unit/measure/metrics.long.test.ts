@@ -44,8 +44,12 @@ test.each([
   ['longestOutageMs', 100.4, 101.6, ['100 ms', '102 ms', '+2 ms']],
   ['longestOutageMs', 1234, 1246, ['1.23 s', '1.25 s', '+20 ms']],
 ])('Compare subtracts the shown values of %s, not %d and %d', (id, first, second, shown) => {
-  const run = { ...faultFree, impact: { kind: 'outage' } as never }
-  const row = comparedFigures({ ...run, [id]: first }, { ...run, [id]: second })
+  const run = (value: number) => ({
+    ...faultFree,
+    [id]: value,
+    curves: { ...faultFree.curves, outages: [{ fromUs: 0, untilUs: 1000 * value, isOpen: false }] },
+  })
+  const row = comparedFigures(run(first), run(second))
   const { figures, difference } = row.find(({ id: name }) => id.startsWith(name))!
   const texts = [...figures.map(({ value }) => value), difference!]
   expect(texts.map((text) => formatText(text, 'en').replaceAll('\u00a0', ' '))).toEqual(shown)
