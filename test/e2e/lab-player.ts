@@ -182,7 +182,7 @@ export class LabPlayer {
       if (deed.kind !== 'ask' || !isOwnRequest(deed)) continue
       await this.#page
         .getByRole('textbox', { name: this.#t('clients.askIdle') })
-        .fill(Object.values(deed.operation).join(' '))
+        .fill(Object.values<string | number>(deed.operation).join(' '))
       await this.#page
         .getByRole('combobox', { name: this.#t('steer.toHint') })
         .selectOption({ label: deed.node! })

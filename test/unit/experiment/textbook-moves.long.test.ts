@@ -174,7 +174,7 @@ test('Paxos pauses when a value is accepted, and not at a promise', () => {
   const { run, events, play } = started('paxos')
   run.pauseWhen('valueAccepted')
   play(3000)
-  const { node } = run.frame().pace!.pausedAt!
+  const { node } = run.frame().pace.pausedAt!
   const sent = events.flatMap((event) =>
     event.kind === 'sent' && event.from === node ? event.message.type : [],
   )

@@ -49,7 +49,9 @@ export function wordTable(block: TableBlock, runs: RunWriter, hasCaption: boolea
       columnSpan,
       width: { type: 'dxa', size: sum(widths.slice(i, i + columnSpan)) },
       borders: { bottom: rule(isHeader ? colours.text : colours.line) },
-      children: lines.map((children) => new Paragraph({ style: layout ? 'DenseText' : 'TableText', keepNext, children })),
+      children: lines.map(
+        (children) => new Paragraph({ style: layout ? 'DenseText' : 'TableText', keepNext, children }),
+      ),
     })
   }
 
