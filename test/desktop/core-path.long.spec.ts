@@ -14,7 +14,7 @@ const t = uiTexts('zh-CN')
 for (const id of corePath)
   test(
     `${id} is taken in Chinese, up to its report and its graded submission`,
-    { tag: id === 'cut-the-network' ? [] : ['@soak'] },
+    { tag: '@soak' },
     async ({ desktop, home, program, openWindow }) => {
       test.setTimeout(900_000)
       const { app } = await openWindow()

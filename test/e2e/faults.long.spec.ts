@@ -35,9 +35,10 @@ test('Dragging a line across the topology partitions the cluster and names both 
   await expect(bench.topology.locator('[data-group="n1 n2"]')).toHaveCount(0)
   await bench.openSideTab('feed.title')
   await expect(bench.feed).toContainText(/partition/i)
-  await bench.openSideTab('schedule.add')
-  await expect(app.getByRole('button', { name })).toContainText(/\d+ messages blocked/)
-  await app.keyboard.press('Escape')
+  await bench.openTab('cluster')
+  await expect(app.locator('[data-fault] title').filter({ hasText: name }).first()).toContainText(
+    /\d+ messages blocked/,
+  )
   await bench.finish()
   await expect(bench.verdict).toHaveText('Linearizability held')
   // The partition is now part of the experiment.

@@ -49,9 +49,9 @@ test('In a window of 900 pixels, long names with markup stay text, and the keybo
   await app.getByTestId('chart').focus()
   await app.keyboard.press('End')
   await app.keyboard.press('ArrowLeft')
-  // The nodes restart when the workload ends, and then answer each of the four clients.
+  // Only the final healing answers the four clients.
   await expect(app.getByTestId('chart-figures')).toContainText(
-    /^1\.9 to 2 s\s*Clients served on time: 0\s%\s*Clients reading fresh data: 100\s%\s*Nodes up to date: \d of 5.*On time: 0\s*Slow: 4/,
+    /^1\.9 to 2 s\s*Clients served on time: 0\s%\s*Clients reading fresh data: 100\s%\s*Nodes up to date: \d of 5.*On time: 0\s*Not served: 4/,
   )
   await app.keyboard.press('Enter')
   const bench = new Workbench(app)

@@ -118,10 +118,9 @@ export class Workbench {
   }
 
   /** Opens the settings, the events, the faults or the notes of the run. */
-  async openSideTab(key: 'editor.title' | 'feed.title' | 'schedule.add' | 'bench.notes'): Promise<void> {
+  async openSideTab(key: 'editor.title' | 'feed.title' | 'bench.notes'): Promise<void> {
     if (key === 'editor.title') return this.openTab('setup')
     if (key === 'bench.notes') return this.choose('app.more', key)
-    if (key === 'schedule.add') return this.command('command.inject')
     await this.openTab('timeline')
     const counter = this.page.getByTestId('event-counter')
     if ((await counter.getAttribute('aria-expanded')) !== 'true') await counter.click()
