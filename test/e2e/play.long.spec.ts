@@ -38,7 +38,9 @@ test('A walkthrough is followed and left by keyboard, loses no move in a reload,
   await expectMoves(app, 2)
   await expect(app.getByTestId('forward')).toBeVisible()
 
-  await app.getByRole('button', { name: t('play.startCluster') }).click()
+  await app
+    .getByRole('button', { name: new RegExp(`${t('play.startCluster')}|${t('play.simulateCluster')}`) })
+    .click()
   await expect(app.getByTestId('phase')).toHaveText(t('phase.running'))
   await app.goBack()
   await expectMoves(app, 2)
