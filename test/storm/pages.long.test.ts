@@ -9,7 +9,10 @@ import { pageOf } from './statements/sandbox-page.ts'
 
 const [first = 0, count = breadth(8, 2_000)] = process.env.FAULTLINE_SANDBOXES?.split(':').map(Number) ?? []
 
-test.each(Array.from({ length: count }, (_, i) => first + i))(
+/** The quorum is lost for only a part of a zero without any answer. */
+const foundSeeds = [10_104]
+
+test.each([...foundSeeds, ...Array.from({ length: count }, (_, i) => first + i)])(
   'the report of random sandbox %i keeps the laws of a page',
   async (seed) => {
     const page = await pageOf(randomSandbox(seed))

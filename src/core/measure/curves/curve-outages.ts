@@ -2,7 +2,7 @@
 import type { QuorumSpan } from '../../model/results/disruption.ts'
 import type { Impact } from '../availability/impact.ts'
 import { shortestOutageUs } from '../availability/outages.ts'
-import type { Request } from '../availability/request-log.ts'
+import type { Miss, Request } from '../availability/request-log.ts'
 import type { Service } from '../availability/service-log.ts'
 import { common, lengthUs, overlapping, overlapUs, totalUs, union, type Span } from '../availability/spans.ts'
 import type { Downtime, Measures } from '../measures.ts'
@@ -42,12 +42,12 @@ export function evidentStalls({ stalls, waits }: Service, track: readonly Quorum
 export interface OutageEvidence {
   readonly service: Service
   /** The requests that are known to be slow or unanswered. */
-  readonly misses: readonly Request[]
+  readonly misses: readonly (Request & Partial<Pick<Miss, 'state'>>)[]
   readonly impact: Impact | null
   readonly track: readonly QuorumSpan[] | null
 }
 
-/** A zero is one outage if answers had stopped for this share of it. In any other, the cluster was also just slow. */
+/** A zero is one outage if nobody was answered in it, or if answers had stopped for this share of it. In any other, the cluster was also just slow. */
 const stoppedShareMin = 2 / 3
 
 /** `down`: the times without a quorum or a leader. Their outage goes on while nobody asks. */
@@ -62,12 +62,21 @@ export function outagesOn(
   )
   // If the clients stop asking, only the track can tell how long the silence was an outage.
   const silences = silencesOf(evidence).filter((span) => withinGaps([span], steps).length === 0)
+  /** Nobody was answered in it, and the clients were asking before and after it. */
+  const isSilent = ({ fromUs, untilUs }: Span): boolean => {
+    const index = steps.findIndex((step) => step.fromUs === fromUs)
+    if (!steps[index - 1]?.value || steps[index + 1]?.value === null) return false
+    return !evidence.misses.some(
+      (miss) => miss.state === 'slow' && fromUs < miss.untilUs && miss.untilUs < untilUs,
+    )
+  }
   const outages = overlapping(zeros, period).flatMap((zero) => {
     const stopped = union([
       // The nodes' first start is no outage.
       ...overlapping(down, zero).map((span) => (span.fromUs === 0 ? common(span, period) : span)),
       ...overlapping(silences, zero).map((span) => common(span, zero)),
     ])
+    if (stopped.some((span) => lengthUs(span) > shortestOutageUs) && isSilent(zero)) return [zero, ...stopped]
     if (totalUs(stopped) < stoppedShareMin * lengthUs(zero)) return stopped
     // The only client that asks may have been waiting for another reason.
     const rest = { ...zero, fromUs: stopped[0]!.fromUs }
