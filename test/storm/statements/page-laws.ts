@@ -57,7 +57,9 @@ export const laws = {
     // The answer rounds the start of an outage that lasts to the end, and the others round its length.
     const slack = page.service.includes('to the end') ? 0.101 : 0
     const isAnswered = (lengths: number[]): boolean => Math.abs(Math.max(0, ...lengths) - answered) <= slack
-    return isAnswered(listed) && (drawn.length === 0 || isAnswered(drawn))
+    // Where room is short, a label is the length alone.
+    const bare = numbersIn(page.labels, /^(\d+\.\d) s$/g).filter((length) => listed.includes(length))
+    return isAnswered(listed) && (drawn.length === 0 || isAnswered([...drawn, ...bare]))
   },
   'that length is the length of a zero of the curve'(page) {
     const us = 1e6 * answeredOutage(page)
