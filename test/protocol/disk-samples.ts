@@ -1,8 +1,8 @@
 /** Queries of On disk, and Raft disks that are made by hand. */
 import { stops, type DiskQuery, type DiskTable } from '../../src/core/model/display/disk-table.ts'
 import type { DiskImage } from '../../src/core/model/durable.ts'
-import { imageSource } from '../../src/core/protocol/on-disk/image-source.ts'
-import type { DiskSource } from '../../src/core/protocol/on-disk/read-disks.ts'
+import { imageSource } from '../../src/core/protocol/_parts/on-disk/image-source.ts'
+import type { DiskSource } from '../../src/core/protocol/_parts/on-disk/read-disks.ts'
 import { raft } from '../../src/core/protocol/raft/machine.ts'
 import { formatText } from '../../src/core/text/format.ts'
 import { noDiskActivity } from '../../src/core/trace/disk-activity.ts'

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
+import { externalInfos } from '../../src/core/protocol/_external/external-infos.ts'
+import { explainRoles, settingExplanation } from '../../src/core/protocol/_parts/explanations.ts'
+import { rolesIn } from '../../src/core/protocol/_parts/roles.ts'
 import { template } from '../../src/core/protocol/_template/machine.ts'
-import { explainRoles, settingExplanation } from '../../src/core/protocol/explanations.ts'
-import { externalInfos } from '../../src/core/protocol/external/external-infos.ts'
 import { protocolInfoOf } from '../../src/core/protocol/protocol-info-of.ts'
 import { protocolInfos } from '../../src/core/protocol/protocol-infos.ts'
-import { rolesIn } from '../../src/core/protocol/roles.ts'
 import { formatKey, formatText } from '../../src/core/text/format.ts'
 import { messagesOf } from '../catalogue.ts'
 

@@ -1,7 +1,7 @@
 import { flushPromises } from '@vue/test-utils'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import type { DiskQuery } from '../../src/core/model/display/disk-table.ts'
-import { readDisks, type DiskSource } from '../../src/core/protocol/on-disk/read-disks.ts'
+import { readDisks, type DiskSource } from '../../src/core/protocol/_parts/on-disk/read-disks.ts'
 import { columnWidths } from '../../src/renderer/panels/on-disk/column-widths.ts'
 import OnDisk from '../../src/renderer/panels/on-disk/OnDisk.vue'
 import { useOnDisk } from '../../src/renderer/stores/run/on-disk.ts'

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { test, expect } from 'vitest'
-import { exceptionText } from '../../src/core/protocol/code-explain.ts'
+import { exceptionText } from '../../src/core/protocol/_user-code/code-explain.ts'
 import { languages } from '../../src/core/text/language.ts'
 import CodeOutcome from '../../src/renderer/panels/code/CodeOutcome.vue'
 import InspectorState from '../../src/renderer/panels/inspector/InspectorState.vue'

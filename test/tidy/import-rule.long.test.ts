@@ -118,10 +118,10 @@ test.each([
   ['src/core/protocol/raft/step.ts', "import { step } from '../sharded-commit/machine.ts'"],
   ['src/core/protocol/sharded-commit/step.ts', "import { lastIndex } from '../raft/state.ts'"],
   ['src/core/protocol/sharded-commit/step.ts', "import { paxos } from '../paxos/machine.ts'"],
-  ['src/core/protocol/raft/step.ts', "import { refuse } from '../atomic-commitment/votes.ts'"],
+  ['src/core/protocol/raft/step.ts', "import { refuse } from '../_parts/atomic-commitment/votes.ts'"],
   [
-    'src/core/protocol/atomic-commitment/votes.ts',
-    "import { abort } from '../two-phase-commit/termination.ts'",
+    'src/core/protocol/_parts/atomic-commitment/votes.ts',
+    "import { abort } from '../../two-phase-commit/termination.ts'",
   ],
   ['src/contract/api.ts', "import { check } from '../core/check/check.ts'"],
   ['src/contract/api.ts', "import { type Check, check } from '../core/check/check.ts'"],
@@ -153,14 +153,17 @@ test.each([
 
 test.each([
   ['src/core/protocol/registry.ts', "import { raft } from './raft/machine.ts'"],
-  ['src/core/protocol/two-phase-commit/step.ts', "import { refuse } from '../atomic-commitment/votes.ts'"],
+  [
+    'src/core/protocol/two-phase-commit/step.ts',
+    "import { refuse } from '../_parts/atomic-commitment/votes.ts'",
+  ],
   [
     'src/core/protocol/raft/step.ts',
     "import type { Protocol } from '../contract.ts'\nimport { x } from './state.ts'",
   ],
   [
     'src/core/protocol/sharded-commit/step.ts',
-    "import { raft } from '../raft/machine.ts'\nimport { Nested } from '../nested.ts'",
+    "import { raft } from '../raft/machine.ts'\nimport { Nested } from '../_parts/nested.ts'",
   ],
   ['src/contract/api.ts', "import type { Check } from '../core/check/check.ts'"],
   ['src/cli/bar.ts', "const { openQueue } = await import('../queue/queue.ts')"],

@@ -128,8 +128,7 @@ function offencesOfInternal(
 }
 
 /** The shared files that every protocol may import: the contract and common helpers. */
-const sharedByProtocols =
-  /^src\/core\/protocol\/(?!registry|protocol-infos|protocol-info-of|protocol-of)(on-disk\/)?[^/]+\.ts$/
+const sharedByProtocols = /^src\/core\/protocol\/(contract|_parts\/(on-disk\/)?[^/]+)\.ts$/
 
 /**
  * A protocol may import only the contract, its own folder, the folder shared by its family, and the entry files of a
@@ -155,7 +154,7 @@ function offenceOfProtocol(from: string, path: string): string | undefined {
  * outside those folders.
  */
 function protocolOf(path: string): string | undefined {
-  return /^src\/core\/protocol\/(?!on-disk\/)([^/]+)\//.exec(path)?.[1]
+  return /^src\/core\/protocol\/(?:_parts\/)?(?!_parts\/|_user-code\/|on-disk\/)([^/]+)\//.exec(path)?.[1]
 }
 
 /** Returns the screen of a path, such as `runs` for src/renderer/screens/runs/RunsView.vue. */

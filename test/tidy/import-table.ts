@@ -90,10 +90,12 @@ export const loadableByRenderer: Readonly<Record<string, readonly RegExp[]>> = {
   'src/core/debug/explore/': [],
   'src/core/check/': [/(check-names|anomaly|isolation-level|linearization-points|time-text)\.ts$/],
   'src/core/protocol/': [
-    /^(protocol-infos|protocol-info-of|code-info|code-explain|contract|effects|explanations|guide|key-figure|key-moment|leader-word|nested|roles|strategy|textbook-move|tolerance)\.ts$/,
-    /^[^/]+\/(info|key-figures|explain|paraphrase|membership|reasons|textbook-move)\.ts$/,
-    /^(?!atomic-commitment\/)[^/]+\/(messages|state)\.ts$/,
-    /^external\/[^/]+\.ts$/,
+    /^(protocol-infos|protocol-info-of|contract)\.ts$/,
+    /^_user-code\/code-(info|explain)\.ts$/,
+    /^_parts\/(effects|explanations|guide|key-figure|key-moment|leader-word|nested|roles|strategy|tolerance)\.ts$/,
+    /^(_parts\/)?[^/]+\/(info|key-figures|explain|paraphrase|membership|reasons|textbook-move)\.ts$/,
+    /^[^/]+\/(messages|state)\.ts$/,
+    /^_external\/[^/]+\.ts$/,
     /^sharding\/placement\.ts$/,
   ],
 }

@@ -1,6 +1,6 @@
 /** Names a comparison's measures, and formats their values. */
 import { campaignMetrics } from '../measure/metric-keys.ts'
-import { duration, percent } from '../protocol/key-figure.ts'
+import { duration, percent } from '../protocol/_parts/key-figure.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { ComparedMeasure, ComparedMetric } from './compared-run.ts'
 

@@ -7,7 +7,7 @@ import {
   type SettingValue,
 } from '../experiment/setting-value.ts'
 import { findProtocolInfo } from '../protocol/protocol-info-of.ts'
-import { optionOf } from '../protocol/strategy.ts'
+import { optionOf } from '../protocol/_parts/strategy.ts'
 import { hasMessage } from '../text/catalogue.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { formatKey, formatText } from '../text/format.ts'

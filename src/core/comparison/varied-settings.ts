@@ -6,6 +6,7 @@ import { changesOf, changesPath, type SettingValue } from '../experiment/setting
 import { withSitesResized } from '../experiment/site-edits.ts'
 import { experimentProblem } from '../experiment/validation/experiment-problem.ts'
 import { isDamaging } from '../fault/kinds/index.ts'
+import { strategiesOf } from '../protocol/_parts/strategy.ts'
 import {
   completeConfig,
   type ConfigField,
@@ -14,7 +15,6 @@ import {
 } from '../protocol/contract.ts'
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import { protocolInfos } from '../protocol/protocol-infos.ts'
-import { strategiesOf } from '../protocol/strategy.ts'
 import { listedRowsMax } from './comparison.ts'
 import { guaranteeOf } from './guarantees.ts'
 

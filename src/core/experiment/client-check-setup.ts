@@ -4,7 +4,7 @@ import { nodeIdsOf } from '../model/identity.ts'
 import { maelstromSettings } from '../model/external/maelstrom-settings.ts'
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import { completeConfig, type ProtocolInfo } from '../protocol/contract.ts'
-import { systemProtocol } from '../protocol/external/system-manifest.ts'
+import { systemProtocol } from '../protocol/_external/system-manifest.ts'
 import type { Experiment } from './experiment.ts'
 
 /** The setup for checking what clients observed. It needs only the `ProtocolInfo`; `checkSetup` adds the invariants. */

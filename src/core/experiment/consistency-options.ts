@@ -2,7 +2,7 @@ import type { ConsistencyOptions } from '../measure/consistency/consistency-mete
 import type { UpToDateOptions } from '../measure/curves/up-to-date-curve.ts'
 import { nodeIdsOf } from '../model/identity.ts'
 import { completeConfig, type Protocol, type ReplicaSetup } from '../protocol/contract.ts'
-import { systemProtocol } from '../protocol/external/system-manifest.ts'
+import { systemProtocol } from '../protocol/_external/system-manifest.ts'
 import type { Experiment } from './experiment.ts'
 import { protocolOf } from '../protocol/protocol-of.ts'
 

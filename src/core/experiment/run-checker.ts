@@ -30,7 +30,7 @@ import { withReadBack } from './read-back.ts'
 import { hasNoElections, systemModelOf } from './system-model-of.ts'
 import { explainDetector, isDetectorNote } from '../detect/explain.ts'
 import type { NoteText } from '../measure/note-log.ts'
-import { systemProtocol } from '../protocol/external/system-manifest.ts'
+import { systemProtocol } from '../protocol/_external/system-manifest.ts'
 import { withoutFalseZeros } from './uncounted-damage.ts'
 
 export interface RunAssessment {

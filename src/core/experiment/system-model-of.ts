@@ -2,9 +2,9 @@ import { unknownSystem, type SystemModel } from '../measure/disruption/system-mo
 import { nodeIdsOf, clientIds } from '../model/identity.ts'
 import { idlesClients } from '../model/external/idle-clients.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
-import { systemProtocol } from '../protocol/external/system-manifest.ts'
-import { rolesIn } from '../protocol/roles.ts'
-import { clusterOf } from '../protocol/tolerance.ts'
+import { systemProtocol } from '../protocol/_external/system-manifest.ts'
+import { rolesIn } from '../protocol/_parts/roles.ts'
+import { clusterOf } from '../protocol/_parts/tolerance.ts'
 import type { Experiment } from './experiment.ts'
 import { topologyOf } from '../model/settings/sites.ts'
 

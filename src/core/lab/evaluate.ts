@@ -3,7 +3,7 @@ import type { Experiment } from '../experiment/experiment.ts'
 import { propertyKeys } from '../model/results/property-keys.ts'
 import { literal, textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { unreachable } from '../base/unreachable.ts'
-import { leaderWord } from '../protocol/leader-word.ts'
+import { leaderWord } from '../protocol/_parts/leader-word.ts'
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import {
   acknowledgedDuring,

@@ -1,7 +1,7 @@
 /** Compares a node's memory before a crash with its memory after the restart. */
 import type { NodeView } from '../model/display/node-view.ts'
 import { hasMessage } from '../text/catalogue.ts'
-import { shownRoleKey } from '../protocol/code-explain.ts'
+import { shownRoleKey } from '../protocol/_user-code/code-explain.ts'
 import { textFor, verbatim, type CatalogueText } from '../text/catalogue-text.ts'
 
 /** A variable of a node. Null means that it is empty. */

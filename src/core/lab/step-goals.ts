@@ -1,6 +1,6 @@
 /** An experiment's checks as the student reads them: before a run, while it is in progress, and after it. */
 import { unreachable } from '../base/unreachable.ts'
-import { leaderWord } from '../protocol/leader-word.ts'
+import { leaderWord } from '../protocol/_parts/leader-word.ts'
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { guaranteeOf } from './evaluate.ts'

@@ -1,6 +1,6 @@
 /** Says when and how two runs first differ, for the terminal and the app. */
+import { systemProtocol } from '../protocol/_external/system-manifest.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
-import { systemProtocol } from '../protocol/external/system-manifest.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { formatText } from '../text/format.ts'
 import type { Language } from '../text/language.ts'

@@ -13,7 +13,7 @@ import { hasMessage } from '../text/catalogue.ts'
 import { operatorActionText } from './operator-action-text.ts'
 import { literal, textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { findProtocolInfo } from '../protocol/protocol-info-of.ts'
-import { wordedRule } from '../protocol/guide.ts'
+import { wordedRule } from '../protocol/_parts/guide.ts'
 
 interface ChangedRun {
   readonly protocol: string

@@ -1,6 +1,6 @@
 /** Names a protocol's settings in a sentence, by the titles that Set up gives them. */
 import type { Config, ConfigValue, ProtocolInfo } from '../protocol/contract.ts'
-import { optionOf } from '../protocol/strategy.ts'
+import { optionOf } from '../protocol/_parts/strategy.ts'
 import { hasMessage } from '../text/catalogue.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 

@@ -10,7 +10,7 @@ import {
   type ConfigValue,
   type ProtocolInfo,
 } from '../protocol/contract.ts'
-import { wordedRule, type Variant } from '../protocol/guide.ts'
+import { wordedRule, type Variant } from '../protocol/_parts/guide.ts'
 import { textFor } from '../text/catalogue-text.ts'
 
 export type SettingsChange = InterventionAction & { readonly kind: 'configure' }

@@ -2,7 +2,7 @@
 import { countsIdleTime } from '../measure/curves/steps.ts'
 import type { Measures } from '../measure/measures.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
-import { duration, percent } from '../protocol/key-figure.ts'
+import { duration, percent } from '../protocol/_parts/key-figure.ts'
 
 /** Describes the availability and median latency of each site with clients, if there are several. */
 export function describeSites({ sites = [] }: Measures): readonly CatalogueText[] {

@@ -1,10 +1,10 @@
 import { required } from '../base/assert.ts'
 import { protocolInfos } from './protocol-infos.ts'
 import type { ProtocolInfo, ProtocolChoice } from './contract.ts'
-import { externalInfos } from './external/external-infos.ts'
-import { systemInfo } from './external/system-info.ts'
-import { systemProtocol } from './external/system-manifest.ts'
-import { codeProtocolInfo } from './code-info.ts'
+import { externalInfos } from './_external/external-infos.ts'
+import { systemInfo } from './_external/system-info.ts'
+import { systemProtocol } from './_external/system-manifest.ts'
+import { codeProtocolInfo } from './_user-code/code-info.ts'
 
 /** Returns the `ProtocolInfo` of a validated experiment's protocol. */
 export function protocolInfoOf(experiment: ProtocolChoice): ProtocolInfo {

@@ -1,11 +1,11 @@
 import { required } from '../base/assert.ts'
 import type { Protocol, ProtocolChoice } from './contract.ts'
-import { withoutMachine } from './external/external-info.ts'
-import { externalInfos } from './external/external-infos.ts'
-import { systemInfo } from './external/system-info.ts'
-import { systemProtocol } from './external/system-manifest.ts'
+import { withoutMachine } from './_external/external-info.ts'
+import { externalInfos } from './_external/external-infos.ts'
+import { systemInfo } from './_external/system-info.ts'
+import { systemProtocol } from './_external/system-manifest.ts'
 import { protocols } from './registry.ts'
-import { codeProtocol } from './code-machine.ts'
+import { codeProtocol } from './_user-code/code-machine.ts'
 
 /** The state machine of a validated experiment's protocol. Code that does not run it uses `protocolInfoOf`. */
 export function protocolOf(choice: ProtocolChoice): Protocol {

@@ -3,7 +3,7 @@ import { deliverAll, singleMoves, type BoardRules, type Position } from '../lab/
 import type { PlayQuestion, SavedPlay } from '../lab/saved-play.ts'
 import type { Choice, Question } from '../model/display/guide.ts'
 import type { NodeId } from '../model/identity.ts'
-import { questionOf } from '../protocol/guide.ts'
+import { questionOf } from '../protocol/_parts/guide.ts'
 import { protocolOf } from '../protocol/protocol-of.ts'
 import { outcomeOf, replay, scriptMoves, shownMessage, withExperiment, withSwitches } from './replay.ts'
 

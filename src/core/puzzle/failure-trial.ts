@@ -4,7 +4,7 @@ import type { ProtocolCode } from '../code/manifest.ts'
 import { settleMove, type CodeBoard, type CodeMadeMove, type FailurePlay } from '../lab/code-board.ts'
 import { nodeIds, type ClientId } from '../model/identity.ts'
 import { checkInfoOf } from '../model/results/check-table.ts'
-import { finalCheckOf } from '../protocol/code-views.ts'
+import { finalCheckOf } from '../protocol/_user-code/code-views.ts'
 import { moveNames, objectOf, parseMove, verbOf, type ListedMove } from './code-move.ts'
 import { CodePlay } from './code-play.ts'
 

@@ -11,7 +11,7 @@ import {
   type PlayView,
   type SavedPlay,
 } from '../lab/saved-play.ts'
-import { listedRules, rulesOf } from '../protocol/guide.ts'
+import { listedRules, rulesOf } from '../protocol/_parts/guide.ts'
 import { protocolOf } from '../protocol/protocol-of.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { playedOut, questionBefore } from './ask.ts'

@@ -1,6 +1,6 @@
 import { driverCapabilities, type Experiment } from '../experiment/experiment.ts'
 import type { Measures } from '../measure/measures.ts'
-import { duration } from '../protocol/key-figure.ts'
+import { duration } from '../protocol/_parts/key-figure.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 
 /** The line on what only a live run measures; null for any other run. */

@@ -22,7 +22,7 @@ import {
   type InterventionAction,
 } from '../model/intervention.ts'
 import type { Fault } from '../model/fault.ts'
-import { withNode, type NodeSettings } from '../protocol/settings-change.ts'
+import { withNode, type NodeSettings } from '../protocol/_parts/settings-change.ts'
 import { FaultDirector, type SupervisorSetup } from '../fault/director.ts'
 import { Network, type NetworkRule } from '../fault/network.ts'
 import { clientContractOf, completeConfig, type RoleDeclaration } from '../protocol/contract.ts'

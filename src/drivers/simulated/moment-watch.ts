@@ -1,6 +1,6 @@
 /** Finds the point at which a simulation has reached a key moment. */
 import type { NodeId } from '../../core/model/identity.ts'
-import { isReachedBy, type KeyMoment } from '../../core/protocol/key-moment.ts'
+import { isReachedBy, type KeyMoment } from '../../core/protocol/_parts/key-moment.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 
 export interface ReachedMoment {

@@ -4,7 +4,7 @@ import { stateChanges, stateTree } from '../../core/code/node-state.ts'
 import type { Replayer } from '../../core/debug/replay/replayer.ts'
 import type { ReplayedNode } from '../../core/debug/replay/replayed-node.ts'
 import type { NodeId } from '../../core/model/identity.ts'
-import type { CodeNodeSnapshot } from '../../core/protocol/code-machine.ts'
+import type { CodeNodeSnapshot } from '../../core/protocol/_user-code/code-machine.ts'
 import type { ReplayOptions } from './replayed-run.ts'
 
 /** Saving a state after each step is slow, so earlier changes are not marked. */

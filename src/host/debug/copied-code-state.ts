@@ -1,7 +1,7 @@
 /** Checks that the nodes of a user's protocol can go on from copies of their states. */
 import { UserError } from '../../contract/user-error.ts'
 import type { Replayer } from '../../core/debug/replay/replayer.ts'
-import type { CodeNodeSnapshot } from '../../core/protocol/code-machine.ts'
+import type { CodeNodeSnapshot } from '../../core/protocol/_user-code/code-machine.ts'
 import { literal, textFor } from '../../core/text/catalogue-text.ts'
 import { type WrittenRun, replayUntil } from './replayed-run.ts'
 

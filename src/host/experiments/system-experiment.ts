@@ -6,17 +6,17 @@ import { required } from '../../core/base/assert.ts'
 import type { ExperimentFile } from '../../core/experiment/experiment-file.ts'
 import { kindOfFault } from '../../core/fault/kinds/index.ts'
 import type { Fault } from '../../core/model/fault.ts'
-import type { Config } from '../../core/protocol/contract.ts'
 import {
   typedConfig,
   type DescribedSystem,
   type SystemManifest,
-} from '../../core/protocol/external/system-manifest.ts'
+} from '../../core/protocol/_external/system-manifest.ts'
+import type { Config } from '../../core/protocol/contract.ts'
 import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { driverOf } from '../run/driver-of.ts'
 
 export { unpromisedCheck } from '../../core/experiment/real-system/test-plan.ts'
-export { firstInvalidRead } from '../../core/protocol/code-validity.ts'
+export { firstInvalidRead } from '../../core/protocol/_user-code/code-validity.ts'
 
 /** Runs the adapter's code in a process of its own, so only the user may have named `path`. */
 export function describeSystem(path: string, config: Config, signal?: AbortSignal): Promise<DescribedSystem> {

@@ -2,9 +2,9 @@
 import { prng } from '../../../src/core/base/prng.ts'
 import { applyWrite, copyDisk, emptyDisk } from '../../../src/core/model/durable.ts'
 import type { Reason } from '../../../src/core/model/display/guide.ts'
-import { Commentary } from '../../../src/core/protocol/commentary.ts'
+import { Commentary } from '../../../src/core/protocol/_parts/commentary.ts'
 import { completeConfig, type Protocol } from '../../../src/core/protocol/contract.ts'
-import { memoryOf } from '../../../src/core/protocol/memory.ts'
+import { memoryOf } from '../../../src/core/protocol/_parts/memory.ts'
 import { standInAuthenticator } from '../../../src/core/simulator/stand-in-authenticator.ts'
 import { UntimedNode } from '../../../src/core/untimed/untimed-node.ts'
 

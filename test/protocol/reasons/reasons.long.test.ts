@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { questionOf, rulesOf, switched } from '../../../src/core/protocol/guide.ts'
+import { questionOf, rulesOf, switched } from '../../../src/core/protocol/_parts/guide.ts'
 import { protocols } from '../../../src/core/protocol/registry.ts'
 import { textFor, type CatalogueText } from '../../../src/core/text/catalogue-text.ts'
 import { hasMessage } from '../../../src/core/text/catalogue.ts'

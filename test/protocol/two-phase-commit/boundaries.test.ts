@@ -1,6 +1,6 @@
 /** One test for each condition of two-phase commit's handlers that the scenarios do not tell from a wrong one. */
 import { expect, it } from 'vitest'
-import { commitNeeds } from '../../../src/core/protocol/atomic-commitment/membership.ts'
+import { commitNeeds } from '../../../src/core/protocol/_parts/atomic-commitment/membership.ts'
 import { clusterOf, decisions, participant, transfer, violated } from './script.ts'
 
 const committed = ['n1: commit', 'n2: commit', 'n3: commit']

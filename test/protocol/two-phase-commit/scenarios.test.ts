@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { rulesOf } from '../../../src/core/protocol/two-phase-commit/mutants.ts'
-import type { Vote } from '../../../src/core/protocol/atomic-commitment/messages.ts'
+import type { Vote } from '../../../src/core/protocol/_parts/atomic-commitment/messages.ts'
 import {
   balance,
   violated,

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { prng } from '../../../src/core/base/prng.ts'
 import { InvariantFolds } from '../../../src/core/check/run/invariant.ts'
-import { broadcastCheckers } from '../../../src/core/protocol/code-broadcast.ts'
+import { broadcastCheckers } from '../../../src/core/protocol/_user-code/code-broadcast.ts'
 import {
   BroadcastRecorder,
   type BroadcastEvent,
   type BroadcastHistory,
-} from '../../../src/core/protocol/code-broadcast-history.ts'
+} from '../../../src/core/protocol/_user-code/code-broadcast-history.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 
 const nodes = ['n1', 'n2', 'n3']

@@ -10,7 +10,7 @@ import {
 } from '../../../src/core/lab/demonstration.ts'
 import type { Reason } from '../../../src/core/model/display/guide.ts'
 import { toneOf } from '../../../src/core/model/verdict.ts'
-import { Commentary } from '../../../src/core/protocol/commentary.ts'
+import { Commentary } from '../../../src/core/protocol/_parts/commentary.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { historyOf } from '../../../src/core/trace/history.ts'

@@ -9,7 +9,7 @@ import { faultTitle, formatFaultLabel } from '../../../src/core/narrative/fault-
 import { documentLabels } from '../../../src/core/report/document.ts'
 import type { Verdict } from '../../../src/core/model/verdict.ts'
 import { runLabels } from '../../../src/core/experiment/run-label.ts'
-import type { SystemManifest } from '../../../src/core/protocol/external/system-manifest.ts'
+import type { SystemManifest } from '../../../src/core/protocol/_external/system-manifest.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
 import { formatText } from '../../../src/core/text/format.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'

@@ -4,7 +4,7 @@ import type { NodeView } from '../../../src/core/model/display/node-view.ts'
 import type { Effect } from '../../../src/core/model/effect.ts'
 import type { Input } from '../../../src/core/model/input.ts'
 import { quotationOn, type Topic } from '../../../src/core/narrative/quotation.ts'
-import { HandledRequests } from '../../../src/core/protocol/handled-requests.ts'
+import { HandledRequests } from '../../../src/core/protocol/_parts/handled-requests.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 
 const said = (key: string, more: Partial<RankedReason> = {}): RankedReason => ({

@@ -9,7 +9,7 @@ import { divergenceOf, type Divergence } from './divergence.ts'
 import type { Replayer } from './replayer.ts'
 import type { ReplayedNode } from './replayed-node.ts'
 import { savedStateToJson } from '../../code/state-json.ts'
-import type { CodeNodeSnapshot } from '../../protocol/code-machine.ts'
+import type { CodeNodeSnapshot } from '../../protocol/_user-code/code-machine.ts'
 
 /** A node's state at one point in a run. */
 export interface DisplayNode {

@@ -7,7 +7,7 @@ import { dataSuspects, mainDisruption } from '../../measure/disruption/suspects.
 import type { Measures } from '../../measure/measures.ts'
 import type { DataRemainder, ServiceRemainder } from '../../model/results/blame.ts'
 import type { Disruption } from '../../model/results/disruption.ts'
-import { sum } from '../../protocol/key-figure.ts'
+import { sum } from '../../protocol/_parts/key-figure.ts'
 import type { RunAssessment } from '../run-checker.ts'
 import type { Reruns, Variant } from './reruns.ts'
 

@@ -6,7 +6,7 @@ import { isFreshnessCheck } from '../../model/results/check-table.ts'
 import type { WorkloadId } from '../../model/operation.ts'
 import { systemNemeses, type SystemNemesis } from '../../model/external/system-nemesis.ts'
 import { episodeNames, type EpisodeName, type SystemRound } from '../../model/external/system-round.ts'
-import type { SystemManifest } from '../../protocol/external/system-manifest.ts'
+import type { SystemManifest } from '../../protocol/_external/system-manifest.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { episodes, type Episode } from './episodes.ts'
 

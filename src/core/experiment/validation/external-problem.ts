@@ -5,7 +5,7 @@ import { type InterventionAction, traitsOf } from '../../model/intervention.ts'
 import { maelstromKinds, maelstromSettings } from '../../model/external/maelstrom-settings.ts'
 import { problemAt, textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { ProtocolInfo } from '../../protocol/contract.ts'
-import { systemProtocol } from '../../protocol/external/system-manifest.ts'
+import { systemProtocol } from '../../protocol/_external/system-manifest.ts'
 import { driverCapabilities, type Experiment } from '../experiment.ts'
 
 /** Returns why the system cannot be simulated, as a message without a final period; null if it can. */

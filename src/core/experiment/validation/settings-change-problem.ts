@@ -1,10 +1,10 @@
 /** Validates a change of settings against a run in progress. */
 import { nodeIdsOf } from '../../model/identity.ts'
 import { settingsAt } from '../../moves/in-force.ts'
-import { startupOnlyChanges } from '../../protocol/settings-change.ts'
+import { startupOnlyChanges } from '../../protocol/_parts/settings-change.ts'
 import { completeConfig, type Config } from '../../protocol/contract.ts'
 import { protocolOf } from '../../protocol/protocol-of.ts'
-import { strategiesOf } from '../../protocol/strategy.ts'
+import { strategiesOf } from '../../protocol/_parts/strategy.ts'
 import { standInAuthenticator } from '../../simulator/stand-in-authenticator.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { driverCapabilities, type Experiment } from '../experiment.ts'

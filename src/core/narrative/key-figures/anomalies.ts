@@ -3,7 +3,7 @@ import { canonicalJson } from '../../base/canonical-json.ts'
 import { lossUnits } from '../../measure/consistency/consistency.ts'
 import type { TransactionStep } from '../../model/operation.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
-import { countFigure, type KeyFigure } from '../../protocol/key-figure.ts'
+import { countFigure, type KeyFigure } from '../../protocol/_parts/key-figure.ts'
 import type { FigureSource, MeasuredRun } from './figure-source.ts'
 
 export const anomalyFigures: FigureSource = {

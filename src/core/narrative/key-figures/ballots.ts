@@ -6,7 +6,7 @@ import {
   notesOf,
   type KeyFigure,
   type NoteEvent,
-} from '../../protocol/key-figure.ts'
+} from '../../protocol/_parts/key-figure.ts'
 import type { FigureSource, MeasuredRun } from './figure-source.ts'
 
 export const ballotFigures: FigureSource = {

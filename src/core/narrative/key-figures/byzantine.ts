@@ -1,6 +1,12 @@
 /** Key figures that compare the number of Byzantine nodes with the number that the protocol tolerates. */
 import { textFor } from '../../text/catalogue-text.ts'
-import { dataHarms, explaining, faultIds, countFigure, type KeyFigure } from '../../protocol/key-figure.ts'
+import {
+  dataHarms,
+  explaining,
+  faultIds,
+  countFigure,
+  type KeyFigure,
+} from '../../protocol/_parts/key-figure.ts'
 import type { FigureSource, MeasuredRun } from './figure-source.ts'
 
 export const byzantineFigures: FigureSource = {

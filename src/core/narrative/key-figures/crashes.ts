@@ -2,7 +2,13 @@
 import type { NodeId } from '../../model/identity.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { totalUs } from '../../measure/availability/spans.ts'
-import { countFigure, duration, withEvents, timeFigure, type KeyFigure } from '../../protocol/key-figure.ts'
+import {
+  countFigure,
+  duration,
+  withEvents,
+  timeFigure,
+  type KeyFigure,
+} from '../../protocol/_parts/key-figure.ts'
 import { isQuorumKnown } from '../../moves/known-quorum.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { FigureSource, MeasuredRun } from './figure-source.ts'

@@ -1,7 +1,7 @@
 /** Key figures for the accuracy and speed of a failure detector. */
 import { detectorNotes } from '../../detect/note.ts'
 import { SuspicionLog } from '../../detect/suspicion-log.ts'
-import { countFigure, withEvents, timeFigure, type KeyFigure } from '../../protocol/key-figure.ts'
+import { countFigure, withEvents, timeFigure, type KeyFigure } from '../../protocol/_parts/key-figure.ts'
 import type { FigureSource, MeasuredRun } from './figure-source.ts'
 
 export const detectionFigures: FigureSource = {

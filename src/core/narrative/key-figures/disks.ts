@@ -2,7 +2,13 @@
 import { textFor } from '../../text/catalogue-text.ts'
 import { protectionOf } from '../../disk/protection.ts'
 import { findFaultKind } from '../../fault/kinds/index.ts'
-import { dataHarms, explaining, faultIds, countFigure, type KeyFigure } from '../../protocol/key-figure.ts'
+import {
+  dataHarms,
+  explaining,
+  faultIds,
+  countFigure,
+  type KeyFigure,
+} from '../../protocol/_parts/key-figure.ts'
 import type { FigureSource, MeasuredRun } from './figure-source.ts'
 
 export const diskFigures: FigureSource = {

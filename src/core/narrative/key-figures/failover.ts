@@ -4,7 +4,13 @@ import type { NodeId } from '../../model/identity.ts'
 import type { RoleNote } from '../../model/note.ts'
 import { hasStableLeader } from '../incidents.ts'
 import type { Incident } from '../../trace/incident.ts'
-import { duration, withEvents, notesOf, timeFigure, type KeyFigure } from '../../protocol/key-figure.ts'
+import {
+  duration,
+  withEvents,
+  notesOf,
+  timeFigure,
+  type KeyFigure,
+} from '../../protocol/_parts/key-figure.ts'
 import type { FigureSource, MeasuredRun } from './figure-source.ts'
 
 export const failoverFigures: FigureSource = {

@@ -1,6 +1,6 @@
 import type { Measures } from '../../measure/measures.ts'
+import type { KeyFigure, ProtocolFigures } from '../../protocol/_parts/key-figure.ts'
 import type { Cluster, ProtocolInfo } from '../../protocol/contract.ts'
-import type { KeyFigure, ProtocolFigures } from '../../protocol/key-figure.ts'
 import type { Incident } from '../../trace/incident.ts'
 import type { NarratedRun } from '../narrated-run.ts'
 

@@ -2,8 +2,8 @@
 import { isLivenessCheck } from '../../model/results/check-table.ts'
 import { settingsHistory } from '../../moves/in-force.ts'
 import { interventionMoves } from '../../moves/move-list.ts'
+import type { Explanation, KeyFigure } from '../../protocol/_parts/key-figure.ts'
 import { completeConfig } from '../../protocol/contract.ts'
-import type { Explanation, KeyFigure } from '../../protocol/key-figure.ts'
 import type { FigureSource, MeasuredRun } from './figure-source.ts'
 import { sourcesFor } from './sources.ts'
 

@@ -12,7 +12,7 @@ import {
   withEvents,
   notesOf,
   type KeyFigure,
-} from '../../protocol/key-figure.ts'
+} from '../../protocol/_parts/key-figure.ts'
 import type { FigureSource, MeasuredRun } from './figure-source.ts'
 
 export const lockFigures: FigureSource = {

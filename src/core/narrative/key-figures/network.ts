@@ -1,7 +1,14 @@
 /** Key figures for the effect of a partition, a slow node or an unreliable network on clients. */
 import { textFor } from '../../text/catalogue-text.ts'
 import { availabilityDuring, latencyMsDuring, workloadEndUs } from '../summary-phases.ts'
-import { countFigure, duration, percent, sum, timeFigure, type KeyFigure } from '../../protocol/key-figure.ts'
+import {
+  countFigure,
+  duration,
+  percent,
+  sum,
+  timeFigure,
+  type KeyFigure,
+} from '../../protocol/_parts/key-figure.ts'
 import type { FigureSource, MeasuredRun } from './figure-source.ts'
 
 export const networkFigures: FigureSource = {

@@ -1,5 +1,5 @@
 /** Key figures for the size of a random fault schedule. */
-import { countFigure, type KeyFigure } from '../../protocol/key-figure.ts'
+import { countFigure, type KeyFigure } from '../../protocol/_parts/key-figure.ts'
 import type { FigureSource, MeasuredRun } from './figure-source.ts'
 
 export const randomFaultFigures: FigureSource = {

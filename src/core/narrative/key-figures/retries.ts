@@ -1,7 +1,7 @@
 /** Key figures for the load that retries add, in experiments that change the clients' timeout or backoff. */
 import { textFor } from '../../text/catalogue-text.ts'
 import { siteClientTimeouts } from '../../workload/policy/client-policy.ts'
-import type { KeyFigure } from '../../protocol/key-figure.ts'
+import type { KeyFigure } from '../../protocol/_parts/key-figure.ts'
 import type { FigureSource, MeasuredRun } from './figure-source.ts'
 
 export const retryFigures: FigureSource = {

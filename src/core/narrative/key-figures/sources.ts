@@ -1,6 +1,6 @@
 /** The sources of key figures in order of rank: a summary takes the first figures that apply. */
+import type { ProtocolFigures } from '../../protocol/_parts/key-figure.ts'
 import type { ProtocolInfo } from '../../protocol/contract.ts'
-import type { ProtocolFigures } from '../../protocol/key-figure.ts'
 import { availabilityDuring } from '../summary-phases.ts'
 import { anomalyFigures, describeLoss, describePeriod } from './anomalies.ts'
 import { atomicCommitFigures } from './atomic-commit.ts'

@@ -8,7 +8,7 @@ import {
   type ViolatedCheck,
 } from '../summary-violations.ts'
 import { checkName } from '../verdict-text.ts'
-import type { KeyFigure } from '../../protocol/key-figure.ts'
+import type { KeyFigure } from '../../protocol/_parts/key-figure.ts'
 
 /** Further violated checks are named up to this number, and counted beyond it. */
 const namedMax = 3

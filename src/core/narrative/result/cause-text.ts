@@ -1,12 +1,12 @@
 /** Words the facts that the trace shows about a disruption: a missing quorum, node or leader, and the clients' waits. */
 import type { Disruption } from '../../model/results/disruption.ts'
-import { duration } from '../../protocol/key-figure.ts'
+import { duration } from '../../protocol/_parts/key-figure.ts'
 import { isQuorumKnown } from '../../moves/known-quorum.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { MeasuredRun } from '../key-figures/figure-source.ts'
 import { wasSandbox } from '../../workload/workload.ts'
 import { nameList } from '../name-list.ts'
-import { leaderWord } from '../../protocol/leader-word.ts'
+import { leaderWord } from '../../protocol/_parts/leader-word.ts'
 import { isOwnClient } from '../../model/identity.ts'
 
 /** With more clients than this, only their number is shown. */

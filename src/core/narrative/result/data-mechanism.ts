@@ -1,6 +1,6 @@
 /** The rules that say how the data came to be lost or wrong. */
 import { untoleratedFaults } from '../../fault/untolerated-faults.ts'
-import type { Explanation } from '../../protocol/key-figure.ts'
+import type { Explanation } from '../../protocol/_parts/key-figure.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import type { MeasuredRun } from '../key-figures/figure-source.ts'
 import { explanationsOf } from '../key-figures/key-figures.ts'

@@ -2,7 +2,7 @@
 import { stateChanges, type StateChange } from '../../code/node-state.ts'
 import { Replayer, type ReplaySetup } from '../../debug/replay/replayer.ts'
 import type { NodeId } from '../../model/identity.ts'
-import type { CodeNodeSnapshot } from '../../protocol/code-machine.ts'
+import type { CodeNodeSnapshot } from '../../protocol/_user-code/code-machine.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import type { TraceStep } from './trace-steps.ts'
 

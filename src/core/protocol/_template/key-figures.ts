@@ -6,7 +6,7 @@ import {
   type FigureRun,
   type KeyFigure,
   type ProtocolFigures,
-} from '../key-figure.ts'
+} from '../_parts/key-figure.ts'
 import type { TemplateNote } from './messages.ts'
 
 export const keyFigures: ProtocolFigures = { notes: ['restored'], figures: restoredSessions }

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../model/identity.ts'
-import { ruleTable, type InjectedBug } from '../rule-table.ts'
+import { ruleTable, type InjectedBug } from '../_parts/rule-table.ts'
 
 /** The rules that the guarantees depend on. An injected bug is the correct table with one member changed. */
 export interface Rules {

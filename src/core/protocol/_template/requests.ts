@@ -3,7 +3,7 @@ import type { DurableWrite } from '../../model/durable.ts'
 import type { ClientId } from '../../model/identity.ts'
 import { isReadOnly, type Operation } from '../../model/operation.ts'
 import { applyOnce } from '../../model/algorithms/session.ts'
-import { persist, sendReply, sendReplyEarly } from '../effects.ts'
+import { persist, sendReply, sendReplyEarly } from '../_parts/effects.ts'
 import type { TemplateNode } from './state.ts'
 
 /** The owner applies the operation, persists it and replies. Other nodes redirect the client to the owner (TPL-1). */

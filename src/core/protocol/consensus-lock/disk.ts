@@ -1,7 +1,7 @@
 /** The lock service on disk: the resource's counters, and the Raft log of the service's replicas. */
 import { textFor } from '../../text/catalogue-text.ts'
-import type { Column, Disks } from '../on-disk/layout.ts'
-import { logLayout } from '../on-disk/log-layout.ts'
+import type { Column, Disks } from '../_parts/on-disk/layout.ts'
+import { logLayout } from '../_parts/on-disk/log-layout.ts'
 import { entryLook, type Entry } from '../raft/machine.ts'
 import { lockGroupName } from './membership.ts'
 import { workerOf, type LockCommand } from './state.ts'

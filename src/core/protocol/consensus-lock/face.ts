@@ -1,8 +1,8 @@
 /** The faces of a replica of the lock service, of the resource and of a worker. */
 import type { NodeFace } from '../../model/display/node-face.ts'
 import { textFor, verbatim } from '../../text/catalogue-text.ts'
+import { dataText, headOf, tallyRows, textRow } from '../_parts/face.ts'
 import type { FaceContext } from '../contract.ts'
-import { dataText, headOf, tallyRows, textRow } from '../face.ts'
 import { electionOf } from '../raft/machine.ts'
 import { dataOf, sessionOf, workerOf, type LockNode, type ReplicaNode, type WorkerNode } from './state.ts'
 

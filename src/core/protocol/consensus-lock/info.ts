@@ -13,13 +13,13 @@ import {
   type Cluster,
   type RoleDeclaration,
 } from '../contract.ts'
-import { crashLeaderAt } from '../textbook-move.ts'
+import { crashLeaderAt } from '../_parts/textbook-move.ts'
 import { raftInfo } from '../raft/info.ts'
 import { lockGroupOf, resourceOf, workersOf, lockGroupName } from './membership.ts'
 import type { LockMessage } from './messages.ts'
 import { explain } from './explain.ts'
 import { isHousekeeping, paraphrase, subjectOf } from './paraphrase.ts'
-import { innerDisabledInvariants } from '../nested.ts'
+import { innerDisabledInvariants } from '../_parts/nested.ts'
 
 const configFields: readonly ConfigField[] = [
   { kind: 'number', name: 'lockNodes', default: 3, min: 1, max: 7 },

@@ -1,6 +1,6 @@
 /** The lock service: its replicated state machine, then the leader's handling of requests from workers. */
-import { commandOperation } from '../nested.ts'
-import { sendEarly } from '../effects.ts'
+import { commandOperation } from '../_parts/nested.ts'
+import { sendEarly } from '../_parts/effects.ts'
 import { lockGroupName } from './membership.ts'
 import type { Grant, LockRequest, SessionId } from './messages.ts'
 import type { Rules } from './mutants.ts'

@@ -1,6 +1,6 @@
 /** Roles are fixed by position: the first node is the resource, followed by the lock service and the workers. */
 import type { NodeId } from '../../model/identity.ts'
-import type { Group } from '../nested.ts'
+import type { Group } from '../_parts/nested.ts'
 
 export const lockGroupName = 'lock'
 

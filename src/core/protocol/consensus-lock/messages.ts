@@ -1,6 +1,6 @@
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import { roleNotes, type NoteTableOf, type RoleNote } from '../../model/note.ts'
-import type { GroupMessage, GroupNote } from '../nested.ts'
+import type { GroupMessage, GroupNote } from '../_parts/nested.ts'
 import type { RaftMessage } from '../raft/machine.ts'
 
 /** A worker's session with the lock service: the worker and its session number, such as `n5/2`. */

@@ -1,5 +1,5 @@
 import { correctFenceRules, type FenceRules } from '../../model/algorithms/fenced-register.ts'
-import { ruleTable, type InjectedBug } from '../rule-table.ts'
+import { ruleTable, type InjectedBug } from '../_parts/rule-table.ts'
 
 /** The rules that injected bugs change. Each bug is the correct table with one member replaced. */
 export interface Rules extends FenceRules {

@@ -1,7 +1,7 @@
 /** The protected resource: reads and writes by lock holders and clients, and the fencing check (CL-5). */
 import { readFenced, registerRow, valueOf, writeFenced } from '../../model/algorithms/fenced-register.ts'
 import type { NodeId } from '../../model/identity.ts'
-import { note, persist, send } from '../effects.ts'
+import { note, persist, send } from '../_parts/effects.ts'
 import type { MessageOf } from './messages.ts'
 import type { ResourceNode } from './state.ts'
 

@@ -2,9 +2,9 @@ import { unreachable } from '../../base/unreachable.ts'
 import type { Effect } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { Input } from '../../model/input.ts'
-import type { GroupDone } from '../nested.ts'
+import type { GroupDone } from '../_parts/nested.ts'
 import { leaderTermOf } from '../raft/machine.ts'
-import { note, sendEarly, sendReplyEarly, setTimer } from '../effects.ts'
+import { note, sendEarly, sendReplyEarly, setTimer } from '../_parts/effects.ts'
 import {
   beginSession,
   onExpired,

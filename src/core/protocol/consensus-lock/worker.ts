@@ -9,7 +9,7 @@ import {
   type CriticalSection,
 } from '../../model/algorithms/critical-section.ts'
 import type { Operation } from '../../model/operation.ts'
-import { note, persist, send, sendEarly, sendReplyEarly, setTimer } from '../effects.ts'
+import { note, persist, send, sendEarly, sendReplyEarly, setTimer } from '../_parts/effects.ts'
 import { resourceOf } from './membership.ts'
 import type { Grant, LockRequest, MessageOf } from './messages.ts'
 import { sessionOf, type Job, type WorkerNode } from './state.ts'

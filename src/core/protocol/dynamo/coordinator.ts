@@ -6,7 +6,7 @@ import { mergeSiblings, siblingsText, writeOver } from '../../model/algorithms/d
 import type { NodeId } from '../../model/identity.ts'
 import { isReadOnly, type Operation, type Reply } from '../../model/operation.ts'
 import { emptyVector, type VersionVector } from '../../model/algorithms/version-vector.ts'
-import { cancelTimer, note, send, sendEarly, sendReply, setTimer } from '../effects.ts'
+import { cancelTimer, note, send, sendEarly, sendReply, setTimer } from '../_parts/effects.ts'
 import { onHandedOff } from './hinted-handoff.ts'
 import { hintKey, persistVersions, persistHint } from './durability.ts'
 import { coordinatorFor, isReplicaOf, slotsOf } from './preference-list.ts'

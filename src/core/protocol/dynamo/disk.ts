@@ -8,8 +8,8 @@ import {
 } from '../../model/algorithms/dotted-versions.ts'
 import { vectorText } from '../../model/algorithms/version-vector.ts'
 import { textFor } from '../../text/catalogue-text.ts'
-import { keyLayout, siblingsLook, writesOneOf } from '../on-disk/key-layout.ts'
-import type { CellLook } from '../on-disk/layout.ts'
+import { keyLayout, siblingsLook, writesOneOf } from '../_parts/on-disk/key-layout.ts'
+import type { CellLook } from '../_parts/on-disk/layout.ts'
 import { parseHintKey } from './durability.ts'
 
 const hintsMax = 512

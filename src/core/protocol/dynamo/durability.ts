@@ -6,7 +6,7 @@ import { applyWrite, emptyDisk, row, type DiskImage, type DurableWrite } from '.
 import type { NodeId } from '../../model/identity.ts'
 import type { DurabilityRule } from '../../trace/durability-rule.ts'
 import type { TraceEvent } from '../../trace/event.ts'
-import { persist } from '../effects.ts'
+import { persist } from '../_parts/effects.ts'
 import type { MessageOf } from './messages.ts'
 import { recentMax, tables, type DynamoNode } from './state.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'

@@ -1,8 +1,8 @@
 /** A Dynamo node's face: its keys, its hints, and the quorum of the request that it coordinates. */
 import type { NodeFace, Tally } from '../../model/display/node-face.ts'
 import { textFor } from '../../text/catalogue-text.ts'
+import { chipsRow, entriesMax, headOf, keyChips, tallyOf, tallyRows, textRow } from '../_parts/face.ts'
 import type { FaceContext } from '../contract.ts'
-import { chipsRow, entriesMax, headOf, keyChips, tallyOf, tallyRows, textRow } from '../face.ts'
 import { countResponses } from './coordinator.ts'
 import { rowOf } from './describe.ts'
 import { valuesText } from './explain.ts'

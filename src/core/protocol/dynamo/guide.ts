@@ -2,7 +2,7 @@
 import { mergeSiblings, siblingsText, type Siblings } from '../../model/algorithms/dotted-versions.ts'
 import type { Fact } from '../../model/display/guide.ts'
 import { textFor } from '../../text/catalogue-text.ts'
-import { namesText, type Guide } from '../guide.ts'
+import { namesText, type Guide } from '../_parts/guide.ts'
 import { valuesText } from './explain.ts'
 import { isReplicaOf } from './preference-list.ts'
 import { questions, reasons, type DynamoReason } from './reasons.ts'

@@ -1,7 +1,7 @@
 /** Sloppy quorums and hinted handoff: substitutes for nodes that do not respond (Dynamo, section 4.6). */
 import type { NodeId } from '../../model/identity.ts'
 import { dotText } from '../../model/algorithms/dotted-versions.ts'
-import { note, send, setTimer } from '../effects.ts'
+import { note, send, setTimer } from '../_parts/effects.ts'
 import { dropHint, hintKey } from './durability.ts'
 import { markSuspected, assignSubstitutes } from './preference-list.ts'
 import type { MessageOf } from './messages.ts'

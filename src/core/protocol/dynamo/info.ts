@@ -10,7 +10,7 @@ import {
   type Config,
   type ConfigField,
 } from '../contract.ts'
-import { writeOnDisk } from '../key-moment.ts'
+import { writeOnDisk } from '../_parts/key-moment.ts'
 import { phasesOfForward, tables } from './state.ts'
 import type { DynamoMessage } from './messages.ts'
 import { explain, paraphrase } from './explain.ts'

@@ -22,7 +22,7 @@ import {
 } from '../../model/algorithms/version-vector.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import type { ClusterContext, Invariant } from '../../trace/invariant.ts'
-import { traceRules, type EventCheck } from '../trace-rules.ts'
+import { traceRules, type EventCheck } from '../_parts/trace-rules.ts'
 import { trackDisks, parseHintKey } from './durability.ts'
 import type { DynamoMessage, DynamoNote, MessageOf } from './messages.ts'
 import { requestId } from './coordinator.ts'

@@ -6,8 +6,8 @@ import {
 } from '../../model/algorithms/dotted-versions.ts'
 import { distinctOwners, pointAt, type HashRing } from '../../model/algorithms/hash-ring.ts'
 import { mergeVectors, type VersionVector } from '../../model/algorithms/version-vector.ts'
+import { ruleTable, type InjectedBug } from '../_parts/rule-table.ts'
 import type { StormHint } from '../contract.ts'
-import { ruleTable, type InjectedBug } from '../rule-table.ts'
 
 /** The rules that the guarantees depend on. An injected bug is the correct table with one member changed. */
 export interface Rules {

@@ -11,7 +11,7 @@ import {
 } from '../../model/algorithms/dotted-versions.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { Reply } from '../../model/operation.ts'
-import { note, send } from '../effects.ts'
+import { note, send } from '../_parts/effects.ts'
 import { persistVersions } from './durability.ts'
 import { isReplicaOf, slotsOf } from './preference-list.ts'
 import type { MessageOf } from './messages.ts'

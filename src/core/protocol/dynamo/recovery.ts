@@ -19,7 +19,7 @@ import {
   type VersionVector,
 } from '../../model/algorithms/version-vector.ts'
 import type { NodeContext } from '../contract.ts'
-import { note, persist, send, setTimer } from '../effects.ts'
+import { note, persist, send, setTimer } from '../_parts/effects.ts'
 import { parseHintKey, persistVersions, persistHint, siblingsOnDisk } from './durability.ts'
 import { isReplicaOf } from './preference-list.ts'
 import type { MessageOf } from './messages.ts'

@@ -1,7 +1,7 @@
 /** An erasure code on disk: each node's fragment of each key's latest version. */
 import { textFor } from '../../text/catalogue-text.ts'
-import { keyLayout } from '../on-disk/key-layout.ts'
-import type { CellLook } from '../on-disk/layout.ts'
+import { keyLayout } from '../_parts/on-disk/key-layout.ts'
+import type { CellLook } from '../_parts/on-disk/layout.ts'
 import { compareTags, fragmentWith, highestTag, tagText } from './fragments.ts'
 import type { Share } from './state.ts'
 

@@ -1,8 +1,8 @@
 /** A storage node's face: its fragments, and the acknowledgements of the write that it coordinates. */
 import type { NodeFace } from '../../model/display/node-face.ts'
 import { textFor } from '../../text/catalogue-text.ts'
+import { chipsRow, headOf, keyChips, tallyOf, tallyRows } from '../_parts/face.ts'
 import type { FaceContext } from '../contract.ts'
-import { chipsRow, headOf, keyChips, tallyOf, tallyRows } from '../face.ts'
 import { indexOf, type ErasureNode } from './state.ts'
 
 export function face(node: ErasureNode, { view }: FaceContext): NodeFace {

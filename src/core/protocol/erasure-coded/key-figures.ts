@@ -9,7 +9,7 @@ import {
   type ProtocolFigures,
   type KeyFigure,
   type FigureRun,
-} from '../key-figure.ts'
+} from '../_parts/key-figure.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import type { ErasureNote } from './messages.ts'
 import { settingsOf } from './state.ts'

@@ -1,4 +1,4 @@
-import { ruleTable, type InjectedBug } from '../rule-table.ts'
+import { ruleTable, type InjectedBug } from '../_parts/rule-table.ts'
 import { decodeBlock, fragmentOf, fragmentWith, withChecksum, type Fragment, type Tag } from './fragments.ts'
 import type { Settings } from './state.ts'
 

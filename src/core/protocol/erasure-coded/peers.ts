@@ -1,6 +1,6 @@
 /** Requests to peers. A peer is suspected while it has owed a response for longer than the timeout. */
 import type { NodeId } from '../../model/identity.ts'
-import { send } from '../effects.ts'
+import { send } from '../_parts/effects.ts'
 import type { ErasureMessage } from './messages.ts'
 import type { ErasureNode } from './state.ts'
 

@@ -1,7 +1,7 @@
 /** Background repair (EC-8), and how a node with an empty disk joins (EC-9). */
 import { hashOf } from '../../base/hash.ts'
 import type { NodeId } from '../../model/identity.ts'
-import { cancelTimer, note, persist, send, setTimer } from '../effects.ts'
+import { cancelTimer, note, persist, send, setTimer } from '../_parts/effects.ts'
 import { compareTags, fragmentWith, isIntact, sizeOf, type Fragment } from './fragments.ts'
 import type { MessageOf } from './messages.ts'
 import { peersByResponsiveness, peersOf, sendRequest } from './peers.ts'

@@ -2,7 +2,7 @@
 import { unreachable } from '../../base/unreachable.ts'
 import { hashOf } from '../../base/hash.ts'
 import type { Json } from '../../base/json.ts'
-import { note, persist } from '../effects.ts'
+import { note, persist } from '../_parts/effects.ts'
 import { compareTags, fragmentWith, highestTag, isIntact, type Fragment } from './fragments.ts'
 import type { Label, MessageOf } from './messages.ts'
 import { indexOf, shareOf, type ErasureNode, type Share } from './state.ts'

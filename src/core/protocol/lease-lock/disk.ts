@@ -1,7 +1,7 @@
 /** The lease lock on disk: for each name, the lock server's lease and the resource's counter. */
 import { textFor } from '../../text/catalogue-text.ts'
-import type { DiskFile } from '../on-disk/disk-file.ts'
-import { keyLayout } from '../on-disk/key-layout.ts'
+import type { DiskFile } from '../_parts/on-disk/disk-file.ts'
+import { keyLayout } from '../_parts/on-disk/key-layout.ts'
 import { workerOf } from './face.ts'
 import type { Cell, Lease } from './messages.ts'
 

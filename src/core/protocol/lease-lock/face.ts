@@ -1,8 +1,8 @@
 /** The faces of the lock server, the resource and a worker. Each shows the lock or counter that it used last. */
 import type { FaceRow, NodeFace } from '../../model/display/node-face.ts'
 import { textFor, verbatim } from '../../text/catalogue-text.ts'
+import { chipsRow, headOf, textRow } from '../_parts/face.ts'
 import type { FaceContext } from '../contract.ts'
-import { chipsRow, headOf, textRow } from '../face.ts'
 import type { Lease, Owner } from './messages.ts'
 import type { LeaseLockNode, Resource, Store, Worker } from './state.ts'
 

@@ -1,7 +1,7 @@
 /** The lease lock on the board: a worker whose lease has ended without its knowing. */
 import type { Fact } from '../../model/display/guide.ts'
 import { textFor } from '../../text/catalogue-text.ts'
-import type { Guide } from '../guide.ts'
+import type { Guide } from '../_parts/guide.ts'
 import { hasExpired, workerOf } from './face.ts'
 import type { Owner } from './messages.ts'
 import { questions, reasons, rewordedBy, type LockReason } from './reasons.ts'

@@ -1,6 +1,6 @@
 /** The lock store: granting, releasing and expiring leases. */
 import type { NodeId } from '../../model/identity.ts'
-import { note, send, setTimer } from '../effects.ts'
+import { note, send, setTimer } from '../_parts/effects.ts'
 import { persistLease, persistTakeover } from './durability.ts'
 import type { Lease, MessageOf, Owner } from './messages.ts'
 import type { Store } from './state.ts'

@@ -1,5 +1,5 @@
+import { ruleTable, type InjectedBug } from '../_parts/rule-table.ts'
 import type { StormHint } from '../contract.ts'
-import { ruleTable, type InjectedBug } from '../rule-table.ts'
 import type { Settings } from './state.ts'
 
 type Variant = Settings['variant']

@@ -1,5 +1,5 @@
 /** The rules of the lease lock as the board teaches them, and the reasons that the handlers report. */
-import type { Guide, RuleDefinition, Variant } from '../guide.ts'
+import type { Guide, RuleDefinition, Variant } from '../_parts/guide.ts'
 
 const hasTokens = ({ config }: Variant): boolean => config['variant'] === 'fencing'
 const hasOwners = ({ config }: Variant): boolean => config['variant'] !== 'setnx'

@@ -1,6 +1,6 @@
 import { row, type DiskImage } from '../../model/durable.ts'
 import type { NodeContext } from '../contract.ts'
-import { note, persist } from '../effects.ts'
+import { note, persist } from '../_parts/effects.ts'
 import { layoutOf } from './membership.ts'
 import type { Cell, Lease } from './messages.ts'
 import { rulesOf } from './mutants.ts'

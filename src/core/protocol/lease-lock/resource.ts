@@ -1,6 +1,6 @@
 /** The protected resource: counters that workers read and write, with a fencing check that rejects stale tokens. */
 import type { NodeId } from '../../model/identity.ts'
-import { note, send } from '../effects.ts'
+import { note, send } from '../_parts/effects.ts'
 import { persistCell } from './durability.ts'
 import type { MessageOf } from './messages.ts'
 import type { Resource } from './state.ts'

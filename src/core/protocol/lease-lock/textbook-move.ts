@@ -1,4 +1,4 @@
-import type { TextbookMove } from '../textbook-move.ts'
+import type { TextbookMove } from '../_parts/textbook-move.ts'
 
 /** Kleppmann's paused holder. The other worker gets a job, so that it takes the lock when the lease ends. */
 export const pausedHolder: TextbookMove = {

@@ -2,7 +2,7 @@
 import type { Chip, NodeFace } from '../../model/display/node-face.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import type { FaceContext } from '../contract.ts'
-import { chipsRow, headOf, textRow } from '../face.ts'
+import { chipsRow, headOf, textRow } from '../_parts/face.ts'
 import { opinionsOf } from '../../detect/detector.ts'
 import type { MembershipNode } from './state.ts'
 

@@ -4,7 +4,7 @@ import type { OpinionState } from '../../detect/opinion.ts'
 import type { Fact } from '../../model/display/guide.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { textFor } from '../../text/catalogue-text.ts'
-import { namesText, type Guide } from '../guide.ts'
+import { namesText, type Guide } from '../_parts/guide.ts'
 import { questions, reasons, rewordedBy, type MembershipReason } from './reasons.ts'
 import type { MembershipNode } from './state.ts'
 

@@ -1,6 +1,6 @@
 import { phiOf } from '../../detect/phi.ts'
 import { correctDetectorRules, type DetectorRules } from '../../detect/rules.ts'
-import { ruleTable, type InjectedBug } from '../rule-table.ts'
+import { ruleTable, type InjectedBug } from '../_parts/rule-table.ts'
 
 /** The detector's rules, and whether messages are sent before their incarnation number is durable. */
 export interface Rules extends DetectorRules {

@@ -1,7 +1,7 @@
 import { opinionsOf } from '../../detect/detector.ts'
 import type { ClientId } from '../../model/identity.ts'
 import type { Operation, Reply } from '../../model/operation.ts'
-import { sendReplyEarly } from '../effects.ts'
+import { sendReplyEarly } from '../_parts/effects.ts'
 import type { MembershipNode } from './state.ts'
 
 /** Any node replies at once with its own opinions (MEM-10). Two nodes need not agree. */

@@ -1,6 +1,6 @@
 /** The rules of failure detection as the board teaches them, and the rule behind each reason of a detector. */
 import type { DetectorReason } from '../../detect/reason.ts'
-import type { Guide, RuleDefinition, Variant } from '../guide.ts'
+import type { Guide, RuleDefinition, Variant } from '../_parts/guide.ts'
 
 const isSwim = ({ config }: Variant): boolean => config['detector'] === 'swim'
 const hasHeartbeats = (variant: Variant): boolean => !isSwim(variant)

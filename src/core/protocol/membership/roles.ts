@@ -1,5 +1,5 @@
 /** The single role of the group's nodes. */
-import { note } from '../effects.ts'
+import { note } from '../_parts/effects.ts'
 import type { MembershipNode } from './state.ts'
 
 /** All nodes always have the same role. */

@@ -1,7 +1,7 @@
 /** Multi-Paxos on disk: each acceptor's promise, and its vote in each slot. */
 import { ballotText, type Ballot } from '../../model/algorithms/ballot.ts'
 import { textFor } from '../../text/catalogue-text.ts'
-import { commandLook, logLayout } from '../on-disk/log-layout.ts'
+import { commandLook, logLayout } from '../_parts/on-disk/log-layout.ts'
 import type { Vote } from './messages.ts'
 
 export const disk = logLayout<Vote>({

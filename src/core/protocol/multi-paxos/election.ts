@@ -1,7 +1,7 @@
 /** Leader election: suspicion, pre-vote, phase 1 for all slots, and heartbeats. */
 import { ballotNumber, compareBallots, type Ballot } from '../../model/algorithms/ballot.ts'
 import type { NodeId } from '../../model/identity.ts'
-import { cancelTimer, note, persist, send, sendEarly, setTimer } from '../effects.ts'
+import { cancelTimer, note, persist, send, sendEarly, setTimer } from '../_parts/effects.ts'
 import type { Command, DoneTag, MessageOf, ReportedVote } from './messages.ts'
 import { flush, learnFromProposer, propose, resendLost } from './replication.ts'
 import { beginRound, redirectPendingReads, longestSilentPeer } from './read.ts'

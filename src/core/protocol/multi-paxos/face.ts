@@ -1,8 +1,8 @@
 /** A Multi-Paxos node's face: its ballot, a candidate's promises, and its last slots. */
 import type { NodeFace } from '../../model/display/node-face.ts'
 import { textFor } from '../../text/catalogue-text.ts'
+import { chipsRow, entryChips, headOf, tallyOf, tallyRows, textRow } from '../_parts/face.ts'
 import type { FaceContext } from '../contract.ts'
-import { chipsRow, entryChips, headOf, tallyOf, tallyRows, textRow } from '../face.ts'
 import type { PaxosState } from './state.ts'
 
 export function face({ volatile, durable, quorum, nodes }: PaxosState, { view }: FaceContext): NodeFace {

@@ -1,5 +1,5 @@
 import type { FalsificationKind, NodeContext, Protocol } from '../contract.ts'
-import { falsifiedOperation } from '../falsified-operation.ts'
+import { falsifiedOperation } from '../_parts/falsified-operation.ts'
 import { multiPaxosInfo } from './info.ts'
 import { disk } from './disk.ts'
 import { face } from './face.ts'

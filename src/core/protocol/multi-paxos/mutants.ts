@@ -1,5 +1,5 @@
 import { compareBallots, type Ballot } from '../../model/algorithms/ballot.ts'
-import { ruleTable, type InjectedBug } from '../rule-table.ts'
+import { ruleTable, type InjectedBug } from '../_parts/rule-table.ts'
 import { sameCommand, type CommandId, type Vote } from './messages.ts'
 
 /** The rules that injected bugs change. Each bug is the correct table with one member replaced. */

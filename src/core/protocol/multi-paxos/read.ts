@@ -3,7 +3,7 @@ import { compareBallots } from '../../model/algorithms/ballot.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { Input } from '../../model/input.ts'
 import { execute } from '../../model/algorithms/store.ts'
-import { sendEarly, sendReplyEarly } from '../effects.ts'
+import { sendEarly, sendReplyEarly } from '../_parts/effects.ts'
 import type { MessageOf, PaxosMessage } from './messages.ts'
 import { isIsolated, type PaxosOutbox, type Leadership, type PaxosState } from './state.ts'
 

@@ -6,7 +6,7 @@ import { isRoleNote } from '../../model/note.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import type { ClusterContext } from '../../trace/invariant.ts'
 import { onDurableWrites } from '../../trace/durable-writes.ts'
-import { traceRules, type EventCheck } from '../trace-rules.ts'
+import { traceRules, type EventCheck } from '../_parts/trace-rules.ts'
 import { promisedIn, voteIn } from './durability.ts'
 import {
   equalCommands,

@@ -1,7 +1,7 @@
 /** Multi-primary replication on disk: each node's replica of each key, with the updates that it contains. */
 import { textFor } from '../../text/catalogue-text.ts'
 import { versionsOf } from '../../model/crdt/mv-register.ts'
-import { keyLayout, siblingsLook, writesOneOf } from '../on-disk/key-layout.ts'
+import { keyLayout, siblingsLook, writesOneOf } from '../_parts/on-disk/key-layout.ts'
 import { displayValue, shortVector } from './describe.ts'
 import type { KeyReplica } from './merge.ts'
 

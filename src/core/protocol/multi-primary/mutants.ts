@@ -6,7 +6,7 @@ import { mergeCounters, type PnCounter } from '../../model/crdt/pn-counter.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { descends, mergeVectors, type VersionVector } from '../../model/algorithms/version-vector.ts'
 import type { StormHint } from '../contract.ts'
-import { ruleTable, type InjectedBug } from '../rule-table.ts'
+import { ruleTable, type InjectedBug } from '../_parts/rule-table.ts'
 import type { Actor, Update } from './messages.ts'
 
 /** The rules that the guarantees depend on. An injected bug is the correct table with one member changed. */

@@ -9,7 +9,7 @@ import {
   type VersionVector,
 } from '../../model/algorithms/version-vector.ts'
 import type { NodeContext } from '../contract.ts'
-import { note, persist, send, setTimer } from '../effects.ts'
+import { note, persist, send, setTimer } from '../_parts/effects.ts'
 import { becomePrimary, mergeReplicas, type KeyReplica } from './merge.ts'
 import { peersOf } from './membership.ts'
 import type { Actor, MultiPrimaryMessage } from './messages.ts'

@@ -1,7 +1,7 @@
 /** The acceptor: phases 1b and 2b. */
 import { compareBallots, type Ballot } from '../../model/algorithms/ballot.ts'
 import type { NodeId } from '../../model/identity.ts'
-import { send, sendEarly } from '../effects.ts'
+import { send, sendEarly } from '../_parts/effects.ts'
 import { sameVote, type MessageOf } from './messages.ts'
 import { recordBallot, onNack, preempt } from './proposer.ts'
 import { acceptorWrite, decreeOf, persistRow, type Decree, type PaxosNode } from './state.ts'

@@ -1,7 +1,7 @@
 /** The learner: counts votes, records the chosen value and announces it. */
 import type { Json } from '../../base/json.ts'
 import type { NodeId } from '../../model/identity.ts'
-import { cancelTimer, note, sendEarly } from '../effects.ts'
+import { cancelTimer, note, sendEarly } from '../_parts/effects.ts'
 import type { MessageOf } from './messages.ts'
 import { noteRole } from './proposer.ts'
 import { decreeOf, persistRow, reply, retryTimer, type PaxosNode } from './state.ts'

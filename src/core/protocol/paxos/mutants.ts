@@ -2,7 +2,7 @@ import type { Json } from '../../base/json.ts'
 import { canonicalJson } from '../../base/canonical-json.ts'
 import { ballotText, compareBallots, type Ballot } from '../../model/algorithms/ballot.ts'
 import type { NodeId } from '../../model/identity.ts'
-import { ruleTable, type InjectedBug } from '../rule-table.ts'
+import { ruleTable, type InjectedBug } from '../_parts/rule-table.ts'
 import type { Vote } from './messages.ts'
 import type { AcceptorRow } from './state.ts'
 

@@ -1,5 +1,5 @@
 import type { ClientId, NodeId } from '../../model/identity.ts'
-import { send, sendEarly, sendReplyEarly } from '../effects.ts'
+import { send, sendEarly, sendReplyEarly } from '../_parts/effects.ts'
 import type { MessageOf } from './messages.ts'
 import { learn } from './learner.ts'
 import { reply, type PaxosNode } from './state.ts'

@@ -1,5 +1,5 @@
 /** The rules of Paxos as the board teaches them, and the reasons that the handlers report. */
-import type { Guide, RuleDefinition } from '../guide.ts'
+import type { Guide, RuleDefinition } from '../_parts/guide.ts'
 
 export const rules: readonly RuleDefinition[] = [
   { id: 'prepare-first', cites: ['PAXOS-2', 'PAXOS-5'], change: { mutant: 'larger-number-wins' } },

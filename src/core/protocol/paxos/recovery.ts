@@ -1,7 +1,7 @@
 import type { Json } from '../../base/json.ts'
 import { rowsByIndex, type DiskImage } from '../../model/durable.ts'
 import type { NodeContext } from '../contract.ts'
-import { note, sendEarly, setTimer } from '../effects.ts'
+import { note, sendEarly, setTimer } from '../_parts/effects.ts'
 import { noteRole } from './proposer.ts'
 import { rolesOf } from './membership.ts'
 import type { Decided } from './messages.ts'

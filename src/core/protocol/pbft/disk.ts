@@ -1,8 +1,8 @@
 /** PBFT on disk: each replica's view, and the request that it has accepted for each sequence number. */
 import { textFor } from '../../text/catalogue-text.ts'
-import type { DiskFile } from '../on-disk/disk-file.ts'
-import type { Cell } from '../on-disk/layout.ts'
-import { commandLook, logLayout } from '../on-disk/log-layout.ts'
+import type { DiskFile } from '../_parts/on-disk/disk-file.ts'
+import type { Cell } from '../_parts/on-disk/layout.ts'
+import { commandLook, logLayout } from '../_parts/on-disk/log-layout.ts'
 import type { Durable, Entry } from './state.ts'
 
 export const disk = logLayout<Pick<Entry, 'accepted' | 'prepared'>>({

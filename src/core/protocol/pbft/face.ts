@@ -1,8 +1,8 @@
 /** A PBFT replica's face: its view, the quorum that its next request awaits, and the end of its log. */
 import type { NodeFace, Tally } from '../../model/display/node-face.ts'
 import { textFor } from '../../text/catalogue-text.ts'
+import { chipsRow, entryChips, headOf, tallyOf, tallyRows, textRow } from '../_parts/face.ts'
 import type { FaceContext } from '../contract.ts'
-import { chipsRow, entryChips, headOf, tallyOf, tallyRows, textRow } from '../face.ts'
 import { viewChangeCount, votesFor } from './describe.ts'
 import type { PbftState } from './state.ts'
 

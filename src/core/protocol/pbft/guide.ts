@@ -2,7 +2,7 @@
 import type { Fact } from '../../model/display/guide.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { textFor } from '../../text/catalogue-text.ts'
-import { type FaultyNodes, type Guide, type Observer } from '../guide.ts'
+import { type FaultyNodes, type Guide, type Observer } from '../_parts/guide.ts'
 import { lies } from './lies.ts'
 import type { PrePrepare, RequestOrNull } from './messages.ts'
 import { rulesOf } from './mutants.ts'

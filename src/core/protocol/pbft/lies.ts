@@ -1,6 +1,6 @@
 /** The lies that the learner can tell on the board. None invents a request, because clients sign theirs. */
 import type { Message } from '../../model/message.ts'
-import type { Liar } from '../guide.ts'
+import type { Liar } from '../_parts/guide.ts'
 import {
   falsify,
   nullDigest,

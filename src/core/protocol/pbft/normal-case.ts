@@ -3,7 +3,7 @@ import type { NodeId } from '../../model/identity.ts'
 import type { Input } from '../../model/input.ts'
 import { applyOnce } from '../../model/algorithms/session.ts'
 import type { Reply } from '../../model/operation.ts'
-import { cancelTimer, note, persist, send, sendReply, setTimer } from '../effects.ts'
+import { cancelTimer, note, persist, send, sendReply, setTimer } from '../_parts/effects.ts'
 import {
   digestOf,
   matchesDigest,

@@ -1,5 +1,5 @@
 /** The rules of PBFT as the board teaches them, and the reasons that the handlers and the clients report. */
-import type { Guide, RuleDefinition } from '../guide.ts'
+import type { Guide, RuleDefinition } from '../_parts/guide.ts'
 
 export const rules: readonly RuleDefinition[] = [
   { id: 'signed', cites: ['PBFT-2', 'PBFT-3'] },

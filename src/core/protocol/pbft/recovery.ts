@@ -5,7 +5,7 @@ import type { NodeId } from '../../model/identity.ts'
 import { restoreSessions, sessionsSnapshot } from '../../model/algorithms/session.ts'
 import { restoreStore, storeFor, storeSnapshot } from '../../model/algorithms/store.ts'
 import type { NodeContext } from '../contract.ts'
-import { note, persist, send, setTimer } from '../effects.ts'
+import { note, persist, send, setTimer } from '../_parts/effects.ts'
 import {
   isValidPrePrepare,
   isValidCertificate,

@@ -7,8 +7,8 @@ import type { ClientId, NodeId } from '../../model/identity.ts'
 import type { Sessions } from '../../model/algorithms/session.ts'
 import type { Store } from '../../model/algorithms/store.ts'
 import type { Config } from '../contract.ts'
-import { note, send } from '../effects.ts'
-import type { Say } from '../guide.ts'
+import { note, send } from '../_parts/effects.ts'
+import type { Say } from '../_parts/guide.ts'
 import {
   signed,
   type Certificate,

@@ -1,6 +1,6 @@
 /** View changes: their timers, the view-change and new-view messages, and validation of certificates. */
 import type { NodeId } from '../../model/identity.ts'
-import { cancelTimer, note, persist, setTimer } from '../effects.ts'
+import { cancelTimer, note, persist, setTimer } from '../_parts/effects.ts'
 import {
   matchesDigest,
   isSigned,

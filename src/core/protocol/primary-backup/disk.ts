@@ -1,6 +1,6 @@
 /** Primary-backup on disk: the latest view that each node knows, and each server's records. */
 import { textFor } from '../../text/catalogue-text.ts'
-import { commandLook, logLayout } from '../on-disk/log-layout.ts'
+import { commandLook, logLayout } from '../_parts/on-disk/log-layout.ts'
 import type { LogRecord, View } from './messages.ts'
 
 export const disk = logLayout<LogRecord>({

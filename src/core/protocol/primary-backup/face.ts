@@ -1,8 +1,8 @@
 /** The faces of the view service and of a server. */
 import type { NodeFace } from '../../model/display/node-face.ts'
 import { textFor } from '../../text/catalogue-text.ts'
+import { chipsRow, dataText, entryChips, headOf, textRow } from '../_parts/face.ts'
 import type { FaceContext } from '../contract.ts'
-import { chipsRow, dataText, entryChips, headOf, textRow } from '../face.ts'
 import { deadServers } from './membership.ts'
 import { lengthOf, type PrimaryBackupState, type Server, type ViewService } from './state.ts'
 

@@ -1,7 +1,7 @@
 /** Primary-backup on the board: a primary that has been replaced without knowing it. */
 import type { Fact } from '../../model/display/guide.ts'
 import { textFor } from '../../text/catalogue-text.ts'
-import type { Guide } from '../guide.ts'
+import type { Guide } from '../_parts/guide.ts'
 import { questions, reasons, rewordedBy, type BackupReason } from './reasons.ts'
 import type { PrimaryBackupState } from './state.ts'
 

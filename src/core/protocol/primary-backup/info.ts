@@ -12,7 +12,7 @@ import {
   type Cluster,
   type RoleDeclaration,
 } from '../contract.ts'
-import { writeOnDisk } from '../key-moment.ts'
+import { writeOnDisk } from '../_parts/key-moment.ts'
 import { viewServiceOf } from './membership.ts'
 import { modes, tables } from './state.ts'
 import type { PrimaryBackupMessage } from './messages.ts'

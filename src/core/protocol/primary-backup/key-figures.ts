@@ -14,7 +14,7 @@ import {
   type ProtocolFigures,
   type KeyFigure,
   type FigureRun,
-} from '../key-figure.ts'
+} from '../_parts/key-figure.ts'
 
 export const keyFigures: ProtocolFigures = {
   notes: ['discarded', 'degraded'],

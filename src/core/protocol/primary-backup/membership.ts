@@ -1,5 +1,5 @@
 import type { NodeId } from '../../model/identity.ts'
-import { note, persist, send } from '../effects.ts'
+import { note, persist, send } from '../_parts/effects.ts'
 import type { MessageOf, Predecessor, View } from './messages.ts'
 import { isAhead, type PrimaryBackupState, type ServerStatus, type ViewService } from './state.ts'
 

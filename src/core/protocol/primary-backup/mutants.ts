@@ -1,4 +1,4 @@
-import { ruleTable, type InjectedBug } from '../rule-table.ts'
+import { ruleTable, type InjectedBug } from '../_parts/rule-table.ts'
 import type { Position, View } from './messages.ts'
 import type { Mode } from './state.ts'
 

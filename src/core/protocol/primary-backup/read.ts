@@ -1,7 +1,7 @@
 import type { ClientId } from '../../model/identity.ts'
 import type { Operation } from '../../model/operation.ts'
 import { execute } from '../../model/algorithms/store.ts'
-import { persist } from '../effects.ts'
+import { persist } from '../_parts/effects.ts'
 import { awaitBackups, sendRecords } from './replication.ts'
 import { roundsPerIncarnation, type Server } from './state.ts'
 

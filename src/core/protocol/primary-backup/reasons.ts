@@ -1,5 +1,5 @@
 /** The rules of primary-backup as the board teaches them, and the reasons that the handlers report. */
-import type { Guide, RuleDefinition } from '../guide.ts'
+import type { Guide, RuleDefinition } from '../_parts/guide.ts'
 
 export const rules: readonly RuleDefinition[] = [
   { id: 'one-primary', cites: ['PB-1', 'PB-13'] },

@@ -6,7 +6,7 @@ import type { Operation, Reply } from '../../model/operation.ts'
 import type { Sessions } from '../../model/algorithms/session.ts'
 import type { Store } from '../../model/algorithms/store.ts'
 import type { Config } from '../contract.ts'
-import type { Say } from '../guide.ts'
+import type { Say } from '../_parts/guide.ts'
 import type {
   LogHistory,
   LogRecord,

@@ -1,7 +1,7 @@
 import { unreachable } from '../../base/unreachable.ts'
 import type { Effect } from '../../model/effect.ts'
 import type { Input } from '../../model/input.ts'
-import { note, sendReplyEarly, setTimer } from '../effects.ts'
+import { note, sendReplyEarly, setTimer } from '../_parts/effects.ts'
 import { onPromote, onView, ping } from './view-change.ts'
 import { onCheck, onPing } from './membership.ts'
 import type { PrimaryBackupMessage } from './messages.ts'

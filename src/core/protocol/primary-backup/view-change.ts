@@ -1,6 +1,6 @@
 /** A server's transition into a new view, as primary or backup. */
 import type { ClientId, NodeId } from '../../model/identity.ts'
-import { cancelTimer, note, persist, send, sendReplyEarly, setTimer } from '../effects.ts'
+import { cancelTimer, note, persist, send, sendReplyEarly, setTimer } from '../_parts/effects.ts'
 import { collectIfNeeded, completeCollecting } from './recovery.ts'
 import { viewServiceOf } from './membership.ts'
 import type { View } from './messages.ts'

@@ -2,7 +2,7 @@
 import type { Json } from '../../base/json.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import type { Operation, Reply } from '../../model/operation.ts'
-import { note, send, sendReply, sendReplyEarly } from '../effects.ts'
+import { note, send, sendReply, sendReplyEarly } from '../_parts/effects.ts'
 import { persistEntry } from './durability.ts'
 import { publisherOf } from './membership.ts'
 import type { MessageOf } from './messages.ts'

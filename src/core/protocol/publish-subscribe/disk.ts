@@ -1,8 +1,8 @@
 /** Publish/subscribe on disk: a column for each message of each topic. */
 import type { Json } from '../../base/json.ts'
 import { textFor, verbatim } from '../../text/catalogue-text.ts'
-import { keyLayout, writesOneOf } from '../on-disk/key-layout.ts'
-import type { DiskLayout } from '../on-disk/layout.ts'
+import { keyLayout, writesOneOf } from '../_parts/on-disk/key-layout.ts'
+import type { DiskLayout } from '../_parts/on-disk/layout.ts'
 import { topicOfRow } from './durability.ts'
 
 const messages = keyLayout({

@@ -1,7 +1,7 @@
 import type { Json } from '../../base/json.ts'
 import type { DiskImage } from '../../model/durable.ts'
 import type { DurabilityRule } from '../../trace/durability-rule.ts'
-import { note, persist } from '../effects.ts'
+import { note, persist } from '../_parts/effects.ts'
 import type { MessageOf } from './messages.ts'
 import type { PubSubNode } from './state.ts'
 import { textFor } from '../../text/catalogue-text.ts'

@@ -1,8 +1,8 @@
 /** A publisher's or subscriber's face: its last messages, how many it has missed, and what a publisher knows of its subscribers. */
 import type { FaceRow, NodeFace } from '../../model/display/node-face.ts'
 import { textFor, verbatim } from '../../text/catalogue-text.ts'
+import { chipsRow, headOf, textRow } from '../_parts/face.ts'
 import type { FaceContext } from '../contract.ts'
-import { chipsRow, headOf, textRow } from '../face.ts'
 import type { PubSubNode } from './state.ts'
 
 const messagesMax = 4

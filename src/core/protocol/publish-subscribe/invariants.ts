@@ -4,7 +4,7 @@ import type { ClientId, NodeId } from '../../model/identity.ts'
 import type { Violation } from '../../model/verdict.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import type { ClusterContext, Invariant } from '../../trace/invariant.ts'
-import { traceRules, type EventCheck } from '../trace-rules.ts'
+import { traceRules, type EventCheck } from '../_parts/trace-rules.ts'
 import { publisherOf, publishersOf } from './membership.ts'
 import type { MessageOf, PubSubMessage, PubSubNote } from './messages.ts'
 

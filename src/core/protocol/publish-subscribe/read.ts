@@ -1,5 +1,5 @@
 import type { ClientId } from '../../model/identity.ts'
-import { sendReply } from '../effects.ts'
+import { sendReply } from '../_parts/effects.ts'
 import { replicaOf, type PubSubNode } from './state.ts'
 
 /** PS-7: every node answers from its own replica, however stale. */

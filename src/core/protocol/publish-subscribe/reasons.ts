@@ -1,5 +1,5 @@
 /** The rules of publish/subscribe as the board teaches them, and the reasons that the handlers report. */
-import type { Guide, RuleDefinition, Variant } from '../guide.ts'
+import type { Guide, RuleDefinition, Variant } from '../_parts/guide.ts'
 
 const isLog = ({ config }: Variant): boolean => config['delivery'] === 'log'
 const isFireAndForget = (variant: Variant): boolean => !isLog(variant)

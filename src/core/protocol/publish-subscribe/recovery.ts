@@ -2,7 +2,7 @@
 import type { DiskImage } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { NodeContext } from '../contract.ts'
-import { note, send, sendEarly, setTimer } from '../effects.ts'
+import { note, send, sendEarly, setTimer } from '../_parts/effects.ts'
 import { noteRole, subscribe } from './subscription.ts'
 import { entriesOf } from './durability.ts'
 import { publisherOf, publishersOf } from './membership.ts'

@@ -1,6 +1,6 @@
 /** Subscriptions and their periodic renewal. Roles never change. */
 import type { NodeId } from '../../model/identity.ts'
-import { note, sendEarly, setTimer } from '../effects.ts'
+import { note, sendEarly, setTimer } from '../_parts/effects.ts'
 import type { PubSubNode } from './state.ts'
 
 export function noteRole(node: PubSubNode): void {

@@ -1,8 +1,8 @@
 /** Raft on disk: each node's term and vote, and its log. */
 import type { NodeId } from '../../model/identity.ts'
 import { textFor } from '../../text/catalogue-text.ts'
-import type { Column } from '../on-disk/layout.ts'
-import { commandLook, logLayout } from '../on-disk/log-layout.ts'
+import type { Column } from '../_parts/on-disk/layout.ts'
+import { commandLook, logLayout } from '../_parts/on-disk/log-layout.ts'
 import { configurationText } from './explain.ts'
 import type { Entry } from './state.ts'
 

@@ -1,8 +1,8 @@
 /** Leader election: pre-vote, RequestVote, role changes, check-quorum and leadership transfer. */
 import { assert } from '../../base/assert.ts'
 import type { NodeId } from '../../model/identity.ts'
-import { cancelTimer, note, send, sendEarly, setTimer } from '../effects.ts'
-import type { Operands } from '../guide.ts'
+import { cancelTimer, note, send, sendEarly, setTimer } from '../_parts/effects.ts'
+import type { Operands } from '../_parts/guide.ts'
 import {
   configurationOf,
   allVoters,

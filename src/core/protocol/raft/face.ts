@@ -1,8 +1,8 @@
 /** A Raft node's face: its term, its votes, its election timer and the end of its log. */
 import type { FaceRow, NodeFace, Tally } from '../../model/display/node-face.ts'
 import { textFor, verbatim } from '../../text/catalogue-text.ts'
+import { chipsRow, dataText, entriesMax, headOf, tallyOf, tallyRows, textRow } from '../_parts/face.ts'
 import type { FaceContext } from '../contract.ts'
-import { chipsRow, dataText, entriesMax, headOf, tallyOf, tallyRows, textRow } from '../face.ts'
 import { voteOperand } from './election.ts'
 import { entryText } from './explain.ts'
 import { configurationOf } from './membership.ts'

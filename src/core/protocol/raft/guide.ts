@@ -2,7 +2,7 @@
 import type { Fact } from '../../model/display/guide.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { textFor } from '../../text/catalogue-text.ts'
-import type { Guide, Observer } from '../guide.ts'
+import type { Guide, Observer } from '../_parts/guide.ts'
 import { entryText } from './explain.ts'
 import { configurationOf } from './membership.ts'
 import { correctRules } from './mutants.ts'

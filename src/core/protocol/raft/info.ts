@@ -13,8 +13,8 @@ import {
   type DisabledInvariants,
   type RoleDeclaration,
 } from '../contract.ts'
-import { crashLeaderAt } from '../textbook-move.ts'
-import { leaderElected } from '../key-moment.ts'
+import { crashLeaderAt } from '../_parts/textbook-move.ts'
+import { leaderElected } from '../_parts/key-moment.ts'
 import type { RaftMessage } from './messages.ts'
 import { explain, explainRow, paraphrase } from './explain.ts'
 import { keyFigures } from './key-figures.ts'

@@ -10,7 +10,7 @@ import {
   type ProtocolFigures,
   type KeyFigure,
   type FigureRun,
-} from '../key-figure.ts'
+} from '../_parts/key-figure.ts'
 
 export const keyFigures: ProtocolFigures = {
   isAboutService: true,

@@ -1,7 +1,7 @@
 import { storeMachine, type MachineFor } from '../../model/algorithms/state-machine.ts'
 import type { Store } from '../../model/algorithms/store.ts'
 import type { FalsificationKind, Protocol } from '../contract.ts'
-import { falsifiedOperation } from '../falsified-operation.ts'
+import { falsifiedOperation } from '../_parts/falsified-operation.ts'
 import { raftInfo } from './info.ts'
 import { disk, entryLook } from './disk.ts'
 import { electionOf, face } from './face.ts'

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../model/identity.ts'
 import type { AdminCommand } from '../../model/input.ts'
-import { note } from '../effects.ts'
+import { note } from '../_parts/effects.ts'
 import { abortTransfer, becomeFollower } from './election.ts'
 import type { RejectionReason } from './messages.ts'
 import { appendAsLeader, replicateTo } from './replication.ts'

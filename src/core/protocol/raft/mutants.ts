@@ -4,7 +4,7 @@ import type { Operation, Reply } from '../../model/operation.ts'
 import { applyOnce, type Sessions } from '../../model/algorithms/session.ts'
 import type { Store } from '../../model/algorithms/store.ts'
 import type { StormHint } from '../contract.ts'
-import { ruleTable, type InjectedBug } from '../rule-table.ts'
+import { ruleTable, type InjectedBug } from '../_parts/rule-table.ts'
 import type { Entry, Position, ReadId } from './state.ts'
 
 /**

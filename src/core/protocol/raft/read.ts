@@ -1,5 +1,5 @@
 import type { NodeId } from '../../model/identity.ts'
-import { note, send, sendEarly, sendReplyEarly } from '../effects.ts'
+import { note, send, sendEarly, sendReplyEarly } from '../_parts/effects.ts'
 import { configurationOf, quorumValue } from './membership.ts'
 import type { MessageOf } from './messages.ts'
 import { broadcastHeartbeat, redirect } from './replication.ts'

@@ -6,7 +6,7 @@ import { restoreSessions, sessionsSnapshot } from '../../model/algorithms/sessio
 import type { StateMachine } from '../../model/algorithms/state-machine.ts'
 import type { Store } from '../../model/algorithms/store.ts'
 import type { Config, NodeContext } from '../contract.ts'
-import { cancelTimer, note, persist, send, sendEarly, setTimer } from '../effects.ts'
+import { cancelTimer, note, persist, send, sendEarly, setTimer } from '../_parts/effects.ts'
 import { resetElectionTimer, becomeFollower, voteOperand } from './election.ts'
 import { configurationAt, hasQuorum, initialConfiguration } from './membership.ts'
 import type { MessageOf } from './messages.ts'

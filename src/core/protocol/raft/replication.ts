@@ -3,8 +3,8 @@ import type { DurableWrite } from '../../model/durable.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import type { Input } from '../../model/input.ts'
 import { isReadOnly } from '../../model/operation.ts'
-import { note, persist, send, sendEarly, sendReplyEarly, setTimer } from '../effects.ts'
-import type { Operands } from '../guide.ts'
+import { note, persist, send, sendEarly, sendReplyEarly, setTimer } from '../_parts/effects.ts'
+import type { Operands } from '../_parts/guide.ts'
 import { continueTransfer } from './election.ts'
 import {
   adoptConfiguration,

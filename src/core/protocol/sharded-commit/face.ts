@@ -2,7 +2,7 @@
 import type { Mark, NodeFace, Tally } from '../../model/display/node-face.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import type { FaceContext } from '../contract.ts'
-import { chipsRow, headOf, tallyOf, tallyRows, transactionChip } from '../face.ts'
+import { chipsRow, headOf, tallyOf, tallyRows, transactionChip } from '../_parts/face.ts'
 import type { LogRow } from '../../model/display/node-view.ts'
 import { electionOf } from '../raft/machine.ts'
 import { roleOf } from './describe.ts'

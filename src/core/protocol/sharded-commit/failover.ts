@@ -3,7 +3,7 @@ import { unreachable } from '../../base/unreachable.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { Txid } from '../../model/algorithms/transaction-id.ts'
 import { leaderTermOf } from '../raft/machine.ts'
-import { note, setTimer } from '../effects.ts'
+import { note, setTimer } from '../_parts/effects.ts'
 import { isCoordinatorGroup, sendToGroup, tryNextMember, coordinatorName } from './membership.ts'
 import { sendPrepare, commit, abortTransaction, isProposed, propose, sendDecision } from './commit.ts'
 import {

@@ -6,13 +6,13 @@ import { textFor } from '../../text/catalogue-text.ts'
 import { paperNamesWithin } from '../../model/display/message-names.ts'
 import { purposesWithin, type MessagePurposes } from '../../model/display/purpose.ts'
 import type { ProtocolInfo, ConfigField, Cluster, RoleDeclaration } from '../contract.ts'
-import { crashLeaderAt } from '../textbook-move.ts'
+import { crashLeaderAt } from '../_parts/textbook-move.ts'
 import { raftInfo } from '../raft/info.ts'
 import { groupsOf, shardOf } from './membership.ts'
 import type { InterGroupMessage } from './messages.ts'
 import { explain } from './explain.ts'
 import { paraphrase, subjectOf } from './paraphrase.ts'
-import { innerDisabledInvariants, type Group } from '../nested.ts'
+import { innerDisabledInvariants, type Group } from '../_parts/nested.ts'
 
 const nodesMax = 9
 

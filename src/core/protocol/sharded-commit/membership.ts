@@ -4,8 +4,8 @@
  */
 import { accountIndex, accountNames } from '../../model/clients/bank.ts'
 import type { NodeId } from '../../model/identity.ts'
-import type { Group } from '../nested.ts'
-import { sendEarly } from '../effects.ts'
+import type { Group } from '../_parts/nested.ts'
+import { sendEarly } from '../_parts/effects.ts'
 import type { InterGroupMessage } from './messages.ts'
 import type { GroupMembership, ShardedNode } from './state.ts'
 

@@ -2,7 +2,7 @@ import type { Change, Write } from '../../model/clients/bank.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import { roleNotes, type BlockedNote, type NoteTableOf, type RoleNote } from '../../model/note.ts'
 import type { Txid } from '../../model/algorithms/transaction-id.ts'
-import type { GroupMessage, GroupNote } from '../nested.ts'
+import type { GroupMessage, GroupNote } from '../_parts/nested.ts'
 import type { RaftMessage } from '../raft/machine.ts'
 import type { DecisionCode } from '../../model/clients/rejection.ts'
 

@@ -1,4 +1,4 @@
-import { ruleTable, type InjectedBug } from '../rule-table.ts'
+import { ruleTable, type InjectedBug } from '../_parts/rule-table.ts'
 import type { Decision } from './messages.ts'
 
 /** The rules that injected bugs change. Each bug is the correct table with one member replaced. */

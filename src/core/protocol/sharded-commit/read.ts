@@ -4,8 +4,8 @@
  * ReadIndex) that no other leader has presumed the transaction aborted and released its locks while the votes
  * arrived (SC-11).
  */
-import { queryOperation } from '../nested.ts'
-import { cancelTimer } from '../effects.ts'
+import { queryOperation } from '../_parts/nested.ts'
+import { cancelTimer } from '../_parts/effects.ts'
 import { shardNames } from './membership.ts'
 import { openTransaction, sendDecision } from './commit.ts'
 import {

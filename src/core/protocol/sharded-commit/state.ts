@@ -7,9 +7,9 @@ import type { ClientId, NodeId } from '../../model/identity.ts'
 import type { Operation, Reply } from '../../model/operation.ts'
 import type { Txid } from '../../model/algorithms/transaction-id.ts'
 import type { Config } from '../contract.ts'
-import { Nested, type Group, type GroupReply, type Member } from '../nested.ts'
+import { Nested, type Group, type GroupReply, type Member } from '../_parts/nested.ts'
 import { raft, type RaftNode } from '../raft/machine.ts'
-import { sendReplyEarly } from '../effects.ts'
+import { sendReplyEarly } from '../_parts/effects.ts'
 import type {
   AbortReason,
   Balances,

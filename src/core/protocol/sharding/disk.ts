@@ -1,8 +1,8 @@
 /** Sharding on disk: the configuration that each node has reached, and the file that holds each key. */
 import { textFor } from '../../text/catalogue-text.ts'
-import type { DiskFile } from '../on-disk/disk-file.ts'
-import { keyLayout, writesOneOf } from '../on-disk/key-layout.ts'
-import type { Cell, CellLook } from '../on-disk/layout.ts'
+import type { DiskFile } from '../_parts/on-disk/disk-file.ts'
+import { keyLayout, writesOneOf } from '../_parts/on-disk/key-layout.ts'
+import type { Cell, CellLook } from '../_parts/on-disk/layout.ts'
 import type { Bundle, KeyRecord } from './messages.ts'
 import type { DurableState } from './state.ts'
 

@@ -1,5 +1,5 @@
 /** Consistent hashing on the board. */
-import type { Guide } from '../guide.ts'
+import type { Guide } from '../_parts/guide.ts'
 import { questions, reasons, type ShardingReason } from './reasons.ts'
 import { RingObserver } from './ring-observer.ts'
 import type { ShardingState } from './state.ts'

@@ -9,7 +9,7 @@ import {
   type ConfigField,
   type RoleDeclaration,
 } from '../contract.ts'
-import { writeOnDisk } from '../key-moment.ts'
+import { writeOnDisk } from '../_parts/key-moment.ts'
 import { methods, ownerIn, placementOf, rebalanced, type Method, type Placement } from './placement.ts'
 import type { ShardingMessage } from './messages.ts'
 import { tables } from './state.ts'

@@ -1,6 +1,6 @@
 import { pointAt } from '../../model/algorithms/hash-ring.ts'
 import type { NodeId } from '../../model/identity.ts'
-import { ruleTable, type InjectedBug } from '../rule-table.ts'
+import { ruleTable, type InjectedBug } from '../_parts/rule-table.ts'
 import { rebalanced, correctLookup, type LookupRules } from './placement.ts'
 import type { KeyRecord } from './messages.ts'
 

@@ -1,5 +1,5 @@
 /** The rules of consistent hashing as the board teaches them, and the reasons that the handlers report. */
-import type { Guide, RuleDefinition } from '../guide.ts'
+import type { Guide, RuleDefinition } from '../_parts/guide.ts'
 
 export const rules: readonly RuleDefinition[] = [
   { id: 'clockwise', cites: ['SHARD-1', 'SHARD-2'], change: { config: { placement: 'mod-n' } } },

@@ -1,7 +1,7 @@
 /** Reconfiguration: the controller issues numbered configurations, and servers adopt them in order. */
 import type { NodeId } from '../../model/identity.ts'
 import type { AdminCommand } from '../../model/input.ts'
-import { note, persist, send } from '../effects.ts'
+import { note, persist, send } from '../_parts/effects.ts'
 import { lookupHash, mayMove, sampleOf } from './placement.ts'
 import type { Bundle, Configuration, KeyRecord, MessageOf, NoteOf, MigrationReport } from './messages.ts'
 import { retryWaiting } from './requests.ts'

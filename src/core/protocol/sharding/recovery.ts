@@ -1,7 +1,7 @@
 import { row, rowsByIndex, type DiskImage } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { NodeContext } from '../contract.ts'
-import { note, persist, send, setTimer } from '../effects.ts'
+import { note, persist, send, setTimer } from '../_parts/effects.ts'
 import { configure } from './reconfiguration.ts'
 import { mayMove } from './placement.ts'
 import type { Bundle, Configuration, KeyRecord, MessageOf } from './messages.ts'

@@ -4,7 +4,7 @@ import type { ClientId } from '../../model/identity.ts'
 import { isReadOnly, type Operation } from '../../model/operation.ts'
 import { applyOnce, type Sessions } from '../../model/algorithms/session.ts'
 import { createStore, execute } from '../../model/algorithms/store.ts'
-import { note, persist } from '../effects.ts'
+import { note, persist } from '../_parts/effects.ts'
 import type { KeyRecord } from './messages.ts'
 import type { Placement } from './placement.ts'
 import {

@@ -11,7 +11,7 @@ import {
 } from '../../model/display/ring-picture.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { textFor } from '../../text/catalogue-text.ts'
-import { namesText, type Membership, type Observer, type Pictured, type SeenNode } from '../guide.ts'
+import { namesText, type Membership, type Observer, type Pictured, type SeenNode } from '../_parts/guide.ts'
 import { ringShareOf, wrapsAround, type Placement } from './placement.ts'
 import { awaitedBy, isComplete } from './recovery.ts'
 import { hasArrived, isServing } from './requests.ts'

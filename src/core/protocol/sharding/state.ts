@@ -5,7 +5,7 @@ import type { Effect } from '../../model/effect.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import type { Operation, Reply } from '../../model/operation.ts'
 import type { Config } from '../contract.ts'
-import type { Say } from '../guide.ts'
+import type { Say } from '../_parts/guide.ts'
 import { ownerIn, placementOf, type Method, type Placement } from './placement.ts'
 import type {
   Bundle,

@@ -1,17 +1,17 @@
 /**
  * Failure-free commit: can-commit, pre-commit and do-commit with their responses, the coordinator's side first. A
  * participant does the work on can-commit, so a transfer costs six messages per participant. Locking and voting are
- * shared with two-phase commit, in `../atomic-commitment/`.
+ * shared with two-phase commit, in `../_parts/atomic-commitment/`.
  */
 import { required } from '../../base/assert.ts'
 import { bankProblem, type Change } from '../../model/clients/bank.ts'
 import type { DurableWrite } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { compareTxids, type Txid } from '../../model/algorithms/transaction-id.ts'
-import { forgetBelowFloor, force } from '../atomic-commitment/log.ts'
-import type { Decision } from '../atomic-commitment/messages.ts'
-import { sendReads } from '../atomic-commitment/read-only-transactions.ts'
-import { reply, sendNow, type ClientRequest } from '../atomic-commitment/state.ts'
+import { forgetBelowFloor, force } from '../_parts/atomic-commitment/log.ts'
+import type { Decision } from '../_parts/atomic-commitment/messages.ts'
+import { sendReads } from '../_parts/atomic-commitment/read-only-transactions.ts'
+import { reply, sendNow, type ClientRequest } from '../_parts/atomic-commitment/state.ts'
 import {
   countVote,
   endCommit,
@@ -24,15 +24,15 @@ import {
   noteDecision,
   createTransaction,
   type VoteOutcome,
-} from '../atomic-commitment/transactions.ts'
+} from '../_parts/atomic-commitment/transactions.ts'
 import {
   markAborted,
   abortLocally,
   isActive,
   finishTransaction,
   voteYes,
-} from '../atomic-commitment/votes.ts'
-import { cancelTimer, note, send, setTimer } from '../effects.ts'
+} from '../_parts/atomic-commitment/votes.ts'
+import { cancelTimer, note, send, setTimer } from '../_parts/effects.ts'
 import { setSilenceTimer, followToStage, isRecovering, reportTo, sendState } from './termination.ts'
 import { recordOf } from './membership.ts'
 import type { DecisionCause, MessageOf, SiteState } from './messages.ts'

@@ -1,6 +1,6 @@
 import type { NodeView } from '../../model/display/node-view.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
-import { coordinatorView, blockedTransactionsOf, participantView } from '../atomic-commitment/view.ts'
+import { coordinatorView, blockedTransactionsOf, participantView } from '../_parts/atomic-commitment/view.ts'
 import { isRecovering } from './termination.ts'
 import { othersOf, recordOf } from './membership.ts'
 import type { Coordinator, Participant, ThreePhaseState } from './state.ts'

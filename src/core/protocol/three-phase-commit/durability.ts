@@ -11,7 +11,7 @@ import {
   durabilityRule,
   voteMissing,
   type TransactionMessage,
-} from '../atomic-commitment/log.ts'
+} from '../_parts/atomic-commitment/log.ts'
 import type { MessageOf, Stage } from './messages.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 

@@ -2,7 +2,7 @@ import type { Message } from '../../model/message.ts'
 import type { Note } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
-import { explainNote, paraphraseCommitment } from '../atomic-commitment/explain.ts'
+import { explainNote, paraphraseCommitment } from '../_parts/atomic-commitment/explain.ts'
 import type { ThreePhaseMessage, NoteOf, ThreePhaseNote } from './messages.ts'
 
 export function explain(rawNote: Note, node: NodeId): CatalogueText | null {

@@ -1,6 +1,6 @@
 import type { NodeFace } from '../../model/display/node-face.ts'
 import type { Txid } from '../../model/algorithms/transaction-id.ts'
-import { coordinatorFace, participantFace } from '../atomic-commitment/face.ts'
+import { coordinatorFace, participantFace } from '../_parts/atomic-commitment/face.ts'
 import type { FaceContext } from '../contract.ts'
 import type { Participant, ThreePhaseState } from './state.ts'
 import { isRecovering } from './termination.ts'

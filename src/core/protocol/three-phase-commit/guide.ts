@@ -1,8 +1,8 @@
 /** Three-phase commit on the board. */
 import type { NodeId } from '../../model/identity.ts'
 import { textFor } from '../../text/catalogue-text.ts'
-import { commitOperandText, createCommitObserver } from '../atomic-commitment/guide.ts'
-import type { Guide } from '../guide.ts'
+import { commitOperandText, createCommitObserver } from '../_parts/atomic-commitment/guide.ts'
+import type { Guide } from '../_parts/guide.ts'
 import { statesText } from './explain.ts'
 import type { SiteState } from './messages.ts'
 import { questions, reasons, rewordedBy, type ThreePhaseReason } from './reasons.ts'

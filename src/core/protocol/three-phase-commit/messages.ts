@@ -7,7 +7,7 @@ import type {
   Decision,
   DecisionCause as BaseDecisionCause,
   VoteRequest,
-} from '../atomic-commitment/messages.ts'
+} from '../_parts/atomic-commitment/messages.ts'
 
 /**
  * A site's stage in a transaction. `uncertain`: the site voted yes (Skeen's state w). `pre-aborted` exists only under

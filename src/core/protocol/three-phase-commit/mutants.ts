@@ -1,13 +1,13 @@
 import type { StormHint } from '../contract.ts'
-import { ruleTable, type InjectedBug } from '../rule-table.ts'
-import type { Decision } from '../atomic-commitment/messages.ts'
+import { ruleTable, type InjectedBug } from '../_parts/rule-table.ts'
+import type { Decision } from '../_parts/atomic-commitment/messages.ts'
 import {
   commitsOnAnyYes,
   releasesLocksAtVote,
   correctVotingRules,
   votesBeforeForce,
   type VotingRules,
-} from '../atomic-commitment/mutants.ts'
+} from '../_parts/atomic-commitment/mutants.ts'
 import type { SiteState } from './messages.ts'
 
 /** A terminator's action on the states that it has collected. */

@@ -1,8 +1,8 @@
 /**
- * Read-only transactions are decided by the votes, in one phase; see `../atomic-commitment/read-only-transactions.ts`.
+ * Read-only transactions are decided by the votes, in one phase; see `../_parts/atomic-commitment/read-only-transactions.ts`.
  */
 import type { NodeId } from '../../model/identity.ts'
-import { recordValues } from '../atomic-commitment/read-only-transactions.ts'
+import { recordValues } from '../_parts/atomic-commitment/read-only-transactions.ts'
 import type { MessageOf } from './messages.ts'
 import { sendCanCommit } from './commit.ts'
 import type { Coordinator } from './state.ts'

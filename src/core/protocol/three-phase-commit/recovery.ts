@@ -2,17 +2,17 @@
 import type { Write } from '../../model/clients/bank.ts'
 import type { DiskImage } from '../../model/durable.ts'
 import { compareTxids, type Txid } from '../../model/algorithms/transaction-id.ts'
-import { coordinatorOf } from '../atomic-commitment/membership.ts'
+import { coordinatorOf } from '../_parts/atomic-commitment/membership.ts'
 import {
   beginIncarnation,
   newCoordinator,
   newParticipant,
   rowsInOrder,
-} from '../atomic-commitment/recovery.ts'
-import { sendNow, type CommitRecord } from '../atomic-commitment/state.ts'
-import { fromCommitRecord, noteDecision } from '../atomic-commitment/transactions.ts'
+} from '../_parts/atomic-commitment/recovery.ts'
+import { sendNow, type CommitRecord } from '../_parts/atomic-commitment/state.ts'
+import { fromCommitRecord, noteDecision } from '../_parts/atomic-commitment/transactions.ts'
 import type { NodeContext } from '../contract.ts'
-import { note, setTimer } from '../effects.ts'
+import { note, setTimer } from '../_parts/effects.ts'
 import { byTermination, isRecovering, noteBlocked, terminate } from './termination.ts'
 import { othersOf, recordOf } from './membership.ts'
 import type { DecisionCause, Stage, ThreePhaseMessage } from './messages.ts'

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../model/identity.ts'
 import type { Txid } from '../../model/algorithms/transaction-id.ts'
-import type { CommitmentNote, Decision } from '../atomic-commitment/messages.ts'
+import type { CommitmentNote, Decision } from '../_parts/atomic-commitment/messages.ts'
 import {
   microseconds,
   votingSettings,
@@ -11,9 +11,9 @@ import {
   type Uncertainty as BaseUncertainty,
   type Transaction as AnyTransaction,
   type VotingSettings,
-} from '../atomic-commitment/state.ts'
+} from '../_parts/atomic-commitment/state.ts'
 import type { Config } from '../contract.ts'
-import type { Say } from '../guide.ts'
+import type { Say } from '../_parts/guide.ts'
 import type { DecisionCause, SiteState, Stage, ThreePhaseMessage, ThreePhaseNote } from './messages.ts'
 import type { Rules } from './mutants.ts'
 import type { ThreePhaseReason } from './reasons.ts'

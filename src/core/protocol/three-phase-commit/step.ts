@@ -1,11 +1,11 @@
 import { unreachable } from '../../base/unreachable.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { Txid } from '../../model/algorithms/transaction-id.ts'
-import { createStep } from '../atomic-commitment/dispatch.ts'
-import { onHello } from '../atomic-commitment/membership.ts'
-import { endReadOnly } from '../atomic-commitment/read-only-transactions.ts'
-import { isReadOnlyTransaction, type VoteOutcome } from '../atomic-commitment/transactions.ts'
-import { onReadOrVoteRequest } from '../atomic-commitment/work.ts'
+import { createStep } from '../_parts/atomic-commitment/dispatch.ts'
+import { onHello } from '../_parts/atomic-commitment/membership.ts'
+import { endReadOnly } from '../_parts/atomic-commitment/read-only-transactions.ts'
+import { isReadOnlyTransaction, type VoteOutcome } from '../_parts/atomic-commitment/transactions.ts'
+import { onReadOrVoteRequest } from '../_parts/atomic-commitment/work.ts'
 import {
   abort,
   onAckTimeout,

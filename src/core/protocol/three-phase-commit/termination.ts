@@ -6,18 +6,18 @@ import { unreachable } from '../../base/unreachable.ts'
 import type { DurableWrite } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { compareTxids, type Txid } from '../../model/algorithms/transaction-id.ts'
-import { force } from '../atomic-commitment/log.ts'
-import type { Decision } from '../atomic-commitment/messages.ts'
-import { sendNow } from '../atomic-commitment/state.ts'
+import { force } from '../_parts/atomic-commitment/log.ts'
+import type { Decision } from '../_parts/atomic-commitment/messages.ts'
+import { sendNow } from '../_parts/atomic-commitment/state.ts'
 import {
   endWithoutLogging,
   missingFrom,
   sendAbort,
   retryOrReject,
   type VoteOutcome,
-} from '../atomic-commitment/transactions.ts'
-import { abortWaiting } from '../atomic-commitment/votes.ts'
-import { cancelTimer, note, send, setTimer } from '../effects.ts'
+} from '../_parts/atomic-commitment/transactions.ts'
+import { abortWaiting } from '../_parts/atomic-commitment/votes.ts'
+import { cancelTimer, note, send, setTimer } from '../_parts/effects.ts'
 import { othersOf, recordOf } from './membership.ts'
 import type { DecisionCause, MessageOf, SiteState, Stage } from './messages.ts'
 import { majorityOf, type TerminationAction } from './mutants.ts'

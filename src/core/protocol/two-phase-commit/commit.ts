@@ -1,17 +1,17 @@
 /**
  * Failure-free commit: prepare, votes, decision and acknowledgements, the coordinator's side first. A participant
  * does the work on prepare, so a transfer costs four messages per participant. Locking and voting are shared with
- * three-phase commit, in `../atomic-commitment/`.
+ * three-phase commit, in `../_parts/atomic-commitment/`.
  */
 import { assert } from '../../base/assert.ts'
 import { bankProblem, type Change } from '../../model/clients/bank.ts'
 import type { DurableWrite } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { compareTxids, type Txid } from '../../model/algorithms/transaction-id.ts'
-import { forgetBelowFloor, force } from '../atomic-commitment/log.ts'
-import type { Decision } from '../atomic-commitment/messages.ts'
-import { sendReads } from '../atomic-commitment/read-only-transactions.ts'
-import { reply, sendNow, type ClientRequest, type Transaction } from '../atomic-commitment/state.ts'
+import { forgetBelowFloor, force } from '../_parts/atomic-commitment/log.ts'
+import type { Decision } from '../_parts/atomic-commitment/messages.ts'
+import { sendReads } from '../_parts/atomic-commitment/read-only-transactions.ts'
+import { reply, sendNow, type ClientRequest, type Transaction } from '../_parts/atomic-commitment/state.ts'
 import {
   countVote,
   endCommit,
@@ -24,9 +24,9 @@ import {
   noteDecision,
   createTransaction,
   type VoteOutcome,
-} from '../atomic-commitment/transactions.ts'
-import { abortLocally, isActive, finishTransaction, voteYes } from '../atomic-commitment/votes.ts'
-import { cancelTimer, note, send, setTimer } from '../effects.ts'
+} from '../_parts/atomic-commitment/transactions.ts'
+import { abortLocally, isActive, finishTransaction, voteYes } from '../_parts/atomic-commitment/votes.ts'
+import { cancelTimer, note, send, setTimer } from '../_parts/effects.ts'
 import type { MessageOf } from './messages.ts'
 import type { Coordinator, Participant } from './state.ts'
 

@@ -1,8 +1,8 @@
 import { required } from '../../base/assert.ts'
 import type { NodeView } from '../../model/display/node-view.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
-import { coordinatorOf } from '../atomic-commitment/membership.ts'
-import { coordinatorView, blockedTransactionsOf, participantView } from '../atomic-commitment/view.ts'
+import { coordinatorOf } from '../_parts/atomic-commitment/membership.ts'
+import { coordinatorView, blockedTransactionsOf, participantView } from '../_parts/atomic-commitment/view.ts'
 import type { Participant, TwoPhaseState } from './state.ts'
 
 /** A node's state for display. */

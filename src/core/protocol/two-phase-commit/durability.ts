@@ -7,7 +7,7 @@ import {
   incarnationMissing,
   durabilityRule,
   voteMissing,
-} from '../atomic-commitment/log.ts'
+} from '../_parts/atomic-commitment/log.ts'
 import type { DurabilityRule } from '../../trace/durability-rule.ts'
 import type { MessageOf } from './messages.ts'
 import { textFor } from '../../text/catalogue-text.ts'

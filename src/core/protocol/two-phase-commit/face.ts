@@ -1,5 +1,5 @@
 import type { NodeFace } from '../../model/display/node-face.ts'
-import { coordinatorFace, participantFace } from '../atomic-commitment/face.ts'
+import { coordinatorFace, participantFace } from '../_parts/atomic-commitment/face.ts'
 import type { FaceContext } from '../contract.ts'
 import type { TwoPhaseState } from './state.ts'
 

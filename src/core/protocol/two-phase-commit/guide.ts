@@ -1,8 +1,8 @@
 /** Two-phase commit on the board. */
 import type { Fact } from '../../model/display/guide.ts'
 import { textFor } from '../../text/catalogue-text.ts'
-import { commitOperandText, createCommitObserver } from '../atomic-commitment/guide.ts'
-import { namesText, type Guide } from '../guide.ts'
+import { commitOperandText, createCommitObserver } from '../_parts/atomic-commitment/guide.ts'
+import { namesText, type Guide } from '../_parts/guide.ts'
 import { questions, reasons, rewordedBy, type TwoPhaseReason } from './reasons.ts'
 import type { TwoPhaseState } from './state.ts'
 

@@ -10,11 +10,11 @@ import {
   commitValidity,
   forUpdateTransactions,
   topicsOf,
-} from '../atomic-commitment/invariants.ts'
-import { traceRules, type EventCheck } from '../trace-rules.ts'
-import { coordinatorOf } from '../atomic-commitment/membership.ts'
-import { withReusedIdExplanation } from '../atomic-commitment/reused-ids.ts'
-import type { Decision } from '../atomic-commitment/messages.ts'
+} from '../_parts/atomic-commitment/invariants.ts'
+import { traceRules, type EventCheck } from '../_parts/trace-rules.ts'
+import { coordinatorOf } from '../_parts/atomic-commitment/membership.ts'
+import { withReusedIdExplanation } from '../_parts/atomic-commitment/reused-ids.ts'
+import type { Decision } from '../_parts/atomic-commitment/messages.ts'
 import type { TwoPhaseMessage, TwoPhaseNote } from './messages.ts'
 
 const rules = traceRules('two-phase-commit', 'violation')

@@ -5,7 +5,7 @@ import type {
   CommitmentNote,
   Decision,
   VoteRequest,
-} from '../atomic-commitment/messages.ts'
+} from '../_parts/atomic-commitment/messages.ts'
 
 export type TwoPhaseMessage =
   | CommitmentMessage

@@ -1,12 +1,12 @@
-import { ruleTable, type InjectedBug } from '../rule-table.ts'
-import type { Decision } from '../atomic-commitment/messages.ts'
+import { ruleTable, type InjectedBug } from '../_parts/rule-table.ts'
+import type { Decision } from '../_parts/atomic-commitment/messages.ts'
 import {
   commitsOnAnyYes,
   releasesLocksAtVote,
   correctVotingRules,
   votesBeforeForce,
   type VotingRules,
-} from '../atomic-commitment/mutants.ts'
+} from '../_parts/atomic-commitment/mutants.ts'
 
 /**
  * The rules that injected bugs change. Each bug is the correct table with one member replaced; the rest of the protocol

@@ -1,6 +1,6 @@
 /** The rules of two-phase commit as the board teaches them, and the reasons that the handlers report. */
-import { commitReasons, rewordedByVotingBugs, voteQuestion } from '../atomic-commitment/reasons.ts'
-import type { Guide, RuleDefinition } from '../guide.ts'
+import { commitReasons, rewordedByVotingBugs, voteQuestion } from '../_parts/atomic-commitment/reasons.ts'
+import type { Guide, RuleDefinition } from '../_parts/guide.ts'
 
 export const rules: readonly RuleDefinition[] = [
   { id: 'write-then-vote', cites: ['TPC-2'] },

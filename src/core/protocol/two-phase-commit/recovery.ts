@@ -1,14 +1,14 @@
 /** Startup and crash recovery. */
 import type { DiskImage } from '../../model/durable.ts'
-import { coordinatorOf } from '../atomic-commitment/membership.ts'
+import { coordinatorOf } from '../_parts/atomic-commitment/membership.ts'
 import {
   beginIncarnation,
   newCoordinator,
   newParticipant,
   rowsInOrder,
-} from '../atomic-commitment/recovery.ts'
-import type { CommitRecord } from '../atomic-commitment/state.ts'
-import { fromCommitRecord, noteDecision } from '../atomic-commitment/transactions.ts'
+} from '../_parts/atomic-commitment/recovery.ts'
+import type { CommitRecord } from '../_parts/atomic-commitment/state.ts'
+import { fromCommitRecord, noteDecision } from '../_parts/atomic-commitment/transactions.ts'
 import type { NodeContext } from '../contract.ts'
 import { onDecisionTimeout } from './termination.ts'
 import { rulesOf } from './mutants.ts'

@@ -9,9 +9,9 @@ import {
   type Uncertainty as BaseUncertainty,
   type Transaction,
   type VotingSettings,
-} from '../atomic-commitment/state.ts'
+} from '../_parts/atomic-commitment/state.ts'
 import type { Config } from '../contract.ts'
-import type { Say } from '../guide.ts'
+import type { Say } from '../_parts/guide.ts'
 import type { TwoPhaseMessage } from './messages.ts'
 import type { Rules } from './mutants.ts'
 import type { TwoPhaseReason } from './reasons.ts'

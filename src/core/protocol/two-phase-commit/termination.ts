@@ -5,16 +5,16 @@
 import { unreachable } from '../../base/unreachable.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { compareTxids, type Txid } from '../../model/algorithms/transaction-id.ts'
-import { sendNow } from '../atomic-commitment/state.ts'
+import { sendNow } from '../_parts/atomic-commitment/state.ts'
 import {
   endWithoutLogging,
   missingFrom,
   sendAbort,
   retryOrReject,
   type VoteOutcome,
-} from '../atomic-commitment/transactions.ts'
-import { abortWaiting } from '../atomic-commitment/votes.ts'
-import { note, send, setTimer } from '../effects.ts'
+} from '../_parts/atomic-commitment/transactions.ts'
+import { abortWaiting } from '../_parts/atomic-commitment/votes.ts'
+import { note, send, setTimer } from '../_parts/effects.ts'
 import type { MessageOf } from './messages.ts'
 import { abortTransaction, answerUnknown, commitTransaction, onDecision, sendCommit } from './commit.ts'
 import type { Coordinator, Participant } from './state.ts'

@@ -1,7 +1,7 @@
 /** Finds the reason that a way quotes, by replaying a run's nodes. */
 import { Replayer, type ReplaySetup } from '../../debug/replay/replayer.ts'
 import type { Reason } from '../../model/display/guide.ts'
-import { reasonOf } from '../../protocol/commentary.ts'
+import { reasonOf } from '../../protocol/_parts/commentary.ts'
 import type { Protocol } from '../../protocol/contract.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import type { AttemptState } from '../../lab/incident/attempt.ts'

@@ -10,7 +10,7 @@ import { briefFace, faceOf, type FaceItem } from '../../model/display/node-face.
 import type { NodeView } from '../../model/display/node-view.ts'
 import { interventionMoves, movesUntil } from '../../moves/move-list.ts'
 import { experimentAfter } from '../../moves/in-force.ts'
-import { compareNames } from '../../protocol/face.ts'
+import { compareNames } from '../../protocol/_parts/face.ts'
 import { findProtocolInfo } from '../../protocol/protocol-info-of.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import type { TraceEvent } from '../../trace/event.ts'

@@ -5,7 +5,7 @@ import { drawnCounts, drawnMisses, type ListedMiss } from '../../measure/availab
 import type { Span } from '../../measure/availability/spans.ts'
 import { hasGapIn } from '../../measure/curves/steps.ts'
 import type { Measures } from '../../measure/measures.ts'
-import { percent } from '../../protocol/key-figure.ts'
+import { percent } from '../../protocol/_parts/key-figure.ts'
 import { toneOfOutage } from '../../narrative/result/result-text.ts'
 import { seconds } from '../../narrative/result/service-answer.ts'
 import { textFor } from '../../text/catalogue-text.ts'

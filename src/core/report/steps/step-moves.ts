@@ -12,7 +12,7 @@ import { faultPeriods, type FaultPeriod } from '../../narrative/fault-periods.ts
 import { changesText, patternText } from '../../narrative/intervention-text.ts'
 import { nameList } from '../../narrative/name-list.ts'
 import { refusalTexts } from '../../narrative/refusal-text.ts'
-import { duration } from '../../protocol/key-figure.ts'
+import { duration } from '../../protocol/_parts/key-figure.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { moveName } from '../result/move-name.ts'

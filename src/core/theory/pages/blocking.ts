@@ -2,7 +2,7 @@
 import { prng } from '../../base/prng.ts'
 import type { ExperimentFile } from '../../experiment/experiment-file.ts'
 import type { Txid } from '../../model/algorithms/transaction-id.ts'
-import type { CommitmentNote, Decision } from '../../protocol/atomic-commitment/messages.ts'
+import type { CommitmentNote, Decision } from '../../protocol/_parts/atomic-commitment/messages.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import type { TheoryQuantity, TheoryPage, Trial } from '../page.ts'
 import { requestAt, crashes, linkDelay, notesOf, scriptedWorkload } from '../script.ts'

@@ -2,7 +2,7 @@
  * The probability that two-phase commit commits, and how often a coordinator that commits on any yes vote violates
  * atomicity.
  */
-import type { CommitmentNote } from '../../protocol/atomic-commitment/messages.ts'
+import type { CommitmentNote } from '../../protocol/_parts/atomic-commitment/messages.ts'
 import type { TheoryQuantity, TheoryPage, Trial } from '../page.ts'
 import { requestAt, notesOf, scriptedWorkload } from '../script.ts'
 

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../core/model/identity.ts'
 import type { Operation, Reply, WorkloadId } from '../../../core/model/operation.ts'
 import type { SystemNote } from '../../../core/model/external/system-note.ts'
 import type { Config } from '../../../core/protocol/contract.ts'
-import type { DescribedSystem } from '../../../core/protocol/external/system-manifest.ts'
+import type { DescribedSystem } from '../../../core/protocol/_external/system-manifest.ts'
 import type { CatalogueText } from '../../../core/text/catalogue-text.ts'
 
 /** Starts each line for Faultline. Other lines are what the adapter printed. */

@@ -11,7 +11,7 @@ import { findClosestName } from '../../../contract/guard/nearest-key.ts'
 import { UserError } from '../../../contract/user-error.ts'
 import type { Config } from '../../../core/protocol/contract.ts'
 import { systemNodesMax, systemWorkloads as workloads } from '../../../core/model/external/system-bounds.ts'
-import { typedConfig } from '../../../core/protocol/external/system-manifest.ts'
+import { typedConfig } from '../../../core/protocol/_external/system-manifest.ts'
 import { textFor } from '../../../core/text/catalogue-text.ts'
 import type { AdapterDescription } from './adapter-calls.ts'
 

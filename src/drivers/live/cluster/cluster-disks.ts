@@ -2,7 +2,7 @@
 import type { DiskQuery, DiskTable } from '../../../core/model/display/disk-table.ts'
 import type { NodeView } from '../../../core/model/display/node-view.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
-import type { DiskSource } from '../../../core/protocol/on-disk/read-disks.ts'
+import type { DiskSource } from '../../../core/protocol/_parts/on-disk/read-disks.ts'
 import type { DiskActivity } from '../../../core/trace/disk-activity.ts'
 import { databaseFile } from './data-folder.ts'
 import { FileReader } from './file-reader.ts'
@@ -24,7 +24,7 @@ export class ClusterDisks {
   ): Promise<DiskTable> {
     const { dataFolder, tables, recording } = this.#data
     // Imported lazily: a run without a screen needs neither.
-    const { readDisks } = await import('../../../core/protocol/on-disk/read-disks.ts')
+    const { readDisks } = await import('../../../core/protocol/_parts/on-disk/read-disks.ts')
     const protocol = await (this.#protocol ??= this.#loadProtocol())
     const nodes = viewsOf().map(({ node, view }) => ({
       node,
@@ -43,7 +43,9 @@ export class ClusterDisks {
   async #loadProtocol(): Promise<DiskSource['protocol']> {
     const { protocol } = this.#data
     if (protocol.custom !== undefined)
-      return (await import('../../../core/protocol/code-info.ts')).codeProtocolInfo(protocol.custom.code)
+      return (await import('../../../core/protocol/_user-code/code-info.ts')).codeProtocolInfo(
+        protocol.custom.code,
+      )
     return (await import('./thread-protocol.ts')).threadProtocol(protocol)
   }
 

@@ -11,7 +11,7 @@ import {
   type InterventionAction,
 } from '../../../core/model/intervention.ts'
 import { clientContractOf, completeConfig } from '../../../core/protocol/contract.ts'
-import { keyMomentsOf } from '../../../core/protocol/key-moment.ts'
+import { keyMomentsOf } from '../../../core/protocol/_parts/key-moment.ts'
 import type { InFlight } from '../../../core/driver/run-snapshot.ts'
 import { MessagesInFlight } from '../../../core/trace/messages-in-flight.ts'
 import type { TablePage, TableSummary } from './database-reader.ts'

@@ -1,8 +1,8 @@
 /** Loads a protocol inside a worker thread. */
 import { assert } from '../../../core/base/assert.ts'
+import { watched } from '../../../core/protocol/_parts/watched.ts'
+import { withDetector } from '../../../core/protocol/_parts/with-detector.ts'
 import type { Protocol } from '../../../core/protocol/contract.ts'
-import { watched } from '../../../core/protocol/watched.ts'
-import { withDetector } from '../../../core/protocol/with-detector.ts'
 import type { ProtocolReference } from './thread-message.ts'
 
 export async function threadProtocol(reference: ProtocolReference): Promise<Protocol> {
@@ -14,7 +14,10 @@ export async function threadProtocol(reference: ProtocolReference): Promise<Prot
 async function loadBaseProtocol({ id, module, custom }: ProtocolReference): Promise<Protocol> {
   if (custom !== undefined) {
     await (await import('../../code/load-code.ts')).loadCode(custom)
-    return (await import('../../../core/protocol/code-machine.ts')).codeProtocol(custom.code, custom.seed)
+    return (await import('../../../core/protocol/_user-code/code-machine.ts')).codeProtocol(
+      custom.code,
+      custom.seed,
+    )
   }
   if (module !== null) return ((await import(module)) as { protocol: Protocol }).protocol
   // Bypass the registry, or every incarnation of every node would load all protocols.

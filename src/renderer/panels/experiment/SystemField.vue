@@ -2,8 +2,8 @@
 /** The system under test: a built-in protocol, the user's own code, or real processes. The slot is beside it. */
 import { computed } from 'vue'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
-import { externalInfos } from '../../../core/protocol/external/external-infos.ts'
-import { systemProtocol } from '../../../core/protocol/external/system-manifest.ts'
+import { externalInfos } from '../../../core/protocol/_external/external-infos.ts'
+import { systemProtocol } from '../../../core/protocol/_external/system-manifest.ts'
 import { t } from '../../kit/text.ts'
 import { useCodeFiles } from '../../stores/actions/use-code-files.ts'
 import { useAdapter } from '../../stores/experiment/adapter.ts'

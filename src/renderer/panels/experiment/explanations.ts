@@ -5,14 +5,14 @@
 import messages from 'virtual:messages/explanations'
 import { computed, type ComputedRef } from 'vue'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
-import type { ProtocolInfo, RoleDeclaration } from '../../../core/protocol/contract.ts'
 import {
   explainRoles,
   roleExplanation,
   settingExplanation,
   type ExplainedRole,
-} from '../../../core/protocol/explanations.ts'
-import { rolesIn } from '../../../core/protocol/roles.ts'
+} from '../../../core/protocol/_parts/explanations.ts'
+import { rolesIn } from '../../../core/protocol/_parts/roles.ts'
+import type { ProtocolInfo, RoleDeclaration } from '../../../core/protocol/contract.ts'
 import { extendCatalogue } from '../../../core/text/catalogue.ts'
 import { localize, t } from '../../kit/text.ts'
 

@@ -2,7 +2,7 @@
 /** The inspector for the selected node. */
 import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui'
 import { computed, ref } from 'vue'
-import { rolesOfNode } from '../../../core/protocol/roles.ts'
+import { rolesOfNode } from '../../../core/protocol/_parts/roles.ts'
 import { localize, t } from '../../kit/text.ts'
 import { appearanceColour, nodeAppearance } from '../../stores/run/node-appearance.ts'
 import { useNodeSnapshot } from '../../stores/run/use-node-snapshot.ts'

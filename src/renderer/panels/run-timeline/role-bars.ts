@@ -2,7 +2,7 @@
 import { overlapping, type Span } from '../../../core/measure/availability/spans.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import { isRoleNote, type RoleNote } from '../../../core/model/note.ts'
-import { shownRoleKey } from '../../../core/protocol/code-explain.ts'
+import { shownRoleKey } from '../../../core/protocol/_user-code/code-explain.ts'
 import type { NodeStateSpan } from '../../../core/report/result/node-states.ts'
 import { textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'

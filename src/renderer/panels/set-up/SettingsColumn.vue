@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** The settings of the experiment, the most telling ones first. */
 import { computed } from 'vue'
+import { strategiesOf } from '../../../core/protocol/_parts/strategy.ts'
 import { completeConfig } from '../../../core/protocol/contract.ts'
-import { strategiesOf } from '../../../core/protocol/strategy.ts'
 import { localize, t } from '../../kit/text.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
 import { useEditor } from '../../stores/run/editor.ts'

@@ -2,7 +2,7 @@
 /** A strategy setting, with a line that says what each value means. The first of a protocol shows all its values. */
 import { computed, ref, useId } from 'vue'
 import { completeConfig } from '../../../core/protocol/contract.ts'
-import { optionOf, type Strategy } from '../../../core/protocol/strategy.ts'
+import { optionOf, type Strategy } from '../../../core/protocol/_parts/strategy.ts'
 import { settingsAt } from '../../../core/moves/in-force.ts'
 import ChoiceField from '../../kit/ChoiceField.vue'
 import { localize, t } from '../../kit/text.ts'

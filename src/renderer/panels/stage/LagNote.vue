@@ -2,7 +2,7 @@
 /** Says how far the screen trails a run in progress, once a viewer could be misled. */
 import { useIntervalFn } from '@vueuse/core'
 import { computed, ref, watch } from 'vue'
-import { duration } from '../../../core/protocol/key-figure.ts'
+import { duration } from '../../../core/protocol/_parts/key-figure.ts'
 import { localize, t } from '../../kit/text.ts'
 import { useSession } from '../../stores/run/session.ts'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Chooses the key moment at which the run pauses by itself. */
 import { computed, useId } from 'vue'
-import { keyMomentsOf } from '../../../core/protocol/key-moment.ts'
+import { keyMomentsOf } from '../../../core/protocol/_parts/key-moment.ts'
 import { t } from '../../kit/text.ts'
 import { useSession } from '../../stores/run/session.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'

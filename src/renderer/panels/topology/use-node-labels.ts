@@ -1,6 +1,6 @@
 /** The role and epoch labels of a node. */
 import type { NodeFrame } from '../../../contract/session.ts'
-import { shownRoleKey } from '../../../core/protocol/code-explain.ts'
+import { shownRoleKey } from '../../../core/protocol/_user-code/code-explain.ts'
 import { localize, t } from '../../kit/text.ts'
 import { nodeAppearance } from '../../stores/run/node-appearance.ts'
 

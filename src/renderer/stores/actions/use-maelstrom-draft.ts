@@ -1,5 +1,5 @@
 import type { Experiment } from '../../../core/experiment/experiment.ts'
-import { maelstromInfo } from '../../../core/protocol/external/maelstrom-info.ts'
+import { maelstromInfo } from '../../../core/protocol/_external/maelstrom-info.ts'
 import { blankDraft, withProtocol } from '../experiment/draft-edits.ts'
 import { useDraft } from '../experiment/draft.ts'
 import { useMaelstromProgram } from '../experiment/maelstrom-program.ts'

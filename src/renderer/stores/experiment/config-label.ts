@@ -1,4 +1,4 @@
-import { systemProtocol } from '../../../core/protocol/external/system-manifest.ts'
+import { systemProtocol } from '../../../core/protocol/_external/system-manifest.ts'
 
 /**
  * Returns the protocol's label for a setting or a choice, or else derives one from its name: `electionTimeoutMs` →

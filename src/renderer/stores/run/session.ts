@@ -19,7 +19,7 @@ import type {
   SessionFrame,
   SessionState,
 } from '../../../contract/session.ts'
-import { systemProtocol } from '../../../core/protocol/external/system-manifest.ts'
+import { systemProtocol } from '../../../core/protocol/_external/system-manifest.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { shareStructure } from '../../kit/share-structure.ts'
 import { localize, t } from '../../kit/text.ts'

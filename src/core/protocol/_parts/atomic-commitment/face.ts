@@ -1,0 +1,110 @@
+/** The faces that both protocols share: a coordinator's votes, and a participant's locks. */
+import type { FaceRow, Mark, NodeFace, Tally } from '../../../model/display/node-face.ts'
+import { textFor, verbatim } from '../../../text/catalogue-text.ts'
+import type { FaceContext } from '../../contract.ts'
+import { chipsRow, headOf, tallyOf, tallyRows, transactionChip } from '../face.ts'
+import { compareTxids, type Txid } from '../../../model/algorithms/transaction-id.ts'
+import { txidText } from '../../../text/argument-types.ts'
+import type { AnyCoordinator, AnyParticipant, Transaction } from './state.ts'
+import { blockedTransactionsOf } from './view.ts'
+
+const transactionsMax = 2
+const accountsMax = 4
+const marks: { readonly [state: string]: Mark } = {
+  commit: 'done',
+  commitForgotten: 'done',
+  abort: 'refused',
+  abortForgotten: 'refused',
+}
+/** The timer that ends each phase in which a coordinator waits. */
+const timers: { readonly [phase in Transaction['phase']]?: string } = {
+  reading: 'votes',
+  voting: 'votes',
+  'pre-committing': 'pre-commits',
+  recovering: 'ask',
+  committed: 'acks',
+}
+
+/** A transaction with a state that names a message below `face.commit.state`. */
+type TransactionState = readonly [txid: Txid, state: string]
+
+/** Its head shows the latest transaction that has not ended. */
+export function coordinatorFace({ recent, volatile }: AnyCoordinator, { view, isUp }: FaceContext): NodeFace {
+  const stateOf = ({ phase }: Transaction): string => {
+    // A coordinator recovers a transaction from its PRECOMMIT record, and a crashed one shows that record.
+    if (phase === 'recovering' && !isUp) return 'pre-committed'
+    return phase === 'committed' ? 'commit' : phase
+  }
+  const open = [...volatile.transactions.values()]
+  const states = [
+    ...recent.map(({ txid, decision }): TransactionState => [txid, `${decision}Forgotten`]),
+    ...open.map((transaction): TransactionState => [transaction.txid, stateOf(transaction)]),
+  ]
+  const latest = open.at(-1)
+  const head = { ...headOf(view), subtitle: textFor('face.commit.idle'), detail: null }
+  if (latest === undefined) return { ...head, rows: [transactionsRow(states)] }
+  const [tally, timer] = [answersOf(latest), timers[latest.phase]]
+  return {
+    ...head,
+    subtitle: transactionChip(txidText(latest.txid), stateOf(latest), null).text,
+    tally,
+    timer: timer === undefined ? null : `${timer} ${latest.txid}`,
+    rows: [transactionsRow(states), ...tallyRows(tally)],
+  }
+}
+
+function answersOf({ phase, participants: { length }, votes, acks }: Transaction): Tally | null {
+  if (phase === 'voting')
+    return tallyOf('commit.votes', [...votes.values()].filter((vote) => vote !== 'no').length, length, length)
+  return phase === 'committed' ? tallyOf('commit.acks', acks.size, length, length) : null
+}
+
+/** `stageOf` gives the state of a transaction for which it has voted yes. */
+export function participantFace(
+  node: AnyParticipant,
+  { view }: FaceContext,
+  stageOf: (txid: Txid) => string = () => 'prepared',
+): NodeFace {
+  const { durable, volatile } = node
+  const named = (txids: Iterable<Txid>, stateOf: (txid: Txid) => string): TransactionState[] =>
+    [...txids].map((txid) => [txid, stateOf(txid)])
+  const states = [
+    ...named(volatile.closed.keys(), (txid) => (volatile.closed.get(txid) === 'read' ? 'commit' : 'abort')),
+    ...named(durable.commits.keys(), () => 'commit'),
+    ...named(volatile.waiting.keys(), () => 'waiting'),
+    ...named(volatile.reading.keys(), () => 'reading'),
+    ...named(durable.prepared.keys(), stageOf),
+  ]
+  const locked = [...volatile.locks.held.keys()]
+  return {
+    ...headOf(view),
+    ...(blockedTransactionsOf(node).length > 0 && { title: textFor('face.commit.inDoubt') }),
+    subtitle: textFor('face.commit.locks', { count: locked.length, accounts: locked.slice(0, 2).join(', ') }),
+    detail: null,
+    rows: [transactionsRow(states), ...accountRows(node, locked)],
+  }
+}
+
+/** Of a large bank, the locked accounts are shown first. */
+function accountRows({ durable: { balances } }: AnyParticipant, locked: readonly string[]): FaceRow[] {
+  const all = [...balances.keys()]
+  const shown = all.length <= accountsMax ? all : [...new Set([...locked, ...all])].slice(0, accountsMax)
+  return shown.map((account) => {
+    const balance = balances.get(account)!
+    const text = locked.includes(account)
+      ? textFor('face.commit.locked', { balance })
+      : verbatim(`${balance}`)
+    return { kind: 'text', label: textFor('face.commit.account', { account }), text }
+  })
+}
+
+/** A later state of a transaction replaces an earlier one. */
+function transactionsRow(states: readonly TransactionState[]): FaceRow {
+  const latest = [...new Map(states)].sort(([a], [b]) => compareTxids(a, b)).slice(-transactionsMax)
+  const chips = latest.map(([txid, state]) => transactionChip(txidText(txid), state, marks[state] ?? 'open'))
+  return chipsRow(
+    'commit.transactions',
+    { chips, openMeaning: textFor('face.open.undecided') },
+    'commit.noRecord',
+  )
+}
