@@ -6,7 +6,7 @@ import type { Recording } from '../../src/core/trace/recording.ts'
 import type { WorkloadSettings } from '../../src/core/workload/workload.ts'
 import type { Config } from '../../src/core/protocol/contract.ts'
 import { protocols } from '../../src/core/protocol/registry.ts'
-import { LiveCluster } from '../../src/drivers/live/cluster/live-cluster.ts'
+import { LiveCluster } from '../../src/drivers/live/control/live-cluster.ts'
 import { clientPolicyDefaults } from '../../src/core/workload/policy/client-policy.ts'
 
 export interface BenchClusterSetup {

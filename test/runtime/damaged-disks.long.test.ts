@@ -4,7 +4,7 @@ import { checkTrace } from '../../src/core/check/run/check-trace.ts'
 import type { FaultAction } from '../../src/core/model/fault.ts'
 import { protocols } from '../../src/core/protocol/registry.ts'
 import type { TraceEvent } from '../../src/core/trace/event.ts'
-import { databaseFile, wipeDatabase } from '../../src/drivers/live/cluster/data-folder.ts'
+import { databaseFile, wipeDatabase } from '../../src/drivers/live/control/data-folder.ts'
 import { isSoak } from '../soak.ts'
 import { LiveTrial } from './live-trial.ts'
 

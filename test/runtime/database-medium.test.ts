@@ -7,10 +7,10 @@ import type { RowDamage } from '../../src/core/disk/medium.ts'
 import { protectionOf } from '../../src/core/disk/protection.ts'
 import { damagedRows, firstUnrepairableRow } from '../../src/core/model/damage.ts'
 import type { DiskImage } from '../../src/core/model/durable.ts'
-import { databaseFile } from '../../src/drivers/live/cluster/data-folder.ts'
-import { DatabaseMedium } from '../../src/drivers/live/cluster/database-medium.ts'
-import { readTable } from '../../src/drivers/live/cluster/database-reader.ts'
-import { NodeDisk } from '../../src/drivers/live/cluster/node-disk.ts'
+import { databaseFile } from '../../src/drivers/live/control/data-folder.ts'
+import { DatabaseMedium } from '../../src/drivers/live/control/database-medium.ts'
+import { readTable } from '../../src/drivers/live/control/database-reader.ts'
+import { NodeDisk } from '../../src/drivers/live/node/node-disk.ts'
 
 const tables = { log: 'index' } as const
 const repairing = { identifierOf: () => 7 }

@@ -1,7 +1,11 @@
 import { Worker } from 'node:worker_threads'
 import { expect, test } from 'vitest'
 import { prng } from '../../src/core/base/prng.ts'
-import { allocateRing, EventRingReader, EventRingWriter } from '../../src/drivers/live/cluster/event-ring.ts'
+import {
+  allocateRing,
+  EventRingReader,
+  EventRingWriter,
+} from '../../src/drivers/live/cross-thread/event-ring.ts'
 
 test('blocks are read back unchanged while the ring wraps around many times', () => {
   const memory = allocateRing(4096)
@@ -35,7 +39,7 @@ test('a writer waits for the reader while the ring is full, and a text larger th
       for (let i = 0; i < 200; i++) writer.write(String(i).padEnd(1 + (i % 7) * 90, '-'), i, 0, 0)
       writer.write('中'.repeat(20000), 200, 0, 0)
     })`
-  const module = new URL('../../src/drivers/live/cluster/event-ring.ts', import.meta.url).href
+  const module = new URL('../../src/drivers/live/cross-thread/event-ring.ts', import.meta.url).href
   const worker = new Worker(code, { eval: true, workerData: { memory, module }, execArgv: [] })
   const texts: string[] = []
   const exited = new Promise<void>((resolve) => worker.once('exit', () => resolve()))

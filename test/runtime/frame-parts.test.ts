@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { splitFrame, takeFrame } from '../../src/drivers/live/cluster/frame-parts.ts'
+import { splitFrame, takeFrame } from '../../src/drivers/live/control/frame-parts.ts'
 
 const frame = {
   nowUs: 1,

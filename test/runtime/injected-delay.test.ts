@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { AddressBook } from '../../src/drivers/live/cluster/address-book.ts'
-import { SharedState } from '../../src/drivers/live/cluster/shared-state.ts'
+import { AddressBook } from '../../src/drivers/live/cross-thread/address-book.ts'
+import { SharedState } from '../../src/drivers/live/cross-thread/shared-state.ts'
 
 afterEach(() => vi.restoreAllMocks())
 

@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
-import { removeOtherDatabases } from '../../src/drivers/live/cluster/data-folder.ts'
+import { removeOtherDatabases } from '../../src/drivers/live/control/data-folder.ts'
 import { prepareEmptyFolder, prepareSandboxFolder } from '../../src/drivers/live/kept-databases.ts'
 import { scratchFolder } from '../unit/host/scratch-folder.ts'
 

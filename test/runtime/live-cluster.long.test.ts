@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
 import { checkTrace } from '../../src/core/check/run/check-trace.ts'
 import type { EventOf } from '../../src/core/trace/event.ts'
-import { LiveCluster } from '../../src/drivers/live/cluster/live-cluster.ts'
+import { LiveCluster } from '../../src/drivers/live/control/live-cluster.ts'
 import { LiveTrial } from './live-trial.ts'
 
 let trial: LiveTrial

@@ -5,7 +5,7 @@ import Database from 'better-sqlite3'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { prng } from '../../src/core/base/prng.ts'
 import { applyWrite, type DurableWrite } from '../../src/core/model/durable.ts'
-import { NodeDisk } from '../../src/drivers/live/cluster/node-disk.ts'
+import { NodeDisk } from '../../src/drivers/live/node/node-disk.ts'
 
 test('puts that share a statement keep their table and their order among all writes', () => {
   const folder = mkdtempSync(join(tmpdir(), 'faultline-'))

@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest'
 import type { EventKind, EventOf, TraceEvent } from '../../src/core/trace/event.ts'
-import { carriedUsMax } from '../../src/drivers/live/cluster/shared-state.ts'
+import { carriedUsMax } from '../../src/drivers/live/cross-thread/shared-state.ts'
 import { LiveTrial } from './live-trial.ts'
 
 let trial: LiveTrial

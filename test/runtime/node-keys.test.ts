@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { keyAuthenticator, keysOfRun } from '../../src/drivers/live/cluster/node-keys.ts'
+import { keyAuthenticator, keysOfRun } from '../../src/drivers/live/cross-thread/node-keys.ts'
 
 test('a signature verifies only for its signer and its text', () => {
   const keys = keysOfRun(['n1', 'n2'], 1)

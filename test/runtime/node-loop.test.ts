@@ -3,15 +3,19 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { emptyDisk } from '../../src/core/model/durable.ts'
 import type { Protocol } from '../../src/core/protocol/contract.ts'
 import { standInAuthenticator } from '../../src/core/simulator/stand-in-authenticator.ts'
-import { AddressBook } from '../../src/drivers/live/cluster/address-book.ts'
-import { allocateRing, EventRingReader } from '../../src/drivers/live/cluster/event-ring.ts'
-import type { NodeDisk } from '../../src/drivers/live/cluster/node-disk.ts'
-import { NodeLoop } from '../../src/drivers/live/cluster/node-loop.ts'
-import { packBatch, unpackBatch, type MessageBatch } from '../../src/drivers/live/cluster/message-batch.ts'
-import { Recorder } from '../../src/drivers/live/cluster/recorder.ts'
-import { runClock } from '../../src/drivers/live/cluster/run-clock.ts'
-import { SharedState } from '../../src/drivers/live/cluster/shared-state.ts'
-import { Wires } from '../../src/drivers/live/cluster/wires.ts'
+import { AddressBook } from '../../src/drivers/live/cross-thread/address-book.ts'
+import { allocateRing, EventRingReader } from '../../src/drivers/live/cross-thread/event-ring.ts'
+import type { NodeDisk } from '../../src/drivers/live/node/node-disk.ts'
+import { NodeLoop } from '../../src/drivers/live/node/node-loop.ts'
+import {
+  packBatch,
+  unpackBatch,
+  type MessageBatch,
+} from '../../src/drivers/live/cross-thread/message-batch.ts'
+import { Recorder } from '../../src/drivers/live/cross-thread/recorder.ts'
+import { runClock } from '../../src/drivers/live/cross-thread/run-clock.ts'
+import { SharedState } from '../../src/drivers/live/cross-thread/shared-state.ts'
+import { Wires } from '../../src/drivers/live/cross-thread/wires.ts'
 import { protocol as ledger } from './ledger-protocol.ts'
 
 /**

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { NodeTimers } from '../../src/drivers/live/cluster/node-timers.ts'
+import { NodeTimers } from '../../src/drivers/live/node/node-timers.ts'
 
 afterEach(() => vi.useRealTimers())
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { nodeVersionProblem } from '../../src/drivers/live/cluster/node-version.ts'
+import { nodeVersionProblem } from '../../src/drivers/live/control/node-version.ts'
 
 test('a Node.js with too old an N-API gets an error message instead of a crash', () => {
   expect(nodeVersionProblem({ ...process.versions, node: '20.20.2', napi: '9' })).toBe(

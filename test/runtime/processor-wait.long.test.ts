@@ -6,7 +6,7 @@ import {
   processorWaitUs,
   starvationThresholdUs,
   type ThreadTimes,
-} from '../../src/drivers/live/cluster/processor-wait.ts'
+} from '../../src/drivers/live/node/processor-wait.ts'
 
 const start: ThreadTimes = { nowUs: 0, queuedUs: null, busyUs: 0 }
 const ms = 1_000

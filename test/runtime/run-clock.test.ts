@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { processorWaitUs } from '../../src/drivers/live/cluster/processor-wait.ts'
-import { RunAlarms } from '../../src/drivers/live/cluster/run-alarm.ts'
-import { leaseUs, PauseControl } from '../../src/drivers/live/cluster/run-clock.ts'
+import { RunAlarms } from '../../src/drivers/live/cross-thread/run-alarm.ts'
+import { leaseUs, PauseControl } from '../../src/drivers/live/cross-thread/run-clock.ts'
+import { processorWaitUs } from '../../src/drivers/live/node/processor-wait.ts'
 
 let halt: PauseControl
 const realUs = (): number => 1_000 * Date.now()

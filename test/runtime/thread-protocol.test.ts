@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { protocols } from '../../src/core/protocol/registry.ts'
-import { threadProtocol } from '../../src/drivers/live/cluster/thread-protocol.ts'
+import { threadProtocol } from '../../src/drivers/live/cross-thread/thread-protocol.ts'
 
 test('a node thread can load every registered protocol by its id', async () => {
   for (const protocol of protocols)

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { allocateRing, EventRingWriter } from '../../src/drivers/live/cluster/event-ring.ts'
-import { Recorder } from '../../src/drivers/live/cluster/recorder.ts'
-import { PauseControl, runClock } from '../../src/drivers/live/cluster/run-clock.ts'
-import { TraceMerger } from '../../src/drivers/live/cluster/trace-merger.ts'
+import { TraceMerger } from '../../src/drivers/live/control/trace-merger.ts'
+import { allocateRing, EventRingWriter } from '../../src/drivers/live/cross-thread/event-ring.ts'
+import { Recorder } from '../../src/drivers/live/cross-thread/recorder.ts'
+import { PauseControl, runClock } from '../../src/drivers/live/cross-thread/run-clock.ts'
 
 function createMerger(): {
   merger: TraceMerger

@@ -1,12 +1,12 @@
 import { MessageChannel, receiveMessageOnPort, type MessagePort } from 'node:worker_threads'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { AddressBook } from '../../src/drivers/live/cluster/address-book.ts'
-import { allocateRing, EventRingReader } from '../../src/drivers/live/cluster/event-ring.ts'
-import type { InFlightMessage } from '../../src/drivers/live/cluster/message-batch.ts'
-import { Recorder } from '../../src/drivers/live/cluster/recorder.ts'
-import { runClock } from '../../src/drivers/live/cluster/run-clock.ts'
-import { SharedState } from '../../src/drivers/live/cluster/shared-state.ts'
-import { switchThread, Wires } from '../../src/drivers/live/cluster/wires.ts'
+import { AddressBook } from '../../src/drivers/live/cross-thread/address-book.ts'
+import { allocateRing, EventRingReader } from '../../src/drivers/live/cross-thread/event-ring.ts'
+import type { InFlightMessage } from '../../src/drivers/live/cross-thread/message-batch.ts'
+import { Recorder } from '../../src/drivers/live/cross-thread/recorder.ts'
+import { runClock } from '../../src/drivers/live/cross-thread/run-clock.ts'
+import { SharedState } from '../../src/drivers/live/cross-thread/shared-state.ts'
+import { switchThread, Wires } from '../../src/drivers/live/cross-thread/wires.ts'
 
 const addressBook = new AddressBook(2, 2)
 const hello = { type: 'Hello' }

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { workerFile, type WorkerName } from '../../src/drivers/live/cluster/worker-file.ts'
+import { workerFile, type WorkerName } from '../../src/drivers/live/cross-thread/worker-file.ts'
 
 const names: readonly WorkerName[] = ['cluster', 'node', 'switch', 'clients']
 

@@ -8,7 +8,7 @@ test('entry files stay within their line limit', () => {
 
 test('an entry file over the line limit is reported, but other files are not', () => {
   const text = '\n'.repeat(61)
-  expect(entryOffences([{ path: 'src/drivers/live/cluster/node.worker.ts', text }])).toHaveLength(1)
+  expect(entryOffences([{ path: 'src/drivers/live/node/node.worker.ts', text }])).toHaveLength(1)
   expect(entryOffences([{ path: 'src/main/index.ts', text }])).toHaveLength(1)
-  expect(entryOffences([{ path: 'src/drivers/live/cluster/node.ts', text }])).toEqual([])
+  expect(entryOffences([{ path: 'src/drivers/live/node/node.ts', text }])).toEqual([])
 })

@@ -136,7 +136,7 @@ test.each([
   ['src/renderer/main.ts', "import { readFile } from 'node:fs'"],
   [
     'src/renderer/main.ts',
-    "const worker = new Worker(new URL('../drivers/live/cluster/node.worker.ts', import.meta.url))",
+    "const worker = new Worker(new URL('../drivers/live/node/node.worker.ts', import.meta.url))",
   ],
   [
     'src/renderer/app/RunView.vue',

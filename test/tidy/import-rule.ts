@@ -77,7 +77,7 @@ export function zoneOf(path: string): string | undefined {
   const [top, folder, subfolder] = path.split('/')
   if (top !== 'src' || folder === undefined) return undefined
   if (folder === 'platform') return platforms.includes(subfolder ?? '') ? `platform/${subfolder}` : 'platform'
-  if (path.startsWith('src/drivers/live/cluster/')) return 'drivers/live/cluster'
+  if (/^src\/drivers\/live\/[^/]+\//.test(path)) return 'drivers/live/*'
   if (path.startsWith('src/drivers/code/')) return 'drivers/code'
   if (path.startsWith('src/drivers/external/')) return 'drivers/external'
   if (path === 'src/drivers/drivers.ts') return 'drivers/drivers.ts'

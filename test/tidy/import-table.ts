@@ -128,7 +128,7 @@ export const restrictedImports: Readonly<Record<string, readonly string[]>> = {
     'src/drivers/external/',
     'src/drivers/web-drivers.ts',
     // A run that began in the simulator keeps its keys.
-    'src/drivers/live/cluster/node-thread.ts',
+    'src/drivers/live/node/node-thread.ts',
   ],
 }
 
@@ -317,7 +317,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
     zones: [...core, 'contract', 'platform'],
     packages: ['@jitl/quickjs-wasmfile-release-sync', 'acorn', 'quickjs-emscripten-core', 'sucrase'],
   },
-  'drivers/live/cluster': {
+  'drivers/live/*': {
     zones: [...core, 'platform', 'platform/node'],
     dynamic: ['drivers/code'],
     node: true,
@@ -334,14 +334,14 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
     zones: ['core/base', 'core/text', 'core/model', 'contract', 'platform'],
     packages: ['@noble/hashes', '@sqlite.org/sqlite-wasm', 'fflate', 'virtual:messages'],
   },
-  drivers: { zones: [...core, 'contract', 'platform', 'drivers/code', 'drivers/live/cluster'] },
+  drivers: { zones: [...core, 'contract', 'platform', 'drivers/code', 'drivers/live/*'] },
   'drivers/external': {
     zones: [...core, 'contract', 'platform', 'drivers', 'drivers/code'],
     node: true,
     packages: ['faultline', 'sucrase', 'valibot'],
   },
   // The list of the desktop app's drivers, which `#drivers` resolves to.
-  'drivers/drivers.ts': { zones: ['drivers', 'drivers/live/cluster', 'drivers/external'] },
+  'drivers/drivers.ts': { zones: ['drivers', 'drivers/live/*', 'drivers/external'] },
   host: {
     zones: [...core, 'contract', 'platform', 'drivers', 'drivers/code', 'drivers/drivers.ts'],
     packages: ['valibot', '@valibot/to-json-schema', 'jsonc-parser', 'katex', 'papaparse', 're2js'],

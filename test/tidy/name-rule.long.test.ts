@@ -26,7 +26,7 @@ test.each(['src/host/runLibrary.ts', 'src/host/RunLibrary.ts', 'src/host/run_lib
 
 test.each([
   'src/host/run-library.ts',
-  'src/drivers/live/cluster/node.worker.ts',
+  'src/drivers/live/node/node.worker.ts',
   'src/core/protocol/_template',
   'src/renderer/views/RunView.vue',
   'src/renderer/locales/zh-CN.json',

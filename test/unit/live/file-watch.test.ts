@@ -2,9 +2,9 @@ import { utimesSync } from 'node:fs'
 import Database from 'better-sqlite3'
 import { expect, test, vi } from 'vitest'
 import type { DiskLayer } from '../../../src/core/disk/disk-layer.ts'
-import { DurableRows } from '../../../src/drivers/live/cluster/durable-rows.ts'
-import { FileWatch } from '../../../src/drivers/live/cluster/file-watch.ts'
-import { NodeDisk } from '../../../src/drivers/live/cluster/node-disk.ts'
+import { DurableRows } from '../../../src/drivers/live/control/durable-rows.ts'
+import { FileWatch } from '../../../src/drivers/live/control/file-watch.ts'
+import { NodeDisk } from '../../../src/drivers/live/node/node-disk.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
 
 test('a file at rest is compared once, and again when it is edited', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, test, vi } from 'vitest'
 import type { FaultAction } from '../../../src/core/model/fault.ts'
 import type { Protocol } from '../../../src/core/protocol/contract.ts'
-import type { LiveCluster } from '../../../src/drivers/live/cluster/live-cluster.ts'
+import type { LiveCluster } from '../../../src/drivers/live/control/live-cluster.ts'
 import { pass, quietLedger, startCluster } from './one-thread-cluster.ts'
 
 const write = { kind: 'ask', client: 'c1', operation: { f: 'write', key: 'x', value: 1 } } as const

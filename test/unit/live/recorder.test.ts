@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { allocateRing, EventRingReader } from '../../../src/drivers/live/cluster/event-ring.ts'
-import { Recorder } from '../../../src/drivers/live/cluster/recorder.ts'
+import { allocateRing, EventRingReader } from '../../../src/drivers/live/cross-thread/event-ring.ts'
+import { Recorder } from '../../../src/drivers/live/cross-thread/recorder.ts'
 
 test('each event of a turn keeps the time of the stamp before it', () => {
   const ring = allocateRing(4096)

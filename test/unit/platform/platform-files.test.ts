@@ -10,7 +10,7 @@ import fs, {
 import { syncBuiltinESMExports } from 'node:module'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
-import { databaseFile, wipeDatabase } from '../../../src/drivers/live/cluster/data-folder.ts'
+import { databaseFile, wipeDatabase } from '../../../src/drivers/live/control/data-folder.ts'
 import { retryWhileBusy } from '../../../src/platform/node/busy-retry.ts'
 import { remove, writeAtomically } from '../../../src/platform/node/files.ts'
 import { Uploads } from '../../../src/host/run-store/uploads.ts'

@@ -1,0 +1,573 @@
+/** The control thread of a live cluster. */
+import { requireSqlite } from '#platform/sqlite.ts'
+import type { Continuation } from '../../../core/driver/continuation.ts'
+import type { DiskQuery, DiskTable } from '../../../core/model/display/disk-table.ts'
+import type { DiskActivity } from '../../../core/trace/disk-activity.ts'
+import { DiskLayer } from '../../../core/disk/disk-layer.ts'
+import { protectionOf } from '../../../core/disk/protection.ts'
+import { required } from '../../../core/base/assert.ts'
+import type { Fault } from '../../../core/model/fault.ts'
+import type { NodeId } from '../../../core/model/identity.ts'
+import { type Intervention, type InterventionAction, traitsOf } from '../../../core/model/intervention.ts'
+import type { InFlight } from '../../../core/driver/run-snapshot.ts'
+import type { TraceEventBody } from '../../../core/trace/event.ts'
+import { PauseThrottle } from '../../../core/driver/pause-throttle.ts'
+import { AddressBook } from '../cross-thread/address-book.ts'
+import { ClusterDisks } from './cluster-disks.ts'
+import { databaseFile, prepareFolder } from './data-folder.ts'
+import { DatabaseMedium } from './database-medium.ts'
+import { readTable, readTables, type TablePage, type TableSummary } from './database-reader.ts'
+import { DurableRows } from './durable-rows.ts'
+import { FileWatch } from './file-watch.ts'
+import { InterventionController } from './intervention-controller.ts'
+import { allocateRing } from '../cross-thread/event-ring.ts'
+import { ThreadMesh } from './thread-mesh.ts'
+import { FaultController } from './fault-controller.ts'
+import { splitFrame } from './frame-parts.ts'
+import type { ClusterCalls, ClusterData, ClusterReport } from './host-message.ts'
+import type { LiveFrame, NodeProblem } from './live-frame.ts'
+import { keysOfRun } from '../cross-thread/node-keys.ts'
+import { MoveQueue } from './move-queue.ts'
+import { NodeHandle } from './node-handle.ts'
+import { PaceController } from './pace-controller.ts'
+import { RunAlarms } from '../cross-thread/run-alarm.ts'
+import type { EventClock, RunClock } from '../cross-thread/run-clock.ts'
+import { SettingsController } from './settings-controller.ts'
+import { SharedState } from '../cross-thread/shared-state.ts'
+import type {
+  ClientCommand,
+  ClientReport,
+  ClientThreadData,
+  PausedState,
+} from '../cross-thread/thread-message.ts'
+import type { SwitchCommand, SwitchReport, ThreadData } from '../cross-thread/thread-message.ts'
+import { dropSpares } from '../../../platform/node/spare-threads.ts'
+import { prepareWorkers, startThread, type Thread } from '../cross-thread/thread.ts'
+import { TraceMerger } from './trace-merger.ts'
+import { switchThread } from '../cross-thread/wires.ts'
+import { postponementUs } from '../../../core/model/clients/client-contract.ts'
+
+const frameIntervalMs = 50
+/** A slowed run sends only one in this many frames while nothing happens, because frames are most of its CPU time. */
+const quietFrameStride = 4
+/** The nodes take turns in having their rows compared, one in this many frames. */
+const framesPerComparison = 5
+const nodeRingBytes = 2 ** 21
+const clientRingBytes = 2 ** 22
+
+/** The host's calls, synchronous or not. */
+type Calls = { [N in keyof ClusterCalls]: (...parameters: Parameters<ClusterCalls[N]>) => CallResult<N> }
+type CallResult<N extends keyof ClusterCalls> =
+  | ReturnType<ClusterCalls[N]>
+  | Promise<ReturnType<ClusterCalls[N]>>
+
+/** Starts the other threads, injects faults, merges their events into one trace and sends it to the host in frames. */
+export class ClusterControl implements Calls {
+  readonly #data: ClusterData
+  readonly #report: (report: ClusterReport) => void
+  readonly #addressBook: AddressBook
+  readonly #shared: SharedState
+  readonly #mesh = new ThreadMesh()
+  readonly #pauseThrottle = new PauseThrottle()
+  readonly #merger: TraceMerger
+  readonly #clock: RunClock
+  readonly #realUs = (): number => Number(process.hrtime.bigint() - this.#startNs) / 1000
+  /** The timers of everything scheduled for the workload phase. */
+  readonly #alarms: RunAlarms
+  /** The end of the current phase. */
+  readonly #endAlarm: RunAlarms
+  readonly #moves = new MoveQueue({ tick: () => this.#pace.tick(), step: () => this.step() })
+  readonly #pace: PaceController
+  readonly #faults: FaultController
+  readonly #interventions: InterventionController
+  readonly #settings: SettingsController
+  readonly #disks: ClusterDisks
+  readonly #keys: ReturnType<typeof keysOfRun>
+  readonly #handles: NodeHandle[]
+  readonly #switch: Thread<SwitchCommand>
+  readonly #clients: Thread<ClientCommand>
+  #startNs = 0n
+  #openGate: () => void = () => undefined
+  #frameTimer: NodeJS.Timeout | undefined
+  #problems: NodeProblem[] = []
+  /** The number of frames in a row without events. */
+  #quietFrames = 0
+  #filePolls = 0
+  #phase: LiveFrame['phase'] = 'running'
+  #finishedUs: number | undefined
+  #ending: Promise<void> | null = null
+
+  constructor(data: ClusterData, report: (report: ClusterReport) => void) {
+    this.#data = data
+    this.#report = report
+    this.#disks = new ClusterDisks(data)
+    this.#addressBook = new AddressBook(data.nodesMax, data.workload.clients)
+    this.#shared = SharedState.allocate(this.#addressBook)
+    const { halt } = this.#shared
+    const clock: EventClock = { nowUs: () => halt.runTime(this.#realUs), nextTicket: () => halt.nextTicket() }
+    this.#clock = clock
+    this.#merger = new TraceMerger(clock, data.continuation?.seq)
+    const gate = new Promise<void>((resolve) => (this.#openGate = resolve))
+    prepareFolder(data.dataFolder, this.#addressBook.nodes)
+    this.#keys = keysOfRun(this.#addressBook.nodes, data.seed)
+    this.#handles = Array.from({ length: data.nodes }, (_, node) => this.#createNodeHandle(node, gate))
+    this.#switch = this.#startSwitch()
+    this.#clients = this.#startClients()
+    this.#alarms = new RunAlarms({ clock, halt })
+    const emit = (event: TraceEventBody): void => this.#merger.record(event)
+    const postToSwitch = (command: SwitchCommand): void => this.#switch.post(command)
+    this.#endAlarm = new RunAlarms({ clock, halt })
+    this.#pace = new PaceController({
+      clock,
+      halt,
+      moments: data.moments,
+      realUs: this.#realUs,
+      speed: data.speed ?? 1,
+      pauseAtUs: data.pauseAtUs,
+      emit,
+      onRateChanged: () => {
+        this.#alarms.arm()
+        this.#endAlarm.arm()
+        this.#mesh.refresh()
+      },
+      onResumed: () => {
+        postToSwitch({ kind: 'resume' })
+        this.#clients.post({ kind: 'refresh' })
+      },
+    })
+    const postToClients = (command: ClientCommand): void => this.#clients.post(command)
+    this.#settings = new SettingsController({
+      data,
+      handles: this.#handles,
+      isRunning: () => this.#phase === 'running',
+      addNode: (addition) => {
+        const handle = this.#createNodeHandle(this.#handles.length, gate)
+        this.#handles.push(handle)
+        this.#faults.join(addition)
+        void this.#faults.admit(handle)
+      },
+      emit,
+      postToClients,
+    })
+    this.#interventions = new InterventionController({
+      join: (ask) => this.#faults.join(ask),
+      settings: this.#settings,
+      handles: this.#handles,
+      alarms: this.#alarms,
+      emit,
+      postToSwitch,
+      postToClients,
+    })
+    this.#faults = new FaultController({
+      handles: this.#handles,
+      shared: this.#shared,
+      addressBook: this.#addressBook,
+      clock,
+      alarms: this.#alarms,
+      seed: data.seed,
+      placement: { sites: data.sites, latencies: data.latencies },
+      supervisor: data.supervisor ?? null,
+      protection: protectionOf(data),
+      tick: () => this.#pace.tick(),
+      emit,
+      postToSwitch,
+    })
+    while (this.#handles.length < (data.continuation?.cluster.nodes.length ?? 0))
+      this.#handles.push(this.#createNodeHandle(this.#handles.length, gate))
+  }
+
+  /** Resolves when every node is up and the clients have started. */
+  async open(): Promise<void> {
+    const { continuation: from, durationUs } = this.#data
+    await (from === undefined ? this.#begin() : this.#continueFrom(from))
+    void dropSpares()
+    this.#prepareRestarts()
+    this.#endAfter(durationUs - (from?.atUs ?? 0), () => this.#finishWorkload())
+    this.#frameTimer = setInterval(() => {
+      this.#sendFrame()
+      this.#pace.onFrame(this.#merger.isQuiescent)
+      if (this.#phase === 'running') this.#pollFiles()
+    }, frameIntervalMs)
+  }
+
+  /** Each node that is down has a thread waiting, which knows neither its file nor its name. */
+  #prepareRestarts(): void {
+    const { id, custom, module, isWatched } = this.#data.protocol
+    if (isWatched !== true || this.#phase !== 'running') return
+    const nodes = this.#handles.filter(({ isUp }) => !isUp).length
+    prepareWorkers('node', nodes, { protocol: custom === undefined && module === null ? id : null, nodes })
+  }
+
+  async #begin(): Promise<void> {
+    for (const handle of this.#handles) handle.start()
+    await this.#joinThreads()
+    this.#startClock()
+    this.#clients.post({ kind: 'begin' })
+    this.#faults.schedule(this.#data.faults)
+    this.#interventions.schedule(this.#data.deeds ?? [])
+  }
+
+  async #continueFrom(from: Continuation): Promise<void> {
+    const { atUs, applied, clients, messagesInFlight, rules, dueFaults } = from
+    this.#shared.halt.beginAt(atUs)
+    const configureClients = await this.#settings.continueFrom(applied)
+    for (const handle of this.#handles) handle.continueFrom(from, this.#data.tables)
+    await this.#joinThreads()
+    from.cluster.nodes.forEach(({ up, role }, node) => {
+      if (up && role !== null) this.#shared.setRole(node, role.leads, role.epoch)
+    })
+    for (const intervention of applied) this.#faults.join(intervention)
+    await this.#faults.continueFrom(from)
+    this.#startClock()
+    this.#switch.post({ kind: 'continue', messagesInFlight, rules })
+    if (configureClients !== null) this.#clients.post(configureClients)
+    this.#clients.post({ kind: 'continue', clients, applied })
+    this.#faults.schedule(dueFaults)
+    await this.#interventions.continueFrom(from)
+  }
+
+  async #joinThreads(): Promise<void> {
+    // The first look at the files would otherwise load SQLite on the run's clock.
+    if (this.#data.isFolderShown === true) requireSqlite()
+    await Promise.all([
+      this.#switch.ready,
+      this.#clients.ready,
+      ...this.#handles.map((handle) => handle.loaded),
+    ])
+    this.#startNs = process.hrtime.bigint()
+    this.#mesh.join(switchThread, this.#switch)
+    this.#mesh.join(this.#addressBook.clientThread, this.#clients)
+    this.#openGate()
+    await Promise.all(this.#handles.map((handle) => handle.settled))
+  }
+
+  #startClock(): void {
+    if (this.#ending !== null) throw new Error('The cluster was stopped during startup.')
+    this.#mesh.start(this.#startNs)
+    this.#pace.start(this.#data.continuation?.speed)
+  }
+
+  inject(fault: Fault): Promise<string> {
+    return this.#moves.make(() => {
+      if (this.#phase !== 'running') throw new Error('The run is ending: no more faults can be injected.')
+      return this.#faults.inject(fault)
+    })
+  }
+
+  heal(id: string): Promise<void> {
+    const heal = (): Promise<void> => this.#faults.heal(id).then(() => this.#faults.counted())
+    return this.#moves.make(heal, { prepare: () => this.#faults.settled(id) })
+  }
+
+  act(intervention: InterventionAction, pausedState: PausedState | null): Promise<Intervention> {
+    const forbidsStep = 'message' in intervention
+    return this.#moves.make(() => this.#act(intervention, pausedState), { forbidsStep })
+  }
+
+  async #act(intervention: InterventionAction, pausedState: PausedState | null): Promise<Intervention> {
+    if (this.#phase !== 'running')
+      throw new Error('The workload has ended: no more faults or moves are accepted.')
+    const atMs = Math.floor(this.#clock.nowUs()) / 1000
+    this.#merger.expectIntervention()
+    const applied = await this.#interventions.act(intervention, pausedState)
+    if (typeof applied === 'string') throw new Error(`The move had no effect: ${applied}.`)
+    const node = traitsOf(applied).actsOn === 'node' && 'node' in applied ? this.#handle(applied.node) : null
+    const canRecord = (): boolean =>
+      this.#phase === 'running' && (node === null || (node.isUp && !node.isPaused))
+    // A light recording has no event for a command.
+    if (applied.kind !== 'administer' || this.#data.recording === 'full')
+      this.#moves.onPosted({
+        isAwaited: () => canRecord() && this.#merger.lacksIntervention(),
+        needsTurn: node !== null,
+      })
+    return { ...applied, atMs }
+  }
+
+  async inFlight(pausedState: PausedState | null): Promise<InFlight> {
+    const messages = await this.#interventions.inFlight(pausedState)
+    const timers = this.#handles.flatMap((handle) => handle.timers)
+    return { atUs: Math.floor(this.#clock.nowUs()), messages, timers }
+  }
+
+  /** Restarts a node that stopped because of an error rather than an injected crash. */
+  restart(node: NodeId): void {
+    if (this.#phase !== 'ended') this.#faults.restart(this.#handle(node).id)
+  }
+
+  /** Ends the workload early. The user waits for the result, so the rest runs in real time. */
+  finish(): Promise<void> {
+    if (this.#phase !== 'ended') this.#pace.hurry()
+    return this.#finishWorkload({ isEarly: true })
+  }
+
+  /** Heals all faults, runs the clients' final reads and ends the run. */
+  async #finishWorkload({ isEarly = false } = {}): Promise<void> {
+    if (this.#phase !== 'running') return
+    this.#phase = 'finishing'
+    this.#pace.pauseWhen(null)
+    this.#pace.pauseAt(null)
+    this.resume()
+    for (const handle of this.#handles) handle.pollFile('always')
+    // Every move is before the end, and the final healing is not.
+    this.#pace.tick()
+    if (isEarly) this.#finishedUs = Math.floor(this.#clock.nowUs())
+    this.#endAlarm.cancelAll()
+    this.#alarms.cancelAll()
+    await this.#faults.healAll()
+    this.#switch.post({ kind: 'releaseHeld' })
+    const inFlight = await this.#interventions.inFlight(null)
+    const lastDueUs = inFlight.reduce((last, { dueUs }) => Math.max(last, dueUs ?? 0), 0)
+    const postponedUs = postponementUs(this.#data.contract, lastDueUs - this.#clock.nowUs())
+    this.#endAfter(postponedUs + this.#data.settleUs, () => this.#end())
+    this.#clients.post({ kind: 'finish', postponedUs })
+  }
+
+  /** Stops the clock in all threads at once. */
+  pause(): void {
+    if (this.#phase !== 'ended') this.#pace.pause()
+  }
+
+  resume(): void {
+    this.#pace.resume()
+  }
+
+  /** False if the run is not paused. */
+  async step(): Promise<boolean> {
+    const { isPaused, isStepping } = this.#shared.halt
+    if (this.#phase === 'ended' || !(isPaused || isStepping)) return false
+    await this.#pace.step()
+    return true
+  }
+
+  pauseWhen(moment: string | null): void {
+    if (this.#phase === 'running') this.#pace.pauseWhen(moment)
+  }
+
+  async pauseAt(atUs: number | null): Promise<void> {
+    if (this.#phase === 'running') this.#pace.pauseAt(atUs)
+    if (atUs !== null) await Promise.all(this.#handles.map((handle) => handle.settled))
+  }
+
+  setSpeed(speed: number): void {
+    if (this.#phase !== 'ended') this.#pace.setSpeed(speed)
+  }
+
+  tables(node: NodeId): TableSummary[] {
+    return readTables(databaseFile(this.#data.dataFolder, this.#handle(node).id))
+  }
+
+  table(node: NodeId, table: string, offset: number, limit: number): TablePage {
+    return readTable(databaseFile(this.#data.dataFolder, this.#handle(node).id), table, offset, limit)
+  }
+
+  disks(query: DiskQuery, activity: DiskActivity): Promise<DiskTable> {
+    // When the run ends, the screen keeps the nodes' last states.
+    const views = () =>
+      this.#handles.map(({ id, isUp, view }) => ({
+        node: id,
+        view: isUp || this.#phase === 'ended' ? view : null,
+      }))
+    return this.#disks.read(views, query, activity)
+  }
+
+  /** Ends the run immediately, leaving no thread and no open file. */
+  async stop(): Promise<void> {
+    await this.#end()
+  }
+
+  #endAfter(us: number, end: () => Promise<unknown>): void {
+    this.#endAlarm.at(this.#clock.nowUs() + us, () => void end())
+  }
+
+  /** Stops all other threads and sends the remaining events. */
+  #end(): Promise<void> {
+    this.#ending ??= this.#close()
+    return this.#ending
+  }
+
+  async #close(): Promise<void> {
+    this.#phase = 'ended'
+    this.#endAlarm.cancelAll()
+    this.#pace.close()
+    clearInterval(this.#frameTimer)
+    this.#alarms.cancelAll()
+    this.#openGate()
+    await this.#clients.worker.terminate()
+    await Promise.all([dropSpares(), ...this.#handles.map((handle) => handle.close())])
+    await this.#switch.worker.terminate()
+    this.#sendFrame()
+    this.#report({ kind: 'ended' })
+  }
+
+  #pollFiles(): void {
+    const turn = ++this.#filePolls % (framesPerComparison * this.#handles.length)
+    this.#handles.forEach((handle, node) =>
+      handle.pollFile(turn === node * framesPerComparison ? 'ifModified' : 'never'),
+    )
+  }
+
+  #sendFrame(): void {
+    const { speed, isPaused, stoppedUs } = this.#shared.halt
+    const events = this.#merger.take(this.#phase === 'ended', isPaused, stoppedUs)
+    const isQuiet = events.length === 0 && this.#problems.length === 0 && this.#phase === 'running'
+    this.#quietFrames = isQuiet && speed < 1 && !isPaused ? this.#quietFrames + 1 : 0
+    // The first quiet frame has the nodes' views after the last events.
+    if (this.#quietFrames > 0 && this.#quietFrames % quietFrameStride !== 1) return
+    const frame: Omit<LiveFrame, 'events'> = {
+      nowUs: Math.floor(this.#clock.nowUs()),
+      phase: this.#phase,
+      finishedUs: this.#finishedUs,
+      isHalted: this.#merger.isQuiescent,
+      isStepping: this.#shared.halt.isStepping,
+      pace: this.#pace.state,
+      nodes: this.#handles.map(({ id, isUp, isPaused: paused, view, activity, isUnstarted }, index) => ({
+        node: id,
+        up: isUp,
+        paused,
+        ...(isUnstarted && index >= this.#data.nodes && { isUnstarted }),
+        view: isUp ? view : null,
+        ...(isUp && activity !== undefined && { activity }),
+      })),
+      tracedUs: this.#merger.completeUs,
+      takenAtMs: Date.now(),
+      activeFaults: this.#faults.active,
+      problems: this.#problems,
+    }
+    this.#problems = []
+    if (!this.#pauseThrottle.isDue(isQuiet && frame.isHalted ? { ...frame, takenAtMs: 0 } : null)) return
+    for (const part of splitFrame(frame, events)) this.#report(part)
+    // Without an event, a node's view can have changed only if its steps are not recorded.
+    const mayHaveChanged = this.#quietFrames === 0 || this.#data.recording !== 'full'
+    // A paused node cannot answer, so requests would pile up.
+    if (this.#phase !== 'ended' && !frame.isHalted && mayHaveChanged)
+      for (const handle of this.#handles) handle.describe()
+  }
+
+  #handle(node: NodeId): NodeHandle {
+    const handle = this.#handles.find((candidate) => candidate.id === node)
+    if (handle === undefined)
+      throw new Error(`There is no node ${node}; there are n1 to n${this.#handles.length}.`)
+    return handle
+  }
+
+  #createNodeHandle(node: number, gate: Promise<void>): NodeHandle {
+    const {
+      dataFolder,
+      diskPagesMax,
+      protocol,
+      config,
+      workload,
+      mutant,
+      tables,
+      recording,
+      isFolderShown = false,
+      continuation: from,
+    } = this.#data
+    const id = this.#addressBook.nodeOf(node)
+    const common = this.#threadData(nodeRingBytes)
+    const durable = isFolderShown && recording === 'full' ? new DurableRows() : null
+    durable?.continueFrom(from?.nodes.get(id)?.gate.writes ?? [])
+    const source = this.#merger.addSource(common.ring, (lines) => durable?.observe(lines))
+    const file = databaseFile(dataFolder, id)
+    const disk = new DiskLayer(new DatabaseMedium(dataFolder, id, tables), protectionOf(this.#data), id)
+    const watch = isFolderShown
+      ? new FileWatch({
+          file,
+          tables,
+          disk,
+          durable,
+          pull: () => this.#merger.pullSource(source),
+          onDeleted: () => void this.#faults.onFileDeleted(id),
+          onEdited: (damage) => this.#faults.outside.onEdited(id, damage),
+        })
+      : null
+    const nodeSetup = {
+      node,
+      file,
+      pagesMax: diskPagesMax ?? null,
+      protocol,
+      config,
+      workload: workload.kind,
+      accounts: workload.accounts,
+      mutant,
+      keys: from?.hasStandInKeys === true ? null : required(this.#keys.get(id), `${id} has keys.`),
+    }
+    return new NodeHandle({
+      node,
+      id,
+      dataFolder,
+      disk,
+      watch,
+      onLock: (state) => this.#faults.outside.onLock(id, state),
+      gate,
+      shared: this.#shared,
+      data: { ...common, ...nodeSetup },
+      emit: (event) => this.#merger.record(event),
+      join: (thread) => {
+        this.#merger.openSource(source)
+        this.#mesh.join(node, thread)
+      },
+      leave: () => {
+        this.#mesh.leave(node)
+        this.#prepareRestarts()
+        this.#clients.post({ kind: 'reset', node: id })
+        return this.#merger.closeSource(source)
+      },
+      onProblem: (sentence) => this.#problems.push({ node: id, sentence }),
+      onStopped: () => this.#faults.onNodeStopped(id),
+      onHeld: (moment) => this.#pace.onHeld(moment === null ? null : { node: id, moment }),
+    })
+  }
+
+  #startSwitch(): Thread<SwitchCommand> {
+    const data = this.#threadData(nodeRingBytes)
+    this.#merger.openSource(this.#merger.addSource(data.ring))
+    return startThread<SwitchCommand, SwitchReport>(
+      'switch',
+      data,
+      (report) => {
+        if (report.kind === 'counted') this.#faults.onRuleCounts(report.id, report.counts)
+        else if (report.kind !== 'ready') this.#interventions.onSwitchResponse(report)
+      },
+      fatal,
+    )
+  }
+
+  #startClients(): Thread<ClientCommand> {
+    const { workload, contract } = this.#data
+    const data: ClientThreadData = { ...this.#threadData(clientRingBytes), workload, contract }
+    this.#merger.openSource(this.#merger.addSource(data.ring))
+    return startThread<ClientCommand, ClientReport>(
+      'clients',
+      data,
+      (report) => {
+        if (report.kind === 'finished') void this.#end()
+        else if (report.kind === 'held') this.#pace.onHeld(null)
+      },
+      fatal,
+    )
+  }
+
+  #threadData(ringBytes: number): ThreadData {
+    const { nodes, nodesMax, workload, recording, seed, sites, latencies } = this.#data
+    const placement = { sites, latencies }
+    const ring = allocateRing(ringBytes)
+    return {
+      nodes: nodesMax,
+      lastId: this.#data.continuation?.messageCount,
+      initialNodes: this.#addressBook.nodes.slice(0, nodes),
+      clients: workload.clients,
+      shared: this.#shared.buffers,
+      ring,
+      recording,
+      seed,
+      placement,
+      hasFifoLinks: this.#data.protocol.custom?.code.manifest.links === 'fifo',
+    }
+  }
+}
+
+/** Rethrows an uncaught error of a cluster thread, which ends the cluster and is reported to the host. */
+function fatal(error: Error): void {
+  throw error
+}

@@ -1,0 +1,20 @@
+/** The entry file of the control thread. */
+import { parentPort, workerData } from 'node:worker_threads'
+import { required } from '../../../core/base/assert.ts'
+import { threadData } from '../../../platform/node/spare-threads.ts'
+import { requireSqlite } from '#platform/sqlite.ts'
+import { prepareWorkers, type ClusterHint } from '../cross-thread/thread.ts'
+import { ClusterControl } from './cluster-control.ts'
+import { createCallHandler } from './call-handler.ts'
+import type { Call, ClusterData, ClusterReport } from './host-message.ts'
+
+const host = required(parentPort, 'The cluster controller must run in a worker thread.')
+const report = (message: ClusterReport): void => host.postMessage(message)
+const data = await threadData(workerData, (hint: ClusterHint) => {
+  prepareWorkers('node', hint.nodes, hint)
+  prepareWorkers('switch', 1, hint)
+  prepareWorkers('clients', 1, hint)
+  requireSqlite()
+})
+const handleCall = createCallHandler(() => new ClusterControl(data as ClusterData, report), report)
+host.on('message', (call: Call) => void handleCall(call))

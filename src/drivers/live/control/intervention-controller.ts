@@ -1,0 +1,152 @@
+/** Applies interventions to a live cluster. */
+import { unreachable } from '../../../core/base/unreachable.ts'
+import type { Continuation } from '../../../core/driver/continuation.ts'
+import { timerProblem, type Intervention, type InterventionAction } from '../../../core/model/intervention.ts'
+import { isOwnClient, type NodeId } from '../../../core/model/identity.ts'
+import type { MessageSnapshot } from '../../../core/driver/run-snapshot.ts'
+import type { TraceEventBody } from '../../../core/trace/event.ts'
+import type { NodeHandle } from './node-handle.ts'
+import type { RunAlarms } from '../cross-thread/run-alarm.ts'
+import type { SettingsController } from './settings-controller.ts'
+import type {
+  ClientCommand,
+  PausedState,
+  SwitchCommand,
+  SwitchReport,
+} from '../cross-thread/thread-message.ts'
+
+export interface InterventionControllerSetup {
+  readonly handles: readonly NodeHandle[]
+  readonly settings: SettingsController
+  readonly alarms: RunAlarms
+  readonly join: (ask: InterventionAction) => void
+  readonly emit: (event: TraceEventBody) => void
+  readonly postToSwitch: (command: SwitchCommand) => void
+  readonly postToClients: (command: ClientCommand) => void
+}
+
+/**
+ * Handles both manual and scheduled interventions. The thread that applies an intervention also records it, because
+ * only that thread knows its position among the events.
+ */
+export class InterventionController {
+  readonly #setup: InterventionControllerSetup
+  readonly #pendingRequests = new Map<number, (response: SwitchResponse) => void>()
+  #count = 0
+  /** Resolves when the scheduled interventions that were due so far are in effect. */
+  #applied = Promise.resolve()
+
+  constructor(setup: InterventionControllerSetup) {
+    this.#setup = setup
+  }
+
+  /**
+   * Schedules interventions on the run's clock. Each waits for the earlier ones, because on a busy machine a request could
+   * otherwise overtake the rule that is to hold its messages.
+   */
+  schedule(interventions: readonly Intervention[]): void {
+    for (const { atMs, ...intervention } of interventions)
+      this.#setup.alarms.at(atMs * 1000, () => {
+        this.#applied = this.#applied.then(() => this.#actScheduled(intervention))
+      })
+  }
+
+  /**
+   * Applies an intervention. Returns it in a repeatable form, or a string (without a full stop) that says why it had no
+   * effect. If the run is paused, nodes apply it when the run resumes.
+   */
+  async act(
+    intervention: InterventionAction,
+    pausedState: PausedState | null,
+  ): Promise<InterventionAction | string> {
+    const { handles, postToClients } = this.#setup
+    const handleOf = (node: NodeId): NodeHandle | undefined => handles.find(({ id }) => id === node)
+    switch (intervention.kind) {
+      case 'administer': {
+        const handle = handleOf(intervention.node)
+        if (handle?.isUp !== true) return `${intervention.node} is down and cannot receive a command`
+        handle.administer(intervention.command)
+        return intervention
+      }
+      case 'fire': {
+        const handle = handleOf(intervention.node)
+        const timers = handle?.timers ?? []
+        const problem = timerProblem(
+          intervention,
+          timers.map(({ timer }) => timer),
+        )
+        if (problem === null) handle?.fire(intervention.timer)
+        return problem ?? intervention
+      }
+      case 'ask':
+      case 'traffic':
+        if (intervention.kind === 'ask' && isOwnClient(intervention.client)) {
+          this.#setup.join(intervention)
+          // The switch knows the client's links once it answers.
+          await this.inFlight(null)
+        }
+        postToClients({ kind: 'act', intervention })
+        return intervention
+      case 'operate':
+        this.#setup.emit({ kind: 'intervened', deed: intervention })
+        return intervention
+      case 'handle':
+      case 'intercept': {
+        const { result } = await this.#requestFromSwitch<'acted'>((number) => ({
+          kind: 'act',
+          number,
+          intervention: intervention,
+          pausedState,
+        }))
+        return result
+      }
+      case 'configure':
+      case 'addNode':
+        return (await this.#setup.settings.apply(intervention)) ?? intervention
+      default:
+        return unreachable(intervention)
+    }
+  }
+
+  /** Applies the interventions that are due at the start of a continued run, before any message moves, and schedules the others. */
+  async continueFrom({ dueInterventions, atUs }: Continuation): Promise<void> {
+    for (const { atMs, ...intervention } of dueInterventions)
+      if (atMs <= atUs / 1000) await this.#actScheduled(intervention)
+    this.schedule(dueInterventions.filter(({ atMs }) => atMs > atUs / 1000))
+    // The switch has all its rules once it answers.
+    await this.inFlight(null)
+  }
+
+  /** The in-flight messages that an intervention can target. */
+  async inFlight(pausedState: PausedState | null): Promise<readonly MessageSnapshot[]> {
+    const { messages } = await this.#requestFromSwitch<'listed'>((number) => ({
+      kind: 'list',
+      number,
+      pausedState,
+    }))
+    return messages
+  }
+
+  onSwitchResponse(response: SwitchResponse): void {
+    this.#pendingRequests.get(response.number)?.(response)
+    this.#pendingRequests.delete(response.number)
+  }
+
+  #requestFromSwitch<K extends SwitchResponse['kind']>(
+    command: (number: number) => SwitchCommand,
+  ): Promise<SwitchResponse & { kind: K }> {
+    const number = ++this.#count
+    return new Promise((resolve) => {
+      this.#pendingRequests.set(number, resolve as (response: SwitchResponse) => void)
+      this.#setup.postToSwitch(command(number))
+    })
+  }
+
+  async #actScheduled(intervention: InterventionAction): Promise<void> {
+    const done = await this.act(intervention, null)
+    if (typeof done === 'string' && intervention.kind !== 'administer')
+      this.#setup.emit({ kind: 'intervened', deed: intervention, isVain: true })
+  }
+}
+
+type SwitchResponse = SwitchReport & { readonly number: number }

@@ -1,0 +1,164 @@
+/** Pauses, resumes, steps and slows a live cluster. */
+import type { PaceState } from '../../../core/driver/pace-state.ts'
+import type { NodeId } from '../../../core/model/identity.ts'
+import { startUpUsBefore, stepUsMax } from '../../../core/model/settings/speed.ts'
+import type { TraceEventBody } from '../../../core/trace/event.ts'
+import { RunAlarms, type RunTiming } from '../cross-thread/run-alarm.ts'
+
+export interface PaceControllerSetup extends RunTiming {
+  /** The real time since the start of the run. */
+  readonly realUs: () => number
+  readonly speed: number
+  readonly pauseAtUs?: number | undefined
+  /** The ids of the protocol's key moments, in its order. */
+  readonly moments: readonly string[]
+  readonly emit: (event: TraceEventBody) => void
+  /** Called when the clock's rate has changed, so that all timers must be armed again. */
+  readonly onRateChanged: () => void
+  readonly onResumed: () => void
+}
+
+/**
+ * A step keeps the run's speed for this long, so that an input that is due costs little run time even on a busy
+ * computer. It then waits for the next one in real time.
+ */
+const slowStepMs = 50
+
+/** A shorter stop of the clock is a stall of a busy computer, which changes no figure. */
+const reportedSleepUsMin = 3_000_000
+
+interface Step {
+  readonly ended: Promise<void>
+  readonly end: () => void
+  readonly hurryTimer: NodeJS.Timeout
+}
+
+/** The only writer of the run's clock. */
+export class PaceController {
+  readonly #setup: PaceControllerSetup
+  readonly #stepLimit: RunAlarms
+  #step: Step | null = null
+  #pausedAt: PaceState['pausedAt'] | null = null
+  #sleptUs = 0
+
+  constructor(setup: PaceControllerSetup) {
+    this.#setup = setup
+    this.#stepLimit = new RunAlarms(setup)
+    setup.halt.prepare(setup.speed, startUpUsBefore(setup.pauseAtUs), setup.pauseAtUs)
+  }
+
+  get state(): PaceState {
+    const { halt, moments } = this.#setup
+    return {
+      speed: halt.speed,
+      sleptUs: this.#sleptUs,
+      pauseWhen: moments[halt.moment] ?? null,
+      pausedAt: this.#pausedAt ?? null,
+    }
+  }
+
+  /** Called when the run's clock has started. `recordedSpeed` is the one that its trace has so far. */
+  start(recordedSpeed = 1): void {
+    const { speed, emit } = this.#setup
+    if (speed !== recordedSpeed) emit({ kind: 'paced', speed })
+  }
+
+  /** Called after every frame. `isHalted`: the frame has the last events before a pause. */
+  onFrame(isHalted: boolean): void {
+    const { clock, halt, realUs } = this.#setup
+    const expiredUs = halt.keepAwake(realUs)
+    if (expiredUs >= reportedSleepUsMin) this.#sleptUs += expiredUs
+    // A node may be killed before it has reported that it holds the run.
+    if (halt.isHeld) this.pause()
+    if (clock.nowUs() >= halt.limitUs) {
+      this.pause()
+      this.pauseAt(null)
+    }
+    if (isHalted) this.#endStep()
+  }
+
+  pause(): void {
+    this.#setup.halt.begin(this.#setup.realUs)
+  }
+
+  /** Called before each of the user's moves. */
+  tick(): void {
+    this.#setup.halt.tick(this.#setup.realUs)
+  }
+
+  resume(): void {
+    this.#endStep()
+    this.#setup.halt.isStepping = false
+    this.#release()
+  }
+
+  /** Runs a paused run to its next delivery, timeout or send, and resolves when that has been reported. */
+  step(): Promise<void> {
+    if (this.#step !== null) return this.#step.ended
+    const { clock, halt } = this.#setup
+    let end = (): void => undefined
+    const ended = new Promise<void>((resolve) => (end = resolve))
+    const hurryTimer = setTimeout(() => halt.isPaused || this.#hurryUntil(Infinity), slowStepMs)
+    this.#step = { ended, end, hurryTimer }
+    halt.isStepping = true
+    this.#release()
+    this.#stepLimit.at(clock.nowUs() + stepUsMax, () => this.pause())
+    return ended
+  }
+
+  pauseWhen(moment: string | null): void {
+    this.#setup.halt.moment = moment === null ? -1 : this.#setup.moments.indexOf(moment)
+  }
+
+  /** The clock stops there by itself, however late this thread notices. */
+  pauseAt(atUs: number | null): void {
+    this.#setup.halt.setLimit(atUs ?? Infinity, this.#setup.realUs)
+  }
+
+  /** A thread has held the run. The report is outdated if the run has been resumed since. */
+  onHeld(at: { readonly node: NodeId; readonly moment: string } | null): void {
+    if (!this.#setup.halt.isPaused) return
+    this.pause()
+    this.#pausedAt ??= at
+  }
+
+  setSpeed(speed: number): void {
+    const { halt, realUs, emit, onRateChanged } = this.#setup
+    if (speed === halt.speed) return
+    halt.setSpeed(speed, realUs)
+    emit({ kind: 'paced', speed })
+    onRateChanged()
+  }
+
+  /** Runs in real time from now on. */
+  hurry(): void {
+    this.#endStep()
+    this.#hurryUntil(Infinity)
+  }
+
+  /** Stops its timers. */
+  close(): void {
+    this.#endStep()
+  }
+
+  #release(): void {
+    this.#pausedAt = null
+    this.#setup.halt.end(this.#setup.realUs)
+    this.#setup.onResumed()
+  }
+
+  #hurryUntil(untilUs: number): void {
+    this.#setup.halt.hurryUntil(untilUs, this.#setup.realUs)
+    this.#stepLimit.arm()
+    this.#setup.onRateChanged()
+  }
+
+  #endStep(): void {
+    if (this.#step === null) return
+    clearTimeout(this.#step.hurryTimer)
+    this.#stepLimit.cancelAll()
+    this.#setup.halt.hurryUntil(0, this.#setup.realUs)
+    this.#step.end()
+    this.#step = null
+  }
+}
