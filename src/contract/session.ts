@@ -1,4 +1,4 @@
-import type { RunParent } from '../core/debug/branch/branch.ts'
+import type { RunParent } from '../core/branch/branch.ts'
 import type { PaceState } from '../core/driver/pace-state.ts'
 import type { Experiment } from '../core/experiment/experiment.ts'
 import type { DemonstrationView } from '../core/lab/demonstration.ts'

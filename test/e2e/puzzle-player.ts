@@ -1,11 +1,11 @@
 /** Plays puzzles on the screen. */
 import { expect, type Page } from '@playwright/test'
 import { studentSetting } from '../../src/contract/api.ts'
+import { studentPuzzle } from '../../src/core/board/student-puzzle.ts'
 import { isPrediction } from '../../src/core/lab/answers.ts'
 import { forStudent } from '../../src/core/lab/for-student.ts'
 import { labFormat, type Lab } from '../../src/core/lab/lab.ts'
 import type { PuzzleStep } from '../../src/core/lab/puzzle.ts'
-import { studentPuzzle } from '../../src/core/puzzle/student-puzzle.ts'
 import { languages } from '../../src/core/text/language.ts'
 import { readLabs } from '../../src/host/labs/labs.ts'
 import { request } from './app-request.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { playView } from '../../src/core/puzzle/play-view.ts'
+import { playView } from '../../src/core/board/play-view.ts'
 import { playFiles } from '../../src/host/plays/saved-plays.ts'
 import { search } from '../../src/renderer/kit/search.ts'
 import { falseClaims, theoryEntries } from '../../src/renderer/stores/library/false-claims.ts'

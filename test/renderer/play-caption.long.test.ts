@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { playView } from '../../src/core/puzzle/play-view.ts'
+import { playView } from '../../src/core/board/play-view.ts'
 import { playFiles } from '../../src/host/plays/saved-plays.ts'
 import PlayCaption from '../../src/renderer/panels/play/PlayCaption.vue'
 import { fakeApp } from './fake-app.ts'

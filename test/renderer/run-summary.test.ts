@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { flushPromises } from '@vue/test-utils'
 import { describe, expect, test } from 'vitest'
-import { validateBranchChange } from '../../src/core/debug/branch/branch.ts'
+import { validateBranchChange } from '../../src/core/branch/branch.ts'
 import type { WindowQuery } from '../../src/contract/run.ts'
 import { experimentDefaults, type Experiment } from '../../src/core/experiment/experiment.ts'
 import { measure } from '../../src/core/measure/measures.ts'

@@ -4,7 +4,7 @@ import type { TraceEvent } from '../../src/core/trace/event.ts'
 import { historyOf } from '../../src/core/trace/history.ts'
 import { ContinuingHost } from './continuing-host.ts'
 import { frameWith } from './frame-with.ts'
-import { branchRun } from '../../src/host/debug/branch.ts'
+import { branchRun } from '../../src/host/branch/branch.ts'
 import { saveAs } from '../../src/host/run/run-experiment.ts'
 import type { NodeFrame } from '../../src/contract/session.ts'
 

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { runExperiment } from '../unit/host/traced-run.ts'
 import { createHost, type Host } from '../../src/host/host.ts'
-import { replay } from '../../src/host/debug/replay.ts'
+import { replay } from '../../src/host/replay/replay.ts'
 import { openRunFile } from '../../src/host/recording/run-file.ts'
 import { frameWith } from './frame-with.ts'
 

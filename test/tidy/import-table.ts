@@ -18,8 +18,8 @@ export const coreStages = {
   protocols: ['detect', 'code', 'protocol'],
   run: ['disk', 'recovery', 'fault', 'moves', 'workload', 'node', 'driver', 'simulator'],
   check: ['history', 'check', 'measure', 'experiment'],
-  search: ['untimed', 'campaign', 'debug'],
-  teach: ['theory', 'lab', 'puzzle'],
+  search: ['untimed', 'campaign', 'replay', 'branch', 'debug'],
+  teach: ['theory', 'lab', 'board'],
   show: ['narrative', 'comparison', 'diagram', 'report', 'transcript'],
 }
 
@@ -85,7 +85,7 @@ export const sharedProtocolFolders: Readonly<Record<string, readonly string[]>> 
 export const loadableByRenderer: Readonly<Record<string, readonly RegExp[]>> = {
   'src/core/simulator/': [],
   'src/core/untimed/': [],
-  'src/core/puzzle/': [],
+  'src/core/board/': [],
   'src/core/campaign/': [],
   'src/core/debug/explore/': [],
   'src/core/check/': [/(check-names|anomaly|isolation-level|linearization-points|time-text)\.ts$/],
@@ -224,6 +224,8 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
   },
   'core/experiment': { zones: coreUpTo('check') },
   'core/untimed': { zones: coreUpTo('check') },
+  'core/replay': { zones: coreUpTo('check') },
+  'core/branch': { zones: [...coreUpTo('check'), 'core/replay'] },
   'core/debug': { zones: coreUpTo('search') },
   'core/narrative': {
     zones: core.filter(
@@ -268,9 +270,9 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
       'core/moves',
       'core/experiment',
     ],
-    types: ['core/driver', 'core/debug'],
+    types: ['core/driver'],
   },
-  'core/puzzle': {
+  'core/board': {
     zones: [
       'core/base',
       'core/text',
@@ -283,7 +285,6 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
       'core/code',
       'core/simulator',
       'core/experiment',
-      'core/debug',
       'core/lab',
     ],
   },

@@ -69,7 +69,7 @@ export async function withBuiltInSubject<T>(
       test: (options) => testBuiltIn(id, options, outcomesOf),
       counterexample: (failure, path, { interrupt }) => builtInCounterexample(failure, path, interrupt),
       sequence: async ({ path }, check) =>
-        (await import('../../host/debug/run-sequence.ts')).sequenceOfFile(path, check),
+        (await import('../../host/replay/run-sequence.ts')).sequenceOfFile(path, check),
     }),
   )
 }

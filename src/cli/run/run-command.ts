@@ -176,7 +176,7 @@ async function violationLines(
   trace: readonly TraceEvent[],
   language: Language,
 ): Promise<string[]> {
-  const { sequenceWithStates } = await import('../../host/debug/run-sequence.ts')
+  const { sequenceWithStates } = await import('../../host/replay/run-sequence.ts')
   const sequence = await sequenceWithStates({ record, trace })
   if (sequence === null || (sequence.omittedCount > 0 && !isLivenessCheck(sequence.check))) return []
   return ['', formatText(textFor('sequence.title'), language), ...sequenceLines(sequence, language)]

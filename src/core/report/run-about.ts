@@ -1,4 +1,4 @@
-import type { RunMoment } from '../debug/replay/segment.ts'
+import type { RunMoment } from '../replay/segment.ts'
 
 /** The user's description of a run: its author and purpose. Empty strings are unset. */
 export interface RunAbout {

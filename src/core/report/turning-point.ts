@@ -1,5 +1,5 @@
 /** Describes the point of no return of a run. */
-import type { TurningPoints } from '../debug/turning-point/turning-point.ts'
+import type { TurningPoints } from '../debug/turning-point.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { describeEvent } from '../narrative/describe-event.ts'
 import type { Explain } from '../narrative/narration.ts'

@@ -1,7 +1,7 @@
 /** Runs a simulation interactively, in step with real time. */
 import type { TablePage, InFlight } from '../../contract/session.ts'
 import { UserError } from '../../contract/user-error.ts'
-import { endsStep } from '../../core/debug/replay/recorded-step.ts'
+import { endsStep } from '../../core/replay/recorded-step.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { externalFaultProblem } from '../../core/experiment/validation/external-problem.ts'
 import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'

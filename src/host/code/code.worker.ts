@@ -38,7 +38,7 @@ const calls = {
     )
   },
   sequence: async (path: string, check: string) =>
-    (await import('../debug/run-sequence.ts')).sequenceOfFile(path, check),
+    (await import('../replay/run-sequence.ts')).sequenceOfFile(path, check),
   view: async (request: CodeViewRequest) => (await import('./board-view.ts')).viewCode(request),
   replay: async (request: CodeReplayRequest) => (await import('./board-view.ts')).replayCode(request),
   prepareEdit: prepareMarkedSandbox,

@@ -2,13 +2,13 @@
 import type { FoundPlay } from '../../contract/code-board.ts'
 import { manifestOf, requirementsGuard } from '../../contract/guard/code-guard.ts'
 import { jsonDifference } from '../../core/base/json-difference.ts'
+import { failurePlay } from '../../core/board/code-failure.ts'
+import { shrinkFailure } from '../../core/board/code-shrink.ts'
 import type { Manifest } from '../../core/code/manifest.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { FailurePlay } from '../../core/lab/code-board.ts'
 import type { Requirements } from '../../core/lab/program.ts'
 import type { Violation } from '../../core/lab/saved-play.ts'
-import { failurePlay } from '../../core/puzzle/code-failure.ts'
-import { shrinkFailure } from '../../core/puzzle/code-shrink.ts'
 import { loadSandbox } from '../../drivers/code/load-code.ts'
 
 export interface FailedRun extends Violation {

@@ -1,10 +1,10 @@
 /** Runs a state-space exploration on a recorded run and formats its result. */
 import { eventsAheadMax, type ExploreResult, type ExploredStep } from '../../contract/run.ts'
 import { UserError } from '../../contract/user-error.ts'
-import { isRepeatable } from '../../core/debug/branch/branch.ts'
+import { isRepeatable } from '../../core/branch/branch.ts'
 import { explore } from '../../core/debug/explore/explore.ts'
 import { allFaults } from '../../core/experiment/all-faults.ts'
-import type { BranchChange } from '../../core/debug/branch/branch.ts'
+import type { BranchChange } from '../../core/branch/branch.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { protocolOf } from '../../core/protocol/protocol-of.ts'
 import type { ExplorationProgress } from '../../core/debug/explore/explorer.ts'
@@ -16,8 +16,8 @@ import { narrate, type Explain } from '../../core/narrative/narration.ts'
 import { formatText } from '../../core/text/format.ts'
 import { yieldOrAbort } from '../../platform/event-loop.ts'
 import type { RunRecord } from '../recording/recorded-run.ts'
-import { replayableExperiment } from './replay-setup.ts'
-import { requireReproducible } from './run-version.ts'
+import { replayableExperiment } from '../replay/replay-setup.ts'
+import { requireReproducible } from '../replay/run-version.ts'
 
 /** This many states take a few hundred megabytes. */
 const statesMax = 500_000

@@ -1,8 +1,8 @@
 /** Runs the search for the point of no return on a recorded run. */
 import { UserError } from '../../contract/user-error.ts'
 import type { ReportFormat } from '../../contract/run.ts'
-import { isRepeatable } from '../../core/debug/branch/branch.ts'
-import { turningPoints, type TurningPoints } from '../../core/debug/turning-point/turning-point.ts'
+import { isRepeatable } from '../../core/branch/branch.ts'
+import { turningPoints, type TurningPoints } from '../../core/debug/turning-point.ts'
 import { driverCapabilities } from '../../core/experiment/experiment.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
 import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
@@ -10,7 +10,7 @@ import type { ReportDocument } from '../../core/report/document.ts'
 import { violatedChecks } from '../../core/narrative/summary-violations.ts'
 import { yieldOrAbort } from '../../platform/event-loop.ts'
 import type { RunRecord } from '../recording/recorded-run.ts'
-import { requireReproducible } from './run-version.ts'
+import { requireReproducible } from '../replay/run-version.ts'
 import { mainViolationOf } from './shrink.ts'
 
 export interface TurningPointOptions {

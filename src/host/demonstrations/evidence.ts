@@ -1,13 +1,13 @@
 /** Reads from a demonstration's recording what it has shown. */
-import { Replayer } from '../../core/debug/replay/replayer.ts'
 import { checkRun } from '../../core/experiment/run-checker.ts'
 import { harmOf, type Demonstration } from '../../core/lab/demonstration.ts'
 import type { Reason } from '../../core/model/display/guide.ts'
 import { Commentary } from '../../core/protocol/_parts/commentary.ts'
+import { Replayer } from '../../core/replay/replayer.ts'
 import type { CatalogueText } from '../../core/text/catalogue-text.ts'
 import { historyOf } from '../../core/trace/history.ts'
-import { recordedSetup } from '../debug/replay-setup.ts'
-import type { WrittenRun } from '../debug/replayed-run.ts'
+import { recordedSetup } from '../replay/replay-setup.ts'
+import type { WrittenRun } from '../replay/replayed-run.ts'
 
 export interface Evidence {
   readonly harm: CatalogueText | null

@@ -8,8 +8,8 @@ import type { IncidentAccount, Repair } from '../../core/report/happened/account
 import { quotedReason } from '../../core/report/happened/quote.ts'
 import { RepairWording, type RecordedRepair } from '../../core/report/happened/repairs.ts'
 import type { Language } from '../../core/text/language.ts'
-import { recordedSetup, replaySetup } from '../debug/replay-setup.ts'
 import type { RunFile } from '../recording/run-file.ts'
+import { recordedSetup, replaySetup } from '../replay/replay-setup.ts'
 import { excerptOf, hasOtherOpening } from './incident-recording.ts'
 
 export interface AccountOptions {

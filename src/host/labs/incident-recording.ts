@@ -10,8 +10,6 @@
  * passes only if its actions repair this build's simulation of the student's own opening.
  */
 import { jsonDifference } from '../../core/base/json-difference.ts'
-import { ClientAudit } from '../../core/debug/replay/client-audit.ts'
-import { Replayer } from '../../core/debug/replay/replayer.ts'
 import { runSetup } from '../../core/experiment/run-setup.ts'
 import { isAttemptEvent } from '../../core/lab/incident/attempt-fold.ts'
 import type { IncidentStep } from '../../core/lab/incident/incident.ts'
@@ -19,13 +17,15 @@ import { attemptOf, type EndedAttempt } from '../../core/lab/incident/recorded-a
 import { simulateWay } from '../../core/lab/incident/simulate-way.ts'
 import { seconds } from '../../core/narrative/result/service-answer.ts'
 import { clientContractOf } from '../../core/protocol/contract.ts'
+import { ClientAudit } from '../../core/replay/client-audit.ts'
+import { Replayer } from '../../core/replay/replayer.ts'
 import { Simulation } from '../../core/simulator/simulation.ts'
 import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { isRecorded } from '../../core/trace/recording.ts'
-import { recordedSetup } from '../debug/replay-setup.ts'
-import { versionMismatchOf } from '../debug/run-version.ts'
 import type { RunFile } from '../recording/run-file.ts'
+import { recordedSetup } from '../replay/replay-setup.ts'
+import { versionMismatchOf } from '../replay/run-version.ts'
 
 export interface VerifiedAttempt {
   readonly attempt: EndedAttempt

@@ -8,7 +8,7 @@ import { tailRowsMax, type Crash } from '../../core/lab/crashes.ts'
 import type { ExperimentStep, RestartCheck } from '../../core/lab/lab.ts'
 import { closestCrash, emptyTableOf, isTarget, restartChecksOf } from '../../core/lab/restart-check.ts'
 import type { NodeId } from '../../core/model/identity.ts'
-import type { RunCrashes } from '../debug/run-crashes.ts'
+import type { RunCrashes } from '../replay/run-crashes.ts'
 import type { Session } from '../run/session.ts'
 import { itemsSoFar } from './lab-goals.ts'
 

@@ -1,4 +1,5 @@
 /** Checks the names that a board or a puzzle uses whenever it is loaded. `labs check-file` also plays it. */
+import { correctRules } from '../../core/board/correct-replay.ts'
 import { checkNames } from '../../core/check/run/check-names.ts'
 import { driverCapabilities, type Experiment } from '../../core/experiment/experiment.ts'
 import { checkSetup, runSetup } from '../../core/experiment/run-setup.ts'
@@ -9,7 +10,6 @@ import type { GoalCondition, PuzzleStep } from '../../core/lab/puzzle.ts'
 import { clientIds, nodeIdsOf } from '../../core/model/identity.ts'
 import { isReadOnly, type Operation } from '../../core/model/operation.ts'
 import type { ProtocolInfo } from '../../core/protocol/contract.ts'
-import { correctRules } from '../../core/puzzle/correct-replay.ts'
 import { prefixed, problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { keysOfFinalReads, unreadKeyOf } from '../../core/workload/unread-key.ts'
 

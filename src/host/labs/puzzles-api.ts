@@ -2,21 +2,21 @@
 import type { AppApi } from '../../contract/channels.ts'
 import type { LabReference } from '../../contract/lab.ts'
 import { UserError } from '../../contract/user-error.ts'
-import { homePuzzle } from '../../core/lab/course.ts'
-import { stepName } from '../../core/lab/lab-names.ts'
-import type { Lab } from '../../core/lab/lab.ts'
-import { countedMoves, type PuzzleStep, type PuzzleView, type StoredPlay } from '../../core/lab/puzzle.ts'
-import { isWon } from '../../core/puzzle/goal.ts'
-import { playMoves } from '../../core/puzzle/play.ts'
-import { solutionProblem } from '../../core/puzzle/puzzle-problem.ts'
+import { isWon } from '../../core/board/goal.ts'
+import { playMoves } from '../../core/board/play.ts'
+import { solutionProblem } from '../../core/board/puzzle-problem.ts'
 import {
   impossibleMove,
   predictionProblem,
   puzzleResult,
   puzzleView,
   winProblem,
-} from '../../core/puzzle/puzzle-result.ts'
-import { studentPuzzle } from '../../core/puzzle/student-puzzle.ts'
+} from '../../core/board/puzzle-result.ts'
+import { studentPuzzle } from '../../core/board/student-puzzle.ts'
+import { homePuzzle } from '../../core/lab/course.ts'
+import { stepName } from '../../core/lab/lab-names.ts'
+import type { Lab } from '../../core/lab/lab.ts'
+import { countedMoves, type PuzzleStep, type PuzzleView, type StoredPlay } from '../../core/lab/puzzle.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
 import type { LabProgressStore } from './lab-progress.ts'
 import type { LabRegistry } from './lab-registry.ts'

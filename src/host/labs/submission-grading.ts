@@ -69,9 +69,9 @@ import {
   withCurrentKeys,
 } from '../../core/lab/tasks.ts'
 import type { PuzzleStep } from '../../core/lab/puzzle.ts'
-import { playProblems } from '../../core/puzzle/puzzle-problem.ts'
-import { puzzleResult } from '../../core/puzzle/puzzle-result.ts'
-import { studentPuzzle } from '../../core/puzzle/student-puzzle.ts'
+import { playProblems } from '../../core/board/puzzle-problem.ts'
+import { puzzleResult } from '../../core/board/puzzle-result.ts'
+import { studentPuzzle } from '../../core/board/student-puzzle.ts'
 import { interruptedFingerprint } from '../../core/report/document.ts'
 import type { LabWork } from '../../core/report/lab/lab-work.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'

@@ -25,7 +25,7 @@ import {
 import type { IncidentAccount } from '../../core/report/happened/account.ts'
 import type { FailedRun, GivenFigure, LabWork, ShownHistory } from '../../core/report/lab/lab-work.ts'
 import type { CatalogueText } from '../../core/text/catalogue-text.ts'
-import { runCrashes } from '../debug/run-crashes.ts'
+import { runCrashes } from '../replay/run-crashes.ts'
 import { findPlay } from '../plays/saved-plays.ts'
 import type { RunFile } from '../recording/run-file.ts'
 import { documentOf } from '../run-store/run-report.ts'

@@ -1,8 +1,8 @@
 /** The types of a recorded run, and its summary for the library. */
 import { withShownOutage } from '../../core/measure/curves/curve-outages.ts'
 import type { RunSummary } from '../../contract/run.ts'
-import type { RunParent } from '../../core/debug/branch/branch.ts'
-import type { ManualRecord } from '../../core/debug/branch/moves.ts'
+import type { RunParent } from '../../core/branch/branch.ts'
+import type { ManualRecord } from '../../core/branch/undo.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { ShrunkFrom } from '../../core/debug/shrink/shrink.ts'
 import { injectedBugOf } from '../../core/model/intervention.ts'

@@ -1,7 +1,7 @@
 /** Recovers a run whose process ended before the run file was finished. */
 import { move, remove } from '#platform/files.ts'
 import type { LibraryProgress } from '../../contract/run.ts'
-import { isRepeatable } from '../../core/debug/branch/branch.ts'
+import { isRepeatable } from '../../core/branch/branch.ts'
 import { RunChecker } from '../../core/experiment/run-checker.ts'
 import { hasAllFinalReads } from '../../core/experiment/read-back.ts'
 import { interruptedFingerprint } from '../../core/report/document.ts'

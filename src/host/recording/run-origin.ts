@@ -1,7 +1,7 @@
 /** The relation of a branched or shrunk run to its parent. */
 import type { RunOrigin } from '../../contract/run.ts'
-import { branchDifference } from '../../core/debug/branch/branch.ts'
-import type { ManualRun } from '../../core/debug/branch/moves.ts'
+import { branchDifference } from '../../core/branch/branch.ts'
+import type { ManualRun } from '../../core/branch/undo.ts'
 import { driverCapabilities, type Experiment } from '../../core/experiment/experiment.ts'
 import { sizeOf, type ShrunkFrom } from '../../core/debug/shrink/shrink.ts'
 

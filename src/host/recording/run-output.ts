@@ -1,7 +1,7 @@
 /** The file to which a headless run is saved. */
 import { prepareReplacement, remove } from '#platform/files.ts'
 import { UserError } from '../../contract/user-error.ts'
-import type { RunParent } from '../../core/debug/branch/branch.ts'
+import type { RunParent } from '../../core/branch/branch.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { RunHead, RunRecord } from './recorded-run.ts'
 import { RunFileWriter } from './run-file.ts'

@@ -1,6 +1,6 @@
 import type { RunSummary } from '../../contract/run.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
-import { branchesOf } from '../debug/branch-notes.ts'
+import { branchesOf } from '../branch/branch-notes.ts'
 import { summaryOf } from '../recording/recorded-run.ts'
 import { openRunFile, readExperiment, type RunFile } from '../recording/run-file.ts'
 import { resolvedOrigin } from '../recording/run-origin.ts'

@@ -1,5 +1,5 @@
 import type { ExploreResult, LibraryProgress, ReportFormat } from '../../contract/run.ts'
-import type { TurningPoints } from '../../core/debug/turning-point/turning-point.ts'
+import type { TurningPoints } from '../../core/debug/turning-point.ts'
 import type { ReportDocument } from '../../core/report/document.ts'
 import { exploreRun, defaultExploreBounds } from '../debug/explore.ts'
 import { shrinkRun } from '../debug/shrink.ts'

@@ -2,7 +2,7 @@
 import { machineText } from '#platform/machine.ts'
 import { appVersion, buildId } from '#platform/shipped.ts'
 import { UserError } from '../../contract/user-error.ts'
-import type { RunParent } from '../../core/debug/branch/branch.ts'
+import type { RunParent } from '../../core/branch/branch.ts'
 import { driverCapabilities, type Experiment } from '../../core/experiment/experiment.ts'
 import { summaryFilter } from '../../core/narrative/summary-events.ts'
 import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'

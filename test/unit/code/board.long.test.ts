@@ -1,11 +1,11 @@
 /** A user's protocol on the board: its held timers, the lines that ran, and the fields that changed. */
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { CodePlay, emptyBoard } from '../../../src/core/board/code-play.ts'
 import { importedLine, joinBundle } from '../../../src/core/code/bundle.ts'
 import { withEngine } from '../../../src/core/code/engine.ts'
 import { checkExperiment } from '../../../src/core/experiment/check-experiment.ts'
 import { codeExperiment } from '../../../src/core/experiment/code-experiment.ts'
-import { CodePlay, emptyBoard } from '../../../src/core/puzzle/code-play.ts'
 import { loadMarkedSandbox, loadSandbox } from '../../../src/drivers/code/load-code.ts'
 import { breadth } from '../../soak.ts'
 import { counterexampleOf } from './counterexample.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { allFaults, budgetOf } from '../../../src/core/experiment/all-faults.ts'
-import { branchOf } from '../../../src/core/debug/branch/branch.ts'
+import { branchOf } from '../../../src/core/branch/branch.ts'
 import { isBudgetKept } from '../../../src/core/experiment/budget/budget-outcome.ts'
 import type { ExperimentFile } from '../../../src/core/experiment/experiment-file.ts'
 import { experimentOf } from '../../../src/core/experiment/experiment-of.ts'

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { checkExperiment } from '../../../src/core/experiment/check-experiment.ts'
 import { formatText } from '../../../src/core/text/format.ts'
-import { replayableExperiment } from '../../../src/host/debug/replay-setup.ts'
 import {
   ineffectiveSettings,
   partialMixWarning,
   runnableExperiment,
 } from '../../../src/host/experiments/experiment-text.ts'
+import { replayableExperiment } from '../../../src/host/replay/replay-setup.ts'
 import { traceOf } from '../replay/replayed-run.ts'
 import { experimentFile } from './experiment-file.ts'
 

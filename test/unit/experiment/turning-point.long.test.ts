@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { experimentDefaults } from '../../../src/core/experiment/experiment.ts'
-import { turningPoints } from '../../../src/core/debug/turning-point/turning-point.ts'
+import { turningPoints } from '../../../src/core/debug/turning-point.ts'
 import { protocols } from '../../../src/core/protocol/registry.ts'
 import { readPresets } from '../../../src/host/presets/presets.ts'
 import { stormSetup } from '../../../src/core/campaign/storm.ts'

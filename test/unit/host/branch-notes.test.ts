@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { branchesOf, noteBranch } from '../../../src/host/debug/branch-notes.ts'
+import { branchesOf, noteBranch } from '../../../src/host/branch/branch-notes.ts'
 import { openRunFile, writeRunFile } from '../../../src/host/recording/run-file.ts'
 import { sampleRun } from './sample-run.ts'
 import { scratchFolder } from './scratch-folder.ts'

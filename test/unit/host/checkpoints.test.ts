@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { SavedReplayState } from '../../../src/core/debug/replay/replayer.ts'
-import { type Checkpoint, Checkpoints, thinned } from '../../../src/host/debug/checkpoints.ts'
+import type { SavedReplayState } from '../../../src/core/replay/replayer.ts'
+import { type Checkpoint, Checkpoints, thinned } from '../../../src/host/replay/checkpoints.ts'
 
 const stateAt = (seq: number): SavedReplayState => ({ seq, timeUs: seq }) as SavedReplayState
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { nodeOf } from '../../../src/core/debug/replay/difference.ts'
 import { rowKeyOf } from '../../../src/core/disk/medium.ts'
+import { nodeOf } from '../../../src/core/replay/difference.ts'
 import { isInert } from '../../../src/core/trace/fault-effect.ts'
-import { continuedRun } from '../../../src/host/debug/continue-run.ts'
+import { continuedRun } from '../../../src/host/branch/continue-run.ts'
 import { cutUs, futuresOf, links, parentRun, span } from './run-futures.ts'
 
 test.for([

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { branchRun } from '../../../src/host/debug/branch.ts'
+import { branchRun } from '../../../src/host/branch/branch.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { openRunFile, writeRunFile } from '../../../src/host/recording/run-file.ts'
 import { scratchFolder } from './scratch-folder.ts'

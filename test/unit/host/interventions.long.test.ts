@@ -6,13 +6,13 @@ import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import type { InterventionAction, Handling } from '../../../src/core/model/intervention.ts'
 import type { Protocol } from '../../../src/core/protocol/contract.ts'
 import { protocols } from '../../../src/core/protocol/registry.ts'
-import { Replayer } from '../../../src/core/debug/replay/replayer.ts'
+import { Replayer } from '../../../src/core/replay/replayer.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { createFingerprint } from '../../../src/core/trace/fingerprint.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { PacedSimulation } from '../../../src/drivers/simulated/paced-simulation.ts'
-import { replaySetup } from '../../../src/host/debug/replay-setup.ts'
+import { replaySetup } from '../../../src/host/replay/replay-setup.ts'
 
 const neverStop = (): boolean => false
 

@@ -2,7 +2,7 @@ import { expect } from 'vitest'
 import { runSetup } from '../../../src/core/experiment/run-setup.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
-import { continuedRun } from '../../../src/host/debug/continue-run.ts'
+import { continuedRun } from '../../../src/host/branch/continue-run.ts'
 import { savedRun } from '../report/saved-run.ts'
 import { sampleRun } from './sample-run.ts'
 

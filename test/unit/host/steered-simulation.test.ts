@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest'
-import { stepEndUs } from '../../../src/core/debug/replay/recorded-step.ts'
-import { Replayer } from '../../../src/core/debug/replay/replayer.ts'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { checkRun } from '../../../src/core/experiment/run-checker.ts'
 import { runSetup } from '../../../src/core/experiment/run-setup.ts'
 import { textbookCluster } from '../../../src/core/experiment/sandbox.ts'
 import type { Config } from '../../../src/core/protocol/contract.ts'
+import { stepEndUs } from '../../../src/core/replay/recorded-step.ts'
+import { Replayer } from '../../../src/core/replay/replayer.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import type { EventKind, EventOf, TraceEvent } from '../../../src/core/trace/event.ts'
 import { createFingerprint } from '../../../src/core/trace/fingerprint.ts'
 import { checkIntervention } from '../../../src/drivers/check-intervention.ts'
 import { PacedSimulation } from '../../../src/drivers/simulated/paced-simulation.ts'
-import { replaySetup } from '../../../src/host/debug/replay-setup.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
+import { replaySetup } from '../../../src/host/replay/replay-setup.ts'
 
 /** A simulation on the workbench, with its trace. */
 class Steered {

@@ -1,6 +1,6 @@
 /** The failures of the labs' wrong attempts on the board. */
 import { expect, test } from 'vitest'
-import { failurePlay } from '../../../src/core/puzzle/code-failure.ts'
+import { failurePlay } from '../../../src/core/board/code-failure.ts'
 import { trustedEngine } from '../../../src/drivers/code/trusted-source.ts'
 import { isSoak } from '../../soak.ts'
 import { fullyShrunk, labCounterexample, replayed, wrongLines } from './failure-plays.ts'

@@ -1,14 +1,14 @@
 /** The expected points of a student who understands nothing and answers by a fixed rule. */
 import type { LabHistory } from '../../../src/contract/lab.ts'
 import { prng } from '../../../src/core/base/prng.ts'
+import { isWon } from '../../../src/core/board/goal.ts'
+import { movesOf, Play } from '../../../src/core/board/play.ts'
+import { puzzleResult } from '../../../src/core/board/puzzle-result.ts'
+import { studentPuzzle } from '../../../src/core/board/student-puzzle.ts'
 import { legalHistory, type HistoryStep, type Lab, type LabOption } from '../../../src/core/lab/lab.ts'
 import type { PuzzleStep } from '../../../src/core/lab/puzzle.ts'
 import { isScored, pointsOf, stepScore, type ScoredStep } from '../../../src/core/lab/score.ts'
 import { shuffledOptions } from '../../../src/core/lab/spoilers.ts'
-import { isWon } from '../../../src/core/puzzle/goal.ts'
-import { movesOf, Play } from '../../../src/core/puzzle/play.ts'
-import { puzzleResult } from '../../../src/core/puzzle/puzzle-result.ts'
-import { studentPuzzle } from '../../../src/core/puzzle/student-puzzle.ts'
 import { isCorrectAnswer } from '../../../src/host/labs/lab-history.ts'
 
 export type ChoiceStep = Extract<ScoredStep, { options: unknown }>

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { messageMark } from '../../../src/core/narrative/message-mark.ts'
-import { withTimestamps } from '../../../src/host/debug/message-timestamps.ts'
-import type { WrittenRun } from '../../../src/host/debug/replayed-run.ts'
 import { simulateAttempt } from '../../../src/host/labs/lab-attempt.ts'
 import { readLab, stepOf } from '../../../src/host/labs/labs.ts'
+import { withTimestamps } from '../../../src/host/replay/message-timestamps.ts'
+import type { WrittenRun } from '../../../src/host/replay/replayed-run.ts'
 
 // Counted by hand: after the Hello messages n1 has had 6 events, and n2 and n3 have had 3 each.
 test('the votes in the lab on logical clocks have the times and timestamps that its texts quote', () => {

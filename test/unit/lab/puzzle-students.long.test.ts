@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { playProblem } from '../../../src/core/puzzle/puzzle-problem.ts'
+import { playProblem } from '../../../src/core/board/puzzle-problem.ts'
 import { breadth } from '../../soak.ts'
 import { builtInPuzzles } from './built-in-puzzles.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { withoutLaterMoves } from '../../../src/core/debug/branch/moves.ts'
+import { withoutLaterMoves } from '../../../src/core/branch/undo.ts'
 import { textbookCluster } from '../../../src/core/experiment/sandbox.ts'
 import { inForceAfter } from '../../../src/core/moves/in-force.ts'
 import { movesOf, movesUntil, type MovedRun } from '../../../src/core/moves/move-list.ts'

@@ -6,13 +6,9 @@ import {
   isRepeatable,
   segmentsOf,
   validateBranchChange,
-} from '../../../src/core/debug/branch/branch.ts'
-import { movesAmong, ownMoves, withoutLaterMoves } from '../../../src/core/debug/branch/moves.ts'
-import {
-  faultEventsOf,
-  scheduleProgress,
-  withEarlyFaults,
-} from '../../../src/core/debug/branch/schedule-events.ts'
+} from '../../../src/core/branch/branch.ts'
+import { faultEventsOf, scheduleProgress, withEarlyFaults } from '../../../src/core/branch/schedule-events.ts'
+import { movesAmong, ownMoves, withoutLaterMoves } from '../../../src/core/branch/undo.ts'
 import { textbookCluster } from '../../../src/core/experiment/sandbox.ts'
 import type { Intervention } from '../../../src/core/model/intervention.ts'
 import { experimentAfter, inForceAfter, settingsAt } from '../../../src/core/moves/in-force.ts'

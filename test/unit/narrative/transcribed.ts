@@ -6,7 +6,7 @@ import type { TranscriptRow } from '../../../src/core/transcript/transcript.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import { formatText } from '../../../src/core/text/format.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
-import type { WrittenRun } from '../../../src/host/debug/replayed-run.ts'
+import type { WrittenRun } from '../../../src/host/replay/replayed-run.ts'
 
 export function writtenRun(experiment: Experiment, events: readonly TraceEvent[]): WrittenRun {
   return {

@@ -1,8 +1,8 @@
 import { expect } from 'vitest'
 import { isClient, clientIds, nodeIds } from '../../../src/core/model/identity.ts'
-import { Causality } from '../../../src/core/debug/replay/causality.ts'
-import { nodeOf } from '../../../src/core/debug/replay/difference.ts'
-import { Replayer, type ReplaySetup } from '../../../src/core/debug/replay/replayer.ts'
+import { Causality } from '../../../src/core/replay/causality.ts'
+import { nodeOf } from '../../../src/core/replay/difference.ts'
+import { Replayer, type ReplaySetup } from '../../../src/core/replay/replayer.ts'
 import type { EventKind, EventOf, TraceEvent } from '../../../src/core/trace/event.ts'
 import { topologyOf } from '../../../src/core/model/settings/sites.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { stepEndUs } from '../../../src/core/debug/replay/recorded-step.ts'
+import { stepEndUs } from '../../../src/core/replay/recorded-step.ts'
 import type { TraceEvent, TraceEventBody } from '../../../src/core/trace/event.ts'
 
 const prepare = { id: 1, from: 'n1', to: 'n2' } as const

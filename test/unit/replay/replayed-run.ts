@@ -1,11 +1,11 @@
 import type { Preset } from '../../../src/contract/preset.ts'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { runSetup } from '../../../src/core/experiment/run-setup.ts'
-import { Replayer } from '../../../src/core/debug/replay/replayer.ts'
+import { Replayer } from '../../../src/core/replay/replayer.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { readPresets } from '../../../src/host/presets/presets.ts'
-import { replaySetup } from '../../../src/host/debug/replay-setup.ts'
+import { replaySetup } from '../../../src/host/replay/replay-setup.ts'
 
 /** The presets that can be simulated. */
 export const presets: readonly Preset[] = readPresets((problem) => {

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { runSetup } from '../../../src/core/experiment/run-setup.ts'
-import { Replayer } from '../../../src/core/debug/replay/replayer.ts'
+import { Replayer } from '../../../src/core/replay/replayer.ts'
 import { formatText } from '../../../src/core/text/format.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import { accurateClock } from '../../../src/core/fault/node-clock.ts'
 import type { EventKind, EventOf, TraceEventBody, TraceEvent } from '../../../src/core/trace/event.ts'
-import { replaySetup } from '../../../src/host/debug/replay-setup.ts'
+import { replaySetup } from '../../../src/host/replay/replay-setup.ts'
 import { preset, replayAlongside, traceOf } from './replayed-run.ts'
 
 const faultFree = preset('minority-cut-off', { durationSeconds: 1, faults: [] })

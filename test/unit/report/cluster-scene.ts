@@ -1,5 +1,4 @@
 import { expect } from 'vitest'
-import { Replayer } from '../../../src/core/debug/replay/replayer.ts'
 import { formationOf, networkGrouper } from '../../../src/core/diagram/network-grouping.ts'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { runSetup } from '../../../src/core/experiment/run-setup.ts'
@@ -8,11 +7,12 @@ import { faceOf } from '../../../src/core/model/display/node-face.ts'
 import { imageSource } from '../../../src/core/protocol/_parts/on-disk/image-source.ts'
 import { readDisks } from '../../../src/core/protocol/_parts/on-disk/read-disks.ts'
 import { watched } from '../../../src/core/protocol/_parts/watched.ts'
+import { Replayer } from '../../../src/core/replay/replayer.ts'
 import type { ClusterScene, SceneNode } from '../../../src/core/report/cluster/scene.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import { textFor } from '../../../src/core/text/catalogue-text.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
-import { replaySetup } from '../../../src/host/debug/replay-setup.ts'
+import { replaySetup } from '../../../src/host/replay/replay-setup.ts'
 
 export function eventsUntil(experiment: Experiment, untilUs: number): TraceEvent[] {
   const events: TraceEvent[] = []

@@ -1,6 +1,8 @@
 /** Makes the submission of a student who has worked through the first steps of a lab. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { correctReplay } from '../../../src/core/board/correct-replay.ts'
+import { studentPuzzle } from '../../../src/core/board/student-puzzle.ts'
 import { selectedIn, type LabAnswer } from '../../../src/core/lab/answers.ts'
 import { factsOf } from '../../../src/core/lab/facts.ts'
 import { forStudent } from '../../../src/core/lab/for-student.ts'
@@ -14,8 +16,6 @@ import {
   observedQuantities,
 } from '../../../src/core/lab/observation.ts'
 import type { Submission } from '../../../src/core/lab/submission.ts'
-import { correctReplay } from '../../../src/core/puzzle/correct-replay.ts'
-import { studentPuzzle } from '../../../src/core/puzzle/student-puzzle.ts'
 import { loadCode } from '../../../src/drivers/code/load-code.ts'
 import { simulateAttempt } from '../../../src/host/labs/lab-attempt.ts'
 import { checkedHistory, isCorrectAnswer } from '../../../src/host/labs/lab-history.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { branchOf } from '../../../src/core/debug/branch/branch.ts'
+import { branchOf } from '../../../src/core/branch/branch.ts'
 import { inVirtualTime, traceOf } from '../../../src/core/debug/reproduce.ts'
 import { allFaults, budgetOf } from '../../../src/core/experiment/all-faults.ts'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'

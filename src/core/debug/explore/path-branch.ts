@@ -4,7 +4,7 @@ import type { Fault } from '../../model/fault.ts'
 import type { MessagePattern } from '../../model/intervention.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import { allFaults } from '../../experiment/all-faults.ts'
-import { branchOf, type BranchChange } from '../branch/branch.ts'
+import { branchOf, type BranchChange } from '../../branch/branch.ts'
 import { violationTimeUs, inVirtualTime, traceOf } from '../reproduce.ts'
 import type { Experiment } from '../../experiment/experiment.ts'
 

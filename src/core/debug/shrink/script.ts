@@ -7,6 +7,7 @@ import { isReadOnly } from '../../model/operation.ts'
 import { scriptEndOf } from '../../model/settings/script-end.ts'
 import { completeConfig, driftPercentAllowed } from '../../protocol/contract.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
+import { Replayer } from '../../replay/replayer.ts'
 import { standInAuthenticator } from '../../simulator/stand-in-authenticator.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import { stall } from '../../untimed/play-script.ts'
@@ -21,7 +22,6 @@ import {
 import { shrinkScript, violatesAll, type Continues, type Fails } from '../../untimed/shrink-script.ts'
 import { smallestScript, stallsAnyway } from '../../untimed/smallest-script.ts'
 import { needsQuietPeriod, untimedSetup } from '../../untimed/untimed-setup.ts'
-import { Replayer } from '../replay/replayer.ts'
 import { traceOf, violationTimeUs } from '../reproduce.ts'
 
 /** The final broadcasts of a script's clients have the values from 1 on, so the script's own begin above this. */

@@ -1,6 +1,6 @@
 /** Derives the sequence of a violation from the trace of its run. */
 import type { CodeNote } from '../../code/notes.ts'
-import { Replayer, type ReplaySetup } from '../../debug/replay/replayer.ts'
+import { Replayer, type ReplaySetup } from '../../replay/replayer.ts'
 import { isLivenessCheck } from '../../model/results/check-table.ts'
 import type { Request, Response } from '../../model/envelope.ts'
 import { isClient, type Address, type NodeId } from '../../model/identity.ts'

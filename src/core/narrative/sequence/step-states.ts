@@ -1,8 +1,8 @@
 /** Replays a run of a user's protocol to find how each step changed its node's state. The trace has only the views. */
 import { stateChanges, type StateChange } from '../../code/node-state.ts'
-import { Replayer, type ReplaySetup } from '../../debug/replay/replayer.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { CodeNodeSnapshot } from '../../protocol/_user-code/code-machine.ts'
+import { Replayer, type ReplaySetup } from '../../replay/replayer.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import type { TraceStep } from './trace-steps.ts'
 

@@ -1,5 +1,5 @@
 /** Finds the reason that a way quotes, by replaying a run's nodes. */
-import { Replayer, type ReplaySetup } from '../../debug/replay/replayer.ts'
+import { Replayer, type ReplaySetup } from '../../replay/replayer.ts'
 import type { Reason } from '../../model/display/guide.ts'
 import { reasonOf } from '../../protocol/_parts/commentary.ts'
 import type { Protocol } from '../../protocol/contract.ts'

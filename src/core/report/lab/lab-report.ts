@@ -2,12 +2,12 @@
  * The report of a student's work on a lab. It says no more than the student's screen: hints and explanations are never
  * printed, nor is the key of a question, nor any text of a step that has no work, nor an incident's cause before a pass.
  */
+import { studentPuzzle } from '../../board/student-puzzle.ts'
 import { failedRunsOf } from '../../lab/failed-runs.ts'
 import { isIncidentStep } from '../../lab/incident/incident.ts'
 import type { ProgrammingStep } from '../../lab/lab.ts'
 import { lastReadableStep } from '../../lab/spoilers.ts'
 import { isUndecided, studentLabel } from '../../lab/submission.ts'
-import { studentPuzzle } from '../../puzzle/student-puzzle.ts'
 import type { Language } from '../../text/language.ts'
 import { writeHtml } from '../html.ts'
 import { writeMarkdown } from '../markdown.ts'

@@ -1,5 +1,5 @@
 /** The report of one run, or of two side by side. */
-import { isRepeatable } from '../../debug/branch/branch.ts'
+import { isRepeatable } from '../../branch/branch.ts'
 import { driverCapabilities } from '../../experiment/experiment.ts'
 import { unreachedFaults } from '../../fault/unreached-faults.ts'
 import { listedToneOf, type Verdict } from '../../model/verdict.ts'

@@ -1,7 +1,7 @@
 /** The rows that a run's chart can have, and what the chart needs of each. */
 import { unreachable } from '../../base/unreachable.ts'
 import type { TakenAction } from '../../lab/incident/attempt.ts'
-import type { FailureProbability } from '../../debug/turning-point/turning-point.ts'
+import type { FailureProbability } from '../../debug/turning-point.ts'
 import { hasQuorumBug } from '../../diagram/quorum-text.ts'
 import type { Experiment } from '../../experiment/experiment.ts'
 import type { Span } from '../../measure/availability/spans.ts'

@@ -1,5 +1,5 @@
 /** The cluster at one moment of a recorded run, as a picture shows it. */
-import type { RunMoment } from '../../debug/replay/segment.ts'
+import type { RunMoment } from '../../replay/segment.ts'
 import { formationOf, memberChangesAt, networkGrouper } from '../../diagram/network-grouping.ts'
 import type { Experiment } from '../../experiment/experiment.ts'
 import { findFaultKind } from '../../fault/kinds/index.ts'

@@ -1,11 +1,11 @@
 /** Chooses the moments that a result shows as pictures. */
-import type { RunMoment } from '../../debug/replay/segment.ts'
 import { driverCapabilities } from '../../experiment/experiment.ts'
 import type { DiskTable, Subject } from '../../model/display/disk-table.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import { earlyUsMax } from '../../moves/recorded.ts'
 import type { RunNarrative } from '../../narrative/run-summary.ts'
 import { endUs } from '../../narrative/summary-violations.ts'
+import type { RunMoment } from '../../replay/segment.ts'
 import { textFor, verbatim, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { ClusterScene, SceneDisks } from '../cluster/scene.ts'
 import type { ChosenMoment } from '../run-about.ts'

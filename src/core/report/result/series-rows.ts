@@ -1,5 +1,5 @@
 /** The chart's rows that are plots: the series of metrics, latencies as dots, and the violation rate. */
-import type { FailureProbability } from '../../debug/turning-point/turning-point.ts'
+import type { FailureProbability } from '../../debug/turning-point.ts'
 import type { Span } from '../../measure/availability/spans.ts'
 import { wilsonInterval } from '../../measure/interval.ts'
 import type { Measures } from '../../measure/measures.ts'

@@ -2,7 +2,7 @@
 import { joinPath, remove } from '#platform/files.ts'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
-import { continuedSandbox, type ContinuedRun } from '../../debug/continue-run.ts'
+import { continuedSandbox, type ContinuedRun } from '../../branch/continue-run.ts'
 import { openRunFile } from '../../recording/run-file.ts'
 import { runFileExtension } from '../../recording/unfinished-runs.ts'
 import { simulateAndSave } from '../../run-store/simulate-and-save.ts'

@@ -1,6 +1,6 @@
 import { computed, type ComputedRef } from 'vue'
 import { appLinkPrefix } from '../../../contract/link-prefix.ts'
-import { isRepeatable } from '../../../core/debug/branch/branch.ts'
+import { isRepeatable } from '../../../core/branch/branch.ts'
 import { commaList } from '../../../core/narrative/name-list.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { t } from '../../kit/text.ts'

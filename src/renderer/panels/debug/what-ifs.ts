@@ -1,6 +1,6 @@
 /** Suggests what-if variations of a run. */
 import { allFaults } from '../../../core/experiment/all-faults.ts'
-import type { BranchChange } from '../../../core/debug/branch/branch.ts'
+import type { BranchChange } from '../../../core/branch/branch.ts'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
 import type { Fault } from '../../../core/model/fault.ts'
 import { nodeIds } from '../../../core/model/identity.ts'

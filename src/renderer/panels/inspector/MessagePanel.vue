@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { RelatedEvents } from '../../../core/debug/replay/causality.ts'
-import { divergenceNotice } from '../../../core/debug/replay/divergence.ts'
+import type { RelatedEvents } from '../../../core/replay/causality.ts'
+import { divergenceNotice } from '../../../core/replay/divergence.ts'
 import { purposeOf } from '../../../core/model/display/purpose.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'

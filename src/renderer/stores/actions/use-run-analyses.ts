@@ -1,6 +1,6 @@
 /** Starts analyses of the saved run on the workbench. */
 import { computed, type ComputedRef } from 'vue'
-import { isRepeatable } from '../../../core/debug/branch/branch.ts'
+import { isRepeatable } from '../../../core/branch/branch.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { useNotices } from '../ui/notices.ts'
 import { useWorkbench } from '../run/workbench.ts'

@@ -1,7 +1,7 @@
 /** Starts, pauses and resumes runs. */
 import { until } from '@vueuse/core'
 import { computed, type ComputedRef } from 'vue'
-import { isRepeatable } from '../../../core/debug/branch/branch.ts'
+import { isRepeatable } from '../../../core/branch/branch.ts'
 import { withoutLivenessMonitor } from '../../../core/experiment/all-faults.ts'
 import { driverCapabilities, type Experiment } from '../../../core/experiment/experiment.ts'
 import { experimentProblem } from '../../../core/experiment/validation/experiment-problem.ts'

@@ -1,6 +1,6 @@
 /** Runs a what-if variation of a finished run. */
 import { computed, type ComputedRef } from 'vue'
-import type { BranchChange } from '../../../core/debug/branch/branch.ts'
+import type { BranchChange } from '../../../core/branch/branch.ts'
 import { useNavigation } from '../ui/navigation.ts'
 import { useNotices } from '../ui/notices.ts'
 import { useReplay } from '../run/replay.ts'

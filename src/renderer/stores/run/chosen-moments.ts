@@ -1,7 +1,7 @@
 /** The moments of a run that its report shows. */
 import { defineStore } from 'pinia'
 import { computed, ref, type ComputedRef } from 'vue'
-import type { RunMoment } from '../../../core/debug/replay/segment.ts'
+import type { RunMoment } from '../../../core/replay/segment.ts'
 import type { ChosenMoment } from '../../../core/report/run-about.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { useQuery } from '../host/use-query.ts'

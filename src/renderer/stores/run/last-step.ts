@@ -1,7 +1,7 @@
 /** Describes the last single step of a paused run. */
 import type { MessageMark, InFlight } from '../../../contract/session.ts'
-import { endsStep } from '../../../core/debug/replay/recorded-step.ts'
 import { isClient } from '../../../core/model/identity.ts'
+import { endsStep } from '../../../core/replay/recorded-step.ts'
 import { textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 

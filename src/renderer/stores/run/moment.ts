@@ -2,10 +2,10 @@
  * A playhead between two moves of one pause. Those share a time, and the panels compare only times, so they get the run
  * with the moves set apart.
  */
-import { isBefore, type RunMoment } from '../../../core/debug/replay/segment.ts'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
 import type { Intervention } from '../../../core/model/intervention.ts'
 import { earlyUsMax, interventionEventsOf } from '../../../core/moves/recorded.ts'
+import { isBefore, type RunMoment } from '../../../core/replay/segment.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 
 /** Gives the events that follow the moment a later time than it has. */

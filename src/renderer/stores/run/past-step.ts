@@ -1,10 +1,10 @@
 /** The store for Step in the past, which moves the playhead as far as a cluster would run. */
 import { defineStore } from 'pinia'
 import { shallowRef, watch } from 'vue'
-import { segmentsOf } from '../../../core/debug/branch/branch.ts'
-import { stepEndUs, stepEventKinds } from '../../../core/debug/replay/recorded-step.ts'
-import { driverAt } from '../../../core/debug/replay/segment.ts'
+import { segmentsOf } from '../../../core/branch/branch.ts'
 import { driverCapabilities } from '../../../core/experiment/experiment.ts'
+import { stepEndUs, stepEventKinds } from '../../../core/replay/recorded-step.ts'
+import { driverAt } from '../../../core/replay/segment.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 import { useQuery } from '../host/use-query.ts'
 import { describeRecordedStep, type LastStep } from './last-step.ts'

@@ -5,7 +5,7 @@ import type { MessageMark } from '../../../contract/session.ts'
 import type { ClientId, NodeId } from '../../../core/model/identity.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 import { useStoredForm } from '../../kit/use-stored-form.ts'
-import type { RunMoment } from '../../../core/debug/replay/segment.ts'
+import type { RunMoment } from '../../../core/replay/segment.ts'
 
 export type SidePanel = 'notes' | 'code'
 

@@ -21,7 +21,7 @@ import { useReplay } from './replay.ts'
 import { useSelection } from './selection.ts'
 import { useSession } from './session.ts'
 import { splitAt } from './moment.ts'
-import type { RunMoment } from '../../../core/debug/replay/segment.ts'
+import type { RunMoment } from '../../../core/replay/segment.ts'
 import { interruptedFingerprint } from '../../../core/report/document.ts'
 
 export interface ShownRun {

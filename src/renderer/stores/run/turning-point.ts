@@ -1,7 +1,7 @@
 /** The store for the latest search for a point of no return. */
 import { defineStore } from 'pinia'
 import { shallowRef } from 'vue'
-import type { TurningPoints } from '../../../core/debug/turning-point/turning-point.ts'
+import type { TurningPoints } from '../../../core/debug/turning-point.ts'
 import { apiClient } from '../../api/api-client.ts'
 
 export const useTurningPointStore = defineStore('turning-point', () => {

@@ -1,7 +1,7 @@
 /** The store for Undo. It only moves the playhead: the move is dropped when the run is continued from there. */
 import { defineStore } from 'pinia'
 import { shallowRef, watch } from 'vue'
-import { isBefore } from '../../../core/debug/replay/segment.ts'
+import { isBefore } from '../../../core/replay/segment.ts'
 import { t } from '../../kit/text.ts'
 import { useQuery } from '../host/use-query.ts'
 import { useNotices } from '../ui/notices.ts'

@@ -1,5 +1,5 @@
 import type { RunBranch, RunFamily } from '../../../contract/run.ts'
-import type { BranchDifference } from '../../../core/debug/branch/branch.ts'
+import type { BranchDifference } from '../../../core/branch/branch.ts'
 import { targetText } from '../../../core/fault/target-text.ts'
 import type { Intervention } from '../../../core/model/intervention.ts'
 import type { Fault } from '../../../core/model/fault.ts'

@@ -2,7 +2,7 @@
 import { computed, type ComputedRef, type Ref } from 'vue'
 import type { SnapshotNode } from '../../../contract/run.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
-import { divergenceNotice } from '../../../core/debug/replay/divergence.ts'
+import { divergenceNotice } from '../../../core/replay/divergence.ts'
 import { localize, t } from '../../kit/text.ts'
 import { useWorkbench } from './workbench.ts'
 import { useRunSnapshot } from './run-snapshot.ts'

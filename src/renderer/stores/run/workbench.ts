@@ -18,7 +18,7 @@ import { useDeadlines } from '../library/deadlines.ts'
 import { useSession } from './session.ts'
 import { withoutBaseLatency } from './timeline-run.ts'
 import { useShownRun } from './shown-run.ts'
-import type { RunMoment } from '../../../core/debug/replay/segment.ts'
+import type { RunMoment } from '../../../core/replay/segment.ts'
 import { experimentUpTo } from './moment.ts'
 import { withoutFinalReads } from '../../../core/experiment/read-back.ts'
 

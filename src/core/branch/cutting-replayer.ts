@@ -1,0 +1,28 @@
+/** A replay whose every snapshot suffices to continue the run. */
+import type { Experiment } from '../experiment/experiment.ts'
+import { Replayer, type ReplaySetup, type SavedReplayState } from '../replay/replayer.ts'
+import type { TraceEvent } from '../trace/event.ts'
+import { RunCut, type SavedCut } from './run-cut.ts'
+
+export class CuttingReplayer extends Replayer {
+  readonly cut: RunCut
+
+  constructor(
+    setup: ReplaySetup,
+    experiment: Experiment,
+    saved: (SavedReplayState & { cut?: SavedCut }) | null,
+  ) {
+    super(setup, saved)
+    this.cut = new RunCut(experiment, setup.segments ?? [], saved?.cut)
+  }
+
+  override get saved(): SavedReplayState & { cut: SavedCut } {
+    return { ...super.saved, cut: this.cut.saved }
+  }
+
+  override observe(event: TraceEvent): void {
+    super.observe(event)
+    // A run that has diverged cannot continue.
+    if (this.difference === null) this.cut.observe(event)
+  }
+}

@@ -1,0 +1,84 @@
+/** The tree of branches that a run belongs to. */
+import type { RunBranch, RunFamily } from '../../contract/run.ts'
+import { UserError } from '../../contract/user-error.ts'
+import { branchDifference, branchOf } from '../../core/branch/branch.ts'
+import type { Experiment } from '../../core/experiment/experiment.ts'
+import { dataAnswer } from '../../core/narrative/result/data-answer.ts'
+import { overallAnswer } from '../../core/report/document.ts'
+import type { RunRecord } from '../recording/recorded-run.ts'
+import { openRunFile } from '../recording/run-file.ts'
+import { branchesOf, type BranchNote } from './branch-notes.ts'
+import { replayableExperiment } from '../replay/replay-setup.ts'
+import { ownMoves } from '../../core/branch/undo.ts'
+import { scheduleEventsOf } from './run-moves.ts'
+
+/**
+ * Reads the tree from the run's oldest available ancestor, which records all its descendants. `pathOf` returns null
+ * for a missing run.
+ */
+export function runFamily(id: string, pathOf: (run: string) => string | null): RunFamily {
+  const rootId = findRoot(id, pathOf)
+  const file = openRunFile(pathOf(rootId)!, 'trusting')
+  try {
+    const root = { id: rootId, name: file.record.experiment.name, ...outcomeOf(file.record) }
+    const notes = branchesOf(file)
+    const branches =
+      notes.length === 0 ? [] : deriveBranches(rootId, replayableExperiment(file.record), notes)
+    return { root, branches: branches.map((branch) => withOutcome(branch, pathOf(branch.id))) }
+  } finally {
+    file.close()
+  }
+}
+
+function outcomeOf(run: RunRecord): Pick<RunBranch, 'answer' | 'data'> {
+  return { answer: overallAnswer(run.verdicts), data: dataAnswer({ ...run, narratedEvents: [] }).state }
+}
+
+/** A note lacks the user's moves. It has only the answer of the checks, which can hold although data is lost. */
+function withOutcome(branch: Omit<RunBranch, 'isKept'>, path: string | null): RunBranch {
+  if (path === null) return { ...branch, isKept: false }
+  try {
+    const file = openRunFile(path, 'trusting')
+    try {
+      const difference = file.record.manual
+        ? ownMoves(file.record, scheduleEventsOf(file))
+        : branch.difference
+      return { ...branch, difference, ...outcomeOf(file.record), isKept: true }
+    } finally {
+      file.close()
+    }
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error
+    return { ...branch, data: 'unknown', isKept: true }
+  }
+}
+
+function findRoot(id: string, pathOf: (run: string) => string | null): string {
+  const seen = new Set<string>()
+  let rootId = id
+  // The seen set guards against a cycle of parents in untrusted files.
+  while (!seen.has(rootId)) {
+    seen.add(rootId)
+    const file = openRunFile(pathOf(rootId)!, 'trusting')
+    file.close()
+    const parent = file.record.parent?.id
+    if (parent === undefined || pathOf(parent) === null) return rootId
+    rootId = parent
+  }
+  return id
+}
+
+/** Derives each branch's differences from its parent's experiment. Entries without a parent are dropped. */
+function deriveBranches(
+  rootId: string,
+  experiment: Experiment,
+  notes: readonly BranchNote[],
+): readonly Omit<RunBranch, 'isKept'>[] {
+  const experiments = new Map([[rootId, experiment]])
+  return notes.flatMap(({ id, of, name, atUs, answer, change }) => {
+    const parent = experiments.get(of)
+    if (parent === undefined || experiments.has(id)) return []
+    experiments.set(id, branchOf(parent, atUs / 1000, change))
+    return { id, of, name, atUs, answer, difference: branchDifference(parent, atUs / 1000, change) }
+  })
+}

@@ -1,0 +1,63 @@
+/** Keeps the past of a live sandbox within quick reach, so that it can be continued before it is saved. */
+import { faultEventsOf } from '../../core/branch/schedule-events.ts'
+import { allFaults } from '../../core/experiment/all-faults.ts'
+import { type Experiment, driverCapabilities } from '../../core/experiment/experiment.ts'
+import { isOpenEnded } from '../../core/experiment/sandbox.ts'
+import type { RunMoment } from '../../core/replay/segment.ts'
+import { type Checkpoints, sizeOf } from '../replay/checkpoints.ts'
+import { type WrittenRun, replayUntil, snapshotInterval } from '../replay/replayed-run.ts'
+import { type ContinuedRun, continuedSandbox } from './continue-run.ts'
+
+/** In events; about 11 s of the Raft sandbox. */
+export const checkpointInterval = 4_096
+/** Packing a larger state would hold up the recording. */
+const checkpointBytesMax = 2 * 2 ** 20
+/** A crashed node's message that has not arrived after this long is taken to be lost. */
+const undecidedUs = 1_000_000
+
+/** A user's protocol is left out, because the copies of its states must be compared with a whole replay. */
+export function isCheckpointed(experiment: Experiment): boolean {
+  const { recording, code, driver } = experiment
+  const isLive = driverCapabilities[driver].hasNodeThreads
+  return isLive && isOpenEnded(experiment) && recording === 'full' && code === undefined
+}
+
+/** Replays from the latest checkpoint towards the event `seq`, and takes another. False if no more should be taken. */
+export async function takeCheckpoint(run: WrittenRun, states: Checkpoints, seq: number): Promise<boolean> {
+  const latest = states.all.at(-1)
+  if (latest !== undefined && sizeOf(latest) > checkpointBytesMax) return false
+  if (!hasAllMoves(run)) return true
+  const untilSeq = Math.min(seq, (latest?.seq ?? 0) + snapshotInterval)
+  const replayer = await replayUntil(run, Infinity, { states, untilSeq })
+  if (replayer.difference !== null) return false
+  states.put(replayer.saved)
+  return true
+}
+
+/** The run from that moment on. Null if that depends on events that only finishing the run is sure to record. */
+export async function continuedSoFar(
+  run: WrittenRun,
+  states: Checkpoints,
+  moment: RunMoment,
+): Promise<ContinuedRun | null> {
+  const [last] = run.events(Math.max(0, run.trace.length - 1), 1)
+  if (last === undefined || !hasAllMoves(run)) return null
+  if (moment.atUs >= last.timeUs && (moment.seq ?? Infinity) > last.seq) return null
+  const continued = await continuedSandbox(run, moment, { states })
+  return (continued.doubtfulUs ?? -Infinity) > last.timeUs - undecidedUs ? null : continued
+}
+
+/** A fault by hand reaches the recorder three times, in any order: as an event, in the experiment, and by its id. */
+function hasAllMoves({ record: { experiment, manual }, majorEvents }: WrittenRun): boolean {
+  const events = [...majorEvents]
+  const faults = new Map(
+    [...faultEventsOf(allFaults(experiment), events)].map(([fault, event]) => [event.fault, fault]),
+  )
+  const healed = new Set(events.flatMap((event) => (event.kind === 'healed' ? event.fault : [])))
+  return (
+    (manual?.faults ?? []).every((id) => faults.has(id)) &&
+    (manual?.heals ?? []).every(
+      ({ fault, untilMs }) => healed.has(fault) && faults.get(fault)?.untilMs !== untilMs,
+    )
+  )
+}

@@ -1,0 +1,64 @@
+/** The checkpoints of a run in progress. They pass to the runs that continue it, and some into its file. */
+import { packValue, unpackValue } from '#platform/signed-cache.ts'
+import type { SavedReplayState } from '../../core/replay/replayer.ts'
+import type { SnapshotStore } from './replayed-run.ts'
+
+/** A replay's state after the event `seq`. It is plain data. */
+export interface Checkpoint {
+  readonly seq: number
+  readonly atUs: number
+  /** A browser cannot pack it, and keeps a copy. */
+  readonly state: Uint8Array | SavedReplayState
+}
+
+const bytesMax = 16 * 2 ** 20
+/** A copy counts as this much, so that twelve fit. */
+const copyBytes = Math.floor(bytesMax / 12)
+
+export class Checkpoints implements SnapshotStore {
+  #all: readonly Checkpoint[]
+
+  constructor(inherited: readonly Checkpoint[] = []) {
+    this.#all = inherited
+  }
+
+  /** In order of `seq`. */
+  get all(): readonly Checkpoint[] {
+    return this.#all
+  }
+
+  before(timeUs: number): SavedReplayState | null {
+    const state = this.#all.findLast(({ atUs }) => atUs <= timeUs)?.state ?? null
+    return ArrayBuffer.isView(state)
+      ? (unpackValue(state) as SavedReplayState | null)
+      : structuredClone(state)
+  }
+
+  put(saved: SavedReplayState): void {
+    const { seq, timeUs: atUs } = saved
+    const added = { seq, atUs, state: packValue(saved) ?? structuredClone(saved) }
+    const all = [...this.#all.filter((other) => other.seq !== seq), added].sort((a, b) => a.seq - b.seq)
+    this.#all = thinned(all, bytesMax)
+  }
+
+  clear(): void {
+    this.#all = []
+  }
+}
+
+export function sizeOf({ state }: Checkpoint): number {
+  return ArrayBuffer.isView(state) ? state.length : copyBytes
+}
+
+/** Those that fit, and at least the latest. Most are recent, because users mostly look at recent times. */
+export function thinned(all: readonly Checkpoint[], bytes: number): Checkpoint[] {
+  const kept = [...all]
+  while (kept.length > 1 && kept.reduce((sum, one) => sum + sizeOf(one), 0) > bytes) {
+    // The gap that evicting each would leave, relative to its age.
+    const losses = kept
+      .slice(0, -1)
+      .map(({ seq }, i) => (kept[i + 1]!.seq - (kept[i - 1]?.seq ?? 0)) / (kept.at(-1)!.seq - seq))
+    kept.splice(losses.indexOf(Math.min(...losses)), 1)
+  }
+  return kept
+}

@@ -1,0 +1,201 @@
+/** Serves node states and event causes of recorded runs to the workbench. */
+import { UserError } from '../../contract/user-error.ts'
+import type { SnapshotNode, RunCauses, RunSnapshot } from '../../contract/run.ts'
+import type { TablePage } from '../../contract/session.ts'
+import type { Transcript, TranscriptQuery } from '../../core/transcript/transcript.ts'
+import type { RunMoment } from '../../core/replay/segment.ts'
+import { differingKeys } from '../../core/measure/differing-keys.ts'
+import type { DiskQuery, DiskTable } from '../../core/model/display/disk-table.ts'
+import { imageSource } from '../../core/protocol/_parts/on-disk/image-source.ts'
+import { readDisks } from '../../core/protocol/_parts/on-disk/read-disks.ts'
+import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
+import { divergenceOf } from '../../core/replay/divergence.ts'
+import type { Replayer } from '../../core/replay/replayer.ts'
+import type { ReplayedNode } from '../../core/replay/replayed-node.ts'
+import { openRunFile } from '../recording/run-file.ts'
+import { CodeStates } from './code-states.ts'
+import { continuableMoment } from '../branch/continue-run.ts'
+import { checkCopyable } from '../branch/copied-code-state.ts'
+import { StateCache } from './state-cache.ts'
+import { runCauses } from './run-causes.ts'
+import { replayRunTo } from './run-snapshot.ts'
+import { TranscriptReader } from './run-transcript.ts'
+import { divergenceError } from './run-version.ts'
+import { type SnapshotStore, type WrittenRun, reasonsKeptUs } from './replayed-run.ts'
+
+/** The maximum number of rows shown per table. For a log, they are the last ones. */
+const rowsMax = 200
+
+/** A run that the service can inspect. */
+interface DebuggedRun {
+  /** Returns the part of the run that has been recorded so far. */
+  readonly written: () => WrittenRun
+  /** The same, for a reader that mostly wants the latest events. */
+  readonly recent?: () => WrittenRun
+  readonly states: SnapshotStore
+  readonly close?: () => void
+}
+
+interface OpenRun extends DebuggedRun {
+  readonly path: string
+  readonly controller: AbortController
+  /** The replayer of the previous request. A request for a later time continues from it. */
+  replayer: Replayer | null
+  /** The time that was last asked for. */
+  atUs: number
+  /** Null unless the run is of a user's protocol. */
+  readonly codeStates: CodeStates | null
+  transcript?: TranscriptReader
+}
+
+/** Answers requests one at a time, and reuses the replayer while the user moves through a run. */
+export class DebugService {
+  readonly #openRun: (path: string) => DebuggedRun
+  #opened: OpenRun | null = null
+  #queue: Promise<unknown> = Promise.resolve()
+
+  constructor(openRun: (path: string) => DebuggedRun) {
+    this.#openRun = openRun
+  }
+
+  snapshotAt(path: string, timeUs: number, seq?: number): Promise<RunSnapshot> {
+    return this.#enqueue(path, async (opened) => {
+      const replayer = await replayTo(opened, timeUs, seq)
+      return {
+        atUs: timeUs,
+        ...divergenceOf(replayer),
+        nodes: [...replayer.nodes].map(([node, replayed]) => {
+          const state = opened.codeStates?.of(node, replayed)
+          return { ...snapshotNode(node, replayed, timeUs), ...(state && { state }) }
+        }),
+      }
+    })
+  }
+
+  /** What the nodes' disks held at a time. The trace has every write, so this also works where the replay diverges. */
+  disksAt(path: string, timeUs: number, query: DiskQuery, seq?: number): Promise<DiskTable> {
+    return this.#enqueue(path, async (opened) => {
+      const { protocol, presentNodes, diskActivity } = await replayTo(opened, timeUs, seq)
+      const disks = presentNodes.map(([node, replayed]) => ({
+        node,
+        view: replayed.view(),
+        disk: replayed.replayState.disk,
+      }))
+      return readDisks(imageSource(protocol, disks, diskActivity), query)
+    })
+  }
+
+  /** The number of keys whose replicas differ, at each of these times. */
+  divergentKeyCounts(path: string, timesUs: readonly number[]): Promise<readonly number[]> {
+    return this.#enqueue(path, async (opened) => {
+      const counts: number[] = []
+      for (const timeUs of timesUs) {
+        const { nodes, difference } = await replayTo(opened, timeUs)
+        if (difference !== null) throw divergenceError(opened.written().record, difference)
+        counts.push(differingKeys([...nodes.values()].map((node) => node.view()?.store ?? {})))
+      }
+      return counts
+    })
+  }
+
+  /** Why the run cannot continue on the workbench from that moment, or else from its end; null if it can. */
+  refusalAt(path: string, wanted: RunMoment | null): Promise<CatalogueText | null> {
+    return this.#enqueue(path, async (opened) => {
+      try {
+        const run = opened.written()
+        const { atUs, seq } = continuableMoment(run, wanted)
+        const replayer = await replayTo(opened, atUs, seq)
+        if (replayer.difference !== null) throw divergenceError(run.record, replayer.difference)
+        checkCopyable(replayer)
+        return null
+      } catch (error) {
+        if (error instanceof UserError) return error.sentence
+        throw error
+      }
+    })
+  }
+
+  transcript(path: string, query: TranscriptQuery): Promise<Transcript> {
+    const { hidesFaults = false } = query
+    return this.#enqueue(path, async (opened) => {
+      const { written, recent = written, states, controller } = opened
+      if (opened.transcript?.hidesFaults !== hidesFaults)
+        opened.transcript = new TranscriptReader({ states, signal: controller.signal }, hidesFaults)
+      return opened.transcript.read(recent(), query)
+    })
+  }
+
+  causes(path: string, seq: number): Promise<RunCauses> {
+    return this.#enqueue(path, ({ written, states, controller }) =>
+      runCauses(written(), seq, { states, signal: controller.signal }),
+    )
+  }
+
+  /** Closes the file and aborts the current request. */
+  close(): void {
+    this.#opened?.controller.abort()
+    this.#opened?.close?.()
+    this.#opened = null
+  }
+
+  /** Requests are serialized, because they share the replayer. */
+  #enqueue<T>(path: string, work: (opened: OpenRun) => Promise<T>): Promise<T> {
+    const pending = this.#queue.then(async () => {
+      const opened = this.#open(path)
+      // Work whose file was closed meanwhile may also fail, as when it has waited for the sandbox to load.
+      return work(opened).finally(() => {
+        if (opened.controller.signal.aborted) throw new UserError(textFor('run.closed'))
+      })
+    })
+    this.#queue = pending.catch(() => undefined)
+    return pending
+  }
+
+  #open(path: string): OpenRun {
+    if (this.#opened?.path === path) return this.#opened
+    this.close()
+    const run = this.#openRun(path)
+    return (this.#opened = {
+      ...run,
+      codeStates: run.written().record.experiment.code === undefined ? null : new CodeStates(),
+      path,
+      controller: new AbortController(),
+      replayer: null,
+      atUs: 0,
+    })
+  }
+}
+
+/** Creates the service for finished runs. `dataFolder` holds the signing key of the state cache. */
+export function fileDebugService(dataFolder: string): DebugService {
+  return new DebugService((path) => {
+    const file = openRunFile(path, 'trusting')
+    return { written: () => file, states: new StateCache(file, path, dataFolder), close: () => file.close() }
+  })
+}
+
+async function replayTo(opened: OpenRun, timeUs: number, untilSeq?: number): Promise<Replayer> {
+  const { written, states, replayer: from, controller, codeStates } = opened
+  opened.atUs = timeUs
+  const watchedFromUs = (): number => opened.atUs - reasonsKeptUs
+  const observer = codeStates?.until(timeUs)
+  const options = {
+    states,
+    from,
+    untilSeq,
+    watchedFromUs,
+    signal: controller.signal,
+    ...(observer && { observer }),
+  }
+  return (opened.replayer = await replayRunTo(written(), timeUs, options))
+}
+
+function snapshotNode(node: string, replayed: ReplayedNode, atUs: number): SnapshotNode {
+  const { isUp: up, isPaused: paused, disk } = replayed.replayState
+  const tables = [...disk].map(([table, rows]): TablePage => {
+    const sorted = [...rows].sort(([a], [b]) => (a < b ? -1 : 1)).slice(-rowsMax)
+    return { table, rowCount: rows.size, rows: sorted.map(([key, value]) => ({ key, value })) }
+  })
+  const view = replayed.view(atUs)
+  return { node, up, paused, view, ...replayed.activity(view), tables }
+}

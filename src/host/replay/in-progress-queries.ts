@@ -1,0 +1,100 @@
+/** Queries on the recorded part of a run in progress. */
+import type { EventWindow, MessageQuery, RunCauses, RunSnapshot, WindowQuery } from '../../contract/run.ts'
+import type { MessageSample } from '../../contract/session.ts'
+import type { Transcript, TranscriptQuery } from '../../core/transcript/transcript.ts'
+import type { ManualMove } from '../../core/branch/undo.ts'
+import type { RunMoment } from '../../core/replay/segment.ts'
+import type { Experiment } from '../../core/experiment/experiment.ts'
+import type { StudentTask } from '../../core/lab/student-task.ts'
+import { ChecksSoFar } from '../../core/lab/checks-so-far.ts'
+import type { Demonstration } from '../../core/lab/demonstration.ts'
+import type { LabCheckItem } from '../../core/lab/lab.ts'
+import type { LabRun } from '../../core/lab/run-data.ts'
+import type { DiskQuery, DiskTable } from '../../core/model/display/disk-table.ts'
+import type { ChosenMoment } from '../../core/report/run-about.ts'
+import type { CatalogueText } from '../../core/text/catalogue-text.ts'
+import { evidenceOf, type Evidence } from '../demonstrations/evidence.ts'
+import { messageMarks } from './message-marks.ts'
+import { DebugService } from './debug-service.ts'
+import type { SnapshotStore, WrittenRun } from './replayed-run.ts'
+import { runCrashes, type RunCrashes } from './run-crashes.ts'
+import { movesSoFar } from '../branch/run-moves.ts'
+
+/** The queries. They return null once the run has ended, when the library answers them instead. */
+export type InProgressQueries = {
+  readonly snapshot: (timeUs: number, seq?: number) => Promise<RunSnapshot | null>
+  readonly disks: (timeUs: number, query: DiskQuery, seq?: number) => Promise<DiskTable | null>
+  readonly divergentKeyCounts: (timesUs: readonly number[]) => Promise<readonly number[] | null>
+  readonly refusal: (moment: RunMoment | null) => Promise<{ readonly reason: CatalogueText | null } | null>
+  readonly transcript: (query: TranscriptQuery) => Promise<Transcript | null>
+  readonly moves: () => Promise<readonly ManualMove[] | null>
+  readonly chosenMoments: () => readonly ChosenMoment[] | null
+  readonly setChosenMoments: (moments: readonly ChosenMoment[], isPaused: boolean) => true | null
+  readonly causes: (seq: number) => Promise<RunCauses | null>
+  readonly crashes: (experiment: Experiment) => Promise<RunCrashes | null>
+  readonly checks: (
+    task: StudentTask,
+    run: Omit<LabRun, 'events'>,
+  ) => Promise<readonly (LabCheckItem | null)[] | null>
+  readonly evidence: (demonstration: Demonstration) => Promise<Evidence | null>
+  readonly messages: (request: MessageQuery) => Promise<MessageSample | null>
+  readonly window: (request: WindowQuery) => Promise<EventWindow | null>
+}
+
+interface Writer {
+  readonly path: string
+  readonly isSaved: boolean
+  readonly checkpoints: SnapshotStore
+  readonly chosenMoments: readonly ChosenMoment[]
+  setChosenMoments(moments: readonly ChosenMoment[], isPaused: boolean): void
+  written(): WrittenRun
+  recent(): WrittenRun
+}
+
+/** Runs on the writer's thread, because a reader on another thread would lock the writer out. */
+export function createInProgressQueries(writer: Writer): InProgressQueries {
+  const service = new DebugService(() => ({
+    written: () => writer.written(),
+    recent: () => writer.recent(),
+    states: writer.checkpoints,
+  }))
+  const followed = new Map<string, ChecksSoFar>()
+  async function unlessSaved<T>(query: () => T | Promise<T>): Promise<T | null> {
+    try {
+      return await query()
+    } catch (error) {
+      // The file was closed before or during the query.
+      if (writer.isSaved) return null
+      throw error
+    }
+  }
+  return {
+    snapshot: (timeUs, seq) => unlessSaved(() => service.snapshotAt(writer.path, timeUs, seq)),
+    disks: (timeUs, query, seq) => unlessSaved(() => service.disksAt(writer.path, timeUs, query, seq)),
+    refusal: (moment) =>
+      unlessSaved(async () => {
+        const reason = await service.refusalAt(writer.path, moment)
+        return writer.isSaved ? null : { reason }
+      }),
+    transcript: (query) => unlessSaved(() => service.transcript(writer.path, query)),
+    moves: () => unlessSaved(() => movesSoFar(writer.written())),
+    divergentKeyCounts: (timesUs) => unlessSaved(() => service.divergentKeyCounts(writer.path, timesUs)),
+    chosenMoments: () => (writer.isSaved ? null : writer.chosenMoments),
+    setChosenMoments(moments, isPaused) {
+      if (writer.isSaved) return null
+      writer.setChosenMoments(moments, isPaused)
+      return true
+    },
+    causes: (seq) => unlessSaved(() => service.causes(writer.path, seq)),
+    crashes: (experiment) => unlessSaved(() => runCrashes(writer.written(), experiment)),
+    checks: (task, run) =>
+      unlessSaved(() => {
+        const key = JSON.stringify(task)
+        if (!followed.has(key)) followed.set(key, new ChecksSoFar(task))
+        return followed.get(key)!.items(run, (seq) => writer.written().after(seq))
+      }),
+    evidence: (demonstration) => unlessSaved(() => evidenceOf(demonstration, writer.written())),
+    messages: (request) => unlessSaved(() => messageMarks(writer.written(), request)),
+    window: (request) => unlessSaved(() => writer.written().window(request)),
+  }
+}

@@ -1,0 +1,45 @@
+/** Builds the replayer's setup from a recorded run. */
+import { UserError } from '../../contract/user-error.ts'
+import { segmentsOf } from '../../core/branch/branch.ts'
+import { experimentProblem } from '../../core/experiment/validation/experiment-problem.ts'
+import type { Experiment } from '../../core/experiment/experiment.ts'
+import { runSetup } from '../../core/experiment/run-setup.ts'
+import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
+import { textFor } from '../../core/text/catalogue-text.ts'
+import type { ReplaySetup } from '../../core/replay/replayer.ts'
+import type { SimulationSetup } from '../../core/simulator/simulation.ts'
+import type { RunRecord } from '../recording/recorded-run.ts'
+import { checkSimulable, signaturesOf } from '../run/driver-of.ts'
+
+/**
+ * Validates a recorded run's experiment before it is run again. Viewing a run needs no validation, but running a forged
+ * or outdated experiment could crash or never end.
+ */
+export function replayableExperiment({ experiment }: Pick<RunRecord, 'experiment'>): Experiment {
+  checkSimulable(experiment)
+  const problem = experimentProblem(experiment, protocolInfoOf(experiment))
+  if (problem === null) return experiment
+  throw new UserError(textFor('version.cannotReplayExperiment', { problem }))
+}
+
+/** The setup that repeats a simulated run. Up to 0.6.0, the final reads left out the user's own keys. */
+export function repetitionSetup(record: Pick<RunRecord, 'experiment' | 'measures'>): SimulationSetup {
+  return {
+    ...runSetup(replayableExperiment(record)),
+    ownKeys: record.measures.consistency.ownKeysAsked ?? [],
+  }
+}
+
+/** The replay setup of a recorded run. A continued run keeps the signatures of the driver on which it began. */
+export function recordedSetup(record: Pick<RunRecord, 'experiment' | 'parent'>): ReplaySetup {
+  const experiment = replayableExperiment(record)
+  const segments = segmentsOf(record.parent)
+  const { driver } = segments[0] ?? experiment
+  return { ...replaySetup({ ...experiment, driver }), driver: experiment.driver, segments }
+}
+
+/** The replay setup for a run of the experiment. */
+export function replaySetup(experiment: Experiment): ReplaySetup {
+  const { driver } = experiment
+  return { ...runSetup(experiment), driver, authenticator: signaturesOf(experiment) }
+}
