@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { parseBookmarks } from '../../src/renderer/panels/stage/bookmarks.ts'
+import { parseBookmarks } from '../../src/renderer/panels/cluster/bookmarks.ts'
 import { formatLinkHash, parseLink } from '../../src/renderer/app/navigation/link.ts'
 import { pastedForms } from '../unit/pasted-forms.ts'
 

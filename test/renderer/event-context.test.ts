@@ -3,7 +3,7 @@ import { faultPeriods } from '../../src/core/narrative/fault-periods.ts'
 import { formatText } from '../../src/core/text/format.ts'
 import { faultsIn } from '../../src/core/moves/recorded.ts'
 import { validExperiment } from '../../src/host/experiments/experiment-text.ts'
-import { eventContext } from '../../src/renderer/panels/run-timeline/key-events.ts'
+import { eventContext } from '../../src/renderer/panels/timeline/key-events.ts'
 
 test('The time since a live crash counts from its injection, not from the end of the thread', () => {
   const experiment = validExperiment({ name: 'Live', protocol: 'raft', nodes: 3 })

@@ -12,7 +12,7 @@ import {
 import {
   counterexampleDetails,
   furtherReasons,
-} from '../../src/renderer/screens/analysis/counterexample-details.ts'
+} from '../../src/renderer/screens/histories/counterexample-details.ts'
 import { historyScale, gutterPx } from '../../src/renderer/panels/history/history-scale.ts'
 import { formatHistoryTime, operationText, valueText } from '../../src/core/history/recorded-text.ts'
 import { keyCounts, keysOf } from '../../src/renderer/panels/history/operation-keys.ts'

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import type { HistoryProblem } from '../../src/contract/history.ts'
 import { verbatim } from '../../src/core/text/catalogue-text.ts'
 import { useAnalysis } from '../../src/renderer/stores/library/analysis.ts'
-import HistoryReadError from '../../src/renderer/screens/analysis/HistoryReadError.vue'
+import HistoryReadError from '../../src/renderer/screens/histories/HistoryReadError.vue'
 import { fakeApp } from './fake-app.ts'
 import { mounted, installApp } from './mounted.ts'
 

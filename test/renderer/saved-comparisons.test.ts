@@ -1,6 +1,6 @@
 import { flushPromises } from '@vue/test-utils'
 import { expect, test } from 'vitest'
-import SavedList from '../../src/renderer/screens/campaigns/SavedComparisons.vue'
+import SavedList from '../../src/renderer/screens/comparisons/SavedComparisons.vue'
 import { fakeApp } from './fake-app.ts'
 import { installApp, mounted } from './mounted.ts'
 import { experiment } from './samples.ts'

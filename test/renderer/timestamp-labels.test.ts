@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { MessageMark } from '../../src/contract/session.ts'
-import { layoutLanes } from '../../src/renderer/panels/run-timeline/lanes.ts'
-import { timestampLabels } from '../../src/renderer/panels/run-timeline/timestamp-labels.ts'
+import { layoutLanes } from '../../src/renderer/panels/timeline/lanes.ts'
+import { timestampLabels } from '../../src/renderer/panels/timeline/timestamp-labels.ts'
 
 const lanes = layoutLanes({
   width: 800,

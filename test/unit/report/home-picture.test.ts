@@ -84,5 +84,5 @@ function replicating(): ClusterScene {
 
 test.each(languages)("Home's picture in %s is a moment of the Raft sandbox", async (language) => {
   const svg = markupText(clusterDrawing(replicating(), { language, width: 740, isCompact: false }))
-  await expect(`${svg}\n`).toMatchFileSnapshot(`../../../src/renderer/screens/start/picture/${language}.svg`)
+  await expect(`${svg}\n`).toMatchFileSnapshot(`../../../src/renderer/screens/home/picture/${language}.svg`)
 })

@@ -1,6 +1,6 @@
 import type { Component } from 'vue'
 import { lazyComponent } from '../../kit/lazy-component.ts'
-import StartView from '../../screens/start/StartView.vue'
+import HomeView from '../../screens/home/HomeView.vue'
 import type { ScreenRoute } from '../../stores/ui/place.ts'
 
 export type ScreenId = ScreenRoute['view']
@@ -32,7 +32,7 @@ export const loadWorkbench = (): Promise<Component> => import('../../screens/wor
 
 /** All screens, in the order of the title bar and the palette. Only the first is loaded for the first paint. */
 export const screens: Readonly<Record<ScreenId, Screen>> = {
-  start: { component: StartView, title: 'app.start', bar: 'start', help: 'getting-started' },
+  start: { component: HomeView, title: 'app.start', bar: 'start', help: 'getting-started' },
   workbench: {
     component: lazyComponent(loadWorkbench),
     title: 'app.workbench',
@@ -46,13 +46,13 @@ export const screens: Readonly<Record<ScreenId, Screen>> = {
     help: 'reports',
   },
   campaign: {
-    component: lazyComponent(() => import('../../screens/campaigns/SavedComparisons.vue')),
+    component: lazyComponent(() => import('../../screens/comparisons/SavedComparisons.vue')),
     title: 'app.campaign',
     bar: 'results',
     help: 'comparing',
   },
   analysis: {
-    component: lazyComponent(() => import('../../screens/analysis/AnalysisView.vue')),
+    component: lazyComponent(() => import('../../screens/histories/HistoriesView.vue')),
     title: 'app.analysis',
     bar: 'results',
     help: 'histories',
@@ -65,13 +65,13 @@ export const screens: Readonly<Record<ScreenId, Screen>> = {
     help: 'board',
   },
   labs: {
-    component: lazyComponent(() => import('../../screens/labs/LabsView.vue')),
+    component: lazyComponent(() => import('../../screens/course/CourseView.vue')),
     title: 'app.labs',
     bar: 'learn',
     help: 'teaching',
   },
   lab: {
-    component: lazyComponent(() => import('../../screens/labs/LabView.vue')),
+    component: lazyComponent(() => import('../../screens/course/LabView.vue')),
     parent: 'labs',
     hasProps: true,
     hasLink: true,
@@ -113,7 +113,7 @@ export const screens: Readonly<Record<ScreenId, Screen>> = {
     bar: 'menu',
   },
   class: {
-    component: lazyComponent(() => import('../../screens/labs/ClassView.vue')),
+    component: lazyComponent(() => import('../../screens/course/grading/ClassView.vue')),
     title: 'labs.grade',
     parent: 'labs',
     help: 'grading',

@@ -3,7 +3,7 @@
 import { computed, onBeforeUnmount, onMounted, useTemplateRef } from 'vue'
 import { useStageView } from '../../stores/run/stage-views.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
-import NoRun from './NoRun.vue'
+import NoRun from '../cluster/NoRun.vue'
 import { tabs } from './tab-table.ts'
 
 const workbench = useWorkbench()

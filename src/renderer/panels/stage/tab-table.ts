@@ -13,9 +13,9 @@ interface Tab {
 export const tabs: Readonly<Record<StageView, Tab>> = {
   setup: { component: lazyComponent(() => import('../set-up/SetUpView.vue')) },
   board: { component: lazyComponent(() => import('../code-board/BoardTab.vue')) },
-  cluster: { component: lazyComponent(() => import('./ClusterTab.vue')) },
+  cluster: { component: lazyComponent(() => import('../cluster/ClusterTab.vue')) },
   summary: { component: lazyComponent(() => import('../summary/SummaryView.vue')) },
-  timeline: { component: lazyComponent(() => import('../run-timeline/TimelineTab.vue')) },
+  timeline: { component: lazyComponent(() => import('../timeline/TimelineTab.vue')) },
   compare: {
     component: lazyComponent(() => import('../compare/CompareTab.vue')),
     exportItems: lazyComponent(() => import('../compare/CompareExportItems.vue')),

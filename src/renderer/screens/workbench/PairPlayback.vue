@@ -2,8 +2,8 @@
 /** The playback bar of two compared runs, with the faults of both. */
 import { computed } from 'vue'
 import { t } from '../../kit/text.ts'
-import TransportRow from '../../panels/stage/TransportRow.vue'
-import TimeOverview from '../../panels/timeline/TimeOverview.vue'
+import TimeOverview from '../../panels/chart/TimeOverview.vue'
+import TransportRow from '../../panels/cluster/TransportRow.vue'
 import { useReplay } from '../../stores/run/replay.ts'
 import { bandsOf, recordedRun } from '../../stores/run/timeline-run.ts'
 

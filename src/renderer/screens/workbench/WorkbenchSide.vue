@@ -2,8 +2,8 @@
 /** The side panel: the code, or the details that a tab has no place for itself. */
 import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { t } from '../../kit/text.ts'
-import PanelFrame from '../../panels/stage/PanelFrame.vue'
-import RunDetails from '../../panels/stage/RunDetails.vue'
+import PanelFrame from '../../panels/cluster/PanelFrame.vue'
+import RunDetails from '../../panels/cluster/RunDetails.vue'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useStageView } from '../../stores/run/stage-views.ts'
 import { useSideContent } from '../../stores/run/use-side-panel.ts'

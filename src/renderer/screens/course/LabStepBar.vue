@@ -1,0 +1,90 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { Lab } from '../../../core/lab/lab.ts'
+import Icon from '../../kit/Icon.vue'
+import { currentLanguage, t } from '../../kit/text.ts'
+import { useLabs } from '../../stores/library/labs.ts'
+import { useNavigation } from '../../stores/ui/navigation.ts'
+import LabReportButton from './LabReportButton.vue'
+import LabPoints from './LabPoints.vue'
+import StartOverButton from './StartOverButton.vue'
+import StepMark from './StepMark.vue'
+import { stepPointsText, stepState } from './steps/step-state.ts'
+
+/** A lab's title, points and steps in one row. The slot follows the scoring rule. */
+const { lab } = defineProps<{ lab: Lab }>()
+defineEmits<{ reset: [] }>()
+const index = defineModel<number>({ required: true })
+const labs = useLabs()
+const navigation = useNavigation()
+/** Starting over may lead to a revision with fewer steps. */
+const step = computed(() => lab.steps[index.value] ?? lab.steps[0]!)
+</script>
+
+<template>
+  <nav class="bar" :aria-label="t('board.steps')">
+    <button class="button quiet small" type="button" @click="navigation.go({ view: 'labs' })">
+      <Icon name="back" />{{ t('labs.back') }}
+    </button>
+    <h1 class="truncate">{{ lab.title[currentLanguage] }}</h1>
+    <span class="kind soft truncate"
+      >{{ t('whatHappened' in step ? 'happened.name' : `step.${step.kind}`)
+      }}<span v-if="step.kind === 'puzzle'" class="points small" data-testid="puzzle-points">{{
+        stepPointsText(lab, step, labs.progress)
+      }}</span></span
+    >
+    <LabPoints :lab="lab"><slot /></LabPoints>
+    <LabReportButton :lab="lab" />
+    <StartOverButton @confirmed="$emit('reset')" />
+    <button
+      v-for="({ id, kind }, i) in lab.steps"
+      :key="id"
+      class="step"
+      type="button"
+      :data-step="kind"
+      :title="t('board.step', { number: i + 1, kind: t(`step.${kind}`) })"
+      :aria-label="t('board.step', { number: i + 1, kind: t(`step.${kind}`) })"
+      :aria-current="i === index ? 'step' : undefined"
+      @click="index = i"
+    >
+      <StepMark :number="i + 1" :state="stepState(lab, i, index, labs.progress)" />
+    </button>
+  </nav>
+</template>
+
+<style scoped>
+.bar {
+  display: flex;
+  flex: none;
+  align-items: center;
+  gap: 2px;
+  flex-wrap: wrap;
+  min-height: 36px;
+  padding: 0 16px 0 8px;
+  border-bottom: 1px solid var(--line);
+  background: var(--panel);
+}
+
+h1 {
+  flex: 100 1 120px;
+  max-width: max-content;
+  color: var(--text);
+  font-size: var(--size-text);
+}
+
+.kind {
+  flex: 1;
+  margin-left: 10px;
+}
+
+.points {
+  margin-left: 10px;
+}
+
+.step {
+  display: flex;
+  padding: 1px;
+  border: 0;
+  background: none;
+}
+</style>

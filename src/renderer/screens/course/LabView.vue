@@ -1,0 +1,474 @@
+<script setup lang="ts">
+import { SplitterGroup, SplitterPanel, SplitterResizeHandle } from 'reka-ui'
+import { computed, onBeforeUnmount, provide, ref, watch, watchEffect } from 'vue'
+import { studentSetting } from '../../../contract/api.ts'
+import { isPrediction } from '../../../core/lab/answers.ts'
+import { isPersonalized } from '../../../core/lab/for-student.ts'
+import { illustrationOf } from '../../../core/lab/illustration.ts'
+import type { ExperimentStep } from '../../../core/lab/lab.ts'
+import { currentLabId } from '../../../core/lab/revision.ts'
+import { offeredMoves } from '../../../core/lab/run-match.ts'
+import { stepFocus } from '../../../core/lab/step-focus.ts'
+import { isHandsOn } from '../../../core/lab/student-task.ts'
+import { stepView } from '../../../core/report/lab/step-view.ts'
+import { apiClient as host } from '../../api/api-client.ts'
+import { proseImages } from '../../kit/prose-images.ts'
+import { stepViewKey } from '../../panels/chart/use-workbench-chart.ts'
+import { useStoredForm } from '../../kit/use-stored-form.ts'
+import { useDraft } from '../../stores/experiment/draft.ts'
+import { t } from '../../kit/text.ts'
+import { useRunTitle } from '../../stores/library/use-run-title.ts'
+import { useNavigation } from '../../stores/ui/navigation.ts'
+import { useNotices } from '../../stores/ui/notices.ts'
+import { useSettings } from '../../stores/ui/settings.ts'
+import { usePanes } from '../../stores/ui/use-panes.ts'
+import { useReplay } from '../../stores/run/replay.ts'
+import { useRunControl } from '../../stores/actions/use-run-control.ts'
+import { useEditor } from '../../stores/run/editor.ts'
+import { useSelection } from '../../stores/run/selection.ts'
+import { useSession } from '../../stores/run/session.ts'
+import { useWorkbench } from '../../stores/run/workbench.ts'
+import { firstFaultUs } from './first-fault-time.ts'
+import { noteOpenStep, startingStep } from './stages/open-step.ts'
+import { experimentAskedAbout, subjectOf } from './step-subject.ts'
+import { provideLiveStep } from './steps/use-live-step.ts'
+import { useRunChecks } from './use-run-checks.ts'
+import { useLabComparison } from './use-lab-comparison.ts'
+import { labReference, useLabs } from '../../stores/library/labs.ts'
+import ReadFailure from '../../kit/ReadFailure.vue'
+import HappenedPanel from './on-call/HappenedPanel.vue'
+import HappenedStage from './on-call/HappenedStage.vue'
+import { useWhatHappened } from './on-call/use-what-happened.ts'
+import LabBench from './stages/LabBench.vue'
+import LabHistoryStage from './stages/LabHistoryStage.vue'
+import StudentNameForm from './StudentNameForm.vue'
+import LabPlay from './stages/LabPlay.vue'
+import LabPosition from './stages/LabPosition.vue'
+import LabPuzzle from './stages/LabPuzzle.vue'
+import LabProgramStage from './stages/LabProgramStage.vue'
+import LabStepBar from './LabStepBar.vue'
+import LabStepBody from './steps/LabStepBody.vue'
+import LabLocked from './LabLocked.vue'
+import LabPanel from './steps/LabPanel.vue'
+import OnCallPanel from './on-call/OnCallPanel.vue'
+import OnCallStage from './on-call/OnCallStage.vue'
+import LabSection from './steps/LabSection.vue'
+import { usePlace } from '../../stores/ui/place.ts'
+import { useOnCall } from '../../stores/run/on-call.ts'
+import { isIncidentStep } from '../../../core/lab/incident/incident.ts'
+
+/** A lab: the bar of its steps, the stage, and beside it the panel of the open step. */
+const { id } = defineProps<{ id: string }>()
+const labs = useLabs()
+const draft = useDraft()
+const editor = useEditor()
+const selection = useSelection()
+const session = useSession()
+const replay = useReplay()
+const workbench = useWorkbench()
+const notices = useNotices()
+const navigation = useNavigation()
+const place = usePlace()
+const control = useRunControl()
+const settings = useSettings()
+const onCall = useOnCall()
+const titleOf = useRunTitle()
+const columns = usePanes('labColumns', [75, 25])
+
+const selected = ref(0)
+const resetCount = ref(0)
+/** Whether the lab is loaded, and `selected` is no longer only its initial value. */
+const isOpen = ref(false)
+/**
+ * The index of the step on the stage. While a locked step is selected, the stage shows the prediction step that locks
+ * it.
+ */
+const index = computed(() => Math.min(selected.value, labs.lastReadable))
+const lab = computed(() => labs.opened)
+provide(proseImages, () => lab.value?.images)
+const step = computed(() => lab.value?.steps[index.value] ?? null)
+const incident = computed(() => (isIncidentStep(step.value) ? step.value : null))
+watchEffect(() => (onCall.step = incident.value))
+onBeforeUnmount(() => (onCall.step = null))
+const panelKey = computed(() => `${resetCount.value} ${step.value?.id}`)
+const student = computed(() => settings.getPreference(studentSetting, ''))
+const isChangingName = ref(false)
+/** The name is asked for at the first step that depends on it, so that anyone can look into a lab. */
+const needsStudentName = computed(
+  () =>
+    isChangingName.value ||
+    (student.value === '' && isPersonalized({ steps: lab.value?.steps.slice(0, index.value + 1) ?? [] })),
+)
+/**
+ * The experiment on the stage: the step's own experiment or the one that the step asks about. Otherwise it is the lab's
+ * next experiment, or its last.
+ */
+const experiment = computed<ExperimentStep | null>(() => {
+  const steps = lab.value?.steps ?? []
+  const isExperiment = (candidate: { kind: string }): candidate is ExperimentStep =>
+    candidate.kind === 'experiment'
+  const next = steps.slice(index.value).find(isExperiment) ?? steps.findLast(isExperiment)
+  return experimentAskedAbout(steps, index.value) ?? next ?? null
+})
+provideLiveStep(lab, experiment, index)
+const position = computed(() => illustrationOf(step.value).position)
+const comparison = computed(() => illustrationOf(step.value).comparison)
+/** Beside the texts of a lab that has only puzzles, the stage offers its experiment for free exploration. */
+const staged = computed(() => {
+  if (comparison.value !== undefined) return comparison.value.experiment
+  return subjectOf(lab.value?.steps ?? [], 0) === undefined
+    ? lab.value?.yourWay
+    : experiment.value?.experiment
+})
+/** A history or a programming step has a stage of its own. */
+const subject = computed(() =>
+  lab.value === null || comparison.value !== undefined ? undefined : subjectOf(lab.value.steps, index.value),
+)
+const focus = computed(() => experiment.value && stepFocus(lab.value!.steps, experiment.value))
+/** The step that the open one is, or asks about. The figures of a step that is only previewed could reveal a prediction. */
+const askedAbout = computed(() => experimentAskedAbout(lab.value?.steps ?? [], index.value))
+const view = computed(() => {
+  // A comparison and a test of code put other runs on the stage.
+  if (experiment.value === null || subject.value?.kind !== 'experiment') return null
+  const whole = stepView(experiment.value, focus.value!)
+  return askedAbout.value === undefined ? { ...whole, limits: [] } : whole
+})
+provide(stepViewKey, () => view.value)
+const figures = computed(() =>
+  view.value === null || askedAbout.value === undefined || focus.value!.figures.length === 0
+    ? null
+    : { lab: lab.value!.id, step: askedAbout.value, focus: focus.value! },
+)
+watchEffect(() => {
+  const steps = lab.value?.steps ?? []
+  // A text previews the next experiment, whose run would not count either.
+  labs.needsName =
+    needsStudentName.value ||
+    (student.value === '' && isPersonalized({ steps: steps.filter((other) => other === subject.value) }))
+  labs.isStageLocked = steps.findIndex((candidate) => candidate === subject.value) > labs.lastReadable
+})
+watchEffect(() => {
+  labs.stageShowsRun = subject.value?.kind === 'experiment' || comparison.value !== undefined
+})
+watchEffect((onCleanup) => {
+  const isOrdinary = view.value !== null && experiment.value!.incident === undefined
+  labs.offered = isOrdinary ? offeredMoves(experiment.value!) : null
+  onCleanup(() => (labs.offered = null))
+})
+/** The step whose code is on the board, which takes the place of the text. */
+const boardStep = useStoredForm(`board of ${id}`, { id: '' })
+const hasBoard = computed({
+  get: () =>
+    subject.value?.kind === 'programming' &&
+    position.value === undefined &&
+    !labs.isStageLocked &&
+    boardStep.value.id === lab.value?.steps[selected.value]?.id,
+  set: (isShown) => (boardStep.value = { id: (isShown && lab.value?.steps[selected.value]?.id) || '' }),
+})
+/** A puzzle and a play bring their own side panel. */
+const boardOnly = computed(() => {
+  if (selected.value !== index.value || isChangingName.value) return null
+  const shown = step.value
+  return shown?.kind === 'play' || (shown?.kind === 'puzzle' && !needsStudentName.value) ? shown : null
+})
+const happened = useWhatHappened(() => step.value)
+const pastIncident = happened.incident
+const showsAccount = computed(() => pastIncident.value !== undefined && happened.openRunId.value === null)
+const hidesRun = computed(
+  () =>
+    showsAccount.value ||
+    boardOnly.value !== null ||
+    hasBoard.value ||
+    position.value !== undefined ||
+    (incident.value !== null && !onCall.isOnStage),
+)
+/** The name of the run on the workbench, if it does not belong to this step. */
+const unrelatedRunName = computed(() => {
+  const name = session.state?.experiment.name
+  if (name === undefined || workbench.runId !== session.state?.runId || lab.value === null) return null
+  return name === staged.value?.name || onCall.isOnStage ? null : name
+})
+
+// The instructions refer to the nodes, whichever view the previous lab left open.
+selection.closeDrawers()
+place.adjust({ tab: 'cluster' })
+watch(
+  lab,
+  (found) => {
+    if (found === null || isOpen.value) return
+    selected.value = startingStep(found, labs.progress)
+    isOpen.value = true
+  },
+  { immediate: true, flush: 'sync' },
+)
+watchEffect(() => {
+  const shown = lab.value?.steps[selected.value]
+  if (isOpen.value && shown !== undefined) noteOpenStep(currentLabId(id), shown.id)
+})
+onBeforeUnmount(() => noteOpenStep(currentLabId(id), null))
+
+useLabComparison(() => step.value)
+useRunChecks(
+  () => (isOpen.value ? lab.value : null),
+  () => index.value,
+)
+
+watchEffect(() => (navigation.isRunHidden = hidesRun.value))
+onBeforeUnmount(() => (navigation.isRunHidden = false))
+
+// While a board hides the run, the draft is the user's own, so this waits until the step is on the screen.
+watch(
+  [
+    () => step.value?.id,
+    () => navigation.isRunHidden,
+    () => step.value !== null && 'about' in step.value && labs.progress.runs[step.value.about],
+  ],
+  async () => {
+    if (step.value === null || navigation.isRunHidden || pastIncident.value !== undefined) return
+    if (step.value?.kind === 'explanation') await showRunOf(step.value.about, step.value.atMs)
+    // The figures are those of the checked run, which need not be the last one on the stage.
+    else if (step.value?.kind === 'observation') await showRunOf(step.value.about)
+    else prepareStage()
+  },
+  // The lab may have arrived before the code of this screen.
+  { flush: 'post', immediate: true },
+)
+
+watch(
+  () => step.value?.id,
+  (stepId) => {
+    if (lab.value?.steps.slice(0, index.value).some(isPrediction))
+      host().request('labs.openStep', labReference(lab.value.id), stepId!).catch(notices.showError)
+  },
+  { immediate: true },
+)
+
+/** Opens the run that an explanation or an observation refers to, at the relevant time. */
+async function showRunOf(experimentId: string, atMs?: number): Promise<void> {
+  const run = labs.progress.runs[experimentId]
+  prepareStage()
+  if (
+    run === undefined ||
+    !(await replay.open(run, (opened) => (atMs === undefined ? opened.summary.durationUs : atMs * 1000)))
+  )
+    return
+  if (atMs !== undefined) return
+  const explained = step.value?.id
+  await notices.attempt(async () => {
+    const atUs = await keyTimeOf(experimentId, run)
+    if (atUs !== null && replay.id === run && step.value?.id === explained) replay.seek(atUs)
+  })
+}
+
+/** The try that the step's checks accepted, which need not be the student's first, or else the first fault. */
+async function keyTimeOf(stepId: string, run: string): Promise<number | null> {
+  if (isHandsOn(lab.value?.steps.find((other) => other.id === stepId) ?? null)) {
+    const { crashes, accepted, faultUs } = await host().request(
+      'labs.liveStep',
+      labReference(lab.value!.id),
+      stepId,
+      run,
+    )
+    if (accepted !== null) return crashes[accepted]!.atUs
+    if (faultUs !== undefined) return faultUs
+  }
+  return firstFaultUs(replay.faultEvents)
+}
+
+function prepareStage(): void {
+  // The step's own run stays, with the playhead and the zoom at which the student examined it.
+  // A programming step has none, and an earlier step's run would cover its editor.
+  const isOwnRun =
+    onCall.isOnStage ||
+    (subject.value?.kind !== 'programming' && workbench.experiment.name === staged.value?.name)
+  const isLoadingOther = place.source.kind === 'recorded' && !replay.isOpen
+  if (replay.isPreview || isLoadingOther || (replay.isOpen && !isOwnRun)) replay.close()
+  if (staged.value !== undefined) draft.load(staged.value)
+}
+
+// Closes an unrelated finished run, which could be mistaken for this step's cluster.
+watch(
+  [unrelatedRunName, () => session.isActive],
+  ([name, isActive]) => {
+    if (name !== null && !isActive) session.dismiss()
+  },
+  { immediate: true },
+)
+
+/** The form stays until the host has the name, because the lab's seeds come from there. */
+async function onNameEntered(name: string): Promise<void> {
+  isChangingName.value = true
+  await notices.attempt(async () => {
+    await settings.setPreference(studentSetting, name)
+    await labs.reopen()
+  })
+  isChangingName.value = false
+}
+
+/** The finished run and its result go too, or a live step would show its tasks as done. */
+async function reset(): Promise<void> {
+  editor.closeRun()
+  await notices.attempt(async () => {
+    await labs.reset(lab.value?.id ?? id)
+    resetCount.value++
+  })
+  selected.value = 0
+}
+</script>
+
+<template>
+  <div v-if="lab && step" class="stack">
+    <LabStepBar v-model="selected" :lab="lab" @reset="reset">
+      <p v-if="isPersonalized(lab) && !needsStudentName && student !== ''" class="student">
+        {{ t('labs.seededFor', { student }) }}
+        <button class="button small" type="button" @click="isChangingName = true">
+          {{ t('labs.changeName') }}
+        </button>
+      </p>
+    </LabStepBar>
+    <LabPuzzle
+      v-if="boardOnly?.kind === 'puzzle'"
+      :key="panelKey"
+      v-model="selected"
+      class="fill"
+      :lab="lab"
+      :step="boardOnly"
+    />
+    <LabPlay
+      v-else-if="boardOnly"
+      :key="boardOnly.id"
+      v-model="selected"
+      class="fill"
+      :lab="lab"
+      :step="boardOnly"
+    />
+    <SplitterGroup v-else class="lab fill" direction="horizontal" @layout="columns.onLayout">
+      <SplitterPanel class="shown" :default-size="columns.size(0)" :min-size="40">
+        <LabPosition v-if="position" :key="step.id" :lab="lab.id" :step="step" :position="position" />
+        <HappenedStage v-else-if="pastIncident" :happened="happened" />
+        <LabHistoryStage
+          v-else-if="subject?.kind === 'history'"
+          :key="`${lab.hash} ${subject.id}`"
+          :lab="lab.id"
+          :step="subject"
+          :is-current="subject.id === step.id && !needsStudentName"
+        />
+        <p v-else-if="subject?.kind === 'programming' && labs.isStageLocked" class="taken soft">
+          {{ t('labs.editorLocked', { number: labs.lastReadable + 1 }) }}
+        </p>
+        <LabProgramStage
+          v-else-if="subject?.kind === 'programming'"
+          :key="`${lab.hash} ${subject.skeleton.file}`"
+          v-model:has-board="hasBoard"
+          class="fill"
+          :lab="lab.id"
+          :step="subject"
+          :number="lab.steps.indexOf(subject) + 1"
+        />
+        <OnCallStage v-else-if="incident" :step="incident" :needs-name="needsStudentName" />
+        <div v-else-if="staged === undefined" />
+        <LabBench
+          v-else-if="unrelatedRunName === null"
+          :figures="figures"
+          :needs-events="step.kind === 'observation'"
+        />
+        <div v-else class="taken">
+          <strong>{{ t('labs.benchTaken', { name: titleOf(unrelatedRunName) }) }}</strong>
+          <p class="soft">{{ t('labs.benchTakenAbout') }}</p>
+          <p class="choices">
+            <button
+              v-if="experiment && !labs.isStageLocked && !labs.needsName"
+              class="button primary"
+              type="button"
+              @click="control.run(experiment.experiment)"
+            >
+              {{ t('labs.takeBench') }}
+            </button>
+            <button class="button" type="button" @click="navigation.go({ view: 'workbench' })">
+              {{ t('labs.seeOther') }}
+            </button>
+          </p>
+        </div>
+      </SplitterPanel>
+      <SplitterResizeHandle v-show="!hasBoard" class="handle" :aria-label="t('bench.resize')" />
+      <SplitterPanel v-show="!hasBoard" class="text" :default-size="columns.size(1)" :min-size="20">
+        <LabPanel v-if="needsStudentName" :title="t(`step.${step.kind}`)"
+          ><StudentNameForm @submitted="onNameEntered"
+        /></LabPanel>
+        <LabPanel
+          v-else-if="selected !== index"
+          :key="selected"
+          :title="t(`step.${(lab.steps[selected] ?? step).kind}`)"
+        >
+          <LabLocked :number="index + 1" @go="selected = index" />
+        </LabPanel>
+        <OnCallPanel
+          v-else-if="incident"
+          :key="`on call ${panelKey}`"
+          v-model="selected"
+          :lab="lab"
+          :step="incident"
+        />
+        <HappenedPanel
+          v-else-if="pastIncident"
+          :key="`after ${panelKey}`"
+          v-model="selected"
+          :lab="lab"
+          :step="step"
+          :incident="pastIncident"
+          :happened="happened"
+        />
+        <LabStepBody v-else :key="panelKey" v-model="selected" :lab="lab" :step="step">
+          <LabSection v-if="lab.earlier" class="soft small">{{ t('labs.earlierRevision') }}</LabSection>
+        </LabStepBody>
+      </SplitterPanel>
+    </SplitterGroup>
+  </div>
+  <ReadFailure v-else :error="labs.error" />
+</template>
+
+<style scoped>
+.text {
+  min-width: 270px;
+}
+
+.student {
+  margin-top: 8px;
+  overflow-wrap: anywhere;
+}
+
+.taken {
+  max-width: 60ch;
+  margin: 0 auto;
+  padding: 48px 24px;
+}
+
+.choices {
+  display: flex;
+  gap: 8px;
+  margin-top: 16px;
+}
+
+/* With a large font or a very small window the cluster goes below the text. The splitter sets inline styles. */
+@media (width < 860px) {
+  .lab {
+    flex-direction: column !important;
+    overflow: auto !important;
+  }
+
+  .lab > .text,
+  .lab > .shown {
+    flex: none !important;
+    overflow: visible !important;
+  }
+
+  .lab > .shown {
+    order: 1;
+    height: 760px;
+  }
+
+  .lab > .handle {
+    display: none;
+  }
+}
+</style>

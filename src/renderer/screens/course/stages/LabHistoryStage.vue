@@ -1,0 +1,157 @@
+<script setup lang="ts">
+import { computed, reactive, shallowRef } from 'vue'
+import type { RecordedOperation } from '../../../../core/history/recorded-history.ts'
+import type { LabAnswer } from '../../../../core/lab/answers.ts'
+import { legalHistory, type HistoryStep } from '../../../../core/lab/lab.ts'
+import { operationText } from '../../../../core/history/recorded-text.ts'
+import { provideHistory } from '../../../panels/history/shown-history.ts'
+import { currentLanguage, localize, t } from '../../../kit/text.ts'
+import { useNotices } from '../../../stores/ui/notices.ts'
+import { labReference, useLabs } from '../../../stores/library/labs.ts'
+import HistoryLegend from '../../../panels/history/HistoryLegend.vue'
+import HistoryTimeline from '../../../panels/history/HistoryTimeline.vue'
+import Icon from '../../../kit/Icon.vue'
+import Prose from '../../../kit/Prose.vue'
+import { useQuery } from '../../../stores/host/use-query.ts'
+import ReadFailure from '../../../kit/ReadFailure.vue'
+
+/** A history step's timeline. While the step is the current one, the student answers here. */
+const { lab, step, isCurrent } = defineProps<{ lab: string; step: HistoryStep; isCurrent: boolean }>()
+const labs = useLabs()
+const notices = useNotices()
+
+const isPassed = computed(() => labs.progress.passed.includes(step.id))
+/** Those of the first response, so that the verdicts of a later one do not reset the view. */
+const operations = shallowRef<RecordedOperation[]>([])
+const { data: loaded, error } = useQuery('labs.history', () => [labReference(lab), step.id], {
+  revision: () => isPassed.value,
+  onData(history, before) {
+    if (before === undefined)
+      operations.value = history.operations.map((one) => ({ ...one, return: one.return ?? Infinity }))
+  },
+})
+const verdicts = computed(() => (isPassed.value ? (loaded.value?.verdicts ?? []) : []))
+const opened = computed(() => ({
+  name: step.id,
+  clock: loaded.value?.clock ?? 'index',
+  bands: [],
+  operationCount: operations.value.length,
+}))
+const view = provideHistory(reactive({ operations, verdicts, opened, phase: 'done' as const }))
+
+const lastAnswer = computed(() => labs.progress.answers[step.id]?.last)
+const selected = computed(() => operationName(view.focused))
+const feedback = computed(() => {
+  if (isPassed.value) return t('labs.right')
+  if (lastAnswer.value === undefined) return ''
+  if (lastAnswer.value === legalHistory) return t('labHistory.notLegal')
+  return t('labHistory.notThisOne', { operation: operationName(Number(lastAnswer.value)) ?? '' })
+})
+
+function operationName(index: number | null): string | null {
+  const operation = operations.value[index ?? -1]
+  return operation === undefined ? null : `${operation.process}: ${operationText(operation)}`
+}
+
+async function answer(choice: LabAnswer | null): Promise<void> {
+  if (choice === null || !isCurrent || isPassed.value) return
+  await notices.attempt(() => labs.answer(lab, step.id, choice))
+}
+
+function onEnter({ target }: KeyboardEvent): void {
+  if (target instanceof HTMLCanvasElement) void answer(view.focused)
+}
+</script>
+
+<template>
+  <section class="history stack" :aria-label="t('step.history')">
+    <ReadFailure :error="error" />
+    <HistoryTimeline class="timeline" @keydown.enter="onEnter" />
+    <HistoryLegend />
+    <div class="below">
+      <template v-if="isCurrent">
+        <p v-if="!isPassed" class="soft">{{ t('labHistory.howTo') }}</p>
+        <div class="choices">
+          <button
+            class="button"
+            type="button"
+            data-testid="blame-operation"
+            :aria-disabled="selected === null || isPassed"
+            @click="answer(view.focused)"
+          >
+            {{
+              selected === null ? t('labHistory.noSelection') : t('labHistory.blame', { operation: selected })
+            }}
+          </button>
+          <button
+            class="button"
+            type="button"
+            data-testid="history-is-legal"
+            :aria-disabled="isPassed"
+            @click="answer(legalHistory)"
+          >
+            {{ t('labHistory.legal') }}
+          </button>
+        </div>
+        <p class="feedback" :class="isPassed ? 'ok' : 'illegal'" role="status">
+          <Icon v-if="feedback" :name="isPassed ? 'check' : 'cross'" />{{ feedback }}
+        </p>
+      </template>
+      <Prose v-if="isPassed && step.why" :text="step.why[currentLanguage]" />
+      <p v-for="{ check, sentence } in verdicts" :key="check" class="soft verdict">
+        {{ t('labHistory.checker', { verdict: localize(sentence) }) }}
+      </p>
+    </div>
+  </section>
+</template>
+
+<style scoped>
+.history > .timeline {
+  flex: 2 1 0;
+  min-height: 200px;
+}
+
+.below {
+  flex: 3 1 0;
+  overflow: auto;
+  padding: 16px;
+}
+
+.choices {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 8px;
+  margin: 8px 0 12px;
+}
+
+.choices .button {
+  height: auto;
+  min-height: 28px;
+  max-width: 100%;
+  white-space: normal;
+}
+
+.choices [aria-disabled='true'] {
+  cursor: default;
+  opacity: 0.5;
+}
+
+.feedback {
+  display: flex;
+  align-items: center;
+  gap: 6px;
+  margin-bottom: 8px;
+}
+
+.feedback.ok {
+  color: var(--ok);
+}
+
+.feedback.illegal {
+  color: var(--violation);
+}
+
+.verdict {
+  max-width: 68ch;
+}
+</style>

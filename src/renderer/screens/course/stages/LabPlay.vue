@@ -1,0 +1,45 @@
+<script setup lang="ts">
+import { useSessionStorage } from '@vueuse/core'
+import type { Lab } from '../../../../core/lab/lab.ts'
+import type { PlayStep } from '../../../../core/lab/saved-play.ts'
+import { apiClient as host } from '../../../api/api-client.ts'
+import { t } from '../../../kit/text.ts'
+import PlayScreen, { type PlaySource } from '../../../panels/play/PlayScreen.vue'
+import { labReference } from '../../../stores/library/labs.ts'
+import { formatPlayState, parsePlayState } from '../../../stores/library/play-address.ts'
+import LabSubmitForm from '../steps/LabSubmitForm.vue'
+
+/** A play step. It has no points and is no part of the student's progress, so only the tab remembers the place in it. */
+const { lab, step } = defineProps<{ lab: Lab; step: PlayStep }>()
+const index = defineModel<number>({ required: true })
+const stored = useSessionStorage(`play ${lab.id}/${step.id}`, '')
+
+const source: PlaySource = {
+  start: parsePlayState(stored.value || undefined).state,
+  async view(state) {
+    const view = await host().request('labs.viewPlay', labReference(lab.id), step.id, state)
+    stored.value = formatPlayState(view.state) ?? ''
+    return view
+  },
+}
+</script>
+
+<template>
+  <div class="stack">
+    <PlayScreen class="fill" :source="source">
+      <template #end="{ isPrimary }">
+        <button
+          v-if="index < lab.steps.length - 1"
+          class="button"
+          :class="{ primary: isPrimary }"
+          type="button"
+          data-stop
+          @click="index++"
+        >
+          {{ t('labs.next') }}
+        </button>
+      </template>
+      <template v-if="index === lab.steps.length - 1" #tools><LabSubmitForm :lab="lab" /></template>
+    </PlayScreen>
+  </div>
+</template>

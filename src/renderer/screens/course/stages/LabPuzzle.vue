@@ -1,0 +1,55 @@
+<script setup lang="ts">
+import type { Lab } from '../../../../core/lab/lab.ts'
+import type { PuzzleStep, PuzzleView } from '../../../../core/lab/puzzle.ts'
+import { apiClient as host } from '../../../api/api-client.ts'
+import { t } from '../../../kit/text.ts'
+import PuzzleScreen, { type PuzzleSource } from '../../../panels/puzzle/PuzzleScreen.vue'
+import { useOpenRun } from '../../../stores/actions/use-open-run.ts'
+import { labReference, useLabs } from '../../../stores/library/labs.ts'
+import { useNotices } from '../../../stores/ui/notices.ts'
+import LabSubmitForm from '../steps/LabSubmitForm.vue'
+
+/** A puzzle step. */
+const { lab, step } = defineProps<{ lab: Lab; step: PuzzleStep }>()
+const index = defineModel<number>({ required: true })
+const labs = useLabs()
+const notices = useNotices()
+const openRun = useOpenRun()
+
+/** The move is drawn without waiting for the progress. */
+function noteProgress(view: PuzzleView): PuzzleView {
+  labs.noteWork(lab.id)
+  if (view.isWon) labs.load().catch(notices.showError)
+  return view
+}
+
+const source: PuzzleSource = {
+  load: () => host().request('labs.puzzle', labReference(lab.id), step.id),
+  play: (moves) =>
+    host()
+      .request('labs.play', labReference(lab.id), step.id, [...moves])
+      .then(noteProgress),
+  predict: (move) => host().request('labs.predict', labReference(lab.id), step.id, move).then(noteProgress),
+}
+
+async function openAsRun(): Promise<void> {
+  await openRun(async () => {
+    const experiment = await host().request('labs.playExperiment', labReference(lab.id), step.id)
+    return host().request('runs.carryOut', experiment, null)
+  })
+}
+</script>
+
+<template>
+  <div class="stack">
+    <PuzzleScreen v-slot="{ isWon }" class="fill" :source="source" is-graded>
+      <button v-if="index < lab.steps.length - 1" class="button primary" type="button" @click="index++">
+        {{ t('labs.next') }}
+      </button>
+      <button v-if="isWon" class="button" type="button" @click="notices.attempt(openAsRun)">
+        {{ t('board.openRun') }}
+      </button>
+      <LabSubmitForm v-if="index === lab.steps.length - 1" :lab="lab" />
+    </PuzzleScreen>
+  </div>
+</template>

@@ -1,0 +1,31 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { course, coveredLabs } from '../../../../core/lab/course.ts'
+import type { Lab } from '../../../../core/lab/lab.ts'
+import FormulaText from '../../../kit/FormulaText.vue'
+import Prose from '../../../kit/Prose.vue'
+import { currentLanguage, t } from '../../../kit/text.ts'
+import LabCoveredNote from './LabCoveredNote.vue'
+import LabSection from './LabSection.vue'
+
+/** What the first step says about the whole lab: its system model, its topic and its place in the course. */
+const { lab } = defineProps<{ lab: Lab }>()
+
+const lesson = computed(() => coveredLabs.get(lab.id))
+const place = computed(() => {
+  const minutes = t('labs.minutes', { count: lab.minutes })
+  const part = course.find(({ labs: ids }) => (ids as readonly string[]).includes(lab.id))
+  return part === undefined ? minutes : `${t(`subject.${part.subject}`)} · ${minutes}`
+})
+</script>
+
+<template>
+  <LabSection v-if="lab.systemModel" :title="t('labs.systemModel')">
+    <Prose class="soft" :text="lab.systemModel[currentLanguage]" />
+  </LabSection>
+  <LabSection class="soft small">
+    <p v-if="lab.subtitle"><FormulaText :text="lab.subtitle[currentLanguage]" /></p>
+    <p>{{ place }}</p>
+    <LabCoveredNote v-if="lesson" :lesson="lesson" />
+  </LabSection>
+</template>

@@ -1,0 +1,82 @@
+<script setup lang="ts">
+import { computed, useTemplateRef, watch } from 'vue'
+import type { ExperimentStep } from '../../../../core/lab/lab.ts'
+import { isLiveStep, restartChecksOf } from '../../../../core/lab/restart-check.ts'
+import type { StepGoal } from '../../../../core/lab/step-goals.ts'
+import Prose from '../../../kit/Prose.vue'
+import type { ReadError } from '../../../kit/read-error.ts'
+import ReadFailure from '../../../kit/ReadFailure.vue'
+import { currentLanguage, localize, t } from '../../../kit/text.ts'
+import { useSettings } from '../../../stores/ui/settings.ts'
+import type { Goal } from './goal.ts'
+import LabGoals from './LabGoals.vue'
+import LabRestartTasks from './LabRestartTasks.vue'
+import LabSection from './LabSection.vue'
+import LabSettings from './LabSettings.vue'
+
+/** The task of an experiment step, its settings, its goals and its hint. */
+const { step, goals, hasFailed } = defineProps<{
+  step: ExperimentStep
+  goals: readonly StepGoal[]
+  hasFailed: boolean
+  error: ReadError | null
+}>()
+const settings = useSettings()
+
+/** The checklist stands for the `restarted` checks, unless there is a failure to explain. */
+const listed = computed(() =>
+  goals
+    .filter(({ kind, state }) => kind !== 'restarted' || state === 'failed')
+    .map(({ state, title, label, detail, help }): Goal => ({
+      state,
+      title: label?.[currentLanguage.value] ?? localize(title),
+      detail: detail === null ? undefined : localize(detail),
+      help: help?.[currentLanguage.value],
+    })),
+)
+const isSimulated = computed(() => !settings.drivers.includes(step.experiment.driver))
+
+// The first failure is scrolled to last, so that it is in sight even if the others do not fit.
+const root = useTemplateRef<HTMLElement>('root')
+watch(
+  () => hasFailed,
+  () => {
+    if (!hasFailed) return
+    for (const goal of [...root.value!.querySelectorAll('[data-state=failed]')].toReversed())
+      goal.scrollIntoView({ block: 'nearest' })
+  },
+  { flush: 'post' },
+)
+</script>
+
+<template>
+  <div ref="root">
+    <Prose :text="step.text[currentLanguage]" />
+    <LabSettings :free="step.free" />
+    <LabSection :title="t('goals.title')">
+      <LabRestartTasks v-if="restartChecksOf(step).length > 0" :step="step" />
+      <LabGoals :goals="listed" />
+      <ReadFailure :error="error" />
+    </LabSection>
+    <LabSection>
+      <details>
+        <summary>{{ t('labs.hint') }}</summary>
+        <Prose :text="step.hint[currentLanguage]" />
+      </details>
+      <p v-if="isLiveStep(step)" class="driver small soft" data-testid="live-note">
+        {{ t(isSimulated ? 'restart.simulated' : 'restart.live') }}
+      </p>
+    </LabSection>
+  </div>
+</template>
+
+<style scoped>
+.driver {
+  margin-top: 8px;
+}
+
+summary {
+  cursor: pointer;
+  font-weight: 600;
+}
+</style>

@@ -1,0 +1,151 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import type { Lab, ObservationStep } from '../../../../core/lab/lab.ts'
+import { answerOf, gradedAttemptsMax, numbersOf } from '../../../../core/lab/observation.ts'
+import { parseNumberField } from '../../../kit/number-text.ts'
+import { currentLanguage, t } from '../../../kit/text.ts'
+import { useLabs } from '../../../stores/library/labs.ts'
+import { useNotices } from '../../../stores/ui/notices.ts'
+import EventField from './EventField.vue'
+import Icon from '../../../kit/Icon.vue'
+import Prose from '../../../kit/Prose.vue'
+
+/** Events to find and numbers to work out in the student's own run. */
+const { lab, step } = defineProps<{ lab: Lab; step: ObservationStep }>()
+const labs = useLabs()
+const notices = useNotices()
+
+const lastAnswer = computed(() => labs.progress.answers[step.id]?.last)
+const saved = computed(() => (lastAnswer.value === undefined ? null : numbersOf(step, lastAnswer.value)))
+const typed = ref(step.figures.map((_figure, index) => String(saved.value?.[index] ?? '')))
+const numbers = computed(() =>
+  step.figures.map((figure, index) => {
+    const unit = 'unit' in figure ? figure.unit?.[currentLanguage.value] : undefined
+    return parseNumberField(typed.value[index] ?? '', { min: -1e12, max: 1e12, unit })
+  }),
+)
+const answer = computed(() =>
+  numbers.value.every((number) => typeof number === 'number') ? answerOf(numbers.value) : null,
+)
+const hasRun = computed(() => labs.progress.passed.includes(step.about))
+const isRight = computed(() => labs.progress.passed.includes(step.id))
+/** For each figure, whether it is right; undefined if it has not been checked as it now stands. */
+const marks = computed(() =>
+  numbers.value.map((number, index) =>
+    number === saved.value?.[index] ? labs.progress.marks?.[step.id]?.[index] : undefined,
+  ),
+)
+const feedback = computed(() => {
+  const attempts = labs.progress.attempts?.[step.id]
+  if (isRight.value) return t('labs.right')
+  if (attempts === undefined || lastAnswer.value === undefined) return ''
+  if (attempts.passedAt !== null) return t('labs.figuresOfOtherRun')
+  if (step.isMarkedByFigure)
+    return t(attempts.count < gradedAttemptsMax ? 'labs.markedWrong' : 'labs.markedWrongAgain')
+  return t(attempts.count < gradedAttemptsMax ? 'labs.figuresWrong' : 'labs.figuresWrongAgain')
+})
+
+async function check(): Promise<void> {
+  if (answer.value === null) return
+  try {
+    await labs.answer(lab.id, step.id, answer.value)
+  } catch (error) {
+    notices.showError(error)
+  }
+}
+</script>
+
+<template>
+  <p v-if="!hasRun" class="soft">
+    {{ t('lab.observationNeedsRun', { number: lab.steps.findIndex(({ id }) => id === step.about) + 1 }) }}
+  </p>
+  <form v-else @submit.prevent="check">
+    <Prose :text="step.question[currentLanguage]" />
+    <label v-for="(figure, index) in step.figures" :key="index" class="figure">
+      <span>{{ figure.label[currentLanguage] }}</span>
+      <span class="entry">
+        <EventField
+          v-if="'event' in figure"
+          v-model="typed[index]!"
+          :is-locked="isRight || marks[index] === true"
+        />
+        <input
+          v-else
+          v-model="typed[index]"
+          type="text"
+          inputmode="decimal"
+          autocomplete="off"
+          :readonly="isRight || marks[index] === true"
+          :aria-invalid="numbers[index] === undefined && typed[index] !== ''"
+        />
+        <span v-if="'unit' in figure && figure.unit" class="soft">{{ figure.unit[currentLanguage] }}</span>
+        <span v-if="numbers[index] === undefined && typed[index] !== ''" class="soft small">{{
+          t('labs.figureNotNumber')
+        }}</span>
+        <span
+          v-if="marks[index] !== undefined"
+          class="mark"
+          :class="{ right: marks[index] }"
+          :data-right="marks[index]"
+        >
+          <Icon :name="marks[index] ? 'check' : 'cross'" />{{
+            t(marks[index] ? 'labs.markRight' : 'labs.markWrong')
+          }}
+        </span>
+      </span>
+    </label>
+    <button v-if="!isRight" class="button primary" type="submit" :disabled="answer === null">
+      {{ t('labs.checkFigures') }}
+    </button>
+    <p v-if="feedback" class="said" :class="{ right: isRight }" role="status">
+      <Icon :name="isRight ? 'check' : 'cross'" />{{ feedback }}
+    </p>
+    <details class="advice">
+      <summary class="soft">{{ t('labs.hint') }}</summary>
+      <Prose :text="step.hint[currentLanguage]" />
+    </details>
+  </form>
+</template>
+
+<style scoped>
+.figure {
+  display: grid;
+  gap: 4px;
+  max-width: 68ch;
+  margin-bottom: 12px;
+}
+
+.entry,
+.said {
+  display: flex;
+  align-items: center;
+  gap: 6px;
+}
+
+.entry input {
+  width: 14ch;
+}
+
+.said,
+.advice {
+  max-width: 68ch;
+  margin-top: 12px;
+}
+
+.said {
+  color: var(--text-soft);
+}
+
+.mark {
+  display: flex;
+  flex: none;
+  align-items: center;
+  gap: 2px;
+  color: var(--fault);
+}
+
+.mark.right,
+.said.right {
+  color: var(--ok);
+}
+</style>

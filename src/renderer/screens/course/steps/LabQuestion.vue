@@ -1,0 +1,176 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { isKey, selectedIn, selectionOf } from '../../../../core/lab/answers.ts'
+import type { LabStep } from '../../../../core/lab/lab.ts'
+import { shuffledOptions } from '../../../../core/lab/spoilers.ts'
+import { currentLanguage, t } from '../../../kit/text.ts'
+import { useLabs } from '../../../stores/library/labs.ts'
+import { useOptionSeed } from './use-option-seed.ts'
+import { useNotices } from '../../../stores/ui/notices.ts'
+import Icon from '../../../kit/Icon.vue'
+import Prose from '../../../kit/Prose.vue'
+import FormulaText from '../../../kit/FormulaText.vue'
+
+const { lab, step } = defineProps<{
+  lab: string
+  step: LabStep & { readonly kind: 'prediction' | 'question' }
+}>()
+const labs = useLabs()
+const notices = useNotices()
+
+const seed = useOptionSeed()
+const options = computed(() => shuffledOptions(step.options, `${seed} ${lab} ${step.id}`))
+const chosen = computed(() => labs.progress.answers[step.id]?.last ?? null)
+const isRight = computed(() => isKey(step, chosen.value))
+const answered = computed(() => (chosen.value === null ? [] : selectedIn(chosen.value)))
+/** Ticking an option is not yet an answer if a wrong one costs points at once, or if several may be correct. */
+const needsCheck = computed(() => step.kind === 'question' || step.isMultiple === true)
+const ticked = ref(answered.value)
+const selected = computed(() => (needsCheck.value ? ticked.value : answered.value))
+/** Grading uses the last answer, so a correct answer cannot be changed. */
+const isLocked = computed(() => step.kind === 'question' && isRight.value)
+/** A prediction is not graded until the explanation. A question is graded at once. */
+const feedback = computed(() => {
+  if (chosen.value === null) return ''
+  if (step.kind === 'prediction')
+    return t(
+      labs.progress.answers[step.id]?.first === chosen.value ? 'labs.predicted' : 'labs.predictionFinal',
+    )
+  if (isRight.value) return t('labs.right')
+  if (selectionOf(selected.value) !== selectionOf(answered.value)) return ''
+  const refuted = options.value.find(({ id, why }) => why !== null && answered.value.includes(id))
+  return refuted?.why?.[currentLanguage.value] ?? (step.isMultiple ? t('labs.optionMissing') : '')
+})
+
+/** Arrow keys move the focus without selecting, because selecting a prediction saves it. */
+function moveFocus(event: KeyboardEvent): void {
+  const { currentTarget, key } = event
+  const option = currentTarget as HTMLElement
+  const next = key === 'ArrowDown' ? option.nextElementSibling : option.previousElementSibling
+  if (next instanceof HTMLElement) next.focus()
+}
+
+async function choose(option: string): Promise<void> {
+  if (isLocked.value) return
+  if (!needsCheck.value) await submit(option)
+  else if (!step.isMultiple) ticked.value = [option]
+  else if (ticked.value.includes(option)) ticked.value = ticked.value.filter((id) => id !== option)
+  else ticked.value = [...ticked.value, option]
+}
+
+async function submit(answer: string): Promise<void> {
+  try {
+    await labs.answer(lab, step.id, answer)
+  } catch (error) {
+    notices.showError(error)
+  }
+}
+</script>
+
+<template>
+  <div>
+    <Prose :text="step.question[currentLanguage]" />
+    <p v-if="step.isMultiple" class="soft small">{{ t('labs.selectAll') }}</p>
+    <div
+      class="options"
+      :role="step.isMultiple ? 'group' : 'radiogroup'"
+      :aria-label="t(`step.${step.kind}`)"
+    >
+      <button
+        v-for="option in options"
+        :key="option.id"
+        class="option"
+        type="button"
+        :role="step.isMultiple ? 'checkbox' : 'radio'"
+        :data-option="option.id"
+        :aria-checked="selected.includes(option.id)"
+        :aria-disabled="isLocked && !selected.includes(option.id)"
+        @click="choose(option.id)"
+        @keydown.up.prevent="moveFocus"
+        @keydown.down.prevent="moveFocus"
+      >
+        <span class="mark" aria-hidden="true" />
+        <FormulaText :text="option.text[currentLanguage]" />
+      </button>
+    </div>
+    <button
+      v-if="needsCheck && !isLocked"
+      class="button primary check"
+      type="button"
+      data-testid="check-answer"
+      :disabled="ticked.length === 0 || selectionOf(ticked) === selectionOf(answered)"
+      @click="submit(selectionOf(ticked))"
+    >
+      {{ t('labs.checkAnswer') }}
+    </button>
+    <p v-if="feedback" class="said" :class="{ right: step.kind === 'question' && isRight }" role="status">
+      <Icon v-if="step.kind === 'question'" :name="isRight ? 'check' : 'cross'" /><FormulaText
+        :text="feedback"
+      />
+    </p>
+  </div>
+</template>
+
+<style scoped>
+.options {
+  display: flex;
+  flex-direction: column;
+  gap: 4px;
+  max-width: 68ch;
+}
+
+.option {
+  display: flex;
+  align-items: baseline;
+  gap: 10px;
+  width: 100%;
+  padding: 7px 10px;
+  border: 1px solid var(--line);
+  border-radius: 4px;
+  background: transparent;
+  text-align: left;
+}
+
+.option:hover {
+  background: var(--hover);
+}
+
+.option[aria-checked='true'] {
+  border-color: var(--accent);
+  background: var(--accent-ground);
+}
+
+.mark {
+  flex: none;
+  width: 10px;
+  height: 10px;
+  border: 1.5px solid var(--line-strong);
+  border-radius: 50%;
+}
+
+.option[role='checkbox'] .mark {
+  border-radius: 2px;
+}
+
+.check {
+  margin-top: 12px;
+}
+
+.option[aria-checked='true'] .mark {
+  border-color: var(--accent);
+  background: var(--accent);
+}
+
+.said {
+  display: flex;
+  align-items: center;
+  gap: 6px;
+  max-width: 68ch;
+  margin-top: 12px;
+  color: var(--text-soft);
+}
+
+.said.right {
+  color: var(--ok);
+}
+</style>

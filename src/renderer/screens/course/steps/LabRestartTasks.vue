@@ -1,0 +1,161 @@
+<script setup lang="ts">
+/** The checklist of a step with `restarted` checks. Only the next thing to do has a button. */
+import { computed, inject, useTemplateRef, watch } from 'vue'
+import type { ExperimentStep } from '../../../../core/lab/lab.ts'
+import { restartChecksOf, restartTargetText } from '../../../../core/lab/restart-check.ts'
+import { commaList } from '../../../../core/narrative/name-list.ts'
+import { textFor } from '../../../../core/text/catalogue-text.ts'
+import { localize, t } from '../../../kit/text.ts'
+import { useFaults } from '../../../stores/actions/use-faults.ts'
+import { useRunControl } from '../../../stores/actions/use-run-control.ts'
+import { usePendingFaults } from '../../../stores/run/pending-faults.ts'
+import { useReplay } from '../../../stores/run/replay.ts'
+import { useSelection } from '../../../stores/run/selection.ts'
+import { useSession } from '../../../stores/run/session.ts'
+import type { Goal } from './goal.ts'
+import LabGoals from './LabGoals.vue'
+import { liveStepKey } from './use-live-step.ts'
+
+interface Action {
+  readonly label: string
+  readonly run: () => unknown
+}
+
+interface Task {
+  readonly text: string
+  readonly isDone: boolean
+  readonly actions: readonly Action[]
+  /** Shown in place of the actions while there are none. */
+  readonly waitsFor?: string
+}
+
+const { step } = defineProps<{ step: ExperimentStep }>()
+const { view } = inject(liveStepKey)!
+const session = useSession()
+const selection = useSelection()
+const replay = useReplay()
+const pending = usePendingFaults()
+const faults = useFaults()
+const control = useRunControl()
+
+const isRunning = computed(() => session.isActive && session.state!.experiment.name === step.experiment.name)
+const acceptsFaults = computed(() => isRunning.value && session.acceptsFaults)
+const crashed = computed(() =>
+  (session.state?.activeFaults ?? []).flatMap(({ fault, targets }) =>
+    fault.kind === 'crash' ? targets : [],
+  ),
+)
+
+/** A lab takes no fault in the past, so the playhead returns to the present first. */
+function inPresent(act: () => unknown): () => unknown {
+  return () => {
+    replay.close()
+    selection.pinnedUs = null
+    return act()
+  }
+}
+
+const crashAction = (node: string): Action => ({
+  label: t('faults.crashNode', { node }),
+  run: inPresent(() => faults.inject({ kind: 'crash', target: node })),
+})
+const restartAction = (node: string): Action => ({
+  label: t('restart.restartNode', { node }),
+  run: inPresent(() => faults.healNode(node, ['crash'])),
+})
+
+/** Crashed nodes that no task is waiting for. */
+const strays = computed(() =>
+  (view.value?.crashes ?? [])
+    .filter(({ node, isDown }) => isDown && acceptsFaults.value && crashed.value.includes(node))
+    .filter(({ node }) => !view.value!.tasks.some((task) => task.node === node && !task.isRestarted)),
+)
+
+const restartTasks = computed(() =>
+  restartChecksOf(step).flatMap((check, index): Task[] => {
+    const { node = null, isRestarted = false } = view.value?.tasks[index] ?? {}
+    const who = restartTargetText(check, step.experiment)
+    const candidates = view.value?.candidates ?? []
+    const staysDown = view.value?.awaits === 'fault' && index === view.value.tasks.length - 1
+    // The view lags behind a click, and must not offer a second crash meanwhile.
+    const isTaken =
+      pending.nodes.size > 0 || candidates.some((candidate) => crashed.value.includes(candidate))
+    return [
+      {
+        text: localize(textFor(index === 0 ? 'restart.task.crash' : 'restart.task.crashNext', { who })),
+        isDone: node !== null,
+        actions: isTaken ? [] : candidates.map(crashAction),
+        waitsFor:
+          isTaken || strays.value.length > 0
+            ? ''
+            : localize(textFor('restart.waitsForRows', { who, tables: commaList(check.tables) })),
+      },
+      {
+        text: t('restart.task.restart'),
+        isDone: isRestarted,
+        actions: node !== null && crashed.value.includes(node) && !staysDown ? [restartAction(node)] : [],
+        waitsFor: staysDown ? t('restart.staysDown') : '',
+      },
+    ]
+  }),
+)
+const tasks = computed((): Task[] => [
+  ...restartTasks.value,
+  {
+    text: t('restart.task.finish'),
+    isDone: !isRunning.value && view.value !== null && restartTasks.value.every(({ isDone }) => isDone),
+    actions: view.value?.awaits ? [] : [{ label: t('restart.finish'), run: inPresent(control.finish) }],
+    waitsFor: t(view.value?.awaits === 'fault' ? 'restart.tryAgain' : 'restart.goalOpen'),
+  },
+])
+const current = computed(() => (acceptsFaults.value ? tasks.value.find(({ isDone }) => !isDone) : undefined))
+const goals = computed(() =>
+  tasks.value.map(({ text, isDone }): Goal => ({ title: text, state: isDone ? 'met' : 'open' })),
+)
+
+// A button disappears when it is used, and the keyboard continues with the next one.
+const root = useTemplateRef<HTMLElement>('root')
+watch(
+  () => current.value?.actions[0]?.label,
+  () => {
+    if (document.activeElement === document.body) root.value?.querySelector<HTMLElement>('.primary')?.focus()
+  },
+  { flush: 'post' },
+)
+</script>
+
+<template>
+  <div ref="root" data-testid="restart-tasks">
+    <LabGoals v-slot="{ index }" :goals="goals">
+      <p v-if="current && tasks[index] === current" class="actions" role="status">
+        <button
+          v-for="{ label, run } in current.actions"
+          :key="label"
+          class="button primary"
+          type="button"
+          @click="run()"
+        >
+          {{ label }}
+        </button>
+        <span v-if="current.actions.length === 0" class="small soft">{{ current.waitsFor }}</span>
+      </p>
+    </LabGoals>
+    <p v-for="{ node, isEarly } in strays" :key="node" class="actions">
+      <span class="small soft">{{ t(isEarly ? 'restart.early' : 'restart.stray', { node }) }}</span>
+      <button class="button" type="button" @click="restartAction(node).run()">
+        {{ restartAction(node).label }}
+      </button>
+    </p>
+  </div>
+</template>
+
+<style scoped>
+.actions {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 8px;
+  min-height: 32px;
+  margin: 4px 0;
+}
+</style>

@@ -1,0 +1,62 @@
+<script setup lang="ts">
+import type { Lab, LabStep } from '../../../../core/lab/lab.ts'
+import { currentLanguage, t } from '../../../kit/text.ts'
+import { useLabs } from '../../../stores/library/labs.ts'
+import LabAbout from './LabAbout.vue'
+import LabEstimate from './LabEstimate.vue'
+import LabExperiment from './LabExperiment.vue'
+import LabExplanation from './LabExplanation.vue'
+import LabFreeText from './LabFreeText.vue'
+import LabHistory from './LabHistory.vue'
+import LabNextButton from './LabNextButton.vue'
+import LabPanel from './LabPanel.vue'
+import LabNumber from './LabNumber.vue'
+import LabObservation from './LabObservation.vue'
+import LabProgramming from './LabProgramming.vue'
+import LabQuestion from './LabQuestion.vue'
+import LabRunFooter from './LabRunFooter.vue'
+import LabSubmitForm from './LabSubmitForm.vue'
+import Prose from '../../../kit/Prose.vue'
+import { stepPointsText } from './step-state.ts'
+import { useStepGoals } from './use-step-goals.ts'
+
+/** The panel of a step. The slots add sections and buttons. */
+const { lab, step } = defineProps<{ lab: Lab; step: LabStep }>()
+const index = defineModel<number>({ required: true })
+const labs = useLabs()
+const { goals, result, error } = useStepGoals(
+  () => lab.id,
+  () => step,
+)
+</script>
+
+<template>
+  <LabPanel :title="t(`step.${step.kind}`)" :note="stepPointsText(lab, step, labs.progress)">
+    <Prose v-if="step.kind === 'story'" :text="step.text[currentLanguage]" />
+    <LabQuestion
+      v-else-if="step.kind === 'prediction' || step.kind === 'question'"
+      :lab="lab.id"
+      :step="step"
+    />
+    <LabNumber v-else-if="step.kind === 'number'" :lab="lab.id" :step="step" />
+    <LabEstimate v-else-if="step.kind === 'estimate'" :lab="lab.id" :step="step" @saved="index++" />
+    <LabExperiment
+      v-else-if="step.kind === 'experiment'"
+      v-bind="{ step, goals, error }"
+      :has-failed="result?.passed === false"
+    />
+    <LabObservation v-else-if="step.kind === 'observation'" :lab="lab" :step="step" />
+    <LabHistory v-else-if="step.kind === 'history'" :step="step" />
+    <LabProgramming v-else-if="step.kind === 'programming'" :step="step" />
+    <LabFreeText v-else-if="step.kind === 'free-text'" :lab="lab.id" :step="step" />
+    <LabExplanation v-else-if="step.kind === 'explanation'" :lab="lab" :step="step" @go="index = $event" />
+    <slot />
+    <LabAbout v-if="index === 0" :lab="lab" />
+    <LabSubmitForm v-if="index === lab.steps.length - 1 && step.kind !== 'explanation'" :lab="lab" />
+    <template #footer>
+      <LabRunFooter v-if="step.kind === 'experiment'" :step="step" :result="result" />
+      <slot name="footer" />
+      <LabNextButton v-model="index" :lab="lab" />
+    </template>
+  </LabPanel>
+</template>

@@ -1,0 +1,136 @@
+<script setup lang="ts">
+import { ref, useId, useTemplateRef } from 'vue'
+import { studentIdSetting, studentSetting } from '../../../../contract/api.ts'
+import { isPersonalized } from '../../../../core/lab/for-student.ts'
+import type { Lab } from '../../../../core/lab/lab.ts'
+import { apiClient as host } from '../../../api/api-client.ts'
+import { currentLanguage, t } from '../../../kit/text.ts'
+import { labReference } from '../../../stores/library/labs.ts'
+import { useNotices } from '../../../stores/ui/notices.ts'
+import { useSettings } from '../../../stores/ui/settings.ts'
+import Icon from '../../../kit/Icon.vue'
+import { useSaveFile } from '../../../stores/ui/use-save-file.ts'
+import { draftFormats, useSaveReport, type DraftFormat } from '../../../stores/ui/use-save-report.ts'
+import './messages.ts'
+
+/** Saves the learner's work as a submission file, or as a lab report. */
+const { lab } = defineProps<{ lab: Lab }>()
+const notices = useNotices()
+const saveFile = useSaveFile()
+const saveReport = useSaveReport()
+const settings = useSettings()
+const student = ref(settings.getPreference(studentSetting, ''))
+const studentId = ref(settings.getPreference(studentIdSetting, ''))
+
+const fieldId = useId()
+const form = useTemplateRef<HTMLFormElement>('form')
+/** A personalized lab's runs are derived from the name, so only its own form changes that. */
+const isNameFixed = isPersonalized(lab) && student.value !== ''
+const isExporting = ref(false)
+
+async function rememberStudent(): Promise<[student: string, studentId: string]> {
+  const [name, id] = [student.value.trim(), studentId.value.trim()]
+  if (!isPersonalized(lab)) await settings.setPreference(studentSetting, name)
+  await settings.setPreference(studentIdSetting, id)
+  return [name, id]
+}
+
+async function submit(): Promise<void> {
+  await notices.attempt(async () => {
+    await saveFile(await host().request('labs.handIn', labReference(lab.id), ...(await rememberStudent())))
+  })
+}
+
+async function exportReport(format: DraftFormat): Promise<void> {
+  if (isExporting.value || form.value?.reportValidity() === false) return
+  isExporting.value = true
+  await notices.attempt(async () => {
+    const reference = labReference(lab.id)
+    const rest = [currentLanguage.value, ...(await rememberStudent())] as const
+    await saveReport(await host().request('labs.reportDraft', reference, ...rest), format)
+  })
+  isExporting.value = false
+}
+</script>
+
+<template>
+  <section class="submit">
+    <h2>{{ t('labs.forTeacher') }}</h2>
+    <form ref="form" class="form" @submit.prevent="submit">
+      <label :for="`${fieldId}-name`">{{ t('labs.yourName') }}</label>
+      <input
+        :id="`${fieldId}-name`"
+        v-model="student"
+        class="name"
+        type="text"
+        maxlength="100"
+        required
+        pattern=".*\S.*"
+        :readonly="isNameFixed"
+      />
+      <label :for="`${fieldId}-id`">{{ t('grading.studentId') }}</label>
+      <input
+        :id="`${fieldId}-id`"
+        v-model="studentId"
+        class="name"
+        type="text"
+        maxlength="100"
+        :placeholder="t('grading.studentIdAbout')"
+      />
+      <span :id="`${fieldId}-report`">{{ t('labReport.name') }}</span>
+      <div class="formats" role="group" :aria-labelledby="`${fieldId}-report`">
+        <button
+          v-for="(name, format) in draftFormats"
+          :key="format"
+          class="button"
+          type="button"
+          :data-format="format"
+          :aria-disabled="isExporting"
+          @click="exportReport(format)"
+        >
+          {{ name }}
+        </button>
+      </div>
+      <button class="button save" type="submit"><Icon name="save" />{{ t('labs.saveSubmission') }}</button>
+    </form>
+    <p class="soft small status" aria-live="polite">
+      {{ t(isExporting ? 'labReport.exporting' : 'labReport.about') }}
+    </p>
+  </section>
+</template>
+
+<style scoped>
+.submit {
+  margin-top: 16px;
+}
+
+.form {
+  display: grid;
+  grid-template-columns: max-content minmax(0, 1fr);
+  max-width: 380px;
+  align-items: center;
+  gap: 8px;
+  margin-top: 8px;
+}
+
+.save {
+  grid-column: 1 / -1;
+  justify-self: start;
+}
+
+.formats {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 6px;
+}
+
+.status {
+  max-width: 68ch;
+  min-height: 2lh;
+  margin-top: 8px;
+}
+
+.name {
+  width: 100%;
+}
+</style>

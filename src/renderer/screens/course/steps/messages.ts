@@ -1,0 +1,5 @@
+/** The messages of a step's figures load with the labs, because the first screen shows none. */
+import messages from 'virtual:messages/lab-steps'
+import { extendCatalogue } from '../../../../core/text/catalogue.ts'
+
+extendCatalogue(messages)

@@ -1,0 +1,31 @@
+import type { LabProgress } from '../../../../contract/lab.ts'
+import { isPrediction } from '../../../../core/lab/answers.ts'
+import type { Lab, LabStep } from '../../../../core/lab/lab.ts'
+import { progressScore } from '../../../../core/lab/progress-score.ts'
+import { isScored, pointsOf } from '../../../../core/lab/score.ts'
+import { lastReadableStep } from '../../../../core/lab/spoilers.ts'
+import { t } from '../../../kit/text.ts'
+
+/** The state of the step at `index`, while the one at `current` is shown. */
+export function stepState(
+  lab: Lab,
+  index: number,
+  current: number,
+  progress: LabProgress,
+): 'now' | 'locked' | 'done' | 'answered' | 'open' {
+  const step = lab.steps[index]!
+  if (index === current) return 'now'
+  // Any prediction passes, so a tick would call a wrong one right.
+  if (progress.passed.includes(step.id)) return isPrediction(step) ? 'answered' : 'done'
+  if (index > lastReadableStep(lab, progress)) return 'locked'
+  return !isScored(step) && index < current ? 'done' : 'open'
+}
+
+/** The points that the student has earned in a step; empty if it carries none. */
+export function stepPointsText(lab: Lab, step: LabStep, progress: LabProgress): string {
+  if (!isScored(step) || pointsOf(step) === 0) return ''
+  const [score, max] = [progressScore(lab, step, progress), pointsOf(step)]
+  if (score !== null && score.pointsPending > 0)
+    return t('grading.stepPoints', { points: t('grading.pending'), max })
+  return t('board.points', { points: score?.points ?? '–', max })
+}
