@@ -1,4 +1,4 @@
-import type { Mapping } from '../core/history/mapping.ts'
+import type { Mapping } from '../core/history/mapping/mapping.ts'
 import type { ColumnMap, ReadingReport } from '../core/history/reading-report.ts'
 import type { RecordedHistory, RecordedOperation } from '../core/history/recorded-history.ts'
 import type { CatalogueText } from '../core/text/catalogue-text.ts'

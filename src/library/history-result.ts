@@ -6,7 +6,7 @@ import { flag, list, numberWithin, record, text } from '../contract/guard/field.
 import { validateWith } from '../contract/guard/validate.ts'
 import { mappingGuard } from '../contract/guard/history-guard.ts'
 import { UserError } from '../contract/user-error.ts'
-import { mappingJson, offeredReadings, withMapping } from '../core/history/mapping.ts'
+import { mappingJson, offeredReadings, withMapping } from '../core/history/mapping/mapping.ts'
 import { withOpenQuestion } from '../core/history/open-question.ts'
 import { isProvisional } from '../core/history/provisional.ts'
 import type { ReadingReport } from '../core/history/reading-report.ts'

@@ -5,7 +5,7 @@
 import { config, disableAutoUnmount, enableAutoUnmount } from '@vue/test-utils'
 import { createPinia, disposePinia, getActivePinia, setActivePinia } from 'pinia'
 import { afterAll, afterEach, vi } from 'vitest'
-import { currentLanguage } from '../../src/renderer/kit/text.ts'
+import { currentLanguage } from '../../src/renderer/kit/text/text.ts'
 
 const stubs = { ...config.global.stubs }
 

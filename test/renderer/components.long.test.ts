@@ -9,7 +9,7 @@ import AddFaultButton from '../../src/renderer/panels/faults/AddFaultButton.vue'
 import ActiveFaults from '../../src/renderer/panels/faults/ActiveFaults.vue'
 import LabQuestion from '../../src/renderer/screens/course/steps/LabQuestion.vue'
 import NoticeList from '../../src/renderer/app/NoticeList.vue'
-import Prose from '../../src/renderer/kit/Prose.vue'
+import Prose from '../../src/renderer/kit/prose/Prose.vue'
 import LiveChart from '../../src/renderer/panels/chart/LiveChart.vue'
 import SeriesTable from '../../src/renderer/panels/controls/SeriesTable.vue'
 import RunsView from '../../src/renderer/screens/runs/RunsView.vue'
@@ -17,7 +17,7 @@ import { useDraft } from '../../src/renderer/stores/experiment/draft.ts'
 import { useLabs } from '../../src/renderer/stores/library/labs.ts'
 import { useNotices } from '../../src/renderer/stores/ui/notices.ts'
 import SummaryPanel from '../../src/renderer/panels/summary/SummaryPanel.vue'
-import { useSession } from '../../src/renderer/stores/run/session.ts'
+import { useSession } from '../../src/renderer/stores/run/session/session.ts'
 import { useRuns } from '../../src/renderer/stores/library/runs.ts'
 import { useSettings } from '../../src/renderer/stores/ui/settings.ts'
 import { measure } from '../../src/core/measure/measures.ts'
@@ -324,7 +324,7 @@ describe('A lab', () => {
     const page = mounted(Prose, {
       text: '<t> costs $5 or $6: \\(a*b*c\\) \\(\\href{https://example.org}{x}\\)',
     })
-    await import('../../src/renderer/kit/typeset.ts')
+    await import('../../src/renderer/kit/prose/typeset.ts')
     await flushPromises()
     expect(page.text()).toContain('<t> costs $5 or $6')
     expect(page.findAll('[data-part] .katex-html')).toHaveLength(2)

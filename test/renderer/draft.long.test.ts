@@ -13,7 +13,7 @@ import { useUndoKeys } from '../../src/renderer/screens/workbench/use-undo-keys.
 import { useNavigation } from '../../src/renderer/stores/ui/navigation.ts'
 import { useNotices } from '../../src/renderer/stores/ui/notices.ts'
 import { useWorkbench } from '../../src/renderer/stores/run/workbench.ts'
-import { useSession } from '../../src/renderer/stores/run/session.ts'
+import { useSession } from '../../src/renderer/stores/run/session/session.ts'
 import { useRunControl, type RunControl } from '../../src/renderer/stores/actions/use-run-control.ts'
 import { fakeApp, type FakeApp } from './fake-app.ts'
 import { mounted, installApp } from './mounted.ts'

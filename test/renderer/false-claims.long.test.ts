@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { playView } from '../../src/core/board/play-view.ts'
 import { playFiles } from '../../src/host/plays/saved-plays.ts'
-import { search } from '../../src/renderer/kit/search.ts'
+import { search } from '../../src/renderer/kit/search/search.ts'
 import { falseClaims, theoryEntries } from '../../src/renderer/stores/library/false-claims.ts'
 import { parsePlayState } from '../../src/renderer/stores/library/play-address.ts'
 

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import type { MessageMark } from '../../src/contract/session.ts'
-import { useSession } from '../../src/renderer/stores/run/session.ts'
+import { useSession } from '../../src/renderer/stores/run/session/session.ts'
 import { useInTurn } from '../../src/renderer/stores/run/use-in-turn.ts'
 import { fakeApp } from './fake-app.ts'
 import { installApp } from './mounted.ts'

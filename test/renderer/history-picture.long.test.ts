@@ -22,7 +22,7 @@ import {
   minSpan,
   scrollToInclude,
 } from '../../src/renderer/panels/history/time-window.ts'
-import { axisEdgesPx, createTimeAxis, ticksOf, tickText } from '../../src/renderer/kit/time-axis.ts'
+import { axisEdgesPx, createTimeAxis, ticksOf, tickText } from '../../src/renderer/kit/drawing/time-axis.ts'
 
 function operation(index: number, change: Partial<RecordedOperation>): RecordedOperation {
   return {

@@ -5,7 +5,7 @@ import type { SessionFrame } from '../../src/contract/session.ts'
 import { layoutChart } from '../../src/core/report/result/chart.ts'
 import { markupText } from '../../src/core/report/result/markup.ts'
 import LagNote from '../../src/renderer/panels/stage/LagNote.vue'
-import { useSession } from '../../src/renderer/stores/run/session.ts'
+import { useSession } from '../../src/renderer/stores/run/session/session.ts'
 import { installApp, mounted } from './mounted.ts'
 import { frame, state } from './samples.ts'
 

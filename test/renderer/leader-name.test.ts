@@ -1,7 +1,7 @@
 import { flushPromises } from '@vue/test-utils'
 import { expect, test } from 'vitest'
 import InspectorState from '../../src/renderer/panels/inspector/InspectorState.vue'
-import { useSession } from '../../src/renderer/stores/run/session.ts'
+import { useSession } from '../../src/renderer/stores/run/session/session.ts'
 import { installApp, mounted } from './mounted.ts'
 import { experiment, frame, nodeFrame, state } from './samples.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { useNavigation } from '../../src/renderer/stores/ui/navigation.ts'
 import { useLinks } from '../../src/renderer/app/navigation/use-links.ts'
-import { t } from '../../src/renderer/kit/text.ts'
+import { t } from '../../src/renderer/kit/text/text.ts'
 import { useDraft } from '../../src/renderer/stores/experiment/draft.ts'
 import { useNotices } from '../../src/renderer/stores/ui/notices.ts'
 import { useStageView } from '../../src/renderer/stores/run/stage-views.ts'

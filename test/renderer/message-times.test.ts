@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { MessageMark } from '../../src/contract/session.ts'
 import type { Handling } from '../../src/core/model/intervention.ts'
-import { isHeldAt } from '../../src/renderer/stores/run/held-message.ts'
+import { isHeldAt } from '../../src/renderer/stores/run/cluster/held-message.ts'
 import { messageWindowUs } from '../../src/renderer/panels/timeline/message-window.ts'
 import { trace } from './samples.ts'
 

@@ -4,7 +4,7 @@ import { TooltipProvider } from 'reka-ui'
 import { defineComponent, h, type Component } from 'vue'
 import { setApiClient } from '../../src/renderer/api/api-client.ts'
 import type { Language } from '../../src/core/text/language.ts'
-import { currentLanguage } from '../../src/renderer/kit/text.ts'
+import { currentLanguage } from '../../src/renderer/kit/text/text.ts'
 import { useSettings } from '../../src/renderer/stores/ui/settings.ts'
 import { fakeApp, type FakeApp } from './fake-app.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { MessageMark } from '../../src/contract/session.ts'
-import { appendReceived, receivedWithin } from '../../src/renderer/stores/run/received-messages.ts'
+import { appendReceived, receivedWithin } from '../../src/renderer/stores/run/session/received-messages.ts'
 
 const mark = (id: number): MessageMark => ({ id, sentUs: id, endUs: id }) as MessageMark
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { SearchIndex } from '../../src/renderer/kit/search-index.ts'
-import { search } from '../../src/renderer/kit/search.ts'
+import { SearchIndex } from '../../src/renderer/kit/search/search-index.ts'
+import { search } from '../../src/renderer/kit/search/search.ts'
 
 const found = (query: string, ...names: string[]): string[] =>
   search(query, names, (name) => ({ names: [name], details: [] })).map(({ item }) => item)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { textFor } from '../../src/core/text/catalogue-text.ts'
-import { useSession } from '../../src/renderer/stores/run/session.ts'
+import { useSession } from '../../src/renderer/stores/run/session/session.ts'
 import { useNotices } from '../../src/renderer/stores/ui/notices.ts'
 import { installApp } from './mounted.ts'
 import { frame, state } from './samples.ts'

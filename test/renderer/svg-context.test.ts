@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { SvgContext } from '../../src/renderer/kit/svg-context.ts'
+import { SvgContext } from '../../src/renderer/kit/drawing/svg-context.ts'
 
 const renderSvg = (draw: (context: SvgContext) => void): string => {
   const context = new SvgContext('x')

@@ -1,7 +1,7 @@
 import { mount } from '@vue/test-utils'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { withSystemKeys } from '../../src/renderer/kit/shortcuts.ts'
-import { t } from '../../src/renderer/kit/text.ts'
+import { t } from '../../src/renderer/kit/text/text.ts'
 import ShortcutTable from '../../src/renderer/panels/controls/ShortcutTable.vue'
 
 test.each([

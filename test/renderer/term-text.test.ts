@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { h } from 'vue'
-import TermText from '../../src/renderer/kit/TermText.vue'
+import TermText from '../../src/renderer/kit/prose/TermText.vue'
 import { mounted } from './mounted.ts'
 
 test.each([

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { ticksOf, tickTexts } from '../../src/renderer/kit/time-axis.ts'
+import { ticksOf, tickTexts } from '../../src/renderer/kit/drawing/time-axis.ts'
 
 test('the only tick of a narrow axis keeps its digits', () => {
   const ticks = ticksOf({ from: 7_000, to: 85_000 }, 26_000, false)

@@ -99,7 +99,7 @@ async function submissionReportOf(
   if (out !== undefined) checkReportOutputPath(out, path, format, force === true)
   const [{ loadLabRevisions }, { submissionReport }] = await Promise.all([
     import('../labs/load-labs.ts'),
-    import('../../host/labs/submission-report.ts'),
+    import('../../host/labs/grading/submission-report.ts'),
   ])
   const labs = loadLabRevisions(terminal, language, command.labs)
   const options = { format, language, signal, isRegrade: command.regrade, isRevealed: command.reveal }

@@ -5,16 +5,16 @@ import { join } from 'node:path'
 import { formatText } from '../../core/text/format.ts'
 import type { Language } from '../../core/text/language.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
-import type { IncidentVerification } from '../../host/labs/incident-verification.ts'
-import { checkLabFile, type LabFileCheck } from '../../host/labs/lab-check.ts'
+import type { IncidentVerification } from '../../host/labs/verification/incident-verification.ts'
+import { checkLabFile, type LabFileCheck } from '../../host/labs/verification/lab-check.ts'
 import { withFactsFilledIn } from '../../host/labs/lab-explanation.ts'
-import { LabError } from '../../host/labs/lab-error.ts'
+import { LabError } from '../../host/labs/files/lab-error.ts'
 import {
   feedbackText,
   hasFixedSeed,
   isDeterministic,
   type StepVerification,
-} from '../../host/labs/lab-verification.ts'
+} from '../../host/labs/verification/lab-verification.ts'
 import { labFileName } from '../../host/labs/labs.ts'
 import { isFolder } from '../../platform/node/files.ts'
 import { exitCodes } from '../exit-code.ts'

@@ -14,11 +14,16 @@ import {
   readAutograderMetadata,
   readGradebookFile,
   rosterOf,
-} from '../../host/labs/class-files.ts'
-import { classJson, classLines, refusedLines, resultText } from '../../host/labs/class-text.ts'
-import { gradeClass, seedsProblem, type ClassGrading, type SeedRange } from '../../host/labs/class-grading.ts'
-import { gradescopeResults } from '../../host/labs/gradescope.ts'
-import { gradeFolder, isGradedFile } from '../../host/labs/lab-grading.ts'
+} from '../../host/labs/grading/class-files.ts'
+import { classJson, classLines, refusedLines, resultText } from '../../host/labs/grading/class-text.ts'
+import {
+  gradeClass,
+  seedsProblem,
+  type ClassGrading,
+  type SeedRange,
+} from '../../host/labs/grading/class-grading.ts'
+import { gradescopeResults } from '../../host/labs/grading/gradescope.ts'
+import { gradeFolder, isGradedFile } from '../../host/labs/grading/lab-grading.ts'
 import { findLab } from '../../host/labs/labs.ts'
 import { isFolder, pathExists } from '../../platform/node/files.ts'
 import { requireSqlite } from '../../platform/node/sqlite.ts'

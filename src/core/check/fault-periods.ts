@@ -5,9 +5,9 @@
  */
 import { countWhile } from '../base/count-while.ts'
 import type { Json } from '../base/json.ts'
-import { isMap } from '../history/nested-fields.ts'
+import { isMap } from '../history/mapping/nested-fields.ts'
+import { valueText } from '../history/mapping/value-translation.ts'
 import type { FaultRecord, RecordedHistory } from '../history/recorded-history.ts'
-import { valueText } from '../history/value-translation.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { timeText } from './time-text.ts'
 

@@ -5,9 +5,9 @@
  */
 import { canonicalJson } from '../base/canonical-json.ts'
 import type { Json } from '../base/json.ts'
-import type { OperationDraft } from './operation-draft.ts'
+import { standardNames } from './mapping/standard-names.ts'
+import type { OperationDraft } from './operations/operation-draft.ts'
 import type { RecordedOperation } from './recorded-history.ts'
-import { standardNames } from './standard-names.ts'
 
 export interface ExplainedRead<T> {
   readonly operation: T

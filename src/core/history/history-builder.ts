@@ -1,15 +1,15 @@
 import type { Json } from '../base/json.ts'
 import { openingBalances } from '../model/clients/bank.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
-import { parseCellValue } from './cell-value.ts'
-import { ClockTicks, lastPlaceOf, lengthText, widenByTick } from './clock-ticks.ts'
-import { collectionHeaderOf, type CollectionHeader } from './collection-line.ts'
-import type { ColumnSurvey } from './column-survey.ts'
-import type { CsvCells } from './csv-cells.ts'
-import { declaredLayoutOf, hasOwnFieldNames } from './declared-format.ts'
-import { EventPairing, type EventOrder } from './event-pairing.ts'
-import { eventTypeNamed, isGuess, layoutOf, mappedTarget, recogniseColumn } from './field-names.ts'
-import { eventOf, isFinal, nemesis, type RecordContext } from './history-event.ts'
+import { parseCellValue } from './formats/cell-value.ts'
+import { ClockTicks, lastPlaceOf, lengthText, widenByTick } from './operations/clock-ticks.ts'
+import { collectionHeaderOf, type CollectionHeader } from './formats/collection-line.ts'
+import type { ColumnSurvey } from './mapping/column-survey.ts'
+import type { CsvCells } from './formats/csv-cells.ts'
+import { declaredLayoutOf, hasOwnFieldNames } from './formats/declared-format.ts'
+import { EventPairing, type EventOrder } from './operations/event-pairing.ts'
+import { eventTypeNamed, isGuess, layoutOf, mappedTarget, recogniseColumn } from './mapping/field-names.ts'
+import { eventOf, isFinal, nemesis, type RecordContext } from './operations/history-event.ts'
 import type { HistoryPart } from './history-part.ts'
 import {
   HistoryParseError,
@@ -20,32 +20,38 @@ import {
   type TextLocation,
   type TextRecord,
 } from './history-problem.ts'
-import { noteMergedKeys, unwrapEntries, unwrapKeys, type Keyed } from './independent-keys.ts'
-import { optionsText, skipMeaning, type Mapping, type NumberReading, type ValueMaps } from './mapping.ts'
-import { absentFields, mappingTemplate, findMissingField } from './missing-fields.ts'
-import { isMap, NestedFields } from './nested-fields.ts'
-import type { DraftHistory, FaultDraft, OperationDraft } from './operation-draft.ts'
-import { operationOf } from './operation-record.ts'
+import { noteMergedKeys, unwrapEntries, unwrapKeys, type Keyed } from './operations/independent-keys.ts'
+import {
+  optionsText,
+  skipMeaning,
+  type Mapping,
+  type NumberReading,
+  type ValueMaps,
+} from './mapping/mapping.ts'
+import { absentFields, mappingTemplate, findMissingField } from './mapping/missing-fields.ts'
+import { isMap, NestedFields } from './mapping/nested-fields.ts'
+import type { DraftHistory, FaultDraft, OperationDraft } from './operations/operation-draft.ts'
+import { operationOf } from './operations/operation-record.ts'
 import {
   isRead,
   renameBusyProcesses,
   sortByCall,
   takeResultsFromValues,
   unquoteNumbers,
-} from './operation-repairs.ts'
-import { OutcomeCells } from './outcome-cells.ts'
-import { isDefinedWord, isFailure, isOutcome } from './outcome-names.ts'
+} from './operations/operation-repairs.ts'
+import { OutcomeCells } from './mapping/outcome-cells.ts'
+import { isDefinedWord, isFailure, isOutcome } from './mapping/outcome-names.ts'
 import { ReadingNotes } from './reading-notes.ts'
 import { previewRowsMax, type ColumnMap, type HistoryField, type RecordLayout } from './reading-report.ts'
-import { namesOf, RecordFields, type Fields, type Members } from './record-fields.ts'
-import { itemLocations } from './record-splitter.ts'
-import { exportMap, reportedWorkload, withPlainArguments } from './run-export.ts'
-import { groupStatements, hasCommits } from './statement-groups.ts'
-import { isKnownOperation } from './standard-names.ts'
-import { TaggedUnions } from './tagged-unions.ts'
-import type { TextParsers } from './text-parsers.ts'
-import { TimeScale } from './time-scale.ts'
-import { mappedMeaning, skipTest, valueText, ValueTranslation } from './value-translation.ts'
+import { namesOf, RecordFields, type Fields, type Members } from './mapping/record-fields.ts'
+import { itemLocations } from './formats/record-splitter.ts'
+import { exportMap, reportedWorkload, withPlainArguments } from './formats/run-export.ts'
+import { groupStatements, hasCommits } from './operations/statement-groups.ts'
+import { isKnownOperation } from './mapping/standard-names.ts'
+import { TaggedUnions } from './mapping/tagged-unions.ts'
+import type { TextParsers } from './formats/text-parsers.ts'
+import { TimeScale } from './operations/time-scale.ts'
+import { mappedMeaning, skipTest, valueText, ValueTranslation } from './mapping/value-translation.ts'
 
 export interface BuilderOptions {
   readonly keyed: Keyed

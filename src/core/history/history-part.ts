@@ -1,14 +1,14 @@
 /** Merges the contents of one or several files into a history. */
 import type { Ambiguity } from './ambiguity/ambiguity.ts'
-import { mappedTarget } from './field-names.ts'
-import type { TextFormat } from './history-format.ts'
+import type { TextFormat } from './formats/history-format.ts'
 import { HistoryParseError, parseError, quoted, startOf, type TextLocation } from './history-problem.ts'
-import { skipMeaning, type Mapping } from './mapping.ts'
-import type { DraftHistory, OperationDraft } from './operation-draft.ts'
-import type { RecordKind } from './outcome-cells.ts'
-import type { RecordFields } from './record-fields.ts'
-import type { TimeScale } from './time-scale.ts'
-import { namesColumn, scopeOf } from './value-translation.ts'
+import { mappedTarget } from './mapping/field-names.ts'
+import { skipMeaning, type Mapping } from './mapping/mapping.ts'
+import type { RecordKind } from './mapping/outcome-cells.ts'
+import type { RecordFields } from './mapping/record-fields.ts'
+import { namesColumn, scopeOf } from './mapping/value-translation.ts'
+import type { DraftHistory, OperationDraft } from './operations/operation-draft.ts'
+import type { TimeScale } from './operations/time-scale.ts'
 
 /** The operations of one file. */
 export interface HistoryPart extends DraftHistory {

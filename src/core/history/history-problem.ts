@@ -1,6 +1,6 @@
 import type { Json } from '../base/json.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
-import type { Mapping } from './mapping.ts'
+import type { Mapping } from './mapping/mapping.ts'
 
 /** A parse error: its line and column (both from 1), what was found and what was expected. */
 export interface HistoryProblem {

@@ -4,17 +4,21 @@ import { unreachable } from '../base/unreachable.ts'
 import { textFor } from '../text/catalogue-text.ts'
 import { ParsedLog, type Ambiguity } from './ambiguity/ambiguity.ts'
 import { findAmbiguities } from './ambiguity/find-ambiguities.ts'
-import { CsvCells } from './csv-cells.ts'
-import { CsvTable } from './csv-table.ts'
-import { readEdn } from './edn-reader.ts'
-import { HistoryBuilder, type BuilderOptions } from './history-builder.ts'
+import { CsvCells } from './formats/csv-cells.ts'
+import { CsvTable } from './formats/csv-table.ts'
+import { readEdn } from './formats/edn-reader.ts'
 import {
   sampleLength,
   detectShape,
   type ShapeOptions,
   type TextFormat,
   type TextShape,
-} from './history-format.ts'
+} from './formats/history-format.ts'
+import { LineSplitter } from './formats/line-splitter.ts'
+import { eventOfLogLine } from './formats/log-line.ts'
+import { RecordSplitter } from './formats/record-splitter.ts'
+import { recordOfLine } from './formats/text-line.ts'
+import { HistoryBuilder, type BuilderOptions } from './history-builder.ts'
 import {
   mergedOperations,
   PartParseError,
@@ -30,13 +34,9 @@ import {
   type TextLocation,
   type TextRecord,
 } from './history-problem.ts'
-import { LineSplitter } from './line-splitter.ts'
-import { eventOfLogLine } from './log-line.ts'
-import type { RecordKind } from './outcome-cells.ts'
+import type { RecordKind } from './mapping/outcome-cells.ts'
 import type { ReadColumn, ReadingReport } from './reading-report.ts'
-import { RecordSplitter } from './record-splitter.ts'
 import type { RecordedHistory } from './recorded-history.ts'
-import { recordOfLine } from './text-line.ts'
 import { wholeReading, type WholeReading } from './whole-reading.ts'
 
 /** `lenient` accepts a truncated last record, completions without an invocation, and processes that call while busy. */

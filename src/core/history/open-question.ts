@@ -8,7 +8,7 @@ import {
   type Mapping,
   type MappingEntry,
   type OfferedReading,
-} from './mapping.ts'
+} from './mapping/mapping.ts'
 
 /** One answer to the question. */
 export interface Choice {

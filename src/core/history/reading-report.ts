@@ -1,7 +1,7 @@
 import type { CatalogueText } from '../text/catalogue-text.ts'
 import type { Ambiguity } from './ambiguity/ambiguity.ts'
-import type { HistoryFormat } from './history-format.ts'
-import type { Mapping } from './mapping.ts'
+import type { HistoryFormat } from './formats/history-format.ts'
+import type { Mapping } from './mapping/mapping.ts'
 
 /**
  * `operations`: one record holds an operation's call and return. `events`: calls and returns are separate records, as

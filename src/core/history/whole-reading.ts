@@ -1,17 +1,30 @@
 /** Accounts for every column and outcome value of a log that was read: as a mapping, and as a list of the guesses. */
 import type { ParsedLog } from './ambiguity/ambiguity.ts'
 import { statedSuccesses } from './ambiguity/outcome-columns.ts'
-import { listedValuesMax } from './column-survey.ts'
-import { eventTypeNamed, isErrorName, mappedTarget } from './field-names.ts'
 import type { HistoryPart } from './history-part.ts'
-import { mappingOf, meaningAt, otherValues, withMapping, type Mapping, type MappingEntry } from './mapping.ts'
-import type { OperationDraft } from './operation-draft.ts'
-import type { RecordKind } from './outcome-cells.ts'
-import { isDefinedWord, isOutcome, normalizeWord, outcomeFromName, parseFlag } from './outcome-names.ts'
+import { listedValuesMax } from './mapping/column-survey.ts'
+import { eventTypeNamed, isErrorName, mappedTarget } from './mapping/field-names.ts'
+import {
+  mappingOf,
+  meaningAt,
+  otherValues,
+  withMapping,
+  type Mapping,
+  type MappingEntry,
+} from './mapping/mapping.ts'
+import type { RecordKind } from './mapping/outcome-cells.ts'
+import {
+  isDefinedWord,
+  isOutcome,
+  normalizeWord,
+  outcomeFromName,
+  parseFlag,
+} from './mapping/outcome-names.ts'
+import type { Column } from './mapping/record-fields.ts'
+import { standardName } from './mapping/standard-names.ts'
+import { mappedMeaning, namesColumn, scopeOf, valueText } from './mapping/value-translation.ts'
+import type { OperationDraft } from './operations/operation-draft.ts'
 import { targetOf, type Guess } from './reading-report.ts'
-import type { Column } from './record-fields.ts'
-import { standardName } from './standard-names.ts'
-import { mappedMeaning, namesColumn, scopeOf, valueText } from './value-translation.ts'
 
 /** A read with a value that does not count, because of cells whose meaning was guessed. */
 export interface DiscardedRead {

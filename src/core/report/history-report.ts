@@ -1,6 +1,6 @@
 import type { Json } from '../base/json.ts'
 import { timeText } from '../check/time-text.ts'
-import { mappingJson, shellWord, type Mapping } from '../history/mapping.ts'
+import { mappingJson, shellWord, type Mapping } from '../history/mapping/mapping.ts'
 import type { RecordedHistory, RecordedOperation } from '../history/recorded-history.ts'
 import type { Language } from '../text/language.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'

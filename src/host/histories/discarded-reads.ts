@@ -1,6 +1,6 @@
 /** An *ok* must not rest on a guess that discarded a read with a value: that read may be the violation. */
 import { quoted } from '../../core/history/history-problem.ts'
-import { mappingOf, withMapping, type Mapping } from '../../core/history/mapping.ts'
+import { mappingOf, withMapping, type Mapping } from '../../core/history/mapping/mapping.ts'
 import type { Verdict } from '../../core/model/verdict.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import type { Interpretation } from './interpretation.ts'

@@ -6,10 +6,10 @@ import type { LimitReached } from '../../core/check/check-budget.ts'
 import { terminated } from '../../core/check/limit-messages.ts'
 import { defaultChecks } from '../../core/check/history/check-history.ts'
 import { findModel } from '../../core/check/history/model-choice.ts'
-import type { HistoryColumns } from '../../core/history/history-columns.ts'
+import type { HistoryColumns } from '../../core/history/mapping/history-columns.ts'
 import type { SkippedEntries } from '../../core/history/history-reader.ts'
 import type { HistorySummary } from '../../core/history/history-summary.ts'
-import { historyFormats, type HistoryFormat } from '../../core/history/history-format.ts'
+import { historyFormats, type HistoryFormat } from '../../core/history/formats/history-format.ts'
 import type { ReadingReport } from '../../core/history/reading-report.ts'
 import type { RecordedOperation } from '../../core/history/recorded-history.ts'
 import { undecided } from '../../core/model/results/finding.ts'
@@ -22,7 +22,7 @@ import type { HistoryReadOptions, ReadProgress } from './history-file.ts'
 import { createCaller } from '../../platform/worker-call.ts'
 import { OutOfMemory, OverBudget } from '../../platform/thread.ts'
 
-export { eventOrders } from '../../core/history/event-pairing.ts'
+export { eventOrders } from '../../core/history/operations/event-pairing.ts'
 export const historyFormatNames: readonly HistoryFormat[] = historyFormats
 
 export type HistoryInputSource =

@@ -12,7 +12,7 @@ import {
   findUnsupportedOperation,
 } from '../../core/check/history/check-history.ts'
 import { markUnknownIfNothingSucceeded } from '../../core/check/vacuous-pass.ts'
-import { casColumnsAdvice } from '../../core/history/mapping-candidates.ts'
+import { casColumnsAdvice } from '../../core/history/mapping/mapping-candidates.ts'
 import { closestModel, findModel, defaultModelOf } from '../../core/check/history/model-choice.ts'
 import { historyModels } from '../../core/check/history/history-models.ts'
 import { isolationLevels, parseIsolationLevel } from '../../core/check/transactions/isolation-level.ts'
@@ -26,16 +26,16 @@ import {
   optionsText,
   withMapping,
   type Mapping,
-} from '../../core/history/mapping.ts'
-import { parseCellValue } from '../../core/history/cell-value.ts'
-import { historyColumns, type HistoryColumns } from '../../core/history/history-columns.ts'
+} from '../../core/history/mapping/mapping.ts'
+import { parseCellValue } from '../../core/history/formats/cell-value.ts'
+import { historyColumns, type HistoryColumns } from '../../core/history/mapping/history-columns.ts'
 import { HistoryParseError, quoted } from '../../core/history/history-problem.ts'
 import { historySummary } from '../../core/history/history-summary.ts'
 import type { RecordedHistory, RecordedOperation } from '../../core/history/recorded-history.ts'
 import { emptyReport, type ReadingReport } from '../../core/history/reading-report.ts'
-import { findRepeatedChange } from '../../core/history/repeated-changes.ts'
-import { isKnownOperation } from '../../core/history/standard-names.ts'
-import { valueText } from '../../core/history/value-translation.ts'
+import { findRepeatedChange } from '../../core/history/operations/repeated-changes.ts'
+import { isKnownOperation } from '../../core/history/mapping/standard-names.ts'
+import { valueText } from '../../core/history/mapping/value-translation.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { noWitness, type Verdict } from '../../core/model/verdict.ts'
 import {

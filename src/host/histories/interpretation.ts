@@ -1,9 +1,9 @@
 /** Reads a log under the mapping that explains it best, and keeps the questions that the data leaves open. */
 import { UserError } from '../../contract/user-error.ts'
 import { isAboutProcess, type Ambiguity } from '../../core/history/ambiguity/ambiguity.ts'
-import { ColumnSurvey } from '../../core/history/column-survey.ts'
-import { mappingDraft } from '../../core/history/mapping-draft.ts'
-import { optionsText, withMapping, type Mapping } from '../../core/history/mapping.ts'
+import { ColumnSurvey } from '../../core/history/mapping/column-survey.ts'
+import { mappingDraft } from '../../core/history/mapping/mapping-draft.ts'
+import { optionsText, withMapping, type Mapping } from '../../core/history/mapping/mapping.ts'
 import type { ReadingReport } from '../../core/history/reading-report.ts'
 import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { UnreadableHistory, type HistoryReadOptions } from './history-file.ts'

@@ -1,5 +1,5 @@
 import { UserError } from '../../contract/user-error.ts'
-import type { LineMatcher } from '../../core/history/text-line.ts'
+import type { LineMatcher } from '../../core/history/formats/text-line.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 
 const example = String.raw`(?<process>\d+) (?<f>\w+)`

@@ -8,7 +8,7 @@ import {
   withMapping,
   type Mapping,
   type OfferedReading,
-} from '../../core/history/mapping.ts'
+} from '../../core/history/mapping/mapping.ts'
 import { choicesAmong, offeredChoices, type Choice } from '../../core/history/open-question.ts'
 import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { noWitness, type Answer, type Verdict } from '../../core/model/verdict.ts'

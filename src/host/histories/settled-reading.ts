@@ -1,8 +1,8 @@
 import { fittingModels } from '../../core/check/history/model-choice.ts'
 import type { Ambiguity } from '../../core/history/ambiguity/ambiguity.ts'
-import { withMapping, type Mapping } from '../../core/history/mapping.ts'
+import { withMapping, type Mapping } from '../../core/history/mapping/mapping.ts'
+import { withStandardNames } from '../../core/history/mapping/standard-names.ts'
 import type { RecordedHistory } from '../../core/history/recorded-history.ts'
-import { withStandardNames } from '../../core/history/standard-names.ts'
 import { UnreadableHistory, type HistoryReadOptions, type ParsedHistory } from './history-file.ts'
 
 /** A history under the first reading of each of its `ambiguities`. */

@@ -1,8 +1,8 @@
 /** Quotes the records of operations as their files have them. */
-import type { OperationDraft } from '../../core/history/operation-draft.ts'
-import { LineSplitter } from '../../core/history/line-splitter.ts'
+import type { OperationDraft } from '../../core/history/operations/operation-draft.ts'
+import { LineSplitter } from '../../core/history/formats/line-splitter.ts'
 import type { SourceLine } from '../../core/history/reading-report.ts'
-import { colourCodes } from '../../core/history/text-line.ts'
+import { colourCodes } from '../../core/history/formats/text-line.ts'
 import type { ParsedHistory } from './history-file.ts'
 import type { HistoryInput } from './history-inputs.ts'
 import { decodeUtf16, decodeUtf8, detectEncoding, Gunzipped, peek } from './history-text.ts'

@@ -2,11 +2,11 @@
 import { printParseErrorCode, visit } from 'jsonc-parser'
 import Papa from 'papaparse'
 import type { Json } from '../../core/base/json.ts'
-import { parseInteger } from '../../core/history/edn-reader.ts'
+import { parseInteger } from '../../core/history/formats/edn-reader.ts'
+import { nestingMax } from '../../core/history/formats/nesting.ts'
+import type { TextParsers } from '../../core/history/formats/text-parsers.ts'
 import { HistoryParseError, locationIn, quoted, type TextRecord } from '../../core/history/history-problem.ts'
-import { nestingMax } from '../../core/history/nesting.ts'
-import type { Members } from '../../core/history/record-fields.ts'
-import type { TextParsers } from '../../core/history/text-parsers.ts'
+import type { Members } from '../../core/history/mapping/record-fields.ts'
 import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 
 export const textParsers: TextParsers = { json: parseJsonRecord, csvRow: parseCsvRow }

@@ -2,8 +2,8 @@
 import { mappingGuard } from '../../contract/guard/history-guard.ts'
 import { validateWith } from '../../contract/guard/validate.ts'
 import { UserError } from '../../contract/user-error.ts'
-import { mapTargets } from '../../core/history/field-names.ts'
-import { parseColumnValues, withMapping, type Mapping } from '../../core/history/mapping.ts'
+import { mapTargets } from '../../core/history/mapping/field-names.ts'
+import { parseColumnValues, withMapping, type Mapping } from '../../core/history/mapping/mapping.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import { parseJson, readTextFile } from '../user-json.ts'
 
@@ -14,7 +14,7 @@ export {
   withMapping,
   type Mapping,
   type NumberReading,
-} from '../../core/history/mapping.ts'
+} from '../../core/history/mapping/mapping.ts'
 
 export { offeredChoices, withOpenQuestion } from '../../core/history/open-question.ts'
 export { provisionalText } from '../../core/history/provisional.ts'

@@ -7,7 +7,7 @@ import type { ExperimentStep, Lab, LabStep } from '../../core/lab/lab.ts'
 import { figureMarks } from '../../core/lab/observation.ts'
 import type { LibraryThread } from '../run-store/library-thread.ts'
 import { figuresOfRun, recheckObservations } from './lab-observations.ts'
-import type { LabProgressStore } from './lab-progress.ts'
+import type { LabProgressStore } from './progress/lab-progress.ts'
 
 interface Work {
   readonly lab: Lab

@@ -12,8 +12,8 @@ import {
 } from '../../core/lab/observation.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
 import type { LibraryThread } from '../run-store/library-thread.ts'
-import type { LabProgressStore } from './lab-progress.ts'
 import { stepOf } from './labs.ts'
+import type { LabProgressStore } from './progress/lab-progress.ts'
 
 /** Records an answer. Throws a `UserError`, and counts no attempt, if there is no run in which it could be right. */
 export async function answerObservation(

@@ -8,8 +8,7 @@ import { findRevision, hasSameGrading } from '../../core/lab/revision.ts'
 import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { formatText } from '../../core/text/format.ts'
 import type { Language } from '../../core/text/language.ts'
-import type { LabProgressStore, ReplacedWork } from './lab-progress.ts'
-import { archiveTeacherLab, earlierRevisions, isGradedAsCurrent } from './lab-revisions.ts'
+import { archiveTeacherLab, earlierRevisions, isGradedAsCurrent } from './files/lab-revisions.ts'
 import {
   findLab,
   installLab,
@@ -22,6 +21,7 @@ import {
   type LabOutline,
   type TeacherLabs,
 } from './labs.ts'
+import type { LabProgressStore, ReplacedWork } from './progress/lab-progress.ts'
 
 /** The format that a caller reads unless it names one. Up to release 0.3.0, none could. */
 export const defaultLabFormat = 2

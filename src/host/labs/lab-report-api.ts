@@ -4,10 +4,10 @@ import type { AppApi } from '../../contract/channels.ts'
 import { forStudent } from '../../core/lab/for-student.ts'
 import type { HostOptions } from '../host.ts'
 import type { LibraryThread } from '../run-store/library-thread.ts'
-import type { LabProgressStore } from './lab-progress.ts'
+import type { LabProgressStore } from './progress/lab-progress.ts'
 import type { LabRegistry } from './lab-registry.ts'
 import type { LiveSteps } from './live-steps.ts'
-import { submissionName, submissionOf } from './submission.ts'
+import { submissionName, submissionOf } from './grading/submission.ts'
 
 export type LabReportApi = Pick<AppApi, 'labs.report' | 'labs.reportDraft' | 'labs.reportPdf'>
 

@@ -27,8 +27,8 @@ import { withDiskErrors } from '../../platform/disk-problem.ts'
 import { findPlay } from '../plays/saved-plays.ts'
 import { readPresets } from '../presets/presets.ts'
 import { readTextFile } from '../user-json.ts'
-import { parseLab } from './lab-file.ts'
-import { LabError } from './lab-error.ts'
+import { parseLab } from './files/lab-file.ts'
+import { LabError } from './files/lab-error.ts'
 
 const shippedFolder = joinPath(resourcesFolder, 'labs')
 

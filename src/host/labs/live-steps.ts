@@ -11,7 +11,7 @@ import { runMismatchProblem } from '../../core/lab/run-match.ts'
 import { askedFaults, isHandsOn, needsLastingFault } from '../../core/lab/student-task.ts'
 import type { Workbench } from '../run/workbench.ts'
 import type { LibraryThread } from '../run-store/library-thread.ts'
-import type { LabProgressStore } from './lab-progress.ts'
+import type { LabProgressStore } from './progress/lab-progress.ts'
 import { LiveRunWatch, liveStepView } from './live-run-watch.ts'
 import type { Attempts } from './on-call/attempts.ts'
 

@@ -1,8 +1,8 @@
 /** The channels with which a student saves and tests the code of a programming step. */
 import type { AppApi } from '../../contract/channels.ts'
 import type { CodeService } from '../code/code-service.ts'
-import type { LabProgressStore } from './lab-progress.ts'
 import type { LabRegistry } from './lab-registry.ts'
+import type { LabProgressStore } from './progress/lab-progress.ts'
 
 export type ProgramsApi = Pick<AppApi, 'labs.saveCode' | 'labs.testCode'>
 

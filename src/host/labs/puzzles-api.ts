@@ -18,9 +18,9 @@ import { stepName } from '../../core/lab/lab-names.ts'
 import type { Lab } from '../../core/lab/lab.ts'
 import { countedMoves, type PuzzleStep, type PuzzleView, type StoredPlay } from '../../core/lab/puzzle.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
-import type { LabProgressStore } from './lab-progress.ts'
 import type { LabRegistry } from './lab-registry.ts'
 import { findLab, isShipped, stepOf } from './labs.ts'
+import type { LabProgressStore } from './progress/lab-progress.ts'
 
 export type PuzzlesApi = Pick<
   AppApi,

@@ -15,7 +15,7 @@ import {
 } from 'reka-ui'
 import { computed, ref, useTemplateRef, watch } from 'vue'
 import { withSystemKeys } from '../kit/shortcuts.ts'
-import { t } from '../kit/text.ts'
+import { t } from '../kit/text/text.ts'
 import type { Command } from './commands/command.ts'
 import { useCommandSearch, type CommandGroup } from './commands/use-command-search.ts'
 import { parseLink } from './navigation/link.ts'

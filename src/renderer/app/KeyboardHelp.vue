@@ -7,7 +7,7 @@ import {
   DialogRoot,
   DialogTitle,
 } from 'reka-ui'
-import { t } from '../kit/text.ts'
+import { t } from '../kit/text/text.ts'
 import { useNavigation } from '../stores/ui/navigation.ts'
 import ShortcutTable from '../panels/controls/ShortcutTable.vue'
 

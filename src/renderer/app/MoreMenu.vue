@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { withSystemKeys } from '../kit/shortcuts.ts'
 import ActionMenu, { type MenuAction } from '../kit/ActionMenu.vue'
-import { t } from '../kit/text.ts'
+import { t } from '../kit/text/text.ts'
 import { useDebugActions } from '../stores/actions/use-debug-actions.ts'
 import { useStartActions } from '../stores/actions/use-start-actions.ts'
 import { useOnCall } from '../stores/run/on-call.ts'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { onBeforeUnmount, watch } from 'vue'
-import { t } from '../kit/text.ts'
+import { t } from '../kit/text/text.ts'
 import { useNotices, type Notice, type NoticeAction } from '../stores/ui/notices.ts'
 import Icon from '../kit/Icon.vue'
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, watchEffect } from 'vue'
-import { t } from '../kit/text.ts'
+import { t } from '../kit/text/text.ts'
 import MoreMenu from './MoreMenu.vue'
 import { useNavigation } from '../stores/ui/navigation.ts'
 import { useLabs } from '../stores/library/labs.ts'

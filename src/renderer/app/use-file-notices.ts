@@ -1,7 +1,7 @@
 import type { UserFileName } from '../../contract/api.ts'
 import { nameList } from '../../core/narrative/name-list.ts'
 import { apiClient } from '../api/api-client.ts'
-import { currentLanguage, localize, t } from '../kit/text.ts'
+import { currentLanguage, localize, t } from '../kit/text/text.ts'
 import { useLabs } from '../stores/library/labs.ts'
 import { useUserCode } from '../stores/run/user-code.ts'
 import { useNotices } from '../stores/ui/notices.ts'

@@ -2,7 +2,7 @@
 import { clamp } from '@vueuse/core'
 import { onBeforeUnmount, watch } from 'vue'
 import { useReplay } from '../stores/run/replay.ts'
-import { MessagePrefetcher } from '../stores/run/message-prefetcher.ts'
+import { MessagePrefetcher } from '../stores/run/cluster/message-prefetcher.ts'
 import { useWorkbench } from '../stores/run/workbench.ts'
 
 /** A page that is slow or hidden plays more slowly, so that it skips nothing and the nodes' states keep up. */

@@ -2,11 +2,11 @@ import { watch } from 'vue'
 import { driverCapabilities } from '../../core/experiment/experiment.ts'
 import { durationSecondsMax } from '../../core/model/settings/run-length.ts'
 import { isOpenEnded } from '../../core/experiment/sandbox.ts'
-import { t } from '../kit/text.ts'
+import { t } from '../kit/text/text.ts'
 import { useContinue } from '../stores/actions/use-continue.ts'
 import { useDraft } from '../stores/experiment/draft.ts'
 import { useNotices } from '../stores/ui/notices.ts'
-import { useSession } from '../stores/run/session.ts'
+import { useSession } from '../stores/run/session/session.ts'
 
 /** Notifies the user, on whatever screen, when a run has ended to make way for another, or at the limit on its length. */
 export function useRunNotices(): void {

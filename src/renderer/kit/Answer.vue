@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { RunSummary } from '../../contract/run.ts'
 import Icon from './Icon.vue'
-import { currentLanguage } from './text.ts'
+import { currentLanguage } from './text/text.ts'
 import { dataTones, toneIcons } from './verdict-state.ts'
 
 /** Shows a run's answer to "Was the data safe?". */

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useTimeoutFn } from '@vueuse/core'
 import { computed, ref, useId, watch } from 'vue'
-import { boundsText, parseNumberField } from './number-text.ts'
+import { boundsText, parseNumberField } from './text/number-text.ts'
 
 /** A number within bounds. Other text is marked and emitted as `reject`, never as `change`. */
 const props = defineProps<{

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { t } from './text.ts'
+import { t } from './text/text.ts'
 
 /** A task with its progress (0 to 1; null if unknown) and, if possible, a cancel button. */
 const {

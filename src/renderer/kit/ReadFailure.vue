@@ -2,7 +2,7 @@
 /** Shows a query's error, if it has one, in the place of its data. */
 import { watch } from 'vue'
 import type { ReadError } from './read-error.ts'
-import { t } from './text.ts'
+import { t } from './text/text.ts'
 
 const { error } = defineProps<{ error: ReadError | null }>()
 watch(

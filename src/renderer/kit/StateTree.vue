@@ -3,7 +3,7 @@
 import { computed, reactive } from 'vue'
 import type { StateChange, StateValue } from '../../core/code/node-state.ts'
 import { changeText, logEntries, shortText, stateRows, type StateRow } from './state-rows.ts'
-import { t } from './text.ts'
+import { t } from './text/text.ts'
 
 const {
   state,

@@ -1,8 +1,8 @@
 /** The rows of a node's state as a tree. The paths to changes are open, and the rest is folded. */
 import { groupBy } from '../../core/base/group-by.ts'
 import type { StateChange, StateValue } from '../../core/code/node-state.ts'
-import './code-board-words.ts'
-import { t } from './text.ts'
+import './text/code-board-words.ts'
+import { t } from './text/text.ts'
 
 /** `id` identifies a row across moves. */
 export type StateRow = { readonly id: string; readonly depth: number } & (

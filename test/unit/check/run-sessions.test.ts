@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { checkTrace } from '../../../src/core/check/run/check-trace.ts'
 import { checkSetup } from '../../../src/core/experiment/run-setup.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
-import { simulateAttempt } from '../../../src/host/labs/lab-attempt.ts'
+import { simulateAttempt } from '../../../src/host/labs/verification/lab-attempt.ts'
 
 const sessionChecks = ['read-your-writes', 'monotonic-reads']
 

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
-import { TeacherPointsStore } from '../../../src/host/labs/teacher-points-store.ts'
+import { TeacherPointsStore } from '../../../src/host/labs/grading/teacher-points-store.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
 
 const student = { student: 'Student 001', studentId: null }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { gradeSubmission } from '../../../src/host/labs/grading/submission-grading.ts'
 import { readLab } from '../../../src/host/labs/labs.ts'
-import { gradeSubmission } from '../../../src/host/labs/submission-grading.ts'
 
 const lab = readLab('resources/labs/write-raft/lab.json')
 

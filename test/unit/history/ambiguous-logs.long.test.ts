@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { withMapping } from '../../../src/core/history/mapping.ts'
+import { withMapping } from '../../../src/core/history/mapping/mapping.ts'
 import { checkHistory } from '../../../src/library/index.ts'
 import { parseSuggestedOptions, checkLog, inspectLog } from './check-log.ts'
 

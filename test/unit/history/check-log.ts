@@ -1,6 +1,11 @@
 import { UserError } from '../../../src/contract/user-error.ts'
 import { parseMapOption } from '../../../src/host/histories/user-mapping.ts'
-import { mappingJson, offeredReadings, withMapping, type Mapping } from '../../../src/core/history/mapping.ts'
+import {
+  mappingJson,
+  offeredReadings,
+  withMapping,
+  type Mapping,
+} from '../../../src/core/history/mapping/mapping.ts'
 import { checkDefaults, openDefaults } from '../../../src/host/histories/history-check.ts'
 import { streamInput } from '../../../src/host/histories/history-inputs.ts'
 import { checkLines, checkResult } from '../../../src/host/histories/history-result.ts'

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { mappingJson } from '../../../src/core/history/mapping.ts'
+import { mappingJson } from '../../../src/core/history/mapping/mapping.ts'
 import { checkHistory } from '../../../src/library/index.ts'
 import { annotatedLog } from './annotated-log.ts'
 import { applySuggestions, checkLog, inspectLog } from './check-log.ts'

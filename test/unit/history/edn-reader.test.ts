@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { readEdn } from '../../../src/core/history/edn-reader.ts'
+import { readEdn } from '../../../src/core/history/formats/edn-reader.ts'
+import { nestingMax } from '../../../src/core/history/formats/nesting.ts'
 import { HistoryParseError } from '../../../src/core/history/history-problem.ts'
-import { nestingMax } from '../../../src/core/history/nesting.ts'
 import { formatParseError } from './read.ts'
 
 const parseForms = (text: string) => readEdn({ text, line: 1, column: 1 })

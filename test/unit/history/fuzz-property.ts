@@ -1,11 +1,11 @@
 /** Mutates valid histories and checks that the reader either parses the result or rejects it with a position. */
 import { deepStrictEqual, match, ok } from 'node:assert'
 import fc from 'fast-check'
-import { readEdn } from '../../../src/core/history/edn-reader.ts'
-import { RecordSplitter } from '../../../src/core/history/record-splitter.ts'
+import { readEdn } from '../../../src/core/history/formats/edn-reader.ts'
+import { RecordSplitter } from '../../../src/core/history/formats/record-splitter.ts'
 import { HistoryParseError, problemText } from '../../../src/core/history/history-problem.ts'
 import type { HistoryReaderOptions } from '../../../src/core/history/history-reader.ts'
-import { textFormats } from '../../../src/core/history/history-format.ts'
+import { textFormats } from '../../../src/core/history/formats/history-format.ts'
 import { formatText } from '../../../src/core/text/format.ts'
 import { readText } from './read.ts'
 

@@ -1,6 +1,11 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { entriesOf, mappingOf, openEntriesOf, type Mapping } from '../../../src/core/history/mapping.ts'
+import {
+  entriesOf,
+  mappingOf,
+  openEntriesOf,
+  type Mapping,
+} from '../../../src/core/history/mapping/mapping.ts'
 import { checkDefaults, openDefaults } from '../../../src/host/histories/history-check.ts'
 import { HistorySession } from '../../../src/host/histories/history-session.ts'
 import { checkHistory } from '../../../src/library/index.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { nestingMax } from '../../../src/core/history/nesting.ts'
+import { nestingMax } from '../../../src/core/history/formats/nesting.ts'
 import { parseErrorOf, parseHistory, readText, operationLines } from './read.ts'
 
 const registerLog = [

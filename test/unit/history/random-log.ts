@@ -1,8 +1,8 @@
 /** Key-value histories whose verdict is known by construction, written in random dialects. */
 import type { Json } from '../../../src/core/base/json.ts'
 import { prng, type Prng } from '../../../src/core/base/prng.ts'
-import type { Mapping } from '../../../src/core/history/mapping.ts'
-import { valueText } from '../../../src/core/history/value-translation.ts'
+import type { Mapping } from '../../../src/core/history/mapping/mapping.ts'
+import { valueText } from '../../../src/core/history/mapping/value-translation.ts'
 
 interface Operation {
   client: number

@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest'
-import { openEntriesOf, withMapping, type Mapping, type ValueMap } from '../../../src/core/history/mapping.ts'
-import { scopeOf } from '../../../src/core/history/value-translation.ts'
+import {
+  openEntriesOf,
+  withMapping,
+  type Mapping,
+  type ValueMap,
+} from '../../../src/core/history/mapping/mapping.ts'
+import { scopeOf } from '../../../src/core/history/mapping/value-translation.ts'
 import { breadth } from '../../soak.ts'
 import { checkLog, inspectLog, parseSuggestedOptions } from './check-log.ts'
 import { randomLog, type RandomLog } from './random-log.ts'

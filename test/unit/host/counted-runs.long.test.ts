@@ -3,8 +3,8 @@ import { basename, join } from 'node:path'
 import { expect, test } from 'vitest'
 import type { AppApi } from '../../../src/contract/channels.ts'
 import { createHost } from '../../../src/host/host.ts'
+import { gradeSubmission } from '../../../src/host/labs/grading/submission-grading.ts'
 import { readLab } from '../../../src/host/labs/labs.ts'
-import { gradeSubmission } from '../../../src/host/labs/submission-grading.ts'
 import { releasedCopy } from '../released-fixtures.ts'
 
 const lab = { id: 'frozen-account', format: 6 } as const

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { Ajv } from 'ajv'
 import { describe, expect, it } from 'vitest'
-import { parseLab } from '../../../src/host/labs/lab-file.ts'
+import { parseLab } from '../../../src/host/labs/files/lab-file.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { experimentFields, labFields } from '../../../src/host/experiments/field-descriptions.ts'
 import { jsonSchemaOf } from '../../../src/host/experiments/json-schema.ts'

@@ -2,8 +2,8 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, test } from 'vitest'
 import type { QuestionStep } from '../../../src/core/lab/answers.ts'
-import { LabProgressStore } from '../../../src/host/labs/lab-progress.ts'
 import { findLab, readLabs, stepOf } from '../../../src/host/labs/labs.ts'
+import { LabProgressStore } from '../../../src/host/labs/progress/lab-progress.ts'
 import { scratchFolder } from './scratch-folder.ts'
 
 const labs = readLabs((problem) => expect.fail(problem))

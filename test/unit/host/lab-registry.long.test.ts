@@ -1,9 +1,9 @@
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
 import { labFormat } from '../../../src/core/lab/lab.ts'
-import { LabProgressStore } from '../../../src/host/labs/lab-progress.ts'
 import { LabRegistry } from '../../../src/host/labs/lab-registry.ts'
 import { readShippedLab } from '../../../src/host/labs/labs.ts'
+import { LabProgressStore } from '../../../src/host/labs/progress/lab-progress.ts'
 import { readPresets } from '../../../src/host/presets/presets.ts'
 import { scratchFolder } from './scratch-folder.ts'
 

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { UserError } from '../../../src/contract/user-error.ts'
 import { decodeText } from '../../../src/contract/text-file.ts'
-import { parseSubmission } from '../../../src/host/labs/submission-grading.ts'
+import { parseSubmission } from '../../../src/host/labs/grading/submission-grading.ts'
 import { parseJson, TruncatedJson } from '../../../src/host/user-json.ts'
 
 const seeded = { seed: 1, numRuns: 300 }

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { UserError } from '../../../src/contract/user-error.ts'
 import type { EstimateStep, ExperimentStep, Lab } from '../../../src/core/lab/lab.ts'
 import { recordCheckedRun } from '../../../src/host/labs/checked-run.ts'
-import { LabProgressStore } from '../../../src/host/labs/lab-progress.ts'
+import { LabProgressStore } from '../../../src/host/labs/progress/lab-progress.ts'
 import type { LibraryThread } from '../../../src/host/run-store/library-thread.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
 

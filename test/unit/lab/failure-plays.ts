@@ -10,7 +10,7 @@ import type { FailurePlay } from '../../../src/core/lab/code-board.ts'
 import { loadMarkedSandbox } from '../../../src/drivers/code/load-code.ts'
 import { trustedEngine } from '../../../src/drivers/code/trusted-source.ts'
 import { sandboxEventsMax } from '../../../src/host/code/counterexample.ts'
-import { wrongSource } from '../../../src/host/labs/program-verification.ts'
+import { wrongSource } from '../../../src/host/labs/verification/program-verification.ts'
 import { testStage, type Stage } from './programming-stages.ts'
 
 /** The counterexample that the lab saves: shrunk with the sandbox's budget, but natively. */

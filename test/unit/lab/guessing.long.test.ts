@@ -4,8 +4,8 @@ import { isClose } from '../../../src/core/lab/answers.ts'
 import type { Lab } from '../../../src/core/lab/lab.ts'
 import { pointsOf } from '../../../src/core/lab/score.ts'
 import { checkedHistory } from '../../../src/host/labs/lab-history.ts'
-import { solutionsOf } from '../../../src/host/labs/lab-solutions.ts'
 import { readLabs } from '../../../src/host/labs/labs.ts'
+import { solutionsOf } from '../../../src/host/labs/verification/lab-solutions.ts'
 import {
   atRandom,
   attemptsBy,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { messageMark } from '../../../src/core/narrative/message-mark.ts'
-import { simulateAttempt } from '../../../src/host/labs/lab-attempt.ts'
 import { readLab, stepOf } from '../../../src/host/labs/labs.ts'
+import { simulateAttempt } from '../../../src/host/labs/verification/lab-attempt.ts'
 import { withTimestamps } from '../../../src/host/replay/message-timestamps.ts'
 import type { WrittenRun } from '../../../src/host/replay/replayed-run.ts'
 

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { formatText } from '../../../src/core/text/format.ts'
-import { checkLabFile, type LabFileCheck } from '../../../src/host/labs/lab-check.ts'
+import { checkLabFile, type LabFileCheck } from '../../../src/host/labs/verification/lab-check.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
 
 const crash = { kind: 'crash', target: 'n1', atMs: 300 }

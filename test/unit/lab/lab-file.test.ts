@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { marked } from 'marked'
 import { describe, expect, test } from 'vitest'
 import type { Lab } from '../../../src/core/lab/lab.ts'
-import { parseLab } from '../../../src/host/labs/lab-file.ts'
+import { parseLab } from '../../../src/host/labs/files/lab-file.ts'
 import { readLabs } from '../../../src/host/labs/labs.ts'
 import { readPresets } from '../../../src/host/presets/presets.ts'
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { formatText } from '../../../src/core/text/format.ts'
-import { solutionsOf } from '../../../src/host/labs/lab-solutions.ts'
-import { verifyExperiments } from '../../../src/host/labs/lab-verification.ts'
+import { solutionsOf } from '../../../src/host/labs/verification/lab-solutions.ts'
+import { verifyExperiments } from '../../../src/host/labs/verification/lab-verification.ts'
 import { crashStep, labOf, labText, text } from './small-lab.ts'
 
 /** Verifies the step with up to two seeds. */

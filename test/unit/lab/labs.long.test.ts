@@ -2,8 +2,8 @@ import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { corePath } from '../../../src/core/lab/course.ts'
 import { formatText } from '../../../src/core/text/format.ts'
-import { checkLabFile } from '../../../src/host/labs/lab-check.ts'
-import { hasFixedSeed } from '../../../src/host/labs/lab-verification.ts'
+import { checkLabFile } from '../../../src/host/labs/verification/lab-check.ts'
+import { hasFixedSeed } from '../../../src/host/labs/verification/lab-verification.ts'
 import { breadth, isSoak } from '../../soak.ts'
 
 test.each(breadth<readonly string[]>(corePath, readdirSync('resources/labs')))(

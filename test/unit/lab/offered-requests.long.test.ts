@@ -7,8 +7,8 @@ import { formatText } from '../../../src/core/text/format.ts'
 import { requestContextOf, requestUsages } from '../../../src/core/workload/typed/forms.ts'
 import { readRequest } from '../../../src/core/workload/typed/read-request.ts'
 import { loadCode } from '../../../src/drivers/code/load-code.ts'
-import { simulateAttempt } from '../../../src/host/labs/lab-attempt.ts'
 import { readShippedLab } from '../../../src/host/labs/labs.ts'
+import { simulateAttempt } from '../../../src/host/labs/verification/lab-attempt.ts'
 import { readPresets } from '../../../src/host/presets/presets.ts'
 
 const presets = readPresets(() => undefined)

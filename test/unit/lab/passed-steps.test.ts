@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { LabProgressStore } from '../../../src/host/labs/lab-progress.ts'
 import { readLab } from '../../../src/host/labs/labs.ts'
+import { LabProgressStore } from '../../../src/host/labs/progress/lab-progress.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
 
 const lab = readLab('test/inputs/graded/lab.json')

@@ -2,8 +2,8 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import type { LabProgress } from '../../../src/contract/lab.ts'
-import { LabProgressStore } from '../../../src/host/labs/lab-progress.ts'
-import { exportProgress, importProgress } from '../../../src/host/labs/progress-backup.ts'
+import { LabProgressStore } from '../../../src/host/labs/progress/lab-progress.ts'
+import { exportProgress, importProgress } from '../../../src/host/labs/progress/progress-backup.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
 
 const progressAfter = (...passed: string[]): LabProgress => ({

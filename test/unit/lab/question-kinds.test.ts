@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { questionLine } from '../../../src/core/lab/lab-names.ts'
 import { formatText } from '../../../src/core/text/format.ts'
-import { parseLab } from '../../../src/host/labs/lab-file.ts'
-import { gradeSubmission } from '../../../src/host/labs/submission-grading.ts'
+import { parseLab } from '../../../src/host/labs/files/lab-file.ts'
+import { gradeSubmission } from '../../../src/host/labs/grading/submission-grading.ts'
 
 const file = JSON.parse(readFileSync('resources/labs/catching-up/lab.json', 'utf8')) as {
   title: object

@@ -5,10 +5,10 @@ import { runMismatchProblem } from '../../../src/core/lab/run-match.ts'
 import { rowMeaning } from '../../../src/core/protocol/contract.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
 import { formatText } from '../../../src/core/text/format.ts'
-import { simulateAttempt } from '../../../src/host/labs/lab-attempt.ts'
-import { parseLab } from '../../../src/host/labs/lab-file.ts'
+import { parseLab } from '../../../src/host/labs/files/lab-file.ts'
 import { stepOf } from '../../../src/host/labs/labs.ts'
 import { LiveRunWatch, liveStepView } from '../../../src/host/labs/live-run-watch.ts'
+import { simulateAttempt } from '../../../src/host/labs/verification/lab-attempt.ts'
 import { documentedLiveLab } from './documented-live-lab.ts'
 
 const parse = (...change: Parameters<typeof documentedLiveLab>) =>

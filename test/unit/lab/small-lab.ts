@@ -1,6 +1,6 @@
 /** Labs of a few steps, whose runs take milliseconds. */
 import type { Lab } from '../../../src/core/lab/lab.ts'
-import { parseLab } from '../../../src/host/labs/lab-file.ts'
+import { parseLab } from '../../../src/host/labs/files/lab-file.ts'
 
 export const text = { en: 'Text' }
 

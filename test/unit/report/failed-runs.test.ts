@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { UserError } from '../../../src/contract/user-error.ts'
+import { submissionReport } from '../../../src/host/labs/grading/submission-report.ts'
+import { submissionOf } from '../../../src/host/labs/grading/submission.ts'
 import { stepOf } from '../../../src/host/labs/labs.ts'
-import { submissionReport } from '../../../src/host/labs/submission-report.ts'
-import { submissionOf } from '../../../src/host/labs/submission.ts'
 import type { LibraryThread } from '../../../src/host/run-store/library-thread.ts'
 import { crashStep, labOf } from '../lab/small-lab.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Lab } from '../../../src/core/lab/lab.ts'
+import { submissionReport } from '../../../src/host/labs/grading/submission-report.ts'
 import { readLab, stepOf } from '../../../src/host/labs/labs.ts'
-import { submissionReport } from '../../../src/host/labs/submission-report.ts'
 import { crashStep, labOf, submissionText, text } from '../lab/small-lab.ts'
 
 const graded = readLab('test/inputs/graded/lab.json')

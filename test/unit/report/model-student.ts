@@ -17,9 +17,9 @@ import {
 } from '../../../src/core/lab/observation.ts'
 import type { Submission } from '../../../src/core/lab/submission.ts'
 import { loadCode } from '../../../src/drivers/code/load-code.ts'
-import { simulateAttempt } from '../../../src/host/labs/lab-attempt.ts'
 import { checkedHistory, isCorrectAnswer } from '../../../src/host/labs/lab-history.ts'
-import { solutionsOf } from '../../../src/host/labs/lab-solutions.ts'
+import { simulateAttempt } from '../../../src/host/labs/verification/lab-attempt.ts'
+import { solutionsOf } from '../../../src/host/labs/verification/lab-solutions.ts'
 import { submittedRecording, wayWith } from '../grading/submitted-recording.ts'
 import { runExperiment } from '../host/traced-run.ts'
 

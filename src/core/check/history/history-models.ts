@@ -1,5 +1,5 @@
 import type { HistoryModel } from './history-check.ts'
-import { casRegisterModel, kvModel, registerModel } from '../linearizable/register-history.ts'
+import { casRegisterModel, kvModel, registerModel } from '../linearizable/register/register-history.ts'
 import { appendObject } from '../objects/append.ts'
 import { counterObject } from '../objects/counter.ts'
 import { fencedLockObject } from '../objects/fenced-lock.ts'

@@ -1,6 +1,6 @@
-import { parseFlag } from '../../history/outcome-names.ts'
+import { parseFlag } from '../../history/mapping/outcome-names.ts'
+import { valueText } from '../../history/mapping/value-translation.ts'
 import type { RecordedHistory, RecordedOperation } from '../../history/recorded-history.ts'
-import { valueText } from '../../history/value-translation.ts'
 import { mutualExclusion } from '../workload/mutual-exclusion.ts'
 import { objectModel } from './object-model.ts'
 

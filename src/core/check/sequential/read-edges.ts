@@ -1,5 +1,5 @@
 import type { Json } from '../../base/json.ts'
-import { registerOperation, type RegisterOperation } from '../linearizable/register-operation.ts'
+import { registerOperation, type RegisterOperation } from '../linearizable/register/register-operation.ts'
 import { ValueIds } from '../linearizable/value-ids.ts'
 import type { Processes } from './processes.ts'
 

@@ -2,12 +2,12 @@ import type { CatalogueText } from '../../text/catalogue-text.ts'
 import { explain, type Explanation } from '../explanation.ts'
 import type { HistoryPart } from '../history-part.ts'
 import { quoted } from '../history-problem.ts'
-import { skipMeaning, type Mapping } from '../mapping.ts'
-import type { OperationDraft } from '../operation-draft.ts'
+import { skipMeaning, type Mapping } from '../mapping/mapping.ts'
+import type { Column } from '../mapping/record-fields.ts'
+import { standardName, standardNames } from '../mapping/standard-names.ts'
+import { scopeOf, valueText } from '../mapping/value-translation.ts'
+import type { OperationDraft } from '../operations/operation-draft.ts'
 import type { HistoryField } from '../reading-report.ts'
-import type { Column } from '../record-fields.ts'
-import { standardName, standardNames } from '../standard-names.ts'
-import { scopeOf, valueText } from '../value-translation.ts'
 
 /** An aspect of a log, with its readings that explain the data. A verdict is definite only if they all give it. */
 export interface Ambiguity {

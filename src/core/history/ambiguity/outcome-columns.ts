@@ -5,10 +5,9 @@
 import { groupBy } from '../../base/group-by.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import { evidenceMin } from '../explanation.ts'
-import { isAnnotation, isErrorName, nameWords } from '../field-names.ts'
 import { quoted } from '../history-problem.ts'
-import { otherValues, type Mapping, type ValueMap } from '../mapping.ts'
-import type { OperationDraft } from '../operation-draft.ts'
+import { isAnnotation, isErrorName, nameWords } from '../mapping/field-names.ts'
+import { otherValues, type Mapping, type ValueMap } from '../mapping/mapping.ts'
 import {
   isFailure,
   isFailureWord,
@@ -16,8 +15,9 @@ import {
   isNoReply,
   outcomeFromName,
   parseFlag,
-} from '../outcome-names.ts'
-import { standardName } from '../standard-names.ts'
+} from '../mapping/outcome-names.ts'
+import { standardName } from '../mapping/standard-names.ts'
+import type { OperationDraft } from '../operations/operation-draft.ts'
 import { cellOf, clientOf, determines, formatExamples, type Ambiguity, type ParsedLog } from './ambiguity.ts'
 
 /** A column, or the results of one kind of update, with the operations that have each of its values. */

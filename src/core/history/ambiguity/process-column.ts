@@ -4,10 +4,10 @@
  */
 import { textFor } from '../../text/catalogue-text.ts'
 import { evidenceMin, sampleSize, timing } from '../explanation.ts'
-import { isAnnotation } from '../field-names.ts'
 import { quoted } from '../history-problem.ts'
-import type { Mapping } from '../mapping.ts'
-import { isRead } from '../operation-repairs.ts'
+import { isAnnotation } from '../mapping/field-names.ts'
+import type { Mapping } from '../mapping/mapping.ts'
+import { isRead } from '../operations/operation-repairs.ts'
 import { cellOf, hasValueMap, type Ambiguity, type Cell, type ParsedLog } from './ambiguity.ts'
 import { codeAmbiguity, columnCodes } from './outcome-columns.ts'
 import { crossingsOf, hasStatements, isNamedForTransactions, statementsMax } from './unused-columns.ts'

@@ -1,12 +1,12 @@
 /** Tries a column that no field uses as a part of the key, a transaction's id, the time, and the previous value. */
 import { textFor } from '../../text/catalogue-text.ts'
 import { evidenceMin, explain, sampleSize } from '../explanation.ts'
-import { isAnnotation, nameWords } from '../field-names.ts'
 import { quoted } from '../history-problem.ts'
-import type { Mapping } from '../mapping.ts'
-import type { OperationDraft } from '../operation-draft.ts'
-import { isStatement } from '../statement-groups.ts'
-import { valueText } from '../value-translation.ts'
+import { isAnnotation, nameWords } from '../mapping/field-names.ts'
+import type { Mapping } from '../mapping/mapping.ts'
+import { valueText } from '../mapping/value-translation.ts'
+import type { OperationDraft } from '../operations/operation-draft.ts'
+import { isStatement } from '../operations/statement-groups.ts'
 import {
   cellOf,
   clientOf,

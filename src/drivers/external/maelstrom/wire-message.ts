@@ -1,7 +1,7 @@
 /** The lines of Maelstrom's node protocol: one JSON envelope each. */
 import { redactPaths } from '#platform/private-paths.ts'
 import type { Json } from '../../../core/base/json.ts'
-import { isNestedTooDeep, nestingMax } from '../../../core/history/nesting.ts'
+import { isNestedTooDeep, nestingMax } from '../../../core/history/formats/nesting.ts'
 import { textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
 
 export type Body = { readonly [name: string]: Json }

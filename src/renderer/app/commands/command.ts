@@ -1,4 +1,4 @@
-import type { SearchTexts } from '../../kit/search.ts'
+import type { SearchTexts } from '../../kit/search/search.ts'
 
 /** An entry of the command palette. */
 export interface Command {

@@ -1,5 +1,5 @@
 import { computed, shallowRef, watch, type ComputedRef } from 'vue'
-import { currentLanguage, t } from '../../kit/text.ts'
+import { currentLanguage, t } from '../../kit/text/text.ts'
 import { usePlays } from '../../stores/library/plays.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 import type { Command } from './command.ts'

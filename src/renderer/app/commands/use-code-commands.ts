@@ -1,7 +1,7 @@
 /** The command palette's entries that open the code editor. */
 import { computed, type ComputedRef } from 'vue'
 import { codeExamples } from '../../../contract/code.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import type { Command } from './command.ts'
 import { useCodeFiles } from '../../stores/actions/use-code-files.ts'
 

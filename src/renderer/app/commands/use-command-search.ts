@@ -2,9 +2,9 @@ import { computed, type ComputedRef, type Ref } from 'vue'
 import { hasMessage } from '../../../core/text/catalogue.ts'
 import { languages } from '../../../core/text/language.ts'
 import { formatKey } from '../../../core/text/format.ts'
-import { search, type SearchHit, type SearchTexts } from '../../kit/search.ts'
-import { t } from '../../kit/text.ts'
-import { useRankedSearch } from '../../kit/use-search.ts'
+import { search, type SearchHit, type SearchTexts } from '../../kit/search/search.ts'
+import { t } from '../../kit/text/text.ts'
+import { useRankedSearch } from '../../kit/search/use-search.ts'
 import type { Command } from './command.ts'
 import {
   useGlossaryCommands,

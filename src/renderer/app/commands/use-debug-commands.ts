@@ -1,7 +1,7 @@
 import { computed, type ComputedRef } from 'vue'
 import { useBranchTree } from '../../stores/run/branch-tree.ts'
 import { useDebugActions } from '../../stores/actions/use-debug-actions.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useOpenComparison } from '../../stores/actions/use-open-comparison.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 import type { Command } from './command.ts'

@@ -4,7 +4,7 @@ import { useMutationObserver } from '@vueuse/core'
 import { computed, nextTick, ref, shallowRef, useTemplateRef, watch, watchEffect } from 'vue'
 import Icon from '../../kit/Icon.vue'
 import { throttled } from '../../kit/scoped-timing.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { findText } from './find-text.ts'
 
 const field = useTemplateRef('field')

@@ -1,7 +1,7 @@
 import { uploadChunkBytes } from '../../../contract/history.ts'
 import type { ArrivedFile } from '../../../contract/window-channels.ts'
 import { apiClient } from '../../api/api-client.ts'
-import { bytesOfBase64, type ChosenFile, type FilePart } from '../../kit/file-dialog.ts'
+import { bytesOfBase64, type ChosenFile, type FilePart } from '../../kit/files/file-dialog.ts'
 
 /** Makes a file of the main process readable like a dropped one. Only the parts that are asked for are read. */
 export function readableFile({ path, name, size }: Extract<ArrivedFile, { path: string }>): ChosenFile {

@@ -2,8 +2,8 @@
 /** Opens the files that are dropped anywhere on the page. */
 import { useEventListener } from '@vueuse/core'
 import { ref } from 'vue'
-import { isSourceName } from '../../kit/file-name.ts'
-import { t } from '../../kit/text.ts'
+import { isSourceName } from '../../kit/files/file-name.ts'
+import { t } from '../../kit/text/text.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { openFiles } from './open-files.ts'
 

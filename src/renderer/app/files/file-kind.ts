@@ -2,9 +2,9 @@ import { isCampaignFile } from '../../../contract/campaign.ts'
 import { applicationIds, progressBackupKind } from '../../../contract/file-marks.ts'
 import { isArchive, submissionExtension, submissionKind } from '../../../contract/submission-file.ts'
 import { fileBytesMax, previewText } from '../../../contract/text-file.ts'
-import type { ChosenFile } from '../../kit/file-dialog.ts'
-import { isSourceName } from '../../kit/file-name.ts'
-import { jsonOutline } from '../../kit/json-outline.ts'
+import type { ChosenFile } from '../../kit/files/file-dialog.ts'
+import { isSourceName } from '../../kit/files/file-name.ts'
+import { jsonOutline } from '../../kit/files/json-outline.ts'
 
 export type FileKind =
   | 'run'

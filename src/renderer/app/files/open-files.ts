@@ -1,4 +1,4 @@
-import type { ChosenFile } from '../../kit/file-dialog.ts'
+import type { ChosenFile } from '../../kit/files/file-dialog.ts'
 import { useShowWhenRead } from '../../stores/actions/use-show-when-read.ts'
 
 /** The opener needs the stores of most screens, so the first screen does not wait for it. */

@@ -10,7 +10,7 @@ import { formatLinkHash, parseLink } from './link.ts'
 import { useLinks } from './use-links.ts'
 import { useFollowLink } from './use-follow-link.ts'
 import { useQuery } from '../../stores/host/use-query.ts'
-import { useSession } from '../../stores/run/session.ts'
+import { useSession } from '../../stores/run/session/session.ts'
 
 /** Browsers rate-limit history updates, and the playhead moves with every frame. */
 const updateIntervalMs = 300

@@ -1,5 +1,5 @@
 import { useEventListener } from '@vueuse/core'
-import { axisKeys } from '../../kit/time-axis.ts'
+import { axisKeys } from '../../kit/drawing/time-axis.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 import { useSelection } from '../../stores/run/selection.ts'

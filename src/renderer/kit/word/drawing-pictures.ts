@@ -1,7 +1,7 @@
 /** Turns a report's drawings into bitmaps, as they look on paper. */
 import { pageWidth } from '../../../core/report/style.ts'
-import { svgToPng } from '../element-image.ts'
-import { bytesOfBase64 } from '../file-dialog.ts'
+import { svgToPng } from '../drawing/element-image.ts'
+import { bytesOfBase64 } from '../files/file-dialog.ts'
 
 /** The size is in CSS pixels. */
 export interface DrawingPicture {

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { Move, Position } from '../../../core/lab/board.ts'
 import ActionMenu from '../../kit/ActionMenu.vue'
 import Icon from '../../kit/Icon.vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { outcomeText, requestText } from './board-text.ts'
 
 /** A client, with its latest operations and the requests that the learner may issue for it. */

@@ -5,7 +5,7 @@ import type { Violation } from '../../../core/lab/saved-play.ts'
 import type { Fact } from '../../../core/model/display/guide.ts'
 import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
 import Icon from '../../kit/Icon.vue'
-import { localize, t } from '../../kit/text.ts'
+import { localize, t } from '../../kit/text/text.ts'
 import { failureText } from './board-text.ts'
 
 /**

@@ -3,7 +3,7 @@ import { computed, reactive, ref } from 'vue'
 import type { HeldMessage, Move, Position } from '../../../core/lab/board.ts'
 import type { Address } from '../../../core/model/identity.ts'
 import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import BoardMessage from './BoardMessage.vue'
 
 /** The messages that wait for one recipient. If they are many, those of a link are stacked below the oldest. */

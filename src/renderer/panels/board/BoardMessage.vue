@@ -5,7 +5,7 @@ import { messageName } from '../../../core/model/display/message-names.ts'
 import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
 import ActionMenu from '../../kit/ActionMenu.vue'
 import Icon from '../../kit/Icon.vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { addressColour } from './address-colour.ts'
 import { contentText } from './board-text.ts'
 

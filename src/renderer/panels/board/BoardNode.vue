@@ -5,8 +5,8 @@ import { boardFace } from '../../../core/narrative/board-face.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import { drawnFace, faceMarkup } from '../../../core/report/result/face-markup.ts'
 import ActionMenu from '../../kit/ActionMenu.vue'
-import { MarkupView } from '../../kit/markup-view.ts'
-import { currentLanguage, t } from '../../kit/text.ts'
+import { MarkupView } from '../../kit/drawing/markup-view.ts'
+import { currentLanguage, t } from '../../kit/text/text.ts'
 import { isPlainServer, timerText } from './board-text.ts'
 
 /** A node's face, with the moves that act on it. The slot replaces the face's rows. */

@@ -3,9 +3,9 @@ import { computed, useTemplateRef } from 'vue'
 import type { Move } from '../../../core/lab/board.ts'
 import type { RingPicture } from '../../../core/model/display/ring-picture.ts'
 import { readOf, ringDrawing } from '../../../core/report/lab/board-ring.ts'
+import HashRing from '../../kit/drawing/HashRing.vue'
 import { useElementSize } from '../../kit/element-size.ts'
-import HashRing from '../../kit/HashRing.vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 
 /** The hash ring, as large as its place allows. A click on a key reads it. */
 const { ring, legalMoves = [] } = defineProps<{ ring: RingPicture; legalMoves?: readonly Move[] }>()

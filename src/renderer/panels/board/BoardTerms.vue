@@ -9,7 +9,7 @@ import type { BoardRules, MadeMove, Move, Position } from '../../../core/lab/boa
 import { ringMoves } from '../../../core/report/lab/board-ring.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import { hasMessage } from '../../../core/text/catalogue.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { termsOn } from './board-terms.ts'
 import { isPlainServer } from './board-text.ts'
 

@@ -12,7 +12,7 @@ import { briefFace, faceOf } from '../../../core/model/display/node-face.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import Icon from '../../kit/Icon.vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { addressColour } from './address-colour.ts'
 import { commandText, isPlainServer, liarTag } from './board-text.ts'
 import BoardClient from './BoardClient.vue'
@@ -21,7 +21,7 @@ import BoardInbox from './BoardInbox.vue'
 import BoardNode from './BoardNode.vue'
 import RingBoard from './RingBoard.vue'
 import { useMessageLines } from './use-message-lines.ts'
-import '../../kit/node-words.ts'
+import '../../kit/text/node-words.ts'
 
 /** The nodes in two columns, each with the messages that wait for it. */
 const {

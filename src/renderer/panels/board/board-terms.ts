@@ -13,7 +13,7 @@ import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
 import { timerId } from '../../../core/narrative/board-moves.ts'
 import type { CatalogueText } from '../../../core/text/catalogue-text.ts'
 import { hasMessage } from '../../../core/text/catalogue.ts'
-import { localize, t } from '../../kit/text.ts'
+import { localize, t } from '../../kit/text/text.ts'
 import { timerText } from './board-text.ts'
 
 export interface Term {

@@ -27,8 +27,8 @@ import { valueText } from '../../../core/narrative/sequence/fields.ts'
 import type { Config, ProtocolInfo } from '../../../core/protocol/contract.ts'
 import { hasMessage } from '../../../core/text/catalogue.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
-import '../../kit/node-words.ts'
-import { localize, t } from '../../kit/text.ts'
+import '../../kit/text/node-words.ts'
+import { localize, t } from '../../kit/text/text.ts'
 
 export function requestText(operation: Operation): string {
   return localize(describeRequest(operation))

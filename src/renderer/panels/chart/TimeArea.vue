@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { chartGutter } from '../../../core/report/result/chart.ts'
-import { clockText } from '../../kit/time-text.ts'
-import { t } from '../../kit/text.ts'
+import { clockText } from '../../kit/text/time-text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useAxisGestures } from './use-axis-gestures.ts'
 import { usePlayhead } from '../../stores/actions/use-playhead.ts'

@@ -8,7 +8,7 @@ import {
 } from 'reka-ui'
 import Icon from '../../kit/Icon.vue'
 import { useSettings } from '../../stores/ui/settings.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useOptionalTracks, type OptionalTrack } from './use-optional-tracks.ts'
 
 /** The menu of the chart's optional rows. The choice is saved. */

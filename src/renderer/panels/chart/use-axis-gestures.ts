@@ -1,7 +1,7 @@
 /** Pointer and wheel handling for the time axis. */
 import type { Ref } from 'vue'
-import { zoomOf } from '../../kit/stage-scale.ts'
-import { axisEdgesPx, handleAxisWheel, type TimeAxis } from '../../kit/time-axis.ts'
+import { zoomOf } from '../../kit/drawing/stage-scale.ts'
+import { axisEdgesPx, handleAxisWheel, type TimeAxis } from '../../kit/drawing/time-axis.ts'
 import { useTimeView } from '../../stores/run/time-view.ts'
 import { usePlayhead } from '../../stores/actions/use-playhead.ts'
 

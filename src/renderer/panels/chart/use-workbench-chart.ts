@@ -2,8 +2,8 @@
 import { computed, inject, type ComputedRef, type InjectionKey } from 'vue'
 import type { StepView } from '../../../core/report/lab/step-view.ts'
 import type { ChartRun } from '../../../core/report/result/chart.ts'
-import { useDataAnswer } from '../../stores/run/data-answer.ts'
-import { useTurningPointStore } from '../../stores/run/turning-point.ts'
+import { useDataAnswer } from '../../stores/run/result/data-answer.ts'
+import { useTurningPointStore } from '../../stores/run/result/turning-point.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useOnCall } from '../../stores/run/on-call.ts'
 

@@ -3,12 +3,12 @@
 import { ref, watch } from 'vue'
 import { sizeProblem } from '../../../core/experiment/added-nodes.ts'
 import { nodeIds } from '../../../core/model/identity.ts'
-import { localize, t } from '../../kit/text.ts'
+import { localize, t } from '../../kit/text/text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import ControlNote from './ControlNote.vue'
 import { useContinue } from '../../stores/actions/use-continue.ts'
 import { useInjectionDisabledReason } from '../../stores/actions/use-injection-disabled-reason.ts'
-import { useSession } from '../../stores/run/session.ts'
+import { useSession } from '../../stores/run/session/session.ts'
 import type { InterventionAction } from '../../../core/model/intervention.ts'
 
 const workbench = useWorkbench()

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** A control's message. It floats below the end of the row, where it neither moves the cluster nor covers its heading. */
 import Icon from '../../kit/Icon.vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 
 defineProps<{ isProblem?: boolean }>()
 const emit = defineEmits<{ close: [] }>()

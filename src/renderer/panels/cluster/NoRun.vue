@@ -3,13 +3,13 @@
 import { computed } from 'vue'
 import { isOpenEnded } from '../../../core/experiment/sandbox.ts'
 import ReadFailure from '../../kit/ReadFailure.vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useRunControl } from '../../stores/actions/use-run-control.ts'
 import { useEditor } from '../../stores/run/editor.ts'
 import { useReplay } from '../../stores/run/replay.ts'
 import { precomputedSecondsMax, useSimulation } from '../../stores/run/simulation.ts'
 import { useStageView } from '../../stores/run/stage-views.ts'
-import { useSession } from '../../stores/run/session.ts'
+import { useSession } from '../../stores/run/session/session.ts'
 
 const editor = useEditor()
 const replay = useReplay()

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** A panel beside the run, with its title and a button that closes it. */
 import Icon from '../../kit/Icon.vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useSelection } from '../../stores/run/selection.ts'
 
 defineProps<{ title: string }>()

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Chooses between the transcript and the list with which it shares a panel. `alert` follows that list's title. */
 import { nextTick } from 'vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 
 defineProps<{ other: string; alert?: string }>()
 const showsOther = defineModel<boolean>({ required: true })

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The two ways out of the past: on from the playhead, or back to the newest time. */
 import { computed } from 'vue'
-import { localize, t } from '../../kit/text.ts'
+import { localize, t } from '../../kit/text/text.ts'
 import { useContinue } from '../../stores/actions/use-continue.ts'
 import { useContinueDisabledReason } from '../../stores/actions/use-injection-disabled-reason.ts'
 import { usePlayhead } from '../../stores/actions/use-playhead.ts'
@@ -10,8 +10,8 @@ import { useQuery } from '../../stores/host/use-query.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
-import { useSession } from '../../stores/run/session.ts'
-import { useUndo } from '../../stores/run/undo.ts'
+import { useSession } from '../../stores/run/session/session.ts'
+import { useUndo } from '../../stores/run/moves/undo.ts'
 
 /** `explains`: there is room for a sentence, and the host replays the moment for the cluster anyway. */
 const { explains } = defineProps<{ explains?: boolean }>()

@@ -2,8 +2,8 @@
 /** Chooses the key moment at which the run pauses by itself. */
 import { computed, useId } from 'vue'
 import { keyMomentsOf } from '../../../core/protocol/_parts/key-moment.ts'
-import { t } from '../../kit/text.ts'
-import { useSession } from '../../stores/run/session.ts'
+import { t } from '../../kit/text/text.ts'
+import { useSession } from '../../stores/run/session/session.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { momentName } from '../experiment/explanations.ts'

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** The run's chart unless the open tab has one itself, below the playback bar unless that is above the cluster. */
 import { computed } from 'vue'
-import { useStageScale } from '../../kit/stage-scale.ts'
-import { t } from '../../kit/text.ts'
+import { useStageScale } from '../../kit/drawing/stage-scale.ts'
+import { t } from '../../kit/text/text.ts'
 import { useStageView } from '../../stores/run/stage-views.ts'
 import { useTimeView } from '../../stores/run/time-view.ts'
 import { bandsOf } from '../../stores/run/timeline-run.ts'

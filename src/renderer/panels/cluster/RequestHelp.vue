@@ -2,7 +2,7 @@
 /** Below the field of Send: why a request was refused, and the requests that the cluster takes. */
 import { requestUsages, type RequestContext } from '../../../core/workload/typed/forms.ts'
 import { verbatim } from '../../../core/text/catalogue-text.ts'
-import { localize } from '../../kit/text.ts'
+import { localize } from '../../kit/text/text.ts'
 
 defineProps<{ context: RequestContext; problem: string }>()
 </script>

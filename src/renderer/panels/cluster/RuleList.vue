@@ -2,10 +2,10 @@
 /** The protocol's rules, with the switches that change them at the playhead. */
 import { computed, shallowRef, watch } from 'vue'
 import type { RuleSwitch } from '../../../core/narrative/rule-switches.ts'
-import '../../kit/node-words.ts'
-import { t } from '../../kit/text.ts'
+import '../../kit/text/node-words.ts'
+import { t } from '../../kit/text/text.ts'
 import { useInjectionDisabledReason } from '../../stores/actions/use-injection-disabled-reason.ts'
-import { useRules } from '../../stores/run/rules.ts'
+import { useRules } from '../../stores/run/cluster/rules.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useDemonstrationOf } from '../demonstration/use-demonstration-of.ts'
 import ShowMe from '../demonstration/ShowMe.vue'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The details of the selected item, or the notes of a saved run. */
-import { t } from '../../kit/text.ts'
-import type { SideContent } from '../../stores/run/use-side-panel.ts'
+import { t } from '../../kit/text/text.ts'
+import type { SideContent } from '../../stores/run/cluster/use-side-panel.ts'
 import MessagePanel from '../inspector/MessagePanel.vue'
 import NodeInspector from '../inspector/NodeInspector.vue'
 import PanelFrame from './PanelFrame.vue'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { t } from '../../kit/text.ts'
-import { secondsText } from '../../kit/time-text.ts'
+import { t } from '../../kit/text/text.ts'
+import { secondsText } from '../../kit/text/time-text.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { useReplay } from '../../stores/run/replay.ts'
 import { usePlayhead } from '../../stores/actions/use-playhead.ts'

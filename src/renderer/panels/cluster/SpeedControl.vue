@@ -2,7 +2,7 @@
 /** The speed of the run in progress, or of a recording's playback. */
 import { computed, ref, useId } from 'vue'
 import { driverCapabilities } from '../../../core/experiment/experiment.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import ControlNote from './ControlNote.vue'

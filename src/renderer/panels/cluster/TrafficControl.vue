@@ -3,7 +3,7 @@
 import { computed, useId } from 'vue'
 import { idleRatePerSecond } from '../../../core/workload/client-timing.ts'
 import { inForceAfter } from '../../../core/moves/in-force.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { useContinue } from '../../stores/actions/use-continue.ts'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The workbench's Board tab. The code stands beside it. */
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useCodeFiles } from '../../stores/actions/use-code-files.ts'
 import { useCodeTest } from '../../stores/actions/use-code-test.ts'
 import { useOwnBoard } from '../../stores/code-board/own-board.ts'

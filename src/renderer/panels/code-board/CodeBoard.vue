@@ -3,7 +3,7 @@
 import { computed, ref, useTemplateRef, watch } from 'vue'
 import Icon from '../../kit/Icon.vue'
 import LoadingNote from '../../kit/LoadingNote.vue'
-import { localize, t } from '../../kit/text.ts'
+import { localize, t } from '../../kit/text/text.ts'
 import type { CodeBoardControl } from '../../stores/code-board/use-code-board.ts'
 import ClusterBoard from '../board/ClusterBoard.vue'
 import { useBoardKeys } from '../board/use-board-keys.ts'

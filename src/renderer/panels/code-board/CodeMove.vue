@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The words below the board: the latest move, what it changed and sent, and where an edit first matters. */
 import { computed, useTemplateRef, watch } from 'vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import type { ShownPlay } from '../../stores/code-board/use-board-view.ts'
 import { lineName } from '../code/line-name.ts'
 import { codeMoveText, moveLines } from './move-lines.ts'

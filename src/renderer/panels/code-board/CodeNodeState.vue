@@ -5,7 +5,7 @@ import type { CodeBoardView } from '../../../contract/code-board.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import { logEntries } from '../../kit/state-rows.ts'
 import StateTree from '../../kit/StateTree.vue'
-import { localize, t } from '../../kit/text.ts'
+import { localize, t } from '../../kit/text/text.ts'
 
 const { node, view, fieldsMax } = defineProps<{ node: NodeId; view: CodeBoardView; fieldsMax: number }>()
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The run in which the test found a failure, as a sequence diagram. */
 import LoadingNote from '../../kit/LoadingNote.vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import SequenceDiagram from '../summary/SequenceDiagram.vue'
 import { readSequence } from '../../stores/code-board/found-run.ts'
 import { useQuery } from '../../stores/host/use-query.ts'

@@ -2,7 +2,7 @@
 /** Every move of the play with its first changes. A click puts one on the board. */
 import { onMounted, useTemplateRef } from 'vue'
 import type { CodeBoardView } from '../../../contract/code-board.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { changeLine, codeMoveText } from './move-lines.ts'
 
 defineProps<{ view: CodeBoardView }>()

@@ -1,7 +1,7 @@
 /** A checker's sentence cites times, which the board does not show. This words them as the moves in which they fall. */
 import type { ListedMove } from '../../../contract/code-board.ts'
 import { textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
-import { localize } from '../../kit/text.ts'
+import { localize } from '../../kit/text/text.ts'
 
 export interface Citation {
   readonly text: string

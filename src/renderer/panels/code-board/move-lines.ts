@@ -9,7 +9,7 @@ import { messageContent } from '../../../core/narrative/sequence/fields.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import type { EventOf } from '../../../core/trace/event.ts'
 import { changeText, shortText } from '../../kit/state-rows.ts'
-import { localize, t } from '../../kit/text.ts'
+import { localize, t } from '../../kit/text/text.ts'
 import { contentText, moveText } from '../board/board-text.ts'
 
 export interface MoveLine {

@@ -5,7 +5,7 @@ import { computed, onBeforeUnmount, onMounted, shallowRef, useId, useTemplateRef
 import { withSystemKeys } from '../../kit/shortcuts.ts'
 import { sourceLines } from '../../../core/code/bundle.ts'
 import { commaList } from '../../../core/narrative/name-list.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useSettings } from '../../stores/ui/settings.ts'
 import type { CodeView, LineProblem } from './code-mirror.ts'
 import { useLanguageService } from './language/use-language-service.ts'

@@ -4,7 +4,7 @@
  * experiment.
  */
 import { computed } from 'vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import BoardEditor from './BoardEditor.vue'
 import UserCode from './UserCode.vue'
 import { useUserCode } from '../../stores/run/user-code.ts'

@@ -10,7 +10,7 @@ import {
   DropdownMenuTrigger,
 } from 'reka-ui'
 import Icon from '../../kit/Icon.vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 
 /** A text that can replace the editor's content. */

@@ -2,7 +2,7 @@
 /** The editor's status line: the first type error, or why there is no type check. */
 import { computed } from 'vue'
 import Icon from '../../kit/Icon.vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import type { TypeCheck } from './language/use-type-check.ts'
 import { lineName } from './line-name.ts'
 

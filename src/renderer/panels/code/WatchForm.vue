@@ -2,7 +2,7 @@
 /** Asks for the path of a file to watch. */
 import { ref, useTemplateRef } from 'vue'
 import { apiClient } from '../../api/api-client.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useSettings } from '../../stores/ui/settings.ts'
 import { useCodeFiles } from '../../stores/actions/use-code-files.ts'
 

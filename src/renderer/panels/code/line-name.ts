@@ -1,5 +1,5 @@
 import { importedLine } from '../../../core/code/bundle.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 
 /** Names a line of a source as the editor numbers it: within its file, if the source is a bundle. */
 export function lineName(source: string, line: number): string {

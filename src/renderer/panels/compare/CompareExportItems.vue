@@ -2,7 +2,7 @@
 /** The menu items that export the Compare tab. */
 import { DropdownMenuItem, DropdownMenuLabel } from 'reka-ui'
 import { computed } from 'vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { comparisonExports, useComparisonExport } from '../../stores/actions/use-comparison-export.ts'
 import { useComparison } from '../../stores/run/comparison.ts'
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import NumberField from '../../kit/NumberField.vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 
 /** The deadline that availability is measured with, in milliseconds. Null, an empty field, is the default. */
 defineProps<{ value: number | null; disabled: boolean }>()

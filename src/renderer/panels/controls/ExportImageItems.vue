@@ -2,9 +2,9 @@
 import { DropdownMenuItem, DropdownMenuLabel } from 'reka-ui'
 import { exportFile } from '../../../contract/export-formats.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
-import { elementToPng, elementToSvg } from '../../kit/element-image.ts'
-import { fileName } from '../../kit/file-name.ts'
-import { t } from '../../kit/text.ts'
+import { elementToPng, elementToSvg } from '../../kit/drawing/element-image.ts'
+import { fileName } from '../../kit/files/file-name.ts'
+import { t } from '../../kit/text/text.ts'
 import { useSaveFile } from '../../stores/ui/use-save-file.ts'
 
 /** Menu items that save the element `of` as an image, as it is displayed. `name` is the file name without its extension. */

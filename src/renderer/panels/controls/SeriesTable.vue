@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { Measures } from '../../../core/measure/measures.ts'
 import { seriesColumns, windowStarts } from '../../../core/report/series-columns.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 
 /** The metric tracks as a table, with one row per time window. */
 const { measures } = defineProps<{ measures: Measures | null }>()

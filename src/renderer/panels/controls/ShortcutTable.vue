@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { historyShortcuts, shortcuts, withSystemKeys } from '../../kit/shortcuts.ts'
 
 const groups = [

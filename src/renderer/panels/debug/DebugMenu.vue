@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { DropdownMenuContent, DropdownMenuPortal, DropdownMenuRoot, DropdownMenuTrigger } from 'reka-ui'
 import Icon from '../../kit/Icon.vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import DebugMenuItems from './DebugMenuItems.vue'
 
 const { label = undefined } = defineProps<{ label?: string }>()

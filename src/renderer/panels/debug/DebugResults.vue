@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { describeTurningPoints } from '../../../core/report/turning-point.ts'
-import { secondsText } from '../../kit/time-text.ts'
-import { localize, localizeAll, t } from '../../kit/text.ts'
+import { secondsText } from '../../kit/text/time-text.ts'
+import { localize, localizeAll, t } from '../../kit/text/text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
-import { useTurningPointStore } from '../../stores/run/turning-point.ts'
+import { useTurningPointStore } from '../../stores/run/result/turning-point.ts'
 import { useCanBranch } from '../../stores/actions/use-what-if.ts'
 import { usePlayhead } from '../../stores/actions/use-playhead.ts'
 import DebugMenu from './DebugMenu.vue'

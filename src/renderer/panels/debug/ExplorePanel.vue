@@ -2,10 +2,10 @@
 import { computed, ref, watch } from 'vue'
 import { textFor } from '../../../core/text/catalogue-text.ts'
 import Icon from '../../kit/Icon.vue'
-import { secondsText } from '../../kit/time-text.ts'
-import { localize, t } from '../../kit/text.ts'
+import { secondsText } from '../../kit/text/time-text.ts'
+import { localize, t } from '../../kit/text/text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
-import { exploreDepthMax, useExplore } from '../../stores/run/explore.ts'
+import { exploreDepthMax, useExplore } from '../../stores/run/result/explore.ts'
 import { useWhatIf } from '../../stores/actions/use-what-if.ts'
 
 /** The result of a state-space exploration: the steps to a violation, and the branch that reproduces it. */

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { changedSizes } from '../../stores/run/use-origin-text.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 
 /** The size of a shrunk run beside that of the run it came from. */

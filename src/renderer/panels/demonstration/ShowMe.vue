@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Leads from a rule of the shown run to its demonstration and its play. `isBrief`: only to the first that it has. */
 import { computed, watch } from 'vue'
-import { currentLanguage, t } from '../../kit/text.ts'
+import { currentLanguage, t } from '../../kit/text/text.ts'
 import { useQuery } from '../../stores/host/use-query.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import { localize } from '../../kit/text.ts'
-import { useRules } from '../../stores/run/rules.ts'
+import { localize } from '../../kit/text/text.ts'
+import { useRules } from '../../stores/run/cluster/rules.ts'
 import ShowMe from './ShowMe.vue'
 
 const rules = useRules()

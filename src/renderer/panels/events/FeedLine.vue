@@ -2,9 +2,9 @@
 import { computed } from 'vue'
 import { isRoleNote } from '../../../core/model/note.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
-import { localizeAll, t } from '../../kit/text.ts'
+import { localizeAll, t } from '../../kit/text/text.ts'
 import type { FeedItem } from './fold-feed.ts'
-import { secondsText } from '../../kit/time-text.ts'
+import { secondsText } from '../../kit/text/time-text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 
 /** One line of the event list. A folded line shows its count and can be expanded. */

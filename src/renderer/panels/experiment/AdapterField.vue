@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The adapter of a real system. It cannot be typed: the user chooses it in a dialog or on the command line. */
 import { computed } from 'vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useSystemTest } from '../../stores/actions/use-system-test.ts'
 import { useAdapter } from '../../stores/experiment/adapter.ts'
 import { useEditor } from '../../stores/run/editor.ts'

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { budgetOf } from '../../../core/experiment/all-faults.ts'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
-import { localize, t } from '../../kit/text.ts'
+import { localize, t } from '../../kit/text/text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 
 /** Shows whether the experiment's faults stay within the protocol's fault model. */

@@ -6,7 +6,7 @@ import {
   policyBounds as bounds,
   type ClientPolicy,
 } from '../../../core/workload/policy/client-policy.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { usePolicySummary } from './policy-summary.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
 import { useEditor } from '../../stores/run/editor.ts'

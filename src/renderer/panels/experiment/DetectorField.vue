@@ -8,7 +8,7 @@ import {
   type DetectorKind,
   type DetectorSettings,
 } from '../../../core/detect/settings.ts'
-import { localize, t } from '../../kit/text.ts'
+import { localize, t } from '../../kit/text/text.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
 import { useEditor } from '../../stores/run/editor.ts'
 import DraftChoiceField from './DraftChoiceField.vue'

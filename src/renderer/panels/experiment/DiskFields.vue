@@ -9,7 +9,7 @@ import {
 } from '../../../core/disk/protection.ts'
 import { nodeIds } from '../../../core/model/identity.ts'
 import { protectionTexts } from '../../../core/narrative/protection-text.ts'
-import { localize, t } from '../../kit/text.ts'
+import { localize, t } from '../../kit/text/text.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
 import { useEditor } from '../../stores/run/editor.ts'
 import DraftChoiceField from './DraftChoiceField.vue'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { watchEffect } from 'vue'
 import NumberField from '../../kit/NumberField.vue'
-import { parseNumberField, type NumberBounds } from '../../kit/number-text.ts'
+import { parseNumberField, type NumberBounds } from '../../kit/text/number-text.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
 import { useEditor } from '../../stores/run/editor.ts'
 import { useFieldState } from './use-field-state.ts'

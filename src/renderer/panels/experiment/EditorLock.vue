@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useRunControl } from '../../stores/actions/use-run-control.ts'
 import { useEditor } from '../../stores/run/editor.ts'
 import { useNotices } from '../../stores/ui/notices.ts'

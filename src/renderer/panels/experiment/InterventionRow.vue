@@ -2,7 +2,7 @@
 import { computed, defineAsyncComponent } from 'vue'
 import { interventionTexts } from '../../../core/narrative/intervention-text.ts'
 import type { Intervention } from '../../../core/model/intervention.ts'
-import { localizeAll, t } from '../../kit/text.ts'
+import { localizeAll, t } from '../../kit/text/text.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
 import RowToggle from './RowToggle.vue'
 import ScheduleRow from './ScheduleRow.vue'

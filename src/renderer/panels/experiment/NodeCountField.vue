@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import DraftNumberField from './DraftNumberField.vue'
 import { useDraft } from '../../stores/experiment/draft.ts'
 import { useEditor } from '../../stores/run/editor.ts'

@@ -2,7 +2,7 @@
 import type { PresetComparison } from '../../../contract/preset.ts'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
 import Icon from '../../kit/Icon.vue'
-import { currentLanguage } from '../../kit/text.ts'
+import { currentLanguage } from '../../kit/text/text.ts'
 import { useOpenComparison } from '../../stores/actions/use-open-comparison.ts'
 
 /** Compares a preset without and with its deciding setting. */

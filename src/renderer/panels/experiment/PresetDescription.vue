@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { differsFromPreset, originalPreset } from '../../stores/experiment/preset-name.ts'
 import { usePresets } from '../../stores/library/presets.ts'
-import { currentLanguage, t } from '../../kit/text.ts'
+import { currentLanguage, t } from '../../kit/text/text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import PresetComparison from './PresetComparison.vue'
 import PresetPublication from './PresetPublication.vue'

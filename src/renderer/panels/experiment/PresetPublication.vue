@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { PresetComparison, Publication } from '../../../contract/preset.ts'
-import { currentLanguage, t } from '../../kit/text.ts'
+import { currentLanguage, t } from '../../kit/text/text.ts'
 
 /** The account that a preset models. */
 const { published, effect } = defineProps<{

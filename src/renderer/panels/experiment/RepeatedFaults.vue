@@ -11,7 +11,7 @@ import {
 } from '../../../core/model/external/maelstrom-settings.ts'
 import { apiClient } from '../../api/api-client.ts'
 import NumberField from '../../kit/NumberField.vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useStoredForm } from '../../kit/use-stored-form.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
 import SettingsFold from './SettingsFold.vue'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useEditor } from '../../stores/run/editor.ts'
 import { useFieldState } from './use-field-state.ts'
 

@@ -8,7 +8,7 @@ import {
   sitesMax,
   withAllClients,
 } from '../../../core/model/settings/sites.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
 import { addedSite, movedMember, removedSite, renamedSite } from '../../stores/experiment/site-edits.ts'
 import { useEditor } from '../../stores/run/editor.ts'

@@ -7,7 +7,7 @@ import {
   supervisorDefaults,
   type SupervisorSettings,
 } from '../../../core/recovery/supervisor.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
 import { useEditor } from '../../stores/run/editor.ts'
 import DraftChoiceField from './DraftChoiceField.vue'

@@ -3,7 +3,7 @@
 import { computed } from 'vue'
 import { maelstromSettings, maelstromWorkloads } from '../../../core/model/external/maelstrom-settings.ts'
 import type { WorkloadId } from '../../../core/model/operation.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
 import { useEditor } from '../../stores/run/editor.ts'
 import DraftChoiceField from './DraftChoiceField.vue'

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { defaultAccountCount } from '../../../core/model/clients/bank.ts'
 import { decreeChoices, type DecreeChoice } from '../../../core/model/operation.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
 import { useEditor } from '../../stores/run/editor.ts'
 import DraftChoiceField from './DraftChoiceField.vue'

@@ -14,7 +14,7 @@ import {
 import { rolesIn } from '../../../core/protocol/_parts/roles.ts'
 import type { ProtocolInfo, RoleDeclaration } from '../../../core/protocol/contract.ts'
 import { extendCatalogue } from '../../../core/text/catalogue.ts'
-import { localize, t } from '../../kit/text.ts'
+import { localize, t } from '../../kit/text/text.ts'
 
 extendCatalogue(messages)
 

@@ -5,7 +5,7 @@ import {
   siteClientTimeouts,
   type ClientPolicy,
 } from '../../../core/workload/policy/client-policy.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 
 /** One line that lists where an experiment's client policy differs from the defaults for its sites. */
 export function usePolicySummary(experiment: () => Experiment): ComputedRef<string> {

@@ -1,5 +1,5 @@
 import { computed, type ComputedRef } from 'vue'
-import { localize, t } from '../../kit/text.ts'
+import { localize, t } from '../../kit/text/text.ts'
 import { useEditor } from '../../stores/run/editor.ts'
 
 /** Returns the reason why the editor is read-only, or an empty string if it is editable. */

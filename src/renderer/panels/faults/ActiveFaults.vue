@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { localize, t } from '../../kit/text.ts'
+import { localize, t } from '../../kit/text/text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { faultBands } from '../../stores/run/fault-bands.ts'
 import { faultTitle, plannedFault } from '../../../core/narrative/fault-name.ts'
-import { usePendingFaults } from '../../stores/run/pending-faults.ts'
+import { usePendingFaults } from '../../stores/run/moves/pending-faults.ts'
 import { useFaults } from '../../stores/actions/use-faults.ts'
 
 /** The faults that are active at the playhead, with buttons to heal them. */

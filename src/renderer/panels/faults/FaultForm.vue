@@ -6,7 +6,7 @@ import { faultKinds, isFaultSupported, kindOfFault } from '../../../core/fault/k
 import type { FaultAction, FaultKind } from '../../../core/model/fault.ts'
 import { commaList } from '../../../core/narrative/name-list.ts'
 import ChoiceField from '../../kit/ChoiceField.vue'
-import { localize, t } from '../../kit/text.ts'
+import { localize, t } from '../../kit/text/text.ts'
 import { useFaultLimit } from '../../stores/actions/use-fault-limit.ts'
 import {
   defaultAction,

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import type { Handling } from '../../../core/model/intervention.ts'
-import { validateNumberInput } from '../../kit/number-text.ts'
-import { t } from '../../kit/text.ts'
+import { validateNumberInput } from '../../kit/text/number-text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useMessageInterventions } from '../../stores/actions/use-message-interventions.ts'
-import { useMessageLabels } from '../../stores/run/use-message-labels.ts'
+import { useMessageLabels } from '../../stores/run/cluster/use-message-labels.ts'
 
 /** The intervention controls for the selected message. The slot takes the place of the rarer ones. */
 const emit = defineEmits<{ ended: [] }>()

@@ -9,7 +9,7 @@ import {
   ContextMenuSubTrigger,
 } from 'reka-ui'
 import { computed } from 'vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import OperatorMenuItems from './OperatorMenuItems.vue'
 import NodeMenuItems from './NodeMenuItems.vue'
 import DisabledReasonLabel from './DisabledReasonLabel.vue'

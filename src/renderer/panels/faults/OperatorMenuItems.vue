@@ -2,7 +2,7 @@
 /** The actions of an incident on one node. Every node has the same, so that the menu reveals nothing. */
 import { ContextMenuItem } from 'reka-ui'
 import { computed } from 'vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useOnCall } from '../../stores/run/on-call.ts'
 import DisabledReasonLabel from './DisabledReasonLabel.vue'
 

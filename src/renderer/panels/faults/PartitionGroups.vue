@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { NodeId } from '../../../core/model/identity.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { toggledGroups } from '../../stores/experiment/fault-edits.ts'
 import MemberToggles from '../experiment/MemberToggles.vue'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { formatNumber, t } from '../../kit/text.ts'
+import { formatNumber, t } from '../../kit/text/text.ts'
 import { pointsMax } from './draw-order.ts'
 import { firstAbove, firstAtLeast } from './history-lanes.ts'
 import { useShownHistory } from './shown-history.ts'

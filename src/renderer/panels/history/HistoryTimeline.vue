@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import AxisRuler from '../../kit/AxisRuler.vue'
-import { t } from '../../kit/text.ts'
-import { handleAxisWheel } from '../../kit/time-axis.ts'
+import AxisRuler from '../../kit/drawing/AxisRuler.vue'
+import { t } from '../../kit/text/text.ts'
+import { handleAxisWheel } from '../../kit/drawing/time-axis.ts'
 import { formatHistoryTime } from '../../../core/history/recorded-text.ts'
 import { rulerPx, useHistoryCanvas } from './use-history-canvas.ts'
 import { useHistoryKeys } from './use-history-keys.ts'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import type { RecordedOperation } from '../../../core/history/recorded-history.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { valueText } from '../../../core/history/recorded-text.ts'
 import { useOperationLabels } from './use-operation-labels.ts'
 import { useShownHistory } from './shown-history.ts'

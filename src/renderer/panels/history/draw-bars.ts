@@ -1,4 +1,4 @@
-import type { DrawingContext } from '../../kit/drawing.ts'
+import type { DrawingContext } from '../../kit/drawing/drawing.ts'
 import { fitText, textWidth } from '../../../core/text/text-width.ts'
 import type { HistoryScale } from './history-scale.ts'
 import { barsWithin, type Lane } from './history-lanes.ts'

@@ -1,12 +1,12 @@
 import type { HistoryBand } from '../../../contract/history.ts'
 import type { RecordedHistory, RecordedOperation } from '../../../core/history/recorded-history.ts'
-import type { DrawingContext } from '../../kit/drawing.ts'
+import type { DrawingContext } from '../../kit/drawing/drawing.ts'
 import { drawBars } from './draw-bars.ts'
 import { drawCycle, drawOrderLine, drawOrderPoints, orderPoints } from './draw-order.ts'
 import type { HistoryLanes } from './history-lanes.ts'
 import type { HistoryMarks } from './history-marks.ts'
 import { bandRowPx, gutterPx, flagsPx, type HistoryScale } from './history-scale.ts'
-import { axisEdgesPx, ticksOf } from '../../kit/time-axis.ts'
+import { axisEdgesPx, ticksOf } from '../../kit/drawing/time-axis.ts'
 
 /** The data needed to draw a history. */
 export interface HistoryRenderModel {

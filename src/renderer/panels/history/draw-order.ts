@@ -1,4 +1,4 @@
-import type { DrawingContext } from '../../kit/drawing.ts'
+import type { DrawingContext } from '../../kit/drawing/drawing.ts'
 import { textWidth } from '../../../core/text/text-width.ts'
 import { gutterPx, type HistoryScale } from './history-scale.ts'
 import { firstAbove, firstAtLeast } from './history-lanes.ts'

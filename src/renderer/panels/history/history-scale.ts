@@ -1,5 +1,5 @@
 import type { HistoryLanes } from './history-lanes.ts'
-import { axisEdgesPx, type TimeWindow } from '../../kit/time-axis.ts'
+import { axisEdgesPx, type TimeWindow } from '../../kit/drawing/time-axis.ts'
 
 /** The height of the row of counterexample markers above the lanes. */
 export const flagsPx = 10

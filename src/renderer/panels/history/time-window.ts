@@ -1,4 +1,4 @@
-import type { TimeWindow } from '../../kit/time-axis.ts'
+import type { TimeWindow } from '../../kit/drawing/time-axis.ts'
 
 /** The smallest span: a hundredth of the clock's tick, or the limit of floating-point precision. */
 export function minSpan(whole: TimeWindow): number {

@@ -3,10 +3,10 @@ import { useShownHistory } from './shown-history.ts'
 import { useSettings } from '../../stores/ui/settings.ts'
 import { drawHistory } from './draw-history.ts'
 import { useElementSize } from '../../kit/element-size.ts'
-import { drawOn } from '../../kit/drawing.ts'
+import { drawOn } from '../../kit/drawing/drawing.ts'
 import { barAt } from './history-lanes.ts'
 import { bandRowPx, flagsPx, historyScale, type HistoryScale } from './history-scale.ts'
-import { colourOf } from '../../kit/theme-colours.ts'
+import { colourOf } from '../../kit/drawing/theme-colours.ts'
 import { useHistoryRenderModel } from './use-history-render-model.ts'
 
 /** The height of the time axis above the canvas. */

@@ -1,5 +1,5 @@
 import { onBeforeUnmount, onMounted } from 'vue'
-import { axisKeys } from '../../kit/time-axis.ts'
+import { axisKeys } from '../../kit/drawing/time-axis.ts'
 import { useShownHistory } from './shown-history.ts'
 import { nearestInAdjacentLane, neighbourInLane, endOfLane } from './lane-navigation.ts'
 

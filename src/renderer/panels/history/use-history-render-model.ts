@@ -1,5 +1,5 @@
 import { computed, type ComputedRef, type Ref } from 'vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useShownHistory } from './shown-history.ts'
 import type { HistoryRenderModel } from './draw-history.ts'
 import { operationText } from '../../../core/history/recorded-text.ts'

@@ -1,5 +1,5 @@
 import type { RecordedOperation } from '../../../core/history/recorded-history.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useShownHistory } from './shown-history.ts'
 import { formatHistoryTime, operationText } from '../../../core/history/recorded-text.ts'
 

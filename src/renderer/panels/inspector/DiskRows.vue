@@ -3,7 +3,7 @@
 import { computed } from 'vue'
 import type { TablePage } from '../../../contract/session.ts'
 import { rowMeaning, type ProtocolInfo } from '../../../core/protocol/contract.ts'
-import { localize, t } from '../../kit/text.ts'
+import { localize, t } from '../../kit/text/text.ts'
 
 const { page, protocol } = defineProps<{ page: TablePage; protocol: ProtocolInfo | null }>()
 const rows = computed(() =>

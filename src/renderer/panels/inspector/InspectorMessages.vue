@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { secondsText } from '../../kit/time-text.ts'
-import { t } from '../../kit/text.ts'
+import { secondsText } from '../../kit/text/time-text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useQuery } from '../../stores/host/use-query.ts'

@@ -2,10 +2,10 @@
 /** Continues a run of a list. Only a replay shows whether that is possible, so a refusal follows the click. */
 import { ref } from 'vue'
 import type { RunSummary } from '../../../contract/run.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useContinue } from '../../stores/actions/use-continue.ts'
 import { useRunTitle } from '../../stores/library/use-run-title.ts'
-import { useSession } from '../../stores/run/session.ts'
+import { useSession } from '../../stores/run/session/session.ts'
 import { Cancelled } from '../../stores/ui/notices.ts'
 
 const { run } = defineProps<{ run: RunSummary }>()

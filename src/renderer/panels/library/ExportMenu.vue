@@ -6,7 +6,7 @@ import {
   DropdownMenuRoot,
   DropdownMenuTrigger,
 } from 'reka-ui'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { exportFormats, useRunExport } from '../../stores/library/use-run-export.ts'
 import Icon from '../../kit/Icon.vue'
 

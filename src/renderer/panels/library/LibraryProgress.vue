@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { useRuns } from '../../stores/library/runs.ts'
 import { useRunTitle } from '../../stores/library/use-run-title.ts'

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import type { LocalizedLabel } from '../../stores/library/use-run-labels.ts'
 
 /** The labels that must be shown with a run. */

@@ -2,8 +2,8 @@
 /** Moves the columns to earlier or later entries. */
 import type { DiskTable } from '../../../core/model/display/disk-table.ts'
 import Icon from '../../kit/Icon.vue'
-import { t } from '../../kit/text.ts'
-import { useOnDisk } from '../../stores/run/on-disk.ts'
+import { t } from '../../kit/text/text.ts'
+import { useOnDisk } from '../../stores/run/cluster/on-disk.ts'
 
 const { table } = defineProps<{ table: DiskTable }>()
 const onDisk = useOnDisk()

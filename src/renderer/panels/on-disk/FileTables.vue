@@ -3,8 +3,8 @@
 import { computed } from 'vue'
 import { listedRowsMax, type FileListing } from '../../../core/model/display/disk-table.ts'
 import Icon from '../../kit/Icon.vue'
-import { t } from '../../kit/text.ts'
-import { useOnDisk } from '../../stores/run/on-disk.ts'
+import { t } from '../../kit/text/text.ts'
+import { useOnDisk } from '../../stores/run/cluster/on-disk.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import DiskRows from '../inspector/DiskRows.vue'
 

@@ -2,7 +2,7 @@
 /** Opens the folder of a live run's files. A browser cannot, so it shows the folder's path. */
 import { computed, ref } from 'vue'
 import { apiClient } from '../../api/api-client.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 

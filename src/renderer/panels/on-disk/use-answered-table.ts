@@ -3,8 +3,8 @@ import { computed, type ComputedRef } from 'vue'
 import type { DiskCell, DiskTable } from '../../../core/model/display/disk-table.ts'
 import { textFor } from '../../../core/text/catalogue-text.ts'
 import { stable } from '../../kit/stable.ts'
-import { useOnDisk } from '../../stores/run/on-disk.ts'
-import { useUnmatched } from '../../stores/run/use-unmatched.ts'
+import { useOnDisk } from '../../stores/run/cluster/on-disk.ts'
+import { useUnmatched } from '../../stores/run/cluster/use-unmatched.ts'
 
 export function useAnsweredTable(): ComputedRef<DiskTable | null> {
   const onDisk = useOnDisk()

@@ -6,7 +6,7 @@ import type { Reason } from '../../../core/model/display/guide.ts'
 import { messageName } from '../../../core/model/display/message-names.ts'
 import { commaList } from '../../../core/narrative/name-list.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { effectLines, moveText } from '../board/board-text.ts'
 import PlayReason from './PlayReason.vue'
 

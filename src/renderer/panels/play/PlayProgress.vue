@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 
 /** One dash for each step of a script. It is also a slider, which goes to any of them. */
 defineProps<{ step: number; count: number }>()

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Reason, Rule } from '../../../core/model/display/guide.ts'
-import { localize, t } from '../../kit/text.ts'
+import { localize, t } from '../../kit/text/text.ts'
 import { addressColour } from '../board/address-colour.ts'
 import { ruleNumber } from './rule-numbers.ts'
 

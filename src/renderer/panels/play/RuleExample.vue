@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { PlayEntry } from '../../../core/lab/saved-play.ts'
-import { currentLanguage, t } from '../../kit/text.ts'
+import { currentLanguage, t } from '../../kit/text/text.ts'
 
 /** Leads from a rule's switch to the play that shows why the rule is needed. A question is shorter than a walkthrough. */
 const { entries, rule } = defineProps<{ entries: readonly PlayEntry[]; rule: string }>()

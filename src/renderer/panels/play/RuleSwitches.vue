@@ -2,8 +2,8 @@
 /** A protocol's rules with their switches, in a play or beside a cluster. The slot adds paragraphs to a rule. */
 import { computed, useTemplateRef, watch } from 'vue'
 import type { RuleSwitch } from '../../../core/narrative/rule-switches.ts'
-import { localize, t } from '../../kit/text.ts'
-import { secondsText } from '../../kit/time-text.ts'
+import { localize, t } from '../../kit/text/text.ts'
+import { secondsText } from '../../kit/text/time-text.ts'
 import ToggleSwitch from '../../kit/ToggleSwitch.vue'
 
 const {

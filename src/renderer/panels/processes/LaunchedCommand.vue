@@ -4,7 +4,7 @@
  * executed from here.
  */
 import type { Experiment } from '../../../core/experiment/experiment.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 
 defineProps<{ experiment: Experiment }>()
 </script>

@@ -4,8 +4,8 @@ import type { PuzzleView } from '../../../core/lab/puzzle.ts'
 import { messageName } from '../../../core/model/display/message-names.ts'
 import { commaList } from '../../../core/narrative/name-list.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
-import Prose from '../../kit/Prose.vue'
-import { currentLanguage, t } from '../../kit/text.ts'
+import Prose from '../../kit/prose/Prose.vue'
+import { currentLanguage, t } from '../../kit/text/text.ts'
 import PuzzleMoveList from './PuzzleMoveList.vue'
 
 /** The situation of a puzzle, its special rules, and the moves that were made before the student's. */

@@ -4,7 +4,7 @@ import type { PuzzleReplay, PuzzleStep } from '../../../core/lab/puzzle.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import Icon from '../../kit/Icon.vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { moveLines, moveText, nodesThatDiffer, settingsLabel } from '../board/board-text.ts'
 import BoardComparison from '../board/BoardComparison.vue'
 

@@ -2,7 +2,7 @@
 import { useTemplateRef, watch } from 'vue'
 import type { MadeMove } from '../../../core/lab/board.ts'
 import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { moveText } from '../board/board-text.ts'
 
 /** Numbered moves. If `isChoice` is set, the student chooses one; `chosen` and `differsAt` are numbers, from 1. */

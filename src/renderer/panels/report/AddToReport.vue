@@ -2,9 +2,9 @@
 /** Makes the moment at the playhead a figure of the report, or takes it out again. */
 import { computed } from 'vue'
 import { chosenMomentsMax as max } from '../../../core/report/run-about.ts'
-import '../../kit/node-words.ts'
-import { t } from '../../kit/text.ts'
-import { isSameMoment, useChosenMoments, useMomentEdits } from '../../stores/run/chosen-moments.ts'
+import '../../kit/text/node-words.ts'
+import { t } from '../../kit/text/text.ts'
+import { isSameMoment, useChosenMoments, useMomentEdits } from '../../stores/run/result/chosen-moments.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 

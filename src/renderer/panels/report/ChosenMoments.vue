@@ -2,9 +2,9 @@
 /** The moments that were added to a run's report, to reword or remove. */
 import type { ChosenMoment } from '../../../core/report/run-about.ts'
 import Icon from '../../kit/Icon.vue'
-import { t } from '../../kit/text.ts'
-import { secondsText } from '../../kit/time-text.ts'
-import { isSameMoment, useChosenMoments, useMomentEdits } from '../../stores/run/chosen-moments.ts'
+import { t } from '../../kit/text/text.ts'
+import { secondsText } from '../../kit/text/time-text.ts'
+import { isSameMoment, useChosenMoments, useMomentEdits } from '../../stores/run/result/chosen-moments.ts'
 import './messages.ts'
 
 const { runId } = defineProps<{ runId: string; title: string }>()

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The last line of a result, which opens everything else. Its content exists only while it is open. */
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 
 defineProps<{ contents: string }>()
 const isOpen = defineModel<boolean>({ required: true })

@@ -3,10 +3,10 @@
 import { computed, ref } from 'vue'
 import { commaList } from '../../../core/narrative/name-list.ts'
 import { layoutChart, type ChartOptions, type ChartRun } from '../../../core/report/result/chart.ts'
+import { MarkupView } from '../../kit/drawing/markup-view.ts'
+import { zoomOf } from '../../kit/drawing/stage-scale.ts'
 import { useElementSize } from '../../kit/element-size.ts'
-import { MarkupView } from '../../kit/markup-view.ts'
-import { zoomOf } from '../../kit/stage-scale.ts'
-import { currentLanguage, t } from '../../kit/text.ts'
+import { currentLanguage, t } from '../../kit/text/text.ts'
 import { boxStyle } from './box-style.ts'
 
 const {

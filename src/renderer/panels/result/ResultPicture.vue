@@ -4,9 +4,9 @@ import { computed, useTemplateRef } from 'vue'
 import { clusterDrawing } from '../../../core/report/cluster/cluster-drawing.ts'
 import { captionText, pictureRemarks, pictureTime } from '../../../core/report/result/picture-text.ts'
 import type { Picture } from '../../../core/report/result/pictures.ts'
+import { MarkupView } from '../../kit/drawing/markup-view.ts'
 import { useElementSize } from '../../kit/element-size.ts'
-import { MarkupView } from '../../kit/markup-view.ts'
-import { currentLanguage } from '../../kit/text.ts'
+import { currentLanguage } from '../../kit/text/text.ts'
 import '../on-disk/messages.ts'
 
 const { picture, earlier } = defineProps<{ picture: Picture; earlier: readonly Picture[] }>()

@@ -6,9 +6,9 @@ import { remedyWording, searchText } from '../../../core/comparison/remedy-text.
 import type { Experiment } from '../../../core/experiment/experiment.ts'
 import type { Result } from '../../../core/narrative/result/result.ts'
 import { findProtocolInfo } from '../../../core/protocol/protocol-info-of.ts'
-import { currentLanguage, t } from '../../kit/text.ts'
+import { currentLanguage, t } from '../../kit/text/text.ts'
 import { useOpenComparison } from '../../stores/actions/use-open-comparison.ts'
-import { useRemedies } from '../../stores/run/remedies.ts'
+import { useRemedies } from '../../stores/run/result/remedies.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 
 const { experiment, result } = defineProps<{ experiment: Experiment; result: Result }>()

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Ways in which a run probably did not test what was meant. */
 import type { CatalogueText } from '../../../core/text/catalogue-text.ts'
-import { localize } from '../../kit/text.ts'
+import { localize } from '../../kit/text/text.ts'
 
 defineProps<{ warnings: readonly CatalogueText[] }>()
 </script>

@@ -2,7 +2,7 @@
 /** The clients: their workload, number, rate and policy. */
 import { computed } from 'vue'
 import { maelstromSettings } from '../../../core/model/external/maelstrom-settings.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
 import { useEditor } from '../../stores/run/editor.ts'
 import ClientPolicyFields from '../experiment/ClientPolicyFields.vue'

@@ -3,7 +3,7 @@
 import { computed, ref } from 'vue'
 import { isOpenEnded, shownSeconds } from '../../../core/experiment/sandbox.ts'
 import { durationSecondsMax, durationSecondsMin } from '../../../core/model/settings/run-length.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
 import { useEditor } from '../../stores/run/editor.ts'
 import DraftNumberField from '../experiment/DraftNumberField.vue'

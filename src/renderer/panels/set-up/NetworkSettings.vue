@@ -3,7 +3,7 @@
 import { computed } from 'vue'
 import { longestOneWayMs } from '../../../core/model/settings/sites.ts'
 import { isBaseLatency } from '../../../core/moves/links.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useFaultLimit } from '../../stores/actions/use-fault-limit.ts'
 import { withLatency } from '../../stores/experiment/draft-edits.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'

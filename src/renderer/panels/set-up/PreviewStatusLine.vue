@@ -2,7 +2,7 @@
 /** Says whether the preview is that of the experiment as it is, and if not, why. */
 import { computed } from 'vue'
 import { isOpenEnded, shownSeconds } from '../../../core/experiment/sandbox.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { usePreview } from '../../stores/experiment/preview.ts'
 import { useEditor } from '../../stores/run/editor.ts'
 import { useSettings } from '../../stores/ui/settings.ts'

@@ -2,7 +2,7 @@
 /** Everything that prevents a run, including fields that are folded away or no longer shown. */
 import { useMounted } from '@vueuse/core'
 import { computed } from 'vue'
-import { localize, t } from '../../kit/text.ts'
+import { localize, t } from '../../kit/text/text.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
 import { useEditor } from '../../stores/run/editor.ts'
 import { barOf, faultIndexOf, faultLabel } from './schedule-bars.ts'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The protocol's roles, each with its nodes in this experiment and its explanation. */
-import { localize, t } from '../../kit/text.ts'
+import { localize, t } from '../../kit/text/text.ts'
 import { useEditor } from '../../stores/run/editor.ts'
 import { useRoles } from '../experiment/explanations.ts'
 

@@ -7,7 +7,7 @@ import type { ChartLayout, ChartOptions, ChartRun } from '../../../core/report/r
 import { curveRows } from '../../../core/report/result/chart-rows.ts'
 import type { FaultBar } from '../../../core/report/result/fault-rows.ts'
 import type { ResultPage } from '../../../core/report/result/result-page.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
 import { firstAction } from '../../stores/experiment/fault-edits.ts'
 import { dragged, freePeriod, timeStepMs, type Handle } from '../../stores/experiment/fault-times.ts'

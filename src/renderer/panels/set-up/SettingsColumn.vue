@@ -3,7 +3,7 @@
 import { computed } from 'vue'
 import { strategiesOf } from '../../../core/protocol/_parts/strategy.ts'
 import { completeConfig } from '../../../core/protocol/contract.ts'
-import { localize, t } from '../../kit/text.ts'
+import { localize, t } from '../../kit/text/text.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
 import { useEditor } from '../../stores/run/editor.ts'
 import ConfigFields from '../experiment/ConfigFields.vue'

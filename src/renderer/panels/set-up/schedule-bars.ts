@@ -12,7 +12,7 @@ import { plannedFaultLabel } from '../../../core/narrative/fault-name.ts'
 import type { FaultPeriod } from '../../../core/narrative/fault-periods.ts'
 import { findProtocolInfo } from '../../../core/protocol/protocol-info-of.ts'
 import { chartFaults, interventionBars, type ChartFault } from '../../../core/report/result/chart-faults.ts'
-import { currentLanguage, localize, localizeAll, t } from '../../kit/text.ts'
+import { currentLanguage, localize, localizeAll, t } from '../../kit/text/text.ts'
 import { targetOf } from '../../stores/experiment/fault-edits.ts'
 
 /** What a preview shows of the faults. */

@@ -7,7 +7,7 @@ import {
   DropdownMenuSeparator,
   DropdownMenuTrigger,
 } from 'reka-ui'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useRunTitle } from '../../stores/library/use-run-title.ts'
 import { useStageView } from '../../stores/run/stage-views.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'

@@ -3,8 +3,8 @@
 import { useIntervalFn } from '@vueuse/core'
 import { computed, ref, watch } from 'vue'
 import { duration } from '../../../core/protocol/_parts/key-figure.ts'
-import { localize, t } from '../../kit/text.ts'
-import { useSession } from '../../stores/run/session.ts'
+import { localize, t } from '../../kit/text/text.ts'
+import { useSession } from '../../stores/run/session/session.ts'
 
 const session = useSession()
 

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** Starts the workbench's experiment, continues a saved sandbox, or finishes the run in progress. */
 import { computed } from 'vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useRunControl } from '../../stores/actions/use-run-control.ts'
 import { useStartActions } from '../../stores/actions/use-start-actions.ts'
-import { useSession } from '../../stores/run/session.ts'
+import { useSession } from '../../stores/run/session/session.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 
 const workbench = useWorkbench()

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The menu items that export the workbench's run. */
 import { DropdownMenuItem, DropdownMenuLabel } from 'reka-ui'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useSaveExperiment } from '../../stores/actions/use-save-experiment.ts'
 import { useWorkbenchExport } from '../../stores/actions/use-workbench-export.ts'
 import { exportFormats } from '../../stores/library/use-run-export.ts'

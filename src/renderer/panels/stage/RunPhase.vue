@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { isOpenEnded } from '../../../core/experiment/sandbox.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
 import { useReplay } from '../../stores/run/replay.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'

@@ -4,13 +4,13 @@ import { computed } from 'vue'
 import { listedToneOf, type Verdict } from '../../../core/model/verdict.ts'
 import { describeOutcome, endUs } from '../../../core/narrative/summary-violations.ts'
 import { checkDefinition, verdictStatement } from '../../../core/narrative/verdict-text.ts'
-import { secondsText } from '../../kit/time-text.ts'
-import { useWitness } from '../../stores/run/use-witness.ts'
-import { localize, localizeAll, t } from '../../kit/text.ts'
+import { secondsText } from '../../kit/text/time-text.ts'
+import { useWitness } from '../../stores/run/result/use-witness.ts'
+import { localize, localizeAll, t } from '../../kit/text/text.ts'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { usePlayhead } from '../../stores/actions/use-playhead.ts'
-import TermText from '../../kit/TermText.vue'
+import TermText from '../../kit/prose/TermText.vue'
 
 const resultsMax = 3
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Compares the recorded run with its parent, or else with its last branch. */
 import Icon from '../../kit/Icon.vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useOpenComparison } from '../../stores/actions/use-open-comparison.ts'
 import { useBranchTree } from '../../stores/run/branch-tree.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'

@@ -2,8 +2,8 @@
 import { computed } from 'vue'
 import { livenessOf } from '../../../core/experiment/budget/liveness.ts'
 import { isNotRequired, verdictLabel } from '../../../core/narrative/verdict-text.ts'
-import TermText from '../../kit/TermText.vue'
-import { localize } from '../../kit/text.ts'
+import TermText from '../../kit/prose/TermText.vue'
+import { localize } from '../../kit/text/text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 
 /** The liveness verdict of a finished run whose faults have a recovery bound, whether or not a budget enforces it. */

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { phaseRows } from '../../../core/narrative/summary-text.ts'
-import { currentLanguage, localize } from '../../kit/text.ts'
-import { useRunSummary } from '../../stores/run/run-summary.ts'
+import { currentLanguage, localize } from '../../kit/text/text.ts'
+import { useRunSummary } from '../../stores/run/result/run-summary.ts'
 
 /**
  * Throughput and latency before, during and after the faults. The table is hidden after a violation, to leave space for

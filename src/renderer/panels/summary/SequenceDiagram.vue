@@ -5,7 +5,7 @@ import { closingSections, omissionLines } from '../../../core/narrative/sequence
 import type { Sequence } from '../../../core/narrative/sequence/sequence.ts'
 import { layoutSequence } from '../../../core/report/sequence-layout.ts'
 import { useElementSize } from '../../kit/element-size.ts'
-import { currentLanguage, localize, t } from '../../kit/text.ts'
+import { currentLanguage, localize, t } from '../../kit/text/text.ts'
 import SequenceStep from './SequenceStep.vue'
 
 const { sequence } = defineProps<{ sequence: Sequence }>()

@@ -3,7 +3,7 @@
 import { computed } from 'vue'
 import { stepEffects, stepRoute } from '../../../core/narrative/sequence/sequence-text.ts'
 import type { SequenceLayout, SequenceRow } from '../../../core/report/sequence-layout.ts'
-import { currentLanguage } from '../../kit/text.ts'
+import { currentLanguage } from '../../kit/text/text.ts'
 
 const { row, layout } = defineProps<{ row: SequenceRow; layout: SequenceLayout }>()
 

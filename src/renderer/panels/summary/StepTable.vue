@@ -4,7 +4,7 @@ import { computed } from 'vue'
 import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
 import type { RunStep } from '../../../core/report/steps/run-steps.ts'
 import { stepTable } from '../../../core/report/steps/step-table.ts'
-import { currentLanguage, t } from '../../kit/text.ts'
+import { currentLanguage, t } from '../../kit/text/text.ts'
 import '../on-disk/messages.ts'
 
 const { steps, protocol } = defineProps<{ steps: readonly RunStep[]; protocol: ProtocolInfo | null }>()

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { unmeasuredNotes, type Figure } from '../../../core/report/metric-figures.ts'
-import { currentLanguage, localize, t } from '../../kit/text.ts'
+import { currentLanguage, localize, t } from '../../kit/text/text.ts'
 import Hint from '../../kit/Hint.vue'
 
 /** The figures of one topic, each with its definition, and the reason for those that are not measurable. */

@@ -2,7 +2,7 @@
 import DeadlineField from '../controls/DeadlineField.vue'
 import { useDeadlines } from '../../stores/library/deadlines.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 
 /** Measures the finished run on the workbench again, with another deadline. */

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { Measures } from '../../../core/measure/measures.ts'
 import { siteTable } from '../../../core/report/site-figures.ts'
-import { currentLanguage, t } from '../../kit/text.ts'
+import { currentLanguage, t } from '../../kit/text/text.ts'
 
 /** The availability and latency that the clients of each site got. */
 const { measures } = defineProps<{ measures: Measures }>()

@@ -5,7 +5,7 @@ import { compactGutter } from '../../../core/report/result/chart.ts'
 import { moreRows, type ChartRowId } from '../../../core/report/result/chart-rows.ts'
 import { useElementSize } from '../../kit/element-size.ts'
 import Icon from '../../kit/Icon.vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { usePlayhead } from '../../stores/actions/use-playhead.ts'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useTimelineView } from '../../stores/run/timeline-view.ts'
@@ -19,7 +19,7 @@ import { useKeyEvents } from './use-key-events.ts'
 import { useWindowPlacement } from './use-window-placement.ts'
 import WindowFrame from './WindowFrame.vue'
 import WindowHead from './WindowHead.vue'
-import '../../kit/node-words.ts'
+import '../../kit/text/node-words.ts'
 
 const workbench = useWorkbench()
 const selection = useSelection()

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The line below Timeline's window: the legend, the folded messages, and the choice of a logical clock. */
 import { computed } from 'vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useTimelineView } from '../../stores/run/timeline-view.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'

@@ -2,8 +2,8 @@
 /** Timeline's window on the chart of the whole run. Drag it or its edges, or use the arrow keys, + and -. */
 import { computed, useTemplateRef } from 'vue'
 import type { ChartLayout } from '../../../core/report/result/chart.ts'
-import { t } from '../../kit/text.ts'
-import { periodText } from '../../kit/time-text.ts'
+import { t } from '../../kit/text/text.ts'
+import { periodText } from '../../kit/text/time-text.ts'
 import { usePlayhead } from '../../stores/actions/use-playhead.ts'
 import { useReplay } from '../../stores/run/replay.ts'
 import { useTimelineView } from '../../stores/run/timeline-view.ts'

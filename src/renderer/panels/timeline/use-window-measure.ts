@@ -1,7 +1,7 @@
 import type { ComputedRef } from 'vue'
 import type { MessageSample } from '../../../contract/session.ts'
 import { apiClient } from '../../api/api-client.ts'
-import { receivedWithin } from '../../stores/run/received-messages.ts'
+import { receivedWithin } from '../../stores/run/session/received-messages.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { hasEnoughMessages, messageWindowUs, type Motion } from './message-window.ts'
 

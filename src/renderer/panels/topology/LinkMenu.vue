@@ -11,7 +11,7 @@ import {
 import { computed } from 'vue'
 import type { FaultAction } from '../../../core/model/fault.ts'
 import { affectedLinks } from '../../../core/fault/link-faults.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useFaultLimit } from '../../stores/actions/use-fault-limit.ts'
 import { useFaults } from '../../stores/actions/use-faults.ts'
 import { useInjectionDisabledReason } from '../../stores/actions/use-injection-disabled-reason.ts'

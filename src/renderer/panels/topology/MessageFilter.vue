@@ -13,7 +13,7 @@ import { purposes } from '../../../core/model/display/purpose.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import type { ProtocolChoice } from '../../../core/protocol/contract.ts'
 import { hasMessage } from '../../../core/text/catalogue.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import Icon from '../../kit/Icon.vue'
 import { useShownPurposes, type MessageView } from './shown-purposes.ts'
 

@@ -2,11 +2,11 @@
 /** The buttons of the node under the pointer or the focus. The slot is for Crash. */
 import { computed, ref } from 'vue'
 import Icon from '../../kit/Icon.vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useMoves } from '../../stores/actions/use-moves.ts'
-import { useRequestTarget } from '../../stores/run/request-target.ts'
+import { useRequestTarget } from '../../stores/run/cluster/request-target.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
-import { useActivities } from '../../stores/run/use-activities.ts'
+import { useActivities } from '../../stores/run/cluster/use-activities.ts'
 
 const { node } = defineProps<{ node: string; isDown: boolean }>()
 defineEmits<{ more: [] }>()

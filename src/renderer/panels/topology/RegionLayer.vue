@@ -4,7 +4,7 @@ import { computed } from 'vue'
 import type { Heading } from '../../../core/diagram/grouping.ts'
 import type { Regions } from '../../../core/diagram/region-layout.ts'
 import { bannerEm, regionShapes } from '../../../core/diagram/region-shapes.ts'
-import { currentLanguage } from '../../kit/text.ts'
+import { currentLanguage } from '../../kit/text/text.ts'
 
 const { layout, fontPx } = defineProps<{ layout: Regions; fontPx: number }>()
 const symbols = { ok: 'M-4 0l3 3 5-6', lost: 'M-3-3l6 6M3-3l-6 6', partial: 'M0-4v4M0 4v.1' }

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The Maelstrom services of the Cluster view. */
-import { scaled } from '../../kit/stage-scale.ts'
-import { t } from '../../kit/text.ts'
+import { scaled } from '../../kit/drawing/stage-scale.ts'
+import { t } from '../../kit/text/text.ts'
 import type { Point } from '../../../core/diagram/geometry.ts'
 
 defineProps<{ positions: ReadonlyMap<string, Point> }>()

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The button of the sandbox's textbook move. Beside it stands what the move waits for, or what to watch, or else the slot. */
 import { computed } from 'vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useTextbookMove } from '../../stores/actions/use-textbook-move.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { momentName } from '../experiment/explanations.ts'

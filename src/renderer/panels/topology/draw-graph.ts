@@ -1,6 +1,6 @@
 /** Redraws the Cytoscape graph for image export. */
 import type { Core, EdgeSingular, NodeSingular } from 'cytoscape'
-import type { DrawingContext } from '../../kit/drawing.ts'
+import type { DrawingContext } from '../../kit/drawing/drawing.ts'
 
 export function drawGraph(context: DrawingContext, core: Core): void {
   context.scale(core.zoom(), core.zoom())

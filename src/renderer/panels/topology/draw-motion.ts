@@ -1,8 +1,8 @@
 /** The moving parts of the topology: the arrowheads with their links, and the rings of the timers. */
 import { curvePoint, intersects, type Box, type Point } from '../../../core/diagram/geometry.ts'
 import { smallBold, textWidth } from '../../../core/text/text-width.ts'
-import type { DrawingContext } from '../../kit/drawing.ts'
-import { colourOf } from '../../kit/theme-colours.ts'
+import type { DrawingContext } from '../../kit/drawing/drawing.ts'
+import { colourOf } from '../../kit/drawing/theme-colours.ts'
 import type { PlacedMark, Route } from './message-flights.ts'
 
 /** How a message is drawn. `colour` is a token. */

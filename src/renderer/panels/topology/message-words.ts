@@ -1,8 +1,8 @@
 import type { MessageMark } from '../../../contract/session.ts'
 import { fieldName, messageName } from '../../../core/model/display/message-names.ts'
 import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
-import '../../kit/node-words.ts'
-import { localize } from '../../kit/text.ts'
+import '../../kit/text/node-words.ts'
+import { localize } from '../../kit/text/text.ts'
 
 /** The most fields of a message without words. */
 const fieldsMax = 5

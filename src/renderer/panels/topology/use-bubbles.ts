@@ -15,7 +15,7 @@ import { headingPx, type StageLayout } from '../../../core/diagram/stage-layout.
 import { isClient } from '../../../core/model/identity.ts'
 import { indexAfter } from '../../kit/index-after.ts'
 import { stable } from '../../kit/stable.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useOperations } from '../../stores/run/operations.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { messageWords } from './message-words.ts'

@@ -5,7 +5,7 @@ import { useWorkbench } from '../../stores/run/workbench.ts'
 import type { ShownMessages } from './use-messages-in-flight.ts'
 import { nearestHomeOf } from '../../../core/model/settings/sites.ts'
 import { ageMaxUs, useRecentMessages } from './use-recent-messages.ts'
-import { useOwnRequest } from '../../stores/run/own-request.ts'
+import { useOwnRequest } from '../../stores/run/cluster/own-request.ts'
 import { ownClientsOf } from '../../../core/model/intervention.ts'
 
 export interface ClientLink {

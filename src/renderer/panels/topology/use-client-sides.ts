@@ -4,7 +4,7 @@ import { clientSides } from '../../../core/fault/link-faults.ts'
 import { clientIds, type ClientId, type NodeId } from '../../../core/model/identity.ts'
 import { topologyOf } from '../../../core/model/settings/sites.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
-import { useOwnRequest } from '../../stores/run/own-request.ts'
+import { useOwnRequest } from '../../stores/run/cluster/own-request.ts'
 
 /** The nodes that each client reaches, its home node first. Clients that reach every node are absent. */
 export function useClientSides(): ComputedRef<ReadonlyMap<ClientId, readonly NodeId[]>> {

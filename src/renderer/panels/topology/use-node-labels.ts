@@ -1,7 +1,7 @@
 /** The role and epoch labels of a node. */
 import type { NodeFrame } from '../../../contract/session.ts'
 import { shownRoleKey } from '../../../core/protocol/_user-code/code-explain.ts'
-import { localize, t } from '../../kit/text.ts'
+import { localize, t } from '../../kit/text/text.ts'
 import { nodeAppearance } from '../../stores/run/node-appearance.ts'
 
 /** A reason for not running takes precedence over the role. Empty if there is neither. */

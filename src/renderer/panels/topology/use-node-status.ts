@@ -1,8 +1,8 @@
 /** A node's role and badges, in the user's language. */
 import type { NodeFrame } from '../../../contract/session.ts'
 import { unreachable } from '../../../core/base/unreachable.ts'
-import { durationText } from '../../kit/time-text.ts'
-import { t } from '../../kit/text.ts'
+import { durationText } from '../../kit/text/time-text.ts'
+import { t } from '../../kit/text/text.ts'
 import { isStoppedByDisk, nodeBadges, type BadgeContext, type NodeBadge } from './node-badges.ts'
 import { useNodeLabels } from './use-node-labels.ts'
 import { useOnCall } from '../../stores/run/on-call.ts'

@@ -4,7 +4,7 @@ import { isClient } from '../../../core/model/identity.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useQuery, type Query } from '../../stores/host/use-query.ts'
-import { useOwnRequest } from '../../stores/run/own-request.ts'
+import { useOwnRequest } from '../../stores/run/cluster/own-request.ts'
 
 /** An older message no longer says whom the client talks to. */
 export const ageMaxUs = 2_000_000

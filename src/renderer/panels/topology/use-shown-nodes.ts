@@ -4,7 +4,7 @@ import type { NodeFrame } from '../../../contract/session.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useRunSnapshot } from '../../stores/run/run-snapshot.ts'
-import { useNodeSnapshots } from '../../stores/run/use-node-snapshot.ts'
+import { useNodeSnapshots } from '../../stores/run/cluster/use-node-snapshot.ts'
 
 /**
  * A paused recorded run has full replayed views, like a run in progress. During playback the replayed views lag

@@ -11,7 +11,7 @@ import { stable } from '../../kit/stable.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useClientSides } from './use-client-sides.ts'
 import { useNetworkGrouping } from './use-network-grouping.ts'
-import { useOwnRequest } from '../../stores/run/own-request.ts'
+import { useOwnRequest } from '../../stores/run/cluster/own-request.ts'
 
 /** The workloads whose requests, such as `write x 5`, fit an ordinary client. */
 const briefWorkloads: readonly string[] = [

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { durationText } from '../../kit/time-text.ts'
+import { durationText } from '../../kit/text/time-text.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useMoves } from '../../stores/actions/use-moves.ts'
-import { useInFlight } from '../../stores/run/in-flight.ts'
+import { useInFlight } from '../../stores/run/cluster/in-flight.ts'
 
 /** The events that can happen next in a paused run, soonest first. A click triggers one. */
 const workbench = useWorkbench()

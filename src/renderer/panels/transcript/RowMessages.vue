@@ -2,9 +2,9 @@
 /** Below an open row: a choice among its messages, and the moves on the chosen one. */
 import { onMounted, useTemplateRef, watch } from 'vue'
 import type { MessageMark } from '../../../contract/session.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
+import { useSyncSelectedMessage } from '../../stores/run/cluster/use-sync-selected-message.ts'
 import { useSelection } from '../../stores/run/selection.ts'
-import { useSyncSelectedMessage } from '../../stores/run/use-sync-selected-message.ts'
 import MessageInterventions from '../faults/MessageInterventions.vue'
 
 const { marks } = defineProps<{ marks: readonly MessageMark[] }>()

@@ -3,8 +3,8 @@ import type { MessageMark } from '../../../contract/session.ts'
 import { groupBy } from '../../../core/base/group-by.ts'
 import type { TranscriptRow } from '../../../core/transcript/transcript.ts'
 import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
-import { localize, t } from '../../kit/text.ts'
-import { secondsText } from '../../kit/time-text.ts'
+import { localize, t } from '../../kit/text/text.ts'
+import { secondsText } from '../../kit/text/time-text.ts'
 import { messageWords } from '../topology/message-words.ts'
 
 export interface RowWords {

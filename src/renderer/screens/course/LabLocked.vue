@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { onMounted, useTemplateRef } from 'vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 
 /**
  * The placeholder for a step that follows an unanswered prediction or estimate. `number` is the unanswered step's

@@ -5,7 +5,7 @@ import { isPersonalized } from '../../../core/lab/for-student.ts'
 import type { Lab } from '../../../core/lab/lab.ts'
 import { progressScore } from '../../../core/lab/progress-score.ts'
 import { isScored, scoreText, stepScore, totalScore } from '../../../core/lab/score.ts'
-import { localize, t } from '../../kit/text.ts'
+import { localize, t } from '../../kit/text/text.ts'
 import { useLabs } from '../../stores/library/labs.ts'
 
 /** The student's points so far, and on request the scoring rule. */

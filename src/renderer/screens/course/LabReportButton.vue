@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { PopoverContent, PopoverPortal, PopoverRoot, PopoverTrigger } from 'reka-ui'
 import type { Lab } from '../../../core/lab/lab.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import LabSubmitForm from './steps/LabSubmitForm.vue'
 import './steps/messages.ts'
 

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { Lab } from '../../../core/lab/lab.ts'
 import Icon from '../../kit/Icon.vue'
-import { currentLanguage, t } from '../../kit/text.ts'
+import { currentLanguage, t } from '../../kit/text/text.ts'
 import { useLabs } from '../../stores/library/labs.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 import LabReportButton from './LabReportButton.vue'

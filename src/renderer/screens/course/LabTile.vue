@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { LabInfo } from '../../../contract/lab.ts'
-import { currentLanguage, t } from '../../kit/text.ts'
+import { currentLanguage, t } from '../../kit/text/text.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 import { isPassed } from '../../stores/library/labs.ts'
 import Hint from '../../kit/Hint.vue'
 import StepMark from './StepMark.vue'
-import FormulaText from '../../kit/FormulaText.vue'
+import FormulaText from '../../kit/prose/FormulaText.vue'
 
 /**
  * One lab in the course overview. The tooltip names the misconception that the lab corrects (`belief`) only after the

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { onMounted, ref } from 'vue'
 import { apiClient } from '../../api/api-client.ts'
-import { t } from '../../kit/text.ts'
-import { chooseFile } from '../../kit/file-dialog.ts'
+import { t } from '../../kit/text/text.ts'
+import { chooseFile } from '../../kit/files/file-dialog.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { useSettings } from '../../stores/ui/settings.ts'
 import { useSaveFile } from '../../stores/ui/use-save-file.ts'

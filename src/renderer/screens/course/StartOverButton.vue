@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { PopoverClose, PopoverContent, PopoverPortal, PopoverRoot, PopoverTrigger } from 'reka-ui'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 
 /** Asks for confirmation before a lab's progress is cleared. */
 const emit = defineEmits<{ confirmed: [] }>()

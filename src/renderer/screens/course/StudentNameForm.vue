@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { onMounted, ref, useTemplateRef } from 'vue'
 import { studentSetting } from '../../../contract/api.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useSettings } from '../../stores/ui/settings.ts'
 
 /** Asks for the student's name, which a personalized lab needs. */

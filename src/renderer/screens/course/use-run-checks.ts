@@ -2,7 +2,7 @@
 import { watch } from 'vue'
 import type { Lab } from '../../../core/lab/lab.ts'
 import { useLabs } from '../../stores/library/labs.ts'
-import { useSession } from '../../stores/run/session.ts'
+import { useSession } from '../../stores/run/session/session.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { withMapping } from '../../../core/history/mapping.ts'
+import { withMapping } from '../../../core/history/mapping/mapping.ts'
 import {
   ignoredColumnsText,
   isProvisional,
@@ -9,7 +9,7 @@ import {
 } from '../../../core/history/provisional.ts'
 import type { ReadingReport } from '../../../core/history/reading-report.ts'
 import type { Verdict } from '../../../core/model/verdict.ts'
-import { localize, t } from '../../kit/text.ts'
+import { localize, t } from '../../kit/text/text.ts'
 import { useAnalysis } from '../../stores/library/analysis.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { saveMapping } from './save-mapping.ts'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { formatNumber, t } from '../../kit/text.ts'
+import { formatNumber, t } from '../../kit/text/text.ts'
 import { keyCounts } from '../../panels/history/operation-keys.ts'
 import { useAnalysis } from '../../stores/library/analysis.ts'
 import { useHistoryView } from '../../panels/history/history-view.ts'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, useId, watch } from 'vue'
 import { isolationLevels } from '../../../core/check/transactions/isolation-level.ts'
-import { currentLanguage, t } from '../../kit/text.ts'
+import { currentLanguage, t } from '../../kit/text/text.ts'
 import { useCheckTitle } from '../../stores/ui/use-check-title.ts'
 import { titledModels } from './titled-models.ts'
 import { useAnalysis } from '../../stores/library/analysis.ts'

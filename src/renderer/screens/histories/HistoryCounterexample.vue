@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Verdict } from '../../../core/model/verdict.ts'
-import { localize, t } from '../../kit/text.ts'
+import { localize, t } from '../../kit/text/text.ts'
 import { counterexampleDetails, furtherReasons } from './counterexample-details.ts'
 import { operationText } from '../../../core/history/recorded-text.ts'
 import { useOperationLabels } from '../../panels/history/use-operation-labels.ts'

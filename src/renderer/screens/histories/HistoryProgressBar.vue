@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { formatNumber, t } from '../../kit/text.ts'
+import { formatNumber, t } from '../../kit/text/text.ts'
 import { useCheckTitle } from '../../stores/ui/use-check-title.ts'
 import { useAnalysis } from '../../stores/library/analysis.ts'
 import { useNotices } from '../../stores/ui/notices.ts'

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { historyFormats, type HistoryFormat, type HistoryProblem } from '../../../contract/history.ts'
 import { emptyReport } from '../../../core/history/reading-report.ts'
-import { localize, t } from '../../kit/text.ts'
+import { localize, t } from '../../kit/text/text.ts'
 import { useAnalysis } from '../../stores/library/analysis.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import ReadingPreview from './ReadingPreview.vue'

@@ -4,7 +4,7 @@ import { offeredChoices, offeredModels } from '../../../core/history/open-questi
 import { isProvisional, provisionalText } from '../../../core/history/provisional.ts'
 import { verdictStatement } from '../../../core/narrative/verdict-text.ts'
 import { toneOf } from '../../../core/model/verdict.ts'
-import { localize, t } from '../../kit/text.ts'
+import { localize, t } from '../../kit/text/text.ts'
 import { useCheckTitle } from '../../stores/ui/use-check-title.ts'
 import { useHistoryView } from '../../panels/history/history-view.ts'
 import { useAnalysis } from '../../stores/library/analysis.ts'

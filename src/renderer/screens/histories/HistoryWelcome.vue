@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { HistorySample } from '../../../contract/history.ts'
-import { currentLanguage, t } from '../../kit/text.ts'
+import { currentLanguage, t } from '../../kit/text/text.ts'
 import { titledModels } from './titled-models.ts'
 import { useAnalysis } from '../../stores/library/analysis.ts'
 import { useHistoryModels } from '../../stores/library/history-models.ts'

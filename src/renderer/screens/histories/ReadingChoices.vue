@@ -1,8 +1,8 @@
 <script setup lang="ts">
-import { entriesText, offeredReadings, withMapping } from '../../../core/history/mapping.ts'
+import { entriesText, offeredReadings, withMapping } from '../../../core/history/mapping/mapping.ts'
 import { offeredChoices, offeredModels, type Choice } from '../../../core/history/open-question.ts'
 import type { Verdict } from '../../../core/model/verdict.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { useAnalysis } from '../../stores/library/analysis.ts'
 

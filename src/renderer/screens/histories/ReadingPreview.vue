@@ -2,7 +2,7 @@
 import { computed, reactive, ref, watch } from 'vue'
 import { validateWith } from '../../../contract/guard/validate.ts'
 import { mappingGuard } from '../../../contract/guard/history-guard.ts'
-import { eventOrders } from '../../../core/history/event-pairing.ts'
+import { eventOrders } from '../../../core/history/operations/event-pairing.ts'
 import {
   openEntriesOf,
   openEntryText,
@@ -10,10 +10,10 @@ import {
   valueMapText,
   type Mapping,
   type ValueMap,
-} from '../../../core/history/mapping.ts'
-import { boundsText, parseNumberField, validateNumberInput } from '../../kit/number-text.ts'
-import { localize, t } from '../../kit/text.ts'
-import { chooseFile, readTextFile } from '../../kit/file-dialog.ts'
+} from '../../../core/history/mapping/mapping.ts'
+import { boundsText, parseNumberField, validateNumberInput } from '../../kit/text/number-text.ts'
+import { localize, t } from '../../kit/text/text.ts'
+import { chooseFile, readTextFile } from '../../kit/files/file-dialog.ts'
 import { targetOf, type ReadColumn, type ReadingReport } from '../../../core/history/reading-report.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { useAnalysis } from '../../stores/library/analysis.ts'

@@ -1,5 +1,5 @@
 import { exportFile } from '../../../contract/export-formats.ts'
-import { entriesOf, mappingJson, mappingOf, type Mapping } from '../../../core/history/mapping.ts'
+import { entriesOf, mappingJson, mappingOf, type Mapping } from '../../../core/history/mapping/mapping.ts'
 import { withOpenQuestion } from '../../../core/history/open-question.ts'
 import type { ReadingReport } from '../../../core/history/reading-report.ts'
 import type { Verdict } from '../../../core/model/verdict.ts'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { currentLanguage, t } from '../../kit/text.ts'
+import { currentLanguage, t } from '../../kit/text/text.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 import { isPassed, useLabs } from '../../stores/library/labs.ts'
 import Icon from '../../kit/Icon.vue'

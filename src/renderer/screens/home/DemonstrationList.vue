@@ -2,7 +2,7 @@
 /** The demonstrations, in the order of the protocols and their rules. A click starts one. */
 import { computed } from 'vue'
 import { protocolInfos } from '../../../core/protocol/protocol-infos.ts'
-import { currentLanguage, localize, t } from '../../kit/text.ts'
+import { currentLanguage, localize, t } from '../../kit/text/text.ts'
 import { demonstratedRule, useShowMe } from '../../panels/demonstration/use-show-me.ts'
 import { useQuery } from '../../stores/host/use-query.ts'
 

@@ -3,7 +3,7 @@
 import { onMounted } from 'vue'
 import { apiClient } from '../../api/api-client.ts'
 import Icon from '../../kit/Icon.vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import AppLink from '../../panels/controls/AppLink.vue'
 import { useSandbox } from '../../stores/actions/use-sandbox.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'

@@ -4,7 +4,7 @@
  * no protocol, layout or texts for it. It is inlined, because an image would get neither the theme nor the fonts.
  */
 import { useTemplateRef, watchPostEffect } from 'vue'
-import { currentLanguage } from '../../kit/text.ts'
+import { currentLanguage } from '../../kit/text/text.ts'
 
 const pictures = import.meta.glob<string>('./picture/*.svg', {
   query: '?raw',

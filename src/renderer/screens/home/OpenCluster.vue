@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** The run in progress, which starting anything else on Home would finish. */
 import { computed } from 'vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useRunTitle } from '../../stores/library/use-run-title.ts'
 import { useEditor } from '../../stores/run/editor.ts'
-import { useSession } from '../../stores/run/session.ts'
+import { useSession } from '../../stores/run/session/session.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 
 const session = useSession()

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { Preset } from '../../../contract/preset.ts'
 import { driverCapabilities } from '../../../core/experiment/experiment.ts'
-import { currentLanguage, t } from '../../kit/text.ts'
+import { currentLanguage, t } from '../../kit/text/text.ts'
 import { useSettings } from '../../stores/ui/settings.ts'
 import Icon from '../../kit/Icon.vue'
 

@@ -2,7 +2,7 @@
 import { computed, nextTick, ref } from 'vue'
 import { presetTopics, type PresetTopic } from '../../../contract/preset.ts'
 import { lazyComponent } from '../../kit/lazy-component.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { presetsFor } from '../../stores/library/preset-topics.ts'
 import { useRunControl } from '../../stores/actions/use-run-control.ts'
 import { usePresets } from '../../stores/library/presets.ts'

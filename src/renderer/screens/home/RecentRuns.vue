@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { currentLanguage, t } from '../../kit/text.ts'
+import { currentLanguage, t } from '../../kit/text/text.ts'
 import { toneIcons, toneOfRun } from '../../kit/verdict-state.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 import { useSettings } from '../../stores/ui/settings.ts'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The manual: its contents, and the page that the route names. */
 import { computed, nextTick, useTemplateRef, watch } from 'vue'
-import { currentLanguage, t } from '../../kit/text.ts'
+import { currentLanguage, t } from '../../kit/text/text.ts'
 import { useManual } from '../../stores/library/manual/manual.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 import { useNotices } from '../../stores/ui/notices.ts'

@@ -3,7 +3,7 @@ import { computed, useTemplateRef, watchPostEffect } from 'vue'
 import type { ProtocolPlays } from '../../../core/lab/saved-play.ts'
 import ActionMenu from '../../kit/ActionMenu.vue'
 import Icon from '../../kit/Icon.vue'
-import { currentLanguage, t } from '../../kit/text.ts'
+import { currentLanguage, t } from '../../kit/text/text.ts'
 import { usePlays } from '../../stores/library/plays.ts'
 
 /** The protocols, and the plays of the chosen one. */

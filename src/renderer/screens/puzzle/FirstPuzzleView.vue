@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { homePuzzle } from '../../../core/lab/course.ts'
 import Icon from '../../kit/Icon.vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import TrialPuzzle from '../../panels/puzzle/TrialPuzzle.vue'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 

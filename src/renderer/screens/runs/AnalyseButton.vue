@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { useAnalysis } from '../../stores/library/analysis.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import Icon from '../../kit/Icon.vue'

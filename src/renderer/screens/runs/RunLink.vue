@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { RunSummary } from '../../../contract/run.ts'
-import { currentLanguage, t } from '../../kit/text.ts'
+import { currentLanguage, t } from '../../kit/text/text.ts'
 import { useOriginText } from '../../stores/run/use-origin-text.ts'
 import { isContinuation } from '../../stores/library/run-versions.ts'
 import { useRunTitle } from '../../stores/library/use-run-title.ts'

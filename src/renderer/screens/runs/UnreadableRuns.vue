@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { localize, t } from '../../kit/text.ts'
+import { localize, t } from '../../kit/text/text.ts'
 import { useRuns } from '../../stores/library/runs.ts'
 import Icon from '../../kit/Icon.vue'
 

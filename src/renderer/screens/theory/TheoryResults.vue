@@ -3,7 +3,7 @@
 import { computed, ref } from 'vue'
 import { valueText } from '../../../core/theory/value-text.ts'
 import ProgressBar from '../../kit/ProgressBar.vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { useOpenRun } from '../../stores/actions/use-open-run.ts'
 import { curveStyle } from './curve-style.ts'

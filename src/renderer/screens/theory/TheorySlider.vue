@@ -5,7 +5,7 @@ import type { Parameter } from '../../../core/theory/page.ts'
 import { maxOf } from '../../../core/theory/settings.ts'
 import { unitOf } from '../../../core/theory/value-text.ts'
 import NumberField from '../../kit/NumberField.vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useTheory } from './theory.ts'
 
 const { parameter } = defineProps<{ parameter: Parameter }>()

@@ -2,8 +2,8 @@
 /** The theory screen. Every page is data in `core/theory`, shown by this one component. */
 import { computed, onBeforeUnmount, watch } from 'vue'
 import { theoryPages } from '../../stores/library/theory-pages.ts'
-import Formula from '../../kit/Formula.vue'
-import { t } from '../../kit/text.ts'
+import Formula from '../../kit/prose/Formula.vue'
+import { t } from '../../kit/text/text.ts'
 import { useNavigation } from '../../stores/ui/navigation.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import TheoryChart from './TheoryChart.vue'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Years with the same availability and different numbers of outages, drawn to scale. */
 import { valueText } from '../../../core/theory/value-text.ts'
-import { currentLanguage, t } from '../../kit/text.ts'
+import { currentLanguage, t } from '../../kit/text/text.ts'
 
 const { availability, outageCounts } = defineProps<{
   availability: number

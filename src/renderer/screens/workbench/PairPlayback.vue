@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The playback bar of two compared runs, with the faults of both. */
 import { computed } from 'vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import TimeOverview from '../../panels/chart/TimeOverview.vue'
 import TransportRow from '../../panels/cluster/TransportRow.vue'
 import { useReplay } from '../../stores/run/replay.ts'

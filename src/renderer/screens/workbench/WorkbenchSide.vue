@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** The side panel: the code, or the details that a tab has no place for itself. */
 import { computed, defineAsyncComponent, ref, watch } from 'vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import PanelFrame from '../../panels/cluster/PanelFrame.vue'
 import RunDetails from '../../panels/cluster/RunDetails.vue'
+import { useSideContent } from '../../stores/run/cluster/use-side-panel.ts'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useStageView } from '../../stores/run/stage-views.ts'
-import { useSideContent } from '../../stores/run/use-side-panel.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 
 const workbench = useWorkbench()

@@ -1,7 +1,7 @@
 import { whenever } from '@vueuse/core'
 import { driverCapabilities } from '../../../core/experiment/experiment.ts'
 import { isOpenEnded } from '../../../core/experiment/sandbox.ts'
-import { useSession } from '../../stores/run/session.ts'
+import { useSession } from '../../stores/run/session/session.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 

@@ -1,6 +1,6 @@
 /** Switches to the summary at the end of a run. */
 import { watch } from 'vue'
-import { useAbortReason } from '../../stores/run/use-abort-reason.ts'
+import { useAbortReason } from '../../stores/run/result/use-abort-reason.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useReplay } from '../../stores/run/replay.ts'
 import { useSelection } from '../../stores/run/selection.ts'

@@ -1,8 +1,8 @@
 import { useEventListener } from '@vueuse/core'
 import { useDraft } from '../../stores/experiment/draft.ts'
 import { useEditor } from '../../stores/run/editor.ts'
+import { useUndo } from '../../stores/run/moves/undo.ts'
 import { useStageView } from '../../stores/run/stage-views.ts'
-import { useUndo } from '../../stores/run/undo.ts'
 
 /**
  * Ctrl+Z undoes a move in Cluster, and an edit in Set up, which Ctrl+Shift+Z and Ctrl+Y redo. Text that is being typed

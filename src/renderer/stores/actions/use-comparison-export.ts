@@ -1,6 +1,6 @@
 import { campaignFormats } from '../../../contract/campaign.ts'
 import { apiClient } from '../../api/api-client.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useCampaigns } from '../library/campaigns.ts'
 import { useComparison } from '../run/comparison.ts'
 import { useNavigation } from '../ui/navigation.ts'

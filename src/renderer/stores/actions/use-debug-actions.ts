@@ -1,7 +1,7 @@
 /** The debugging actions on the shown run, for the Debug menu and the command palette. */
 import { computed, type ComputedRef } from 'vue'
 import { injectedBugOf } from '../../../core/model/intervention.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useAnalysis } from '../library/analysis.ts'
 import { useRuns } from '../library/runs.ts'
 import { useRunTitle } from '../library/use-run-title.ts'

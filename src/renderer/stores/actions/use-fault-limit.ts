@@ -1,7 +1,7 @@
 /** The fault kinds that the system on the workbench supports. Real processes support only some kinds. */
 import { computed, type ComputedRef } from 'vue'
 import type { FaultKind } from '../../../core/model/fault.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useWorkbench } from '../run/workbench.ts'
 
 export interface FaultLimit {

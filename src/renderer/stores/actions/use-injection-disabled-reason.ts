@@ -3,9 +3,9 @@ import { computed, type ComputedRef } from 'vue'
 import type { OfferedMoves } from '../../../core/lab/run-match.ts'
 import { useLabs } from '../library/labs.ts'
 import { useNavigation } from '../ui/navigation.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useWorkbench } from '../run/workbench.ts'
-import { useSession } from '../run/session.ts'
+import { useSession } from '../run/session/session.ts'
 import { useOnCall } from '../run/on-call.ts'
 
 /** Why the shown run cannot be continued, as far as the page knows; null if the host is to decide. */

@@ -3,13 +3,13 @@ import type { InFlight } from '../../../contract/session.ts'
 import { link } from '../../../core/fault/partition.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import type { InterventionAction } from '../../../core/model/intervention.ts'
-import { t } from '../../kit/text.ts'
-import { useInFlight } from '../run/in-flight.ts'
-import { useSession } from '../run/session.ts'
+import { t } from '../../kit/text/text.ts'
+import { useInFlight } from '../run/cluster/in-flight.ts'
+import { useSession } from '../run/session/session.ts'
 import { useWorkbench } from '../run/workbench.ts'
 import { useInjectionDisabledReason } from './use-injection-disabled-reason.ts'
 import { useContinue } from './use-continue.ts'
-import { useActivities } from '../run/use-activities.ts'
+import { useActivities } from '../run/cluster/use-activities.ts'
 
 export interface Moves {
   /** Why the node cannot time out now; null if it can. */

@@ -7,7 +7,7 @@ import { useEditor } from '../run/editor.ts'
 import { useReplay } from '../run/replay.ts'
 import { useNavigation } from '../ui/navigation.ts'
 import { useNotices } from '../ui/notices.ts'
-import type { ChosenFile } from '../../kit/file-dialog.ts'
+import type { ChosenFile } from '../../kit/files/file-dialog.ts'
 import { usePlace, type Compared } from '../ui/place.ts'
 
 /** The ways into the Compare tab. Errors are shown as notices. */

@@ -1,4 +1,4 @@
-import { currentLanguage } from '../../kit/text.ts'
+import { currentLanguage } from '../../kit/text/text.ts'
 import { useNavigation } from '../ui/navigation.ts'
 import { useNotices } from '../ui/notices.ts'
 import { useSettings } from '../ui/settings.ts'

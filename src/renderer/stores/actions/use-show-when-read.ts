@@ -1,4 +1,4 @@
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useNotices } from '../ui/notices.ts'
 import { usePlace } from '../ui/place.ts'
 

@@ -1,7 +1,7 @@
 /** The two ways to a running cluster that the title bar offers. */
 import { computed, type ComputedRef } from 'vue'
 import { wasSandbox } from '../../../core/workload/workload.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useOnCall } from '../run/on-call.ts'
 import { useReplay } from '../run/replay.ts'
 import { useStageView } from '../run/stage-views.ts'

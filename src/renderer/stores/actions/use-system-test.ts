@@ -1,7 +1,7 @@
 import { commaList } from '../../../core/narrative/name-list.ts'
 import { textFor } from '../../../core/text/catalogue-text.ts'
 import { apiClient } from '../../api/api-client.ts'
-import { localize, t } from '../../kit/text.ts'
+import { localize, t } from '../../kit/text/text.ts'
 import { useEditor } from '../run/editor.ts'
 import { named } from '../run/simulation.ts'
 import { useStageView } from '../run/stage-views.ts'

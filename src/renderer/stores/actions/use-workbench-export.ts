@@ -1,5 +1,5 @@
 import { computed, type ComputedRef } from 'vue'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useRunExport, type ExportFormat } from '../library/use-run-export.ts'
 import { useSimulation } from '../run/simulation.ts'
 import { useNoSavedRunReason } from '../run/use-no-saved-run-reason.ts'

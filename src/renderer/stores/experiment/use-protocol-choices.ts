@@ -2,7 +2,7 @@
 import { computed, type ComputedRef } from 'vue'
 import { protocolInfos } from '../../../core/protocol/protocol-infos.ts'
 import { families, type ProtocolInfo } from '../../../core/protocol/contract.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 
 export function useProtocolChoices(
   isOffered: (info: ProtocolInfo) => boolean = () => true,

@@ -11,7 +11,7 @@ import { computed, markRaw, onScopeDispose, ref, shallowReactive, watch, type Co
 import type { AppApi, Channel } from '../../../contract/channels.ts'
 import { apiClient } from '../../api/api-client.ts'
 import type { ReadError } from '../../kit/read-error.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useFailedReads } from './failed-reads.ts'
 
 export interface Query<T> {

@@ -17,7 +17,7 @@ import { useStoredForm } from '../../kit/use-stored-form.ts'
 import { fetchOperations } from './fetch-operations.ts'
 import { sendFiles } from './send-file.ts'
 import { useHistoryModels } from './history-models.ts'
-import type { ChosenFile } from '../../kit/file-dialog.ts'
+import type { ChosenFile } from '../../kit/files/file-dialog.ts'
 
 const autoModel = 'auto'
 const defaultOptions = { model: autoModel, checks: null, level: null, initial: null }

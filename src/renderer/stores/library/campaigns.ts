@@ -3,7 +3,7 @@ import { onScopeDispose, shallowRef } from 'vue'
 import type { CampaignState } from '../../../contract/campaign.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { sendParts } from './send-file.ts'
-import type { ChosenFile } from '../../kit/file-dialog.ts'
+import type { ChosenFile } from '../../kit/files/file-dialog.ts'
 
 /** The host's current campaign, with its results so far. */
 export const useCampaigns = defineStore('campaigns', () => {

@@ -9,7 +9,7 @@ import { withoutRun } from './run-versions.ts'
 import { sendParts } from './send-file.ts'
 import { useDeadlines } from './deadlines.ts'
 import { Cancelled } from '../ui/notices.ts'
-import type { ChosenFile } from '../../kit/file-dialog.ts'
+import type { ChosenFile } from '../../kit/files/file-dialog.ts'
 import { useQuery } from '../host/use-query.ts'
 
 /**

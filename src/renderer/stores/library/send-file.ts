@@ -1,6 +1,6 @@
 import { uploadChunkBytes, type HistoryProgress, type HistorySource } from '../../../contract/history.ts'
 import { apiClient } from '../../api/api-client.ts'
-import { base64Of, type ChosenFile } from '../../kit/file-dialog.ts'
+import { base64Of, type ChosenFile } from '../../kit/files/file-dialog.ts'
 
 /** Uploads the files of a history to the host; stops early when `isCurrent` returns false. */
 export async function sendFiles(

@@ -2,8 +2,8 @@ import { computed, type ComputedRef } from 'vue'
 import { messagesIn } from '../../../core/text/catalogue.ts'
 import { languages } from '../../../core/text/language.ts'
 import { formatKey } from '../../../core/text/format.ts'
-import type { SearchTexts } from '../../kit/search.ts'
-import { currentLanguage, t } from '../../kit/text.ts'
+import type { SearchTexts } from '../../kit/search/search.ts'
+import { currentLanguage, t } from '../../kit/text/text.ts'
 
 export interface GlossaryEntry extends SearchTexts {
   /** Its key in the locale areas `terms` and `glossary`, and the `name` of a `Term`. */

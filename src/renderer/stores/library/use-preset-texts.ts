@@ -1,7 +1,7 @@
 import type { Preset } from '../../../contract/preset.ts'
 import { findProtocolInfo } from '../../../core/protocol/protocol-info-of.ts'
-import type { SearchTexts } from '../../kit/search.ts'
-import { t } from '../../kit/text.ts'
+import type { SearchTexts } from '../../kit/search/search.ts'
+import { t } from '../../kit/text/text.ts'
 
 export interface PresetTexts extends SearchTexts {
   /** The title of its protocol. */

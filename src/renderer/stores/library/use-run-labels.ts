@@ -2,7 +2,7 @@ import { runLabels, type RunLabel } from '../../../core/experiment/run-label.ts'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
 import type { Measures } from '../../../core/measure/measures.ts'
 import { findProtocolInfo } from '../../../core/protocol/protocol-info-of.ts'
-import { localizeAll } from '../../kit/text.ts'
+import { localizeAll } from '../../kit/text/text.ts'
 
 export interface LocalizedLabel {
   readonly kind: RunLabel['kind']

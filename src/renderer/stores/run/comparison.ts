@@ -13,7 +13,7 @@ import { useDraft } from '../experiment/draft.ts'
 import { useCampaigns } from '../library/campaigns.ts'
 import { useEditor } from './editor.ts'
 import { useReplay } from './replay.ts'
-import { useSession } from './session.ts'
+import { useSession } from './session/session.ts'
 import { named } from './simulation.ts'
 import { usePlace } from '../ui/place.ts'
 

@@ -10,7 +10,7 @@ import { labReference, useLabs } from '../library/labs.ts'
 import { useNotices } from '../ui/notices.ts'
 import { useReplay } from './replay.ts'
 import { useSelection } from './selection.ts'
-import { useSession } from './session.ts'
+import { useSession } from './session/session.ts'
 import { useWorkbench } from './workbench.ts'
 
 export const useOnCall = defineStore('on-call', () => {

@@ -5,7 +5,7 @@ import type { ClientId } from '../../../core/model/identity.ts'
 import type { Operation } from '../../../core/model/operation.ts'
 import type { EventOf, TraceEvent } from '../../../core/trace/event.ts'
 import { useWorkbench } from './workbench.ts'
-import { useSession } from './session.ts'
+import { useSession } from './session/session.ts'
 import { useQuery } from '../host/use-query.ts'
 import { splitAt } from './moment.ts'
 

@@ -11,7 +11,7 @@ import { Cancelled } from '../ui/notices.ts'
 import { requestedRun, usePlace, type RequestedRun, type Source } from '../ui/place.ts'
 import { useOpenedRun } from './opened-run.ts'
 import { useSelection } from './selection.ts'
-import { useSession } from './session.ts'
+import { useSession } from './session/session.ts'
 
 /** How a run opens: by default paused at its end. */
 export interface Cue {

@@ -2,7 +2,7 @@
 import { defineStore } from 'pinia'
 import { computed, watch } from 'vue'
 import { driverCapabilities, type Experiment } from '../../../core/experiment/experiment.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useDraft } from '../experiment/draft.ts'
 import { simulated, useEditor } from './editor.ts'
 import type { Cue } from './replay.ts'

@@ -2,7 +2,7 @@
 import { defineStore } from 'pinia'
 import { computed, watch, type ComputedRef } from 'vue'
 import { stable } from '../../kit/stable.ts'
-import { createTimeAxis } from '../../kit/time-axis.ts'
+import { createTimeAxis } from '../../kit/drawing/time-axis.ts'
 import { slidingWindowUs } from './shown-run.ts'
 import { useWorkbench } from './workbench.ts'
 import { useOnCall } from './on-call.ts'

@@ -2,7 +2,7 @@
 import { defineStore } from 'pinia'
 import { computed, ref, shallowRef, watch } from 'vue'
 import type { TraceEvent } from '../../../core/trace/event.ts'
-import { createTimeAxis } from '../../kit/time-axis.ts'
+import { createTimeAxis } from '../../kit/drawing/time-axis.ts'
 import type { Span } from './time-view.ts'
 import { useWorkbench } from './workbench.ts'
 

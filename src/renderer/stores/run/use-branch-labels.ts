@@ -4,8 +4,8 @@ import { targetText } from '../../../core/fault/target-text.ts'
 import type { Intervention } from '../../../core/model/intervention.ts'
 import type { Fault } from '../../../core/model/fault.ts'
 import { interventionTexts } from '../../../core/narrative/intervention-text.ts'
-import { localizeAll, t } from '../../kit/text.ts'
-import { secondsText } from '../../kit/time-text.ts'
+import { localizeAll, t } from '../../kit/text/text.ts'
+import { secondsText } from '../../kit/text/time-text.ts'
 import { useFaultText } from './use-fault-text.ts'
 
 export interface BranchLabels {

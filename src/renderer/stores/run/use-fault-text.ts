@@ -1,7 +1,7 @@
 /** Display text for fault targets. */
 import { formatTarget, translateWords } from '../../../core/narrative/target-label.ts'
 import { roleName } from '../../../core/narrative/selector-roles.ts'
-import { currentLanguage, t } from '../../kit/text.ts'
+import { currentLanguage, t } from '../../kit/text/text.ts'
 import { useWorkbench } from './workbench.ts'
 
 /** Translates the targets of a fault, with the role names of the protocol on the workbench. */

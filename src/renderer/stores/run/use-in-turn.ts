@@ -1,6 +1,6 @@
 /** Spreads the costly parts of the workbench over the redraws of a page that is behind its run. */
 import { computed, type ComputedRef } from 'vue'
-import { useSession } from './session.ts'
+import { useSession } from './session/session.ts'
 import { useWorkbench } from './workbench.ts'
 
 const parts = ['chart', 'cards', 'clients'] as const

@@ -2,7 +2,7 @@
 import { computed, type ComputedRef } from 'vue'
 import type { NodeId } from '../../../core/model/identity.ts'
 import type { MaelstromService } from '../../../core/model/external/maelstrom-settings.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 import { useWorkbench } from './workbench.ts'
 
 /** The services that the shown run uses. The list keeps its identity from frame to frame. */

@@ -1,6 +1,6 @@
 import { computed, type ComputedRef } from 'vue'
 import { useWorkbench } from './workbench.ts'
-import { t } from '../../kit/text.ts'
+import { t } from '../../kit/text/text.ts'
 
 /** Returns the reason why the workbench does not show a saved run, or null if it shows one. */
 export function useNoSavedRunReason(): ComputedRef<string | null> {

@@ -1,8 +1,8 @@
 import type { RunOrigin } from '../../../contract/run.ts'
 import type { RunSize } from '../../../core/debug/shrink/shrink.ts'
 import { useBranchLabels } from './use-branch-labels.ts'
-import { t } from '../../kit/text.ts'
-import { secondsText } from '../../kit/time-text.ts'
+import { t } from '../../kit/text/text.ts'
+import { secondsText } from '../../kit/text/time-text.ts'
 
 export interface OriginText {
   /** The kind of derived run, such as "Branch at 4.470 s". */

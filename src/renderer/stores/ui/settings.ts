@@ -3,7 +3,7 @@ import { computed, ref, shallowRef, watch } from 'vue'
 import type { About, Settings } from '../../../contract/api.ts'
 import { driverCapabilities, type DriverKind } from '../../../core/experiment/experiment.ts'
 import { apiClient } from '../../api/api-client.ts'
-import { currentLanguage } from '../../kit/text.ts'
+import { currentLanguage } from '../../kit/text/text.ts'
 
 const allDrivers = (Object.keys(driverCapabilities) as DriverKind[]).filter(
   (kind) => !driverCapabilities[kind].needsLaunch,

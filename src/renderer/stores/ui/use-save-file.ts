@@ -1,7 +1,7 @@
 import type { Download, FileContent } from '../../../contract/api.ts'
 import { apiClient } from '../../api/api-client.ts'
-import { download } from '../../kit/download.ts'
-import { t } from '../../kit/text.ts'
+import { download } from '../../kit/files/download.ts'
+import { t } from '../../kit/text/text.ts'
 import { useNotices, type NoticeAction } from './notices.ts'
 import { useSettings } from './settings.ts'
 

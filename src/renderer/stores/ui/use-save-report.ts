@@ -2,7 +2,7 @@ import { exportFile } from '../../../contract/export-formats.ts'
 import type { FileContent } from '../../../contract/api.ts'
 import type { ReportDraft } from '../../../core/report/draft.ts'
 import { apiClient } from '../../api/api-client.ts'
-import { printReport } from '../../kit/download.ts'
+import { printReport } from '../../kit/files/download.ts'
 import { useSettings } from './settings.ts'
 import { useSaveFile } from './use-save-file.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { checkRecordedHistory } from '../../../../src/core/check/history/check-history.ts'
 import { findModel } from '../../../../src/core/check/history/model-choice.ts'
-import { withStandardNames } from '../../../../src/core/history/standard-names.ts'
+import { withStandardNames } from '../../../../src/core/history/mapping/standard-names.ts'
 import { parseHistory } from '../../history/read.ts'
 import { jsonLinesOf, registerLog } from '../../history/register-log.ts'
 

@@ -5,13 +5,13 @@ import { registerModel } from '../../../../src/core/check/linearizable/models/re
 import { setModel } from '../../../../src/core/check/linearizable/models/set.ts'
 import type { Model } from '../../../../src/core/check/linearizable/model.ts'
 import { decide, type SequentialObject } from '../../../../src/core/check/linearizable/sequential-object.ts'
-import { shrink } from '../../../../src/core/check/linearizable/shrink.ts'
+import { shrink } from '../../../../src/core/check/linearizable/explain/shrink.ts'
 import {
   relax,
   prefixAt,
   type TimedOperation,
 } from '../../../../src/core/check/linearizable/timed-operation.ts'
-import { findCounterexample } from '../../../../src/core/check/linearizable/key-counterexample.ts'
+import { findCounterexample } from '../../../../src/core/check/linearizable/explain/key-counterexample.ts'
 import { findLinearizationError } from './validate-linearization.ts'
 import { bruteForce } from './brute-force.ts'
 import { registerHistory, setHistory } from './history-arbitrary.ts'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { IntList } from '../../../../src/core/base/int-list.ts'
-import { VisitedConfigurations } from '../../../../src/core/check/linearizable/visited.ts'
+import { VisitedConfigurations } from '../../../../src/core/check/linearizable/search/visited.ts'
 
 function list(...items: number[]): IntList {
   const result = new IntList()

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { verifyIncidents } from '../../../../src/host/labs/incident-verification.ts'
-import { parseLab } from '../../../../src/host/labs/lab-file.ts'
+import { parseLab } from '../../../../src/host/labs/files/lab-file.ts'
+import { verifyIncidents } from '../../../../src/host/labs/verification/incident-verification.ts'
 import { english, incidentOf, labOf } from './incidents.ts'
 
 test('the manual’s incident is valid, and its repair works', () => {

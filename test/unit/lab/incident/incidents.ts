@@ -3,7 +3,7 @@ import { isIncidentStep, type IncidentStep } from '../../../../src/core/lab/inci
 import type { Lab } from '../../../../src/core/lab/lab.ts'
 import type { CatalogueText } from '../../../../src/core/text/catalogue-text.ts'
 import { formatText } from '../../../../src/core/text/format.ts'
-import { parseLab } from '../../../../src/host/labs/lab-file.ts'
+import { parseLab } from '../../../../src/host/labs/files/lab-file.ts'
 
 export const incidentIds = [
   'full-disk',

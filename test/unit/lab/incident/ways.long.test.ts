@@ -18,7 +18,7 @@ import { formatText } from '../../../../src/core/text/format.ts'
 import { languages } from '../../../../src/core/text/language.ts'
 import { historyOf } from '../../../../src/core/trace/history.ts'
 import { validExperiment } from '../../../../src/host/experiments/experiment-text.ts'
-import { verifyIncidents } from '../../../../src/host/labs/incident-verification.ts'
+import { verifyIncidents } from '../../../../src/host/labs/verification/incident-verification.ts'
 import { breadth, isSoak } from '../../../soak.ts'
 import { english, incidentIds, incidentOf, labOf } from './incidents.ts'
 

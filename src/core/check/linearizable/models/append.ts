@@ -1,7 +1,7 @@
 import { assert } from '../../../base/assert.ts'
 import type { Json } from '../../../base/json.ts'
+import { textOf } from '../decide/text-segments.ts'
 import type { Model, Move, Pruner } from '../model.ts'
-import { textOf } from '../text-segments.ts'
 import type { TimedOperation } from '../timed-operation.ts'
 
 /**

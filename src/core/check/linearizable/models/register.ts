@@ -1,6 +1,6 @@
 import type { Json } from '../../../base/json.ts'
 import type { Model, Move, Pruner } from '../model.ts'
-import { registerOperation, type RegisterOperation } from '../register-operation.ts'
+import { registerOperation, type RegisterOperation } from '../register/register-operation.ts'
 import { ValueIds } from '../value-ids.ts'
 
 /** A single value with read, write and compare-and-set. The state is the value's interned id. */

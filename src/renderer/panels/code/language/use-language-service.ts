@@ -2,7 +2,7 @@
 import { createSharedComposable } from '@vueuse/core'
 import compilerUrl from 'virtual:typescript-url'
 import { onScopeDispose, watch } from 'vue'
-import { currentLanguage, t } from '../../../kit/text.ts'
+import { currentLanguage, t } from '../../../kit/text/text.ts'
 import type { AnswerMessage, QueryMessage } from './answer-queries.ts'
 import workerUrl from './language.worker.ts?worker&url'
 import type { Queries } from './queries.ts'

@@ -1,6 +1,6 @@
 /** Checks the types of the editor's text whenever typing pauses. */
 import { shallowRef, watch, type ShallowRef } from 'vue'
-import { currentLanguage, t } from '../../../kit/text.ts'
+import { currentLanguage, t } from '../../../kit/text/text.ts'
 import type { TypeProblem } from './problems.ts'
 import { useLanguageService } from './use-language-service.ts'
 import { debounced } from '../../../kit/scoped-timing.ts'

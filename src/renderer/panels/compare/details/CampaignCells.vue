@@ -8,10 +8,10 @@ import { wilsonInterval, type Interval } from '../../../../core/measure/interval
 import { campaignMetrics, siteMeasures, type CampaignMeasure } from '../../../../core/measure/metric-keys.ts'
 import { metricTitle } from '../../../../core/measure/metric-title.ts'
 import { drawSwatch, type LineStyle } from '../../../../core/report/plot.ts'
+import { MarkupView } from '../../../kit/drawing/markup-view.ts'
+import { seriesStyle } from '../../../kit/drawing/series-style.ts'
 import Hint from '../../../kit/Hint.vue'
-import { MarkupView } from '../../../kit/markup-view.ts'
-import { seriesStyle } from '../../../kit/series-style.ts'
-import { currentLanguage, localize, t } from '../../../kit/text.ts'
+import { currentLanguage, localize, t } from '../../../kit/text/text.ts'
 import CampaignPlot from './CampaignPlot.vue'
 
 const { state } = defineProps<{ state: CampaignState }>()

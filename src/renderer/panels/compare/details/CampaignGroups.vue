@@ -5,7 +5,7 @@ import { groupsByCheck, type CampaignState, type ViolationGroup } from '../../..
 import { rowLabel } from '../../../../core/comparison/setting-label.ts'
 import { violationLabel } from '../../../../core/narrative/violation-label.ts'
 import Icon from '../../../kit/Icon.vue'
-import { currentLanguage, localize, t } from '../../../kit/text.ts'
+import { currentLanguage, localize, t } from '../../../kit/text/text.ts'
 
 /** Violations grouped by check. A click replays the first run of a group and opens it at the violation. */
 const { state } = defineProps<{ state: CampaignState }>()

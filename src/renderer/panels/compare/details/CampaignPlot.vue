@@ -6,8 +6,8 @@ import type { Interval } from '../../../../core/measure/interval.ts'
 import { rangeAxis, type PlotAxis } from '../../../../core/report/chart-axis.ts'
 import { layoutPlot, type LineStyle } from '../../../../core/report/plot.ts'
 import { fitText, small } from '../../../../core/text/text-width.ts'
+import { MarkupView } from '../../../kit/drawing/markup-view.ts'
 import { useElementSize } from '../../../kit/element-size.ts'
-import { MarkupView } from '../../../kit/markup-view.ts'
 import ExportImageButton from '../../controls/ExportImageButton.vue'
 
 const { title, setting, labels, values, series } = defineProps<{

@@ -6,7 +6,7 @@ import type { RowLabel } from '../../../../core/comparison/setting-label.ts'
 import { drawnRowsMax } from '../../../../core/report/comparison/row-views.ts'
 import ChoiceField from '../../../kit/ChoiceField.vue'
 import NumberField from '../../../kit/NumberField.vue'
-import { t } from '../../../kit/text.ts'
+import { t } from '../../../kit/text/text.ts'
 
 const { state, names } = defineProps<{
   state: CampaignState

@@ -7,7 +7,7 @@ import { systemIds, type OfferedSetting } from '../../../../core/comparison/vari
 import { settingValues, type SettingValue } from '../../../../core/experiment/setting-value.ts'
 import ChoiceField from '../../../kit/ChoiceField.vue'
 import NumberField from '../../../kit/NumberField.vue'
-import { currentLanguage, t } from '../../../kit/text.ts'
+import { currentLanguage, t } from '../../../kit/text/text.ts'
 import { settingChoices, shownAxes, withAxis, withSeedCount } from '../plan/plan-edits.ts'
 import { seedCountOf } from '../plan/use-plan.ts'
 

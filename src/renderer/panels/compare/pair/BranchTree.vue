@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import Icon from '../../../kit/Icon.vue'
-import { t } from '../../../kit/text.ts'
-import { secondsText } from '../../../kit/time-text.ts'
+import { t } from '../../../kit/text/text.ts'
+import { secondsText } from '../../../kit/text/time-text.ts'
 import { toneIcons, toneOfRun } from '../../../kit/verdict-state.ts'
 import { useOpenComparison } from '../../../stores/actions/use-open-comparison.ts'
 import { useBranchTree } from '../../../stores/run/branch-tree.ts'

@@ -3,7 +3,7 @@
 import { computed } from 'vue'
 import type { Experiment } from '../../../../core/experiment/experiment.ts'
 import { findProtocolInfo } from '../../../../core/protocol/protocol-info-of.ts'
-import { t } from '../../../kit/text.ts'
+import { t } from '../../../kit/text/text.ts'
 
 const { letter, title, experiment, other } = defineProps<{
   letter: string

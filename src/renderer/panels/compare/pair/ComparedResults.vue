@@ -4,8 +4,8 @@ import { computed } from 'vue'
 import { documentLabels } from '../../../../core/report/document.ts'
 import { answerMarkup, answerViews } from '../../../../core/report/result/answers.ts'
 import type { ResultPage } from '../../../../core/report/result/result-page.ts'
-import { MarkupView } from '../../../kit/markup-view.ts'
-import { currentLanguage, localizeAll, t } from '../../../kit/text.ts'
+import { MarkupView } from '../../../kit/drawing/markup-view.ts'
+import { currentLanguage, localizeAll, t } from '../../../kit/text/text.ts'
 import CompareHead from './CompareHead.vue'
 
 const { pages, ids, titles } = defineProps<{

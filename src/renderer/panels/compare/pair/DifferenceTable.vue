@@ -7,7 +7,7 @@ import { figureText } from '../../../../core/report/metric-figures.ts'
 import DeadlineField from '../../controls/DeadlineField.vue'
 import Answer from '../../../kit/Answer.vue'
 import Hint from '../../../kit/Hint.vue'
-import { localize, t } from '../../../kit/text.ts'
+import { localize, t } from '../../../kit/text/text.ts'
 
 /** The figures of two runs side by side, measured with one deadline. Equal ones are shown on demand. */
 const { runs, ownDeadlinesMs } = defineProps<{

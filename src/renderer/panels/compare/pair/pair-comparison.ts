@@ -12,7 +12,7 @@ import { campaignValues } from '../../../../core/measure/metric-keys.ts'
 import type { RowName } from '../../../../core/report/comparison/row-views.ts'
 import type { ResultPage } from '../../../../core/report/result/result-page.ts'
 import { idleRatePerSecond } from '../../../../core/workload/client-timing.ts'
-import { currentLanguage, t } from '../../../kit/text.ts'
+import { currentLanguage, t } from '../../../kit/text/text.ts'
 import { reconfigurationText } from '../../../../core/narrative/intervention-text.ts'
 
 export interface PairComparison {

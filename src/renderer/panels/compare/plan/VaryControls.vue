@@ -3,7 +3,7 @@
 import { computed, useId } from 'vue'
 import type { CampaignPlan } from '../../../../contract/campaign.ts'
 import type { OfferedSetting } from '../../../../core/comparison/varied-settings.ts'
-import { t } from '../../../kit/text.ts'
+import { t } from '../../../kit/text/text.ts'
 import { settingChoices, shownAxes, withAxis, withSeedCount } from './plan-edits.ts'
 import { seedCountOf } from './use-plan.ts'
 

@@ -2,7 +2,7 @@
 import type { CampaignPlan } from '../../../../contract/campaign.ts'
 import { settingTitle } from '../../../../core/comparison/setting-label.ts'
 import type { OfferedSetting } from '../../../../core/comparison/varied-settings.ts'
-import { currentLanguage, t } from '../../../kit/text.ts'
+import { currentLanguage, t } from '../../../kit/text/text.ts'
 
 export interface SettingChoice {
   /** The setting's path; empty for none. */

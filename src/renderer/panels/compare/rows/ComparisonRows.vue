@@ -9,8 +9,8 @@ import { sampleCharts } from '../../../../core/report/comparison/sample-charts.t
 import { compactGutter as gutter, layoutChart } from '../../../../core/report/result/chart.ts'
 import type { ChartRowId } from '../../../../core/report/result/chart-rows.ts'
 import { useElementSize } from '../../../kit/element-size.ts'
-import { MarkupView } from '../../../kit/markup-view.ts'
-import { currentLanguage, t } from '../../../kit/text.ts'
+import { MarkupView } from '../../../kit/drawing/markup-view.ts'
+import { currentLanguage, t } from '../../../kit/text/text.ts'
 import ResultChart from '../../result/ResultChart.vue'
 import DotPlot from './DotPlot.vue'
 

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { joinSentences, type Conclusion } from '../../../../core/comparison/conclusion.ts'
 import { headlineMarkup } from '../../../../core/report/comparison/row-views.ts'
-import { MarkupView } from '../../../kit/markup-view.ts'
-import { currentLanguage, t } from '../../../kit/text.ts'
+import { MarkupView } from '../../../kit/drawing/markup-view.ts'
+import { currentLanguage, t } from '../../../kit/text/text.ts'
 
 const { conclusion, notes = [] } = defineProps<{
   /** Null while the runs go on. */

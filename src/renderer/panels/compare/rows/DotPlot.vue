@@ -4,8 +4,8 @@ import { computed, ref } from 'vue'
 import type { Comparison } from '../../../../core/comparison/comparison.ts'
 import { layoutDots, type DotMark } from '../../../../core/report/comparison/dot-plot.ts'
 import { dotText, type CellView } from '../../../../core/report/comparison/row-views.ts'
-import { MarkupView } from '../../../kit/markup-view.ts'
-import { localize, t } from '../../../kit/text.ts'
+import { MarkupView } from '../../../kit/drawing/markup-view.ts'
+import { localize, t } from '../../../kit/text/text.ts'
 
 const { plot, damage, width, height } = defineProps<{
   plot: CellView['plot']

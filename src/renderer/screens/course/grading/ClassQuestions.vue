@@ -4,10 +4,10 @@ import { classQuestions } from '../../../../core/lab/class-table.ts'
 import type { SubmissionGrade } from '../../../../core/lab/submission.ts'
 import { listedAnswers } from '../../../../core/lab/lab-names.ts'
 import type { Lab } from '../../../../core/lab/lab.ts'
-import { currentLanguage, t } from '../../../kit/text.ts'
-import FormulaText from '../../../kit/FormulaText.vue'
+import { currentLanguage, t } from '../../../kit/text/text.ts'
+import FormulaText from '../../../kit/prose/FormulaText.vue'
 import Icon from '../../../kit/Icon.vue'
-import Prose from '../../../kit/Prose.vue'
+import Prose from '../../../kit/prose/Prose.vue'
 
 /** The questions that a class answered wrongly at first, the most missed on top. */
 const { grades, labs } = defineProps<{ grades: readonly SubmissionGrade[]; labs: readonly Lab[] }>()

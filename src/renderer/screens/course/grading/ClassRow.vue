@@ -11,12 +11,12 @@ import {
 } from '../../../../core/lab/submission.ts'
 import { freeTextId, pointsForSameText } from '../../../../core/lab/teacher-points.ts'
 import { uploaderLabel } from '../../../../core/lab/uploader.ts'
-import { validateNumberInput } from '../../../kit/number-text.ts'
-import { currentLanguage, localize, t } from '../../../kit/text.ts'
+import { validateNumberInput } from '../../../kit/text/number-text.ts'
+import { currentLanguage, localize, t } from '../../../kit/text/text.ts'
 import { useNotices } from '../../../stores/ui/notices.ts'
 import { useClassResults } from './class-results.ts'
 import Icon from '../../../kit/Icon.vue'
-import Prose from '../../../kit/Prose.vue'
+import Prose from '../../../kit/prose/Prose.vue'
 
 /** One submission in the class table, and below it its code and each free text with a field for its points. */
 const { grade, hasUploaders } = defineProps<{ grade: SubmissionGrade; hasUploaders: boolean }>()

@@ -10,7 +10,7 @@ import {
   type FoundSubmissions,
 } from '../../../../contract/submission-file.ts'
 import { checkSize, fileBytesMax } from '../../../../contract/text-file.ts'
-import type { ChosenFile, FilePart } from '../../../kit/file-dialog.ts'
+import type { ChosenFile, FilePart } from '../../../kit/files/file-dialog.ts'
 
 /** A file that was chosen by itself counts as a submission, unless it is a zip archive. */
 export async function findSubmissions(chosen: readonly ChosenFile[]): Promise<FoundSubmissions> {

@@ -14,7 +14,7 @@ import type { RejectedSubmission, SubmissionGrade } from '../../../../core/lab/s
 import { withEntry, withTeacherPoints, type FreeTextId } from '../../../../core/lab/teacher-points.ts'
 import { textFor, verbatim } from '../../../../core/text/catalogue-text.ts'
 import { apiClient as host } from '../../../api/api-client.ts'
-import { base64Of, type ChosenFile } from '../../../kit/file-dialog.ts'
+import { base64Of, type ChosenFile } from '../../../kit/files/file-dialog.ts'
 import { sendParts } from '../../../stores/library/send-file.ts'
 import { useSettings } from '../../../stores/ui/settings.ts'
 import { findSubmissions } from './chosen-submissions.ts'

@@ -12,7 +12,7 @@ import {
 import { computed } from 'vue'
 import type { LabIncident } from '../../../../core/lab/incident/incident.ts'
 import { completeConfig } from '../../../../core/protocol/contract.ts'
-import { t } from '../../../kit/text.ts'
+import { t } from '../../../kit/text/text.ts'
 import { configLabel } from '../../../stores/experiment/config-label.ts'
 import { useOnCall } from '../../../stores/run/on-call.ts'
 import { useWorkbench } from '../../../stores/run/workbench.ts'

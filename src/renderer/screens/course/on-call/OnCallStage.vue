@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** The stage of an incident: the cluster of the latest attempt, or the button that starts one. */
 import type { IncidentStep } from '../../../../core/lab/incident/incident.ts'
-import { t } from '../../../kit/text.ts'
+import { t } from '../../../kit/text/text.ts'
 import { useRunTitle } from '../../../stores/library/use-run-title.ts'
 import { useOnCall } from '../../../stores/run/on-call.ts'
-import { useSession } from '../../../stores/run/session.ts'
+import { useSession } from '../../../stores/run/session/session.ts'
 import LabBench from '../stages/LabBench.vue'
 import ClusterActions from './ClusterActions.vue'
 

@@ -2,7 +2,7 @@
 import type { Lab } from '../../../../core/lab/lab.ts'
 import type { PuzzleStep, PuzzleView } from '../../../../core/lab/puzzle.ts'
 import { apiClient as host } from '../../../api/api-client.ts'
-import { t } from '../../../kit/text.ts'
+import { t } from '../../../kit/text/text.ts'
 import PuzzleScreen, { type PuzzleSource } from '../../../panels/puzzle/PuzzleScreen.vue'
 import { useOpenRun } from '../../../stores/actions/use-open-run.ts'
 import { labReference, useLabs } from '../../../stores/library/labs.ts'

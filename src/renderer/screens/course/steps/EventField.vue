@@ -2,8 +2,8 @@
 import { onKeyStroke } from '@vueuse/core'
 import { computed, onUnmounted, shallowRef, useId, useTemplateRef } from 'vue'
 import type { TraceEvent } from '../../../../core/trace/event.ts'
-import { localizeAll, t } from '../../../kit/text.ts'
-import { secondsText } from '../../../kit/time-text.ts'
+import { localizeAll, t } from '../../../kit/text/text.ts'
+import { secondsText } from '../../../kit/text/time-text.ts'
 import { useSelection } from '../../../stores/run/selection.ts'
 import { useWorkbench } from '../../../stores/run/workbench.ts'
 

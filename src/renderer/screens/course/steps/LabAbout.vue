@@ -2,9 +2,9 @@
 import { computed } from 'vue'
 import { course, coveredLabs } from '../../../../core/lab/course.ts'
 import type { Lab } from '../../../../core/lab/lab.ts'
-import FormulaText from '../../../kit/FormulaText.vue'
-import Prose from '../../../kit/Prose.vue'
-import { currentLanguage, t } from '../../../kit/text.ts'
+import FormulaText from '../../../kit/prose/FormulaText.vue'
+import Prose from '../../../kit/prose/Prose.vue'
+import { currentLanguage, t } from '../../../kit/text/text.ts'
 import LabCoveredNote from './LabCoveredNote.vue'
 import LabSection from './LabSection.vue'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Points from a lab that the course no longer lists to the lesson on its subject. */
 import type { Lesson } from '../../../../core/lab/course.ts'
-import { t } from '../../../kit/text.ts'
+import { t } from '../../../kit/text/text.ts'
 import { useNavigation } from '../../../stores/ui/navigation.ts'
 import './messages.ts'
 

@@ -2,13 +2,13 @@
 import { computed } from 'vue'
 import type { Experiment } from '../../../../core/experiment/experiment.ts'
 import type { Lab } from '../../../../core/lab/lab.ts'
-import { currentLanguage, t } from '../../../kit/text.ts'
+import { currentLanguage, t } from '../../../kit/text/text.ts'
 import { useNavigation } from '../../../stores/ui/navigation.ts'
 import { useRunControl } from '../../../stores/actions/use-run-control.ts'
 import { isPassed, useLabs } from '../../../stores/library/labs.ts'
 import LabSubmitForm from './LabSubmitForm.vue'
-import Prose from '../../../kit/Prose.vue'
-import FormulaText from '../../../kit/FormulaText.vue'
+import Prose from '../../../kit/prose/Prose.vue'
+import FormulaText from '../../../kit/prose/FormulaText.vue'
 
 /**
  * The end of a lab: its takeaway (stored as `keep`), the next lab, and an experiment for free exploration (stored as

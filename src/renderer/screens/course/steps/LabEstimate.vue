@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import type { EstimateStep } from '../../../../core/lab/lab.ts'
-import { parseNumberField } from '../../../kit/number-text.ts'
-import { currentLanguage, t } from '../../../kit/text.ts'
+import { parseNumberField } from '../../../kit/text/number-text.ts'
+import { currentLanguage, t } from '../../../kit/text/text.ts'
 import { useNotices } from '../../../stores/ui/notices.ts'
 import { guessScale } from './guess-scale.ts'
 import { useLabs } from '../../../stores/library/labs.ts'
 import GuessScale from './GuessScale.vue'
 import NumberField from '../../../kit/NumberField.vue'
-import Prose from '../../../kit/Prose.vue'
+import Prose from '../../../kit/prose/Prose.vue'
 
 /** A number to estimate before the run measures it. */
 const { lab, step } = defineProps<{ lab: string; step: EstimateStep }>()

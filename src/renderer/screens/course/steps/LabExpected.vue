@@ -3,13 +3,13 @@ import { computed } from 'vue'
 import { isClose } from '../../../../core/lab/answers.ts'
 import type { LabStep } from '../../../../core/lab/lab.ts'
 import { formatQuantity } from '../../../../core/lab/quantity.ts'
-import { currentLanguage, t } from '../../../kit/text.ts'
+import { currentLanguage, t } from '../../../kit/text/text.ts'
 import { guessScale } from './guess-scale.ts'
 import { useLabs } from '../../../stores/library/labs.ts'
 import GuessScale from './GuessScale.vue'
 import Icon from '../../../kit/Icon.vue'
-import Prose from '../../../kit/Prose.vue'
-import FormulaText from '../../../kit/FormulaText.vue'
+import Prose from '../../../kit/prose/Prose.vue'
+import FormulaText from '../../../kit/prose/FormulaText.vue'
 
 /** The learner's answer before the run, beside the result. Nothing is shown without an answer. */
 const { step } = defineProps<{ step: LabStep & { readonly kind: 'prediction' | 'question' | 'estimate' } }>()

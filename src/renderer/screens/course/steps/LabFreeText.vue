@@ -2,10 +2,10 @@
 import { computed, onBeforeUnmount, ref } from 'vue'
 import { freeTextLengthMax } from '../../../../contract/lab.ts'
 import type { FreeTextStep } from '../../../../core/lab/lab.ts'
-import { currentLanguage, t } from '../../../kit/text.ts'
+import { currentLanguage, t } from '../../../kit/text/text.ts'
 import { useNotices } from '../../../stores/ui/notices.ts'
 import { useLabs } from '../../../stores/library/labs.ts'
-import Prose from '../../../kit/Prose.vue'
+import Prose from '../../../kit/prose/Prose.vue'
 
 /** A question that the student answers in their own words. Leaving the field or the step saves the text too. */
 const { lab, step } = defineProps<{ lab: string; step: FreeTextStep }>()

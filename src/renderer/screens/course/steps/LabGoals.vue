@@ -1,7 +1,7 @@
 <script setup lang="ts">
-import FormulaText from '../../../kit/FormulaText.vue'
 import Icon from '../../../kit/Icon.vue'
-import { t } from '../../../kit/text.ts'
+import FormulaText from '../../../kit/prose/FormulaText.vue'
+import { t } from '../../../kit/text/text.ts'
 import type { Goal } from './goal.ts'
 import './messages.ts'
 

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { Lab } from '../../../../core/lab/lab.ts'
 import { isScored } from '../../../../core/lab/score.ts'
-import { t } from '../../../kit/text.ts'
+import { t } from '../../../kit/text/text.ts'
 import { useLabs } from '../../../stores/library/labs.ts'
 
 /** Opens the next step, if there is one. It is the main button once the open step asks for nothing more. */

@@ -2,12 +2,12 @@
 import { computed, ref } from 'vue'
 import { isKey } from '../../../../core/lab/answers.ts'
 import type { NumberStep } from '../../../../core/lab/lab.ts'
-import { parseNumberField } from '../../../kit/number-text.ts'
-import { currentLanguage, t } from '../../../kit/text.ts'
+import { parseNumberField } from '../../../kit/text/number-text.ts'
+import { currentLanguage, t } from '../../../kit/text/text.ts'
 import { useLabs } from '../../../stores/library/labs.ts'
 import { useNotices } from '../../../stores/ui/notices.ts'
 import Icon from '../../../kit/Icon.vue'
-import Prose from '../../../kit/Prose.vue'
+import Prose from '../../../kit/prose/Prose.vue'
 
 /** A question whose answer is a number. */
 const { lab, step } = defineProps<{ lab: string; step: NumberStep }>()

@@ -2,13 +2,13 @@
 import { computed, ref } from 'vue'
 import type { Lab, ObservationStep } from '../../../../core/lab/lab.ts'
 import { answerOf, gradedAttemptsMax, numbersOf } from '../../../../core/lab/observation.ts'
-import { parseNumberField } from '../../../kit/number-text.ts'
-import { currentLanguage, t } from '../../../kit/text.ts'
+import { parseNumberField } from '../../../kit/text/number-text.ts'
+import { currentLanguage, t } from '../../../kit/text/text.ts'
 import { useLabs } from '../../../stores/library/labs.ts'
 import { useNotices } from '../../../stores/ui/notices.ts'
 import EventField from './EventField.vue'
 import Icon from '../../../kit/Icon.vue'
-import Prose from '../../../kit/Prose.vue'
+import Prose from '../../../kit/prose/Prose.vue'
 
 /** Events to find and numbers to work out in the student's own run. */
 const { lab, step } = defineProps<{ lab: Lab; step: ObservationStep }>()

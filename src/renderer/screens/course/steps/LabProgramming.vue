@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { ProgrammingStep } from '../../../../core/lab/lab.ts'
-import { currentLanguage, t } from '../../../kit/text.ts'
+import { currentLanguage, t } from '../../../kit/text/text.ts'
 import { useLabs } from '../../../stores/library/labs.ts'
 import Icon from '../../../kit/Icon.vue'
-import Prose from '../../../kit/Prose.vue'
+import Prose from '../../../kit/prose/Prose.vue'
 
 /** The task of a programming step, and the conditions of its test. The editor is on the stage. */
 const { step } = defineProps<{ step: ProgrammingStep }>()

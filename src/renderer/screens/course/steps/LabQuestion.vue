@@ -3,13 +3,13 @@ import { computed, ref } from 'vue'
 import { isKey, selectedIn, selectionOf } from '../../../../core/lab/answers.ts'
 import type { LabStep } from '../../../../core/lab/lab.ts'
 import { shuffledOptions } from '../../../../core/lab/spoilers.ts'
-import { currentLanguage, t } from '../../../kit/text.ts'
+import { currentLanguage, t } from '../../../kit/text/text.ts'
 import { useLabs } from '../../../stores/library/labs.ts'
 import { useOptionSeed } from './use-option-seed.ts'
 import { useNotices } from '../../../stores/ui/notices.ts'
 import Icon from '../../../kit/Icon.vue'
-import Prose from '../../../kit/Prose.vue'
-import FormulaText from '../../../kit/FormulaText.vue'
+import Prose from '../../../kit/prose/Prose.vue'
+import FormulaText from '../../../kit/prose/FormulaText.vue'
 
 const { lab, step } = defineProps<{
   lab: string

@@ -2,10 +2,10 @@
 import { computed } from 'vue'
 import type { ExperimentStep } from '../../../../core/lab/lab.ts'
 import Icon from '../../../kit/Icon.vue'
-import { t } from '../../../kit/text.ts'
+import { t } from '../../../kit/text/text.ts'
 import { useRunControl } from '../../../stores/actions/use-run-control.ts'
 import { useLabs } from '../../../stores/library/labs.ts'
-import { useSession } from '../../../stores/run/session.ts'
+import { useSession } from '../../../stores/run/session/session.ts'
 import type { StepGoals } from './use-step-goals.ts'
 
 /** The result of an experiment step, and the button that runs it. */

@@ -9,7 +9,7 @@ import NodeCountField from '../../../panels/experiment/NodeCountField.vue'
 import SupervisorFields from '../../../panels/experiment/SupervisorFields.vue'
 import { useDraft } from '../../../stores/experiment/draft.ts'
 import { useProtocolChoices } from '../../../stores/experiment/use-protocol-choices.ts'
-import { t } from '../../../kit/text.ts'
+import { t } from '../../../kit/text/text.ts'
 
 /**
  * Fields for the settings that a step lets the student change. Other settings are hidden, because a run that changes

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { Lab, LabStep } from '../../../../core/lab/lab.ts'
-import { currentLanguage, t } from '../../../kit/text.ts'
+import { currentLanguage, t } from '../../../kit/text/text.ts'
 import { useLabs } from '../../../stores/library/labs.ts'
 import LabAbout from './LabAbout.vue'
 import LabEstimate from './LabEstimate.vue'
@@ -16,7 +16,7 @@ import LabProgramming from './LabProgramming.vue'
 import LabQuestion from './LabQuestion.vue'
 import LabRunFooter from './LabRunFooter.vue'
 import LabSubmitForm from './LabSubmitForm.vue'
-import Prose from '../../../kit/Prose.vue'
+import Prose from '../../../kit/prose/Prose.vue'
 import { stepPointsText } from './step-state.ts'
 import { useStepGoals } from './use-step-goals.ts'
 

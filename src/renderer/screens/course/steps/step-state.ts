@@ -4,7 +4,7 @@ import type { Lab, LabStep } from '../../../../core/lab/lab.ts'
 import { progressScore } from '../../../../core/lab/progress-score.ts'
 import { isScored, pointsOf } from '../../../../core/lab/score.ts'
 import { lastReadableStep } from '../../../../core/lab/spoilers.ts'
-import { t } from '../../../kit/text.ts'
+import { t } from '../../../kit/text/text.ts'
 
 /** The state of the step at `index`, while the one at `current` is shown. */
 export function stepState(

@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia'
 import { computed, shallowRef } from 'vue'
 import type { Language } from '../../../../core/text/language.ts'
-import { currentLanguage } from '../../../kit/text.ts'
+import { currentLanguage } from '../../../kit/text/text.ts'
 import type { Manual } from './manual-files.ts'
 
 /** The manual in the current language. It has no pages until it is loaded. */

@@ -1,0 +1,62 @@
+/** The results of a class as text and as JSON. */
+import { findQuestionStep, listedAnswers, questionLine, titleOf } from '../../../core/lab/lab-names.ts'
+import type { Lab } from '../../../core/lab/lab.ts'
+import { scoreText } from '../../../core/lab/score.ts'
+import { failureReasons, outcomeOf, studentLabel } from '../../../core/lab/submission.ts'
+import type { Language } from '../../../core/text/language.ts'
+import { textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
+import { formatText } from '../../../core/text/format.ts'
+import type { ClassGrading } from './class-grading.ts'
+
+/** The complete results as JSON, with texts in the given language. */
+export function classJson({ grades, refused, ungraded, questions }: ClassGrading, language: Language) {
+  const translatedGrades = grades.map((grade) => ({
+    ...grade,
+    remarks: grade.remarks.map((remark) => formatText(remark, language)),
+    steps: grade.steps.map((step) => ({
+      ...step,
+      items: step.items.map(({ passed, sentence }) => ({ passed, sentence: formatText(sentence, language) })),
+    })),
+  }))
+  const problems = refused.map(({ file, problem }) => ({ file, problem: formatText(problem, language) }))
+  return { grades: translatedGrades, refused: problems, ...(ungraded.length > 0 && { ungraded }), questions }
+}
+
+/** The files that could not be graded, with the reasons. */
+export function refusedLines({ refused }: ClassGrading, language: Language): string[] {
+  return refused.map(({ file, problem }) => `${file}: ${formatText(problem, language)}`)
+}
+
+/** Each student's result with its reasons, then the most missed questions. */
+export function classLines(
+  { grades, questions }: ClassGrading,
+  labs: readonly Lab[],
+  language: Language,
+): string[] {
+  const format = (text: CatalogueText): string => formatText(text, language)
+  const studentLines = grades.flatMap((grade) => [
+    `${resultText(outcomeOf(grade), language)} ${studentLabel(grade)} (${titleOf(grade.lab, labs, language)}): ${format(scoreText(grade))}`,
+    ...failureReasons(grade.steps).map((reason) => `  - ${format(reason)}`),
+    ...grade.remarks.map((remark) => `  ! ${format(remark)}`),
+  ])
+  const missedQuestionLines = questions.flatMap(({ lab, step: id, count, rightCount, answers }) => {
+    const step = findQuestionStep(id, lab, labs)
+    if (step === null || rightCount === null || rightCount === count) return []
+    const [title, question] = [titleOf(lab, labs, language), questionLine(step, language)]
+    const missed = format(
+      textFor('grades.wrongFirstAnswers', { count: count - rightCount, total: count, title, question }),
+    )
+    const answerCounts = listedAnswers(step, answers, language)
+      .map(({ text, times, isRight }) => `${times} × ${text}${isRight ? ' ✓' : ''}`)
+      .join(' | ')
+    return [
+      answerCounts === '' ? missed : format(textFor('grades.withFirstAnswers', { missed, answerCounts })),
+    ]
+  })
+  return [...studentLines, ...missedQuestionLines]
+}
+
+/** Padded, so that the names line up. */
+export function resultText(outcome: ReturnType<typeof outcomeOf>, language: Language): string {
+  return formatText(textFor(`grades.${outcome}`), language).padEnd(language === 'en' ? 10 : 0)
+}

@@ -1,0 +1,109 @@
+/** Grades submissions side by side, each on a thread of its own. */
+import { coreCount, startThread } from '#platform/threads.ts'
+import { reasonOf, UserError } from '../../../contract/user-error.ts'
+import type { Lab } from '../../../core/lab/lab.ts'
+import type { SubmissionGrade } from '../../../core/lab/submission.ts'
+import { textFor } from '../../../core/text/catalogue-text.ts'
+import { throwIfAborted } from '../../../platform/event-loop.ts'
+import { OverBudget } from '../../../platform/thread.ts'
+import { StalledError } from '../../../platform/watchdog.ts'
+import { createCaller, type Caller } from '../../../platform/worker-call.ts'
+import type { GraderCalls, GraderNotification } from './grader.worker.ts'
+import type { SubmissionOptions } from './submission-grading.ts'
+
+export type PoolGradingOptions = Pick<SubmissionOptions, 'seeds' | 'isRegrade' | 'signal' | 'onProgress'>
+
+interface Grader {
+  readonly call: Caller<GraderCalls>
+  readonly end: () => Promise<void>
+  onProgress: SubmissionOptions['onProgress']
+}
+
+/** A thread is several times slower until its code is compiled, so it waits this long for another submission. */
+const idleMsMax = 10_000
+
+export class GraderPool {
+  readonly #size: number
+  readonly #idle: Grader[] = []
+  /** The submissions that wait for a thread, oldest first. */
+  readonly #waiting: (() => void)[] = []
+  /** The number of submissions that are being graded or wait. */
+  #count = 0
+  #timer: ReturnType<typeof setTimeout> | undefined
+
+  constructor(size = coreCount) {
+    this.#size = size
+  }
+
+  /** Like `gradeSubmission`. If its thread fails, the submission is tried on another one before it is refused. */
+  async grade(
+    file: string,
+    text: string,
+    labs: readonly Lab[],
+    options: PoolGradingOptions,
+  ): Promise<SubmissionGrade> {
+    clearTimeout(this.#timer)
+    // Also without a wait, this lets the submissions that arrive together be counted before they share the cores.
+    await new Promise<void>((start) => (++this.#count > this.#size ? this.#waiting.push(start) : start()))
+    const attempt = (): Promise<SubmissionGrade> => this.#attempt(file, text, labs, options)
+    try {
+      return await attempt().catch((error: unknown) => (isRefusal(error) ? Promise.reject(error) : attempt()))
+    } catch (error) {
+      throw isRefusal(error)
+        ? error
+        : new UserError(textFor('grades.graderFailed', { reason: reasonOf(error) }))
+    } finally {
+      this.#waiting.shift()?.()
+      if (--this.#count === 0) this.#timer = setTimeout(() => void this.close(), idleMsMax)
+    }
+  }
+
+  /** Ends the idle threads. */
+  async close(): Promise<void> {
+    clearTimeout(this.#timer)
+    await Promise.all(this.#idle.splice(0).map(({ end }) => end()))
+  }
+
+  async #attempt(
+    file: string,
+    text: string,
+    labs: readonly Lab[],
+    { seeds, isRegrade, signal, onProgress }: PoolGradingOptions,
+  ): Promise<SubmissionGrade> {
+    throwIfAborted(signal)
+    const grader = this.#idle.pop() ?? this.#start()
+    grader.onProgress = onProgress
+    // The thread stops by itself, so that it removes its temporary files.
+    const stop = (): void => void grader.call('stop').catch(() => undefined)
+    signal?.addEventListener('abort', stop)
+    try {
+      const threadsMax = Math.ceil(this.#size / this.#count)
+      const grade = await grader.call('grade', file, text, labs, { seeds, isRegrade, threadsMax })
+      this.#idle.push(grader)
+      return grade
+    } catch (error) {
+      if (isRefusal(error)) this.#idle.push(grader)
+      else await grader.end()
+      throw error
+    } finally {
+      signal?.removeEventListener('abort', stop)
+    }
+  }
+
+  #start(): Grader {
+    const thread = startThread('grader', import.meta.url)
+    const { call, abandon } = createCaller<GraderCalls>(thread)
+    const grader: Grader = { call, end: () => thread.end(), onProgress: undefined }
+    thread.on('message', (message) => {
+      const notification = message as GraderNotification
+      if (notification.kind === 'progress') grader.onProgress?.(notification.part)
+    })
+    thread.onFailure(abandon)
+    return grader
+  }
+}
+
+/** Whether the error is the grader's own answer, which another attempt would repeat. */
+function isRefusal(error: unknown): error is UserError {
+  return error instanceof UserError && !(error instanceof StalledError || error instanceof OverBudget)
+}

@@ -1,0 +1,102 @@
+/** Gradescope's `results.json` for one student's upload. Students read it, so it has no remarks about other files. */
+import { formatText } from '../../../core/text/format.ts'
+import { titleOf } from '../../../core/lab/lab-names.ts'
+import type { Lab } from '../../../core/lab/lab.ts'
+import { scoreText } from '../../../core/lab/score.ts'
+import {
+  failureReasons,
+  freeTextOf,
+  isUndecided,
+  studentLabel,
+  type GradedStep,
+} from '../../../core/lab/submission.ts'
+import { namesUploader, uploaderLabel } from '../../../core/lab/uploader.ts'
+import type { Language } from '../../../core/text/language.ts'
+import { problemAt, textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
+import type { ClassGrading } from './class-grading.ts'
+import { refusedLines } from './class-text.ts'
+
+interface GradescopeTest {
+  readonly name: string
+  readonly score?: number
+  readonly max_score?: number
+  readonly output: string
+}
+
+export interface GradescopeResults {
+  readonly score: number
+  readonly output: string
+  readonly output_format: 'text'
+  readonly test_output_format: 'text'
+  readonly test_name_format: 'text'
+  readonly tests: readonly GradescopeTest[]
+}
+
+/** Otherwise Gradescope may render a student's text as HTML. */
+const plainText = { output_format: 'text', test_output_format: 'text', test_name_format: 'text' } as const
+
+/** Builds the results. The score is 0, with an explanation, unless the upload has exactly one submission for `lab`, which names an uploader. */
+export function gradescopeResults(
+  grading: ClassGrading,
+  lab: Lab,
+  labs: readonly Lab[],
+  language: Language,
+): GradescopeResults {
+  const format = (sentence: CatalogueText): string => formatText(sentence, language)
+  const title = lab.title[language]
+  const labGrades = grading.grades.filter((grade) => grade.lab === lab.id)
+  const ignored = [
+    ...refusedLines(grading, language),
+    ...grading.grades
+      .filter((grade) => !labGrades.includes(grade))
+      .map((grade) =>
+        format(
+          problemAt(grade.file, textFor('grades.wrongLab', { title: titleOf(grade.lab, labs, language) })),
+        ),
+      ),
+  ]
+  const [grade] = labGrades
+  if (grade === undefined || labGrades.length > 1) {
+    const problem = format(textFor('grades.needsOneSubmission', { count: labGrades.length, title }))
+    return { score: 0, output: [problem, ...ignored].join('\n'), ...plainText, tests: [] }
+  }
+  if (grade.uploader !== undefined && !namesUploader(grade, grade.uploader)) {
+    const names = { uploader: uploaderLabel(grade.uploader), author: studentLabel(grade) }
+    const output = [textFor('grades.uploadedByOther', names), textFor('grades.enterOwnName')].map(format)
+    return { score: 0, output: [...output, ...ignored].join('\n'), ...plainText, tests: [] }
+  }
+  const summary = `${studentLabel(grade)} (${title}): ${format(scoreText(grade))}`
+  const warnings = grade.steps.some(isUndecided) ? [format(textFor('grades.scoreIncomplete'))] : []
+  return {
+    score: grade.points,
+    output: [...warnings, summary, ...grade.remarks.map(format), ...ignored].join('\n'),
+    ...plainText,
+    tests: grade.steps.map((step) => testOf(step, format)),
+  }
+}
+
+/**
+ * Converts a step to a Gradescope test. A free text gets no score, because the teacher grades it in a separate
+ * question. Nor does a step that is undecided and has earned nothing yet.
+ */
+function testOf(step: GradedStep, format: (sentence: CatalogueText) => string): GradescopeTest {
+  const reasons = failureReasons([step])
+  if (step.kind === 'free-text')
+    return {
+      name: format(textFor('grades.gradedByTeacher', { step: step.step, pointsMax: step.pointsMax })),
+      output: freeTextOf(step) ?? reasons.map(format).join('\n'),
+    }
+  if (isUndecided(step) && step.points === 0)
+    return {
+      name: format(textFor('grades.pendingStep', { step: step.step, points: step.pointsPending })),
+      output: reasons.map(format).join('\n'),
+    }
+  if (step.passed && step.points + step.pointsPending < step.pointsMax)
+    reasons.push(textFor('grades.firstAnswerCounts'))
+  return {
+    name: step.step,
+    score: step.points,
+    max_score: step.pointsMax,
+    output: reasons.map(format).join('\n'),
+  }
+}

@@ -1,0 +1,629 @@
+/** Reads a submission and grades its steps. */
+import { isObject } from '../../../contract/guard/field.ts'
+import { validateWith } from '../../../contract/guard/validate.ts'
+import { refuseNewerFormat } from '../../../contract/guard/newer-format.ts'
+import { submissionGuard } from '../../../contract/guard/submission-guard.ts'
+import { storedFormats } from '../../stored-formats.ts'
+import type { LabHistory } from '../../../contract/lab.ts'
+import { UserError } from '../../../contract/user-error.ts'
+import { submissionKind } from '../../../contract/submission-file.ts'
+import { driverCapabilities, type Experiment } from '../../../core/experiment/experiment.ts'
+import {
+  isClose,
+  isKey,
+  noAttempts,
+  selectedIn,
+  type Attempts,
+  type GivenAnswer,
+  type QuestionStep,
+  type LabAnswer,
+} from '../../../core/lab/answers.ts'
+import { evaluateStep } from '../../../core/lab/evaluate.ts'
+import { factsOf, parseFactReference } from '../../../core/lab/facts.ts'
+import { forStudent } from '../../../core/lab/for-student.ts'
+import { writtenLength } from '../../../core/lab/identical-work.ts'
+import { isIncidentStep, type IncidentStep } from '../../../core/lab/incident/incident.ts'
+import { resultOfAttempt } from '../../../core/lab/incident/recorded-attempt.ts'
+import { stepName } from '../../../core/lab/lab-names.ts'
+import type {
+  EstimateStep,
+  ExperimentStep,
+  Lab,
+  LabCheckItem,
+  ObservationStep,
+  ProgrammingStep,
+} from '../../../core/lab/lab.ts'
+import {
+  acceptedFigures,
+  figureKey,
+  figureMarks,
+  matchesFigures,
+  observedQuantities,
+  type AcceptedFigures,
+} from '../../../core/lab/observation.ts'
+import { isLiveStep } from '../../../core/lab/restart-check.ts'
+import { runMismatchProblem } from '../../../core/lab/run-match.ts'
+import { seedCountOf, seedsProblem, type SeedRange } from '../../../core/lab/program.ts'
+import { findRevision, firstRelease } from '../../../core/lab/revision.ts'
+import {
+  figuresScore,
+  isScored,
+  roundedPoints,
+  stepScore,
+  totalScore,
+  type Score,
+  type ScoredStep,
+} from '../../../core/lab/score.ts'
+import {
+  isUndecided,
+  type GradedStep,
+  type Submission,
+  type SubmissionGrade,
+  type SubmittedRun,
+} from '../../../core/lab/submission.ts'
+import {
+  changeOf,
+  recordsWording,
+  tasksOf,
+  withCurrentFigures,
+  withCurrentKeys,
+} from '../../../core/lab/tasks.ts'
+import type { PuzzleStep } from '../../../core/lab/puzzle.ts'
+import { playProblems } from '../../../core/board/puzzle-problem.ts'
+import { puzzleResult } from '../../../core/board/puzzle-result.ts'
+import { studentPuzzle } from '../../../core/board/student-puzzle.ts'
+import { interruptedFingerprint } from '../../../core/report/document.ts'
+import type { LabWork } from '../../../core/report/lab/lab-work.ts'
+import { problemAt, textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
+import { loadCode } from '../../../drivers/code/load-code.ts'
+import { recordedExperiment } from '../../recording/recording-guard.ts'
+import { parseJson, TruncatedJson } from '../../user-json.ts'
+import type { CodeTester } from '../../code/code-tester.ts'
+import { stepTester } from '../../code/step-test.ts'
+import { hasOtherOpening, verifiedAttempt } from './incident-recording.ts'
+import { isCorrectAnswer, isDecided, checkedHistory } from '../lab-history.ts'
+import { isFormerFile, isGradedAsCurrent } from '../files/lab-revisions.ts'
+import { findLab, isShipped, stepOf } from '../labs.ts'
+import { testProgram } from './program-test.ts'
+import { SubmissionReplays, type SubmissionReplay } from './submission-replays.ts'
+
+/** Parses a submission, or refuses it with the reason. */
+export function parseSubmission(text: string): Submission {
+  const value = parseSubmissionJson(text)
+  refuseNewerFormat(value, storedFormats.submission)
+  const { runs, ...rest } = validateWith(submissionGuard, value)
+  const complete: { [step: string]: SubmittedRun } = {}
+  for (const [step, run] of Object.entries(runs))
+    complete[step] = { ...run, experiment: recordedExperiment(run.experiment) }
+  return { ...rest, runs: complete }
+}
+
+function parseSubmissionJson(text: string): unknown {
+  try {
+    const value = parseJson(text)
+    if (isObject(value) && 'kind' in value && value.kind === submissionKind) return value
+  } catch (error) {
+    // The kind comes first in the file, so a damaged submission is still recognisable.
+    if (text.slice(0, 200).includes(submissionKind))
+      throw error instanceof TruncatedJson ? new UserError(textFor('grades.submissionTruncated')) : error
+  }
+  throw new UserError(textFor('grades.notSubmission'))
+}
+
+export interface SubmissionOptions {
+  readonly signal?: AbortSignal | undefined
+  /** Overrides the seeds of every programming step. */
+  readonly seeds?: SeedRange | undefined
+  /** Applies the current keys of a teacher's lab also to questions that have been reworded since. */
+  readonly isRegrade?: boolean | undefined
+  /** A `stepTester` whose threads are reused. By default the submission gets its own. */
+  readonly tester?: CodeTester | undefined
+  /** The most threads for the seeds of a programming step. By default, one per core. */
+  readonly threadsMax?: number | undefined
+  /** Called with the estimated part that is done, from 0 to 1. */
+  readonly onProgress?: ((part: number) => void) | undefined
+}
+
+/** Replays the runs, tests the code and scores every step. `file`: its name in the result. `labs`: current revisions first. */
+export function gradeSubmission(
+  file: string,
+  text: string,
+  labs: readonly Lab[],
+  options: SubmissionOptions = {},
+): Promise<SubmissionGrade> {
+  return withGradedWork(file, text, labs, options, async ({ grade }) => grade)
+}
+
+export interface GradedWork extends Pick<
+  LabWork,
+  'lab' | 'submission' | 'grade' | 'remarks' | 'isRevisionKnown'
+> {
+  readonly replays: SubmissionReplays
+}
+
+/** Like `gradeSubmission`, but passes the grade to `read` while the replayed runs are still open. */
+export async function withGradedWork<T>(
+  file: string,
+  text: string,
+  labs: readonly Lab[],
+  options: SubmissionOptions,
+  read: (work: GradedWork) => Promise<T>,
+): Promise<T> {
+  const { signal, seeds, isRegrade, tester = stepTester() } = options
+  const problem = seeds === undefined ? null : seedsProblem(seeds)
+  if (problem !== null) throw new UserError(problem)
+  const submission = parseSubmission(text)
+  const current = findLab(labs, submission.lab.id)
+  const { id } = current
+  const revisions = labs.filter((lab) => lab.id === id && !isFormerFile(lab, current))
+  const { revision, remarks: revisionRemarks } = revisionFor(submission, revisions)
+  const lab = forStudent(revision, submission.student)
+  const replays = new SubmissionReplays(submission, signal)
+  try {
+    const isEdited = findRevision(revisions, id, submission.lab.hash) === undefined
+    const work = { ...options, lab, submission, replays, isEdited, tester }
+    const { steps, remarks: editRemarks } =
+      isEdited && !isShipped(id)
+        ? await gradeAfterEdit(work, findRevision(labs, id, submission.lab.hash))
+        : { steps: await (isEdited ? gradeUnknownRevision(work) : gradeSteps(work)), remarks: [] }
+    const { student, madeAt } = submission
+    const studentId = submission.studentId?.trim() || null
+    const passed = steps.every((step) => step.passed)
+    const remarks = [...revisionRemarks, ...editRemarks, ...remarksOn(steps, lab)]
+    const grade = {
+      file,
+      student,
+      studentId,
+      lab: lab.id,
+      revision: submission.lab.hash,
+      madeAt,
+      passed,
+      ...totalScore(steps),
+      steps,
+      remarks: [...remarks, ...(isShipped(lab.id) ? [] : playProblems(revision, 0))],
+    }
+    const former = isEdited ? findRevision(labs, id, submission.lab.hash) : undefined
+    const asSeen =
+      former === undefined ? lab : withCurrentKeys(forStudent(former, student), lab, isRegrade ?? false)
+    const isRevisionKnown = !isEdited || former !== undefined
+    return await read({ lab: asSeen, submission, grade, remarks, isRevisionKnown, replays })
+  } finally {
+    replays.close()
+    if (options.tester === undefined) await tester.close()
+  }
+}
+
+async function gradeSteps(work: StudentWork): Promise<GradedStep[]> {
+  const scored = work.lab.steps.filter(isScored)
+  const total = scored.reduce((sum, step) => sum + effortOf(step, work), 0)
+  const steps: GradedStep[] = []
+  let done = 0
+  for (const step of scored) {
+    const onProgress = (part: number): void => work.onProgress?.((done + part * effortOf(step, work)) / total)
+    steps.push(await gradeStep(step, { ...work, onProgress }))
+    onProgress(1)
+    done += effortOf(step, work)
+  }
+  return steps
+}
+
+/** Roughly the number of runs that grading a step takes. */
+function effortOf(step: ScoredStep, { seeds }: StudentWork): number {
+  return step.kind === 'programming' ? seedCountOf(seeds ?? step.seeds) : 1
+}
+
+/** A built-in lab's unknown revision, such as that of a newer release, may ask for other work, so nothing counts as wrong. */
+async function gradeUnknownRevision(work: StudentWork): Promise<GradedStep[]> {
+  return (await gradeSteps(work)).map((graded) => {
+    if (graded.passed && graded.points + graded.pointsPending === graded.pointsMax) return graded
+    const name = stepName(work.lab, graded.step)
+    const pointsPending = roundedPoints(graded.pointsMax - graded.points)
+    return {
+      ...graded,
+      pointsPending,
+      wasRight: null,
+      items: [failedItem(textFor('grades.needsRevision', { name }))],
+    }
+  })
+}
+
+async function gradeStep(step: ScoredStep, work: StudentWork): Promise<GradedStep> {
+  if (step.kind === 'puzzle') return gradePuzzle(step, work)
+  if (step.kind === 'programming') return gradeProgram({ ...step, seeds: work.seeds ?? step.seeds }, work)
+  return step.kind === 'experiment' ? gradeExperiment(step, work) : gradeAnswer(step, work)
+}
+
+/**
+ * Grades work for a teacher's lab that has been edited since. The former file decides a replaced question, and the points
+ * that the current file withholds for a changed task. Without that file they stay pending, so it never changes a decided point.
+ */
+async function gradeAfterEdit(
+  work: StudentWork,
+  formerFile: Lab | undefined,
+): Promise<Pick<SubmissionGrade, 'steps' | 'remarks'>> {
+  const { lab, submission, isRegrade = false } = work
+  const former = formerFile === undefined ? null : forStudent(formerFile, submission.student)
+  const [tasks, asked] = [tasksOf(lab), former === null ? submission.tasks : tasksOf(former)]
+  const rekeyed = former === null ? null : withCurrentKeys(former, lab, isRegrade)
+  const steps: GradedStep[] = []
+  const remarks: CatalogueText[] =
+    recordsWording(asked) || isRegrade ? [] : [textFor('grades.wordingUnknown')]
+  for (const graded of await gradeSteps(work)) {
+    const name = stepName(lab, graded.step)
+    const withheld = roundedPoints(graded.pointsMax - graded.points - graded.pointsPending)
+    const change = asked && changeOf(asked[graded.step], tasks[graded.step]!, isRegrade)
+    const mayHaveChanged = change === undefined ? !isDecidedByKey(graded, lab) : change !== 'none'
+    const formerStep = rekeyed?.steps.filter(isScored).find(({ id }) => id === graded.step)
+    if (change === 'question') {
+      const asSeen = formerStep && (await gradeStep(formerStep, { ...work, lab: rekeyed!, isEdited: false }))
+      const sentence = textFor('grades.questionNeedsFormerLab', { name, revision: submission.lab.hash })
+      steps.push(asSeen ?? undecided(graded, sentence))
+      if (asSeen !== undefined) remarks.push(textFor('grades.gradedByFormerQuestion', { name }))
+    } else if (!mayHaveChanged || isUndecided(graded) || (graded.passed && withheld === 0)) steps.push(graded)
+    else if (rekeyed === null) {
+      const sentence = textFor('grades.needsFormerLab', { name, revision: submission.lab.hash })
+      steps.push({ ...graded, pointsPending: withheld, items: [failedItem(sentence)] })
+    } else if (formerStep === undefined) remarks.push(textFor('grades.stepAddedSince', { name }))
+    else {
+      let regraded = await gradeStep(formerStep, { ...work, lab: rekeyed })
+      const corrected = withCurrentFigures(formerStep, lab)
+      if (corrected !== null) {
+        const other = await gradeStep(corrected, { ...work, lab: rekeyed })
+        if (other.points > regraded.points) regraded = other
+      }
+      steps.push(regraded.points >= graded.points ? regraded : graded)
+      const remark = corrected === null ? 'grades.gradedByFormerTask' : 'grades.gradedByEitherKey'
+      if (regraded.points >= graded.points) remarks.push(textFor(remark, { name }))
+    }
+  }
+  if (steps.length === 0) throw new UserError(textFor('grades.noStepInCommon'))
+  return { steps, remarks }
+}
+
+function undecided(graded: GradedStep, reason: CatalogueText): GradedStep {
+  const items = [failedItem(reason)]
+  return { ...graded, passed: false, points: 0, pointsPending: graded.pointsMax, wasRight: null, items }
+}
+
+/** A step whose test was stopped by something other than the work. */
+function unfinished(graded: GradedStep, name: CatalogueText, reason: CatalogueText): GradedStep {
+  return undecided(graded, problemAt(name, textFor('grades.testUnfinished', { reason })))
+}
+
+/** For submissions that record no tasks: whether the work is a passed step, or an answer that the key can decide. */
+function isDecidedByKey({ step: id, passed, answer }: GradedStep, { steps }: Lab): boolean {
+  const step = steps.find((candidate) => candidate.id === id)!
+  if (answer === null || !('options' in step)) return passed || (answer !== null && step.kind === 'number')
+  return selectedIn(answer.first ?? answer.last).every((option) => step.options.some((o) => o.id === option))
+}
+
+/** The released revision that a submission was done for, or else the current one, as after a teacher's correction. */
+function revisionFor(
+  { lab: { id, hash }, runs, student }: Submission,
+  labs: readonly Lab[],
+): { revision: Lab; remarks: CatalogueText[] } {
+  const current = findLab(labs, id)
+  const submittedRevision = findRevision(labs, current.id, hash)
+  if (submittedRevision === undefined) {
+    // The student's release may have had other presets, from which a teacher's lab inherits.
+    const readings = isShipped(current.id) ? [] : labs
+    const fitting = readings.find((lab) =>
+      forStudent(lab, student).steps.every(
+        (step) =>
+          step.kind !== 'experiment' ||
+          !(step.id in runs) ||
+          runMismatchProblem(step, runs[step.id]!.experiment) === null,
+      ),
+    )
+    const remark = isShipped(current.id)
+      ? textFor('grades.unknownRevision', { revision: hash })
+      : textFor('lab.hand-in.older-lab')
+    return { revision: fitting ?? current, remarks: [remark] }
+  }
+  // The second release imported progress from the first, and submitted those old runs under its own revision. Grade
+  // them by the first release's steps.
+  const firstSteps = findRevision(labs, current.id, firstRelease)?.steps ?? []
+  const steps = submittedRevision.steps.map((step) => {
+    if (step.kind !== 'experiment' || runs[step.id]?.protocolVersion !== 'unknown') return step
+    return firstSteps.find((first) => first.kind === step.kind && first.id === step.id) ?? step
+  })
+  const revision = { ...submittedRevision, steps }
+  return {
+    revision,
+    remarks: isGradedAsCurrent(revision, current) ? [] : [textFor('lab.hand-in.earlier-revision')],
+  }
+}
+
+function remarksOn(steps: readonly GradedStep[], lab: Lab): CatalogueText[] {
+  return steps.flatMap(({ step, passed, run }) => {
+    if (run === null) return []
+    if (run.proof === 'repeated')
+      return lab.steps.some((other) => other.id === step && isLiveStep(other))
+        ? [textFor('lab.hand-in.simulated', { step: stepName(lab, step) })]
+        : []
+    // Unlike other live runs, that of an incident has been verified.
+    const isInDoubt = run.proof === 'changed' || run.proof === 'other-version'
+    if (isIncidentStep(lab.steps.find(({ id }) => id === step))) {
+      if (!isInDoubt) return []
+      if (passed) return [textFor('grades.recording.otherTrace', { name: stepName(lab, step) })]
+    }
+    // Under another build, the node that the learner crashed by hand may not be the leader.
+    const remark = run.proof === 'other-version' && !passed ? 'other-version-failed' : run.proof
+    return [textFor(`lab.hand-in.${remark}`, { step: stepName(lab, step) })]
+  })
+}
+
+interface StudentWork extends SubmissionOptions {
+  readonly lab: Lab
+  readonly submission: Submission
+  readonly replays: SubmissionReplays
+  readonly tester: CodeTester
+  /** Whether the lab has changed since the student worked on it. */
+  readonly isEdited: boolean
+}
+
+async function gradeAnswer(step: QuestionStep, work: StudentWork): Promise<GradedStep> {
+  const recorded = work.submission.answers[step.id]
+  const answer = recorded === undefined || String(recorded.last).trim() === '' ? null : recorded
+  const figures = step.kind === 'observation' ? await figuresOfSubmittedRun(step, work) : null
+  const history = step.kind === 'history' && answer !== null ? await checkedHistory(step) : null
+  const isCorrect = answerPredicateOf(step, figures, history)
+  const first = answer?.first ?? null
+  const mustBeRight = ['question', 'number', 'history', 'observation'].includes(step.kind)
+  const lacksRun = step.kind === 'observation' && figures === null
+  const isLastRight = answer !== null && isCorrect?.(answer.last) === true
+  const counted = work.submission.attempts?.[step.id]
+  // An observation's first answer may have been right for a run that the student has since replaced.
+  const wasRightForOtherRun = step.kind === 'observation' && isLastRight && counted?.passedAt === 1
+  const wasRight =
+    isCorrect === null || first === null || lacksRun ? null : isCorrect(first) || wasRightForOtherRun
+  // Under a wrong key, a student had to abandon a right first answer.
+  const isRekeyed = work.isEdited && mustBeRight
+  const passed = answer !== null && (!mustBeRight || isLastRight || (isRekeyed && wasRight === true))
+  const attempts =
+    isRekeyed && counted !== undefined
+      ? rekeyedAttempts(step, counted, wasRight === true, isLastRight)
+      : counted
+  const isRight = step.kind === 'estimate' ? await isCloseEstimate(step, first, work) : wasRight === true
+  const name = stepName(work.lab, step.id)
+  const failure = lacksRun ? 'grades.answerNotChecked' : 'grades.lastAnswerWrong'
+  const reason = textFor(answer === null ? 'grades.noAnswer' : failure, { name })
+  const graded: GradedStep = {
+    step: step.id,
+    kind: step.kind,
+    passed,
+    ...(step.kind === 'observation' && step.isMarkedByFigure
+      ? scoreByFigure(step, answer, figures, work)
+      : stepScore(step, { isRight, passed, attempts: answer === null ? undefined : attempts })),
+    answer,
+    wasRight,
+    ...(step.kind === 'observation' &&
+      step.isMarkedByFigure && { marks: figureMarks(step, answer?.last ?? '', figures) }),
+    attempts: attempts?.count ?? null,
+    run: null,
+    items: passed ? [] : [failedItem(reason)],
+  }
+  if (history === null || isDecided(history)) return graded
+  return unfinished(graded, name, textFor('labHistory.undecided'))
+}
+
+/** The attempts under a key that may have been corrected since they were counted. Only the first and last are known. */
+function rekeyedAttempts(
+  { kind }: QuestionStep,
+  { count, passedAt }: Attempts,
+  isFirstRight: boolean,
+  isLastRight: boolean,
+): Attempts {
+  // An observation's first answer may have been right for a run that the student has since replaced.
+  if (isFirstRight || (kind === 'observation' && isLastRight && passedAt === 1)) return { count, passedAt: 1 }
+  if (isLastRight) return { count, passedAt: passedAt === 2 ? 2 : count }
+  return { count, passedAt: passedAt === count ? null : passedAt }
+}
+
+function scoreByFigure(
+  step: ObservationStep,
+  answer: GivenAnswer | null,
+  figures: AcceptedFigures | null,
+  { submission, isEdited }: StudentWork,
+): Score {
+  const last = figureMarks(step, answer?.last ?? '', figures)
+  const first = figureMarks(step, answer?.first ?? '', figures)
+  const results = last.map((isLastRight, index) => {
+    const key = figureKey(step, index)
+    const counted = submission.attempts?.[key] ?? noAttempts
+    // Up to release 0.4.0, the app rejected an event that looks like the expected one.
+    const wasRejected = first[index]! ? counted.passedAt !== 1 : isLastRight && counted.passedAt === null
+    if (!isEdited && !(wasRejected && counted.count > 0))
+      return { key, isRight: isLastRight, attempts: counted }
+    const attempts = rekeyedAttempts(step, counted, first[index]!, isLastRight)
+    return { key, isRight: isLastRight || first[index]!, attempts }
+  })
+  const marks = results.map(({ isRight }) => isRight)
+  return figuresScore(step, marks, Object.fromEntries(results.map(({ key, attempts }) => [key, attempts])))
+}
+
+/** Returns a predicate for the correct answers to a step, or null if the step has no right or wrong answer. */
+function answerPredicateOf(
+  step: QuestionStep,
+  figures: AcceptedFigures | null,
+  history: LabHistory | null,
+): ((answer: LabAnswer) => boolean) | null {
+  if (step.kind === 'estimate' || step.kind === 'free-text') return null
+  if (step.kind === 'observation') return (answer) => matchesFigures(step, answer, figures)
+  if (step.kind !== 'history') return (answer) => isKey(step, answer)
+  return history === null ? null : (answer) => isCorrectAnswer(step, history, answer)
+}
+
+/** Null unless the run passes its step, which a run with a classmate's seed does not. */
+async function figuresOfSubmittedRun(
+  step: ObservationStep,
+  work: StudentWork,
+): Promise<AcceptedFigures | null> {
+  const about = stepOf(work.lab, step.about, ['experiment'])
+  const { items } = await checkRun(about, work)
+  if (!items.every(({ passed }) => passed)) return null
+  const { run } = await work.replays.of(step.about)
+  return acceptedFigures(step, factsOf(run, observedQuantities(step), about))
+}
+
+async function isCloseEstimate(
+  step: EstimateStep,
+  guess: LabAnswer | null,
+  work: StudentWork,
+): Promise<boolean> {
+  if (typeof guess !== 'number') return false
+  if (step.theoretical !== undefined) return isClose(step, guess, step.theoretical)
+  const [id, fact] = parseFactReference(step.fact)
+  const replay = await replayOf(id, work)
+  if (replay === null || replay.proof === 'changed') return false
+  const about = stepOf(work.lab, id!, ['experiment'])
+  const measured = factsOf(replay.run, about.facts, about)[fact]
+  return typeof measured === 'number' && isClose(step, guess, measured)
+}
+
+/**
+ * Replays a step's run. Returns null if there is no run of the step's own experiment; a different experiment is not
+ * replayed, because it could take arbitrarily long.
+ */
+async function replayOf(
+  id: string | null,
+  { lab, submission, replays }: StudentWork,
+): Promise<SubmissionReplay | null> {
+  const run = id === null ? undefined : submission.runs[id]
+  if (id === null || run === undefined) return null
+  return runMismatchProblem(stepOf(lab, id, ['experiment']), run.experiment) === null ? replays.of(id) : null
+}
+
+async function gradeExperiment(step: ExperimentStep, work: StudentWork): Promise<GradedStep> {
+  const checked = await checkRun(step, work)
+  const graded = checkedStep(step, checked, work)
+  // A recording cannot be made again with this build, as a simulated run is.
+  const isUnverified = isIncidentStep(step) && checked.run?.proof === 'other-version' && !graded.passed
+  return isUnverified ? undecided(graded, checked.items[0]!.sentence) : graded
+}
+
+function gradePuzzle(step: PuzzleStep, { lab, submission }: StudentWork): GradedStep {
+  const play = submission.plays?.[step.id] ?? { moves: [] }
+  const { passed, score, replay, problem } = puzzleResult(studentPuzzle(step), play)
+  return {
+    step: step.id,
+    kind: step.kind,
+    passed,
+    ...score,
+    answer: null,
+    wasRight: replay === null || replay.differsAt === null ? null : replay.predicted === replay.differsAt,
+    attempts: null,
+    run: null,
+    items: problem === null ? [] : [failedItem(problemAt(stepName(lab, step.id), problem))],
+  }
+}
+
+async function gradeProgram(step: ProgrammingStep, work: StudentWork): Promise<GradedStep> {
+  const name = stepName(work.lab, step.id)
+  const source = work.submission.programs?.[step.id]
+  if (typeof source !== 'string')
+    return checkedStep(step, { run: null, items: [failedItem(textFor('labProgram.noCode', { name }))] }, work)
+  const { passed, sentence, isUnfinished } = await testProgram(work.tester, step, source, {
+    signal: work.signal,
+    threadsMax: work.threadsMax,
+    onProgress: ({ seeds: done }, total) => work.onProgress?.(done / total),
+  })
+  const graded = {
+    ...checkedStep(step, { run: null, items: [{ passed, sentence: problemAt(name, sentence) }] }, work),
+    source,
+    writtenLength: writtenLength(source, step.skeleton.source),
+  }
+  return isUnfinished === true ? unfinished(graded, name, sentence) : graded
+}
+
+function checkedStep(
+  step: ExperimentStep | ProgrammingStep,
+  { run, items }: Pick<GradedStep, 'run' | 'items'>,
+  work: StudentWork,
+): GradedStep {
+  const passed = items.every((item) => item.passed)
+  return {
+    step: step.id,
+    kind: step.kind,
+    passed,
+    ...stepScore(step, { isRight: passed, passed }),
+    answer: null,
+    wasRight: null,
+    attempts: work.submission.attempts?.[step.id]?.count ?? null,
+    run,
+    items,
+  }
+}
+
+async function checkRun(step: ExperimentStep, work: StudentWork): Promise<Pick<GradedStep, 'run' | 'items'>> {
+  const name = stepName(work.lab, step.id)
+  const submitted = work.submission.runs[step.id]
+  if (submitted === undefined)
+    return { run: null, items: [failedItem(textFor('lab.hand-in.no-run', { step: name }))] }
+  const { id, fingerprint, experiment } = submitted
+  const problem = runMismatchProblem(step, experiment)
+  if (problem !== null) {
+    const reason =
+      step.perStudent && problem.values['place'] === 'seed'
+        ? textFor('grades.runOfOtherName', {
+            name,
+            student: work.submission.student,
+            has: String(experiment.seed),
+            asked: String(step.experiment.seed),
+          })
+        : problemAt(name, problem)
+    return { run: null, items: [failedItem(reason)] }
+  }
+  if (isIncidentStep(step)) return checkAttempt(step, submitted, work)
+  const { run, proof } = await work.replays.of(step.id)
+  const baseline = await replayOf(step.against, work)
+  const { items } = evaluateStep(step, run, baseline?.run ?? null)
+  // Interrupted runs all have the same fingerprint, which must not mark them as copies.
+  const isHandmade = fingerprint !== interruptedFingerprint && hasManualActions(step.experiment, experiment)
+  return {
+    run: { id, fingerprint, isHandmade, proof },
+    items: proof === 'changed' ? [...items, failedItem(textFor('grades.runEdited', { name }))] : items,
+  }
+}
+
+async function checkAttempt(
+  step: IncidentStep,
+  { id, excerpt }: SubmittedRun,
+  { lab, submission, replays }: StudentWork,
+): Promise<Pick<GradedStep, 'run' | 'items'>> {
+  const name = stepName(lab, step.id)
+  const { file, proof } = await replays.of(step.id)
+  const { fingerprint, experiment } = file.record
+  const run = { id, fingerprint, isHandmade: fingerprint !== interruptedFingerprint, proof }
+  if (proof === 'changed') return { run, items: [failedItem(textFor('grades.runEdited', { name }))] }
+  await loadCode(step.experiment)
+  const { attempt, problem, isOtherTrace } = verifiedAttempt(step, file, excerpt !== undefined)
+  if (hasOtherOpening(step, attempt))
+    return {
+      run: null,
+      items: [failedItem(textFor('grades.otherOpening', { name, student: submission.student }))],
+    }
+  if (problem === null) {
+    const { items, passed } = resultOfAttempt(attempt)
+    if (isOtherTrace) return { run: passed ? { ...run, proof: 'other-version' } : run, items }
+    const isSimulated = proof !== 'other-version' && driverCapabilities[experiment.driver].hasVirtualTime
+    return { run: { ...run, proof: isSimulated ? 'repeated' : proof }, items }
+  }
+  const values = { name, problem }
+  return !isOtherTrace
+    ? { run: { ...run, proof: 'changed' }, items: [failedItem(textFor('grades.recording.refused', values))] }
+    : {
+        run: { ...run, proof: 'other-version' },
+        items: [failedItem(textFor('grades.recording.otherVersion', values))],
+      }
+}
+
+function failedItem(reason: CatalogueText): LabCheckItem {
+  return { passed: false, sentence: reason }
+}
+
+/** Detects manual faults and interventions by their times: scheduled ones have round times, and mouse clicks do not. */
+function hasManualActions(expected: Experiment, { faults, deeds: interventions = [] }: Experiment): boolean {
+  const scheduledTimes = new Set([...expected.faults, ...(expected.deeds ?? [])].map(({ atMs }) => atMs))
+  return [...faults, ...interventions].some(({ atMs }) => atMs % 10 !== 0 && !scheduledTimes.has(atMs))
+}

@@ -1,0 +1,218 @@
+/** The lab report of a submission. The student's export and `faultline report` both come from here. */
+import { parseFactReference, factsOf } from '../../../core/lab/facts.ts'
+import { evaluateStep } from '../../../core/lab/evaluate.ts'
+import { failedRunsOf } from '../../../core/lab/failed-runs.ts'
+import { katexOptions } from '../../../core/lab/formulas.ts'
+import { illustrationOf, positionPlay } from '../../../core/lab/illustration.ts'
+import { isIncidentStep, type IncidentStep } from '../../../core/lab/incident/incident.ts'
+import type { ExperimentStep, Lab, LabStep, ObservationStep } from '../../../core/lab/lab.ts'
+import { numbersOf } from '../../../core/lab/observation.ts'
+import { shownSeconds } from '../../../core/lab/quantity.ts'
+import { crashesSinceTry, restartChecksOf } from '../../../core/lab/restart-check.ts'
+import type { LabRun } from '../../../core/lab/run-data.ts'
+import { runMismatchProblem } from '../../../core/lab/run-match.ts'
+import { figureFacts, runFigures, type RunFigures } from '../../../core/lab/step-figures.ts'
+import { needsLastingFault } from '../../../core/lab/student-task.ts'
+import { stepFocus } from '../../../core/lab/step-focus.ts'
+import { narrate } from '../../../core/narrative/narration.ts'
+import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
+import type { ReportDocument } from '../../../core/report/document.ts'
+import {
+  renderLabReport,
+  type LabReportOptions,
+  type RenderedLabReport,
+} from '../../../core/report/lab/lab-report.ts'
+import type { IncidentAccount } from '../../../core/report/happened/account.ts'
+import type { FailedRun, GivenFigure, LabWork, ShownHistory } from '../../../core/report/lab/lab-work.ts'
+import type { CatalogueText } from '../../../core/text/catalogue-text.ts'
+import { runCrashes } from '../../replay/run-crashes.ts'
+import { findPlay } from '../../plays/saved-plays.ts'
+import type { RunFile } from '../../recording/run-file.ts'
+import { documentOf } from '../../run-store/run-report.ts'
+import { incidentAccount, type NumberedRecording } from './incident-account.ts'
+import { verifiedAttempt } from './incident-recording.ts'
+import { checkedHistory } from '../lab-history.ts'
+import { stepOf } from '../labs.ts'
+import { withGradedWork, type GradedWork, type SubmissionOptions } from './submission-grading.ts'
+import type { SubmissionReplay } from './submission-replays.ts'
+
+/** Grades the submission `text` and renders its report. `labs`: current revisions first. */
+export async function submissionReport(
+  text: string,
+  labs: readonly Lab[],
+  options: LabReportOptions & SubmissionOptions,
+): Promise<RenderedLabReport> {
+  const work = await withGradedWork('', text, labs, options, (graded) => labWorkOf(graded, options))
+  const { default: katex } = await import('katex')
+  // MathML needs neither KaTeX's style sheet nor its fonts.
+  return renderLabReport(work, options, ({ tex, display }) =>
+    katex.renderToString(tex, {
+      ...katexOptions,
+      displayMode: display,
+      output: 'mathml',
+      throwOnError: false,
+    }),
+  )
+}
+
+async function labWorkOf(work: GradedWork, options: LabReportOptions): Promise<LabWork> {
+  const { replays, ...graded } = work
+  const { lab, grade, submission } = graded
+  const isReplayed = (id: string | null): id is string =>
+    grade.steps.some(({ step, run }) => step === id && run !== null)
+  const isBugRevealed = grade.steps.every(({ kind, passed }) => kind !== 'question' || passed)
+  const byStep = async <T>(read: (step: LabStep) => Promise<T | null>): Promise<{ [step: string]: T }> => {
+    const entries: [string, T][] = []
+    for (const step of lab.steps) {
+      const value = await read(step)
+      if (value !== null) entries.push([step.id, value])
+    }
+    return Object.fromEntries(entries)
+  }
+  return {
+    ...graded,
+    runs: await byStep(async (step) => {
+      if (step.kind !== 'experiment' || step.incident || !isReplayed(step.id)) return null
+      return runDocument((await replays.of(step.id)).file, isBugRevealed ? undefined : step.experiment.secret)
+    }),
+    failedRuns: await byStep(async (step) => {
+      if (step.kind !== 'experiment' || step.incident) return null
+      const baseline = isReplayed(step.against) ? (await replays.of(step.against)).run : null
+      return failedRuns(step, baseline, isBugRevealed ? undefined : step.experiment.secret, work)
+    }),
+    accounts: await byStep(async (step) =>
+      isIncidentStep(step) && isReplayed(step.id) ? submittedAccount(step, work, options) : null,
+    ),
+    checked: await byStep(async (step) => {
+      if (step.kind !== 'experiment' || !isReplayed(step.id)) return null
+      const focus = stepFocus(lab.steps, step)
+      const figuresOf = async (id: string | null): Promise<RunFigures | null> => {
+        if (focus.figures.length === 0 || !isReplayed(id)) return null
+        const { run } = await replays.of(id)
+        return runFigures(
+          focus,
+          run.experiment,
+          factsOf(run, figureFacts(focus), stepOf(lab, id, ['experiment'])),
+        )
+      }
+      return { own: await figuresOf(step.id), baseline: await figuresOf(focus.baseline?.step.id ?? null) }
+    }),
+    crashes: await byStep(async (step) => {
+      if (restartChecksOf(step).length === 0 || !isReplayed(step.id)) return null
+      const { file, run } = await replays.of(step.id)
+      const { crashes } = await runCrashes(file, file.record.experiment)
+      if (step.kind !== 'experiment' || !step.checks.some(needsLastingFault)) return crashes
+      const { from } = factsOf(run, { from: { fault: 'crash', take: 'startSeconds' } }, step)
+      return crashesSinceTry(restartChecksOf(step), crashes, Number(from) * 1e6)
+    }),
+    measured: await byStep(async (step) => {
+      if (step.kind !== 'estimate') return null
+      const [id, fact] = parseFactReference(step.fact)
+      if (!isReplayed(id)) return null
+      const { run, proof } = await replays.of(id)
+      const about = stepOf(lab, id, ['experiment'])
+      const value = factsOf(run, about.facts, about)[fact]
+      return typeof value === 'number' && proof !== 'changed' ? value : null
+    }),
+    figures: await byStep(async (step) => {
+      const answer = submission.answers[step.id]
+      if (step.kind !== 'observation' || answer === undefined) return null
+      const file = isReplayed(step.about) ? (await replays.of(step.about)).file : null
+      return givenFigures(step, numbersOf(step, answer.last), file)
+    }),
+    histories: await byStep(async (step): Promise<ShownHistory | null> => {
+      if (step.kind !== 'history' || !Object.hasOwn(submission.answers, step.id)) return null
+      const { operations, clock } = await checkedHistory(step)
+      return { clock, operations: operations.map((item) => ({ ...item, return: item.return ?? Infinity })) }
+    }),
+    boards: await byStep(async (step) => {
+      const { position } = illustrationOf(step)
+      return position === undefined ? null : positionPlay(findPlay(position.play), position)
+    }),
+    playTitles: await byStep(async (step) => {
+      if (step.kind !== 'play') return null
+      return (typeof step.play === 'string' ? findPlay(step.play) : step.play).title
+    }),
+  }
+}
+
+async function failedRuns(
+  step: ExperimentStep,
+  baseline: LabRun | null,
+  secret: string | undefined,
+  work: GradedWork,
+): Promise<FailedRun[]> {
+  const failed: FailedRun[] = []
+  for (const { key, attempt } of failedRunsOf(step, work.submission)) {
+    const replay = await unchangedReplay(step, key, work)
+    const failures = replay
+      ? evaluateStep(step, replay.run, baseline).items.filter(({ passed }) => !passed)
+      : []
+    failed.push({
+      attempt,
+      replay: replay && failures.length > 0 ? { run: runDocument(replay.file, secret), failures } : null,
+    })
+  }
+  return failed
+}
+
+/** It draws only recordings that this build confirms, and is null if the run that counts is not one. */
+async function submittedAccount(
+  step: IncidentStep,
+  work: GradedWork,
+  { language, isRevealed }: LabReportOptions,
+): Promise<IncidentAccount | null> {
+  const { submission, grade } = work
+  const counted = { key: step.id, attempt: submission.runs[step.id]!.attempt ?? 1 }
+  const recordings: NumberedRecording[] = []
+  for (const { key, attempt } of [counted, ...failedRunsOf(step, submission)]) {
+    const file = (await unchangedReplay(step, key, work))?.file
+    const { excerpt } = submission.runs[key]!
+    if (file !== undefined && verifiedAttempt(step, file, excerpt !== undefined).problem === null)
+      recordings.push({ attempt, file, excerpt })
+    else if (key === step.id) return null
+  }
+  const isPassed = grade.steps.some((graded) => graded.step === step.id && graded.passed)
+  return incidentAccount(step, recordings, { language, reveals: isPassed || isRevealed ? 'ways' : 'nothing' })
+}
+
+async function unchangedReplay(
+  step: ExperimentStep,
+  key: string,
+  { submission, replays }: GradedWork,
+): Promise<SubmissionReplay | null> {
+  if (runMismatchProblem(step, submission.runs[key]!.experiment) !== null) return null
+  const replay = await replays.of(key)
+  return replay.proof === 'changed' ? null : replay
+}
+
+/** `secret` hides the run's injected bug. It comes from the lab, because the run may have been recorded at another stage. */
+function runDocument(file: RunFile, secret: string | undefined): ReportDocument {
+  const { secret: _, ...plain } = file.record.experiment
+  const experiment = secret === undefined ? plain : { ...plain, secret }
+  return documentOf({ ...file, record: { ...file.record, experiment } })
+}
+
+function givenFigures(
+  step: ObservationStep,
+  numbers: readonly number[] | null,
+  file: RunFile | null,
+): GivenFigure[] | null {
+  return (
+    numbers?.map((value, index) => ({
+      value,
+      events: file !== null && 'event' in step.figures[index]! ? eventsAt(file, value) : [],
+    })) ?? null
+  )
+}
+
+/** The lines of the event list at that time, which releases before 0.4.0 stored as the list shows it. */
+function eventsAt({ record, majorEvents }: RunFile, seconds: number): CatalogueText[] {
+  const info = protocolInfoOf(record.experiment)
+  const events = [...majorEvents]
+  const near = events.filter(({ timeUs }) => Math.abs(timeUs / 1e6 - seconds) <= 0.0005)
+  const exact = near.filter(({ timeUs }) => timeUs === Math.round(seconds * 1e6))
+  return (exact.length > 0 ? exact : near.filter(({ timeUs }) => shownSeconds(timeUs) === seconds)).flatMap(
+    (event) => narrate(event, (note, node) => info.explain(note, node), info.id, events).slice(0, 1),
+  )
+}

@@ -1,0 +1,141 @@
+import { exportFile } from '../../../contract/export-formats.ts'
+import type { FileContent } from '../../../contract/api.ts'
+import type { LabProgress } from '../../../contract/lab.ts'
+import { UserError } from '../../../contract/user-error.ts'
+import { submissionExtension, submissionKind } from '../../../contract/submission-file.ts'
+import type { SubmittedRun, Submission } from '../../../core/lab/submission.ts'
+import { failedRunKey, failedRunsMax } from '../../../core/lab/failed-runs.ts'
+import { isIncidentStep } from '../../../core/lab/incident/incident.ts'
+import type { ExperimentStep, Lab } from '../../../core/lab/lab.ts'
+import { runMismatchProblem } from '../../../core/lab/run-match.ts'
+import { tasksOf } from '../../../core/lab/tasks.ts'
+import { winProblem } from '../../../core/board/puzzle-result.ts'
+import { studentPuzzle } from '../../../core/board/student-puzzle.ts'
+import { problemAt, textFor } from '../../../core/text/catalogue-text.ts'
+import type { LibraryThread } from '../../run-store/library-thread.ts'
+import { safeFileName } from '../../run-store/safe-file-name.ts'
+import type { LabProgressStore } from '../progress/lab-progress.ts'
+import { isShipped } from '../labs.ts'
+
+interface Student {
+  readonly student: string
+  /** It is left out if it is empty. */
+  readonly studentId: string
+}
+
+type CheckedRunsOf = (step: string) => ReturnType<LabProgressStore['runsOf']>
+
+/** A student's answers, runs and code for a lab, as one file. */
+export async function submissionFile(
+  lab: Lab,
+  progress: LabProgress,
+  student: Student,
+  library: LibraryThread,
+  runsOf?: CheckedRunsOf,
+): Promise<FileContent> {
+  const submission = await submissionOf(lab, progress, student, library, runsOf)
+  const { answers, runs, programs, plays } = submission
+  if (Object.keys({ ...answers, ...runs, ...programs, ...plays }).length === 0)
+    throw new UserError(problemAt(lab.id, textFor('lab.nothingToSubmit')))
+  return exportFile(
+    'handin',
+    submissionName(lab, submission) + submissionExtension,
+    `${JSON.stringify(submission)}\n`,
+  )
+}
+
+/** The name of its file, without an extension. */
+export function submissionName(lab: Lab, { student, studentId = '' }: Submission): string {
+  // The id of an incident's lab may name the cause.
+  const name = lab.steps.some(isIncidentStep) ? safeFileName(lab.title.en, 'lab') : lab.id
+  return `${name}-${safeFileName(`${student} ${studentId}`.trim(), 'student')}`
+}
+
+/** The work so far, which may be none. Refuses runs and wins that would not count under this name. */
+export async function submissionOf(
+  lab: Lab,
+  progress: LabProgress,
+  { student, studentId }: Student,
+  { call }: LibraryThread,
+  runsOf: CheckedRunsOf = () => [],
+): Promise<Submission> {
+  const { answers, attempts, runs, plays } = progress
+  const programs = submittedPrograms(lab, progress)
+  const submitted: { [step: string]: SubmittedRun } = {}
+  for (const step of lab.steps) {
+    const { id } = step
+    const run = runs[id]
+    if (step.kind !== 'experiment' || run === undefined) continue
+    try {
+      submitted[id] = await call('submittedRun', run, step)
+    } catch (error) {
+      if (!(error instanceof UserError)) throw error
+      throw new UserError(problemAt(id, textFor('lab.rerunBeforeSubmitting', { problem: error.sentence })))
+    }
+    const isOfOtherName = isIncidentStep(step)
+      ? progress.passed.includes(id) && !(await call('evaluate', run, step, null)).passed
+      : step.perStudent &&
+        !step.free.includes('seed') &&
+        submitted[id].experiment.seed !== step.experiment.seed
+    if (isOfOtherName)
+      throw new UserError(textFor('lab.runOfOtherName', { number: lab.steps.indexOf(step) + 1, student }))
+    const checked = runsOf(id).map((one, index) => ({ ...one, attempt: index + 1 }))
+    if (isIncidentStep(step))
+      submitted[id] = { ...submitted[id], attempt: checked.find(({ runId }) => runId === run)?.attempt ?? 1 }
+    const failed = checked.filter(({ runId, passed }) => !passed && runId !== run)
+    Object.assign(submitted, await failedRuns(step, failed, call))
+  }
+  for (const [index, step] of lab.steps.entries()) {
+    const best = plays?.[step.id]?.best
+    if (step.kind === 'puzzle' && best !== undefined && winProblem(studentPuzzle(step), best) !== null)
+      throw new UserError(textFor('puzzle.wonUnderOtherName', { number: index + 1, student }))
+  }
+  const hasFormat5 = Object.values(submitted).some(({ experiment }) => experiment.format === 5)
+  return {
+    kind: submissionKind,
+    format: hasFormat5 ? 5 : lab.steps.some(isIncidentStep) ? 4 : 1,
+    student,
+    ...(studentId === '' ? {} : { studentId }),
+    lab: { id: lab.id, hash: lab.hash },
+    ...(isShipped(lab.id) ? {} : { tasks: tasksOf(lab) }),
+    madeAt: new Date().toISOString(),
+    answers,
+    ...(attempts === undefined ? {} : { attempts }),
+    runs: submitted,
+    ...(Object.keys(programs).length === 0 ? {} : { programs }),
+    ...(plays === undefined ? {} : { plays }),
+  }
+}
+
+/** They earn nothing, so one that was deleted, interrupted or made for another experiment does not hold up the submission. */
+async function failedRuns(
+  step: ExperimentStep,
+  failed: readonly { readonly runId: string; readonly attempt: number }[],
+  call: LibraryThread['call'],
+): Promise<Submission['runs']> {
+  const kept: [string, SubmittedRun][] = []
+  for (const { runId, attempt } of failed.toReversed()) {
+    if (kept.length === failedRunsMax(step)) break
+    try {
+      const run = await call('submittedRun', runId, step)
+      if (runMismatchProblem(step, run.experiment) === null) kept.unshift([failedRunKey(step, attempt), run])
+    } catch (error) {
+      if (!(error instanceof UserError)) throw error
+    }
+  }
+  return Object.fromEntries(kept)
+}
+
+/** For each programming step, the source that passed it, or else the text in the editor. */
+function submittedPrograms(
+  { steps }: Lab,
+  { passed, programs, drafts }: LabProgress,
+): { [step: string]: string } {
+  return Object.fromEntries(
+    steps.flatMap((step) => {
+      if (step.kind !== 'programming') return []
+      const source = passed.includes(step.id) ? programs?.[step.id] : drafts?.[step.skeleton.file]
+      return source === undefined ? [] : [[step.id, source] as const]
+    }),
+  )
+}

@@ -1,0 +1,414 @@
+import { joinPath, parentFolder } from '#platform/files.ts'
+import { validateWith } from '../../../contract/guard/validate.ts'
+import { progressV1Guard, progressGuard, progressV2Guard } from '../../../contract/guard/lab-guard.ts'
+import type { LabInfo, LabProgress, ProgressImport } from '../../../contract/lab.ts'
+import { UserError } from '../../../contract/user-error.ts'
+import { storedFormats } from '../../stored-formats.ts'
+import {
+  recordAnswer,
+  selectedIn,
+  finalFirstAnswers,
+  isPrediction,
+  noAttempts,
+  withAttempt,
+  type QuestionStep,
+  type Attempts,
+  type AttemptsByStep,
+  type FirstAnswers,
+  type LabAnswer,
+} from '../../../core/lab/answers.ts'
+import type { Lab, ObservationStep, ProgrammingStep } from '../../../core/lab/lab.ts'
+import { figureKey, numbersOf } from '../../../core/lab/observation.ts'
+import type { StoredPlay } from '../../../core/lab/puzzle.ts'
+import { isScored } from '../../../core/lab/score.ts'
+import { currentLabId, firstRelease, secondRelease } from '../../../core/lab/revision.ts'
+import { VersionedFile, type StoredFormat } from '../../versioned-file.ts'
+import { CheckedRuns } from './checked-runs.ts'
+import { KeptWork } from './kept-work.ts'
+import type { LabOutline } from '../labs.ts'
+
+interface AllProgress {
+  readonly labs: { readonly [lab: string]: LabProgress }
+  readonly revisions: { readonly [lab: string]: string }
+  /** The learner's first answers. They are final and take precedence over the answers in `labs`. */
+  readonly firstAnswers?: { readonly [lab: string]: FirstAnswers }
+}
+
+/** The work for one revision of a lab, which work for another revision has replaced. */
+export interface ReplacedWork {
+  readonly path: string
+  readonly lab: string
+  readonly revision: string
+  readonly progress: LabProgress
+}
+
+const progressFormat: StoredFormat<AllProgress> = {
+  number: storedFormats.progress,
+  migrations: [migrateFromV1, migrateFromV2],
+  validate: (content) => validateWith(progressGuard, content),
+  merge: (current, restored) => merged(current, restored).progress,
+}
+
+const emptyProgress: LabProgress = { passed: [], answers: {}, runs: {} }
+const noProgress: AllProgress = { labs: {}, revisions: {} }
+
+/** A learner's progress, stored in one file of the data folder. */
+export class LabProgressStore {
+  readonly file: VersionedFile<AllProgress>
+  readonly kept: KeptWork<AllProgress>
+  readonly checkedRuns: CheckedRuns
+
+  constructor(path: string) {
+    this.file = new VersionedFile(path, progressFormat)
+    this.kept = new KeptWork(parentFolder(path), progressFormat)
+    this.checkedRuns = new CheckedRuns(joinPath(parentFolder(path), 'lab-runs.json'))
+    if (this.file.content !== null) this.#tryToCopy()
+  }
+
+  get all(): AllProgress {
+    return this.file.content ?? noProgress
+  }
+
+  of(lab: string): LabProgress {
+    return this.all.labs[lab] ?? emptyProgress
+  }
+
+  /** The revision that the learner's work was done for; null if there is no work. */
+  revisionOf(lab: string): string | null {
+    return hasWork(this.of(lab)) ? (this.all.revisions[lab] ?? null) : null
+  }
+
+  /** Whether the learner has passed all questions, so that the lab's hidden bug may be revealed. */
+  isBugRevealed({ id, steps }: Lab): boolean {
+    const { passed } = this.of(id)
+    return steps.every((step) => step.kind !== 'question' || passed.includes(step.id))
+  }
+
+  /** Whether the hidden faults of an incident may be shown. */
+  isRevealed(lab: string, step: string): boolean {
+    return this.of(lab).passed.includes(step) || this.checkedRuns.isRevealed({ lab, step })
+  }
+
+  /** The checked runs of a step, oldest first. An earlier release, or a backup, has only the one that counts. */
+  runsOf(lab: string, step: string): { readonly runId: string; readonly passed: boolean }[] {
+    const listed = this.checkedRuns
+      .of({ lab, step })
+      .flatMap(({ runId, passed }) => (passed === null ? [] : [{ runId, passed }]))
+    const counted = this.of(lab).runs[step]
+    if (counted === undefined || listed.some(({ runId }) => runId === counted)) return listed
+    return [...listed, { runId: counted, passed: this.of(lab).passed.includes(step) }]
+  }
+
+  info(lab: LabOutline, isShipped: boolean): LabInfo {
+    const { id, title, belief, summary, minutes, languages, needs, steps } = lab
+    // Story and explanation steps are only read; they cannot be passed.
+    const stepCount = steps.filter(isScored).length
+    const progress = this.of(id)
+    const subtitle = lab.subtitle === undefined ? {} : { subtitle: lab.subtitle }
+    return {
+      id,
+      title,
+      ...subtitle,
+      belief,
+      summary,
+      subjects: [
+        lab.keep,
+        ...(lab.terms ?? []).map(({ term }) => term),
+        ...steps.flatMap(({ incident }) => incident?.ways.map((way) => way.title) ?? []),
+      ],
+      minutes,
+      languages,
+      needs,
+      isShipped,
+      stepCount,
+      progress,
+    }
+  }
+
+  /** `marks`: for an observation, whether each figure is right. */
+  answer(
+    lab: Lab,
+    step: QuestionStep,
+    answer: LabAnswer,
+    passes: boolean,
+    marks: readonly boolean[] = [],
+  ): LabProgress {
+    const before = this.of(lab.id)
+    const recorded = recordAnswer(lab, step, before.answers[step.id], answer, (id) => id in before.runs)
+    const finalAnswers = this.all.firstAnswers?.[lab.id]?.[step.id]
+    const first = finalAnswers !== undefined && isAnswerTo(step, finalAnswers) ? finalAnswers : recorded.first
+    // Repeating an answer (as in a double click) is not a new attempt, and neither is autosaving a free text.
+    // An observation's answer that was wrong can be right for a new run.
+    const isNewPass = step.kind === 'observation' && passes && !before.passed.includes(step.id)
+    const isAttempt = step.kind !== 'free-text' && (isNewPass || answer !== before.answers[step.id]?.last)
+    let after = isAttempt ? withAttemptCounted(before, step.id, passes) : before
+    if (step.kind === 'observation') after = withMarks(after, step, marks)
+    if (isAttempt && step.kind === 'observation' && step.isMarkedByFigure)
+      for (const [index, isRight] of marks.entries())
+        after = withAttemptCounted(after, figureKey(step, index), isRight)
+    return this.#set(lab, {
+      ...after,
+      answers: { ...before.answers, [step.id]: { ...recorded, first } },
+      passed: passes ? withStep(before.passed, step.id) : before.passed,
+    })
+  }
+
+  /** Revokes the pass of an observation whose figures are not those of the run that would be submitted. */
+  revoke(lab: Lab, step: ObservationStep, marks: readonly boolean[]): LabProgress {
+    const before = withMarks(this.of(lab.id), step, marks)
+    return this.#set(lab, { ...before, passed: before.passed.filter((id) => id !== step.id) })
+  }
+
+  /**
+   * Records that a step was opened. The step may reveal the answers to earlier predictions, so their first answers
+   * become final.
+   */
+  onOpened(lab: Lab, stepId: string): void {
+    const progress = this.of(lab.id)
+    const { firstAnswers } = this.all
+    const finalAnswers = firstAnswers?.[lab.id] ?? {}
+    const index = lab.steps.findIndex(({ id }) => id === stepId)
+    const final = lab.steps
+      .slice(0, index)
+      .filter((step) => isPrediction(step) && step.id in progress.answers && !(step.id in finalAnswers))
+      .map(({ id }) => [id, progress.answers[id]!.first] as const)
+    if (final.length === 0) return
+    this.#set(lab, progress, {
+      firstAnswers: { ...firstAnswers, [lab.id]: { ...finalAnswers, ...Object.fromEntries(final) } },
+    })
+  }
+
+  /** A failed attempt never revokes an earlier pass. With `keepsRun`, a passed one leaves the earlier run in place too. */
+  onChecked(
+    lab: Lab,
+    stepId: string,
+    runId: string,
+    passed: boolean,
+    { keepsRun = false } = {},
+  ): LabProgress {
+    const before = this.of(lab.id)
+    const after = runId === before.runs[stepId] ? before : withAttemptCounted(before, stepId, passed)
+    // The latest one is not in the list yet if an earlier release has checked it.
+    const checked = [...this.runsOf(lab.id, stepId).slice(-1), { runId, passed }]
+    const isCounted = before.passed.includes(stepId) ? passed && !keepsRun : passed || !keepsRun
+    const updated = this.#set(lab, {
+      ...after,
+      runs: isCounted ? { ...before.runs, [stepId]: runId } : before.runs,
+      passed: passed ? withStep(before.passed, stepId) : before.passed,
+    })
+    for (const run of checked) this.checkedRuns.set({ lab: lab.id, step: stepId, ...run })
+    return updated
+  }
+
+  saveDraft(lab: Lab, { skeleton }: ProgrammingStep, source: string): LabProgress {
+    const before = this.of(lab.id)
+    return this.#set(lab, { ...before, drafts: { ...before.drafts, [skeleton.file]: source } })
+  }
+
+  /** The source that passed is kept, so that work on a later step cannot break this one. */
+  onTested(lab: Lab, stepId: string, source: string, passed: boolean): LabProgress {
+    const before = this.of(lab.id)
+    const after = source === before.programs?.[stepId] ? before : withAttemptCounted(before, stepId, passed)
+    if (!passed && before.passed.includes(stepId)) return this.#set(lab, after)
+    return this.#set(lab, {
+      ...after,
+      programs: { ...before.programs, [stepId]: source },
+      passed: passed ? withStep(before.passed, stepId) : before.passed,
+    })
+  }
+
+  onPlayed(lab: Lab, stepId: string, play: StoredPlay, passed: boolean): LabProgress {
+    const before = this.of(lab.id)
+    return this.#set(lab, {
+      ...before,
+      plays: { ...before.plays, [stepId]: play },
+      passed: passed ? withStep(before.passed, stepId) : before.passed.filter((step) => step !== stepId),
+    })
+  }
+
+  /** Clears the progress, except for the code, the attempts and the first answers whose result the learner has seen. */
+  reset(lab: Lab): LabProgress {
+    const before = this.of(lab.id)
+    const { answers, runs } = before
+    const { firstAnswers } = this.all
+    const finalAnswers = { ...finalFirstAnswers(lab, answers, (id) => id in runs), ...firstAnswers?.[lab.id] }
+    this.checkedRuns.clear(lab.id)
+    return this.#set(lab, replacing(before, emptyProgress), {
+      firstAnswers: { ...firstAnswers, [lab.id]: finalAnswers },
+    })
+  }
+
+  merge(backup: AllProgress): Omit<ProgressImport, 'student'> {
+    const { progress, restored } = merged(this.all, backup)
+    this.#write(progress)
+    return { restored, kept: Object.keys(backup.labs).filter((id) => !restored.includes(id)) }
+  }
+
+  replacedWork(): ReplacedWork[] {
+    return this.kept.listSetAside().flatMap(({ path, work: { labs, revisions } }) =>
+      Object.entries(revisions).flatMap(([lab, revision]) => {
+        const progress = labs[lab]
+        return progress === undefined ? [] : [{ path, lab, revision, progress }]
+      }),
+    )
+  }
+
+  /** The present work for the lab is set aside in its turn. Attempts and predictions since then still count. */
+  restore({ path, lab, revision, progress }: ReplacedWork): void {
+    this.#setAside(this.all, lab)
+    this.#set({ id: lab, hash: revision }, replacing(this.of(lab), progress))
+    this.kept.markRestored(path)
+  }
+
+  #set(
+    { id, hash }: Pick<Lab, 'id' | 'hash'>,
+    progress: LabProgress,
+    extra: Partial<AllProgress> = {},
+  ): LabProgress {
+    const { labs, revisions } = this.all
+    const changed = {
+      ...this.all,
+      ...extra,
+      labs: { ...labs, [id]: progress },
+      revisions: { ...revisions, [id]: hash },
+    }
+    this.#write(changed)
+    return progress
+  }
+
+  #write(changed: AllProgress): void {
+    this.#setAsideReplaced(this.all, changed)
+    this.file.write(changed)
+    this.#tryToCopy()
+  }
+
+  /** The progress itself is saved, so a full disk is no error here. The next write tries again. */
+  #tryToCopy(): void {
+    try {
+      this.#setAsideReplaced(this.kept.latest ?? noProgress, this.all)
+      this.kept.saveLatest(this.all)
+    } catch (error) {
+      if (!(error instanceof UserError)) throw error
+      console.warn(`faultline: ${error.message}`)
+    }
+  }
+
+  #setAsideReplaced(before: AllProgress, after: AllProgress): void {
+    for (const [lab, revision] of Object.entries(before.revisions))
+      if ((after.revisions[lab] ?? revision) !== revision) this.#setAside(before, lab)
+  }
+
+  #setAside({ labs, revisions }: AllProgress, lab: string): void {
+    const [progress = emptyProgress, revision] = [labs[lab], revisions[lab]]
+    if (hasWork(progress) && revision !== undefined)
+      this.kept.setAside(lab, { labs: { [lab]: progress }, revisions: { [lab]: revision } })
+  }
+}
+
+function hasWork({ answers, runs, programs, plays = {} }: LabProgress): boolean {
+  const hasPlayed = Object.values(plays).some(({ moves, best = moves }) => best.length > 0)
+  return hasPlayed || Object.keys({ ...answers, ...runs, ...programs }).length > 0
+}
+
+/** Restores each lab of the backup that has not been started locally, or that has more passed steps in the backup. */
+function merged(local: AllProgress, backup: AllProgress): { progress: AllProgress; restored: string[] } {
+  const labs = { ...local.labs }
+  const revisions = { ...local.revisions }
+  const restored: string[] = []
+  for (const [id, progress] of Object.entries(backup.labs)) {
+    const own = local.labs[id] ?? emptyProgress
+    if (hasWork(own) && own.passed.length >= progress.passed.length) continue
+    const revision = backup.revisions[id]
+    if (revision !== undefined) revisions[id] = revision
+    labs[id] = replacing(own, progress)
+    restored.push(id)
+  }
+  const firstAnswers = { ...backup.firstAnswers, ...local.firstAnswers }
+  return {
+    progress: { labs, revisions, ...(Object.keys(firstAnswers).length > 0 && { firstAnswers }) },
+    restored,
+  }
+}
+
+/** Returns `progress` with the code, the attempts and the final predictions of the work that it replaces. */
+function replacing(own: LabProgress, progress: LabProgress): LabProgress {
+  return withPredictionsOf(withDraftsOf(withAttemptsOf(progress, own), own), own)
+}
+
+function withMarks(progress: LabProgress, step: ObservationStep, marks: readonly boolean[]): LabProgress {
+  return step.isMarkedByFigure ? { ...progress, marks: { ...progress.marks, [step.id]: marks } } : progress
+}
+
+function withAttemptCounted(progress: LabProgress, step: string, passed: boolean): LabProgress {
+  const attempts = attemptsOf(progress)
+  return { ...progress, attempts: { ...attempts, [step]: withAttempt(attempts[step] ?? noAttempts, passed) } }
+}
+
+/** Returns the attempt counts. For answers stored before attempts were counted, infers the smallest possible count. */
+function attemptsOf({ answers, passed, attempts }: LabProgress): AttemptsByStep {
+  const inferred = Object.entries(answers).flatMap(([step, { first, last }]): [string, Attempts][] => {
+    const count = first === last ? 1 : 2
+    return first === null ? [] : [[step, { count, passedAt: passed.includes(step) ? count : null }]]
+  })
+  return { ...Object.fromEntries(inferred), ...attempts }
+}
+
+/** Returns `progress` with the attempt counts of `other` wherever those are higher. */
+function withAttemptsOf(progress: LabProgress, other: LabProgress): LabProgress {
+  const ownAttempts = attemptsOf(progress)
+  const higher = Object.entries(attemptsOf(other)).filter(
+    ([step, { count }]) => count > (ownAttempts[step]?.count ?? 0),
+  )
+  return higher.length === 0
+    ? progress
+    : { ...progress, attempts: { ...ownAttempts, ...Object.fromEntries(higher) } }
+}
+
+/** Returns `progress` with the puzzles' predictions of the second argument, which are final. */
+function withPredictionsOf(progress: LabProgress, { plays = {} }: LabProgress): LabProgress {
+  const kept = Object.entries(plays).flatMap(([step, { prediction }]): [string, StoredPlay][] =>
+    prediction === undefined ? [] : [[step, { moves: [], ...progress.plays?.[step], prediction }]],
+  )
+  return kept.length === 0
+    ? progress
+    : { ...progress, plays: { ...progress.plays, ...Object.fromEntries(kept) } }
+}
+
+/** Returns `progress` with its missing drafts filled in from the second argument. */
+function withDraftsOf(progress: LabProgress, { drafts }: LabProgress): LabProgress {
+  return drafts === undefined ? progress : { ...progress, drafts: { ...drafts, ...progress.drafts } }
+}
+
+/**
+ * Whether a stored answer is still valid for the step. A later revision may have removed the option or changed the kind
+ * of step.
+ */
+function isAnswerTo(step: QuestionStep, answer: LabAnswer | null): boolean {
+  if (answer === null) return true
+  if (step.kind === 'observation') return numbersOf(step, answer) !== null
+  if (!('options' in step)) return typeof answer === 'number'
+  return selectedIn(answer).every((selected) => step.options.some(({ id }) => id === selected))
+}
+
+/** Format 1 stored only the last answer. */
+function migrateFromV1(value: unknown): AllProgress {
+  const labs: { [lab: string]: LabProgress } = {}
+  for (const [id, { answers, ...progress }] of Object.entries(validateWith(progressV1Guard, value))) {
+    const recorded = Object.entries(answers).map(([step, answer]) => [step, { first: answer, last: answer }])
+    labs[currentLabId(id)] = { ...progress, answers: Object.fromEntries(recorded) as LabProgress['answers'] }
+  }
+  return { labs, revisions: revisionsOfRelease(labs, firstRelease) }
+}
+
+function migrateFromV2(value: unknown): AllProgress {
+  const { labs, revisions = revisionsOfRelease(labs, secondRelease) } = validateWith(progressV2Guard, value)
+  return { labs, revisions }
+}
+
+function revisionsOfRelease(labs: AllProgress['labs'], release: string): AllProgress['revisions'] {
+  return Object.fromEntries(Object.keys(labs).map((id) => [id, release]))
+}
+
+function withStep(passed: readonly string[], step: string): readonly string[] {
+  return passed.includes(step) ? passed : [...passed, step]
+}

@@ -1,0 +1,115 @@
+/** Full-text search, ranked by BM25: an item need not have every word of the query, and rare words count most. */
+import MiniSearch from 'minisearch'
+import { stemmer } from 'stemmer'
+import type { SearchTexts } from './search.ts'
+import { formatKey } from '../../../core/text/format.ts'
+import { languages } from '../../../core/text/language.ts'
+
+export interface IndexedTexts extends SearchTexts {
+  readonly id: string
+  /** Multiplies its score. The default is 1. */
+  readonly weight?: number
+}
+
+interface Entry {
+  readonly id: string
+  readonly names: string
+  readonly details: string
+  readonly weight: number
+}
+
+/** Nearly every item has some word of a question, so results below this share of the best score are left out. */
+const scoreShareMin = 0.2
+const sliceLength = 10_000
+
+/**
+ * Articles, pronouns and the words that make a sentence a question. Many titles are questions, so these would outweigh a
+ * query's subject. The usual lists of stop words also drop "same", "many" and "before", which matter in this field.
+ */
+function isStopWord(word: string): boolean {
+  return languages.some((language) => formatKey('command.stopWords', language).split(' ').includes(word))
+}
+
+export class SearchIndex {
+  readonly #entries = new Map<string, Entry>()
+  readonly #index = new MiniSearch<Entry>({
+    fields: ['names', 'details'],
+    tokenize: wordsOf,
+    // A half-typed word can be longer than its stem, so the word is indexed too.
+    processTerm: (word) => [stemOf(word), asWritten(word)],
+    searchOptions: {
+      tokenize: (term) => [term],
+      processTerm: (term) => term,
+      boostDocument: (id: string) => this.#entries.get(id)!.weight,
+    },
+  });
+
+  /** Makes these the searched items, pausing after each slice of text. Only those that have changed are indexed again. */
+  *update(items: readonly IndexedTexts[]): Generator<void> {
+    const wanted = new Map(
+      items.map(({ id, names, details, weight = 1 }) => [
+        id,
+        { id, names: names.join('\n'), details: details.join('\n'), weight },
+      ]),
+    )
+    for (const [id, entry] of this.#entries) {
+      const next = wanted.get(id)
+      if (next?.names === entry.names && next.details === entry.details) continue
+      this.#index.remove(entry)
+      this.#entries.delete(id)
+    }
+    let length = 0
+    for (const [id, entry] of wanted) {
+      if (this.#entries.has(id)) continue
+      this.#index.add(entry)
+      this.#entries.set(id, entry)
+      length += entry.names.length + entry.details.length
+      if (length < sliceLength) continue
+      length = 0
+      yield
+    }
+  }
+
+  /** The ids of the best matches, best first. */
+  search(query: string): string[] {
+    const all = wordsOf(query)
+    const words = all.every(isStopWord) ? all : all.filter((word) => !isStopWord(word))
+    const last = words.pop()
+    if (last === undefined) return []
+    // The last word may still be being typed.
+    const isWhole = this.#index.search(asWritten(last)).length > 0
+    const endings = isWhole ? [stemOf(last)] : [stemOf(last), asWritten(last)]
+    const results = this.#index.search({
+      queries: [...words.map(stemOf), { queries: endings, prefix: true }],
+    })
+    return results
+      .filter(({ score }) => score >= scoreShareMin * results[0]!.score)
+      .map(({ id }) => id as string)
+  }
+}
+
+const segmenter = new Intl.Segmenter(undefined, { granularity: 'word' })
+
+/** Chinese has no spaces, so the browser's dictionary finds its words, in any locale. */
+function wordsOf(text: string): string[] {
+  const runs =
+    text
+      .normalize('NFKC')
+      .toLowerCase()
+      .match(/\p{sc=Han}+|(?:(?!\p{sc=Han})[\p{L}\p{N}])+/gu) ?? []
+  return runs.flatMap((run) =>
+    /\p{sc=Han}/u.test(run) ? Array.from(segmenter.segment(run), ({ segment }) => segment) : run,
+  )
+}
+
+/** The mark keeps a word apart from the stems, so that a match does not count twice. */
+function asWritten(word: string): string {
+  return `=${word}`
+}
+
+const stems = new Map<string, string>()
+
+function stemOf(word: string): string {
+  if (!stems.has(word)) stems.set(word, stemmer(word))
+  return stems.get(word)!
+}

@@ -1,0 +1,65 @@
+/** Describes the last single step of a paused run. */
+import type { MessageMark, InFlight } from '../../../../contract/session.ts'
+import { isClient } from '../../../../core/model/identity.ts'
+import { endsStep } from '../../../../core/replay/recorded-step.ts'
+import { textFor, type CatalogueText } from '../../../../core/text/catalogue-text.ts'
+import type { TraceEvent } from '../../../../core/trace/event.ts'
+
+export interface LastStep {
+  readonly description: CatalogueText
+  readonly sinceUs: number
+}
+
+/**
+ * Compares the pending events before and after the step, to find the delivered message, the fired timer or else a node's
+ * new message. Returns null for anything else, including a drop by an intervention.
+ */
+export function describeLastStep(
+  before: InFlight,
+  after: InFlight,
+  receivedMarks: readonly MessageMark[],
+): CatalogueText | null {
+  const remainingIds = new Set(after.messages.map(({ id }) => id))
+  const removed = before.messages.find(({ id }) => !remainingIds.has(id))
+  if (removed !== undefined) {
+    const { fate, endUs } = receivedMarks.findLast(({ id }) => id === removed.id) ?? {}
+    // A live crash marks all messages from and to its node as lost, although some still arrive.
+    const isPresumed = fate === 'down' && (endUs ?? 0) <= before.atUs
+    return isPresumed ? null : messageText(removed, fate ?? 'delivered')
+  }
+  // On real threads, a timer that is due may still wait for its step.
+  const isStillSet = ({ node, timer, dueUs }: InFlight['timers'][number]): boolean =>
+    after.timers.some((one) => one.node === node && one.timer === timer && one.dueUs === dueUs)
+  const [fired] = before.timers
+    .filter((one) => one.dueUs <= after.atUs && !isStillSet(one))
+    .sort((a, b) => a.dueUs - b.dueUs)
+  if (fired !== undefined) return textFor('trace.fired', { node: fired.node, timer: fired.timer })
+  const earlierIds = new Set(before.messages.map(({ id }) => id))
+  const sent = after.messages.find(({ id, from }) => !earlierIds.has(id) && !isClient(from))
+  return sent === undefined ? null : messageText(sent, 'sent')
+}
+
+/** The same for a step through a recording. Null if its message was sent before the `events`. */
+export function describeRecordedStep(
+  events: readonly TraceEvent[],
+  sinceUs: number,
+  untilUs: number,
+): CatalogueText | null {
+  const own = events.filter(({ timeUs }) => timeUs > sinceUs && timeUs <= untilUs)
+  const event = own.find(endsStep) ?? own.find((one) => one.kind === 'sent')
+  if (event === undefined) return null
+  if (event.kind === 'fired') return textFor('trace.fired', { node: event.node, timer: event.timer })
+  const sent = events.filter((one) => one.kind === 'sent').find(({ id }) => id === event.id)
+  return sent === undefined ? null : messageText(sent, event.kind === 'dropped' ? event.reason : event.kind)
+}
+
+function messageText(
+  { from, to, message }: Pick<InFlight['messages'][number], 'from' | 'to' | 'message'>,
+  outcome: 'sent' | NonNullable<MessageMark['fate']>,
+): CatalogueText | null {
+  const values = { from, to, type: message.type }
+  if (outcome === 'hand') return null
+  return outcome === 'sent' || outcome === 'delivered'
+    ? textFor(`trace.${outcome}`, values)
+    : textFor('trace.dropped', { ...values, reason: textFor(`trace.dropped.${outcome}`) })
+}

@@ -1,0 +1,111 @@
+/** The store for the requests that the user has sent in the shown run. */
+import { defineStore } from 'pinia'
+import { computed } from 'vue'
+import { jsonDifference } from '../../../../core/base/json-difference.ts'
+import { clientIds, isOwnClient, type ClientId } from '../../../../core/model/identity.ts'
+import { isOwnRequest } from '../../../../core/model/intervention.ts'
+import {
+  findOperation,
+  latestOperations,
+  useOperations,
+  type ClientOperation,
+  type LatestOperation,
+} from '../operations.ts'
+import { useWorkbench } from '../workbench.ts'
+import { stable } from '../../../kit/stable.ts'
+import { wrongKindOf } from '../../../../core/narrative/wrong-answer.ts'
+
+/** Requests that are typed during one pause are this close in run time. */
+const togetherMs = 1
+/** An own client shows its answer for this long on the screen. */
+const answerShownUs = 4_000_000
+
+export const useOwnRequest = defineStore('own-request', () => {
+  const workbench = useWorkbench()
+  const operations = useOperations()
+
+  const all = computed(() => (workbench.experimentSoFar.deeds ?? []).filter(isOwnRequest))
+  /** The latest one at the playhead. */
+  const latest = computed(() => all.value.findLast(({ atMs }) => atMs * 1000 < workbench.nowUs + 1) ?? null)
+  /**
+   * The latest one and those that were sent together with it. Each has its operation, from the time at which its client
+   * has issued it. A long run forgets its old operations, and those requests are left out.
+   */
+  const current = computed(() => {
+    const { atMs: latestMs = Infinity } = latest.value ?? {}
+    const knownFromUs = operations.isComplete ? 0 : (operations.events[0]?.timeUs ?? Infinity)
+    return all.value
+      .filter(({ atMs }) => atMs <= latestMs && atMs > latestMs - togetherMs && atMs * 1000 >= knownFromUs)
+      .map((request) => ({ ...request, issued: issuedFor(request) }))
+  })
+  const issued = computed(() => current.value.at(-1)?.issued ?? null)
+
+  /** The own clients at the playhead, each with the completion of its request; null while that is open. */
+  const completions = computed(() => {
+    const knownFromUs = operations.isComplete ? 0 : (operations.events[0]?.timeUs ?? Infinity)
+    const ends = new Map<ClientId, LatestOperation['completion']>()
+    for (const ask of workbench.cluster.deeds ?? [])
+      if (ask.kind === 'ask' && isOwnClient(ask.client) && ask.atMs * 1000 >= knownFromUs)
+        ends.set(ask.client, null)
+    for (const { client, completion } of latestOperations(
+      operations.events,
+      [...ends.keys()],
+      workbench.nowUs,
+    ))
+      ends.set(client, completion)
+    return [...ends]
+  })
+  const endingAfter = (timeUs: number): ClientId[] =>
+    completions.value.flatMap(([client, end]) => (end === null || end.timeUs > timeUs ? client : []))
+  const openClients = computed(() => endingAfter(workbench.nowUs))
+  /** The last one whose request has ended without success since the latest Send. */
+  const failedClient = computed(() => {
+    const sentUs = (latest.value?.atMs ?? 0) * 1000
+    return completions.value.findLast(
+      ([, end]) => end !== null && end.outcome !== 'ok' && end.timeUs >= sentUs,
+    )?.[0]
+  })
+  /** The clients that the stage draws. An idle own client takes no room, unless it has failed or was the latest and misled or outvoted. */
+  const shownClients = stable(() => {
+    const { experiment, nowUs, speed, measures } = workbench
+    const last = issued.value
+    const isMisled =
+      last?.completion && wrongKindOf({ ...last, completion: last.completion }, measures?.curves?.reads)
+    const isOutvoted =
+      last?.operation.f === 'propose' &&
+      last.completion &&
+      jsonDifference(last.operation.value, last.completion.value) !== null
+    const recent = endingAfter(nowUs - answerShownUs * Math.min(1, speed))
+    const own = completions.value
+      .map(([client]) => client)
+      .filter((client) => client === failedClient.value || recent.includes(client))
+    return [
+      ...new Set([
+        ...clientIds(experiment.workload.clients),
+        ...own,
+        ...(isMisled || isOutvoted ? [last.client] : []),
+      ]),
+    ]
+  })
+
+  function issuedFor({ client, operation, atMs }: (typeof all.value)[number]): ClientOperation | null {
+    const invocation = operations.events.find(
+      (event) =>
+        event.timeUs > atMs * 1000 - 1 &&
+        event.kind === 'invoked' &&
+        event.client === client &&
+        jsonDifference(event.operation, operation) === null,
+    )
+    return invocation?.kind === 'invoked' ? findOperation(operations.events, client, invocation.op) : null
+  }
+
+  /** Whether the client waits for an answer at the playhead, so that a request of the user's has to queue. */
+  function isBusy(client: ClientId): boolean {
+    const clients = clientIds(workbench.experiment.workload.clients)
+    return latestOperations(operations.events, clients, workbench.nowUs).some(
+      (latest) => latest.client === client && latest.completion === null,
+    )
+  }
+
+  return { all, latest, current, issued, isBusy, openClients, shownClients }
+})

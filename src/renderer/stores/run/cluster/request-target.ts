@@ -1,0 +1,40 @@
+/** The store for the node to which Send directs the user's request. */
+import { createEventHook } from '@vueuse/core'
+import { defineStore } from 'pinia'
+import { ref, watch } from 'vue'
+import { memberChangesAt } from '../../../../core/diagram/network-grouping.ts'
+import type { NodeId } from '../../../../core/model/identity.ts'
+import { t } from '../../../kit/text/text.ts'
+import { useWorkbench } from '../workbench.ts'
+
+export const useRequestTarget = defineStore('request-target', () => {
+  const workbench = useWorkbench()
+  /** Null for any node. */
+  const node = ref<NodeId | null>(null)
+  /** Whether Send is on the screen with its choice of a node. */
+  const isOffered = ref(false)
+  const sending = createEventHook()
+  watch([() => workbench.runId, isOffered], (_, [before]) => {
+    if (workbench.parent?.id !== before) node.value = null
+  })
+
+  /** Chooses the node, and sends the request that is in the field. */
+  function sendTo(id: NodeId): void {
+    node.value = id
+    void sending.trigger()
+  }
+
+  /** Why the chosen node cannot take a request; null if it can. */
+  function problem(): string | null {
+    const id = node.value
+    if (id === null) return null
+    const changes = memberChangesAt(workbench.measures ?? { faults: [] }, workbench.nowUs)
+    if (changes.findLast((change) => change.node === id)?.kind === 'remove')
+      return t('steer.targetRemoved', { node: id })
+    return workbench.nodes.some((frame) => frame.node === id && frame.up)
+      ? null
+      : t('steer.targetDown', { node: id })
+  }
+
+  return { node, isOffered, sendTo, onSend: sending.on, problem }
+})

@@ -1,0 +1,43 @@
+/** The store for the rules of the shown run, as they are switched at the playhead. */
+import { defineStore } from 'pinia'
+import { computed, ref, watch } from 'vue'
+import { ruleSwitches } from '../../../../core/narrative/rule-switches.ts'
+import { untestedRule } from '../../../../core/narrative/untested-rule.ts'
+import { useDataAnswer } from '../result/data-answer.ts'
+import { useNavigation } from '../../ui/navigation.ts'
+import { useWorkbench } from '../workbench.ts'
+import { useOnCall } from '../on-call.ts'
+
+export const useRules = defineStore('rules', () => {
+  const workbench = useWorkbench()
+  const data = useDataAnswer()
+  const onCall = useOnCall()
+  const navigation = useNavigation()
+  /** Empty in a lab and for a hidden bug, where the switches would give answers away. */
+  const all = computed(() => {
+    const { protocol, experiment, pastMoves } = workbench
+    const isHidden = navigation.runAccess === 'guided' || experiment.secret !== undefined || onCall.isShown
+    return protocol === null || isHidden ? [] : ruleSwitches(protocol, experiment, pastMoves)
+  })
+  /** It is about the whole run, as the verdicts are. */
+  const untested = computed(() => {
+    const { protocol, experiment, verdicts, isPast } = workbench
+    if (all.value.length === 0 || verdicts === null) return null
+    return untestedRule(isPast ? ruleSwitches(protocol!, experiment) : all.value, verdicts, data.answer)
+  })
+  /** The rule whose explanation the user has opened. */
+  const opened = ref<string | null>(null)
+  /** The rules take the transcript's place, if there is room for only one. */
+  const isShown = ref(false)
+  watch(
+    () => workbench.runId,
+    (_, before) => workbench.parent?.id === before || show(null),
+  )
+
+  /** Opens a rule or, with null, returns to the transcript. */
+  function show(id: string | null): void {
+    opened.value = id
+    isShown.value = id !== null
+  }
+  return { all, opened, isShown, show, untested }
+})

@@ -1,0 +1,61 @@
+/** The store for the summary of the run on the workbench. */
+import { defineStore } from 'pinia'
+import { computed } from 'vue'
+import { violatedChecks, clientVisibleViolation } from '../../../../core/narrative/summary-violations.ts'
+import { summarizeRun, type RunNarrative } from '../../../../core/narrative/run-summary.ts'
+import { useDeadlines } from '../../library/deadlines.ts'
+import { useWitness } from './use-witness.ts'
+import { useWorkbench } from '../workbench.ts'
+import { useStageView } from '../stage-views.ts'
+import { useSummaryEvents } from './use-summary-events.ts'
+import { useQuery } from '../../host/use-query.ts'
+import { useOnCall } from '../on-call.ts'
+
+/**
+ * The summary of a stored run comes from the host, which has the whole trace. Before the run is stored, the summary is
+ * computed from the events that the renderer has seen.
+ */
+export const useRunSummary = defineStore('run-summary', () => {
+  const workbench = useWorkbench()
+  const onCall = useOnCall()
+  const stage = useStageView()
+  const deadlines = useDeadlines()
+  const firstNoticedViolation = computed(() =>
+    workbench.protocol === null
+      ? null
+      : clientVisibleViolation(violatedChecks(workbench.protocol, workbench.verdicts ?? [])),
+  )
+  const storedId = computed(() => (workbench.phase === 'done' && !onCall.isShown ? workbench.runId : null))
+  const {
+    data: stored,
+    error,
+    pending,
+  } = useQuery(
+    'runs.story',
+    () => (storedId.value === null ? null : [storedId.value, ...deadlines.parameter(storedId.value)]),
+    // A lab's hidden bug (`secret`) may be revealed while its run is open.
+    { revision: () => workbench.experiment.secret },
+  )
+  const witness = useWitness(() =>
+    stage.view === 'summary' && storedId.value === null ? firstNoticedViolation.value : null,
+  )
+  const events = useSummaryEvents()
+  const summary = computed<RunNarrative | null>(() => {
+    if (workbench.protocol === null || !workbench.hasRun) return null
+    if (stored.value !== undefined) return stored.value
+    const { experiment, elapsedUs: endUs, measures, verdicts } = workbench
+    const counterexample = witness.value.operations
+    return summarizeRun({
+      experiment,
+      narratedEvents: events.value,
+      endUs,
+      isRunning: workbench.phase === 'running' || workbench.phase === 'paused',
+      isUnfinished: workbench.isUnfinished,
+      measures,
+      verdicts,
+      history: () => [],
+      counterexample,
+    })
+  })
+  return { summary, events, error, pending, isStored: computed(() => stored.value !== undefined) }
+})
