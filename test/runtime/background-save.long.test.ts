@@ -8,7 +8,7 @@ import { replay } from '../../src/host/replay/replay.ts'
 import { openSqlite } from '../../src/platform/node/sqlite.ts'
 import { breadth, isSoak } from '../soak.ts'
 import { scratchFolder } from '../unit/host/scratch-folder.ts'
-import { ContinuingHost } from './continuing-host.ts'
+import { ContinuingHost } from './branch/continuing-host.ts'
 import { frameWith } from './frame-with.ts'
 
 /** A paused live cluster, and the simulated run that it continues. */

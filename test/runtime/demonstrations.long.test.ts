@@ -5,7 +5,7 @@ import { pauseMsOf, type DemonstrationRequest } from '../../src/core/lab/demonst
 import { listDemonstrations, readDemonstration } from '../../src/host/demonstrations/demonstration-files.ts'
 import type { Host } from '../../src/host/host.ts'
 import { breadth } from '../soak.ts'
-import { ContinuingHost } from './continuing-host.ts'
+import { ContinuingHost } from './branch/continuing-host.ts'
 import { frameWith } from './frame-with.ts'
 
 const keepPromise = { protocol: 'paxos', rule: 'keep-promise' }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { sandboxOf, textbookCluster } from '../../src/core/experiment/sandbox.ts'
-import { ContinuingHost } from './continuing-host.ts'
+import { ContinuingHost } from './branch/continuing-host.ts'
 import { frameWith } from './frame-with.ts'
 
 test('every move of a live pause can be undone before the run resumes, also after a crash', async () => {

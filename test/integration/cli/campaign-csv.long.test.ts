@@ -3,8 +3,8 @@ import { expect, test } from 'vitest'
 import { CampaignService } from '../../../src/host/campaigns/campaign-service.ts'
 import { writeAtomically } from '../../../src/platform/node/files.ts'
 import { faultline } from '../../bundle.ts'
+import { smallCampaign, rowsOf } from '../../unit/host/campaigns/small-campaign.ts'
 import { scratchFolder } from '../../unit/host/scratch-folder.ts'
-import { smallCampaign, rowsOf } from '../../unit/host/small-campaign.ts'
 
 test('the command line prints the same CSV from the file that the app saves', async () => {
   const folder = scratchFolder()

@@ -5,8 +5,8 @@ import { describe, expect, test } from 'vitest'
 import type { CampaignState } from '../../../src/contract/campaign.ts'
 import { CampaignService } from '../../../src/host/campaigns/campaign-service.ts'
 import { cliProgram, faultline, faultlineJson } from '../../bundle.ts'
+import { smallCampaign } from '../../unit/host/campaigns/small-campaign.ts'
 import { scratchFolder } from '../../unit/host/scratch-folder.ts'
-import { smallCampaign } from '../../unit/host/small-campaign.ts'
 import { startServer } from '../server-process.ts'
 
 function campaignIn(folder: string): { out: string; command: string[] } {

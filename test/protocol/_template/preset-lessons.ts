@@ -1,4 +1,4 @@
-import type { Lessons } from '../../unit/host/preset-lessons.ts'
+import type { Lessons } from '../../unit/host/presets/preset-lessons.ts'
 
 /** For each preset: its key figure, that figure computed independently, and words of its summary, with # for the figure. */
 export const lessons: Lessons = {

@@ -1,4 +1,4 @@
-import type { Lessons } from '../../unit/host/preset-lessons.ts'
+import type { Lessons } from '../../unit/host/presets/preset-lessons.ts'
 import type { Count } from '../../unit/host/trace-counts.ts'
 
 /** Returns the reads that began during the first fault. One per client may straddle its start or its end. */

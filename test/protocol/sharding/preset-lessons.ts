@@ -1,4 +1,4 @@
-import type { Lessons } from '../../unit/host/preset-lessons.ts'
+import type { Lessons } from '../../unit/host/presets/preset-lessons.ts'
 import * as count from '../../unit/host/trace-counts.ts'
 
 export const lessons: Lessons = {

@@ -9,7 +9,7 @@ import { campaignReport } from '../../../src/host/campaigns/campaign-text.ts'
 import { cellsOf } from '../../../src/host/campaigns/cells.ts'
 import { seedResult } from '../../../src/host/campaigns/seed-result.ts'
 import { withSites } from '../experiment/site-fixtures.ts'
-import { smallCampaign } from '../host/small-campaign.ts'
+import { smallCampaign } from '../host/campaigns/small-campaign.ts'
 
 test('a campaign over placements gives each site its own figures: remote clients pay one round trip', () => {
   const grid = [{ path: 'placement', values: ['3+0+0', '0+3+0'] }]

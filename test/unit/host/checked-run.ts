@@ -3,7 +3,7 @@ import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { runLines } from '../../../src/host/run-store/run-lines.ts'
 import { runResult } from '../../../src/host/run-store/run-result.ts'
 import { runExperiment } from '../../../src/host/run/run-experiment.ts'
-import { presetRecording } from './preset-recordings.ts'
+import { presetRecording } from './presets/preset-recordings.ts'
 
 /** Runs an experiment, and returns its output beside the requests of its workload, taken from the history. */
 export async function outputOf(experiment: Experiment) {

@@ -3,7 +3,7 @@ import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { historyOf } from '../../../src/core/trace/history.ts'
 import type { CheckedRun, RecordedRun } from '../../../src/host/recording/recorded-run.ts'
 import * as pipeline from '../../../src/host/run/run-experiment.ts'
-import { presetRecording } from './preset-recordings.ts'
+import { presetRecording } from './presets/preset-recordings.ts'
 
 /** Collects the events of a run, for tests that look at its whole trace. */
 export async function traced(

@@ -15,7 +15,7 @@ import { retryWhileBusy } from '../../../src/platform/node/busy-retry.ts'
 import { remove, writeAtomically } from '../../../src/platform/node/files.ts'
 import { Uploads } from '../../../src/host/run-store/uploads.ts'
 import { openRunFile, writeRunFile } from '../../../src/host/recording/run-file.ts'
-import { openLibrary } from '../host/open-library.ts'
+import { openLibrary } from '../host/run-store/open-library.ts'
 import { sampleRun } from '../host/sample-run.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
 

@@ -1,0 +1,76 @@
+import { expect, test } from 'vitest'
+import { SearchIndex } from '../../../src/renderer/kit/search/search-index.ts'
+import { search } from '../../../src/renderer/kit/search/search.ts'
+
+const found = (query: string, ...names: string[]): string[] =>
+  search(query, names, (name) => ({ names: [name], details: [] })).map(({ item }) => item)
+
+test.each([
+  ['Time-out', 'timeout'],
+  ['time out', 'Timeout'],
+  ['timeout', 'a time‑out fires'],
+  ['split-brain', 'Split brain'],
+  ['ＣＡＰ', 'CAP theorem'],
+  ['slow PBFT', 'PBFT: slow primary'],
+  ['lineariz', 'Linearizability'],
+  ['一致性', '最终一致性'],
+  ['R+W>N', 'Dynamo: R + W > N'],
+  ['(2PC)', 'Two-phase commit (2PC)'],
+])('“%s” finds “%s”', (query, name) => {
+  expect(found(query, name)).toEqual([name])
+})
+
+test.each([
+  ['cap', 'escape'],
+  ['slow raft', 'PBFT: slow primary'],
+  ['.*', 'anything'],
+  ['[', 'anything'],
+])('“%s” does not find “%s”', (query, name) => {
+  expect(found(query, name)).toEqual([])
+})
+
+test('a blank query lists everything in order', () => {
+  expect(found(' - ', 'b', 'a')).toEqual(['b', 'a'])
+})
+
+test('an equal name ranks first, then a containing name, scattered words and descriptions', () => {
+  const items = [
+    { names: ['other'], details: ['a stale read'] },
+    { names: ['read', 'stale'], details: [] },
+    { names: ['stale reads'], details: [] },
+    { names: ['other', 'stale read'], details: [] },
+    { names: ['stale read'], details: [] },
+  ]
+  expect(search('stale read', items, (item) => item).map(({ item }) => item)).toEqual(items.toReversed())
+})
+
+function indexOf(texts: readonly string[], index = new SearchIndex()): SearchIndex {
+  Array.from(index.update(texts.map((text, i) => ({ id: `${i}`, names: [], details: [text] }))))
+  return index
+}
+
+test.each([
+  ['a rare word outranks a common one', 'which node votes', ['node one', 'node two', 'it votes'], '2'],
+  ['another form of a word matches', 'retries please', ['retro', 'retried'], '1'],
+  ['an unfinished last word matches', 'what is byzan', ['crash', 'Byzantine'], '1'],
+  ['a Chinese sentence is split into words', '为什么ＲＡＦＴ需要选举', ['Raft 的日志', '选举在Raft中'], '1'],
+  ['the form of a question counts for nothing', 'what is a quorum', ['What is a leader?', 'quorum'], '1'],
+  ['a query of such words alone still matches', 'what if', ['quorum', 'What if'], '1'],
+  ['unknown words match nothing', 'constructor [', ['anything'], undefined],
+])('in the index, %s', (_title, query, texts, first) => {
+  expect(indexOf(texts).search(query)[0]).toBe(first)
+})
+
+test.each(['durability', 'replication', 'linearizable', 'retries', '领导者'])(
+  'the index finds “%s” at each keystroke',
+  (word) => {
+    const index = indexOf(['quorum', word])
+    for (let length = 1; length <= word.length; length++)
+      expect(index.search(word.slice(0, length)), word.slice(0, length)).toEqual(['1'])
+  },
+)
+
+test('the index forgets texts that have changed or gone', () => {
+  const index = indexOf(['lease'], indexOf(['clock', 'disk']))
+  expect([index.search('clock disk'), index.search('lease')]).toEqual([[], ['0']])
+})

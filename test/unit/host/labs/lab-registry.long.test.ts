@@ -1,0 +1,28 @@
+import { join } from 'node:path'
+import { expect, test, vi } from 'vitest'
+import { labFormat } from '../../../../src/core/lab/lab.ts'
+import { LabRegistry } from '../../../../src/host/labs/lab-registry.ts'
+import { readShippedLab } from '../../../../src/host/labs/labs.ts'
+import { LabProgressStore } from '../../../../src/host/labs/progress/lab-progress.ts'
+import { readPresets } from '../../../../src/host/presets/presets.ts'
+import { scratchFolder } from '../scratch-folder.ts'
+
+test('a built-in lab is validated only when it is opened, and is listed as it would be after that', () => {
+  const folder = scratchFolder()
+  const progress = new LabProgressStore(join(folder, 'labs.json'))
+  const presets = readPresets((message) => expect.fail(message))
+  const read = vi.fn(readShippedLab)
+  const registry = new LabRegistry(
+    folder,
+    presets,
+    () => ({ language: 'en', theme: 'system', layout: {} }),
+    progress,
+    { read },
+  )
+  const listed = registry.listed.map((lab) => progress.info(lab, true))
+  expect([...registry.revealable, ...registry.restorableWork(), ...registry.problems]).toEqual([])
+  expect(read).not.toHaveBeenCalled()
+  registry.open('leader-dies', labFormat)
+  expect(read).toHaveBeenCalledOnce()
+  expect(listed).toEqual(registry.labs.map((lab) => progress.info(lab, true)))
+})
