@@ -52,6 +52,7 @@ export const movedHeadings: ReadonlyMap<string, string> = new Map(
     'cli.theory': 'reference-commands.theory',
     'cli.your-own-protocol': 'reference-commands.init',
     'comparing.the-report': 'reports.export-a-run-or-a-comparison',
+    'compatibility.where-the-releases-disagree': 'compatibility.what-to-change-in-your-files-and-scripts',
     'disks.erasure-codes': 'reference-protocols',
     'experiments.example-delay-one-message-and-cut-one-direction-of-a-link': 'experiments.interventions',
     'experiments.clock-faults': 'reference-faults.clock-faults',
