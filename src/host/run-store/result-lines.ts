@@ -7,6 +7,7 @@ import { liveLine } from '../../core/report/live-line.ts'
 import { isSafetyCheck } from '../../core/narrative/result/data-answer.ts'
 import { answerText, questions, toneOfAnswer } from '../../core/narrative/result/result-text.ts'
 import type { Result } from '../../core/narrative/result/result.ts'
+import { ruleWarnings } from '../../core/narrative/untested-rule.ts'
 import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
 import { documentLabels } from '../../core/report/document.ts'
 import { labelLines } from '../../core/report/table.ts'
@@ -52,7 +53,10 @@ export function resultLines(
   ]
   const timeline = timelineLines(run, result, { language, width, footer })
   const labels = documentLabels(run)
-  const warnings = labelLines(run, language).filter((_, i) => !isRound || labels[i]!.kind !== 'untested')
+  const warnings = [
+    ...labelLines(run, language).filter((_, i) => !isRound || labels[i]!.kind !== 'untested'),
+    ...ruleWarnings(run, result.data).map((text) => formatText(text, language)),
+  ]
   const spare = (...blocks: readonly (readonly string[])[]): number =>
     height - [head, timeline, ...blocks].flat().length
   const checks = checkLines(run, result, spare(warnings), language)

@@ -1,9 +1,12 @@
 import { expect, test } from 'vitest'
+import { textbookCluster, withoutEnd } from '../../../src/core/experiment/sandbox.ts'
 import type { Verdict } from '../../../src/core/model/verdict.ts'
 import { ruleSwitches } from '../../../src/core/narrative/rule-switches.ts'
 import { untestedRule } from '../../../src/core/narrative/untested-rule.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
 import { formatText } from '../../../src/core/text/format.ts'
+import { runLines } from '../../../src/host/run-store/run-lines.ts'
+import { asChecked, runExperiment } from '../host/traced-run.ts'
 
 const off = 'answers-reads-locally'
 
@@ -24,3 +27,19 @@ test.for([
     expect(note === null ? '' : formatText(note.text, 'en')).toMatch(expected)
   },
 )
+
+test.for([
+  ['commits-old-term-entries', true],
+  [null, false],
+] as const)('the terminal has the note for a sandbox with the bug %s: %s', async ([mutant, hasNote]) => {
+  const sandbox = withoutEnd(textbookCluster('raft'))
+  const run = await runExperiment({
+    ...sandbox,
+    name: 'Calm',
+    driver: 'simulated',
+    durationSeconds: 1,
+    mutant,
+  })
+  const text = runLines(asChecked(run), 'en').join('\n')
+  expect(text.includes('! Rule 8 is off. This run has not needed it')).toBe(hasNote)
+})

@@ -4,10 +4,7 @@ import { upperInitial } from '../../comparison/setting-label.ts'
 import { finiteValue, metrics, type MetricName } from '../../measure/metrics.ts'
 import { questions } from '../../narrative/result/result-text.ts'
 import { formatSummaryLine, serviceWhyOf } from '../../narrative/run-summary.ts'
-import { ruleSwitches } from '../../narrative/rule-switches.ts'
-import { untestedRule } from '../../narrative/untested-rule.ts'
-import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
-import type { CatalogueText } from '../../text/catalogue-text.ts'
+import { ruleWarnings } from '../../narrative/untested-rule.ts'
 import { wasSandbox } from '../../workload/workload.ts'
 import { formatText } from '../../text/format.ts'
 import type { Language } from '../../text/language.ts'
@@ -28,17 +25,6 @@ import { ofRun, runTable, type RowSource, type RunColumn } from './run-column.ts
 /** These labels describe the clock, so Set-up has them. All others may change a verdict. */
 export const clockLabels: readonly string[] = ['slowed', 'continued']
 
-/** Only a sandbox has switches. Elsewhere, the injected bug may be a lab's question. */
-function ruleWarnings({ document: { experiment, verdicts }, page }: RunColumn): CatalogueText[] {
-  if (!wasSandbox(experiment) || experiment.secret !== undefined) return []
-  const untested = untestedRule(
-    ruleSwitches(protocolInfoOf(experiment), experiment),
-    verdicts,
-    page.result.data,
-  )
-  return untested === null ? [] : [untested.text]
-}
-
 export function resultBlocks(runs: readonly RunColumn[], language: Language): Block[] {
   const say = wording(language)
   const warnings = runs.flatMap((run) =>
@@ -46,7 +32,9 @@ export function resultBlocks(runs: readonly RunColumn[], language: Language): Bl
       ...documentLabels(run.document)
         .filter(({ kind }) => !clockLabels.includes(kind))
         .map((item) => upperInitial(labelLine(item, language))),
-      ...[...run.page.warnings, ...ruleWarnings(run)].map((text) => formatText(text, language)),
+      ...[...run.page.warnings, ...ruleWarnings(run.document, run.page.result.data)].map((text) =>
+        formatText(text, language),
+      ),
     ].map((text): Block => ({ kind: 'warning', text: ofRun(run, text, language) })),
   )
   const answers = questions.map((question, i): RowSource => [
