@@ -44,6 +44,13 @@ test('an entry is green in every file that has the entry which a running node kn
   expect(table.columns.map(({ differs }) => differs)).toEqual([false, false, false, true, false])
 })
 
+test('an entry beyond the commit index is green if it is decided, but not if it was applied early', () => {
+  const source = raftDisks([raftDisk([1, 1, 1])], [1])
+  const log = ['applied', 'applied', 'decided'].map((status, i) => ({ index: i + 1, status }))
+  Object.assign(source.nodes[0]!.view!, { log })
+  expect(marksOf(readDisks(source, diskQuery()))).toEqual(['done open done'])
+})
+
 test('with every node crashed, each file keeps its row and no entry is known to be committed', () => {
   const table = readDisks(raftDisks([raftDisk([1]), raftDisk([1])], [null, null]), diskQuery())
   expect(marksOf(table)).toEqual(['open', 'open'])
@@ -137,6 +144,18 @@ test('in two-phase commit, only the file with the commit record says that the tr
     ['113/a3', '–'],
   ])
   expect(table.own).toMatchObject([{ nodes: ['n1', 'n2'], committed: ['n1'] }])
+})
+
+test.for([
+  ['a1: T1-8', '87/a1 locked'],
+  ['a10: T1-9', '87/a1'],
+  ['–', '87/a1'],
+])('a prepared account of a node with the locks %s is shown as %s', ([value, expected]) => {
+  const prepared = { '1.8': { writes: [{ account: 'a1', balance: 62, delta: -25 }] } }
+  const view = { log: [], facts: [{ label: 'two-phase-commit.fact.locks', value }] }
+  const nodes = [{ node: 'n2', view, disk: imageOf({ accounts: { a1: 87 }, prepared }) }]
+  const table = readDisks(imageSource({ tables: {}, disk: commitLayout }, nodes as never, null), diskQuery())
+  expect(shownRows(table)[0]![0]).toBe(expected)
 })
 
 test('a participant that has aborted the user’s transfer shows it, but is not counted as holding it', () => {

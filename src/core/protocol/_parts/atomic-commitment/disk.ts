@@ -189,6 +189,7 @@ function balancesColumn({ files }: Disks): Column {
               writes.map(({ account }) => account),
             ) ?? [],
         )
+        .filter((account) => !hasUnlocked(file, account))
       const shown = [...new Set([...locked, ...accountsOf(file)])].slice(0, accountsMax).sort(compareNames)
       return shown.flatMap((account) =>
         file.cell('accounts', account, (balance: number) =>
@@ -204,6 +205,12 @@ function balancesColumn({ files }: Disks): Column {
       )
     },
   }
+}
+
+/** No file holds a lock. A prepared record implies one, unless the running node lists all its locks without it. */
+function hasUnlocked({ view }: DiskFile, account: string): boolean {
+  const locks = view?.facts.find(({ label }) => label.endsWith('.fact.locks'))?.value
+  return locks !== undefined && !locks.includes(`${account}:`) && !locks.includes('…')
 }
 
 function bankOf(files: readonly DiskFile[]): { total: number | null; expected: number; isWrong: boolean } {

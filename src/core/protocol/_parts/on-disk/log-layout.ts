@@ -55,9 +55,9 @@ export function logLayout<V>(log: LogDeclaration<V>): DiskLayout {
   function committedAt(index: number, { files }: Disks): (string | undefined)[] {
     const knows = ({ view }: DiskFile): boolean => {
       if (view === null || log.isWitness?.(view) === false) return false
-      const { status = 'tentative', isVolatile } = view.log.find((row) => row.index === index) ?? {}
-      // An entry can be committed beyond a gap.
-      return !isVolatile && (view.progress.decided >= index || status !== 'tentative')
+      const { status, isVolatile } = view.log.find((row) => row.index === index) ?? {}
+      // An entry can be committed beyond a gap. One that a faulty node has applied early is not.
+      return !isVolatile && (view.progress.decided >= index || status === 'decided')
     }
     return files.filter(knows).map((file) => identityAt(file, index))
   }
