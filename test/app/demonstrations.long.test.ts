@@ -40,6 +40,12 @@ test("A demonstration ends on the checker's sentence, then on the node's reason,
   expect((await app.host.request('runs.list')).map(({ answer }) => answer).sort()).toEqual(['illegal', 'ok'])
 })
 
+test('Two leaders in one term are labelled by their harm, and not by the unsaved vote', async ({ app }) => {
+  const { user, take } = await shown(app, 'raft', 'one-vote')
+  for (const step of [1, 2, 3, 4]) await take(step)
+  await expect(user.verdict).toContainText('Election Safety')
+})
+
 for (const way of ['another move', 'Undo', 'Finish'])
   test(`After ${way} midway, a demonstration says nothing more`, async ({ app }) => {
     const { user, heading, take } = await shown(app)

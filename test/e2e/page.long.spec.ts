@@ -34,6 +34,22 @@ test('The web edition has the content security policy of the app, and the licenc
   expect(await textOf('fonts-licence.txt')).toContain('SIL OPEN FONT LICENSE')
 })
 
+test('The web edition simulates a demonstration, without its rule and then with it', async ({ app }) => {
+  await app.getByRole('button', { name: t('question.rules') }).click()
+  await app.locator('[data-demonstration="paxos/prepare-first"]').click()
+  const heading = app.getByTestId('demonstration')
+  for (const outcome of ['harmed', 'prevented']) {
+    for (const step of [1, 2]) {
+      await expect(heading).toContainText(`Step ${step} of 2`)
+      await request(app, 'session.setSpeed', 1)
+      await heading.getByRole('button', { name: t('demonstration.next') }).click()
+    }
+    await expect(heading).toHaveAttribute('data-outcome', outcome)
+    await heading.getByRole('button').click()
+  }
+  await expect(app.getByText('Only run A violated a guarantee.')).toBeVisible()
+})
+
 /** Simulates the experiment in this process and returns its fingerprint. */
 function fingerprintInNode(experiment: Experiment): string {
   const fingerprint = createFingerprint()

@@ -23,13 +23,12 @@ export function replyReasons(
   report: (reason: Reason) => void,
 ): (event: TraceEvent) => void {
   const { protocol, mutant } = setup
-  const { guide } = protocol
-  if (guide === undefined || protocol.replyQuorum === undefined) return () => {}
+  if (protocol.guide === undefined || protocol.replyQuorum === undefined) return () => {}
   const needed = clientContractOf(protocol, setup).replyQuorum
   const responses = new Map<number, Response>()
   const awaited = new Map<ClientId, Awaited>()
   const say = (self: ClientId, id: string, operands: Operands): void =>
-    report(reasonOf(guide, { self, mutant }, id, operands))
+    report(reasonOf(protocol, { self, mutant }, id, operands))
   return (event) => {
     if (event.kind === 'invoked')
       awaited.set(event.client, { seq: event.op, isRead: isReadOnly(event.operation), replies: new Map() })

@@ -2,7 +2,7 @@
 import { checkInfoOf, isLivenessCheck } from '../model/results/check-table.ts'
 import { propertyKeys } from '../model/results/property-keys.ts'
 import { textFor, verbatim, type CatalogueText } from '../text/catalogue-text.ts'
-import type { Verdict } from '../model/verdict.ts'
+import { toneOf, type Verdict } from '../model/verdict.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
 import { hasMessage } from '../text/catalogue.ts'
 
@@ -40,6 +40,15 @@ export function checkFailure(check: string, protocolInfo: CheckProtocol): Catalo
 export function plainViolation({ check, kind }: Verdict): CatalogueText | null {
   if (check === 'exception') return textFor('result.plain.exception')
   return check === 'set' && kind === 'lost-write' ? textFor('result.plain.lostWrites') : null
+}
+
+/** The verdicts that a cluster's label may name. A violated invariant says what the harm is, and the write-ahead rule does not. */
+export function labelledVerdicts(verdicts: readonly Verdict[]): readonly Verdict[] {
+  const others = verdicts.filter(({ check }) => checkInfoOf(check).kind !== 'durability')
+  const hasHarm = others.some(
+    (one) => toneOf(one) === 'illegal' && checkInfoOf(one.check).kind === 'invariant',
+  )
+  return hasHarm ? others : verdicts
 }
 
 /** "Definition: at most one leader per term." */

@@ -57,12 +57,11 @@ export type Utterance = { readonly event: TraceEvent; readonly step: Step; reado
 
 /** The protocol with nodes that append their reasons to `reasons`. */
 export function listened(protocol: Protocol, reasons: Reason[]): Protocol {
-  const { guide } = protocol
-  if (guide === undefined) return protocol
+  if (protocol.guide === undefined) return protocol
   return {
     ...protocol,
     create(context, disk) {
-      const say: Say = (id, operands = {}) => void reasons.push(reasonOf(guide, context, id, operands))
+      const say: Say = (id, operands = {}) => void reasons.push(reasonOf(protocol, context, id, operands))
       return protocol.create({ ...context, say }, disk)
     },
   }

@@ -46,6 +46,28 @@ test('A waiting client has the colour of its request: slow if it is answered lat
   expect(places.map((place) => place.classes().includes('slow'))).toEqual([true, false, false])
 })
 
+test.for([
+  ['linearizable', [true, false]],
+  ['R9', [true, true]],
+] as const)('A read keeps its tick unless it may be behind the violation of %s', ([check, expected]) => {
+  installApp()
+  const events = trace(
+    invoked('c1', 100),
+    completed('c1', 112, 7),
+    invoked('c2', 200),
+    completed('c2', 212, 6),
+  )
+  const verdicts = [{ check, answer: 'illegal', kind: 'non-monotonic-read', atUs: 212_000 }] as never
+  useSession().handleFrames(
+    frame({ state: state({ experiment: experiment({ workload }) }), verdicts, events }),
+  )
+  expect(
+    mountedClients(2)
+      .findAll('.client')
+      .map((row) => row.find('svg').exists()),
+  ).toEqual(expected)
+})
+
 test('A proposal that has lost names the chosen value', () => {
   installApp()
   const proposals = [71, 72].map((value, i) => invoked(`c${i + 1}`, 100, { f: 'propose', key: 'p9', value }))

@@ -12,15 +12,13 @@ const table = (...rows: string[]): string =>
 describe('a stale read of a value that a compare-and-set wrote', () => {
   test('is blamed on its reader, and is shown with the writes of both values', async () => {
     const text = await outputOf(input('stale-after-cas.csv'))
-    expect(text).toContain(
-      'Stale read: the write of 14 to b was acknowledged at 0.005 s, but p3 still read 5',
-    )
+    expect(text).toContain('Stale read: the write of 14 to b was acknowledged at 0.005 s, but p3 got 5')
     expect(rowsOf(text)).toEqual(['T0', 'T1', 'T2', 'T4'])
   })
 
   test('is explained in the same way in a history of etcd', async () => {
     const text = await outputOf(input('etcd-stale-after-cas.jsonl'))
-    expect(text).toMatch(/Stale read: the write of 14 .* but p2 still read 5[^]*p5 changed 2 to 5/)
+    expect(text).toMatch(/Stale read: the write of 14 .* but p2 got 5[^]*p5 changed 2 to 5/)
   })
 })
 

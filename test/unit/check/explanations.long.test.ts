@@ -113,7 +113,7 @@ function registerClaims(all: readonly RegisterOperation[], injected: RegisterOpe
     ),
   ]
   const acknowledged =
-    'the write of # to x was acknowledged at entry #, but p# still read # in a read invoked at entry #'
+    'the write of # to x was acknowledged at entry #, but p# (?:still read|got) # (?:in|from) a read invoked at entry #'
   return [
     [
       `Stale read: ${acknowledged}`,

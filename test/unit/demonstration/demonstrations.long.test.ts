@@ -18,6 +18,22 @@ test('each of the 21 rule switches of Raft, Paxos and two-phase commit has a dem
   )
 })
 
+test.for([
+  ['paxos', 'adopt', 'proposesOwn', 'majority-promises'],
+  ['paxos', 'majority-promises', 'learned', 'chosen'],
+  ['raft', 'own-term', 'committed', 'majority-commits'],
+  ['raft', 'majority-elects', 'committed', 'majority-commits'],
+  ['raft', 'up-to-date', 'voteGranted', 'one-vote'],
+  ['two-phase-commit', 'hold-locks', 'votesYes', 'write-then-vote'],
+] as const)('in %s, the rule %s is cited for %s only while it is off', ([protocol, rule, reason, usual]) => {
+  const demonstration = readDemonstration(protocol, rule)
+  const { withoutRule, withRule } = demonstration.clusters
+  const cited = [withoutRule, withRule].map(
+    (cluster) => simulated(demonstration, cluster).reasons.find(({ id }) => id === reason)!.rules[0],
+  )
+  expect(cited).toEqual([rule, usual])
+})
+
 for (const { protocol, rule } of listDemonstrations())
   describe(`${protocol}/${rule}`, () => {
     const demonstration = readDemonstration(protocol, rule)

@@ -1,3 +1,4 @@
+import { required } from '../../base/assert.ts'
 import { copyDisk, type DiskImage } from '../../model/durable.ts'
 import type { Fact, Reason } from '../../model/display/guide.ts'
 import { plainFace, type NodeFace } from '../../model/display/node-face.ts'
@@ -6,7 +7,6 @@ import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { NodeContext, Protocol } from '../contract.ts'
 import {
   namesText,
-  type Guide,
   type Membership,
   type Observer,
   type Operands,
@@ -29,7 +29,7 @@ export class Commentary {
     const { guide } = protocol
     this.#original = protocol
     this.#observer = guide?.createObserver()
-    this.protocol = guide === undefined ? protocol : this.#listeningTo(protocol, guide)
+    this.protocol = guide === undefined ? protocol : this.#listeningTo(protocol)
   }
 
   /** The reasons since the last call, in the order of the decisions. */
@@ -91,13 +91,13 @@ export class Commentary {
     return this.#original.face?.(state, { view, isUp, nowUs, isOnBoard: true }) ?? plainFace(view)
   }
 
-  #listeningTo(protocol: Protocol, guide: Guide): Protocol {
+  #listeningTo(protocol: Protocol): Protocol {
     const contexts = new WeakMap<object, NodeContext>()
     return {
       ...protocol,
       create: (context, disk) => {
         const say = (id: string, operands: Operands = {}): void =>
-          void this.#reasons.push(reasonOf(guide, context, id, operands))
+          void this.#reasons.push(reasonOf(protocol, context, id, operands))
         const state = protocol.create({ ...context, say }, disk)
         contexts.set(state as object, context)
         return state
@@ -113,13 +113,14 @@ export class Commentary {
   }
 }
 
-/** Words a decision that a node has reported. */
+/** Words a decision that a node has reported. If a rule that is off has changed it, that rule comes first. */
 export function reasonOf(
-  guide: Guide,
+  protocol: Protocol,
   { self, mutant }: Pick<NodeContext, 'self' | 'mutant'>,
   id: string,
   operands: Operands,
 ): Reason {
+  const guide = required(protocol.guide, `${protocol.id} has no guide.`)
   const bug = mutant?.split('+').find((name) => guide.rewordedBy[name]?.includes(id))
   const values = Object.entries(operands).map(
     ([name, operand]): [string, CatalogueText['values'][string]] => [
@@ -128,7 +129,10 @@ export function reasonOf(
     ],
   )
   const key = `reason.${guide.area}.${id}${bug === undefined ? '' : `.${bug}`}`
-  return { node: self, id, rules: guide.reasons[id] ?? [], text: textFor(key, Object.fromEntries(values)) }
+  const off = protocol.rules?.find(({ change }) => change && 'mutant' in change && change.mutant === bug)
+  const followed = guide.reasons[id] ?? []
+  const rules = off === undefined ? followed : [...new Set([off.id, ...followed])]
+  return { node: self, id, rules, text: textFor(key, Object.fromEntries(values)) }
 }
 
 /** Messages select on `none`, `true` and `false`. */

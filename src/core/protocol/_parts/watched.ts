@@ -77,7 +77,7 @@ export function watched(protocol: Protocol, fromUs: () => number = () => 0): Pro
         const weight = weights.get(id) ?? 0
         // The operands may be parts of the state, so they are worded before the step goes on.
         if (watch.isListening && weight > (watch.said?.weight ?? -1))
-          watch.said = { weight, reason: reasonOf(guide!, context, id, operands) }
+          watch.said = { weight, reason: reasonOf(protocol, context, id, operands) }
         if (weight > 0) watch.opening ??= watch.said
       }
       const state = protocol.create(guide === undefined ? context : { ...context, say }, disk)

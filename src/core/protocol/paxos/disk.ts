@@ -17,7 +17,7 @@ const decreesMax = 24
 const decreeOf = ({ key }: LearnedRow): string => key
 
 export const disk: DiskLayout = {
-  legend: { done: textFor('onDisk.legend.chosen'), open: textFor('onDisk.legend.accepted') },
+  legend: { done: textFor('onDisk.paxos.learned'), open: textFor('onDisk.paxos.unlearned') },
   subjects({ files, recent }, wanted) {
     const learned = files.flatMap((file) => file.lastNames('learned', decreesMax, decreeOf))
     const rows = [...files.flatMap((file) => file.some('acceptor', decreesMax)), ...recent]
@@ -61,7 +61,7 @@ function promiseLook({ promised }: AcceptorRow): CellLook | null {
   return { text: ballot, proposer: promised.node, status: textFor('onDisk.paxos.refuses', { ballot }) }
 }
 
-/** A value is known to be chosen once any node has learned it. */
+/** A value is green once any node has learned it. With a rule off, that does not prove it chosen. */
 function voteLook(files: readonly DiskFile[], key: string, { vote }: AcceptorRow): CellLook | null {
   if (vote === null) return null
   const text = canonicalJson(vote.value)

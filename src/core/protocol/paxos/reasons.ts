@@ -51,6 +51,7 @@ export type PaxosReason = keyof typeof reasons
 
 export const rewordedBy: Guide<never, PaxosReason>['rewordedBy'] = {
   'larger-number-wins': ['ballotBegins'],
+  'half-is-a-quorum': ['learned'],
   'accepts-below-its-promise': ['accepted'],
   'ignores-reported-votes': ['proposesOwn'],
   'adopts-the-lowest-ballot': ['adopts'],

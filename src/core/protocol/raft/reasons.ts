@@ -97,6 +97,7 @@ export const rewordedBy: Guide<never, RaftReason>['rewordedBy'] = {
   'compares-prev-index-only': ['appended', 'nothingNew'],
   'truncates-on-every-append': ['overwritten', 'nothingNew', 'followsLeader'],
   'commits-old-term-entries': ['committed'],
+  'quorum-is-half': ['committed'],
   'applies-before-commit': ['executed'],
   'keeps-log-in-memory': ['restarted'],
   'forgets-vote-on-restart': ['restarted'],

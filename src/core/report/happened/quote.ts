@@ -14,8 +14,7 @@ export function quotedReason(
   setup: ReplaySetup,
   events: Iterable<TraceEvent>,
 ): Reason | null {
-  const { guide } = setup.protocol
-  if (quote === undefined || guide === undefined) return null
+  if (quote === undefined || setup.protocol.guide === undefined) return null
   let found: Reason | null = null
   let isListening = false
   const create: Protocol['create'] = (context, disk) =>
@@ -24,7 +23,7 @@ export function quotedReason(
         ...context,
         say(id, operands = {}) {
           if (isListening && id === quote.reason && context.self === (quote.node ?? context.self))
-            found ??= reasonOf(guide, context, id, operands)
+            found ??= reasonOf(setup.protocol, context, id, operands)
         },
       },
       disk,

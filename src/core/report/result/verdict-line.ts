@@ -1,7 +1,7 @@
 /** The checkers' verdict in a few words, as the chart gives it under "Consistency". */
 import { isFreshnessCheck } from '../../model/results/check-table.ts'
 import { formatText } from '../../text/format.ts'
-import { checkName, checkTitle, plainViolation } from '../../narrative/verdict-text.ts'
+import { checkName, checkTitle, labelledVerdicts, plainViolation } from '../../narrative/verdict-text.ts'
 import { answerText } from '../../narrative/result/result-text.ts'
 import { fitText, smallBold, textWidth } from '../../text/text-width.ts'
 import type { ChartFrame } from './chart-frame.ts'
@@ -44,7 +44,9 @@ export function verdictOf(run: ChartRun, frame: ChartFrame, isRunning: boolean):
     const texts = isRunning ? [worded('soFar')] : [...(isClear ? [worded('clear')] : []), worded('held')]
     return { icon: 'tick', tone: 'good', texts, title, violation: null }
   }
-  const main = run.verdicts?.find(({ check, answer }) => check === data.checks[0] && answer === 'illegal')
+  const violated = (run.verdicts ?? []).filter(({ answer }) => answer === 'illegal')
+  const candidates = run.isBesideRules ? labelledVerdicts(violated) : violated
+  const [main] = data.checks.flatMap((id) => candidates.filter(({ check }) => check === id))
   const nameOf = run.isBesideRules ? checkTitle : checkName
   const name = main && formatText(nameOf(main.check, run.protocol ?? null), frame.language)
   const plain = main && plainViolation(main)

@@ -13,6 +13,7 @@ import { usePendingFaults } from '../../stores/run/moves/pending-faults.ts'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useClusterEvents } from '../../stores/run/use-cluster-events.ts'
 import { useInTurn } from '../../stores/run/use-in-turn.ts'
+import { useDemonstration } from '../../stores/run/cluster/demonstration.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { boxStyle } from '../result/box-style.ts'
 import ResultChart from '../result/ResultChart.vue'
@@ -35,6 +36,7 @@ const {
 }>()
 const workbench = useWorkbench()
 const stage = useStageView()
+const demonstration = useDemonstration()
 const onCall = useOnCall()
 const selection = useSelection()
 const seek = usePlayhead()
@@ -78,6 +80,8 @@ const latest = useInTurn('chart', () => ({
   },
   options: {
     ...options,
+    // In so short a run only the first count has room, and would be read as the current one.
+    ...(demonstration.shown && { rows: (options.rows ?? resultRows).filter((id) => id !== 'replicas') }),
     // An incident's faults are hidden, so their row would say that there are none.
     ...(onCall.isShown && {
       rows: (options.rows ?? resultRows).map((id) => (id === 'faults' ? 'moves' : id)),

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The workbench's tabs. Summary carries the mark of the run's checks. */
 import { computed } from 'vue'
-import { verdictLabel, verdictStatement } from '../../../core/narrative/verdict-text.ts'
+import { labelledVerdicts, verdictLabel, verdictStatement } from '../../../core/narrative/verdict-text.ts'
 import Icon from '../../kit/Icon.vue'
 import { localize, t } from '../../kit/text/text.ts'
 import { toneIcons, toneOfRun, verdictState } from '../../kit/verdict-state.ts'
@@ -16,7 +16,7 @@ const workbench = useWorkbench()
 const stage = useStageView()
 const data = useDataAnswer()
 
-const checks = computed(() => verdictState(workbench.verdicts, workbench.phase))
+const checks = computed(() => verdictState(labelledVerdicts(workbench.verdicts ?? []), workbench.phase))
 /** The answer about data, if it is worse than the checks: they can hold although data is gone. */
 const worseTone = computed(() => {
   const { tone, isFinal } = checks.value

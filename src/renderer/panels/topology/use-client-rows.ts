@@ -6,6 +6,7 @@ import { isAnswer, requestState } from '../../../core/measure/availability/answe
 import { homeOf, nodeIdsOf, isOwnClient, type ClientId } from '../../../core/model/identity.ts'
 import { idlesClients, isIdleAt } from '../../../core/model/external/idle-clients.ts'
 import { operationResultText, operationText } from '../../../core/model/display/operation-text.ts'
+import { checkInfoOf } from '../../../core/model/results/check-table.ts'
 import { wrongKindOf } from '../../../core/narrative/wrong-answer.ts'
 import { isReadOnly, type Operation } from '../../../core/model/operation.ts'
 import { textWidth } from '../../../core/text/text-width.ts'
@@ -21,7 +22,7 @@ export interface ClientRow {
   readonly client: ClientId
   /** `waiting`: the request is pending and past its deadline. */
   readonly state: 'idle' | 'pending' | 'waiting' | 'onTime' | 'slow' | 'unanswered' | 'misled'
-  /** It is a read whose result has yet to be checked. */
+  /** It is a read whose result has yet to be checked, or may be behind a violation. */
   readonly isUnchecked?: boolean
   /** It is waiting, and the run is known to answer it later, so the charts draw its request as slow. */
   readonly endsSlow?: boolean
@@ -41,6 +42,8 @@ export interface ClientRow {
 const defaultDeadlineMs = 100
 /** A longer text would be cut off, so the result is counted or left to the tooltip. */
 const textWidthPxMax = 96
+/** Of two values for a decree, the later one may be the one that was chosen. */
+const wrongWords = { stale: 'clients.stale', total: 'clients.incorrect', decree: 'clients.conflicting' }
 
 export function useClientRows(): ComputedRef<readonly ClientRow[]> {
   const workbench = useWorkbench()
@@ -50,16 +53,19 @@ export function useClientRows(): ComputedRef<readonly ClientRow[]> {
 
   function checked({ operation, sinceUs, completion }: LatestOperation): Partial<ClientRow> {
     const reads = workbench.measures?.curves?.reads
-    if (!reads || completion === null) return {}
+    if (completion === null) return {}
     const kind = wrongKindOf({ operation, sinceUs, completion }, reads)
-    if (kind !== null)
-      return { state: 'misled', timing: t(kind === 'stale' ? 'clients.stale' : 'clients.incorrect') }
-    return {
-      isUnchecked:
-        workbench.phase !== 'done' &&
-        isReadOnly(operation) &&
-        completion.timeUs > workbench.coverage.measuredUs,
-    }
+    if (kind !== null) return { state: 'misled', timing: t(wrongWords[kind]) }
+    const { timeUs } = completion
+    // The curve counts only some kinds of wrong read. Without it, any read since a violation may be wrong.
+    const isSuspect = (workbench.verdicts ?? []).some(
+      ({ check, answer, atUs = 0 }) =>
+        answer === 'illegal' &&
+        checkInfoOf(check).kind === 'history' &&
+        (reads ? timeUs === atUs : timeUs >= atUs),
+    )
+    const isAhead = Boolean(reads) && workbench.phase !== 'done' && timeUs > workbench.coverage.measuredUs
+    return { isUnchecked: isReadOnly(operation) && (isSuspect || isAhead) }
   }
 
   /** Only a slowed run reports all of its messages. A request to all nodes is one try. */

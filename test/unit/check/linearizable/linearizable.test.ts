@@ -81,7 +81,7 @@ describe('the linearizability checker reports', () => {
     )
     expect(verdict.answer).toBe('illegal')
     expect(english(verdict.sentence)).toBe(
-      'Stale read: the write of 2 to x was acknowledged at 0.030 s, but c3 still read 1 in a read invoked at 0.040 s.',
+      'Stale read: the write of 2 to x was acknowledged at 0.030 s, but c3 got 1 from a read invoked at 0.040 s.',
     )
     expect(verdict.witness.operations).toEqual([0, 1, 3])
     expect(verdict.witness.events).toHaveLength(6)
@@ -271,7 +271,7 @@ describe('the linearizability checker reports', () => {
       .write('c1', 3, 60, 70)
       .read('c3', 9, 80, 90)
     const { sentence, witness } = verdictOf(script)
-    expect(english(sentence)).toContain('c3 still read 1 in a read invoked at 0.040 s')
+    expect(english(sentence)).toContain('c3 got 1 from a read invoked at 0.040 s')
     expect(witness).toMatchObject({ operations: [0, 1, 2], blocked: 2 })
   })
 
