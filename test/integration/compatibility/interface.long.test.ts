@@ -30,7 +30,7 @@ const formerPrerequisites = [
   'write-raft/catching-up',
 ]
 
-/** The differences that docs/compatibility.md lists. */
+/** The differences that CHANGELOG.md lists. */
 const documented: Record<string, Observations> = {
   [firstRelease]: {
     'ids of labs': ['', '/story', '/prediction', '/block', '/why'].map(
@@ -48,7 +48,7 @@ const failover = {
   'report @9a6ca551/runs/steered.faultline --format json': ['result.service.state: "slow" -> "paused"'],
 }
 
-/** The values that docs/compatibility.md lists as changed, or as corrected. */
+/** The values that CHANGELOG.md lists as changed, or as corrected. */
 const documentedValues: Record<string, Observations> = {
   '713ecdee': {
     ...failover,

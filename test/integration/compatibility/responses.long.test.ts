@@ -10,7 +10,7 @@ import { breakingChanges, responseTypesOf, type ResponseTypes } from './response
 
 const firstRecorded = '79d9bcb0'
 
-/** The differences that docs/compatibility.md lists. */
+/** The differences that CHANGELOG.md lists. */
 const documented: Record<string, readonly string[]> = {
   '9a6ca551': ['runs.pictures[].nodes[]: string -> object'],
   '14b05486': [

@@ -30,7 +30,7 @@ interface Printed {
 
 const canLosePower = (await powerLossProblem()) === null
 
-/** Release 0.5.0 withheld a pass from a system in which a node never serves; see docs/compatibility.md. */
+/** Release 0.5.0 withheld a pass from a system in which a node never serves; see CHANGELOG.md. */
 const documented: Record<string, readonly unknown[]> = {
   '14b05486': ['exit: 3 -> 0', expect.stringMatching(/answer: "unknown" -> "ok"$/)],
 }
