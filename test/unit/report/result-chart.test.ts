@@ -8,6 +8,7 @@ import { layoutChart, type ChartOptions } from '../../../src/core/report/result/
 import { markupText } from '../../../src/core/report/result/markup.ts'
 import { textFor } from '../../../src/core/text/catalogue-text.ts'
 import { formatText } from '../../../src/core/text/format.ts'
+import { small, textWidth } from '../../../src/core/text/text-width.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { TraceScript } from '../measure/trace-script.ts'
 
@@ -533,6 +534,21 @@ describe('The two curves', () => {
     expect(chart.height).toBeLessThanOrEqual(200)
     expect(texts).toEqual(expect.arrayContaining(['Fault 1 · Fault 2 · Fault 3', '3 lost writes']))
     expect(chart.bars.map(({ fault }) => fault.ids)).toEqual([['f1', 'f2', 'f3']])
+  })
+
+  test('name each fault of a shared row over its own bar, and over no other', () => {
+    const faults = [1, 2, 3].map((i) =>
+      fault(i, 2_000 * i, { label: `Cut ${i}${' isolating a node'.repeat(3)}` }),
+    )
+    const { svg } = curvesOf({}, { nowUs: 8e6, height: 100, sharesFaultRow: true }, { faults })
+    const names = [...svg.matchAll(/<text[^>]* x="([\d.]+)"[^>]*>(Cut (\d)[^<]*)/g)].map(
+      ([, x, text, id]) => {
+        const [left, right] = [Number(x), Number(x) + textWidth(text!, small)]
+        // The axis begins at 200, and has 100 pixels per second.
+        return [Number(id), [1, 2, 3].filter((i) => left < 250 + 200 * i && right > 200 + 200 * i)]
+      },
+    )
+    expect(names.sort()).toEqual([1, 2, 3].map((i) => [i, [i]]))
   })
 
   test('name the latest of the user’s requests, as text', () => {

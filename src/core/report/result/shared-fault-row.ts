@@ -8,6 +8,7 @@ import { element, label, outline, path, steps, type Box, type Content } from './
 const height = 24
 const lane = { top: 14, pitch: 4, height: 3, count: 3 }
 const namedMax = 20
+const nameWidthMin = 60
 const gap = 8
 
 /** Bars that overlap in time, and so are named together. */
@@ -107,23 +108,30 @@ function names(
 ): Content {
   const line = new LabelLine(frame.left, frame.right)
   if (action !== null) line.take(action.x, action.x + action.width)
-  const overlaps = [
-    ...overlapsOf(bars.filter((bar) => !isPlanned(bar))).toReversed(),
-    ...overlapsOf(bars.filter(isPlanned)),
-  ]
+  const begun = overlapsOf(bars.filter((bar) => !isPlanned(bar)))
+  const overlaps = [...begun.toReversed(), ...overlapsOf(bars.filter(isPlanned))]
   return overlaps.slice(0, namedMax).map(({ bars: own, from, until }) => {
     const isLit = own.some(({ fault }) => isHighlighted(fault))
     const font = isLit ? smallBold : small
     const all = [...new Set(own.map(({ fault }) => fault.label))].join(' · ')
+    // Over another fault's bar, a name would be read as that fault's.
+    const before = begun.findLast((other) => other.until < from)
+    const left = before
+      ? Math.min(from, Math.max(before.until, before.from + nameWidthMin) + gap)
+      : frame.left
+    const right = begun.find((other) => other.from > until)?.from ?? frame.right
     const short =
       own.length > 1
-        ? frame.text('terminal.faults', { count: own.length })
-        : fitText(all, Math.max(60, until - from), font)
-    for (const text of [all, short]) {
+        ? [frame.text('terminal.faults', { count: own.length })]
+        : [right - from - gap, until - from].map((room) => fitText(all, Math.max(nameWidthMin, room), font))
+    for (const text of [all, ...short]) {
       const width = textWidth(text, font)
       const afterAction =
         action !== null && action.x + action.width < until ? action.x + action.width + gap : from
-      const x = line.place(width, from, afterAction, until - width - gap / 2)
+      const starts = [from, afterAction, until - width - gap / 2]
+        .map((start) => Math.max(left, Math.min(start, right - width)))
+        .filter((start) => start + width <= right + 0.5)
+      const x = line.place(width, ...starts)
       if (x !== null) return label(isLit ? 'strong' : 'soft', x, y, text)
     }
     return null
