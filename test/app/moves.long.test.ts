@@ -35,6 +35,10 @@ test('A replaced leader gives a stale read once rule 11 is off, and the whole sc
   await expect(heading).toHaveText('Your read x returned 1, although 2 had been acknowledged')
   await expect(app.getByTestId('reason')).toContainText('Rule 11 is off')
   await expect(app.locator('.clients .own.misled')).toContainText('stale')
+
+  // While the run goes on, its first moves scroll off the chart.
+  await user.finish()
+  await user.openTab('cluster')
   await app.until(() =>
     expect(app.getByTestId('move').texts().slice(-5)).toEqual([
       `${follower} times out`,
