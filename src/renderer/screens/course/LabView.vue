@@ -28,7 +28,7 @@ import { useEditor } from '../../stores/run/editor.ts'
 import { useSelection } from '../../stores/run/selection.ts'
 import { useSession } from '../../stores/run/session/session.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
-import { firstFaultUs } from './first-fault-time.ts'
+import type { TraceEvent } from '../../../core/trace/event.ts'
 import { noteOpenStep, startingStep } from './stages/open-step.ts'
 import { experimentAskedAbout, subjectOf } from './step-subject.ts'
 import { provideLiveStep } from './steps/use-live-step.ts'
@@ -313,6 +313,11 @@ async function reset(): Promise<void> {
     resetCount.value++
   })
   selected.value = 0
+}
+
+/** Returns the time of the first fault injected after the start of the run, in microseconds; null if there is none. */
+function firstFaultUs(faults: readonly TraceEvent[]): number | null {
+  return faults.find(({ kind, timeUs }) => kind === 'injected' && timeUs > 0)?.timeUs ?? null
 }
 </script>
 

@@ -5,7 +5,7 @@ import type { LabStep } from '../../../../core/lab/lab.ts'
 import { shuffledOptions } from '../../../../core/lab/spoilers.ts'
 import { currentLanguage, t } from '../../../kit/text/text.ts'
 import { useLabs } from '../../../stores/library/labs.ts'
-import { useOptionSeed } from './use-option-seed.ts'
+import { useSettings } from '../../../stores/ui/settings.ts'
 import { useNotices } from '../../../stores/ui/notices.ts'
 import Icon from '../../../kit/Icon.vue'
 import Prose from '../../../kit/prose/Prose.vue'
@@ -64,6 +64,18 @@ async function submit(answer: string): Promise<void> {
   } catch (error) {
     notices.showError(error)
   }
+}
+
+const setting = 'labOptionSeed'
+
+/** The seed of this learner's order of options. It is random, because most labs ask for a name only at the end. */
+function useOptionSeed(): string {
+  const settings = useSettings()
+  const stored = settings.getPreference<string>(setting, '')
+  if (stored !== '') return stored
+  const seed = Math.random().toString(36).slice(2)
+  settings.setPreference(setting, seed).catch(useNotices().showError)
+  return seed
 }
 </script>
 

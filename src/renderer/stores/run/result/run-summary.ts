@@ -1,13 +1,15 @@
 /** The store for the summary of the run on the workbench. */
 import { defineStore } from 'pinia'
-import { computed } from 'vue'
+import { computed, type ComputedRef } from 'vue'
 import { violatedChecks, clientVisibleViolation } from '../../../../core/narrative/summary-violations.ts'
 import { summarizeRun, type RunNarrative } from '../../../../core/narrative/run-summary.ts'
 import { useDeadlines } from '../../library/deadlines.ts'
 import { useWitness } from './use-witness.ts'
 import { useWorkbench } from '../workbench.ts'
 import { useStageView } from '../stage-views.ts'
-import { useSummaryEvents } from './use-summary-events.ts'
+import { mergeWindows, summaryWindowQueries } from '../../../../contract/summary-windows.ts'
+import type { TraceEvent } from '../../../../core/trace/event.ts'
+import { apiClient } from '../../../api/api-client.ts'
 import { useQuery } from '../../host/use-query.ts'
 import { useOnCall } from '../on-call.ts'
 
@@ -59,3 +61,19 @@ export const useRunSummary = defineStore('run-summary', () => {
   })
   return { summary, events, error, pending, isStored: computed(() => stored.value !== undefined) }
 })
+
+/**
+ * The renderer holds only the events near the playhead of a long recorded run. So that its summary does not change
+ * with the playhead, the summary's events are fetched separately.
+ */
+function useSummaryEvents(): ComputedRef<readonly TraceEvent[]> {
+  const workbench = useWorkbench()
+  const longRunId = computed(() => (workbench.partialFeedOf !== null ? workbench.runId : null))
+  async function read(id: string): Promise<readonly TraceEvent[]> {
+    const queries = summaryWindowQueries(workbench.measures?.downtimes ?? [])
+    const windows = await Promise.all(queries.map((query) => apiClient().request('runs.window', id, query)))
+    return mergeWindows(windows)
+  }
+  const { data: fetched } = useQuery(read, () => (longRunId.value === null ? null : [longRunId.value]))
+  return computed(() => fetched.value ?? workbench.feedEvents)
+}

@@ -5,7 +5,6 @@ import { isOpenEnded } from '../../../../core/experiment/sandbox.ts'
 import { findProtocolInfo } from '../../../../core/protocol/protocol-info-of.ts'
 import type { TraceEvent } from '../../../../core/trace/event.ts'
 import { narrate, type Explain } from '../../../../core/narrative/narration.ts'
-import { mergeEvents } from './merge-events.ts'
 import { expiredCount, withRecentNotes } from './retention.ts'
 
 export interface SessionEvents {
@@ -55,4 +54,11 @@ export function createSessionEvents(): SessionEvents {
   }
 
   return { feedEvents, operations, expired, add, clear }
+}
+
+/** Keeps the order and removes duplicates: a catch-up frame arrives after newer frames and repeats known events. */
+function mergeEvents(existing: readonly TraceEvent[], added: readonly TraceEvent[]): readonly TraceEvent[] {
+  if ((existing.at(-1)?.seq ?? 0) < added[0]!.seq) return [...existing, ...added]
+  const bySeq = new Map([...existing, ...added].map((event) => [event.seq, event]))
+  return [...bySeq.values()].sort((a, b) => a.seq - b.seq)
 }
