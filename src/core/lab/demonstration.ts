@@ -1,9 +1,9 @@
 /** A demonstration: the moves after which a cluster does harm without one of its rules, and none with it. */
 import type { Experiment } from '../experiment/experiment.ts'
 import type { Reason } from '../model/display/guide.ts'
-import type { Fault, FaultAction, FaultKind } from '../model/fault.ts'
+import type { FaultAction, FaultKind } from '../model/fault.ts'
 import type { NodeId } from '../model/identity.ts'
-import type { Intervention, InterventionAction } from '../model/intervention.ts'
+import type { InterventionAction } from '../model/intervention.ts'
 import type { Verdict } from '../model/verdict.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { Language } from '../text/language.ts'
@@ -83,24 +83,6 @@ export function isHealedBy({ fault: kind, target }: Healing, fault: FaultAction)
 /** The time of the pause before that step. After the last step comes the end. */
 export function pauseMsOf({ startMs, steps }: Demonstration, step: number = steps.length): number {
   return steps.slice(0, step).reduce((ms, { runMs }) => ms + runMs, startMs)
-}
-
-/** The demonstration on one of its clusters, as a schedule without pauses. Each move has a microsecond of its own. */
-export function scheduledExperiment(demonstration: Demonstration, cluster: Experiment): Experiment {
-  let faults: Fault[] = []
-  const deeds: Intervention[] = [...(cluster.deeds ?? [])]
-  for (const [step, { moves }] of demonstration.steps.entries())
-    for (const [index, move] of moves.entries()) {
-      const atMs = pauseMsOf(demonstration, step) + (index + 1) / 1000
-      if ('act' in move) deeds.push({ ...move.act, atMs })
-      else if ('inject' in move) faults.push({ ...move.inject, atMs, untilMs: null })
-      else
-        faults = faults.map((fault) =>
-          fault.untilMs === null && isHealedBy(move.heal, fault) ? { ...fault, untilMs: atMs } : fault,
-        )
-    }
-  const durationSeconds = pauseMsOf(demonstration) / 1000
-  return { ...cluster, faults: [...cluster.faults, ...faults], deeds, durationSeconds }
 }
 
 /** The demonstration's harm in the checker's words; null if the run does not have it. */

@@ -2,12 +2,7 @@
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { checkRun } from '../../../src/core/experiment/run-checker.ts'
 import { runSetup } from '../../../src/core/experiment/run-setup.ts'
-import {
-  harmOf,
-  pauseMsOf,
-  scheduledExperiment,
-  type Demonstration,
-} from '../../../src/core/lab/demonstration.ts'
+import { harmOf, isHealedBy, pauseMsOf, type Demonstration } from '../../../src/core/lab/demonstration.ts'
 import type { Reason } from '../../../src/core/model/display/guide.ts'
 import { toneOf } from '../../../src/core/model/verdict.ts'
 import { Commentary } from '../../../src/core/protocol/_parts/commentary.ts'
@@ -41,4 +36,22 @@ export function simulated(demonstration: Demonstration, cluster: Experiment) {
     lacksReason:
       reason !== undefined && !reasons.some(({ node, id }) => node === reason.node && id === reason.id),
   }
+}
+
+/** The demonstration on one of its clusters, as a schedule without pauses. Each move has a microsecond of its own. */
+function scheduledExperiment(demonstration: Demonstration, cluster: Experiment): Experiment {
+  let faults: Experiment['faults'][number][] = []
+  const deeds = [...(cluster.deeds ?? [])]
+  for (const [step, { moves }] of demonstration.steps.entries())
+    for (const [index, move] of moves.entries()) {
+      const atMs = pauseMsOf(demonstration, step) + (index + 1) / 1000
+      if ('act' in move) deeds.push({ ...move.act, atMs })
+      else if ('inject' in move) faults.push({ ...move.inject, atMs, untilMs: null })
+      else
+        faults = faults.map((fault) =>
+          fault.untilMs === null && isHealedBy(move.heal, fault) ? { ...fault, untilMs: atMs } : fault,
+        )
+    }
+  const durationSeconds = pauseMsOf(demonstration) / 1000
+  return { ...cluster, faults: [...cluster.faults, ...faults], deeds, durationSeconds }
 }
