@@ -2,13 +2,15 @@
 import { unreachable } from '../base/unreachable.ts'
 import { operationText } from '../model/display/operation-text.ts'
 import type { OperationShapes } from '../model/clients/specification.ts'
-import type { WorkloadId } from '../model/operation.ts'
+import type { Opening, WorkloadId } from '../model/operation.ts'
+import { counterPrefix } from './key-names.ts'
 
 export interface ExampleContext {
   /** The number of the user's earlier requests. */
   readonly count: number
   /** The number of those that were sent before this instant. Proposals of one instant compete for one decree. */
   readonly countBefore: number
+  readonly opening?: Opening | undefined
   /** The operations of a user's protocol. */
   readonly shapes?: OperationShapes | undefined
 }
@@ -16,7 +18,7 @@ export interface ExampleContext {
 /** A text that `readRequest` accepts, on one of the workload's keys. Empty if the workload has none. */
 export function exampleRequest(
   workload: WorkloadId,
-  { count, countBefore, shapes = {} }: ExampleContext,
+  { count, countBefore, opening, shapes = {} }: ExampleContext,
 ): string {
   const value = 42 + count
   // The checker of transactions needs unique values, and those of collections find more with them. The
@@ -38,7 +40,7 @@ export function exampleRequest(
     case 'rw-register':
       return `w k1 ${unique}`
     case 'counter':
-      return 'increment c1 by 1'
+      return `increment ${counterPrefix(opening)}1 by 1`
     case 'log':
       return `append t1 ${unique}`
     case 'siblings':

@@ -1,7 +1,7 @@
 /** The operations that a cluster must serve again after a script: one of each kind, for each key or choice of arguments. */
 import type { Operation } from '../model/operation.ts'
 import type { OperationShapes } from '../model/clients/specification.ts'
-import { keyNames } from './key-names.ts'
+import { counterPrefix, keyNames } from './key-names.ts'
 import type { WorkloadSettings } from './workload.ts'
 
 /** Makes the operation from a number that no other operation has. */
@@ -14,7 +14,7 @@ export const probeValueOffset = 10_000
 const probesMax = 12
 
 /** Empty for a workload that no user's protocol has. Compare-and-set is left out, since it need not be supported. */
-export function probesOf({ kind, keys, operations = {} }: WorkloadSettings): Probe[] {
+export function probesOf({ kind, keys, opening, operations = {} }: WorkloadSettings): Probe[] {
   const forKeys = (prefix: string, probes: (key: string) => Probe[]): Probe[] =>
     keyNames(prefix, keys).flatMap(probes).slice(0, probesMax)
   const register = (key: string): Probe[] => [
@@ -24,7 +24,10 @@ export function probesOf({ kind, keys, operations = {} }: WorkloadSettings): Pro
   if (kind === 'register') return register('x')
   if (kind === 'kv') return forKeys('k', register)
   if (kind === 'counter')
-    return forKeys('c', (key) => [() => ({ f: 'read', key }), () => ({ f: 'increment', key, by: 1 })])
+    return forKeys(counterPrefix(opening), (key) => [
+      () => ({ f: 'read', key }),
+      () => ({ f: 'increment', key, by: 1 }),
+    ])
   if (kind === 'set')
     return forKeys('s', (key) => [() => ({ f: 'read-set', key }), (element) => ({ f: 'add', key, element })])
   if (kind === 'decree') return forKeys('d', (key) => [(value) => ({ f: 'propose', key, value })])

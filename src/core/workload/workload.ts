@@ -3,7 +3,7 @@ import type { Prng } from '../base/prng.ts'
 import { unreachable } from '../base/unreachable.ts'
 import { accountNames, defaultAccountCount } from '../model/clients/bank.ts'
 import { clientPolicyDefaults, type ClientPolicy } from './policy/client-policy.ts'
-import { keyNames } from './key-names.ts'
+import { counterPrefix, keyNames } from './key-names.ts'
 import {
   customSource,
   decreeSource,
@@ -134,8 +134,9 @@ function sourceOf(
       return transactionSource(settings, 'w', unique, prng)
     case 'counter':
       return {
-        next: () => counterOperation(key('c'), settings.mix, prng),
-        finalReads: () => keyNames('c', settings.keys).map((name) => ({ f: 'read', key: name })),
+        next: () => counterOperation(key(counterPrefix(settings.opening)), settings.mix, prng),
+        finalReads: () =>
+          keyNames(counterPrefix(settings.opening), settings.keys).map((name) => ({ f: 'read', key: name })),
       }
     case 'log':
       return {

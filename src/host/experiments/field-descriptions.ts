@@ -40,7 +40,7 @@ export const experimentFields: Descriptions = {
     decrees:
       'With shared, the default, every client proposes three times for each decree, so most answers are already learned. With new, each request opens a decree.',
     opening:
-      'With write-read, each client begins with a write, and reads as soon as that has ended. With race, they also begin at the same instant, and on the same decree. Default: none.',
+      'With write-read, each client begins with a write, and reads as soon as that has ended. With race, they also begin at the same instant, and on the same decree. With either, counters are named k1, k2 and so on. Default: none.',
     finalReadRetries: 'How often a client may repeat a final read that did not succeed. Default: 0.',
     mix: 'The weights of the operations, by default 50, 40 and 10. An omitted weight keeps its default, so to only read, set write and cas to 0.',
     policy: 'How clients time out and retry. They share what they learn about a node, such as its latency.',

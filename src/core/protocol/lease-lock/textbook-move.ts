@@ -8,7 +8,7 @@ export const pausedHolder: TextbookMove = {
     const [holder, other] = isFirst ? ['n3', 'n4'] : ['n4', 'n3']
     return [
       { fault: { kind: 'pause', target: holder }, forMs: 1000 },
-      { request: { f: 'increment', key: 'c1', by: 1 }, to: other },
+      { request: { f: 'increment', key: 'k1', by: 1 }, to: other },
     ]
   },
 }

@@ -38,6 +38,7 @@ const example = computed(() =>
   exampleRequest(workbench.experiment.workload.kind, {
     count: own.all.length,
     countBefore: own.all.filter(({ atMs }) => atMs * 1000 < workbench.nowUs - 10).length,
+    opening: workbench.experiment.workload.opening,
     shapes: context.value.shapes,
   }),
 )
