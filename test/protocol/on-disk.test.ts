@@ -304,3 +304,17 @@ test.each([
     ones(count).fill(width),
   )
 })
+
+test.for([
+  ['decided', 'Total 190, not 200'],
+  ['pending', 'Balances'],
+])('a transfer that one file has applied, and another has as %s, gives the title %s', ([status, title]) => {
+  const applied = imageOf({ accounts: { a1: 90 }, decisions: { '1.8': {} } })
+  const prepared = imageOf({ accounts: { a2: 100 }, prepared: { '1.8': { writes: [] } } })
+  const nodes = [
+    { node: 'n2', view: null, disk: applied },
+    { node: 'n3', view: { facts: [], log: [{ index: 'T1-8', status }] }, disk: prepared },
+  ]
+  const source = imageSource({ tables: {}, disk: commitLayout }, nodes as never, null)
+  expect(titlesOf(readDisks(source, diskQuery()))[0]).toBe(title)
+})

@@ -79,10 +79,14 @@ const shared: Reference<ThreePhaseState> = {
   lateVote: about(({ before }, txid) => ({
     if: !['voting', 'reading'].includes(transaction(before, txid)?.phase),
   })),
-  voteTimeout: about(({ before, after }, txid) => ({
-    if: !transaction(after, txid) && !hasCommitted(after, txid),
-    missing: lacking(transaction(before, txid), transaction(before, txid).votes),
-  })),
+  voteTimeout: about(({ before, after }, txid) => {
+    const { phase, readers, votes } = transaction(before, txid)
+    return {
+      if: !transaction(after, txid) && !hasCommitted(after, txid),
+      phase,
+      missing: lacking(transaction(before, txid), phase === 'reading' ? readers : votes),
+    }
+  }),
   presumesAbort: about((step, txid) => ({
     if: !transaction(step.before, txid) && recipients(step, txid, 'Abort') === step.from,
   })),

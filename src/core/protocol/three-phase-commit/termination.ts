@@ -43,9 +43,13 @@ import {
 export function onVoteTimeout(state: Coordinator, txid: Txid): VoteOutcome<Transaction> | null {
   const transaction = state.volatile.transactions.get(txid)
   if (transaction?.phase !== 'voting' && transaction?.phase !== 'reading') return null
-  const { participants, votes, readers } = transaction
+  const { participants, phase, votes, readers } = transaction
   for (const node of participants) if (!votes.has(node) && !readers.has(node)) state.volatile.silent.add(node)
-  state.say?.('voteTimeout', { txid, missing: missingFrom(transaction, votes) })
+  state.say?.('voteTimeout', {
+    txid,
+    phase,
+    missing: missingFrom(transaction, phase === 'reading' ? readers : votes),
+  })
   return { transaction, decision: 'abort', reason: 'no vote in time' }
 }
 

@@ -23,10 +23,12 @@ import type { Coordinator, Participant } from './state.ts'
 export function onVoteTimeout(state: Coordinator, txid: Txid): VoteOutcome | null {
   const transaction = state.volatile.transactions.get(txid)
   if (transaction?.phase !== 'voting' && transaction?.phase !== 'reading') return null
+  const { phase, votes, readers } = transaction
   const decision = state.rules.onVoteTimeout
   state.say?.(decision === 'abort' ? 'voteTimeout' : 'commitsOnTimeout', {
     txid,
-    missing: missingFrom(transaction, transaction.votes),
+    phase,
+    missing: missingFrom(transaction, phase === 'reading' ? readers : votes),
   })
   return { transaction, decision, reason: 'no vote in time' }
 }

@@ -221,7 +221,9 @@ function bankOf(files: readonly DiskFile[]): { total: number | null; expected: n
 
 /** Null while a transfer is applied in one file and still prepared in another, because the sum then means nothing. */
 function totalOf(files: readonly DiskFile[]): number | null {
-  const prepared = files.flatMap((file) => txidsIn(file, ['prepared']))
+  const prepared = files.flatMap((file) =>
+    txidsIn(file, ['prepared']).filter((txid) => isInDoubt(file, txid)),
+  )
   const isHalfApplied = files.some((file) =>
     prepared.some((txid) => file.get('decisions', txid) !== undefined),
   )

@@ -76,10 +76,14 @@ export function participantFace(
     ...named(durable.prepared.keys(), stageOf),
   ]
   const locked = [...volatile.locks.held.keys()]
+  // The locks of a read are in no file.
+  const isReading = locked.length > 0 && volatile.reading.size > 0 && durable.prepared.size === 0
   return {
     ...headOf(view),
     ...(blockedTransactionsOf(node).length > 0 && { title: textFor('face.commit.inDoubt') }),
-    subtitle: textFor('face.commit.locks', { count: locked.length, accounts: locked.slice(0, 2).join(', ') }),
+    subtitle: isReading
+      ? textFor('face.commit.readLock')
+      : textFor('face.commit.locks', { count: locked.length, accounts: locked.slice(0, 2).join(', ') }),
     detail: null,
     rows: [transactionsRow(states), ...accountRows(node, locked)],
   }
