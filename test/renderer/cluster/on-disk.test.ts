@@ -4,13 +4,14 @@ import type { DiskQuery } from '../../../src/core/model/display/disk-table.ts'
 import { readDisks, type DiskSource } from '../../../src/core/protocol/_parts/on-disk/read-disks.ts'
 import { columnWidths } from '../../../src/renderer/panels/on-disk/column-widths.ts'
 import OnDisk from '../../../src/renderer/panels/on-disk/OnDisk.vue'
+import { useShownNodes } from '../../../src/renderer/panels/topology/use-shown-nodes.ts'
 import { useOnDisk } from '../../../src/renderer/stores/run/cluster/on-disk.ts'
 import { useReplay } from '../../../src/renderer/stores/run/replay.ts'
 import { useSelection } from '../../../src/renderer/stores/run/selection.ts'
 import { useSession } from '../../../src/renderer/stores/run/session/session.ts'
 import { raftDisk, raftDisks } from '../../protocol/disk-samples.ts'
 import { fakeApp } from '../fake-app.ts'
-import { installApp, mounted } from '../mounted.ts'
+import { inSetup, installApp, mounted } from '../mounted.ts'
 import { experiment, frame, nodeFrame, runDetail, state, trace } from '../samples.ts'
 
 const ones = (length: number): number[] => Array<number>(length).fill(1)
@@ -212,4 +213,22 @@ test('the time up to which nodes are quoted passes a sync only once the files ha
   onDisk.refresh()
   await flushPromises()
   expect(onDisk.shownUs).toBe(3_000)
+})
+
+test('a node’s label waits for the files of its moment, and a crash does not', async () => {
+  const at = (epoch: number, n2 = nodeFrame('n2')) => ({
+    state: state({ nowUs: 1_000 * epoch, speed: 0.1 }),
+    nodes: [nodeFrame('n1', { view: { ...nodeFrame('n1').view!, epoch } }), n2],
+  })
+  await shown(raftDisks([raftDisk([1])], [1]), at(1))
+  const { nodes } = inSetup(useShownNodes)
+  const labels = () => [nodes.value[0]!.view!.epoch, nodes.value[1]!.up]
+  useSession().handleFrames(frame(at(2)))
+  expect(labels()).toEqual([2, true])
+  const events = trace({ kind: 'synced', node: 'n1' })
+  useSession().handleFrames(frame({ ...at(3, nodeFrame('n2', { up: false, view: null })), events }))
+  expect(labels()).toEqual([2, false])
+  useOnDisk().refresh()
+  await flushPromises()
+  expect(labels()).toEqual([3, false])
 })

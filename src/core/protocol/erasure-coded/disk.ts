@@ -5,8 +5,6 @@ import type { CellLook } from '../_parts/on-disk/layout.ts'
 import { compareTags, fragmentWith, highestTag, tagText } from './fragments.ts'
 import type { Share } from './state.ts'
 
-const digitsShown = 6
-
 export const disk = keyLayout({
   tables: ['fragments'],
   legend: { done: textFor('onDisk.legend.finalized'), open: textFor('onDisk.legend.preWritten') },
@@ -25,7 +23,7 @@ function shareLook({ finalized, fragments }: Share): CellLook | null {
   const isFinal = compareTags(tag, finalized) === 0
   return {
     ...version,
-    text: data.length > digitsShown ? `${data.slice(0, digitsShown)}…` : data,
+    text: data,
     mark: isFinal ? 'done' : 'open',
     status: textFor(isFinal ? 'onDisk.erasure.finalized' : 'onDisk.erasure.preWritten'),
     request: { client, seq },

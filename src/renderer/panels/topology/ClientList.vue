@@ -34,8 +34,9 @@ const shown = useInTurn('clients', () => {
     const reach = own.length === 1 ? reachText(row.client) : ''
     return {
       ...row,
-      // Its arrow says that it is a transfer.
-      text: box.width < clientWidthPx.wide && !isNarrow ? row.text.replace(/^transfer /, '') : row.text,
+      // The operands say more than the verb, which all requests of these workloads share.
+      text:
+        box.width < clientWidthPx.wide && !isNarrow ? row.text.replace(/^(transfer|propose) /, '') : row.text,
       key: clients[0]!,
       name: own.length === 1 ? row.client : `×${own.length}`,
       isNarrow,

@@ -4,6 +4,7 @@ import type { NodeFrame } from '../../../contract/session.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 import { useRunSnapshot } from '../../stores/run/run-snapshot.ts'
+import { useOnDisk } from '../../stores/run/cluster/on-disk.ts'
 import { useNodeSnapshots } from '../../stores/run/cluster/use-node-snapshot.ts'
 
 /**
@@ -18,6 +19,7 @@ export function useShownNodes(): {
   readonly unreplayed: ComputedRef<readonly NodeId[]>
 } {
   const workbench = useWorkbench()
+  const onDisk = useOnDisk()
   const snapshots = useRunSnapshot()
   useNodeSnapshots(() => !workbench.isPlayingBack || workbench.protocol?.external === undefined)
 
@@ -30,9 +32,9 @@ export function useShownNodes(): {
       snapshots.error === null,
   )
   const nodes = computed(() => {
-    if (snapshots.snapshot === null) return workbench.nodes
+    if (snapshots.snapshot === null) return onDisk.nodes
     const replayedById = new Map(snapshots.snapshot.nodes.map((node) => [node.node, node]))
-    return workbench.nodes.map((frame) => {
+    return onDisk.nodes.map((frame) => {
       const replayed = replayedById.get(frame.node)
       if (replayed === undefined || !frame.up || !replayed.up || replayed.view === null) return frame
       const { view } = replayed

@@ -1,6 +1,7 @@
 /** The store for what the nodes' disks hold at the playhead. It reads them only while a component watches. */
 import { defineStore } from 'pinia'
 import { computed, ref, shallowRef, watch, type ComputedRef } from 'vue'
+import type { NodeFrame } from '../../../../contract/session.ts'
 import { jsonDifference } from '../../../../core/base/json-difference.ts'
 import { stops as allStops } from '../../../../core/model/display/disk-table.ts'
 import type {
@@ -33,6 +34,8 @@ interface Reading {
   /** The revision and the playhead when it was asked for. */
   readonly revision: string | null
   readonly askedUs: number
+  /** The nodes at the table's moment. */
+  readonly nodes: readonly NodeFrame[]
 }
 
 export const useOnDisk = defineStore('on-disk', () => {
@@ -94,8 +97,24 @@ export const useOnDisk = defineStore('on-disk', () => {
     return Math.max(data.value.askedUs, Math.min(before, nowUs))
   })
 
+  const isBehind = computed(() => shownUs.value < Infinity && data.value?.revision !== revision.value)
+  const matching = computed((before?: { reading: Reading | undefined; nodes: readonly NodeFrame[] }) => {
+    const reading = data.value
+    if (!isBehind.value) return { reading, nodes: workbench.nodes }
+    return before !== undefined && before.reading === reading ? before : { reading, nodes: reading!.nodes }
+  })
+  /** The nodes, whose states wait for the table as their words do. A crash or a pause shows at once. */
+  const nodes = computed(() => {
+    const held = matching.value.nodes
+    if (held === workbench.nodes) return held
+    return workbench.nodes.map((frame, i) => {
+      const view = held[i]?.view
+      return view && frame.view && view !== frame.view ? { ...frame, view } : frame
+    })
+  })
+
   async function read(): Promise<Reading> {
-    const { pastRunId, moment } = workbench
+    const { pastRunId, moment, nodes: askedNodes } = workbench
     const atUs = playheadUs.value
     const asOf = { revision: revision.value, askedUs: workbench.nowUs }
     const found = table.value?.own ?? []
@@ -113,7 +132,7 @@ export const useOnDisk = defineStore('on-disk', () => {
     const answer = await (pastRunId === null
       ? apiClient().request('session.disks', query)
       : apiClient().request('runs.disks', pastRunId, moment.atUs, query, ...seq))
-    return { answer, atUs, ...asOf }
+    return { answer, atUs, ...asOf, nodes: pastRunId === null ? workbench.nodes : askedNodes }
   }
 
   const choice = computed(() =>
@@ -162,7 +181,7 @@ export const useOnDisk = defineStore('on-disk', () => {
       requests.value.some((request) => request.client === client && request.seq === seq),
     ),
   )
-  const state = { table, shownUs, isStale, error, own, width, upTo, about, file, revision, choice }
+  const state = { table, nodes, shownUs, isStale, error, own, width, upTo, about, file, revision, choice }
   return { ...state, want, refresh, reset, showNewest, openFile }
 })
 
