@@ -100,7 +100,7 @@ function faultMoves({ experiment, events = [], faults = faultsIn(events), manual
     if (fault.untilUs === null) return start
     const end = move('heal', endOf(fault.fault), fault.untilUs)
     const lasts = start.length > 0 && !isInstant(fault.kind)
-    return end.isManual || (lasts && !isFinalHealing(end, experiment)) ? [...start, end] : start
+    return end.isManual || (lasts && !isFinalHealing(end.atUs, experiment)) ? [...start, end] : start
   })
 }
 
@@ -109,7 +109,7 @@ function endOf(fault: string): string {
 }
 
 /** The final healing may come early, so just before the end only the schedule can tell. It has the user's heals too. */
-function isFinalHealing({ atUs }: FaultMove, { faults, durationSeconds }: Schedule): boolean {
+export function isFinalHealing(atUs: number, { faults, durationSeconds }: Schedule): boolean {
   const leftUs = Math.round(durationSeconds * 1_000_000) - atUs
   if (leftUs > earlyUsMax) return false
   return leftUs <= 0 || !faults.some(({ untilMs }) => Math.abs((untilMs ?? Infinity) * 1000 - atUs) < 1.5)

@@ -4,7 +4,7 @@
  * 1. An exchange is told in full if it is the user's request, if a move has met it, or if it is the first since a move
  *    to lose a message, or to reach a node that has missed one. Without a move, the traffic's first request is.
  * 2. Of all other exchanges, only what a healthy cluster never says is listed.
- * 3. Equal words are one row. Until the next move, a sort has only a few rows, and its further utterances are counted.
+ * 3. Equal words of one round are one row. Until the next move, a sort has only a few rows, and its further utterances are counted.
  */
 import type { Reason } from '../model/display/guide.ts'
 import { operationText } from '../model/display/operation-text.ts'
@@ -29,6 +29,7 @@ export interface RowOptions extends MoveContext {
   /** The ids of the reasons that are a choice between answers. */
   readonly decisions: ReadonlySet<string>
   readonly onlyMoves: boolean
+  readonly paused: readonly Address[]
 }
 
 interface Draft {
@@ -36,6 +37,7 @@ interface Draft {
   readonly first: Utterance
   text: CatalogueText | null
   readonly rule?: string | undefined
+  readonly aside?: CatalogueText | undefined
   weight: number
   readonly from: Set<Address>
   /** By sender and receiver. */
@@ -44,7 +46,7 @@ interface Draft {
   readonly repeats: Map<string, number>
 }
 
-type Content = Pick<Draft, 'kind' | 'text' | 'rule' | 'weight'>
+type Content = Pick<Draft, 'kind' | 'text' | 'rule' | 'aside' | 'weight'>
 
 const weights = {
   move: 12,
@@ -76,7 +78,7 @@ class RowFolder {
   readonly #unusualSteps = new Set<Step>()
   readonly #requests = new Map<Exchange, Draft>()
   /** Since the last move. */
-  readonly #byWords = new Map<string, Draft>()
+  readonly #byWords = new Map<string, Draft[]>()
   readonly #bySort = new Map<string, Draft[]>()
   readonly #firstBySort = new Map<string, Draft>()
   #lastMoves: TraceEvent[] = []
@@ -116,6 +118,9 @@ class RowFolder {
         from: [...from].sort(byName),
         to,
         missed,
+        paused: this.#options.paused.filter((node) =>
+          marks.some((mark) => mark.to === node && mark.fate === null),
+        ),
         marks: marks.slice(0, marksMax),
         isOwn: isOwn(first),
         repeats: Math.max(0, ...repeats.values()),
@@ -183,12 +188,19 @@ class RowFolder {
     else if (utterance.kind === 'event') this.#takeEvent(utterance)
     else if (utterance.kind === 'request' && isTold) this.#takeRequest(utterance, weights.decisive)
     else if (utterance.kind === 'note') this.#takeNote(utterance)
-    else if (event.kind === 'completed' && (isTold || isOwn(utterance))) {
-      const weight = isOwn(utterance) ? weights.ownAnswer : weights.answer
-      this.#add(utterance, { kind: 'answer', text: answerText(event, step.exchange), weight }).from.add(
-        event.client,
-      )
-    }
+    else if (event.kind === 'completed' && (isTold || isOwn(utterance))) this.#takeAnswer(utterance, event)
+  }
+
+  /** Where the user has made several requests, an answer names its own. */
+  #takeAnswer(utterance: Utterance, event: EventOf<'completed'>): void {
+    const { exchange } = utterance.step
+    const hasRival = [...this.#requests.keys()].some((other) => other !== exchange && other.request?.isOwn)
+    this.#add(utterance, {
+      kind: 'answer',
+      text: answerText(event, exchange),
+      aside: (hasRival && this.#requests.get(exchange)?.text) || undefined,
+      weight: isOwn(utterance) ? weights.ownAnswer : weights.answer,
+    }).from.add(event.client)
   }
 
   /** A note stands in for a reason. A new role adds nothing to another note of its step. */
@@ -268,7 +280,7 @@ class RowFolder {
     const rowsMax = step.beginsToLead ? 3 : isNarrated ? 2 : 1
     this.#fold(
       utterance,
-      { kind: 'reason', text, rule: rules[0], weight },
+      { kind: 'reason', text, rule: rules[0], aside: answeredText(step), weight },
       { sort: text.key, rowsMax, from: node },
     )
   }
@@ -280,7 +292,7 @@ class RowFolder {
     const mark = this.#markOf(utterance)
     if (isClient(mark.from)) {
       const draft = this.#requests.get(exchange)
-      return draft && join(draft, mark.from, mark)
+      return draft && joinRequest(draft, mark)
     }
     const isUnusual = routine === null ? !exchange.request && !isBackground : this.#isUnusual(sort)
     const { isAnswer } = purposeOf(info.messages, mark.type)
@@ -302,13 +314,21 @@ class RowFolder {
     this.#fold(utterance, { kind: 'message', text: null, weight }, { sort, rowsMax, from: mark.from, mark })
   }
 
-  /** In the earlier row, a late response would stand above its cause, and a reason above the node's previous one. */
-  #isLate(row: Draft, from: Address, mark: MessageMark | undefined): boolean {
-    if (row.from.has(from)) return false
-    return mark === undefined
-      ? this.#drafts.findLastIndex((other) => other.kind === 'reason' && other.from.has(from)) >
-          this.#drafts.indexOf(row)
-      : mark.sentUs - row.first.event.timeUs > fading.togetherUs
+  /** Whether a row with the same words stays true with this utterance in it. */
+  #belongsIn(row: Draft, utterance: Utterance, from: Address, mark: MessageMark | undefined): boolean {
+    const [own, first] = [utterance.step, row.first.step]
+    // In the earlier row, it would stand above its cause.
+    const hasReasoned = (): boolean =>
+      this.#drafts.findLastIndex((other) => other.kind === 'reason' && other.from.has(from)) >
+      this.#drafts.indexOf(row)
+    if (mark === undefined)
+      return row.from.has(from) || (own.exchange.request === first.exchange.request && !hasReasoned())
+    const before = row.marks.get(`${from} ${mark.to}`)
+    if (before !== undefined) return !isLost(before) || mark.fate !== 'delivered'
+    if (own === first) return true
+    if (mark.sentUs - row.first.event.timeUs > fading.togetherUs) return false
+    if (utterance.kind === 'message' && utterance.isBackground) return true
+    return own.exchange === first.exchange && !(from === [...row.from][0] && hasReasoned())
   }
 
   /** A row of lost heartbeats has one sender or one receiver, because others of its nodes may still hear each other. */
@@ -326,10 +346,10 @@ class RowFolder {
     const scope = this.#told.has(exchange) ? exchange.cause.seq : 0
     const words = JSON.stringify([scope, sort, content.text ?? mark!.words ?? mark!.says])
     const similar = this.#bySort.get(`${scope} ${sort}`) ?? []
-    const equal = this.#byWords.get(words)
-    const isLate = equal !== undefined && from !== undefined && this.#isLate(equal, from, mark)
-    if (equal === undefined || isLate) {
-      if (similar.length >= rowsMax + Number(isLate && (scope > 0 || !mark)))
+    const equal = this.#byWords.get(words) ?? []
+    let draft = equal.findLast((row) => from === undefined || this.#belongsIn(row, utterance, from, mark))
+    if (draft === undefined) {
+      if (similar.length >= rowsMax + Number(equal.length > 0 && (scope > 0 || !mark)))
         return repeat(similar.at(-1)!, `${from} ${mark?.to}`)
       const [first] = isOwn(utterance) ? similar : [this.#firstBySort.get(sort)]
       const isEcho =
@@ -338,12 +358,12 @@ class RowFolder {
         content.weight +
         (isOwn(utterance) ? 2.5 : scope > 0 ? 0.25 : exchange.request ? -0.5 : 0) -
         (isEcho ? 3 : 0)
-      const draft = this.#add(utterance, { ...content, weight: Math.min(weight, weights.leads + 0.5) })
+      draft = this.#add(utterance, { ...content, weight: Math.min(weight, weights.leads + 0.5) })
       if (!this.#firstBySort.has(sort)) this.#firstBySort.set(sort, draft)
-      this.#byWords.set(words, draft)
+      this.#byWords.set(words, [...equal, draft])
       this.#bySort.set(`${scope} ${sort}`, [...similar, draft])
-    } else if (from === undefined) repeat(this.#byWords.get(words)!, '')
-    if (from !== undefined) join(this.#byWords.get(words)!, from, mark)
+    } else if (from === undefined) repeat(draft, '')
+    if (from !== undefined) join(draft, from, mark)
   }
 
   #add(first: Utterance, content: Content): Draft {
@@ -358,9 +378,15 @@ function join(draft: Draft, from: Address, mark?: MessageMark): void {
   const before = draft.marks.get(link)
   if (mark === undefined ? draft.from.has(from) : before !== undefined) repeat(draft, link)
   draft.from.add(from)
-  // A receiver that has got a retry has not missed the message.
-  if (mark && (before === undefined || (before.fate !== 'delivered' && mark.fate === 'delivered')))
-    draft.marks.set(link, mark)
+  if (mark && before === undefined) draft.marks.set(link, mark)
+}
+
+/** A request's row has all of its tries, so a node that has got one of them has not missed it. */
+function joinRequest(draft: Draft, mark: MessageMark): void {
+  if ([...draft.marks.values()].some(({ sentUs }) => sentUs < mark.sentUs)) repeat(draft, '')
+  const before = draft.marks.get(mark.to)
+  if (before === undefined || (before.fate !== 'delivered' && mark.fate === 'delivered'))
+    draft.marks.set(mark.to, mark)
 }
 
 function repeat({ repeats }: Draft, link: string): void {
@@ -380,6 +406,12 @@ function unusualWeight(
   if (step.beginsToLead) return weights.leads
   if (!(rules.length > 0 ? step.acts || isNarrated : step.acts && isNarrated)) return weights.minor
   return weights.unusual + Number(isChoice) + (step.changesRole ? 2 : Number(isNarrated) / 2)
+}
+
+/** A reason that speaks of "the client" could be taken for one about the user's request. */
+function answeredText({ answered = [], changesRole }: Step): CatalogueText | undefined {
+  if (answered.length === 0 || changesRole || answered.some(isOwnClient)) return undefined
+  return textFor('transcript.answers', { clients: [...new Set(answered)].join(' ') })
 }
 
 function answerText(event: EventOf<'completed'>, { request }: Exchange): CatalogueText {

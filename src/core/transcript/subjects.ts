@@ -1,7 +1,9 @@
 /** Divides a run into the subjects of its transcript: moves that belong together or, before the first, the traffic. */
 import type { Experiment } from '../experiment/experiment.ts'
+import type { NodeId } from '../model/identity.ts'
 import { isBaseLatency, LinkMatcher } from '../moves/links.ts'
-import type { TraceEvent } from '../trace/event.ts'
+import { isFinalHealing } from '../moves/move-list.ts'
+import type { EventOf, TraceEvent } from '../trace/event.ts'
 
 export type Position = Pick<TraceEvent, 'seq' | 'timeUs'>
 
@@ -28,6 +30,8 @@ const exchangeUs = 2_000_000
 /** A fold over a trace, or over its major events. */
 export class Subjects {
   readonly #groups: TraceEvent[][] = []
+  readonly #heals: Position[] = []
+  readonly #stops: EventOf<'paused' | 'resumed' | 'crashed'>[] = []
   readonly #links: LinkMatcher
   readonly #hidesFaults: boolean
   /** The start of each fault but the links, by its id. */
@@ -42,6 +46,9 @@ export class Subjects {
   observe(event: TraceEvent): void {
     if (event.kind === 'injected' && !this.#links.isLink(event.faultKind, event))
       this.injections.set(event.fault, event)
+    if (event.kind === 'healed') this.#heals.push(event)
+    if (event.kind === 'paused' || event.kind === 'resumed' || event.kind === 'crashed')
+      this.#stops.push(event)
     if (!this.#isMove(event)) return
     const group = this.#groups.at(-1)
     if (group !== undefined && this.#joins(event, group)) group.push(event)
@@ -56,6 +63,21 @@ export class Subjects {
     const first = moves[0]!
     const earlier = index === 0 ? null : { seq: first.seq - 1, timeUs: first.timeUs }
     return { fromUs: Math.max(0, first.timeUs - leadUs), moves, earlier }
+  }
+
+  /** The last moment before the run heals its faults for the final reads, which is nobody's move. */
+  endOf(experiment: Experiment): Position {
+    const healing = this.#heals.find(({ timeUs }) => isFinalHealing(timeUs, experiment))
+    return {
+      seq: (healing?.seq ?? Infinity) - 1,
+      timeUs: Math.round(experiment.durationSeconds * 1_000_000) - 1,
+    }
+  }
+
+  pausedAt({ seq, timeUs }: Position): NodeId[] {
+    const past = this.#stops.filter((event) => event.seq <= seq && event.timeUs <= timeUs)
+    const latest = new Map(past.map(({ node, kind }) => [node, kind]))
+    return [...latest].flatMap(([node, kind]) => (kind === 'paused' ? node : []))
   }
 
   #isMove(event: TraceEvent): boolean {

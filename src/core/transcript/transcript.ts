@@ -27,11 +27,15 @@ export interface TranscriptRow extends Position {
   readonly to: readonly Address[]
   /** The receivers that have lost all of the row's messages. */
   readonly missed: readonly Address[]
+  /** The receivers for which one of its messages waits, because they are paused. */
+  readonly paused: readonly Address[]
   /** The first of its messages. In a row of that kind, all have the same words. */
   readonly marks: readonly MessageMark[]
   /** Null if the messages speak for themselves. */
   readonly text: CatalogueText | null
   readonly rule?: string | undefined
+  /** Tells its request from others. */
+  readonly aside?: CatalogueText | undefined
   readonly isOwn: boolean
   /** How often the like has happened again, perhaps with other operands. */
   readonly repeats: number

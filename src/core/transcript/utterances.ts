@@ -40,6 +40,8 @@ export interface Step {
   /** It sends a message that is no response. */
   asks?: boolean
   reply?: string | undefined
+  /** The clients to which it responds. */
+  answered?: readonly Address[]
 }
 
 export interface Sending {
@@ -127,6 +129,7 @@ export class Utterances {
     if (isClient(to)) {
       const request = this.#requests.get(to)
       if (request !== undefined && cause.exchange.request?.isOwn !== true) cause.exchange = request
+      cause.answered = [...(cause.answered ?? []), to]
       // An intervention or a Byzantine node may have put it out of shape.
       cause.reply = (event.message as Partial<Response>).reply?.kind
       return

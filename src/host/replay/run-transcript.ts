@@ -50,9 +50,11 @@ export class TranscriptReader {
   }
 
   /** Calls must not overlap. */
-  async read(run: WrittenRun, { timeUs, seq = Infinity, ...query }: TranscriptQuery): Promise<Transcript> {
+  async read(run: WrittenRun, query: TranscriptQuery): Promise<Transcript> {
     const { experiment } = run.record
     const subjects = this.#scan(run)
+    const end = subjects.endOf(experiment)
+    const [timeUs, seq] = [Math.min(query.timeUs, end.timeUs), Math.min(query.seq ?? Infinity, end.seq)]
     const subject = subjects.at({ timeUs, seq })
     const { moves, earlier } = subject
     const last = moves.at(-1)
@@ -86,6 +88,7 @@ export class TranscriptReader {
             injections: subjects.injections,
             routine: this.#routine,
             decisions: new Set(choices.flatMap(({ reasons }) => reasons)),
+            paused: subjects.pausedAt(until),
             moves,
             until,
             onlyMoves,
@@ -100,7 +103,7 @@ export class TranscriptReader {
       ...empty,
       rows,
       omitted: all.length - rows.length,
-      endedUs: endUs < timeUs ? endUs : null,
+      endedUs: endUs < query.timeUs ? endUs : null,
       limit: replayer?.difference ? 'diverged' : limit,
     }
   }

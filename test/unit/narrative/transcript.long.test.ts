@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { codeExperiment } from '../../../src/core/experiment/code-experiment.ts'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
-import { textbookCluster } from '../../../src/core/experiment/sandbox.ts'
+import { textbookCluster, textbookSandbox } from '../../../src/core/experiment/sandbox.ts'
 import { SimulatedAttempt } from '../../../src/core/lab/incident/simulate-way.ts'
 import type { Fault } from '../../../src/core/model/fault.ts'
 import { isOwnRequest, type Intervention } from '../../../src/core/model/intervention.ts'
@@ -125,7 +125,76 @@ describe('The key rows, long after the last move,', () => {
   })
 })
 
+test('A finished run has the rows of its last moment, without the final healing', async () => {
+  const faults: Fault[] = [
+    crash('n2', 500),
+    { kind: 'partition', shape: 'isolate', target: 'n3', clients: 'home', atMs: 600, untilMs: null },
+  ]
+  const running = await transcriptOf('raft', { faults }, 1999.999)
+  const saved = await transcriptOf('raft', { faults, durationSeconds: 2 }, 3000)
+  expect(saved.rows.map(rowText)).toEqual(running.rows.map(rowText))
+  expect([running.endedUs, saved.endedUs]).toEqual([null, 1_999_999])
+})
+
+test('A paused receiver is marked until it resumes', async () => {
+  const faults: Fault[] = [{ kind: 'pause', target: 'n1', atMs: 500, untilMs: 2500 }]
+  const pausedAt = async (atMs: number) =>
+    (await transcriptOf('raft', { faults, deeds: [quiet, n1Leads] }, atMs)).rows.findLast(
+      ({ marks }) => marks[0]?.type === 'RequestVote',
+    )!.paused
+  expect([await pausedAt(2400), await pausedAt(2600)]).toEqual([['n1'], []])
+})
+
+test.for(['two-phase-commit', 'three-phase-commit'])(
+  'In %s, a read blames only the silent node',
+  async (id) => {
+    const deeds = [quiet, send('u1', 'n1', { f: 'read-balances' }, 600)]
+    const { rows } = await transcriptOf(id, { deeds, faults: [crash('n3', 500)] }, 1500)
+    expect(rows.map(rowText).find((row) => row.includes('came from'))).toContain('No balance came from n3 in')
+  },
+)
+
+test('A reason names the client that it answers, unless that is the user', async () => {
+  const operation: Operation = { f: 'write', key: 'k1', value: 1 }
+  const asides = async (deed: Intervention) =>
+    (await transcriptOf('dynamo', { deeds: [quiet, deed], faults: [crash('n3', 500)] }, 2500)).rows
+      .filter((row) => rowText(row).includes('I tell the client'))
+      .map(({ aside }) => aside?.values.clients)
+  expect(await asides({ kind: 'ask', client: 'c2', node: 'n2', operation, atMs: 510 })).toEqual(['c2'])
+  expect(await asides(send('u1', 'n2', operation, 510))).toEqual([undefined])
+})
+
+test.for(['lease-lock', 'consensus-lock'])('No counter of the %s sandbox is named like a client', (id) => {
+  const keys = traceUntil({ ...textbookSandbox(id), driver: 'simulated' }, 2_000_000).flatMap((event) =>
+    event.kind === 'invoked' && 'key' in event.operation ? event.operation.key : [],
+  )
+  expect(new Set(keys)).toEqual(new Set(['k1']))
+})
+
 describe('A row with several nodes', () => {
+  test('has the requests of one candidate', async () => {
+    const deeds = [quiet, ...['n2', 'n3'].map((node) => ({ ...n1Leads, node }))]
+    const { rows } = await transcriptOf('raft', { deeds }, 100)
+    expect(
+      rows
+        .filter(({ marks }) => marks[0]?.type === 'RequestVote')
+        .map(({ from, to }) => [from, to])
+        .sort(([a], [b]) => a![0]!.localeCompare(b![0]!)),
+    ).toEqual([
+      [['n2'], ['n1', 'n3', 'n4', 'n5']],
+      [['n3'], ['n1', 'n2', 'n4', 'n5']],
+    ])
+  })
+
+  test('has no stand-in that was asked later', async () => {
+    const deeds = [quiet, send('u1', 'n1', { f: 'write', key: 'k1', value: 1 }, 510)]
+    const { rows } = await transcriptOf('dynamo', { deeds, faults: [crash('n3', 500)] }, 1400)
+    expect(rows.filter(({ marks }) => marks[0]?.type === 'Store').map(({ to }) => to)).toEqual([
+      ['n3', 'n4'],
+      ['n5'],
+    ])
+  })
+
   test('has none that only passes the message on', async () => {
     const { rows } = await transcriptOf('consensus-lock', { faults: [crash('leader', 2000)] }, 4000)
     const askers = rows.filter(({ marks }) => marks[0]?.type === 'Ask').flatMap(({ from }) => from)

@@ -8,6 +8,12 @@ export function useStageScale(): ComputedRef<number> {
   return computed(() => Math.max(1, Math.floor(20 * Math.min(width.value / 1366, height.value / 768)) / 20))
 }
 
+/** The panels beside the cluster grow only once the window is tall enough to show them all. */
+export function useSideScale(): ComputedRef<number> {
+  const [scale, { height }] = [useStageScale(), useWindowSize()]
+  return computed(() => Math.max(1, Math.min(scale.value, Math.floor((20 * height.value) / 900) / 20)))
+}
+
 /** The CSS `zoom` of an element. It is 1 in a browser that cannot tell, so nothing that is pointed at is zoomed there. */
 export function zoomOf(element: Element): number {
   return element.currentCSSZoom || 1

@@ -4,7 +4,7 @@ import { computed, shallowRef, useTemplateRef } from 'vue'
 import type { Point } from '../../../core/diagram/geometry.ts'
 import { useElementSize } from '../../kit/element-size.ts'
 import { lazyComponent } from '../../kit/lazy-component.ts'
-import { useStageScale } from '../../kit/drawing/stage-scale.ts'
+import { useSideScale, useStageScale } from '../../kit/drawing/stage-scale.ts'
 import { t } from '../../kit/text/text.ts'
 import { useDemonstration } from '../../stores/run/cluster/demonstration.ts'
 import DemonstrationHeading from '../demonstration/DemonstrationHeading.vue'
@@ -32,6 +32,7 @@ const workbench = useWorkbench()
 const navigation = useNavigation()
 const selection = useSelection()
 const scale = useStageScale()
+const sideScale = useSideScale()
 const side = useSideContent()
 const rules = useRules()
 const heading = useTemplateRef<InstanceType<typeof StageHeading>>('heading')
@@ -48,10 +49,12 @@ const details = computed(() =>
 )
 
 /** Both the transcript and the rules are shown if the files leave them this height. */
-const bothPx = 560
+const bothPx = 490
 const { height: columnPx } = useElementSize(useTemplateRef<HTMLElement>('beside'))
 const { height: disksPx } = useElementSize(useTemplateRef<HTMLElement>('disks'))
-const hasTabs = computed(() => rules.all.length > 0 && columnPx.value - disksPx.value < bothPx * scale.value)
+const hasTabs = computed(
+  () => rules.all.length > 0 && columnPx.value - disksPx.value < bothPx * sideScale.value,
+)
 const rulesTab = computed(() => {
   const switched = rules.all.filter(({ kind, isSwitched }) => isSwitched && kind !== 'extension')
   const key = switched[0]?.kind === 'rule' ? 'transcript.switchedOff' : 'transcript.switchedOn'
@@ -106,7 +109,7 @@ const pauseNote = computed(() => {
       </ClusterView>
       <PlaybackPanel class="time" is-bar-above />
     </div>
-    <div ref="beside" class="beside">
+    <div ref="beside" class="beside" :style="{ '--scale': sideScale }">
       <div ref="disks" class="part disks">
         <OnDisk is-brief />
       </div>
@@ -169,6 +172,8 @@ const pauseNote = computed(() => {
 }
 
 .beside {
+  --px: calc(1px * var(--scale));
+
   display: flex;
   flex-direction: column;
   gap: 8px;
@@ -198,6 +203,10 @@ const pauseNote = computed(() => {
 
 .listed {
   flex-basis: calc(250 * var(--px));
+}
+
+.listed + .listed {
+  flex-basis: calc(100 * var(--px));
 }
 
 .opened,

@@ -5,7 +5,7 @@ import { fitting, type TranscriptRow } from '../../../core/transcript/transcript
 import { wrapText } from '../../../core/text/text-width.ts'
 import { useElementSize } from '../../kit/element-size.ts'
 import ReadFailure from '../../kit/ReadFailure.vue'
-import { useStageScale } from '../../kit/drawing/stage-scale.ts'
+import { useSideScale } from '../../kit/drawing/stage-scale.ts'
 import { localize, t } from '../../kit/text/text.ts'
 import { secondsText } from '../../kit/text/time-text.ts'
 import { useInjectionDisabledReason } from '../../stores/actions/use-injection-disabled-reason.ts'
@@ -29,12 +29,12 @@ const isPointedAt = ref(false)
 const { transcript, error, earlier, visited, visit } = useTranscript(isPointedAt)
 const list = useTemplateRef<HTMLElement>('list')
 const { width, height } = useElementSize(list, undefined, { box: 'border-box' })
-const scale = useStageScale()
+const scale = useSideScale()
 const showsAll = ref(false)
 const clicked = ref<string | null>(null)
 
 /** As in the styles. */
-const px = { who: 108, around: 28, line: 17, padding: 7, pending: 72, font: 13, smallFont: 12 }
+const px = { who: 108, around: 28, line: 17, padding: 7, pending: 48, font: 13, smallFont: 12 }
 const linesMax = 5
 const keyOf = ({ kind, seq }: TranscriptRow): string => `${kind} ${seq}`
 
@@ -43,7 +43,7 @@ const all = computed(() =>
     const words = rowWords(row, workbench.protocol!, isHeld)
     const rule = rules.all.find(({ id, number }) => id === row.rule && number !== null)
     const who = [words.who, ...words.receivers.map(({ name }, i) => (i === 0 ? `→ ${name}` : name))].join(' ')
-    const text = [words.name, words.text, words.fates, words.repeats].join(' ').trim()
+    const text = [words.name, words.text, words.fates, words.aside].join(' ').trim()
     const lines = Math.max(
       wrapText(who, px.who, { size: px.smallFont }, linesMax).length + (rule && row.from.length > 2 ? 1 : 0),
       wrapText(
@@ -70,9 +70,11 @@ const fitted = computed((before?: readonly Line[]): readonly Line[] => {
       (row.kind === 'message' && row.repeats === 0 && row.marks.some(({ fate }) => fate === null)))
   // A demonstration has so many moves that they would crowd out what its latest step has caused.
   const isEarlier = ({ row }: Line): boolean => row.timeUs < (demonstration.atPlayhead?.movedUs ?? 0)
+  // A rule is switched off to see what the nodes do without it.
   const weighed = all.value.map((line) => ({
     ...line,
-    weight: line.row.weight + (isCurrent(line) ? 8 : isEarlier(line) ? -100 : 0),
+    weight:
+      line.row.weight + (line.rule?.isSwitched ? 6 : 0) + (isCurrent(line) ? 8 : isEarlier(line) ? -100 : 0),
   }))
   return fitting(
     weighed,
@@ -159,7 +161,7 @@ function focusRow(event: KeyboardEvent, step: number): void {
             <span class="words">
               <b v-if="line.name">{{ line.name }}</b> {{ line.text }}
               <span v-if="line.fates" class="fates">{{ line.fates }}{{ ' ' }}</span>
-              <small v-if="line.repeats">{{ line.repeats }}</small>
+              <small v-if="line.aside">{{ line.aside }}</small>
             </span>
           </button>
           <button
@@ -269,8 +271,8 @@ small,
 }
 
 small {
+  display: inline-block;
   line-height: 1;
-  white-space: nowrap;
 }
 
 .above-rule {

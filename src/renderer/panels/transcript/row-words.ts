@@ -14,7 +14,7 @@ export interface RowWords {
   readonly text: string
   /** The fates that no struck-out receiver tells. */
   readonly fates: string
-  readonly repeats: string
+  readonly aside: string
 }
 
 /** More nodes than this are only counted. */
@@ -26,7 +26,7 @@ export function rowWords(
   info: ProtocolInfo,
   isHeld: (mark: MessageMark) => boolean,
 ): RowWords {
-  const { kind, to, missed, marks, text } = row
+  const { kind, to, missed, paused, marks, text, aside } = row
   const reached = to.filter((node) => !missed.includes(node))
   const fateOf = (mark: MessageMark): string => {
     if (mark.fate === null) return isHeld(mark) ? t('message.held') : ''
@@ -49,8 +49,10 @@ export function rowWords(
     ...(text === null
       ? messageWords(info, marks[0]!)
       : { name: '', text: localize(text, kind === 'move' ? { initial: 'upper' } : {}) }),
-    fates: fates.join(' '),
-    repeats: repeatsOf(row),
+    fates: [...fates, ...(paused.length > 0 ? [t('transcript.paused', { nodes: listOf(paused) })] : [])].join(
+      ' ',
+    ),
+    aside: [aside ? localize(aside) : '', repeatsOf(row)].filter((part) => part !== '').join(' · '),
   }
 }
 
