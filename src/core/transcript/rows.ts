@@ -218,7 +218,8 @@ class RowFolder {
     if (utterance.kind === 'request') return this.#takeRequest(utterance, weights.move)
     this.#byWords.clear()
     this.#bySort.clear()
-    this.#firstBySort.clear()
+    if (event.timeUs - (this.#lastMoves.at(-1)?.timeUs ?? -Infinity) > fading.togetherUs)
+      this.#firstBySort.clear()
     const last = this.#drafts.findLast(({ kind }) => kind !== 'answer')
     const joins = last?.kind === 'move' && moveKey(last.first.event) === moveKey(event)
     this.#lastMoves = joins ? [...this.#lastMoves, event] : [event]
@@ -344,7 +345,7 @@ class RowFolder {
   ): void {
     const { exchange } = utterance.step
     const scope = this.#told.has(exchange) ? exchange.cause.seq : 0
-    const words = JSON.stringify([scope, sort, content.text ?? mark!.words ?? mark!.says])
+    const words = JSON.stringify([scope, sort, content.aside, content.text ?? mark!.words ?? mark!.says])
     const similar = this.#bySort.get(`${scope} ${sort}`) ?? []
     const equal = this.#byWords.get(words) ?? []
     let draft = equal.findLast((row) => from === undefined || this.#belongsIn(row, utterance, from, mark))
@@ -408,10 +409,10 @@ function unusualWeight(
   return weights.unusual + Number(isChoice) + (step.changesRole ? 2 : Number(isNarrated) / 2)
 }
 
-/** A reason that speaks of "the client" could be taken for one about the user's request. */
+/** The row above a reason need not be that of its "you" or its "client". */
 function answeredText({ answered = [], changesRole }: Step): CatalogueText | undefined {
   if (answered.length === 0 || changesRole || answered.some(isOwnClient)) return undefined
-  return textFor('transcript.answers', { clients: [...new Set(answered)].join(' ') })
+  return textFor('transcript.answers', { askers: [...new Set(answered)].join(' ') })
 }
 
 function answerText(event: EventOf<'completed'>, { request }: Exchange): CatalogueText {

@@ -31,6 +31,7 @@ export interface Step {
   readonly notes: string[]
   /** The sort of the message that is its input. */
   heard?: string | undefined
+  heardFrom?: Address
   /** It is the node's first start, at which all nodes say the same. */
   isFirst?: boolean
   beginsToLead?: boolean
@@ -40,7 +41,7 @@ export interface Step {
   /** It sends a message that is no response. */
   asks?: boolean
   reply?: string | undefined
-  /** The clients to which it responds. */
+  /** The clients and nodes to which it responds. */
   answered?: readonly Address[]
 }
 
@@ -138,6 +139,7 @@ export class Utterances {
     const mark = messageMark(event, { endUs: null, fate: null }, this.#info)
     const { purpose, isAnswer } = purposeOf(this.#info.messages, mark.type)
     const isBackground = mark.isHousekeeping ?? purpose === 'life'
+    if (isAnswer && to === step.heardFrom) step.answered = [...(step.answered ?? []), to]
     step.asks ||= !isAnswer && !isBackground
     if (!isBackground && !isClient(from)) this.#attribute(step, event, mark.subject)
     const words = mark.subject === undefined ? mark.words : (mark.words!.values.value as CatalogueText)
@@ -170,7 +172,7 @@ export class Utterances {
     this.#inFlight.delete(event.id)
     if (isClient(event.to)) return
     this.#begin(event, event.to, reasons, sending?.step.exchange)
-    this.#lastSteps.get(event.to)!.heard = sending?.sort
+    Object.assign(this.#lastSteps.get(event.to)!, { heard: sending?.sort, heardFrom: event.from })
   }
 
   #onNote(event: EventOf<'noted'>, step: Step): void {

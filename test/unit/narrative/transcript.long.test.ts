@@ -117,6 +117,15 @@ describe('The key rows, long after the last move,', () => {
     expect([from, missed]).toContainEqual(['n3'])
   })
 
+  test('say whom each voter of a split vote answers', async () => {
+    const timeouts = ['n2', 'n3', 'n4'].map((node, i) => ({ ...n1Leads, node, atMs: 50 + i }))
+    const run = { deeds: [quiet, ...timeouts], faults: [crash('n1', 40)] }
+    const rows = fitting((await transcriptOf('raft', run, 2000)).rows, 8)
+    const refusal = rows.find((row) => rowText(row).includes('No:'))
+    expect(refusal?.aside?.values.askers).toMatch(/^n[234]$/)
+    expect(refusal!.from).not.toContain(refusal!.aside!.values.askers)
+  })
+
   test('keep the election while the traffic goes on', async () => {
     const run = { faults: [crash('leader', 2000)] }
     const [early, late] = [await transcriptOf('raft', run, 4000), await transcriptOf('raft', run, 12_000)]
@@ -159,7 +168,7 @@ test('A reason names the client that it answers, unless that is the user', async
   const asides = async (deed: Intervention) =>
     (await transcriptOf('dynamo', { deeds: [quiet, deed], faults: [crash('n3', 500)] }, 2500)).rows
       .filter((row) => rowText(row).includes('I tell the client'))
-      .map(({ aside }) => aside?.values.clients)
+      .map(({ aside }) => aside?.values.askers)
   expect(await asides({ kind: 'ask', client: 'c2', node: 'n2', operation, atMs: 510 })).toEqual(['c2'])
   expect(await asides(send('u1', 'n2', operation, 510))).toEqual([undefined])
 })

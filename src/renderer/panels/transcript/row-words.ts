@@ -52,7 +52,7 @@ export function rowWords(
     fates: [...fates, ...(paused.length > 0 ? [t('transcript.paused', { nodes: listOf(paused) })] : [])].join(
       ' ',
     ),
-    aside: [aside ? localize(aside) : '', repeatsOf(row)].filter((part) => part !== '').join(' · '),
+    aside: [aside ? t('transcript.aside', { text: aside }) : '', repeatsOf(row)].join(' ').trim(),
   }
 }
 
