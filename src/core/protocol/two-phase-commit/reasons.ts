@@ -32,6 +32,7 @@ export type TwoPhaseReason = keyof typeof reasons
 
 export const rewordedBy: Guide<never, TwoPhaseReason>['rewordedBy'] = {
   ...rewordedByVotingBugs,
+  'releases-locks-at-vote': ['votesYes', 'asksAround'],
   'commits-on-a-majority': ['allYes'],
   'commits-before-force': ['announcesCommit'],
   'forgets-after-first-ack': ['forgets'],
