@@ -107,6 +107,30 @@ for (const language of isSoak ? languages : []) {
     await expect(app.locator('[data-format=docx]')).toBeEnabled()
   })
 
+  test(`The timed failures of Getting started (${language}) go as it says`, async ({ open }) => {
+    test.slow()
+    const { app, t, bench, button } = await open(language)
+    await button('start.liveSandbox').first().click()
+    const leader = await bench.leaderId()
+    await app.getByTestId('textbook-move').click()
+    await bench.anotherLeaderThan(leader)
+
+    await button('steer.rules').click()
+    await app.getByTestId('rules').getByText(t('rule.raft.majority-commits.title'), { exact: true }).click()
+    const heading = app.getByTestId('demonstration')
+    for (const [start, outcome] of [
+      [t('demonstration.showMe'), 'harmed'],
+      [t('demonstration.nowOn', { kind: 'rule' }), 'prevented'],
+    ]) {
+      await app.getByRole('button', { name: start }).click()
+      for (const step of [1, 2, 3, 4]) {
+        await expect(heading).toContainText(t('demonstration.step', { step, stepCount: 4, about: '' }))
+        await button('demonstration.next').click()
+      }
+      await expect(heading).toHaveAttribute('data-outcome', outcome)
+    }
+  })
+
   test(`The picture of being on call (${language}) shows today's screen`, async ({ open }) => {
     const screen = await open(language)
     const { app, t, bench, button } = screen
