@@ -56,7 +56,7 @@ test('imports between the folders of the renderer have no cycle', () => {
 test('two panels that import each other are reported', () => {
   const panels = [
     { path: 'src/renderer/panels/logs/a.ts', text: "import '../timeline/b.ts'" },
-    { path: 'src/renderer/panels/chart/c.ts', text: "import type { D } from '../logs/d.ts'" },
+    { path: 'src/renderer/panels/timeline/c.ts', text: "import type { D } from '../logs/d.ts'" },
   ]
   expect(cycleOffences(panels, rendererFolderOf)).toEqual([
     expect.stringMatching(/panels\/logs -> .*panels\/timeline -> .*panels\/logs$/),

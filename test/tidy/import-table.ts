@@ -287,6 +287,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
       'core/experiment',
       'core/lab',
     ],
+    types: ['core/debug'],
   },
   'core/diagram': {
     zones: [

@@ -28,7 +28,7 @@ export const sharedFiles: { readonly [file: string]: string } = {
   input: 'channel file validation',
   lab: 'goals labFile labHistory labProgram labReport labs labStep onCall program restart step subject',
   metric: 'metrics',
-  narrative: 'caption deed sequence story trace',
+  narrative: 'deed sequence story trace',
   'protocols/shared':
     'choice detector face fact meaning moment onDisk quorum reason role row rule says setting strategy',
   report: 'chart format page picture reportDialog',
