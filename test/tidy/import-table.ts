@@ -285,9 +285,9 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
       'core/code',
       'core/simulator',
       'core/experiment',
+      'core/debug',
       'core/lab',
     ],
-    types: ['core/debug'],
   },
   'core/diagram': {
     zones: [

@@ -1,10 +1,10 @@
 /** Keeps a rule that is off from looking needless, in a run in which no client has come to harm. */
-import type { Experiment } from '../experiment/experiment.ts'
 import { checkInfoOf } from '../model/results/check-table.ts'
 import type { Verdict } from '../model/verdict.ts'
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { wasSandbox } from '../workload/workload.ts'
+import type { NarratedExperiment } from './narrated-run.ts'
 import type { DataAnswer } from './result/result.ts'
 import { ruleSwitches, type RuleSwitch } from './rule-switches.ts'
 
@@ -35,7 +35,10 @@ export function untestedRule(
 
 /** The note for a finished run. Only a sandbox has switches: elsewhere, the injected bug may be a lab's question. */
 export function ruleWarnings(
-  { experiment, verdicts }: { readonly experiment: Experiment; readonly verdicts: readonly Verdict[] },
+  {
+    experiment,
+    verdicts,
+  }: { readonly experiment: NarratedExperiment; readonly verdicts: readonly Verdict[] },
   data: DataAnswer,
 ): CatalogueText[] {
   if (!wasSandbox(experiment) || experiment.secret !== undefined) return []
