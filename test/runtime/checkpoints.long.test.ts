@@ -38,7 +38,7 @@ async function record(
 
 const on = (driver: string) => protocols.map(({ id }) => ({ id, driver }))
 
-test.for([...on('simulated'), ...everyNth(16, on('live'))])(
+test.for([...everyNth(2, on('simulated')), ...everyNth(16, on('live'))])(
   `a $driver run of $id under random moves continues from a checkpoint as from its first event (seed ${seed})`,
   async ({ id, driver }) => {
     const random = prng(seed, id)

@@ -11,7 +11,8 @@ import { scaledTimeout } from '../patience.ts'
 import { breadth, isSoak } from '../soak.ts'
 import { scratchFolder } from '../unit/host/scratch-folder.ts'
 import { frameWith } from './frame-with.ts'
-import { loadHost, OnCallStudent, startHost } from './on-call-student.ts'
+import { OnCallStudent, startHost } from './on-call-student.ts'
+import { loadHost } from './load-host.ts'
 
 const notReadBack = 'Unknown, the data was not read back'
 const all = { target: 'all', atMs: 0, untilMs: null } as const

@@ -3,10 +3,10 @@ import Database from 'better-sqlite3'
 import { expect, test } from 'vitest'
 import type { SessionFrame } from '../../src/contract/session.ts'
 import { textbookCluster, sandboxOf } from '../../src/core/experiment/sandbox.ts'
-import { createHost } from '../../src/host/host.ts'
 import { isSoak } from '../soak.ts'
 import { scratchFolder } from '../unit/host/scratch-folder.ts'
 import { LiveTrial } from './live-trial.ts'
+import { loadHost } from './load-host.ts'
 
 function loggedEntries(file: string): number {
   const database = new Database(file, { readonly: true })
@@ -19,7 +19,7 @@ function loggedEntries(file: string): number {
 
 test("a sandbox's databases can be read in the data folder, during the run and after the app has closed", async () => {
   const dataFolder = scratchFolder()
-  const host = await createHost({ dataFolder, shell: 'browser' })
+  const host = await loadHost()({ dataFolder, shell: 'browser' })
   const frameWith = (matches: (frame: SessionFrame) => boolean): Promise<SessionFrame> =>
     new Promise((resolve) => host.listen('session', (frame) => matches(frame) && resolve(frame)))
   let file: string

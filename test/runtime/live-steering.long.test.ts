@@ -8,19 +8,20 @@ import type { InterventionAction } from '../../src/core/model/intervention.ts'
 import { labelLines } from '../../src/core/report/table.ts'
 import type { TraceEvent } from '../../src/core/trace/event.ts'
 import { branchRun } from '../../src/host/branch/branch.ts'
-import { createHost, type Host } from '../../src/host/host.ts'
+import type { Host } from '../../src/host/host.ts'
 import { openRunFile, writeRunFile, type RunFile } from '../../src/host/recording/run-file.ts'
 import { replay } from '../../src/host/replay/replay.ts'
 import { isSoak } from '../soak.ts'
 import { runExperiment, traced } from '../unit/host/traced-run.ts'
 import { frameWith } from './frame-with.ts'
+import { loadHost } from './load-host.ts'
 
 let folder: string
 let host: Host
 let events: TraceEvent[]
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'faultline-steering-'))
-  host = await createHost({ dataFolder: folder, shell: 'browser' })
+  host = await loadHost()({ dataFolder: folder, shell: 'browser' })
   events = []
   host.listen('session', (frame) => events.push(...frame.events))
 })

@@ -1,5 +1,4 @@
 /** Takes an incident through the host's routes. */
-import { createRequire } from 'node:module'
 import { expect, onTestFinished, vi } from 'vitest'
 import type { AppApi } from '../../src/contract/channels.ts'
 import type { AttemptView, LabProgress } from '../../src/contract/lab.ts'
@@ -8,22 +7,17 @@ import { forStudent } from '../../src/core/lab/for-student.ts'
 import { isIncidentStep, type IncidentStep, type IncidentWay } from '../../src/core/lab/incident/incident.ts'
 import { labFormat } from '../../src/core/lab/lab.ts'
 import type { OperatorAction } from '../../src/core/model/operator-action.ts'
-import type { createHost, Host } from '../../src/host/host.ts'
+import type { Host } from '../../src/host/host.ts'
 import { findLab, readLabs } from '../../src/host/labs/labs.ts'
 import { scaledTimeout } from '../patience.ts'
 import { scratchFolder } from '../unit/host/scratch-folder.ts'
+import { loadHost } from './load-host.ts'
 
 const labs = readLabs((problem) => expect.fail(problem))
 export const incidentLabs = labs.filter(({ steps }) => steps.some(isIncidentStep)).map(({ id }) => id)
 
 /** Long enough for the goals to hold, if they are going to. */
 const patienceUs = 10_000_000
-
-/** The stage runner has built the bundle, whose threads start three times as fast. Vitest alone takes the sources. */
-export function loadHost(): typeof createHost {
-  const path = process.env.FAULTLINE_TESTS === undefined ? 'src/host/host.ts' : 'out/main/host.js'
-  return (createRequire(import.meta.url)(`../../${path}`) as { createHost: typeof createHost }).createHost
-}
 
 export async function startHost(dataFolder = scratchFolder(), create = loadHost()): Promise<Host> {
   const host = await create({ dataFolder, shell: 'browser' })

@@ -9,11 +9,11 @@ import type { DiskTable } from '../../src/core/model/display/disk-table.ts'
 import type { TraceEvent } from '../../src/core/trace/event.ts'
 import { FileReader } from '../../src/drivers/live/control/file-reader.ts'
 import { NodeDisk } from '../../src/drivers/live/node/node-disk.ts'
-import { createHost } from '../../src/host/host.ts'
 import { fileDebugService } from '../../src/host/replay/debug-service.ts'
 import { diskQuery, shownRows } from '../protocol/disk-samples.ts'
 import { scratchFolder } from '../unit/host/scratch-folder.ts'
 import { frameWith } from './frame-with.ts'
+import { loadHost } from './load-host.ts'
 
 /** Every table of a file, as table → key → value. */
 function contentsOf(file: string) {
@@ -100,7 +100,7 @@ test.each(Object.keys(references))(
   'On disk shows what the files of a paused live %s cluster hold, also after a crash',
   async (protocol) => {
     const reference = references[protocol]
-    const host = await createHost({ dataFolder: scratchFolder(), shell: 'browser' })
+    const host = await loadHost()({ dataFolder: scratchFolder(), shell: 'browser' })
     onTestFinished(() => host.close())
     const events: TraceEvent[] = []
     host.listen('session', (frame) => events.push(...frame.events))

@@ -3,16 +3,17 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { runExperiment } from '../unit/host/traced-run.ts'
-import { createHost, type Host } from '../../src/host/host.ts'
+import type { Host } from '../../src/host/host.ts'
 import { replay } from '../../src/host/replay/replay.ts'
 import { openRunFile } from '../../src/host/recording/run-file.ts'
 import { frameWith } from './frame-with.ts'
+import { loadHost } from './load-host.ts'
 
 let folder: string
 let host: Host
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'faultline-live-hands-'))
-  host = await createHost({ dataFolder: folder, shell: 'browser' })
+  host = await loadHost()({ dataFolder: folder, shell: 'browser' })
 })
 afterEach(async () => {
   await host.close()

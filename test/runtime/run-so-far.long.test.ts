@@ -1,14 +1,14 @@
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { temporaryFolder } from '../../src/platform/node/folders.ts'
-import { createHost } from '../../src/host/host.ts'
 import { frameWith } from './frame-with.ts'
+import { loadHost } from './load-host.ts'
 
 test.each(['live', 'simulated'])(
   'queries about the past of a %s run give the same results while it runs and after it is saved',
   async (driver) => {
     const folder = temporaryFolder()
-    const host = await createHost({ dataFolder: join(folder.path, 'lab'), shell: 'browser' })
+    const host = await loadHost()({ dataFolder: join(folder.path, 'lab'), shell: 'browser' })
     onTestFinished(async () => {
       await host.close()
       folder.remove()

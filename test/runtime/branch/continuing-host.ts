@@ -4,13 +4,14 @@ import { expect, onTestFinished } from 'vitest'
 import type { ContinueOptions, SessionState } from '../../../src/contract/session.ts'
 import type { RunMoment } from '../../../src/core/replay/segment.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
-import { type Host, type HostOptions, createHost } from '../../../src/host/host.ts'
+import type { Host, HostOptions } from '../../../src/host/host.ts'
 import { type RunFile, openRunFile } from '../../../src/host/recording/run-file.ts'
 import { replay } from '../../../src/host/replay/replay.ts'
 import { runExperiment, saveAs } from '../../../src/host/run/run-experiment.ts'
 import { temporaryFolder } from '../../../src/platform/node/folders.ts'
 import { openSqlite } from '../../../src/platform/node/sqlite.ts'
 import { frameWith } from '../frame-with.ts'
+import { loadHost } from '../load-host.ts'
 
 export class ContinuingHost {
   readonly host: Host
@@ -26,7 +27,7 @@ export class ContinuingHost {
   static async start(options: Partial<HostOptions> = {}): Promise<ContinuingHost> {
     const folder = temporaryFolder()
     const { dataFolder = join(folder.path, 'lab') } = options
-    const lab = new ContinuingHost(await createHost({ dataFolder, shell: 'browser', ...options }), dataFolder)
+    const lab = new ContinuingHost(await loadHost()({ dataFolder, shell: 'browser', ...options }), dataFolder)
     onTestFinished(async () => {
       lab.closeFiles()
       await lab.close()

@@ -3,14 +3,14 @@ import type { SessionFrame } from '../../../src/contract/session.ts'
 import { isStderrNote } from '../../../src/core/model/external/process-note.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { maelstromExperiment } from '../../../src/host/experiments/maelstrom-experiment.ts'
-import { createHost } from '../../../src/host/host.ts'
 import { scratchFolder } from '../../unit/host/scratch-folder.ts'
 import { sample } from './maelstrom-trial.ts'
+import { loadHost } from '../load-host.ts'
 
 test.skipIf(process.platform === 'win32')(
   'a node that is killed on the workbench finds its data folder again',
   async () => {
-    const host = await createHost({ dataFolder: scratchFolder(), shell: 'browser' })
+    const host = await loadHost()({ dataFolder: scratchFolder(), shell: 'browser' })
     onTestFinished(() => host.close())
     const waiting = new Set<(frame: SessionFrame) => void>()
     host.listen('session', (frame) => waiting.forEach((listener) => listener(frame)))
