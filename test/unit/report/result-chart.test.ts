@@ -419,6 +419,17 @@ describe('The two curves', () => {
     expect(texts.includes('Clients whose last read was not stale')).toBe(isShown)
   })
 
+  test.each([
+    [0, false],
+    [1, true],
+  ])('give a running figure of 100 percent only if the curve, at %i, agrees', (value, isShown) => {
+    const empty = measure([])
+    const curves = { ...empty.curves, settledUs: 8e6, served: [step(0, 1), step(2, value), step(3, 1)] }
+    const measures = { ...empty, availability: 1, requests: { ...empty.requests, onTime: 9 }, curves }
+    const { texts } = curvesOf({}, { nowUs: 8e6, isCompact: true }, { measures })
+    expect(texts.some((text) => /^100.0\s% so far/.test(text))).toBe(isShown)
+  })
+
   test('are grey while nobody asks, give no value then, and keep the figure of the run', () => {
     const served = [step(0, 1), step(3.6, 0), step(4, null)]
     const { svg, texts } = curvesOf(

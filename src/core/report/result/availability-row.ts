@@ -123,7 +123,8 @@ function figureOf(run: ChartRun, frame: ChartFrame, { isRunning, untilUs }: Curv
   const { served, settledUs = Infinity } = measures.curves
   if (isRunning && settledUs <= served[0]!.fromUs) return null
   const share = shownAvailability(measures)
-  if (share === null) return null
+  // The curve also falls without a leader while nobody asks, which the figure does not count.
+  if (share === null || (isRunning && share === 1 && served.some(({ value }) => value === 0))) return null
   const startUs = measures.startupMs === null ? served[0]!.fromUs : 1000 * measures.startupMs
   // A fault that ends during start-up leaves no trace in the figure.
   const hidesFault = measures.faults.some((fault) => (fault.untilUs ?? Infinity) <= startUs)
