@@ -232,3 +232,23 @@ test('a node’s label waits for the files of its moment, and a crash does not',
   await flushPromises()
   expect(labels()).toEqual([3, false])
 })
+
+test('files that are newer than the last frame bring their nodes’ labels, until a later frame comes', async () => {
+  const viewIn = (epoch: number) => ({ ...nodeFrame('n1').view!, epoch })
+  const moment = { atUs: 2_500, labels: [viewIn(7)] }
+  const source = raftDisks([raftDisk([1])], [1])
+  installApp(
+    fakeApp({ 'session.disks': (query) => Promise.resolve({ ...readDisks(source, query), moment }) }),
+  )
+  const show = (nowUs: number, epoch: number) =>
+    useSession().handleFrames(
+      frame({ state: state({ nowUs, speed: 0.1 }), nodes: [nodeFrame('n1', { view: viewIn(epoch) })] }),
+    )
+  show(1_000, 5)
+  mounted(OnDisk)
+  await flushPromises()
+  show(2_000, 6)
+  expect(useOnDisk().nodes[0]!.view!.epoch).toBe(7)
+  show(3_000, 8)
+  expect(useOnDisk().nodes[0]!.view!.epoch).toBe(8)
+})

@@ -4,6 +4,7 @@ import type { Key, TableRow } from '../durable.ts'
 import type { ClientId, NodeId } from '../identity.ts'
 import type { Operation } from '../operation.ts'
 import type { Mark } from './node-face.ts'
+import type { NodeView } from './node-view.ts'
 
 /** What one or a few columns are about: a log index, a transaction, a decree or a key. */
 export type Subject = number | string
@@ -40,6 +41,11 @@ export interface DiskQuery {
 }
 
 export interface DiskTable {
+  /** When a live cluster's files were read, and what their nodes had last reported by then. */
+  readonly moment?: {
+    readonly atUs: number
+    readonly labels: readonly (Omit<NodeView, 'facts' | 'log' | 'store'> | null)[]
+  }
   readonly columns: readonly DiskColumn[]
   readonly files: readonly DiskFileRow[]
   /** The `upTo` that keeps these columns. */

@@ -1,9 +1,12 @@
 /** An erasure code on disk: each node's fragment of each key's latest version. */
-import { textFor } from '../../text/catalogue-text.ts'
+import { textFor, verbatim } from '../../text/catalogue-text.ts'
 import { keyLayout } from '../_parts/on-disk/key-layout.ts'
 import type { CellLook } from '../_parts/on-disk/layout.ts'
 import { compareTags, fragmentWith, highestTag, tagText } from './fragments.ts'
 import type { Share } from './state.ts'
+
+/** More than any cell has room for. */
+const digitsMax = 200
 
 export const disk = keyLayout({
   tables: ['fragments'],
@@ -23,7 +26,8 @@ function shareLook({ finalized, fragments }: Share): CellLook | null {
   const isFinal = compareTags(tag, finalized) === 0
   return {
     ...version,
-    text: data,
+    // Unlike a plain string, it takes only the room that the other keys leave.
+    text: verbatim(data.slice(0, digitsMax)),
     mark: isFinal ? 'done' : 'open',
     status: textFor(isFinal ? 'onDisk.erasure.finalized' : 'onDisk.erasure.preWritten'),
     request: { client, seq },

@@ -360,14 +360,20 @@ export class ClusterControl implements Calls {
     return readTable(databaseFile(this.#data.dataFolder, this.#handle(node).id), table, offset, limit)
   }
 
-  disks(query: DiskQuery, activity: DiskActivity): Promise<DiskTable> {
+  async disks(query: DiskQuery, activity: DiskActivity): Promise<DiskTable> {
     // When the run ends, the screen keeps the nodes' last states.
     const views = () =>
       this.#handles.map(({ id, isUp, view }) => ({
         node: id,
         view: isUp || this.#phase === 'ended' ? view : null,
       }))
-    return this.#disks.read(views, query, activity)
+    const table = await this.#disks.read(views, query, activity)
+    const labels = views().map(({ view }) => {
+      if (view === null) return null
+      const { facts: _facts, log: _log, store: _store, ...label } = view
+      return label
+    })
+    return { ...table, moment: { atUs: Math.floor(this.#clock.nowUs()), labels } }
   }
 
   /** Ends the run immediately, leaving no thread and no open file. */

@@ -19,6 +19,7 @@ import { useSession } from '../session/session.ts'
 import { useWorkbench } from '../workbench.ts'
 import { throttled } from '../../../kit/scoped-timing.ts'
 import { useDemand } from '../../host/use-demand.ts'
+import { shareStructure } from '../../../kit/share-structure.ts'
 import { stable } from '../../../kit/stable.ts'
 import { useQuery } from '../../host/use-query.ts'
 
@@ -34,7 +35,8 @@ interface Reading {
   /** The revision and the playhead when it was asked for. */
   readonly revision: string | null
   readonly askedUs: number
-  /** The nodes at the table's moment. */
+  /** The table's moment, and the nodes at it. */
+  readonly readUs: number
   readonly nodes: readonly NodeFrame[]
 }
 
@@ -97,10 +99,14 @@ export const useOnDisk = defineStore('on-disk', () => {
     return Math.max(data.value.askedUs, Math.min(before, nowUs))
   })
 
-  const isBehind = computed(() => shownUs.value < Infinity && data.value?.revision !== revision.value)
+  const isOutOfStep = computed(
+    () =>
+      shownUs.value < Infinity &&
+      (data.value!.revision !== revision.value || workbench.nowUs < data.value!.readUs),
+  )
   const matching = computed((before?: { reading: Reading | undefined; nodes: readonly NodeFrame[] }) => {
     const reading = data.value
-    if (!isBehind.value) return { reading, nodes: workbench.nodes }
+    if (!isOutOfStep.value) return { reading, nodes: workbench.nodes }
     return before !== undefined && before.reading === reading ? before : { reading, nodes: reading!.nodes }
   })
   /** The nodes, whose states wait for the table as their words do. A crash or a pause shows at once. */
@@ -129,10 +135,13 @@ export const useOnDisk = defineStore('on-disk', () => {
       file: file.value,
     }
     const seq = moment.seq === undefined ? ([] as const) : ([moment.seq] as const)
-    const answer = await (pastRunId === null
+    const { moment: live, ...answer } = await (pastRunId === null
       ? apiClient().request('session.disks', query)
       : apiClient().request('runs.disks', pastRunId, moment.atUs, query, ...seq))
-    return { answer, atUs, ...asOf, nodes: pastRunId === null ? workbench.nodes : askedNodes }
+    const frames = (pastRunId === null ? workbench.nodes : askedNodes).map((frame, i) =>
+      frame.view && live ? { ...frame, view: { ...frame.view, ...live.labels[i] } } : frame,
+    )
+    return { answer, atUs, ...asOf, readUs: live?.atUs ?? 0, nodes: shareStructure(workbench.nodes, frames) }
   }
 
   const choice = computed(() =>
