@@ -51,6 +51,11 @@ test('an entry beyond the commit index is green if it is decided, but not if it 
   expect(marksOf(readDisks(source, diskQuery()))).toEqual(['done open done'])
 })
 
+test('two entries that nodes take as committed at one index are not green', () => {
+  const table = readDisks(raftDisks([raftDisk([1, 1]), raftDisk([1, 2])], [2, 2]), diskQuery())
+  expect(marksOf(table)).toEqual(['done open', 'done open'])
+})
+
 test('with every node crashed, each file keeps its row and no entry is known to be committed', () => {
   const table = readDisks(raftDisks([raftDisk([1]), raftDisk([1])], [null, null]), diskQuery())
   expect(marksOf(table)).toEqual(['open', 'open'])

@@ -66,17 +66,18 @@ export function logLayout<V>(log: LogDeclaration<V>): DiskLayout {
     if (file.get(table, index) !== undefined)
       return file.cell(table, index, (entry: V) => {
         const look = log.look(entry)
-        if (committed.includes(look.identity))
+        const claimed = new Set(committed.filter((identity) => identity !== undefined))
+        if (claimed.size > 1) return { ...look, mark: 'open', status: textFor('onDisk.status.disputed') }
+        if (claimed.has(look.identity))
           return {
             ...log.look(entry, true),
             mark: 'done',
             status: textFor(look.isConditional ? 'onDisk.status.conditional' : 'onDisk.status.committed'),
           }
-        const isReplaced = committed.some((identity) => identity !== undefined)
         return {
           ...look,
           mark: 'open',
-          status: textFor(isReplaced ? 'onDisk.status.replaced' : 'onDisk.status.stored'),
+          status: textFor(claimed.size > 0 ? 'onDisk.status.replaced' : 'onDisk.status.stored'),
         }
       })
     // A snapshot is large, so it is read only for an index before the log.
