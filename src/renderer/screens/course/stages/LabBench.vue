@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { SplitterGroup, SplitterPanel, SplitterResizeHandle } from 'reka-ui'
-import { computed, inject } from 'vue'
+import { computed, inject, ref } from 'vue'
 import type { ExperimentStep } from '../../../../core/lab/lab.ts'
 import type { StepFocus } from '../../../../core/lab/step-focus.ts'
 import { t } from '../../../kit/text/text.ts'
@@ -9,6 +9,7 @@ import { useSideContent } from '../../../stores/run/cluster/use-side-panel.ts'
 import { useStageView } from '../../../stores/run/stage-views.ts'
 import { useWorkbench } from '../../../stores/run/workbench.ts'
 import EventFeed from '../../../panels/events/EventFeed.vue'
+import PanelTabs from '../../../panels/cluster/PanelTabs.vue'
 import RunDetails from '../../../panels/cluster/RunDetails.vue'
 import SummaryPanel from '../../../panels/summary/SummaryPanel.vue'
 import PlaybackPanel from '../../../panels/cluster/PlaybackPanel.vue'
@@ -36,6 +37,7 @@ const showsCrashes = computed(
 )
 /** Only a finished run has figures. */
 const shownFigures = computed(() => (needsEvents || workbench.isInProgress ? null : figures))
+const showsEvents = ref(false)
 const rows = usePanes('labRows', [64, 36])
 </script>
 
@@ -63,7 +65,13 @@ const rows = usePanes('labRows', [64, 36])
             :error="error"
           />
           <EventFeed v-else-if="needsEvents" class="fill" />
-          <TranscriptList v-else class="fill" />
+          <template v-else-if="showsEvents">
+            <PanelTabs v-model="showsEvents" class="feed-tabs" :other="t('timeline.eventList')" />
+            <EventFeed class="fill" />
+          </template>
+          <TranscriptList v-else class="fill">
+            <PanelTabs v-model="showsEvents" :other="t('timeline.eventList')" />
+          </TranscriptList>
         </slot>
       </template>
     </WorkbenchStage>
@@ -91,6 +99,10 @@ const rows = usePanes('labRows', [64, 36])
 .staged {
   position: relative;
   display: flex;
+}
+
+.feed-tabs {
+  padding: 0 1em;
 }
 
 .cluster {
