@@ -51,9 +51,13 @@ test('an entry beyond the commit index is green if it is decided, but not if it 
   expect(marksOf(readDisks(source, diskQuery()))).toEqual(['done open done'])
 })
 
-test('two entries that nodes take as committed at one index are not green', () => {
+test('two entries that nodes take as committed at one index are both green, and say that they are disputed', () => {
   const table = readDisks(raftDisks([raftDisk([1, 1]), raftDisk([1, 2])], [2, 2]), diskQuery())
-  expect(marksOf(table)).toEqual(['done open', 'done open'])
+  expect(marksOf(table)).toEqual(['done done', 'done done'])
+  expect(table.files[0]!.cells.slice(-2).map(([cell]) => cell!.status!.key)).toEqual([
+    'onDisk.status.committed',
+    'onDisk.status.disputed',
+  ])
 })
 
 test('with every node crashed, each file keeps its row and no entry is known to be committed', () => {

@@ -67,7 +67,9 @@ export function logLayout<V>(log: LogDeclaration<V>): DiskLayout {
       return file.cell(table, index, (entry: V) => {
         const look = log.look(entry)
         const claimed = new Set(committed.filter((identity) => identity !== undefined))
-        if (claimed.size > 1) return { ...look, mark: 'open', status: textFor('onDisk.status.disputed') }
+        // Drawn as uncommitted, conflicting entries would look harmless.
+        if (claimed.size > 1 && claimed.has(look.identity))
+          return { ...look, mark: 'done', status: textFor('onDisk.status.disputed') }
         if (claimed.has(look.identity))
           return {
             ...log.look(entry, true),
