@@ -68,7 +68,10 @@ tbody tr:hover {
   cursor: pointer;
 }
 
+/* An inline button would align its last line with the other cells' first. */
 button {
+  display: flex;
+  align-items: center;
   min-height: 24px;
   padding: 0;
   border: 0;
