@@ -1,4 +1,5 @@
 /** Cuts a recorded run at a moment, and gives the state from which a driver goes on. */
+import { workloadOf } from '../experiment/workload-of.ts'
 import { jsonDifference } from '../base/json-difference.ts'
 import { rowKeyOf } from '../disk/medium.ts'
 import type { Continuation } from '../driver/continuation.ts'
@@ -57,7 +58,7 @@ export class RunCut {
   #last: TraceEvent | null = null
 
   constructor(experiment: Experiment, segments: readonly RunSegment[], saved?: SavedCut) {
-    const { workload } = experiment
+    const workload = workloadOf(experiment)
     this.#experiment = experiment
     this.#faults = new FaultProgress(experiment, segments)
     this.#counts = new FaultCounts(

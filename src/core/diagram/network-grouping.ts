@@ -1,4 +1,5 @@
 /** Groups a cluster by its connectivity, and heads each group with what it has and needs. */
+import { workloadOf } from '../experiment/workload-of.ts'
 import { prng } from '../base/prng.ts'
 import { unreachable } from '../base/unreachable.ts'
 import type { Experiment } from '../experiment/experiment.ts'
@@ -116,7 +117,8 @@ function workloadNeedsOf(
   if (protocol === null || hasQuorumBug(protocol, experiment)) return () => []
   const { needs } = systemModelOf(experiment, protocol)
   if (needs === null) return () => []
-  const { workload, seed } = experiment
+  const { seed } = experiment
+  const workload = workloadOf(experiment, protocol)
   const sample = clientIds(workload.clients).flatMap((client, i): Operation[] => {
     const source = operationSource(workload, i, prng(seed, `workload ${client}`))
     return Array.from({ length: Math.ceil(sampleSize / workload.clients) }, () => source.next())

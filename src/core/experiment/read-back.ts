@@ -1,4 +1,5 @@
 /** Whether a run that is over has read its data back. Without that, nothing shows that no write was lost. */
+import { workloadOf } from './workload-of.ts'
 import { prng } from '../base/prng.ts'
 import type { Measures } from '../measure/measures.ts'
 import { clientIds } from '../model/identity.ts'
@@ -84,8 +85,7 @@ function finalReadsOf({ experiment, historyFrom }: EndedRun): HistoryOperation[]
 function plannedReads(experiment: Experiment): Operation[][] | null {
   const info = findProtocolInfo(experiment)
   if (info === null || info.external !== undefined) return null
-  const operations = info.code?.manifest.operations
-  const workload = { ...experiment.workload, ...(operations && { operations }) }
+  const workload = workloadOf(experiment, info)
   const reads = clientIds(workload.clients).map((_, index) =>
     operationSource(workload, index, prng(0, 'final reads')).finalReads(),
   )

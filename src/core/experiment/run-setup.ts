@@ -1,3 +1,4 @@
+import { workloadOf } from './workload-of.ts'
 import type { RunSetup } from '../driver/setup.ts'
 import { settleUsOf } from '../driver/settle-time.ts'
 import type { CheckSetup } from '../check/run/check-setup.ts'
@@ -16,7 +17,6 @@ function withConfiguredDetector({ detector }: Experiment, protocol: Protocol): P
 
 /** An experiment's setup for either driver. Scheduled and random faults become one list. */
 export function runSetup(experiment: Experiment, protocol: Protocol = protocolOf(experiment)): RunSetup {
-  const operations = protocol.code?.manifest.operations
   return {
     protocol: withConfiguredDetector(experiment, protocol),
     config: experiment.config,
@@ -25,7 +25,7 @@ export function runSetup(experiment: Experiment, protocol: Protocol = protocolOf
     nodeNames: experiment.nodeNames,
     sites: experiment.sites,
     latencies: experiment.latencies,
-    workload: operations === undefined ? experiment.workload : { ...experiment.workload, operations },
+    workload: workloadOf(experiment, protocol),
     faults: allFaults(experiment, protocol),
     deeds: experiment.deeds ?? [],
     durationUs: Math.round(experiment.durationSeconds * 1_000_000),

@@ -1,4 +1,5 @@
 /** Checks an incident's data as its clients see it. Damage shows only in a read, so every change calls for new reads. */
+import { workloadOf } from '../../experiment/workload-of.ts'
 import { canonicalJson } from '../../base/canonical-json.ts'
 import type { Json } from '../../base/json.ts'
 import { prng } from '../../base/prng.ts'
@@ -33,7 +34,8 @@ export class DataAudit {
   #verdicts: readonly Verdict[] = []
 
   constructor(step: IncidentStep) {
-    const { workload, seed } = step.experiment
+    const { seed } = step.experiment
+    const workload = workloadOf(step.experiment)
     this.#step = step
     this.#reads = this.#unread = operationSource(workload, 0, prng(seed, 'audit')).finalReads()
   }
