@@ -66,10 +66,9 @@ async function submit(answer: string): Promise<void> {
   }
 }
 
-const setting = 'labOptionSeed'
-
 /** The seed of this learner's order of options. It is random, because most labs ask for a name only at the end. */
 function useOptionSeed(): string {
+  const setting = 'labOptionSeed'
   const settings = useSettings()
   const stored = settings.getPreference<string>(setting, '')
   if (stored !== '') return stored
