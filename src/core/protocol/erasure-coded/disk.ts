@@ -27,7 +27,7 @@ function shareLook({ finalized, fragments }: Share): CellLook | null {
   return {
     ...version,
     // Unlike a plain string, it takes only the room that the other keys leave.
-    text: verbatim(data.slice(0, digitsMax)),
+    text: verbatim(data.length > digitsMax ? `${data.slice(0, digitsMax)}…` : data),
     mark: isFinal ? 'done' : 'open',
     status: textFor(isFinal ? 'onDisk.erasure.finalized' : 'onDisk.erasure.preWritten'),
     request: { client, seq },
