@@ -68,6 +68,8 @@ for (const language of isSoak ? languages : []) {
 
     await bench.dragPartition([oldLeader, nodes.at(nodes.indexOf(oldLeader) - 1)!], nodes)
     const newLeader = await bench.anotherLeaderThan(oldLeader)
+    // The clients on the larger side must first find the new leader.
+    await bench.runFor(1.5)
     await send('x=100', newLeader)
     await expect(answered.filter({ hasText: '100' })).toBeVisible()
 
@@ -90,7 +92,7 @@ for (const language of isSoak ? languages : []) {
     await bench.runFor(0.6)
     await app.locator('button.heal').click()
     await expect(bench.leader).toHaveCount(1)
-    await bench.runFor(0.6)
+    await bench.runFor(2)
     await app.getByTestId('main-button').click()
     await expect(bench.verdict).toHaveAttribute('data-final', 'true')
     await expect(bench.verdict).toHaveAttribute('data-answer', 'ok')
