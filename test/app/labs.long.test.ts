@@ -300,6 +300,7 @@ test.runIf(isSoak)(
   async ({ app }) => {
     const user = await open(app, 'happens-before', 'not-after')
     await runAndExpect(user, true)
+    await user.button('timeline.eventList').click()
     await app.getByText('n1 commits T1-1.').click()
     await expect(app.getByRole('button', { name: t('bench.play'), exact: true })).toBeVisible()
     await user.openTab('timeline')
