@@ -59,6 +59,13 @@ for (const { protocol, rule } of listDemonstrations())
       }
     })
 
+    // A live node starts a little late, so a move can overtake a timer that it follows in the simulator.
+    test.for([-20, -10, -3])('goes the same with its moves shifted by %i ms', (shiftMs) => {
+      const shifted = { ...demonstration, startMs: demonstration.startMs + shiftMs }
+      expect(simulated(shifted, withoutRule)).toMatchObject({ harm: expect.anything(), vainMoves: [] })
+      expect(simulated(shifted, withRule)).toMatchObject({ harm: null, vainMoves: [], lacksReason: false })
+    })
+
     test('has every sentence in Chinese', () => {
       for (const sentence of [demonstration.when, ...demonstration.steps.map(({ say }) => say)])
         expect(sentence['zh-CN']).toMatch(/\p{Script=Han}/u)
