@@ -33,6 +33,8 @@ test('a killed participant’s rows are those of its SQLite file, it restarts in
   const folder = scratchFolder()
   const player = await openStep(folder)
   await player.run()
+  // The player crashes the last candidate, and n2 may be prepared before n3 is.
+  await player.viewWith(({ candidates }) => candidates.includes('n3'))
   const prepared = {
     coordinator: 'n1',
     participants: ['n2', 'n3'],

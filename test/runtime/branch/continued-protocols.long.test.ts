@@ -40,17 +40,15 @@ test.for(everyNth(17, cases))(
       const { seq, nodes, inFlight } = await replayExactly(parent, atUs, {})
       const session = await lab.continue(parent.record.id, { atUs })
       expect(session).toMatchObject({ phase: 'paused', nowUs: atUs, experiment: { driver: 'live' } })
-      for (const [
-        node,
-        {
-          replayState: { disk },
-        },
-      ] of nodes)
-        expect(storedTables(session.databases!.folder, node, disk.keys())).toEqual(disk)
+      const crashed = crashedAfter(events.slice(0, seq))
+      for (const [node, { replayState }] of nodes) {
+        const { isUp, disk } = replayState
+        // A node that was about to restart does so during the pause, and may write at once.
+        if (isUp || crashed.includes(node))
+          expect(storedTables(session.databases!.folder, node, disk.keys())).toEqual(disk)
+      }
       const frame = (await lab.host.api['session.get']())!
-      expect(frame.nodes.filter(({ up }) => !up).map(({ node }) => node)).toEqual(
-        crashedAfter(events.slice(0, seq)),
-      )
+      expect(frame.nodes.filter(({ up }) => !up).map(({ node }) => node)).toEqual(crashed)
 
       const run = await lab.finishAfter(atUs + 200_000)
       expect(run.events(0, seq)).toEqual(events.slice(0, seq))
@@ -66,12 +64,15 @@ test.for(everyNth(17, cases))(
       expect(vanished).toEqual([])
       const arrived = arrivalsAfter(events, seq)
       // A new fault may overtake a message, because the timing of a live run varies.
-      const faultSeq = later.find(({ kind }) => kind === 'injected')?.seq ?? Infinity
+      const fault = later.find((event) => event.kind === 'injected')
       const missed = arrived.filter((arrival) => {
         const ending = later.find((event) => 'id' in event && event.id === arrival)
-        return ending === undefined
-          ? faultSeq === Infinity
-          : ending.kind !== 'delivered' && ending.seq < faultSeq
+        if (fault === undefined) return ending?.kind !== 'delivered'
+        if (ending?.kind !== 'dropped') return false
+        // The switch stamps a turn at its start, so a drop can be recorded before the crash that caused it.
+        const isOvertaken =
+          ending.reason === 'down' && fault.faultKind === 'crash' && fault.targets.includes(ending.to)
+        return ending.seq < fault.seq && !isOvertaken
       })
       expect(missed, `from ${atUs} µs`).toEqual([])
     }
