@@ -66,6 +66,8 @@ test(
 
     await next('observation')
     await expect(bench.phase).toHaveText(t('bench.recorded'))
+    // The run opens at its end, and goes to the crash when the host has found it.
+    await expect(app.getByRole('heading', { name: `${leader} has crashed` })).toBeVisible()
     for (const field of await app.getByTestId('event-field').all()) {
       await keyboard.press('Tab')
       await keyboard.press('Enter')
