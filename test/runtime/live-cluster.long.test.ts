@@ -111,6 +111,32 @@ test('a node that throws stops with an error message, the others continue, and i
   expect(await started).toMatchObject({ incarnation: 2 })
 })
 
+test('a cluster answers or refuses each call while it ends and afterwards, and then has nothing in flight', async () => {
+  trial = await LiveTrial.start()
+  const { cluster } = trial
+  await trial.acknowledged(5)
+  await cluster.finish()
+  const callAll = () =>
+    Promise.allSettled([
+      cluster.inFlight(),
+      cluster.inject({ kind: 'crash', target: 'n1', atMs: 0, untilMs: null }),
+      cluster.heal('f1'),
+      cluster.act({ kind: 'intercept', next: {}, how: { kind: 'hold' } }),
+      cluster.step(),
+      cluster.pauseWhen(null),
+      cluster.pauseAt(1),
+      cluster.setSpeed(1),
+      cluster.resume(),
+      cluster.finish(),
+    ])
+  const run = { hasEnded: false }
+  void cluster.ended.then(() => (run.hasEnded = true))
+  while (!run.hasEnded) await callAll()
+  const [inFlight, injected] = await callAll()
+  expect(inFlight).toMatchObject({ value: { messages: [], timers: [] } })
+  expect(injected).toMatchObject({ reason: { message: expect.stringContaining('The run is ending') } })
+})
+
 test('a stopped cluster leaves no thread behind and refuses further calls', async () => {
   // Each worker appears as a MessagePort. The trial holds a single port for all of the cluster's threads.
   const ports = (): number => process.getActiveResourcesInfo().filter((name) => name === 'MessagePort').length

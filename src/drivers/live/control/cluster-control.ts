@@ -316,6 +316,7 @@ export class ClusterControl implements Calls {
     await this.#faults.healAll()
     this.#switch.post({ kind: 'releaseHeld' })
     const inFlight = await this.#interventions.inFlight(null)
+    if (this.#ending !== null) return
     const lastDueUs = inFlight.reduce((last, { dueUs }) => Math.max(last, dueUs ?? 0), 0)
     const postponedUs = postponementUs(this.#data.contract, lastDueUs - this.#clock.nowUs())
     this.#endAfter(postponedUs + this.#data.settleUs, () => this.#end())
@@ -401,6 +402,7 @@ export class ClusterControl implements Calls {
     await this.#clients.worker.terminate()
     await Promise.all([dropSpares(), ...this.#handles.map((handle) => handle.close())])
     await this.#switch.worker.terminate()
+    this.#interventions.onSwitchExited()
     this.#sendFrame()
     this.#report({ kind: 'ended' })
   }

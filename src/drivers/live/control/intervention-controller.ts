@@ -31,8 +31,9 @@ export interface InterventionControllerSetup {
  */
 export class InterventionController {
   readonly #setup: InterventionControllerSetup
-  readonly #pendingRequests = new Map<number, (response: SwitchResponse) => void>()
+  readonly #pendingRequests = new Map<number, (response: SwitchResponse | null) => void>()
   #count = 0
+  #hasSwitchExited = false
   /** Resolves when the scheduled interventions that were due so far are in effect. */
   #applied = Promise.resolve()
 
@@ -92,13 +93,13 @@ export class InterventionController {
         return intervention
       case 'handle':
       case 'intercept': {
-        const { result } = await this.#requestFromSwitch<'acted'>((number) => ({
+        const response = await this.#requestFromSwitch<'acted'>((number) => ({
           kind: 'act',
           number,
           intervention: intervention,
           pausedState,
         }))
-        return result
+        return response?.result ?? 'the run has ended'
       }
       case 'configure':
       case 'addNode':
@@ -119,12 +120,12 @@ export class InterventionController {
 
   /** The in-flight messages that an intervention can target. */
   async inFlight(pausedState: PausedState | null): Promise<readonly MessageSnapshot[]> {
-    const { messages } = await this.#requestFromSwitch<'listed'>((number) => ({
+    const response = await this.#requestFromSwitch<'listed'>((number) => ({
       kind: 'list',
       number,
       pausedState,
     }))
-    return messages
+    return response?.messages ?? []
   }
 
   onSwitchResponse(response: SwitchResponse): void {
@@ -132,12 +133,21 @@ export class InterventionController {
     this.#pendingRequests.delete(response.number)
   }
 
+  /** A screen that is behind still sends requests, and each needs a response. */
+  onSwitchExited(): void {
+    this.#hasSwitchExited = true
+    for (const resolve of this.#pendingRequests.values()) resolve(null)
+    this.#pendingRequests.clear()
+  }
+
+  /** Null if the switch exits without responding. */
   #requestFromSwitch<K extends SwitchResponse['kind']>(
     command: (number: number) => SwitchCommand,
-  ): Promise<SwitchResponse & { kind: K }> {
+  ): Promise<(SwitchResponse & { kind: K }) | null> {
+    if (this.#hasSwitchExited) return Promise.resolve(null)
     const number = ++this.#count
     return new Promise((resolve) => {
-      this.#pendingRequests.set(number, resolve as (response: SwitchResponse) => void)
+      this.#pendingRequests.set(number, resolve as (response: SwitchResponse | null) => void)
       this.#setup.postToSwitch(command(number))
     })
   }
