@@ -41,7 +41,7 @@ const keyOf = ({ kind, seq }: TranscriptRow): string => `${kind} ${seq}`
 const all = computed(() =>
   (workbench.protocol === null ? [] : (transcript.value?.rows ?? [])).map((row) => {
     const words = rowWords(row, workbench.protocol!, isHeld)
-    const rule = rules.all.find(({ id, number }) => id === row.rule && number !== null)
+    const rule = rules.at(row.timeUs).find(({ id, number }) => id === row.rule && number !== null)
     const who = [words.who, ...words.receivers.map(({ name }, i) => (i === 0 ? `→ ${name}` : name))].join(' ')
     const text = [words.name, words.text, words.fates, words.aside].join(' ').trim()
     const lines = Math.max(

@@ -1,7 +1,8 @@
 /** The store for the rules of the shown run, as they are switched at the playhead. */
 import { defineStore } from 'pinia'
 import { computed, ref, watch } from 'vue'
-import { ruleSwitches } from '../../../../core/narrative/rule-switches.ts'
+import { interventionMoves } from '../../../../core/moves/move-list.ts'
+import { ruleSwitches, type RuleSwitch } from '../../../../core/narrative/rule-switches.ts'
 import { untestedRule } from '../../../../core/narrative/untested-rule.ts'
 import { useDataAnswer } from '../result/data-answer.ts'
 import { useNavigation } from '../../ui/navigation.ts'
@@ -18,6 +19,16 @@ export const useRules = defineStore('rules', () => {
     const { protocol, experiment, pastMoves } = workbench
     const isHidden = navigation.runAccess === 'guided' || experiment.secret !== undefined || onCall.isShown
     return protocol === null || isHidden ? [] : ruleSwitches(protocol, experiment, pastMoves)
+  })
+  /** The rules at the start, and after each switch. */
+  const history = computed(() => {
+    const { protocol, experiment } = workbench
+    if (all.value.length === 0) return []
+    const switches = interventionMoves(experiment).filter(({ action }) => action.kind === 'configure')
+    return [0, ...switches.map(({ atUs }) => atUs)].map((sinceUs, count) => ({
+      sinceUs,
+      rules: ruleSwitches(protocol!, experiment, switches.slice(0, count)),
+    }))
   })
   /** It is about the whole run, as the verdicts are. */
   const untested = computed(() => {
@@ -39,5 +50,10 @@ export const useRules = defineStore('rules', () => {
     opened.value = id
     isShown.value = id !== null
   }
-  return { all, opened, isShown, show, untested }
+
+  /** The rules as they were switched at that time, wherever the playhead is. */
+  function at(timeUs: number): readonly RuleSwitch[] {
+    return history.value.findLast(({ sinceUs }) => sinceUs <= timeUs)?.rules ?? []
+  }
+  return { all, at, opened, isShown, show, untested }
 })
