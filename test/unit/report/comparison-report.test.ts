@@ -24,6 +24,7 @@ test('a comparison’s report gives a row’s figures, or else why it could not 
   const markdown = writeMarkdown({ title: '', subtitle: '', byline: '', footer: '', sections })
   expect(markdown).toMatch(/^\| First \| No, 3 lost \| 100\.0 % \| 8\.0 ms \|$/m)
   expect(markdown).toMatch(/^\| Second \| Too few nodes \| +\| +\|$/m)
+  expect(markdown, 'a table has no dots').toMatch(/^\*\*Figure 1\.\*\* Figures are medians\.$/m)
 })
 
 test('the rows show every figure that the conclusion names, and what a guarantee rests on', () => {

@@ -195,3 +195,16 @@ describe('The report of an unusual run', () => {
     },
   )
 })
+
+test('a caption explains the marks of its own format: in Markdown, no bolt, ring or colour', async () => {
+  const cluster = textbookCluster('raft')
+  const faults = [...cluster.faults, { kind: 'crash', target: 'leader', atMs: 1500, untilMs: 2500 }]
+  const run = await sampleRun({ ...cluster, name: 'x', driver: 'simulated', durationSeconds: 3, faults })
+  const { file } = savedRun(run)
+  const html = writeHtml(reportOfRuns([file], 'en'), 'en')
+  for (const mark of ['A bolt marks', 'The numbers lead', 'The ring shows', 'Green: ', 'Framed: ']) {
+    expect(html).toContain(mark)
+    expect(bodyOf(file)).not.toContain(mark)
+  }
+  expect(bodyOf(file)).toContain('✓: committed, as far as any running node knows.')
+})

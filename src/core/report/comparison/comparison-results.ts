@@ -40,6 +40,7 @@ export function comparisonBlocks(results: ComparisonResults, language: Language)
   const hidden = comparison.rows.length - drawnRowsMax
   const legend = [
     say(comparison.seeds > dotsMax ? 'comparison.caption.bars' : 'comparison.caption.dots'),
+    say('comparison.caption.medians'),
     ...(hidden > 0 ? [say('comparison.moreRows', { count: hidden })] : []),
   ]
   return [
@@ -57,7 +58,12 @@ export function comparisonBlocks(results: ComparisonResults, language: Language)
     },
     ...paragraphs(joinSentences(conclusion.details, language)),
     ...rowBlocks(results, language),
-    caption('figure', 1, { text: joinSentences(legend, language) }, language),
+    caption(
+      'figure',
+      1,
+      { text: joinSentences(legend, language), undrawn: joinSentences(legend.slice(1), language) },
+      language,
+    ),
     ...curveBlocks(results, language),
   ]
 }
@@ -160,7 +166,7 @@ function curveBlocks({ samples, headings }: ComparisonResults, language: Languag
     )
     return [
       { kind: 'figure', isDrawing: true, html, text: () => [] },
-      caption('figure', 2 + i / 2, { text }, language),
+      caption('figure', 2 + i / 2, { text, undrawn: null }, language),
     ]
   })
 }

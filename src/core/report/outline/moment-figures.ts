@@ -6,7 +6,7 @@ import { clusterDrawing } from '../cluster/cluster-drawing.ts'
 import { remarkOf } from '../cluster/files.ts'
 import { wordsOf } from '../cluster/nodes.ts'
 import { element, markupText } from '../result/markup.ts'
-import { captionText, pictureRemarks, pictureTime } from '../result/picture-text.ts'
+import { captionText, pictureRemarks, pictureTime, type PictureForm } from '../result/picture-text.ts'
 import type { Picture } from '../result/pictures.ts'
 import { table, type Block } from '../sections.ts'
 import { caption, wording } from './outline.ts'
@@ -31,6 +31,8 @@ export function momentFigures(
         ? say('text.sentence', { text: place })
         : say('result.explained', { label: place, clause })
     const options = { language, width: drawingWidth, isCompact: true }
+    const remarks = (form: PictureForm): string =>
+      pictureRemarks(picture, all.slice(0, all.indexOf(picture)), language, form)
     return [
       {
         kind: 'figure',
@@ -44,7 +46,7 @@ export function momentFigures(
       caption(
         'figure',
         firstFigure + i,
-        { title, text: pictureRemarks(picture, all.slice(0, all.indexOf(picture)), language) },
+        { title, text: remarks('drawing'), undrawn: remarks('table') },
         language,
       ),
     ]

@@ -62,14 +62,17 @@ export function wording(language: Language): (key: string, values?: CatalogueTex
 export function caption(
   kind: 'figure' | 'table',
   number: number,
-  { title = '', text }: { readonly title?: string; readonly text: string },
+  {
+    title = '',
+    ...texts
+  }: { readonly title?: string; readonly text: string; readonly undrawn?: string | null },
   language: Language,
 ): Block {
   const name = formatText(textFor(`outline.caption.${kind}`, { number }), language)
   return {
     kind: 'caption',
     lead: `${name} ${title && title + formatKey('text.sentenceSeparator', language)}`,
-    text,
+    ...texts,
   }
 }
 

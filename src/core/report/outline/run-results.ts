@@ -102,7 +102,7 @@ function curveBlocks(runs: readonly RunColumn[], language: Language): Block[] {
           textChart(document, page, language),
         ]),
     },
-    caption('figure', 1, { text: joinSentences(sentences, language) }, language),
+    caption('figure', 1, { text: joinSentences(sentences, language), undrawn: sentences[0]! }, language),
   ]
 }
 

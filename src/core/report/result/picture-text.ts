@@ -6,6 +6,9 @@ import { formatKey, formatText } from '../../text/format.ts'
 import type { Language } from '../../text/language.ts'
 import type { Picture } from './pictures.ts'
 
+/** A table marks its cells with signs, and has neither a ring nor outlines. */
+export type PictureForm = 'drawing' | 'table'
+
 /** More clients than this are counted. */
 const namedMax = 5
 
@@ -27,7 +30,12 @@ export function captionText({ title }: Picture, language: Language): string {
 }
 
 /** The clients' observations, and the meaning of the marks that no earlier picture has. */
-export function pictureRemarks(picture: Picture, earlier: readonly Picture[], language: Language): string {
+export function pictureRemarks(
+  picture: Picture,
+  earlier: readonly Picture[],
+  language: Language,
+  form: PictureForm = 'drawing',
+): string {
   const { anomaly, waiting } = picture
   const count = waiting?.clients.length ?? 0
   const waits =
@@ -37,24 +45,25 @@ export function pictureRemarks(picture: Picture, earlier: readonly Picture[], la
       count,
       time: seconds(waiting.forUs),
     })
-  const explained = earlier.flatMap((other) => legendOf(other, language))
+  const explained = earlier.flatMap((other) => legendOf(other, language, form))
   return [
     ...[anomaly ?? [], waits ?? []]
       .flat()
       .map((text) => formatText(text, language, { fullStop: true, shortTimes: true })),
-    ...legendOf(picture, language).filter((text) => !explained.includes(text)),
+    ...legendOf(picture, language, form).filter((text) => !explained.includes(text)),
   ].join(formatKey('text.sentenceSeparator', language))
 }
 
-function legendOf({ disks }: Picture, language: Language): string[] {
+function legendOf({ disks }: Picture, language: Language, form: PictureForm): string[] {
   if (disks === null) return []
   const cells = disks.files.flatMap((file) => file.cells.flat())
   const marks = (['done', 'open'] as const).flatMap((name) => {
     const meaning = disks.legend[name]
     return meaning && cells.some(({ mark }) => mark === name)
-      ? textFor(`picture.legend.${name}`, { meaning })
+      ? textFor(`picture.legend.${name}`, { meaning, form })
       : []
   })
+  if (form === 'table') return marks.map((text) => formatText(text, language))
   return [
     ...(disks.isState ? [] : [textFor('picture.legend.parts')]),
     ...marks,
