@@ -83,7 +83,7 @@ function lostService(run: ObservedRun, measures: Measures, service: ResultText['
       (row, list, words) => row.evidence.nodes.join() === namesIn(list) && isInState(row, words),
     ),
     about(
-      String.raw`${clientList} asks? only (?:(n\d+), ${state}|\w+ home node, which does not serve such requests)`,
+      String.raw`${clientList} asks? only (?:(n\d+), ${state}|\w+ home node, which cannot answer such requests on its own)`,
       (row, clients, home, words) =>
         run.experiment.workload.targeting === 'home' &&
         areClients(clients, row.subjects) &&

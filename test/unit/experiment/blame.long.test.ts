@@ -263,6 +263,23 @@ describe('blame by re-running', () => {
       expect(answeredUs.filter((us) => us > fromUs && us < untilUs)).toEqual([])
   })
 
+  it('does not say that a follower serves no reads if it serves them with the help of the leader', async () => {
+    const read = { kind: 'ask', client: 'c2', operation: { f: 'read', key: 'x' } }
+    const { why, events } = await run(
+      raft([{ kind: 'delay', links: 'n1>n2', meanMs: 100, atMs: 600 }], {
+        durationSeconds: 1,
+        config: { followerReads: true },
+        workload: { clients: 2, ratePerSecond: 0.1, targeting: 'home' },
+        deeds: [
+          { kind: 'fire', node: 'n1', timer: 'election', atMs: 10 },
+          ...[300, 680].map((atMs) => ({ ...read, atMs })),
+        ],
+      }),
+    )
+    expect(events.flatMap((event) => (event.kind === 'completed' ? event.outcome : []))).not.toContain('fail')
+    expect(why.text).toContain('c2 asks only its home node, which cannot answer such requests on its own')
+  })
+
   it('needs no fault for writes that concurrent primaries discard anyway', async () => {
     expect((await run(experimentFile('allowed-violation', { durationSeconds: 5 }))).why.state).toBe(
       'no-fault',

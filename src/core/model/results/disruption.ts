@@ -19,7 +19,7 @@ export type AffectedClass = (typeof affectedClasses)[number]
  * - `in-doubt`: a participant is blocked on a transaction.
  * - `owner-down`, `node-down`: the key's owner, or another needed node, is crashed or paused.
  * - `partition`: the needed nodes are running, but cannot be reached.
- * - `pinned-clients`: the client asks only its home node, which does not serve the request.
+ * - `pinned-clients`: the client asks only its home node, which cannot answer the request on its own.
  * - `overload` to `byzantine`, and `intervention`: the request cannot avoid a node or link that is degraded in this way.
  * - `backoff`, `open-breaker`, `unreachable-node`: the cluster could serve, but the client spent most of its wait in this way.
  * - `clock`, `reconfiguration`: nothing above applies, and such a fault is active.

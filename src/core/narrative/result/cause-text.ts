@@ -76,7 +76,7 @@ function leaderRole({ info }: MeasuredRun): CatalogueText {
   return info.shardLeaders === undefined ? leaderWord(info) : textFor('why.leader', { role: 'leader' })
 }
 
-/** For clients that ask only their home node, which is stopped or does not serve them. */
+/** For clients that ask only their home node, which is stopped or cannot answer on its own. */
 export function pinnedClientsText(item: Disruption, run: MeasuredRun): CatalogueText {
   const values = { clients: clientsText(item.subjects, run), count: item.subjects.length }
   if (item.cause === 'pinned-clients') return textFor('why.cause.pinned', values)
