@@ -246,21 +246,21 @@ function notes(
   const start = { fromUs: 0, untilUs: stretches[0]?.fromUs ?? untilUs }
   const isStartup = requests.atStartup !== undefined
   const isIdle = stretches.length > 0 || requests.onTime + requests.slow + requests.unanswered === 0
+  const outageLabel = (outage: (typeof outages)[number]): Content => {
+    const text = frame.text('page.outage', { time: seconds(lengthUs(outage)) })
+    const note = (span: Span, around: Span): Content => plot.note(tone(outage), text, span, around)
+    const goesOn = (outage.isOpen || outage.untilUs === untilUs) && afterValueUs < frame.span.untilUs
+    return (
+      note(outage, surroundings(outages.indexOf(outage))) ??
+      (goesOn ? note({ ...ahead, untilUs: afterValueUs }, ahead) : null) ??
+      plot.note(tone(outage), formatText(seconds(lengthUs(outage)), frame.language), outage)
+    )
+  }
+  const [main, ...shorter] = longest(outages)
+  const mainLabel = main ? outageLabel(main) : null
   return [
-    outages
-      .map((outage, i) => ({ outage, beside: surroundings(i) }))
-      .sort((a, b) => lengthUs(b.outage) - lengthUs(a.outage))
-      .slice(0, notesMax)
-      .map(({ outage, beside }) => {
-        const text = frame.text('page.outage', { time: seconds(lengthUs(outage)) })
-        const note = (span: Span, around: Span): Content => plot.note(tone(outage), text, span, around)
-        const goesOn = (outage.isOpen || outage.untilUs === untilUs) && afterValueUs < frame.span.untilUs
-        return (
-          note(outage, beside) ??
-          (goesOn ? note({ ...ahead, untilUs: afterValueUs }, ahead) : null) ??
-          plot.note(tone(outage), formatText(seconds(lengthUs(outage)), frame.language), outage)
-        )
-      }),
+    // Without the longest outage's label, that of a shorter one would be read as the answer's length.
+    mainLabel !== null && [mainLabel, shorter.map(outageLabel)],
     longest(withoutQuorum(otherZeros, measures.quorum?.filter(lacksQuorum) ?? null)).map((span) =>
       plot.note('soft strong', frame.text('chart.served.noQuorum'), span),
     ),
