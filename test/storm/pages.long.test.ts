@@ -9,10 +9,16 @@ import { pageOf } from './statements/sandbox-page.ts'
 
 const [first = 0, count = breadth(8, 2_000)] = process.env.FAULTLINE_SANDBOXES?.split(':').map(Number) ?? []
 
-/** The quorum is lost for only a part of a zero without any answer. */
-const foundSeeds = [10_104]
+const foundSeeds = [
+  // The only request is slow, and then the traffic is off.
+  591,
+  // The longer of two outages has no room for its label.
+  1_477,
+  // The quorum is lost for only a part of a zero without any answer.
+  10_104,
+]
 
-test.each([...foundSeeds, ...Array.from({ length: count }, (_, i) => first + i)])(
+test.each([...new Set([...foundSeeds, ...Array.from({ length: count }, (_, i) => first + i)])])(
   'the report of random sandbox %i keeps the laws of a page',
   async (seed) => {
     const page = await pageOf(randomSandbox(seed))

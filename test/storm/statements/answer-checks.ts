@@ -91,7 +91,7 @@ export function checkServiceAnswer(
   checkText(
     answer.text,
     [
-      [/Unknown\. The run is too short to tell/, () => measures.availability === null],
+      [/Unknown\. Too few requests were answered to tell/, () => measures.availability === null],
       [
         /Unknown, 0 requests\. No request was sent before the workload ended/,
         () => run.requests.length === 0,

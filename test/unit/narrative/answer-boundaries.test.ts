@@ -75,11 +75,13 @@ describe('the data', () => {
 
 describe('the service', () => {
   test.each([
-    ['no request has ended', requests(0, 0, 0)],
-    ['a request was slow', requests(1, 1, 0)],
-  ])('of a run that is too short to measure is unknown if %s', (_, counts) => {
+    ['no request has ended', requests(0, 0, 0), ''],
+    ['a request was slow', requests(1, 1, 0), ' 1 request slow (over 100 ms), none unanswered.'],
+  ])('of a run that is too short to measure is unknown if %s', (_, counts, tally) => {
     const measures = { requests: counts, impact: null, notMeasurable: 'too-short' }
-    expect(answersWith({ measures }).service.text).toBe('Unknown. The run is too short to tell.')
+    expect(answersWith({ measures }).service.text).toBe(
+      `Unknown. Too few requests were answered to tell.${tally}`,
+    )
   })
 
   test.each([

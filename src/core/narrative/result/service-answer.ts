@@ -89,12 +89,15 @@ export const servedRules: readonly Rule<MeasuredService, Statement>[] = [
     id: 'too-short',
     example: {
       given: { measures: { notMeasurable: 'too-short', requests: { onTime: 0 } } },
-      says: 'Unknown. The run is too short to tell.',
+      says: 'Unknown. Too few requests were answered to tell.',
     },
-    apply: ({ impact }) =>
-      impact === null
-        ? { state: 'unknown', lead: textFor('service.unknown'), detail: textFor('service.tooShort') }
-        : null,
+    apply(run) {
+      if (run.impact !== null) return null
+      const first = textFor('service.tooShort')
+      const hasMissed = run.requests.slow + run.requests.unanswered > 0
+      const detail = hasMissed ? textFor('why.sentences', { first, second: tallyOf(run) }) : first
+      return { state: 'unknown', lead: textFor('service.unknown'), detail }
+    },
   },
   {
     id: 'open-outage',
