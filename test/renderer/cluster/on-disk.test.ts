@@ -12,8 +12,10 @@ import { useSession } from '../../../src/renderer/stores/run/session/session.ts'
 import { raftDisk, raftDisks } from '../../protocol/disk-samples.ts'
 import { fakeApp } from '../fake-app.ts'
 import { inSetup, installApp, mounted } from '../mounted.ts'
-import { experiment, frame, nodeFrame, runDetail, state, trace } from '../samples.ts'
+import { experiment, frame as frameOfNow, nodeFrame, runDetail, state, trace } from '../samples.ts'
 
+/** The files are read again when a frame's second changes, so these frames have one time. */
+const frame: typeof frameOfNow = (change) => frameOfNow({ takenAtMs: 0, ...change })
 const ones = (length: number): number[] => Array<number>(length).fill(1)
 
 async function shown(source: DiskSource, change: Parameters<typeof frame>[0] = {}) {
