@@ -57,6 +57,7 @@ function reportOf(...runs: RecordedRun[]) {
       .flatMap((line) => (line.startsWith(`| ${name} |`) ? [line.slice(0, -2).split(' | ').slice(1)] : []))
   return {
     text,
+    html,
     rows,
     row: (name: string): string[] => rows(name)[0] ?? [],
     captions: text.match(/^\*\*Figure .*/gm)!,
@@ -86,7 +87,7 @@ test.each([
   ['slow', raft],
   ['unanswered', split],
 ])('the tables of a run with %s requests count what its trace has', (_, run) => {
-  const { text, row } = reportOf(run)
+  const { text, html, row } = reportOf(run)
   const {
     latenciesMs,
     counts: [onTime, slow, unanswered],
@@ -103,7 +104,7 @@ test.each([
   )
   expectWithin(numbersIn(row('Messages')[0])[0], messages.length / latenciesMs.length, 0.005)
   expect(text).toContain('The counts in figure 1 include the final reads')
-  expect(text.includes('A ring is a wrong answer')).toBe(run === split)
+  expect(html.includes('A ring is a wrong answer')).toBe(run === split)
   expect(row('Why not served?')).toHaveLength(Number(run === split))
 })
 
@@ -138,7 +139,7 @@ test('two runs each keep their column, under the longer deadline, and their figu
 
 describe('The pictures of a report', () => {
   test('show the ends of the steps, in order, with the nodes and the files of those times', () => {
-    const { captions, rows, drawings, chart, text } = reportOf(raft)
+    const { captions, rows, drawings, chart, text, html } = reportOf(raft)
     const [old, next] = raft.events.flatMap((event) =>
       event.kind === 'noted' && isRoleNote(event.note) && event.note.leads ? event : [],
     )
@@ -158,7 +159,8 @@ describe('The pictures of a report', () => {
     expect(after!.slice(0, 2)).toEqual(['Leader · term 2', `2 for ${next!.node}`])
     expect([before![2]!.at(-1), rows(old!.node)[1]!.at(-1)]).toEqual(['✓', '–'])
     expect(drawings[1]).toContain('has 2, needs 2')
-    expect(text.match(/Green: committed/g)).toHaveLength(1)
+    expect(html.match(/Green: committed/g)).toHaveLength(1)
+    expect(text.match(/✓: committed/g)).toHaveLength(1)
   })
 
   test('show the stale read of a split brain, and draw what their tables say', () => {
