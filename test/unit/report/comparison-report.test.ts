@@ -1,10 +1,14 @@
 import { expect, test } from 'vitest'
 import { compareRows } from '../../../src/core/comparison/comparison.ts'
+import type { SampleRun } from '../../../src/core/comparison/sample-run.ts'
 import { comparisonBlocks } from '../../../src/core/report/comparison/comparison-results.ts'
 import { columnAxis, layoutDots } from '../../../src/core/report/comparison/dot-plot.ts'
 import { rowViews } from '../../../src/core/report/comparison/row-views.ts'
+import { writeHtml } from '../../../src/core/report/html.ts'
 import { writeMarkdown } from '../../../src/core/report/markdown.ts'
 import { verbatim } from '../../../src/core/text/catalogue-text.ts'
+import { sampleRun } from '../../../src/host/campaigns/sample-run.ts'
+import { parseExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { mode, rowOf } from '../comparison/compared-rows.ts'
 
 const comparison = compareRows([
@@ -12,19 +16,30 @@ const comparison = compareRows([
   { ...rowOf(mode('synchronous'), undefined, 0), problem: verbatim('Too few nodes') },
 ])
 
-test('a comparison’s report gives a row’s figures, or else why it could not be run', () => {
+function reportWith(samples: SampleRun[]) {
   const reported = {
     comparison,
     conclusion: { headline: [], details: [], warnings: [] },
     names: ['First', 'Second'].map((name) => ({ name, gloss: '' })),
-    samples: [],
+    samples,
     headings: ['First', 'Second'],
   }
   const sections = [{ title: null, blocks: comparisonBlocks(reported, 'en') }]
-  const markdown = writeMarkdown({ title: '', subtitle: '', byline: '', footer: '', sections })
+  return { title: '', subtitle: '', byline: '', footer: '', sections }
+}
+
+test('a comparison’s report gives a row’s figures, or else why it could not be run', () => {
+  const markdown = writeMarkdown(reportWith([]))
   expect(markdown).toMatch(/^\| First \| No, 3 lost \| 100\.0 % \| 8\.0 ms \|$/m)
   expect(markdown).toMatch(/^\| Second \| Too few nodes \| +\| +\|$/m)
   expect(markdown, 'a table has no dots').toMatch(/^\*\*Figure 1\.\*\* Figures are medians\.$/m)
+})
+
+test('the curves of a row’s run have a caption only where they are drawn', async () => {
+  const experiment = parseExperiment('{ "name": "x", "protocol": "raft", "seed": 7, "durationSeconds": 1 }')
+  const report = reportWith([await sampleRun(experiment)])
+  expect(writeHtml(report, 'en')).toMatch(/Figure 2\..*one run of each row, with seed 7/)
+  expect(writeMarkdown(report)).not.toMatch(/Figure 2|one run of each row/)
 })
 
 test('the rows show every figure that the conclusion names, and what a guarantee rests on', () => {
