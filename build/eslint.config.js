@@ -1,7 +1,11 @@
+import { join } from 'node:path'
 import eslint from '@eslint/js'
 import { defineConfig } from 'eslint/config'
 import vue from 'eslint-plugin-vue'
 import typescript from 'typescript-eslint'
+import { vueScriptParser } from './vue-script-parser.ts'
+
+const parser = vueScriptParser(join(import.meta.dirname, '../src/renderer/tsconfig.json'))
 
 /** Only the files of Vue: oxlint reads all others many times faster, but sees nothing of a template. */
 export default defineConfig(
@@ -16,7 +20,7 @@ export default defineConfig(
       vue.configs['no-layout-rules'],
     ],
     languageOptions: {
-      parserOptions: { parser: typescript.parser, projectService: true, extraFileExtensions: ['.vue'] },
+      parserOptions: { parser, projectService: true, extraFileExtensions: ['.vue'] },
     },
     rules: {
       'no-restricted-imports': [
