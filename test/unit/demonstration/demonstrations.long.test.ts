@@ -4,6 +4,7 @@ import {
   listDemonstrations,
   readDemonstration,
 } from '../../../src/host/demonstrations/demonstration-files.ts'
+import { breadth } from '../../soak.ts'
 import { simulated } from './simulated.ts'
 
 test('each of the 21 rule switches of Raft, Paxos and two-phase commit has a demonstration', () => {
@@ -38,9 +39,9 @@ for (const { protocol, rule } of listDemonstrations())
   describe(`${protocol}/${rule}`, () => {
     const demonstration = readDemonstration(protocol, rule)
     const { withRule, withoutRule } = demonstration.clusters
-    const seeds = Array.from({ length: 20 }, (_, index) => withRule.seed + index)
+    const seeds = Array.from({ length: breadth(4, 20) }, (_, index) => withRule.seed + index)
 
-    test('does its harm in 20 of 20 seeds without the rule', () => {
+    test(`does its harm in each of ${seeds.length} seeds without the rule`, () => {
       for (const seed of seeds) {
         const { harm, vainMoves } = simulated(demonstration, { ...withoutRule, seed })
         expect({ seed, isHarmed: harm !== null, vainMoves }).toEqual({ seed, isHarmed: true, vainMoves: [] })
