@@ -229,6 +229,18 @@ test('scheduled interventions apply to a live run, and those without a target ar
   expect(Object.fromEntries(done)).toEqual({ ask: true, handle: false, fire: false, intercept: true })
 })
 
+test('a rule for messages that is scheduled at 0 ms holds before any node acts, and a later one does not', async () => {
+  const drop = (type: string, atMs: number) =>
+    ({ kind: 'intercept', atMs, next: { type }, how: { kind: 'drop' } }) as const
+  trial = await LiveTrial.start({ protocol: raft, deeds: [drop('RequestVote', 0), drop('Heartbeat', 600)] })
+  await trial.first(
+    (event) => isIntervention('intercept')(event) && JSON.stringify(event).includes('Heartbeat'),
+  )
+  await finishAndVerifyReplay()
+  const [firstTurn] = trial.all('woke')
+  expect(trial.all('intervened').map(({ seq }) => seq < firstTurn!.seq)).toEqual([true, false])
+})
+
 test('firing a missing timer or commanding a crashed node is rejected with the reason', async () => {
   trial = await LiveTrial.start({ protocol: raft, config: longElectionTimeout })
   const [node] = await followers()

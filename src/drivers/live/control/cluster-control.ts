@@ -201,10 +201,12 @@ export class ClusterControl implements Calls {
   async #begin(): Promise<void> {
     for (const handle of this.#handles) handle.start()
     await this.#joinThreads()
+    this.#mesh.startThread(switchThread, this.#startNs)
+    const deeds = await this.#interventions.applyFirstRules(this.#data.deeds ?? [])
     this.#startClock()
     this.#clients.post({ kind: 'begin' })
     this.#faults.schedule(this.#data.faults)
-    this.#interventions.schedule(this.#data.deeds ?? [])
+    this.#interventions.schedule(deeds)
   }
 
   async #continueFrom(from: Continuation): Promise<void> {

@@ -109,6 +109,16 @@ export class InterventionController {
     }
   }
 
+  /**
+   * Applies the rules for messages that are due at 0 ms, and returns the other interventions. The nodes must not have
+   * started yet, or their first messages could pass before an alarm fires.
+   */
+  async applyFirstRules(interventions: readonly Intervention[]): Promise<Intervention[]> {
+    const rules = interventions.filter(({ kind, atMs }) => kind === 'intercept' && atMs === 0)
+    for (const { atMs: _, ...rule } of rules) await this.#actScheduled(rule)
+    return interventions.filter((intervention) => !rules.includes(intervention))
+  }
+
   /** Applies the interventions that are due at the start of a continued run, before any message moves, and schedules the others. */
   async continueFrom({ dueInterventions, atUs }: Continuation): Promise<void> {
     for (const { atMs, ...intervention } of dueInterventions)

@@ -32,12 +32,17 @@ export class ThreadMesh {
   /** Starts the threads that have joined. Each has all its channels by then, so its first messages are not lost. */
   start(startNs: bigint): void {
     this.#startNs = startNs
-    for (const [number, wires] of this.#waiting)
-      this.#threads.get(number)?.post(
-        { kind: 'start', startNs, wires },
-        wires.map(({ port }) => port),
-      )
-    this.#waiting.clear()
+    for (const number of this.#waiting.keys()) this.startThread(number, startNs)
+  }
+
+  /** Starts one of them ahead of the others. */
+  startThread(number: number, startNs: bigint): void {
+    const wires = this.#waiting.get(number)!
+    this.#waiting.delete(number)
+    this.#threads.get(number)?.post(
+      { kind: 'start', startNs, wires },
+      wires.map(({ port }) => port),
+    )
   }
 
   /** Makes every thread check the shared state. */
