@@ -61,7 +61,9 @@ for (const { protocol, rule } of listDemonstrations())
     })
 
     // A live node starts a little late, so a move can overtake a timer that it follows in the simulator.
-    test.for([-20, -10, -3])('goes the same with its moves shifted by %i ms', (shiftMs) => {
+    // On a busy computer it starts much later, for which only a script that waits for timers must allow.
+    const busyShiftsMs = [-160, -120, -80].filter((shiftMs) => demonstration.startMs + shiftMs >= 100)
+    test.for([...busyShiftsMs, -20, -10, -3])('goes the same with its moves shifted by %i ms', (shiftMs) => {
       const shifted = { ...demonstration, startMs: demonstration.startMs + shiftMs }
       expect(simulated(shifted, withoutRule)).toMatchObject({ harm: expect.anything(), vainMoves: [] })
       expect(simulated(shifted, withRule)).toMatchObject({ harm: null, vainMoves: [], lacksReason: false })
