@@ -6,7 +6,7 @@ import type { LabCheck, LabCheckItem } from './lab.ts'
 import { unmeasured } from './number-check.ts'
 import { noteKindsFor } from './quantity.ts'
 import type { LabRun } from './run-data.ts'
-import type { StudentTask } from './student-task.ts'
+import { askedFaults, type StudentTask } from './student-task.ts'
 
 /** These ask that something happens. The checklist of `restarted` follows the nodes' files instead. */
 const eventChecks: readonly LabCheck['kind'][] = [
@@ -42,7 +42,8 @@ export class ChecksSoFar {
     const events =
       this.#last === null || this.#isRead(this.#last) ? this.#events : [...this.#events, this.#last]
     const early = this.#checks.filter((check) => earlyOutcome(check, run) !== null)
-    const { items } = evaluateChecks(early, { ...run, events }, null, this.#experiment)
+    const asked = askedFaults({ checks: this.#checks, experiment: this.#experiment })
+    const { items } = evaluateChecks(early, { ...run, events }, null, this.#experiment, asked)
     return this.#checks.map((check) => {
       const item = items[early.indexOf(check)]
       const isMeasured = item?.sentence.values['value'] !== unmeasured

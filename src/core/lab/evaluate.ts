@@ -32,14 +32,18 @@ export function evaluateStep(step: ExperimentStep, run: LabRun, baselineRun: Lab
   return evaluateChecks(step.checks, run, baselineRun, step.experiment)
 }
 
-/** Evaluates every check on a recorded run, each with a sentence that states its finding. `experiment` is the step's. */
+/**
+ * Evaluates every check on a recorded run, each with a sentence that states its finding. `experiment` is the step's.
+ * `asked` are the faults that the step asks for, which only some of its checks may tell.
+ */
 export function evaluateChecks(
   checks: readonly LabCheck[],
   run: LabRun,
   baselineRun: LabRun | null = null,
   experiment: StudentTask['experiment'] = { faults: [] },
+  asked: readonly string[] = askedFaults({ checks, experiment }),
 ): LabCheckResult {
-  const runData = withJudgedTry(collectRunData(run, noteKindsFor(checks)), { checks, experiment })
+  const runData = withJudgedTry(collectRunData(run, noteKindsFor(checks)), { checks, experiment }, asked)
   const ratios = checks.filter((check) => check.kind === 'ratio')
   const baselineData =
     baselineRun === null || ratios.length === 0 ? null : collectRunData(baselineRun, noteKindsFor(ratios))
@@ -54,7 +58,11 @@ export function evaluateChecks(
  * A student may try a fault several times in one run. All checks and facts are then about one try: the first that meets
  * the checks or, failing that, the latest of those that come closest.
  */
-export function withJudgedTry(runData: LabRunData, task: StudentTask): LabRunData {
+export function withJudgedTry(
+  runData: LabRunData,
+  task: StudentTask,
+  asked: readonly string[] = askedFaults(task),
+): LabRunData {
   const checks = task.checks.filter(
     (check) =>
       check.kind !== 'ratio' && (check.kind === 'fault' || 'since' in check || needsLastingFault(check)),
@@ -67,7 +75,6 @@ export function withJudgedTry(runData: LabRunData, task: StudentTask): LabRunDat
       .reduce((sum, { kind }) => sum + (kind === 'fault' ? checks.length : 1), 0)
   const former = { ...runData, hasFormerRules: true } as const
   if (/^0\.[0-7]\./.test(runData.run.appVersion ?? '') && missed(former) === 0) return former
-  const asked: readonly string[] = askedFaults(task)
   const faults = runData.faults.filter(({ isLatency }) => !isLatency)
   const tries = faults.filter(({ kind }) => asked.includes(kind))
   if (tries.length === 0) return runData

@@ -72,3 +72,25 @@ test('only the stale reads during the cut count, and their goal ticks before the
   const soFar = new ChecksSoFar({ ...task, checks: [2, 3].map((min) => ({ ...stale, min })) })
   expect(soFar.items(builder.run(), () => builder.events)).toMatchObject([{ passed: true }, null])
 })
+
+test.for([
+  ['the second crash', 2200, true],
+  ['neither crash', 1700, null],
+] as const)(
+  'if only a check of the finished run asks for a crash, its goal follows a note during %s',
+  ([, atMs, passed]) => {
+    const builder = new RunBuilder().addElection(10, 'n1', 1)
+    for (const fromMs of [1000, 2000]) {
+      builder.injectFault(fromMs, `f${fromMs}`, 'crash', ['n1'])
+      if (atMs > fromMs && atMs < fromMs + 500) builder.addNote(atMs, 'n2', { kind: 'blocked' })
+      builder.healFault(fromMs + 500, `f${fromMs}`, 'crash', { nodeDownUs: 500_000 })
+      if (atMs > fromMs + 500 && atMs < fromMs + 1000) builder.addNote(atMs, 'n2', { kind: 'blocked' })
+    }
+    const blocks: LabCheck[] = [
+      { kind: 'restarted', target: 'coordinator', tables: ['commits'] },
+      { kind: 'noted', note: 'blocked', during: 'crash', min: 1 },
+    ]
+    const items = new ChecksSoFar({ ...task, checks: blocks }).items(builder.run(), () => builder.events)
+    expect(items.map((item) => item?.passed ?? null)).toEqual([null, passed])
+  },
+)
