@@ -9,20 +9,23 @@ import type { MoveContext } from './move-text.ts'
 import type { Position } from './subjects.ts'
 import type { TranscriptRow } from './transcript.ts'
 
-/** Adds the moves that were lost between the first of these rows' moves and `until`. */
+/**
+ * Adds the moves that were lost between the first of these rows' moves and `until`. They get the priority (`weight`) of the
+ * last move that is listed.
+ */
 export function withLostMoves(
   rows: readonly TranscriptRow[],
   moveRows: readonly MoveRow[],
   { experiment, info, until }: Pick<MoveContext, 'experiment' | 'info'> & { readonly until: Position },
 ): readonly TranscriptRow[] {
-  const first = rows.find(({ kind }) => kind === 'move')
-  const last = rows.findLast(({ kind }) => kind === 'move')
-  if (first === undefined || last === undefined) return rows
+  const firstMove = rows.find(({ kind }) => kind === 'move')
+  const lastMove = rows.findLast(({ kind }) => kind === 'move')
+  if (firstMove === undefined || lastMove === undefined) return rows
   const lost = moveRows.flatMap((row): TranscriptRow | [] => {
     const { outcome } = row
     if (row.kind !== 'intervention' || outcome.kind !== 'lost') return []
     const { seq, timeUs } = outcome
-    if (seq < first.seq || seq > until.seq || timeUs > until.timeUs) return []
+    if (seq < firstMove.seq || seq > until.seq || timeUs > until.timeUs) return []
     const intervention = moveName(row.action, experiment, info).text
     const text = textFor('deed.result', { intervention, result: textFor('steps.move.lost') })
     const addresses = { from: [], to: [], missed: [], paused: [], marks: [] }
@@ -35,7 +38,7 @@ export function withLostMoves(
       ...addresses,
       isOwn: false,
       repeats: 0,
-      weight: last.weight,
+      weight: lastMove.weight,
     }
   })
   return lost.length === 0 ? rows : [...rows, ...lost].sort((a, b) => a.seq - b.seq)

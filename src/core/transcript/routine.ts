@@ -3,7 +3,7 @@
  * messages, reasons and notes that occur; a sort is a type without its values, such as "AppendEntries with entries". The
  * transcript treats every other sort as unusual, and so as a consequence of a fault.
  */
-import type { Experiment } from '../experiment/experiment.ts'
+import { driverCapabilities, type Experiment } from '../experiment/experiment.ts'
 import { runSetup } from '../experiment/run-setup.ts'
 import { isBaseLatency } from '../moves/links.ts'
 import { experimentAfter } from '../moves/in-force.ts'
@@ -17,28 +17,32 @@ const sample = { fromUs: 2_500_000, untilUs: 7_000_000, stepUs: 100_000, eventsM
 /** The `sort` of everything that is said in a short simulation of the healthy cluster under light traffic. */
 export function routineOf(experiment: Experiment): Set<string> {
   const setup = runSetup({
+    // The experiment without its interventions.
     ...experimentAfter(experiment, []),
     driver: 'simulated',
     recording: 'full',
     mutant: null,
     storm: null,
     faults: experiment.faults.filter(isBaseLatency),
+    // The workload outlasts the sample, so that the final reads are not in it.
     durationSeconds: sample.untilUs / 1_000_000 + 1,
     workload: { ...experiment.workload, ratePerSecond: sample.ratePerSecond },
   })
   const reasons: Reason[] = []
+  // The nodes of this protocol append the reasons for their decisions to `reasons`. `utterances` collects all the rest.
   const protocol = listened(setup.protocol, reasons)
-  const utterances = new Utterances(protocol, true)
-  let count = 0
+  const utterances = new Utterances(protocol, driverCapabilities.simulated.recordsEveryDrop)
+  let eventCount = 0
   const simulation = new Simulation({ ...setup, protocol, fingerprinted: false }, (event) => {
     if (event.timeUs < sample.fromUs) {
+      // Start-up is not routine, so its reasons are discarded.
       reasons.length = 0
       return
     }
     utterances.observe(event, [], null)
-    count++
+    eventCount++
   })
-  for (let us = sample.fromUs; us <= sample.untilUs && count < sample.eventsMax; us += sample.stepUs)
+  for (let us = sample.fromUs; us <= sample.untilUs && eventCount < sample.eventsMax; us += sample.stepUs)
     simulation.advance(us)
   return new Set([...reasons.map(({ text }) => text.key), ...utterances.all.map(({ sort }) => sort)])
 }

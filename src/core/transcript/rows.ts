@@ -11,7 +11,9 @@
  * - A reason is a node's explanation of what it does. A note is a fact that it records in the trace, such as a new role.
  * - A sort is an utterance's type without its values. A mark is the summary of one message, with its fate.
  * - A step is one node's handling of one input. An exchange is a request or timeout with all the steps that it causes.
- * - A move is a fault, a heal or an intervention.
+ * - A move is a fault, a heal or an intervention. A burst is a series of moves in quick succession.
+ * - An echo is a row whose sort already has a row from another step since the last burst began.
+ * - A request is "own" if the user has sent it, and not the workload.
  *
  * This file decides whether an utterance is listed, and with which weight (its priority where room is short). `drafts.ts`
  * then folds it: it merges the utterance with like ones into one row.
@@ -77,7 +79,7 @@ function pastOf(utterances: readonly Utterance[], until: Position): Utterance[] 
     })
 }
 
-/** A burst is a series of moves in quick succession. Returns the `seq` at which each burst but the first begins. */
+/** The `seq` at which each burst of moves but the first begins. */
 function burstSeqs(moves: readonly TraceEvent[]): number[] {
   return moves.flatMap(({ seq, timeUs }, i) =>
     i > 0 && timeUs - moves[i - 1]!.timeUs > togetherUs ? seq : [],
@@ -152,15 +154,25 @@ class Lister {
     const { event } = utterance
     if (utterance.kind === 'request') return this.#takeRequest(utterance, weights.move)
     this.drafts.closeRows()
-    const breakUs = event.timeUs - (this.#lastMoves.at(-1)?.timeUs ?? -Infinity)
-    if (breakUs > togetherUs) this.drafts.forgetEchoes()
-    const last = this.drafts.all.findLast(({ kind }) => kind !== 'answer')
-    const joins = last?.kind === 'move' && moveKey(last.first.event) === moveKey(event)
-    this.#lastMoves = joins ? [...this.#lastMoves, event] : [event]
+    const previous = this.#lastMoves.at(-1)
+    const beginsBurst = previous === undefined || event.timeUs - previous.timeUs > togetherUs
+    if (beginsBurst) this.drafts.forgetEchoes()
+    const moveAbove = this.#moveRowAbove()
+    if (moveAbove !== null && moveKey(moveAbove.first.event) === moveKey(event)) {
+      this.#lastMoves = [...this.#lastMoves, event]
+      moveAbove.text = moveText(this.#lastMoves, this.#options)
+      return
+    }
+    this.#lastMoves = [event]
     const text = moveText(this.#lastMoves, this.#options)
-    if (joins) last.text = text
-    else if (last?.kind === 'move' && JSON.stringify(last.text) === JSON.stringify(text)) repeat(last)
+    if (moveAbove !== null && JSON.stringify(moveAbove.text) === JSON.stringify(text)) repeat(moveAbove)
     else this.drafts.add(utterance, { kind: 'move', text, weight: weights.move })
+  }
+
+  /** The last row, if it is a move's. Answers below it are ignored. */
+  #moveRowAbove(): Draft | null {
+    const last = this.drafts.all.findLast(({ kind }) => kind !== 'answer')
+    return last?.kind === 'move' ? last : null
   }
 
   #takeRequest(utterance: Utterance, weight: number): void {
@@ -208,8 +220,10 @@ class Lister {
 
   #takeEvent(utterance: Utterance): void {
     const { event } = utterance
+    // `starved` only says that this computer was too busy to run a node.
     if (!('node' in event) || event.kind === 'starved' || this.#isSaidByMove(event)) return
-    if (event.kind === 'started' && event.incarnation === 1) return
+    const isFirstStart = event.kind === 'started' && event.incarnation === 1
+    if (isFirstStart) return
     const [text] = narrate(event, () => null)
     if (text === undefined) return
     const content = { kind: 'event', text, weight: weights.narrated } as const
@@ -218,7 +232,8 @@ class Lister {
 
   /** Whether the event only repeats a move's row: a pause, or a crash that lost no writes, of a node that a move stopped. */
   #isSaidByMove(event: TraceEvent): boolean {
-    if (event.kind !== 'paused' && (event.kind !== 'crashed' || event.lost.length > 0)) return false
+    const isPlainStop = event.kind === 'paused' || (event.kind === 'crashed' && event.lost.length === 0)
+    if (!isPlainStop) return false
     const { moves, injections } = this.#options
     return moves.some((move) => {
       const fault = 'fault' in move ? injections.get(move.fault) : undefined
@@ -235,6 +250,7 @@ class Lister {
     const { step } = utterance
     const reason = this.#mainReason(step)
     const { text, node, rules, id } = reason
+    // The step has an unusual note, which the list of events narrates too.
     const isNarrated = step.notes.some((sort) => this.#isUnusual(sort))
     const isChoice = this.#options.decisions.has(id)
     const isRedirect = step.reply === 'redirected' && !step.changesRole
@@ -296,14 +312,17 @@ class Lister {
     // If the routine is unknown, a message counts as unusual if no request has caused it.
     const isUnusual = this.#options.routine === null ? request === undefined : this.#isUnusual(sort)
     const isConsequence = isTold || this.#unusualSteps.has(step)
-    if (!isUnusual && (!isConsequence || this.#isInnerResponse(message))) return
+    const isListed = isUnusual || (isConsequence && !this.#isInnerResponse(message))
+    if (!isListed) return
     // A told exchange may have more rows of a sort until its request is answered. What follows the answer often serves the
     // next request, and a group's inner protocol is a detail, so neither gets these rows.
-    const isOpen = isTold && event.seq < (answer?.seq ?? Infinity) && !isWrapped(mark.type)
+    const precedesAnswer = answer === undefined || event.seq < answer.seq
+    const isInnerMessage = isWrapped(mark.type)
+    const hasMoreRows = isTold && precedesAnswer && !isInnerMessage
+    const plainRowsMax = isUnusual ? rowsMax.unusualMessage : rowsMax.other
     const usualWeight = this.#isResponse(message) && isLost(mark) ? weights.minor : weights.ordinaryMessage
-    const closedRowsMax = isUnusual ? rowsMax.unusualMessage : rowsMax.other
     const weight = isUnusual ? weights.decisive : usualWeight
-    this.#foldMessage(message, weight, isOpen ? rowsMax.openRequest : closedRowsMax)
+    this.#foldMessage(message, weight, hasMoreRows ? rowsMax.openRequest : plainRowsMax)
   }
 
   #foldMessage(message: Message, weight: number, sortRowsMax: number): void {

@@ -67,10 +67,14 @@ export class Subjects {
   at({ seq, timeUs }: Position): Subject {
     const isPast = (move: TraceEvent): boolean => move.seq <= seq && move.timeUs <= timeUs
     const index = this.#groups.findLastIndex(([first]) => isPast(first!))
-    if (index < 0) return { fromUs: timeUs - (timeUs % exchangeUs), moves: [], earlier: null }
+    if (index < 0) {
+      const intervalStartUs = timeUs - (timeUs % exchangeUs)
+      return { fromUs: intervalStartUs, moves: [], earlier: null }
+    }
     const moves = this.#groups[index]!.filter(isPast)
     const first = moves[0]!
-    const earlier = index === 0 ? null : { seq: first.seq - 1, timeUs: first.timeUs }
+    const justBeforeFirst = { seq: first.seq - 1, timeUs: first.timeUs }
+    const earlier = index === 0 ? null : justBeforeFirst
     return { fromUs: Math.max(0, first.timeUs - leadUs), moves, earlier }
   }
 
@@ -79,14 +83,13 @@ export class Subjects {
    * move.
    */
   endOf(experiment: Experiment, rows: readonly MoveRow[]): Position {
-    const healed = new Set(
+    const healedByMove = new Set(
       rows.flatMap((row) => (row.kind === 'heal' && isHealMove(row, experiment) ? row.fault : [])),
     )
-    const healing = this.#heals.find(({ fault }) => !healed.has(fault))
-    return {
-      seq: (healing?.seq ?? Infinity) - 1,
-      timeUs: Math.round(experiment.durationSeconds * 1_000_000) - 1,
-    }
+    const firstFinalHeal = this.#heals.find(({ fault }) => !healedByMove.has(fault))
+    const workloadEndUs = Math.round(experiment.durationSeconds * 1_000_000)
+    // A position includes its event and its time, so this one lies just before both ends.
+    return { seq: (firstFinalHeal?.seq ?? Infinity) - 1, timeUs: workloadEndUs - 1 }
   }
 
   pausedAt({ seq, timeUs }: Position): NodeId[] {
@@ -100,11 +103,16 @@ export class Subjects {
     if (event.kind === 'healed' && stoppingFaults.includes(event.faultKind)) return false
     if (event.kind === 'injected' || event.kind === 'healed') return this.injections.has(event.fault)
     if (event.kind === 'intervened') {
+      // Every intervention is a move, except for a script's request (`ask`) and a change of the traffic's rate.
       const { deed } = event
       return deed.kind === 'ask' ? deed.byUser === true : deed.kind !== 'traffic'
     }
-    if (event.kind === 'crashed') return this.#hidesFaults || event.reason !== undefined
-    return event.kind === 'resumed' || (event.kind === 'started' && event.incarnation > 1)
+    if (event.kind === 'crashed') {
+      const stoppedByItself = event.reason !== undefined
+      return this.#hidesFaults || stoppedByItself
+    }
+    const isRestart = event.kind === 'started' && event.incarnation > 1
+    return isRestart || event.kind === 'resumed'
   }
 
   /** Whether the move belongs to the group. The end of one of the group's faults may come later than other moves. */

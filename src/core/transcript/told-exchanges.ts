@@ -2,7 +2,8 @@
  * An exchange is a request or timeout with all the messages that it causes. This file chooses the few exchanges that the
  * transcript tells, which means that it lists them in full. Of all others it lists only what is unusual.
  *
- * An utterance is a message or event that could be listed, and a move is a fault, a heal or an intervention.
+ * An utterance is a message or event that could be listed, and a move is a fault, a heal or an intervention. A
+ * message's `mark` is its summary, with its fate. A background message is a heartbeat or a periodic poll.
  */
 import type { RequestId } from '../model/display/disk-table.ts'
 import { isClient, type Address } from '../model/identity.ts'
@@ -20,10 +21,11 @@ export interface ToldOptions {
 /** The user's requests, the waiting request, the exchanges that a move has interrupted, and one example for each move. */
 export function toldExchanges(past: readonly Utterance[], options: ToldOptions): Set<Exchange> {
   const { moves, onlyMoves, waiting } = options
-  const firstSeq = moves[0]?.seq ?? 0
+  const firstMoveSeq = moves[0]?.seq ?? 0
   const lastSeq = past.at(-1)?.event.seq ?? 0
   // A dropped message is recorded one event after the move that drops it, and so may lie just past the last utterance.
-  const wasInterrupted = ({ metSeq = -1 }: Exchange): boolean => firstSeq <= metSeq && metSeq <= lastSeq + 1
+  const wasInterrupted = ({ interruptedSeq }: Exchange): boolean =>
+    interruptedSeq !== undefined && firstMoveSeq <= interruptedSeq && interruptedSeq <= lastSeq + 1
   const concerned = past
     .map(({ step }) => step.exchange)
     .filter(
@@ -47,20 +49,20 @@ export function isOfRequest({ invocation }: Exchange, request: RequestId | undef
 function examples(past: readonly Utterance[], moves: readonly TraceEvent[]): Exchange[] {
   const found: Exchange[] = []
   const moveSeqs = new Set(moves.map(({ seq }) => seq))
-  /** When each node first missed a message. */
-  const missedSeqs = new Map<Address, number>()
-  let moveSeq = 0
+  /** The event at which each node first missed a message. */
+  const firstMissSeqs = new Map<Address, number>()
+  let latestMoveSeq = 0
   let needsExample = moves.length === 0
   for (const utterance of past) {
     if (moveSeqs.has(utterance.event.seq)) {
-      moveSeq = utterance.event.seq
+      latestMoveSeq = utterance.event.seq
       needsExample = utterance.kind !== 'request'
     }
     if (utterance.kind !== 'message' || utterance.isBackground) continue
     const { mark, end, step } = utterance
-    if (isLost(mark) && !missedSeqs.has(mark.to)) missedSeqs.set(mark.to, end!.event.seq)
-    const hadMissed = (missedSeqs.get(mark.to) ?? Infinity) < moveSeq
-    const isRepair = hadMissed && mark.fate === 'delivered' && !isClient(mark.from)
+    if (isLost(mark) && !firstMissSeqs.has(mark.to)) firstMissSeqs.set(mark.to, end!.event.seq)
+    const hadMissedBeforeMove = (firstMissSeqs.get(mark.to) ?? Infinity) < latestMoveSeq
+    const isRepair = hadMissedBeforeMove && mark.fate === 'delivered' && !isClient(mark.from)
     const isTypicalRequest = step.exchange.request !== undefined && (moves.length === 0 || isLost(mark))
     if (needsExample && (isRepair || isTypicalRequest)) {
       found.push(step.exchange)

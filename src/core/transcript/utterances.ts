@@ -6,6 +6,7 @@
  * - A step is a node's handling of one input: a message, a timer, a completed sync or its start. Each utterance has one.
  * - An exchange is a request, a timeout or a start, with all the steps that it causes.
  * - A sort is an utterance's type without its values, such as "AppendEntries with entries".
+ * - A message's subject is the decree, transaction or lock that it is about.
  * - A move is a fault, a heal or an intervention. A request is "own" if the user has sent it, and not the workload.
  *
  * For example, c1 sends a write to n1. That begins an exchange. n1's step on receiving it sends AppendEntries to n2 and
@@ -37,7 +38,7 @@ export interface Exchange {
    * Set if a move has interrupted the exchange: the `seq` of the first event that acted on one of its messages, or that
    * stopped a node which had just written to disk for it.
    */
-  metSeq?: number
+  interruptedSeq?: number
 }
 
 /** One node's handling of one input, with what it did in response. */
@@ -94,7 +95,7 @@ export function listened(protocol: Protocol, reasons: Reason[]): Protocol {
 }
 
 /** A crash or pause interrupts the exchange for which its node has written this recently. */
-const meetingUs = 50_000
+const recentWriteUs = 50_000
 
 /** Takes the events of a part of a trace in order, and collects their utterances in `all`. */
 export class Utterances {
@@ -127,16 +128,22 @@ export class Utterances {
    * node's last input.
    */
   observe(event: TraceEvent, reasons: readonly Reason[], causes: readonly number[] | null): void {
-    const stepOf = (node: Address): Step =>
-      (causes === null ? this.#lastSteps.get(node) : this.#steps.get(causes[0]!)) ?? stepIn({ cause: event })
+    const [inputSeq, syncedWriteSeq] = causes ?? []
+    const stepOf = (node: Address): Step => {
+      const known = causes === null ? this.#lastSteps.get(node) : this.#steps.get(inputSeq!)
+      // The step may be unknown, as when it began before the events that are read.
+      return known ?? stepIn({ cause: event })
+    }
     if (event.kind === 'sent') this.#onSent(event, stepOf(event.from))
     else if (event.kind === 'delivered' || event.kind === 'dropped') this.#onArrival(event, reasons)
     else if (event.kind === 'noted') this.#onNote(event, stepOf(event.node))
-    else if (event.kind === 'invoked' || event.kind === 'completed') this.#onOperation(event)
+    else if (event.kind === 'invoked') this.#onInvoked(event)
+    else if (event.kind === 'completed') this.#onCompleted(event)
     else if (event.kind === 'wrote') this.#onWrite(event, stepOf(event.node))
     else if (event.kind === 'synced') {
-      const write = causes?.[1] ?? this.#lastWrites.get(event.node)?.seq
-      this.#begin(event, event.node, reasons, this.#steps.get(write!)?.exchange)
+      // A sync continues the exchange of its write.
+      const writeSeq = syncedWriteSeq ?? this.#lastWrites.get(event.node)?.seq
+      this.#begin(event, event.node, reasons, this.#steps.get(writeSeq!)?.exchange)
     } else {
       this.#onOther(event)
       if ('node' in event) this.#begin(event, event.node, reasons)
@@ -167,7 +174,8 @@ export class Utterances {
     const step = isClient(from) ? stepIn(this.#requests.get(from) ?? { cause: event }) : cause
     const mark = messageMark(event, { endUs: null, fate: null }, this.#info)
     const { purpose, isAnswer } = purposeOf(this.#info.messages, mark.type)
-    const isBackground = mark.isHousekeeping ?? purpose === 'life'
+    const isHeartbeat = purpose === 'life'
+    const isBackground = mark.isHousekeeping ?? isHeartbeat
     if (isAnswer && to === step.heardFrom) step.answered = [...(step.answered ?? []), to]
     step.asks ||= !isAnswer && !isBackground
     if (!isBackground && !isClient(from)) this.#attribute(step, event, mark.subject)
@@ -212,7 +220,7 @@ export class Utterances {
     const fate = event.kind === 'dropped' ? event.reason : event.kind
     if (sending !== undefined) sending.end = { event, fate }
     // The fate `hand` means that an intervention has dropped the message.
-    if (sending !== undefined && fate === 'hand') sending.step.exchange.metSeq ??= event.seq
+    if (sending !== undefined && fate === 'hand') sending.step.exchange.interruptedSeq ??= event.seq
     // A duplicate may still arrive after a loss.
     if (fate !== 'delivered') return
     this.#inFlight.delete(event.id)
@@ -234,23 +242,28 @@ export class Utterances {
     this.all.push({ kind: 'note', event, step, sort: text.key, text })
   }
 
-  #onOperation(event: EventOf<'invoked' | 'completed'>): void {
+  /** A request of the user's has had its exchange since the user sent it. One of the workload's begins here. */
+  #onInvoked(event: EventOf<'invoked'>): void {
+    const { client, operation } = event
+    const exchange = this.#takeAsked(client) ?? this.#beginRequest(event, { client, operation, isOwn: false })
+    exchange.invocation = event
+    this.#requests.set(client, exchange)
+  }
+
+  #takeAsked(client: Address): Exchange | undefined {
+    const index = this.#asked.findIndex(({ request }) => request!.client === client)
+    return index === -1 ? undefined : this.#asked.splice(index, 1)[0]
+  }
+
+  #onCompleted(event: EventOf<'completed'>): void {
     const { client } = event
-    if (event.kind === 'invoked') {
-      const at = this.#asked.findIndex(({ request }) => request!.client === client)
-      const request = { client, operation: event.operation, isOwn: false }
-      const issued = at < 0 ? this.#ask(event, request) : this.#asked.splice(at, 1)[0]!
-      issued.invocation = event
-      this.#requests.set(client, issued)
-      return
-    }
     const exchange = this.#requests.get(client) ?? { cause: event }
     exchange.answer = event
     this.#requests.delete(client)
     this.all.push({ kind: 'answer', event, step: stepIn(exchange), sort: `${event.outcome} ${event.reason}` })
   }
 
-  #ask(event: TraceEvent, request: NonNullable<Exchange['request']>): Exchange {
+  #beginRequest(event: TraceEvent, request: NonNullable<Exchange['request']>): Exchange {
     const exchange = { cause: event, request }
     this.all.push({ kind: 'request', event, step: stepIn(exchange), sort: 'request' })
     if (request.isOwn && 'key' in request.operation) this.#byOwnKey.set(request.operation.key, exchange)
@@ -259,17 +272,18 @@ export class Utterances {
 
   #onOther(event: TraceEvent): void {
     if (event.kind === 'fired') return
-    const deed = event.kind === 'intervened' ? event.deed : null
-    if (deed?.kind === 'ask' && deed.byUser === true) {
-      this.#asked.push(this.#ask(event, { ...deed, isOwn: true }))
+    const intervention = event.kind === 'intervened' ? event.deed : null
+    if (intervention?.kind === 'ask' && intervention.byUser === true) {
+      this.#asked.push(this.#beginRequest(event, { ...intervention, isOwn: true }))
       return
     }
     this.all.push({ kind: 'event', event, step: stepIn({ cause: event }), sort: event.kind })
     const open = [...this.#inFlight.values()].filter(({ end }) => end === undefined)
-    if (deed?.kind === 'handle') {
+    // `handle` acts on messages in flight, for example by dropping them. That interrupts their exchanges.
+    if (intervention?.kind === 'handle') {
       const sent = open.map((sending) => sending.event as EventOf<'sent'>)
-      const met = selectMessages(deed.message, deed.how, sent)
-      for (const { id } of met) this.#inFlight.get(id)!.step.exchange.metSeq ??= event.seq
+      const selected = selectMessages(intervention.message, intervention.how, sent)
+      for (const { id } of selected) this.#inFlight.get(id)!.step.exchange.interruptedSeq ??= event.seq
     }
     if (event.kind === 'crashed' || event.kind === 'paused') this.#onStop(event, open)
   }
@@ -277,8 +291,8 @@ export class Utterances {
   /** `open` are the messages in flight. */
   #onStop(event: EventOf<'crashed' | 'paused'>, open: readonly Sending[]): void {
     const write = this.#lastWrites.get(event.node)
-    if (write !== undefined && event.timeUs - write.timeUs <= meetingUs)
-      this.#steps.get(write.seq)!.exchange.metSeq ??= event.seq
+    if (write !== undefined && event.timeUs - write.timeUs <= recentWriteUs)
+      this.#steps.get(write.seq)!.exchange.interruptedSeq ??= event.seq
     // On the live driver, no event records what was waiting for the thread.
     if (event.kind === 'crashed' && !this.#recordsEveryDrop)
       for (const sending of open) if (sending.mark.to === event.node) sending.end = { event, fate: 'down' }
