@@ -1,10 +1,11 @@
 /** The chart's playhead: an upright line that is interrupted wherever it would strike through a label. */
 import { textWidth } from '../../text/text-width.ts'
-import { path, steps, type Box, type Content, type Markup } from './markup.ts'
+import { path, steps as pathCommands, type Box, type Content, type Markup } from './markup.ts'
 
 /** The classes of `resultStyle` that set a size. */
 const fontSizes: { readonly [name: string]: number } = { large: 13, title: 14, head: 15 }
 const defaultFontSize = 12
+/** The part of a label's height that lies below its baseline. */
 const descent = 4
 
 /** The boxes of a drawing's labels, from top to bottom. */
@@ -12,16 +13,18 @@ export function labelBoxes(drawing: Markup): Box[] {
   return labelsIn(drawing).sort((a, b) => a.y - b.y)
 }
 
-/** `labels`: see `labelBoxes`. */
+/** `labels` are in order from top to bottom. The line is drawn in segments, one above each label that it would cross. */
 export function playheadLine(x: number, top: number, bottom: number, labels: readonly Box[]): Content {
   const crossed = labels.filter((box) => box.x <= x && x <= box.x + box.width && box.y < bottom)
+  const segment = (fromY: number, untilY: number): string =>
+    fromY < untilY ? pathCommands`M${x} ${fromY}V${untilY}` : ''
   let line = ''
-  let from = top
+  let nextY = top
   for (const { y, height } of crossed) {
-    if (y > from) line += steps`M${x} ${from}V${y}`
-    from = Math.max(from, y + height)
+    line += segment(nextY, y)
+    nextY = Math.max(nextY, y + height)
   }
-  return path('playhead', from < bottom ? line + steps`M${x} ${from}V${bottom}` : line)
+  return path('playhead', line + segment(nextY, bottom))
 }
 
 function labelsIn(markup: Markup | string): Box[] {

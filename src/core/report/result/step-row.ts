@@ -3,7 +3,7 @@ import { sum } from 'd3-array'
 import { smallBold, textWidth } from '../../text/text-width.ts'
 import type { ChartFrame } from './chart-frame.ts'
 import type { ChartRow, ChartStep } from './chart-rows.ts'
-import { element, label, outline, path, steps, type Content } from './markup.ts'
+import { element, label, outline, path, steps as pathCommands, type Content } from './markup.ts'
 
 interface Marker {
   readonly number: string
@@ -33,6 +33,7 @@ export function stepRow(all: readonly ChartStep[] | undefined, frame: ChartFrame
       return { number, at: frame.x(fromUs), width }
     })
   return {
+    // The least, the preferred and the largest height.
     heights: [markerHeight, markerHeight, markerHeight],
     guideInset: null,
     draw: ({ top }) => [
@@ -47,8 +48,9 @@ export function stepRow(all: readonly ChartStep[] | undefined, frame: ChartFrame
 function spread(markers: readonly Marker[], frame: ChartFrame): { marker: Marker; x: number }[] {
   let leftmostX = frame.left
   return markers.flatMap((marker, i) => {
-    // Any further to the right, the later markers would not fit.
-    const rightmostX = frame.right + gap - sum(markers.slice(i), ({ width }) => width + gap)
+    // Any further to the right, this marker and the later ones would not fit. The last needs no gap after it.
+    const widthWithGaps = sum(markers.slice(i), ({ width }) => width + gap)
+    const rightmostX = frame.right + gap - widthWithGaps
     if (rightmostX < frame.left) return []
     const x = Math.min(Math.max(leftmostX, marker.at - marker.width / 2), rightmostX)
     leftmostX = x + marker.width + gap
@@ -62,7 +64,7 @@ function drawMarker({ number, at, width }: Marker, x: number, top: number): Cont
   return element(
     'g',
     { 'data-step-marker': number },
-    path('stroke tone-unknown', steps`M${middle} ${bottom - 1}L${at} ${bottom + pointerHeight}`),
+    path('stroke tone-unknown', pathCommands`M${middle} ${bottom - 1}L${at} ${bottom + pointerHeight}`),
     path('marker', outline({ x, y: top, width, height: markerHeight }, markerHeight / 2)),
     label('strong middle inverse', middle, top + baselines.number, number),
   )

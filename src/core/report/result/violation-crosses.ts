@@ -45,23 +45,27 @@ export function violationCrosses(
   const baseline = Math.min(plot.bottom - footRoom, plot.y(0.5) + centringOffset)
   const middle = { baseline, room: new LabelLine(frame.left, frame.right) }
   const upper = { baseline: baseline - linePitch, room: new LabelLine(frame.left, frame.right) }
+  const linesByPreference = [middle, plot.foot, upper]
   const main = violation && drawViolation(violation, frame, baseline)
   if (main !== null) middle.room.take(main.from, main.until)
   const isAtMain = ({ atUs }: ViolationMark): boolean =>
     violation !== null && Math.abs(frame.x(atUs) - frame.x(violation.atUs)) < crossSize
-  const others = violationMarks(run, frame, { top: 0, height: 0 })
+  // The marks' own boxes are not used here, so their row does not matter.
+  const anyRow = { top: 0, height: 0 }
+  const others = violationMarks(run, frame, anyRow)
     .filter((mark) => !isAtMain(mark))
-    .flatMap((mark) => namedCross(mark, namesOf(mark, run, frame), [middle, plot.foot, upper], frame) ?? [])
+    .flatMap((mark) => namedCross(mark, namesOf(mark, run, frame), linesByPreference, frame) ?? [])
   const all = main === null ? others : [...others, main]
   return { content: all.map(({ content }) => content), until: Math.max(0, ...all.map(({ until }) => until)) }
 }
 
-/** The texts that can name a cross, the longest first. */
+/** The texts that can name a cross, the longest first. One cross stands for `count` violations that are close in time. */
 function namesOf({ check, count }: ViolationMark, run: ChartRun, frame: ChartFrame): string[] {
   const nameOf = run.isBesideRules ? checkTitle : checkName
   const name = formatText(nameOf(check, run.protocol ?? null), frame.language)
   const key = count > 1 ? 'chart.verdict.violatedWithOthers' : 'chart.verdict.violated'
-  return [frame.text(key, { name, count: count - 1 }), name]
+  const othersCount = count - 1
+  return [frame.text(key, { name, count: othersCount }), name]
 }
 
 /** Draws the cross with the first name that fits on one of the lines, to its right or left, and takes that room. */

@@ -52,11 +52,14 @@ type CountedRow = Group & Pick<RunStep, 'untilUs' | 'requests' | 'data'>
 
 /** In a run with more steps, only the worst keep a row of their own. Those between them are folded into shared rows. */
 const stepsMax = 15
-/** The number of steps that then keep their row. */
-const keptMax = 6
-/** The numbers of moves and of single requests that one row lists. */
+/** The number of worst steps that then keep their row, beside the start and the first step with damage. */
+const worstKeptCount = 5
+/** A row names all its moves if it has at most `namedMax`, and otherwise only the first `namedOfMany`. */
 const namedMax = 10
+const namedOfMany = 5
+/** The number of single requests that one row lists. */
 const singlesMax = 6
+const startNumber = 0
 /** Less than the harm of one request, so that it only breaks a tie. */
 const clusterChangeHarm = 0.5
 
@@ -122,14 +125,14 @@ function countedRows(run: SteppedRun, endUs: number): CountedRow[] {
 
 /** The steps that are never folded: the start, the worst ones, and the first with damage. */
 function keptNumbers(rows: readonly CountedRow[]): Set<number> {
-  const worst = worstFirst(rows.filter(({ kind }) => kind === 'move')).slice(0, keptMax - 1)
+  const worst = worstFirst(rows.filter(({ kind }) => kind === 'move')).slice(0, worstKeptCount)
   const firstDamaged = rows.find(({ data }) => damageOf(data) > 0)
-  return new Set([0, ...worst.flatMap(({ numbers }) => numbers), ...(firstDamaged?.numbers ?? [])])
+  return new Set([startNumber, ...worst.flatMap(({ numbers }) => numbers), ...(firstDamaged?.numbers ?? [])])
 }
 
 /** Moves that are made almost at once share a step. */
 function grouped(moves: readonly StepMove[]): Group[] {
-  const groups: Group[] = [{ kind: 'start', fromUs: 0, numbers: [0], moves: [] }]
+  const groups: Group[] = [{ kind: 'start', fromUs: 0, numbers: [startNumber], moves: [] }]
   for (const move of moves) {
     const last = groups.at(-1)!
     if (move.atUs - last.fromUs < instantUs) last.moves.push(move)
@@ -138,11 +141,15 @@ function grouped(moves: readonly StepMove[]): Group[] {
   return groups
 }
 
-/** Joins each series of steps between two kept ones into one row. */
+/**
+ * Joins each series of steps between two kept ones into one row. If the steps 0 and 3 of 0–5 are kept, the rows are 0, 1–2,
+ * 3 and 4–5.
+ */
 function folded(groups: readonly Group[], kept: ReadonlySet<number>): Group[] {
   const rows: Group[] = []
   for (const [number, { kind, fromUs, moves }] of groups.entries()) {
-    const beginsRow = kept.has(number) || kept.has(number - 1)
+    const followsKeptStep = kept.has(number - 1)
+    const beginsRow = kept.has(number) || followsKeptStep
     if (beginsRow) rows.push({ kind, fromUs, numbers: [], moves: [] })
     rows.at(-1)!.numbers.push(number)
     rows.at(-1)!.moves.push(...moves)
@@ -160,7 +167,7 @@ function namesOf(kind: RunStep['kind'], moves: readonly StepMove[]): RunStep['na
     { text: textFor(`steps.name.${name}`, { count }) },
   ]
   if (kind === 'folded' || kind === 'after') return worded(kind, moves.length)
-  const named = moves.length > namedMax ? moves.slice(0, namedMax / 2) : moves
+  const named = moves.length > namedMax ? moves.slice(0, namedOfMany) : moves
   const unnamedCount = moves.length - named.length
   return [
     ...(kind === 'start' ? worded(kind, moves.length) : []),

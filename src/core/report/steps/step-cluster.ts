@@ -40,7 +40,9 @@ export function clusterFacts(run: RequestedRun, steps: readonly Span[]): Catalog
   const takeovers = takeoversOf(protocolInfoOf(experiment), measures)
   const deadlineUs = 1000 * measures.deadlineMs
   const events = run.events.filter(({ timeUs }) => timeUs < endUs)
-  const states = nodeStates(nodeIdsOf(experiment), events, false, deadlineUs)
+  // Of the nodes' states, only `inDoubt` is read here, so it does not matter whether one leader deposes another.
+  const hasOneLeader = false
+  const states = nodeStates(nodeIdsOf(experiment), events, hasOneLeader, deadlineUs)
   const outages = shownOutages(measures).map((outage) => ({
     ...outage,
     onsetUs: onsetUsOf(outage, steps, deadlineUs),
@@ -62,11 +64,12 @@ function onsetUsOf(outage: Span, steps: readonly Span[], deadlineUs: number): nu
   const simultaneous = steps.find(({ fromUs }) => Math.abs(fromUs - outage.fromUs) <= instantUs)
   if (simultaneous !== undefined) return simultaneous.fromUs
   // An outage is measured from the first request that waits, which may have been sent a little before the move. It is then
-  // put in that move's step, but only if most of it lies after the move.
-  const isBeforeMoves = outage.fromUs < steps[0]!.untilUs
-  const leadUsMax = isBeforeMoves ? deadlineUs : deadlineUs / 2
-  const slackUs = Math.min(leadUsMax, lengthUs(outage) / 2)
-  const following = steps.find(({ fromUs }) => fromUs > outage.fromUs && fromUs - outage.fromUs <= slackUs)
+  // put in that move's step, if at least half of it lies after the move. It may lead the move by half a deadline, or by a
+  // whole one if it began in the first step.
+  const beginsInFirstStep = outage.fromUs < steps[0]!.untilUs
+  const allowedLeadUs = beginsInFirstStep ? deadlineUs : deadlineUs / 2
+  const leadUsMax = Math.min(allowedLeadUs, lengthUs(outage) / 2)
+  const following = steps.find(({ fromUs }) => fromUs > outage.fromUs && fromUs - outage.fromUs <= leadUsMax)
   return following?.fromUs ?? outage.fromUs
 }
 
@@ -88,9 +91,10 @@ function inDoubtAtEndOf(step: Span, states: ReturnType<typeof nodeStates>): Cata
 
 /** The fact that the cluster had this lack in the step, throughout or for a time. Empty if it had not. */
 function lackIn(step: Span, lack: Lack, run: RequestedRun): TimedFact[] {
+  const isMisleading = (span: Span): boolean =>
+    isStartup(span, step, run) || (lack === 'lost' && servesWithAnotherQuorum(span, step, run))
   const spans = spansOf(lack, run)
-    .filter((span) => overlapUs(span, step) > 0 && !isStartup(span, step, run))
-    .filter((span) => lack !== 'lost' || !servesWithAnotherQuorum(span, step, run))
+    .filter((span) => overlapUs(span, step) > 0 && !isMisleading(span))
     .map((span) => common(span, step))
     .filter((span) => lengthUs(span) >= instantUs)
   const [first] = spans
@@ -107,15 +111,17 @@ function lackIn(step: Span, lack: Lack, run: RequestedRun): TimedFact[] {
 }
 
 function spansOf(lack: Lack, { measures }: RequestedRun): readonly Span[] {
-  // A run without requests has no track, but its curves have the times without a quorum.
+  // A run without requests has no record of the quorum's states, but its curves have the times without a quorum.
   if (measures.quorum === null && lack === 'lost') return measures.curves?.noQuorum ?? []
   return timesOf(measures.quorum, lack)
 }
 
 /** Every cluster begins without a leader. That is a fact about this run only if it outlasts start-up or the step. */
 function isStartup(span: Span, step: Span, { measures }: RequestedRun): boolean {
-  const startedUs = 1000 * ((measures.startupMs ?? Infinity) + measures.deadlineMs)
-  return step.fromUs === 0 && span.untilUs < Math.min(startedUs, step.untilUs)
+  const isFirstStep = step.fromUs === 0
+  // Start-up gets one deadline of grace. If its end was not measured, only the step's end counts.
+  const graceEndUs = 1000 * ((measures.startupMs ?? Infinity) + measures.deadlineMs)
+  return isFirstStep && span.untilUs < Math.min(graceEndUs, step.untilUs)
 }
 
 /**
@@ -160,6 +166,8 @@ function outageForm(outage: Span, step: Span, endUs: number): 'open' | 'begins' 
 
 /** Names the clients that a partition kept from the cluster for longer than the deadline in this step. */
 function cutOffIn(step: Span, { measures, history }: RequestedRun): CatalogueText[] {
+  // A disruption is a period of missed requests with its cause. For this cause, its `subjects` are the clients, and its
+  // `evidence.nodes` the only nodes that they could still reach.
   const found = measures.disruptions.findLast(
     (one) =>
       one.cause === 'partition' &&

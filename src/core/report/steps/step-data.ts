@@ -48,6 +48,11 @@ interface Rows {
   at(timeUs: number): StepData
 }
 
+/** The earliest time at which undated damage may have happened. It may lie in any step from then on. */
+type UndatedFromUs = number
+const undatedAnywhere: UndatedFromUs = 0
+const nothingUndated: UndatedFromUs = Infinity
+
 /** For each of the consecutive spans. The last one begins at the run's end. */
 export function countDamage(run: CheckedRequests, answer: DataAnswer, spans: readonly Span[]): StepData[] {
   const all = spans.map(() => emptyRow(run.measures))
@@ -55,7 +60,7 @@ export function countDamage(run: CheckedRequests, answer: DataAnswer, spans: rea
     last: all.at(-1)!,
     at: (timeUs) => all[countWhile(spans, ({ fromUs }) => fromUs <= timeUs) - 1]!,
   }
-  // Damage whose step is unknown may lie in any step from this time on.
+  // Each of these adds its kind of damage to the rows, and returns from when it has undated damage.
   const undatedFromUs = Math.min(
     countWrongAnswers(run, rows),
     countViolations(run, rows),
@@ -76,9 +81,9 @@ function markSafeRows(
 ): void {
   const firstDamaged = rows.find((row) => damageOf(row) > 0)
   const showsInSomeStep = firstDamaged !== undefined && firstDamaged !== rows.at(-1)
+  const runHasDamage = state === 'lost' || state === 'wrong'
   // Damage that shows only after the end may stem from any step.
-  const mayBeInAnyStep = state === 'unknown' || (state !== 'safe' && !showsInSomeStep)
-  if (mayBeInAnyStep) return
+  if (state === 'unknown' || (runHasDamage && !showsInSomeStep)) return
   for (const [i, row] of rows.entries()) {
     if (row === firstDamaged) break
     row.isSafe = spans[i]!.untilUs <= undatedFromUs
@@ -102,45 +107,48 @@ function emptyRow({ curves }: Measures): StepData {
   }
 }
 
-/**
- * Adds the wrong answers to their rows. Like `countViolations` and `countLostWrites`, it returns the earliest time at
- * which damage may have happened that it could not assign to a step, or Infinity if there is none.
- */
-function countWrongAnswers({ measures }: CheckedRequests, rows: Rows): number {
+function countWrongAnswers({ measures }: CheckedRequests, rows: Rows): UndatedFromUs {
   const reads = measures.curves?.reads
-  if (!reads) return measures.consistency.staleReads ? 0 : Infinity
-  const { wrongUs, wrong, wrongFinal, staleCas = 0 } = reads
-  for (const timeUs of wrongUs) rows.at(timeUs).wrong++
-  // The last row gets the wrong answers without a time. If the times are only a sample, it gets those of the final reads.
-  rows.last.wrong = rows.last.isSample ? wrongFinal : wrong + staleCas - wrongUs.length
-  return Infinity
+  if (!reads) return measures.consistency.staleReads ? undatedAnywhere : nothingUndated
+  const { wrongUs: timesUs, wrong: wrongReads, wrongFinal: wrongFinalReads, staleCas = 0 } = reads
+  for (const timeUs of timesUs) rows.at(timeUs).wrong++
+  // A compare-and-set that has succeeded on a stale value is a wrong answer too.
+  const totalCount = wrongReads + staleCas
+  // Only the answers during the workload have a time, so the rest came after its end. If the times are only a sample, the
+  // rest also has answers of the steps, and the last row gets just those of the final reads.
+  rows.last.wrong = rows.last.isSample ? wrongFinalReads : totalCount - timesUs.length
+  return nothingUndated
 }
 
-function countViolations({ verdicts }: CheckedRequests, rows: Rows): number {
+function countViolations({ verdicts }: CheckedRequests, rows: Rows): UndatedFromUs {
   const violations = verdicts
     .filter((verdict) => verdict.answer === 'illegal' && isSafetyCheck(verdict))
     .toSorted((a, b) => (a.atUs ?? 0) - (b.atUs ?? 0))
-  for (const { check, atUs = Infinity } of violations) rows.at(atUs).violated.push(check)
-  if (violations.every(({ atUs }) => atUs !== undefined)) return Infinity
+  for (const { check, atUs } of violations) {
+    const row = atUs === undefined ? rows.last : rows.at(atUs)
+    row.violated.push(check)
+  }
+  if (violations.every(({ atUs }) => atUs !== undefined)) return nothingUndated
   rows.last.isUndated = true
-  return 0
+  return undatedAnywhere
 }
 
 /**
  * The measures count lost writes by the time window in which they were acknowledged. A counter or another sum does not
  * say which writes it lacks, so its losses are undated.
  */
-function countLostWrites(run: CheckedRequests, rows: Rows): number {
+function countLostWrites(run: CheckedRequests, rows: Rows): UndatedFromUs {
   const { consistency, series } = run.measures
-  if (!consistency.lostWrites) return Infinity
+  if (!consistency.lostWrites) return nothingUndated
   const isSum = Boolean(consistency.lostAmount)
   const rowsByWindow = isSum ? new Map<number, StepData>() : rowsOfAcknowledgements(run, rows)
-  let undatedFromUs = Infinity
+  let undatedFromUs = nothingUndated
   for (const [window, count] of (series.lostWrites ?? []).entries()) {
     const row = rowsByWindow.get(window) ?? rows.last
     row.lost += count
     const isUndated = count > 0 && row === rows.last
-    if (isUndated) undatedFromUs = Math.min(undatedFromUs, isSum ? 0 : window * series.windowUs)
+    const earliestUs = isSum ? undatedAnywhere : window * series.windowUs
+    if (isUndated) undatedFromUs = Math.min(undatedFromUs, earliestUs)
   }
   return undatedFromUs
 }

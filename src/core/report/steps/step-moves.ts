@@ -1,7 +1,8 @@
 /**
- * Lists and names the moves that begin the rows of a run's table of steps: faults, their ends, and interventions. A name
+ * Lists and names the moves that begin the steps in a run's table of steps: faults, their ends, and interventions. A name
  * may carry remarks in which the run qualifies the move, such as that it had no effect, or how long a restart took.
  *
+ * A move's `row` is the driver's record of it, with its outcome.
  * A fault's period (`FaultPeriod`) is the time in which it really acted, which may end before or after its scheduled heal.
  */
 import { jsonDifference } from '../../base/json-difference.ts'
@@ -45,14 +46,15 @@ export function stepMoves(run: PicturedRun, endUs: number): StepMove[] {
 }
 
 function interventionSteps(move: InterventionMove, all: readonly Move[], run: PicturedRun): StepMove[] {
-  if (move.action.kind === 'ask') return []
+  const isRequest = move.action.kind === 'ask'
+  if (isRequest) return []
   const name = (): CatalogueText => remarked(actionName(move.action, run), outcomeRemarks(move, all, run))
   return [{ atUs: move.atUs, name }]
 }
 
 /**
- * The table's entries for a fault's start or heal. If the fault ended before its heal, the end is listed then, with the
- * start.
+ * The table's entries for a fault's start or heal. If the fault ended before its heal, the start gives both entries, and the
+ * heal none.
  */
 function faultSteps({ kind, atUs, fault }: FaultMove, period: FaultPeriod, run: PicturedRun): StepMove[] {
   const endAt = (us: number): StepMove => ({ atUs: us, name: () => endName(period, us, run) })
@@ -63,6 +65,7 @@ function faultSteps({ kind, atUs, fault }: FaultMove, period: FaultPeriod, run: 
   const start: StepMove = {
     atUs,
     name: () => startName(period),
+    // A fault that another program has caused (`outside`) has no settings to show.
     ...('action' in fault && !fault.outside && { fault: fault.action }),
   }
   return endsBeforeHeal && actualEndUs > atUs ? [start, endAt(actualEndUs)] : [start]
@@ -78,17 +81,21 @@ function startName({ faults: [report], title }: FaultPeriod): CatalogueText {
 
 /** The end of a fault is called a restart if it had stopped its nodes, and all of them have started again. */
 function endName(period: FaultPeriod, atUs: number, run: PicturedRun): CatalogueText {
-  const { faults, untilUs } = period
+  const { faults } = period
+  // The period of a fault that stopped nodes lasts until they are back, which can be later than its heal at `atUs`.
+  const backUs = period.untilUs!
   const kind = findFaultKind(faults[0].kind)
   const nodes = [...new Set(faults.flatMap(({ targets }) => targets))]
   const started = run.events.flatMap((event) =>
-    event.kind === 'started' && event.timeUs >= atUs && event.timeUs <= untilUs! ? event.node : [],
+    event.kind === 'started' && event.timeUs >= atUs && event.timeUs <= backUs ? event.node : [],
   )
-  const stopsNodes = kind?.unavailability === 'temporary' && kind.turns === undefined && nodes.length > 0
-  if (stopsNodes && nodes.every((node) => started.includes(node)))
+  // A rolling restart stops its nodes in `turns`.
+  const stopsNodesAtOnce =
+    kind?.unavailability === 'temporary' && kind.turns === undefined && nodes.length > 0
+  if (stopsNodesAtOnce && nodes.every((node) => started.includes(node)))
     return remarked(
       textFor('steps.move.restart', { nodes: nameList(nodes) }),
-      restartRemarks(atUs, untilUs!, run),
+      restartRemarks(atUs, backUs, run),
     )
   const isPartition = kind?.targetType === 'sides'
   return textFor(isPartition ? 'steps.move.heal' : 'steps.move.end', { fault: faultTitle(faults) })
@@ -101,6 +108,7 @@ function restartRemarks(fromUs: number, untilUs: number, { experiment }: Picture
 }
 
 function actionName(action: Intervention, { experiment }: PicturedRun): CatalogueText {
+  // `handle` acts on messages in flight, which it names by an id or by a pattern. `intercept` acts on future ones.
   if (action.kind === 'handle' && typeof action.message !== 'number')
     return textFor('deed.name.handle', {
       how: action.how.kind,

@@ -49,13 +49,14 @@ export function countRequests(run: RequestedRun, spans: readonly Span[]): StepRe
     refused: 0,
     waiting: [],
   }))
-  const indexAt = (us: number): number => countWhile(spans, ({ fromUs }) => fromUs <= us) - 1
+  const stepAt = (us: number): number => countWhile(spans, ({ fromUs }) => fromUs <= us) - 1
   for (const request of run.history) {
     if (request.callUs >= endUs) break
-    const endedIn = indexAt(endOf(request))
-    if (endOf(request) < endUs) counts[endedIn]![stateOf(request, deadlineUs)]++
-    const overdueFrom = indexAt(request.callUs + deadlineUs)
-    for (let i = overdueFrom; i < endedIn; i++) counts[i]!.waiting.push(request.client)
+    const endStep = stepAt(endOf(request))
+    if (endOf(request) < endUs) counts[endStep]![stateOf(request, deadlineUs)]++
+    // A request whose deadline passes in step 2, and that ends in step 4, is waiting at the ends of steps 2 and 3.
+    const deadlineStep = stepAt(request.callUs + deadlineUs)
+    for (let step = deadlineStep; step < endStep; step++) counts[step]!.waiting.push(request.client)
   }
   for (const { waiting } of counts) waiting.sort(byName)
   return counts
@@ -70,7 +71,8 @@ export function singleRequests(run: RequestedRun, endUs: number): SingleRequest[
   const endOf = requestEnds(run)
   const claimed = new Set<HistoryOperation>()
   const singles: SingleRequest[] = []
-  for (const move of movesOf({ ...run, faults: [] })) {
+  const interventions = movesOf({ ...run, faults: [] })
+  for (const move of interventions) {
     if (move.kind !== 'intervention' || move.action.kind !== 'ask' || move.atUs > endUs) continue
     const { action, atUs } = move
     const isItsOperation = (one: HistoryOperation): boolean =>
@@ -104,7 +106,8 @@ function firstCalledIn(
 function stateOf(request: HistoryOperation, deadlineUs: number): Ending {
   const { outcome, reason, callUs, returnUs } = request
   const state = requestState(isAnswer(request), (returnUs ?? Infinity) - callUs, deadlineUs)
-  if (outcome !== 'fail' || !isRefusal(reason)) return state
+  const isAnsweredWithNo = outcome === 'fail' && isRefusal(reason)
+  if (!isAnsweredWithNo) return state
   return state === 'onTime' ? 'rejected' : 'refused'
 }
 
@@ -118,9 +121,11 @@ function requestEnds({ measures, events, history }: RequestedRun): (request: His
   const listed = new Map(misses?.map((miss) => [`${miss.client} ${miss.fromUs}`, miss.untilUs]))
   return ({ client, callUs, returnUs, events: [, endSeq] }) => {
     if (returnUs !== null) return returnUs
-    if (endSeq === null) return Infinity
+    const isStillOpen = endSeq === null
+    if (isStillOpen) return Infinity
     // The list has every request that failed by the end.
     if (misses !== undefined) return listed.get(`${client} ${callUs}`) ?? Infinity
+    // The last summary event and the last invocation before the end. Both lists are in the order of the trace.
     const eventBefore = events[countWhile(events, ({ seq }) => seq < endSeq) - 1]
     const callBefore = history[countWhile(history, ({ events: [seq] }) => seq < endSeq) - 1]
     return Math.max(callUs, eventBefore?.timeUs ?? 0, callBefore?.callUs ?? 0)
