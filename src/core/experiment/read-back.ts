@@ -67,9 +67,10 @@ export function hasAllFinalReads(run: EndedRun): boolean {
   const { workload, liveness } = run.experiment
   const planned = plannedReads(run.experiment)
   const reads = finalReadsOf(run)
+  if (planned === null || reads.length === 0) return false
   // A liveness check prolongs the workload beyond its planned end, and those ordinary reads would be mistaken for final
   // ones.
-  if (planned === null || liveness !== undefined || reads.length === 0) return false
+  if (liveness !== undefined) return false
   const hasOpenRead = reads.some(({ events: [, completion] }) => completion === null)
   if (hasOpenRead) return false
   return clientIds(workload.clients).every((id, index) => {
@@ -82,14 +83,20 @@ export function hasAllFinalReads(run: EndedRun): boolean {
 
 /** Whether no final read succeeded, or their time ran out before they reached a key that was written. */
 function leavesDataUnread(run: EndedRun): boolean {
-  const { experiment, historyFrom } = run
   const reads = finalReadsOf(run)
   if (reads.length === 0) {
-    const plannedCount = plannedReads(experiment)?.[0]?.length ?? 0
-    return plannedCount > 0
+    const [readsOfFirstClient = []] = plannedReads(run.experiment) ?? []
+    return readsOfFirstClient.length > 0
   }
-  if (!reads.some(({ outcome }) => outcome === 'ok')) return true
-  if (driverCapabilities[experiment.driver].needsLaunch) return false
+  const hasSuccess = reads.some(({ outcome }) => outcome === 'ok')
+  if (!hasSuccess) return true
+  // The workload's plan does not tell which keys an external system reads.
+  const isExternal = driverCapabilities[run.experiment.driver].needsLaunch
+  return !isExternal && skipsWrittenKey(run, reads)
+}
+
+/** Whether a key has an acknowledged write, and its planned final read is not among `reads`. */
+function skipsWrittenKey({ experiment, historyFrom }: EndedRun, reads: readonly HistoryOperation[]): boolean {
   const skippedKeys = new Set(keysOfFinalReads(experiment.workload))
   for (const { operation } of reads) for (const key of keysOf(operation)) skippedKeys.delete(key)
   const writesSkippedKey = ({ operation, outcome, value }: HistoryOperation): boolean =>
@@ -119,6 +126,9 @@ function plannedReads(experiment: Experiment): Operation[][] | null {
   const reads = clientIds(workload.clients).map((_, index) =>
     operationSource(workload, index, prng(0, 'final reads')).finalReads(),
   )
-  const made = (experiment.deeds ?? []).filter(({ atMs }) => atMs <= experiment.durationSeconds * 1000)
-  return withReadsOf(made.flatMap(ownKeysOf), reads)
+  // The keys that the user's own requests (among the `deeds`) have written during the workload are read back too.
+  const userKeys = (experiment.deeds ?? [])
+    .filter(({ atMs }) => atMs <= experiment.durationSeconds * 1000)
+    .flatMap(ownKeysOf)
+  return withReadsOf(userKeys, reads)
 }

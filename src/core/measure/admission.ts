@@ -1,4 +1,8 @@
-/** Finds when an added node becomes a member of a cluster whose voters replicate their own configuration. */
+/**
+ * Finds when an added node becomes a member of a cluster whose voters replicate their own configuration, as in Raft. Each
+ * node records a note when it adopts a configuration. In joint consensus, a configuration also lists the `outgoing`
+ * voters, those from before the change.
+ */
 import type { NodeId } from '../model/identity.ts'
 import { isVotersNote } from '../model/note.ts'
 import type { EventOf } from '../trace/event.ts'
@@ -7,7 +11,7 @@ export interface Admission {
   readonly node: NodeId
   /** The nodes whose configuration has it as a voter. */
   readonly adopters: Set<NodeId>
-  /** Null while too few have adopted the change; absent if none has noted it. */
+  /** Absent until the first node adopts the change, then null until enough have, and then the time of that. */
   memberFromUs?: number | null
 }
 
@@ -16,17 +20,18 @@ export interface Admission {
  * majority without one that has adopted the change. In joint consensus, a majority of them must have adopted it.
  */
 export function followAdmission(admission: Admission, { node, note, timeUs }: EventOf<'noted'>): void {
-  if (typeof admission.memberFromUs === 'number' || !isVotersNote(note)) return
+  const isMemberAlready = typeof admission.memberFromUs === 'number'
+  if (isMemberAlready || !isVotersNote(note)) return
   const { voters, outgoing } = note.configuration
   if (!voters.includes(admission.node)) {
     admission.adopters.delete(node)
     return
   }
   admission.adopters.add(node)
-  const old = voters.filter((voter) => voter !== admission.node)
-  const share = old.filter((voter) => admission.adopters.has(voter)).length / old.length
+  const oldVoters = voters.filter((voter) => voter !== admission.node)
+  const adoptedShare = oldVoters.filter((voter) => admission.adopters.has(voter)).length / oldVoters.length
   const isJoint = outgoing.length > 0
   // Once half of the old voters have adopted it, the others are no majority. Joint consensus needs more than half.
-  const holds = isJoint ? share > 0.5 : share >= 0.5
-  admission.memberFromUs = holds ? timeUs : null
+  const isMember = isJoint ? adoptedShare > 0.5 : adoptedShare >= 0.5
+  admission.memberFromUs = isMember ? timeUs : null
 }

@@ -11,7 +11,9 @@ import type { Measures } from './measures.ts'
  * nothing.
  */
 export function shownAvailability({ availability, requests, impact }: Measures): number | null {
-  return countsAtEnd(requests).onTime === 0 && impact === null ? null : availability
+  const hasTimelyAnswer = countsAtEnd(requests).onTime > 0
+  const hasHarmedRequest = impact !== null
+  return hasTimelyAnswer || hasHarmedRequest ? availability : null
 }
 
 /**

@@ -70,7 +70,8 @@ function faultRows({
     const { fault, fromUs, untilUs } = one
     const action = takeFirstOfKind(unmatched, one.kind) ?? recordedAction(one)
     if (action !== undefined) {
-      const isManual = manualStarts.has(fault) || one.outside !== undefined
+      const isByAnotherProgram = one.outside !== undefined
+      const isManual = manualStarts.has(fault) || isByAnotherProgram
       rows.push(settled({ kind: 'fault', fault, action, isManual }, fromUs, starts.get(fault)))
     }
     const isHealedByUser = manualEnds.has(fault)
@@ -113,9 +114,10 @@ function interventionRows({
   completeUntilUs,
 }: RunWithoutRows): UnnumberedRow[] {
   const { deeds = [] } = experiment
+  const scheduledCount = manual?.scheduledDeeds ?? deeds.length
   const matched = interventionEvents(deeds, events)
   return deeds.flatMap((action, index): UnnumberedRow | [] => {
-    const isManual = index >= (manual?.scheduledDeeds ?? Infinity)
+    const isManual = index >= scheduledCount
     const move = { kind: 'intervention', action, isManual } as const
     const event = matched.get(action)
     if (event !== undefined) return settled(move, event.timeUs, event)
@@ -134,7 +136,10 @@ function lostRow(move: MoveContent, timeUs: number, events: readonly TraceEvent[
   return { ...move, seq, timeUs, outcome: { kind: 'lost', seq, timeUs, hasEvent: false } }
 }
 
-/** The row of a move that was carried out, placed just before its event. */
+/**
+ * The row of a move that was carried out. A row's `seq` is the last event before the move, and its outcome's is the move's
+ * own event: 41 and 42, for example. Without an event, both are 0.
+ */
 function settled(move: MoveContent, timeUs: number, event: TraceEvent | undefined): UnnumberedRow {
   const hadNoEffect = event?.kind === 'intervened' && event.isVain === true
   const result: MoveResult = hadNoEffect ? { kind: 'no-effect', reason: null } : { kind: 'applied' }
@@ -158,12 +163,14 @@ function interventionEvents(
     if (event.kind !== 'intervened' && event.kind !== 'administered') continue
     const action = event.kind === 'intervened' ? event.deed : ({ ...event, kind: 'administer' } as const)
     const queue = queues.get(queueOf(action)) ?? []
-    const isNextDue = (queue[0]?.atMs ?? Infinity) * 1000 <= event.timeUs + earlyUsMax
+    const [next] = queue
+    const isNextDue = next !== undefined && next.atMs * 1000 <= event.timeUs + earlyUsMax
     if (isNextDue) matched.set(queue.shift()!, event)
   }
   return matched
 }
 
+/** The queue's key. It also tells commands apart by their kind, and the user's requests from a script's. */
 function queueOf(action: InterventionAction): string {
   const node = 'node' in action ? action.node : undefined
   return [action.kind, node, 'command' in action && action.command.kind, isOwnRequest(action)].join()

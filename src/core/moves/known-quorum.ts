@@ -68,17 +68,18 @@ export function hasInitialNeeds(run: QuorumRun, periods: Periods): boolean {
     })
     return JSON.stringify(probes.map((operation) => needsOf?.(operation, [])))
   }
-  return settingsDuring(run, periods).every(
-    ({ move, config }) => move === null || needsUnder(config) === needsUnder(experiment.config),
-  )
+  const changed = settingsDuring(run, periods).filter(({ move }) => move !== null)
+  return changed.every(({ config }) => needsUnder(config) === needsUnder(experiment.config))
 }
 
 /**
  * The time from which the members are uncertain, or Infinity. A change of members that is ordered during a network fault may
- * never be committed. The measures can only tell for a node that is added beside another, in a full recording.
+ * never be committed. A change is scheduled as a fault, or is an intervention (one of the `deeds`) that adds a node.
  */
 export function unsureMembersFromUs({ faults, deeds = [], recording }: QuorumRun['experiment']): number {
   const isChange = ({ kind }: Fault): boolean => kind === 'add-member' || kind === 'remove-member'
+  // The measures track whether an added node becomes a member, but only if the recording is full, and the node was placed
+  // `beside` another: on that node's side of any partition.
   const untrackedAdditions = deeds.filter(
     (one) => one.kind === 'addNode' && (recording === 'light' || one.beside === undefined),
   )
@@ -94,7 +95,7 @@ export function unsureMembersFromUs({ faults, deeds = [], recording }: QuorumRun
   return 1000 * Math.min(...unsure.map(({ atMs }) => atMs))
 }
 
-/** The entries of the history of settings that were in force in any of the periods. */
+/** The settings that were in force in any of the periods. `move` has set them, and is null for the initial ones. */
 function settingsDuring({ experiment }: QuorumRun, periods: Periods): ReturnType<typeof settingsHistory> {
   const history = settingsHistory(experiment, interventionMoves(experiment))
   return history.filter(({ move }, i) => {

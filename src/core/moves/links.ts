@@ -39,15 +39,19 @@ export class LinkMatcher {
    */
   isLink(kind: string, injection: Injection): boolean {
     const index = this.#awaited.findIndex(
-      (condition) =>
-        condition.kind === kind &&
-        'links' in condition &&
-        condition.links === legacyNotation(injection) &&
-        (!('action' in injection) || hasSameFigures(injection.action, condition)),
+      (condition) => condition.kind === kind && isInjectionOf(condition, injection),
     )
     if (index !== -1) this.#awaited.splice(index, 1)
     return index !== -1
   }
+}
+
+function isInjectionOf(condition: Fault, injection: Injection): boolean {
+  // The notation of a fault of links is their name as the schedule has it, such as `all`.
+  const hasSameLinks = 'links' in condition && condition.links === legacyNotation(injection)
+  if (!hasSameLinks) return false
+  // The trace of an early release has only that notation, and no action.
+  return 'action' in injection ? hasSameFigures(injection.action, condition) : true
 }
 
 function hasSameFigures(action: FaultAction, condition: Fault): boolean {

@@ -87,9 +87,9 @@ export function isHealMove(
   { isManual, plannedUntilMs }: MoveRow & { readonly kind: 'heal' },
   { durationSeconds }: Pick<Schedule, 'durationSeconds'>,
 ): boolean {
+  // The row has no planned end if the fault came from outside the schedule, for example. Such a heal is a move.
   const plannedUntilUs = Math.round((plannedUntilMs ?? 0) * 1000)
   const workloadEndUs = Math.round(durationSeconds * 1_000_000)
-  // The row has no planned end if the fault came from outside the schedule, for example. Such a heal is a move.
   const endsDuringWorkload = plannedUntilUs < workloadEndUs
   return isManual || endsDuringWorkload
 }

@@ -21,7 +21,8 @@ export function overdueClients(
   { nowUs, overdueUs }: { readonly nowUs: number; readonly overdueUs: number },
 ): OverdueClient[] {
   // The events are read backwards. A client's wait reaches back through its failed requests, up to its last answer or a
-  // long pause between two requests. The client is `unsettled` until that point is found.
+  // long pause between two requests. The client is `unsettled` until that point is found. For example, after "answered at
+  // 1 s, invoked at 2 s, failed at 3 s, invoked at 3.1 s", it has been waiting since 2 s.
   const unsettled = new Set(clients)
   const found = new Map<ClientId, OverdueClient>()
   const haveFailed = new Set<ClientId>()
@@ -38,8 +39,10 @@ export function overdueClients(
       })
       continue
     }
-    const idleUs = (found.get(client)?.sinceUs ?? nowUs) - timeUs
-    const precedesWait = isAnswer(event) || idleUs > failureShownUs
+    // The event ends a request. The client was idle from then until its next one, or until now.
+    const idleUntilUs = found.get(client)?.sinceUs ?? nowUs
+    const isLongPause = idleUntilUs - timeUs > failureShownUs
+    const precedesWait = isAnswer(event) || isLongPause
     if (precedesWait) unsettled.delete(client)
     else haveFailed.add(client)
   }

@@ -22,21 +22,23 @@ export function untestedRule(
   verdicts: readonly Verdict[],
   data: Pick<DataAnswer, 'state'>,
 ): UntestedRule | null {
+  // A switched rule is off. A switched extension is on, and takes nothing away.
   const off = switches.filter(({ kind, isSwitched }) => isSwitched && kind !== 'extension')
   const rule = off.find(({ isLatest }) => isLatest) ?? off[0]
   if (rule === undefined || data.state === 'lost' || data.state === 'unknown') return null
-  const notPassed = verdicts.filter(
-    ({ answer, isPending, applies }) => answer !== 'ok' && !isPending && applies !== false,
-  )
-  // Clients do not see a violation of these kinds.
-  const isInternal = ({ check }: Verdict): boolean =>
-    ['invariant', 'durability'].includes(checkInfoOf(check).kind)
-  if (!notPassed.every(isInternal)) return null
+  if (verdicts.some(mayShowHarmToClients)) return null
   const values = { kind: rule.kind, number: rule.number ?? 0 }
   return {
     rule,
     text: textFor(data.state === 'safe' ? 'demonstration.notNeeded' : 'demonstration.unseen', values),
   }
+}
+
+/** Whether the check is about what clients see, and is violated or undecided. */
+function mayShowHarmToClients({ check, answer, isPending, applies }: Verdict): boolean {
+  if (answer === 'ok' || isPending || applies === false) return false
+  const isInternal = ['invariant', 'durability'].includes(checkInfoOf(check).kind)
+  return !isInternal
 }
 
 /** The note for a finished run. Only a sandbox has switches: elsewhere, the injected bug may be a lab's question. */

@@ -108,13 +108,13 @@ export function rowsOfEntries(
   rows: readonly MoveRow[],
 ): (MoveRow | undefined)[] {
   const queues = new Map<string, MoveRow[]>()
-  for (const row of rows.toReversed()) {
+  for (const row of rows) {
     if (row.kind === 'heal') continue
     const key = keyOf(row.action)
     if (!queues.has(key)) queues.set(key, [])
     queues.get(key)!.push(row)
   }
-  return entries.map((entry) => queues.get(keyOf(entry))?.pop())
+  return entries.map((entry) => queues.get(keyOf(entry))?.shift())
 }
 
 function keyOf(entry: Fault | Intervention): string {
@@ -134,8 +134,8 @@ export function withChangedRows(rows: readonly MoveRow[], changed: readonly Move
  */
 export function rowsWithin(rows: readonly MoveRow[], length: number): MoveRow[] {
   return rows.flatMap((row): MoveRow | [] => {
-    const last = row.outcome.kind === 'pending' ? row : row.outcome
-    if (last.seq <= length) return row
+    const latestSeq = row.outcome.kind === 'pending' ? row.seq : row.outcome.seq
+    if (latestSeq <= length) return row
     if (row.kind !== 'intervention') return []
     return { ...row, seq: Math.min(row.seq, length), outcome: { kind: 'pending' } }
   })

@@ -19,10 +19,9 @@ export function ownProcessOf(client: ClientId): number {
  * hold its request back.
  */
 export function createOwnClient(id: ClientId, home: NodeId, { settings, pool }: Client): Client {
-  return createClient(
-    { ...settings, id, home, processes: 1, thinkUs: { from: 0, to: 0 } },
-    createPool({ ...pool.policy, balance: 'leader' }, settings.nodes, prng(0, 'pool')),
-    ownProcessOf(id),
-    () => undefined,
-  )
+  const ownSettings = { ...settings, id, home, processes: 1, thinkUs: { from: 0, to: 0 } }
+  const ownPool = createPool({ ...pool.policy, balance: 'leader' }, settings.nodes, prng(0, 'pool'))
+  // It has no workload from which to draw a next operation.
+  const nextOperation = (): undefined => undefined
+  return createClient(ownSettings, ownPool, ownProcessOf(id), nextOperation)
 }

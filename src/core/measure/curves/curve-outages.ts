@@ -6,6 +6,9 @@
  * - A zero is a period in which the curve is at 0 %. It may be an outage, or the cluster may only be slow.
  * - A miss is a request that was answered after the deadline (slow), or not at all.
  * - A stall is a period without any answer. A silence is a stall that is the cluster's fault, and not due to idle clients.
+ * - The `service` has the stalls, and each client's `waits`: its periods without an answer. Its `outages` are only
+ *   candidates here: the stalls in which, by the requests alone, answers had stopped.
+ * - The `impact` classifies the worst that the clients have met in the run, such as an outage or scattered misses.
  * - The track is the quorum's state over time, if it is known. The cluster is down while it has no quorum or no leader.
  *
  * The outages are the parts of the zeros in which the cluster is down or silent, or a whole zero if those make up most of
@@ -49,13 +52,14 @@ export function timesOf(track: readonly QuorumSpan[] | null, ...states: QuorumSp
  * client was waiting, or several requests that began in the stall had to wait.
  */
 export function evidentStalls({ stalls, waits }: Service, track: readonly QuorumSpan[] | null): Span[] {
+  const clientCount = waits.size
+  if (clientCount === 0) return []
   const down = timesOf(track, 'lost', 'no-leader')
   return stalls.filter((stall) => {
-    if (waits.size === 0) return false
-    if (track === null || timeIn(down, stall) > shortestOutageUs) return true
-    const waiting = [...waits.values()].flatMap((clientWaits) => overlapping(clientWaits, stall).slice(-1))
-    const begunInStall = waiting.filter(({ fromUs }) => fromUs >= stall.fromUs)
-    return waiting.length === waits.size || begunInStall.length > 1
+    if (track === null || coversEnough(down, stall)) return true
+    const lastWaitPerClient = [...waits.values()].flatMap((own) => overlapping(own, stall).slice(-1))
+    const begunInStall = lastWaitPerClient.filter(({ fromUs }) => fromUs >= stall.fromUs)
+    return lastWaitPerClient.length === clientCount || begunInStall.length > 1
   })
 }
 
@@ -86,10 +90,12 @@ export function outagesOn(
   )
   // A silence that reaches into a gap of the curve, where nobody asks, is left out: only the track can tell its length.
   const silences = silencesOf(evidence).filter((span) => withinGaps([span], steps).length === 0)
+  // The cluster has no leader while its nodes first start. That time, before the measured period, is no outage.
+  const withoutStartup = (span: Span): Span => (span.fromUs === 0 ? common(span, period) : span)
   const outages = overlapping(zeros, period).flatMap((zero) => {
+    // A stop is a time in which the cluster is down or silent. Only the former may reach beyond the zero.
     const stopped = union([
-      // The cluster has no leader while its nodes first start. That time, before the measured period, is no outage.
-      ...overlapping(down, zero).map((span) => (span.fromUs === 0 ? common(span, period) : span)),
+      ...overlapping(down, zero).map(withoutStartup),
       ...overlapping(silences, zero).map((span) => common(span, zero)),
     ])
     const hasLongStop = stopped.some((span) => lengthUs(span) > shortestOutageUs)
@@ -114,10 +120,11 @@ function isUnanswered({ fromUs, untilUs }: Span, steps: readonly Step[], misses:
 function widenedStops(stopped: readonly Span[], zero: Span): readonly Span[] {
   const mostOfZeroUs = stoppedShareMin * lengthUs(zero)
   if (totalUs(stopped) < mostOfZeroUs) return stopped
-  // If the first stop begins late in the zero, the time before it is left out: it may be one client's wait for another
-  // reason.
+  // A stop that reaches beyond the zero can be long enough although it begins late. The time before it is then left out:
+  // it may be one client's wait for another reason.
   const fromFirstStop = { ...zero, fromUs: stopped[0]!.fromUs }
-  return [lengthUs(fromFirstStop) < mostOfZeroUs ? fromFirstStop : zero, ...stopped]
+  const beginsLate = lengthUs(fromFirstStop) < mostOfZeroUs
+  return [beginsLate ? fromFirstStop : zero, ...stopped]
 }
 
 /**
@@ -136,6 +143,7 @@ function betweenAnswers(
     ),
   )
   return spans.flatMap((span) => {
+    // An answer at the very start of the span does not cut it.
     const inside = { fromUs: span.fromUs + 1, untilUs: span.untilUs }
     if (overlapping(answers, inside).length === 0) return span
     const waiting = misses.filter((miss) => miss.fromUs < span.untilUs && miss.untilUs >= span.fromUs)
@@ -146,22 +154,21 @@ function betweenAnswers(
         return failsInPart || overlapUs(miss, part) > deadlineUs
       })
     return outside(answers, span).filter(
-      (part) =>
-        timeIn(down, part) > shortestOutageUs ||
-        (timeIn(silences, part) > shortestOutageUs && isMissedIn(part)),
+      (part) => coversEnough(down, part) || (coversEnough(silences, part) && isMissedIn(part)),
     )
   })
 }
 
 /** The times in which the requests show that answers had stopped. */
 function silencesOf({ service, misses, impact, track }: OutageEvidence): Span[] {
+  // In these times, the cluster has a quorum for only some of its requests.
   const partial = timesOf(track, 'partial')
   const down = timesOf(track, 'lost', 'no-leader')
   const clientCount = service.waits.size
 
   /** Whether no answers came only because few were asked for: the cluster was up, and the clients mostly not waiting. */
   function isIdle(span: Span): boolean {
-    if (track === null || timeIn(down, span) > shortestOutageUs) return false
+    if (track === null || coversEnough(down, span)) return false
     const missed = misses.filter(({ fromUs }) => span.fromUs <= fromUs && fromUs < span.untilUs)
     const longMissed = missed.filter((miss) => lengthUs(miss) > shortestOutageUs)
     const hasManyMisses = missed.length > clientCount || longMissed.length > 1
@@ -173,14 +180,18 @@ function silencesOf({ service, misses, impact, track }: OutageEvidence): Span[] 
     return waitedUs < (clientCount * lengthUs(span)) / 2
   }
 
-  // The brief silences of a cluster that is slow, or that serves some clients, are no outages.
+  // A run that is only slow, or serves some of its clients, has brief stalls too. Unless its impact is an outage, a stall
+  // therefore counts only if it lasts to the end, or if the cluster was down in it.
   const stalls = service.outages.filter(
     (span) =>
-      impact?.kind === 'outage' ||
-      span.untilUs === service.period.untilUs ||
-      timeIn(down, span) > shortestOutageUs,
+      impact?.kind === 'outage' || span.untilUs === service.period.untilUs || coversEnough(down, span),
   )
   return evidentStalls({ ...service, stalls }, track).filter((span) => !isIdle(span))
+}
+
+/** Whether the spans cover more of the period than the shortest outage that is listed. */
+function coversEnough(spans: readonly Span[], period: Span): boolean {
+  return timeIn(spans, period) > shortestOutageUs
 }
 
 function timeIn(spans: readonly Span[], period: Span): number {

@@ -70,7 +70,10 @@ class AnswerWatch {
   readonly #read: HistoryOperation
   readonly #trail: WriteTrail
   #command: LoggedCommand | null = null
-  /** By message id. After a retry there may be several responses, and the last to arrive completes the read. */
+  /**
+   * The findings when each response was sent, by message id. After a retry there may be several responses, and the last to
+   * arrive completes the read.
+   */
   readonly #responses = new Map<number, Findings | null>()
   #lastArrived: Findings | null = null
   /** In a protocol that answers from a quorum of replicas, the findings for each such quorum. */
@@ -82,7 +85,7 @@ class AnswerWatch {
   }
 
   observe(event: TraceEvent): void {
-    if (event.kind === 'invoked' && event.seq === this.#read.events[0]) this.#command = commandOf(event)
+    if (isInvocationOf(this.#read, event)) this.#command = commandOf(event)
     if (this.#command === null) return
     if (event.kind === 'noted') {
       const quorum = this.#trail.quorumIn(event, this.#command)
@@ -113,6 +116,7 @@ class WriteTrail {
   readonly #replicas: ReplicaModel
   /** Reads the disk events into `#stored`. It also knows whether the trace still determines what is on the disks. */
   readonly #disks: UpToDateCurve
+  /** The protocol's model of the disks. `#disks` has it created in the constructor, and listens to it. */
   #stored!: StoredWrites
   /** Null until the write is invoked, or if the protocol cannot follow it. `model` recognises it on disks and in messages. */
   #followed: { readonly command: LoggedCommand; readonly model: FollowedWrite } | null = null
@@ -133,7 +137,7 @@ class WriteTrail {
   observe(event: TraceEvent): void {
     if (event.kind === 'sent' || event.kind === 'delivered' || event.kind === 'dropped')
       return this.#onMessage(event)
-    if (event.kind === 'invoked' && event.seq === this.#write.events[0]) this.#follow(commandOf(event))
+    if (isInvocationOf(this.#write, event)) this.#follow(commandOf(event))
     this.#replicas.observe(event)
     this.#disks.observe(event)
     const model = this.#followed?.model
@@ -160,7 +164,8 @@ class WriteTrail {
     })
     const holders = this.#nodes.filter((node) => model.isOn(node))
     const isKnown = this.#disks.isDetermined && this.#replicas.isReliable?.() !== false
-    if (!isKnown || answerers.length < nodes.length) return null
+    const allLackIt = answerers.length === nodes.length
+    if (!isKnown || !allLackIt) return null
     const entry = model.entry?.() ?? null
     return { atUs, holders, answerers, ...(entry !== null && { entry }) }
   }
@@ -191,6 +196,7 @@ class WriteTrail {
    */
   #absenceOn(node: NodeId): Absence | null {
     const { command, model } = this.#followed!
+    // Undefined if the protocol's model cannot tell. The disk alone then decides.
     const isApplied = this.#replicas.hasApplied?.(node, command)
     if (isApplied === true) return null
     if (model.isOn(node)) return isApplied === false ? 'unapplied' : null
@@ -200,6 +206,11 @@ class WriteTrail {
     const firstDrop = fates.find((fate) => fate !== 'inFlight' && fate !== 'delivered')
     return firstDrop ?? (fates.length > 0 ? 'inFlight' : 'unsent')
   }
+}
+
+function isInvocationOf(operation: HistoryOperation, event: TraceEvent): event is EventOf<'invoked'> {
+  const [invocationSeq] = operation.events
+  return event.kind === 'invoked' && event.seq === invocationSeq
 }
 
 function commandOf({ client, op, operation }: EventOf<'invoked'>): LoggedCommand {

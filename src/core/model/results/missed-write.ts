@@ -6,7 +6,10 @@ export const absences = [
   /** No message had carried it there. */
   'unsent',
   'inFlight',
-  /** Messages that carried it were dropped for this reason, and none had arrived. */
+  /**
+   * Messages that carried it were dropped, and none had arrived. `cut`: by a partition. `loss`: at random. `down`: the node
+   * was down. `stale`: their sender had restarted since. `hand`: by an intervention.
+   */
   'cut',
   'loss',
   'down',

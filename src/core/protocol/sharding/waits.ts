@@ -1,6 +1,7 @@
 /**
  * Says what a node is waiting for before it serves a key, or hands it over to the next owner. A server's `now` is its
- * current placement of keys, and null until the controller has sent one.
+ * current placement of keys, and null until the controller has sent one. The controller numbers its placements, which are
+ * also called configurations. `awaitedBy` gives the previous owners whose keys a server still lacks in its current one.
  *
  * A node is asked about a subject: a client's request, or something that another wait depends on, such as a key or a
  * transaction. Its wait (see model/wait.ts) names what it lacks, the sources that could supply that, and in `alsoEndedBy`
@@ -19,8 +20,12 @@ export function waitOf(node: ShardingState, subject: WaitSubject): Wait | null {
   if (subject.kind === 'key') return node.role === 'server' ? handoverWait(node, subject.key) : null
   if (subject.kind !== 'request' || !('key' in subject.operation)) return null
   const { key } = subject.operation
-  if (node.role === 'controller')
-    return referral(node, subject, key, node.placement && lookUp(node, node.placement, key))
+  if (node.role === 'server') return serverWait(node, subject, key)
+  const owner = node.placement === null ? null : lookUp(node, node.placement, key)
+  return referral(node, subject, key, owner)
+}
+
+function serverWait(node: Server, request: RequestSubject, key: string): Wait | null {
   if (isServing(node, key)) return null
   const configuration = fromNodes([controllerOf(node.nodes)], ['Configured'])
   if (node.now === null)
@@ -29,9 +34,9 @@ export function waitOf(node: ShardingState, subject: WaitSubject): Wait | null {
   if (owner !== node.self) {
     // The last handover lets the node enter the next configuration, which may give it the key.
     const alsoEndedBy = fromNodes(awaitedBy(node), ['Handover'])
-    return { ...referral(node, subject, key, owner), alsoEndedBy }
+    return { ...referral(node, request, key, owner), alsoEndedBy }
   }
-  // SHARD-6. A key without a previous owner is served at once.
+  // SHARD-6: the node owns the key, but has not received it. It has a previous owner, or it would be served already.
   const from = previousOwnerOf(node, key)!
   const text = textFor('wait.sharding.handover', { node: node.self, key, from })
   return waiting(text, fromNodes([from], ['Handover'], { kind: 'key', key }), { rule: 'await-keys' })
@@ -48,6 +53,7 @@ function handoverWait(node: Server, key: string): Wait | null {
   return waiting(textFor('wait.sharding.nextConfiguration', values), sources, { rule: 'let-go' })
 }
 
+/** Redirects the request to the key's owner `to`, or refuses it if the key has none. */
 function referral({ self }: ShardingState, request: RequestSubject, key: string, to: NodeId | null): Wait {
   if (to === null)
     return refusing(textFor('wait.sharding.ownerless', { node: self, key }), [], { rule: 'wrap-around' })

@@ -4,6 +4,10 @@
  * The chain ends where the trace shows an obstacle, such as a crash or a partition. To "ask" a node is to call its
  * protocol's `waitOf` on its replayed state; no message is sent.
  *
+ * The trace shows two kinds of obstacle. A blockage stops all of a node's messages: it is down, paused, Byzantine or cut
+ * off. A hindrance only loses or delays some. A wait `refuses` if its node turns the request away instead of holding it,
+ * and has `refersTo` if the node redirects the client. Its `count` is set if the node collects answers, such as votes.
+ *
  * An example with two steps, or links of the chain:
  *
  *   1. n2 cannot lock the key, because transaction t1 holds it.   source: t1 on n2
@@ -81,8 +85,7 @@ export function followWait(attempts: Attempts, evidence: Evidence): WaitChain | 
   for (const { node, wait } of stated) {
     // A node that will never serve, such as a removed one, matters only while the client is with it.
     if (wait.sources.length === 0 && node !== lastAsked) continue
-    if (wait.refersTo === undefined)
-      return chainFrom({ node, wait }, evidence, new Set([keyOf(node, request)]), chainLengthMax)
+    if (wait.refersTo === undefined) return wholeChain({ node, wait }, request, evidence)
     // A redirect is trouble only if the client cannot follow it.
     const obstacle = log.blockage(request.client, wait.refersTo)
     if (obstacle === null) continue
@@ -95,7 +98,12 @@ export function followWait(attempts: Attempts, evidence: Evidence): WaitChain | 
 /** Follows a node's wait for a subject, whether or not a client is waiting for it. Null if the node states none. */
 export function followNodeWait(node: NodeId, subject: WaitSubject, evidence: Evidence): WaitChain | null {
   const wait = evidence.waitOf(node, subject)
-  return wait && chainFrom({ node, wait }, evidence, new Set([keyOf(node, subject)]), chainLengthMax)
+  return wait && wholeChain({ node, wait }, subject, evidence)
+}
+
+function wholeChain(first: StatedWait, subject: WaitSubject, evidence: Evidence): WaitChain {
+  const visited = new Set([questionKey(first.node, subject)])
+  return chainFrom(first, evidence, visited, chainLengthMax)
 }
 
 /** The nodes that could change a redirect, such as a view service, but are down or cut off themselves. */
@@ -134,15 +142,18 @@ function chainFrom(
   stepsLeft: number,
 ): WaitChain {
   const { node, wait } = stated
-  visited.add(JSON.stringify(wait.text))
+  visited.add(waitKey(wait))
   const sources = sourcesOf(stated, evidence)
   const endingHere = [stepOf(node, wait, sources)]
   const hasBlockedPeer = peersOf(wait).some((peer) => evidence.log.blockage(node, peer.node) !== null)
   // A source that is down or cut off is explanation enough.
   if (stepsLeft === 1 || hasBlockedPeer) return endingHere
 
-  // The remaining obstacles only lose or delay messages. A chain through another source that ends in an obstacle is
-  // preferred to them, and they are preferred to a chain without any.
+  // No source has a blockage. The result is then the first of these that exists:
+  // 1. a chain through a source without a hindrance, which ends in an obstacle;
+  // 2. this step alone, if one of its sources has a hindrance;
+  // 3. a longer chain without any obstacle, unless its next step is a mere redirect;
+  // 4. this step alone.
   const hindered = sources.filter(({ obstacle }) => obstacle !== null).map((source) => source.node)
   // Only a chain's last step has obstacles.
   const withoutObstacles = sources.map((source) => ({ node: source.node, obstacle: null }))
@@ -169,11 +180,11 @@ function visitSource(
   if (source.kind !== 'node' && source.kind !== 'holder') return null
   // A `holder`, such as the transaction that holds a lock, is on the waiting node itself.
   const node = source.kind === 'node' ? source.node : waiter.node
-  const question = keyOf(node, source.about)
+  const question = questionKey(node, source.about)
   if (visited.has(question)) return null
   visited.add(question)
   const wait = waitOf(node, source.about)
-  if (wait === null || visited.has(JSON.stringify(wait.text))) return null
+  if (wait === null || visited.has(waitKey(wait))) return null
   // A peer that waits in the same way, as for a leader, adds nothing.
   if (source.kind === 'node' && wait.kind === waiter.wait.kind) return null
   return { node, wait }
@@ -268,6 +279,7 @@ function clientChain(
     const { by, reason, to } = refusal
     if (by === client) return chainOf(client, 'withholds', { reason })
     if (isBackingOff) return chainOf(client, 'backsOff', { node: by })
+    // The client was redirected, but has not gone there.
     if (to) return chainOf(client, 'stays', { node: by, to })
     return chainOf(by, 'refused', { node: by, reason })
   }
@@ -277,7 +289,11 @@ function clientChain(
   return source.obstacle === null ? null : chainOf(client, 'asks', { node: lastAsked }, [source])
 }
 
-function keyOf(node: NodeId, subject: WaitSubject): string {
+function waitKey({ text }: Wait): string {
+  return JSON.stringify(text)
+}
+
+function questionKey(node: NodeId, subject: WaitSubject): string {
   if (subject.kind === 'request') return `${node} ${subject.client} ${subject.seq}`
   return `${node} ${JSON.stringify(subject)}`
 }
