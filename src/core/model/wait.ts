@@ -43,14 +43,24 @@ export type WaitSource =
   /** Another request from a client. */
   | { readonly kind: 'client' }
 
+export interface AnswerCount {
+  readonly has: number
+  readonly needs: number
+  /**
+   * Set unless every source adds one answer as soon as it is asked. A PBFT replica, for example, sends its Commit only after
+   * it has heard from a quorum itself. The sources that are within reach may then be too few, however many they are.
+   */
+  readonly isIndirect?: true
+}
+
 /** Plain data that shares nothing mutable with the node's state. */
 export interface Wait {
   /** Equal for all waits on the same condition, whatever their node, entry or count: `raft.copies`. */
   readonly kind: string
   /** A clause that begins with the node and has no full stop: `n2 needs 2 votes to lead term 3, and has 1`. */
   readonly text: CatalogueText
-  /** Set if the node collects answers, and each source can add one. The text has both numbers too. */
-  readonly count: { readonly has: number; readonly needs: number } | null
+  /** Set if the node collects answers. The text has both numbers too. */
+  readonly count: AnswerCount | null
   /** The rule that demands the wait: the id of one of `ProtocolInfo.rules`, if the protocol lists such a rule. */
   readonly rule: string | null
   /** Those who can supply what the node lacks. A node that has done so already is not listed. */

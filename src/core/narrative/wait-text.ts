@@ -57,7 +57,7 @@ export function obstaclesText(chain: WaitChain): CatalogueText | null {
  * or a delay does not count, because the trace shows it only afterwards, so the other sources may suffer from it too.
  */
 function canDoWithoutBlocked({ count, sources }: ChainStep): boolean {
-  if (count === null) return false
+  if (count === null || count.isIndirect) return false
   const unhindered = sources.filter(({ obstacle }) => obstacle === null)
   const outOfReach = sources.filter(
     ({ obstacle }) => obstacle !== null && outOfReachObstacles.includes(obstacle),

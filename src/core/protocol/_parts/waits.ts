@@ -3,7 +3,7 @@
  * supply that: other nodes, a timer, the disk, or the end of another wait of the same node.
  */
 import type { ClientId, NodeId } from '../../model/identity.ts'
-import type { RequestSubject, Wait, WaitSource, WaitSubject } from '../../model/wait.ts'
+import type { AnswerCount, RequestSubject, Wait, WaitSource, WaitSubject } from '../../model/wait.ts'
 import type { CatalogueText } from '../../text/catalogue-text.ts'
 
 type Details = Partial<Pick<Wait, 'count' | 'rule' | 'alsoEndedBy'>>
@@ -28,6 +28,11 @@ export function referring(
   details: Details = {},
 ): Wait {
   return { ...refusing(text, fromNodes([to], messages, request), details), refersTo: to }
+}
+
+/** The count of answers that the sources cannot give simply by being asked. */
+export function indirect(count: AnswerCount): AnswerCount {
+  return { ...count, isIndirect: true }
 }
 
 /**

@@ -14,7 +14,15 @@
 import type { NodeId } from '../../model/identity.ts'
 import type { RequestSubject, Wait, WaitSource, WaitSubject } from '../../model/wait.ts'
 import { textFor } from '../../text/catalogue-text.ts'
-import { fromDisk, fromNodes, fromNodesOrDisk, fromTimer, refusing, waiting } from '../_parts/waits.ts'
+import {
+  fromDisk,
+  fromNodes,
+  fromNodesOrDisk,
+  fromTimer,
+  indirect,
+  refusing,
+  waiting,
+} from '../_parts/waits.ts'
 import { digestOf, type PrePrepare } from './messages.ts'
 import { inWindow, isPrimary, primaryOf, sendersOf, type Entry, type PbftState } from './state.ts'
 
@@ -59,7 +67,7 @@ function prepareWait(state: PbftState, entry: Entry, { view, seq, digest, from }
   const missing = without(state.peers, [from, ...sendersOf(votes)])
   const text = textFor('wait.pbft.prepares', { node: state.self, seq, ...count })
   return waiting(text, fromNodes(missing, ['Prepare']), {
-    count,
+    count: indirect(count),
     rule: 'quorum',
     alsoEndedBy: viewChangeOrTransfer(state),
   })
@@ -81,7 +89,11 @@ function commitWait(state: PbftState, entry: Entry, { view, seq, digest }: PrePr
     })
   }
   const text = textFor('wait.pbft.commits', { node: state.self, seq, ...count })
-  return waiting(text, sources, { count, rule: 'commit', alsoEndedBy: viewChangeOrTransfer(state) })
+  return waiting(text, sources, {
+    count: indirect(count),
+    rule: 'commit',
+    alsoEndedBy: viewChangeOrTransfer(state),
+  })
 }
 
 /**
@@ -124,7 +136,7 @@ function voucherWait(state: PbftState, digest: string): Wait | null {
   return waiting(
     textFor('wait.pbft.vouchers', { node: state.self, ...count }),
     [{ kind: 'client' }, ...fromNodes(without(state.peers, [...vouchers]), ['Forward'])],
-    { count, rule: 'signed' },
+    { count: indirect(count), rule: 'signed' },
   )
 }
 
@@ -152,7 +164,7 @@ function viewChangeWait(state: PbftState): Wait {
     const count = { has: askers.length, needs: quorum }
     const text = textFor('wait.pbft.viewChanges', { node: self, view, ...count })
     return waiting(text, fromNodes(without(peers, askers), ['ViewChange']), {
-      count,
+      count: indirect(count),
       rule: 'carry-over',
       alsoEndedBy,
     })

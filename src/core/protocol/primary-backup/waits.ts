@@ -9,7 +9,7 @@
 import type { NodeId } from '../../model/identity.ts'
 import type { RequestSubject, Wait, WaitSource, WaitSubject } from '../../model/wait.ts'
 import { textFor } from '../../text/catalogue-text.ts'
-import { fromNodes, fromTimer, isFor, referring, refusing, waiting } from '../_parts/waits.ts'
+import { fromNodes, fromTimer, indirect, isFor, referring, refusing, waiting } from '../_parts/waits.ts'
 import { hasHealthyPrimary, viewServiceOf } from './membership.ts'
 import type { PendingReply, PrimaryBackupState, Progress, Server, ViewService } from './state.ts'
 
@@ -48,7 +48,7 @@ function backupsWait(node: Server, { index, round }: PendingReply): Wait {
     const text = textFor('wait.primary-backup.tooFewBackups', { node: self, needs, backups })
     const spares = otherServers(node).filter((server) => !volatile.progress.has(server))
     const sources = [...answers, newView(node), ...fromNodes(spares, ['Replicated'])]
-    return waiting(text, sources, { count, rule, alsoEndedBy: timeout })
+    return waiting(text, sources, { count: indirect(count), rule, alsoEndedBy: timeout })
   }
   const text = lacksRecord
     ? textFor('wait.primary-backup.copies', { node: self, index, ...count })
