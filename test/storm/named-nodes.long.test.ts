@@ -65,7 +65,7 @@ test.each(
         workload: { ...register, clients: 4, mix: { read: 92, write: 8, cas: 0 } },
         faults: [{ kind: 'partition', shape: 'isolate', target: 'leader', clients: 'home', ...during }],
       },
-      /^Two primaries: n3 went on serving after n4 had replaced it\. Caused by/,
+      /^Two primaries: n3 went on serving after n4 had replaced it\. At [\d.]+ s, n3 answered .* without .* No node had sent it to n3\. Caused by/,
     ],
     [
       'an outage begins when the reads lose their quorum too',

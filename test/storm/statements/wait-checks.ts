@@ -32,7 +32,10 @@ export function checkWait(
   const isStoppedBy = (node: string, kind: 'crashed' | 'paused'): boolean =>
     run.isStopped(node, atUs) && run.events(kind).some((event) => event.node === node && event.timeUs <= atUs)
   const holds: Record<string, (node: string) => boolean> = {
-    down: (node) => isStoppedBy(node, 'crashed'),
+    // A node can crash and restart in one instant, and a request that fails between the two events finds it down.
+    down: (node) =>
+      isStoppedBy(node, 'crashed') ||
+      run.events('crashed').some((event) => event.node === node && event.timeUs === atUs),
     paused: (node) => isStoppedBy(node, 'paused'),
     byzantine: (node) => hasFault(node, 'byzantine'),
     'slow-node': (node) => hasFault(node, 'slow-node'),

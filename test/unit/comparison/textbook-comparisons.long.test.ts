@@ -51,7 +51,8 @@ const lessons: readonly Lesson[] = [
     name: 'raft-against-two-phase-commit',
     path: 'protocol',
     values: ['raft', 'two-phase-commit'],
-    headline: /^With Two-phase commit, availability is [45]\d\.\d % instead of 100\.0 %\.$/,
+    headline:
+      /^With Two-phase commit, availability is [45]\d\.\d % instead of 100\.0 %\. With Two-phase commit, \d\d\.\d % of the requests are refused or aborted instead of \d\.\d %\.$/,
   },
   {
     name: 'cluster-sizes',
