@@ -280,6 +280,16 @@ type LabCheckKind =
   /** The same quantity, divided by its value in the `against` run, lies within bounds. */
   | ({ readonly kind: 'ratio' } & Quantity & Bounds)
 
+/** The checks of how the cluster serves while a fault lasts. */
+export const serviceCheckKinds: readonly LabCheck['kind'][] = [
+  'fail-over',
+  'served-after-fault',
+  'minority-silent',
+  'majority-served',
+  'blocked',
+  'down',
+]
+
 /** The student crashed a node while each of these tables had a row on its disk, and restarted it. */
 export interface RestartCheck {
   readonly kind: 'restarted'

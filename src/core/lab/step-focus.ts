@@ -3,7 +3,7 @@ import { canonicalJson } from '../base/canonical-json.ts'
 import type { Json } from '../base/json.ts'
 import { labMetrics, type LabMeasure } from '../measure/metric-keys.ts'
 import { metrics, type MetricName } from '../measure/metrics.ts'
-import type { ExperimentStep, LabCheck, LabStep } from './lab.ts'
+import { serviceCheckKinds, type ExperimentStep, type LabCheck, type LabStep } from './lab.ts'
 import type { Quantity } from './quantity.ts'
 import { restartChecksOf } from './restart-check.ts'
 
@@ -24,14 +24,6 @@ export interface CheckedFigure {
   readonly hasBaseline: boolean
 }
 
-const serviceChecks: readonly LabCheck['kind'][] = [
-  'fail-over',
-  'served-after-fault',
-  'minority-silent',
-  'majority-served',
-  'blocked',
-  'down',
-]
 /** These are not in the table of metrics, which gives the topic of all other measures. */
 const serviceMeasures: readonly LabMeasure[] = [
   'definitePercent',
@@ -43,48 +35,65 @@ const serviceMeasures: readonly LabMeasure[] = [
 const settingMeasures: readonly LabMeasure[] = ['operations', 'nodes']
 
 export function stepFocus(steps: readonly LabStep[], step: ExperimentStep): StepFocus {
-  const hasBothCurves = restartChecksOf(step).length > 0 && !isIdle(step)
-  const isAboutData =
-    hasBothCurves || step.checks.some((check) => check.kind === 'verdict' || topicOf(check) === 'consistency')
-  const isAboutService =
-    hasBothCurves ||
-    step.checks.some((check) => serviceChecks.includes(check.kind) || topicOf(check) === 'availability')
   const experiments = steps.filter((other) => other.kind === 'experiment')
-  const own = figureChecksOf(step)
-  const compared = experiments
-    .filter(({ against }) => against === step.id)
-    .flatMap(({ checks }) => checks.filter((check) => check.kind === 'ratio'))
-  // A step without a subject of its own is the baseline of a later one, or only asks that something happens.
-  const shown =
-    own.length > 0 || isAboutData || isAboutService
-      ? own
-      : compared.length > 0
-        ? compared
-        : numberChecksOf(step)
+  const { isAboutData, isAboutService } = topicsOf(step)
+  const shown = shownChecksOf(step, experiments, isAboutData || isAboutService)
   const quantities = [...new Map(shown.map((check) => [keyOf(check), quantityIn(check)])).values()]
-  const earlier = experiments.slice(
-    0,
-    experiments.findIndex(({ id }) => id === step.id),
-  )
-  const baseline =
-    experiments.find(({ id }) => id === step.against) ??
-    earlier.findLast((other) => quantities.some((quantity) => hasFigure(other, quantity)))
+  const baseline = quantities.length === 0 ? undefined : baselineOf(step, experiments, quantities)
   const figures = quantities.map((quantity) => ({
     quantity,
     checks: numberChecksOf(step).filter((check) => keyOf(check) === keyOf(quantity)),
     hasBaseline: baseline !== undefined && (step.against !== null || hasFigure(baseline, quantity)),
   }))
   // A step that only asks for a fault is about all that the fault does.
-  const isOpen = !isAboutData && !isAboutService && figures.length === 0
+  const hasNoSubject = !isAboutData && !isAboutService && figures.length === 0
   return {
-    isAboutData: isAboutData || isOpen,
-    isAboutService: isAboutService || isOpen,
+    isAboutData: isAboutData || hasNoSubject,
+    isAboutService: isAboutService || hasNoSubject,
     figures,
-    baseline:
-      baseline === undefined || figures.length === 0
-        ? null
-        : { step: baseline, number: steps.indexOf(baseline) + 1 },
+    baseline: baseline === undefined ? null : { step: baseline, number: steps.indexOf(baseline) + 1 },
   }
+}
+
+function topicsOf(step: ExperimentStep): Pick<StepFocus, 'isAboutData' | 'isAboutService'> {
+  const restartsUnderLoad = restartChecksOf(step).length > 0 && !isIdle(step)
+  const checksData = (check: LabCheck): boolean =>
+    check.kind === 'verdict' || topicOf(check) === 'consistency'
+  const checksService = (check: LabCheck): boolean =>
+    serviceCheckKinds.includes(check.kind) || topicOf(check) === 'availability'
+  return {
+    isAboutData: restartsUnderLoad || step.checks.some(checksData),
+    isAboutService: restartsUnderLoad || step.checks.some(checksService),
+  }
+}
+
+/** The checks whose quantities are shown as the step's figures. */
+function shownChecksOf(
+  step: ExperimentStep,
+  experiments: readonly ExperimentStep[],
+  hasTopic: boolean,
+): NumberCheck[] {
+  const own = figureChecksOf(step)
+  if (own.length > 0 || hasTopic) return own
+  // A step without a subject of its own is the baseline of a later one, or only asks that something happens.
+  const comparedLater = experiments
+    .filter(({ against }) => against === step.id)
+    .flatMap(({ checks }) => checks.filter((check) => check.kind === 'ratio'))
+  return comparedLater.length > 0 ? comparedLater : numberChecksOf(step)
+}
+
+/** The step that `against` names, or else the nearest earlier one that checks one of these quantities. */
+function baselineOf(
+  step: ExperimentStep,
+  experiments: readonly ExperimentStep[],
+  quantities: readonly Quantity[],
+): ExperimentStep | undefined {
+  const position = experiments.findIndex(({ id }) => id === step.id)
+  const earlier = experiments.slice(0, position)
+  return (
+    experiments.find(({ id }) => id === step.against) ??
+    earlier.findLast((other) => quantities.some((quantity) => hasFigure(other, quantity)))
+  )
 }
 
 /** Whether the clients send only the requests that the step scripts or the student types. */

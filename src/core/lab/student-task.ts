@@ -3,7 +3,7 @@
  * which require a fault that its experiment does not schedule. This file derives that.
  */
 import type { Fault } from '../model/fault.ts'
-import type { ExperimentStep, LabCheck, LabStep } from './lab.ts'
+import { serviceCheckKinds, type ExperimentStep, type LabCheck, type LabStep } from './lab.ts'
 
 /** The part of a step that decides which of a run's faults it is about. */
 export interface StudentTask {
@@ -31,17 +31,8 @@ export function isHandsOn(step: LabStep | null): boolean {
   return endsFaultByHand || askedFaults(step).length > 0
 }
 
-const lastingFaultChecks: readonly LabCheck['kind'][] = [
-  'fail-over',
-  'served-after-fault',
-  'minority-silent',
-  'majority-served',
-  'blocked',
-  'down',
-]
-
 /** Whether the check is about the time in which a fault lasts. */
 export function needsLastingFault(check: LabCheck): boolean {
   const countsDuringFault = 'during' in check && check.during !== 'run'
-  return countsDuringFault || lastingFaultChecks.includes(check.kind)
+  return countsDuringFault || serviceCheckKinds.includes(check.kind)
 }

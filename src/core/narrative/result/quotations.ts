@@ -24,9 +24,9 @@ export function unusualNotes({ said, saidWithoutFaults }: Measures): readonly Qu
 }
 
 /**
- * The two notes that a list of quotations keeps before all others. The first is the earliest of those that are at least half as frequent as any,
- * since later ones tend to be its consequences. The second is the earliest with another reason. What is first said in
- * the last tenth of the period tells how it ended, and not why it began.
+ * The two notes that a list of quotations keeps before all others. The first is the earliest of those that are at least
+ * half as frequent as any, since later ones tend to be its consequences. The second is the earliest with another reason.
+ * What is first said in the last tenth of the period tells how it ended, and not why it began.
  */
 export function leadingNotes(measures: Measures): readonly Quotation[] {
   const { said } = measures
