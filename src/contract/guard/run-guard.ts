@@ -194,7 +194,7 @@ const chainStep = record({
   node: text(40, 1),
   kind: text(200, 1),
   text: catalogueTextGuard,
-  count: v.nullable(record({ has: count, needs: count, isIndirect: v.optional(v.literal(true)) })),
+  count: v.nullable(record({ has: count, needs: count, isIndirect: v.exactOptional(v.literal(true)) })),
   rule: v.nullable(text(200)),
   sources: list(
     record({

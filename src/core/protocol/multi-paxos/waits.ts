@@ -125,7 +125,7 @@ function followerWait(state: PaxosState, request: RequestSubject): Wait {
   return refusing(textFor('wait.multi-paxos.noLeader', { node }), sources, { alsoEndedBy })
 }
 
-type Count = NonNullable<Wait['count']>
+type Count = { readonly has: number; readonly needs: number }
 
 /** `voters` is a bit set of the nodes that have answered. */
 function tallyOf(state: PaxosState, { voters, count }: Tally): { count: Count; missing: NodeId[] } {
