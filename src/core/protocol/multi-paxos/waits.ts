@@ -35,7 +35,7 @@ export function waitOf(state: PaxosState, subject: WaitSubject): Wait | null {
 
 /**
  * A read first waits until a quorum confirms the leader. Then it waits, like a write, for the votes on the first open
- * slot.
+ * slot. A request that the leader does not hold yet has a wait only if the leader would refuse it.
  */
 function leaderWait(state: PaxosState, leadership: Leadership, request: RequestSubject): Wait | null {
   const node = state.self
@@ -55,28 +55,41 @@ function leaderWait(state: PaxosState, leadership: Leadership, request: RequestS
     const text = textFor('wait.multi-paxos.votes', { node, slot, ...count })
     return waiting(text, fromNodesOrDisk(node, missing, ['Accepted']), { count, alsoEndedBy })
   }
-  // The leader does not hold the request. It refuses one that needs a quorum while it hears from none.
-  const skipsLog = isReadOnly(request.operation) && state.settings.reads === 'index'
-  const needsQuorum = !skipsLog || state.rules.confirmsReads
-  if (!needsQuorum || !isIsolated(state, leadership)) return null
+  const isRefused = isIsolated(state, leadership) && needsQuorum(state, request)
+  return isRefused ? isolatedWait(state, leadership, alsoEndedBy) : null
+}
+
+/** Every request needs one, except a read that skips the log while an injected bug leaves out its confirmation. */
+function needsQuorum({ settings, rules }: PaxosState, { operation }: RequestSubject): boolean {
+  const skipsLog = isReadOnly(operation) && settings.reads === 'index'
+  return skipsLog ? rules.confirmsReads : true
+}
+
+/** A leader that has not heard from a quorum for a while refuses new requests, until one confirms a further round. */
+function isolatedWait(state: PaxosState, leadership: Leadership, alsoEndedBy: readonly WaitSource[]): Wait {
+  const node = state.self
   const { count, sources } = confirmationsOf(state, leadership, leadership.confirmedRound + 1)
   return refusing(textFor('wait.multi-paxos.isolated', { node, ...count }), sources, { count, alsoEndedBy })
 }
 
-/** MPAXOS-9: slots are executed in order, so the first open one holds up the request's own. */
+/**
+ * The slot whose votes the request waits for. MPAXOS-9: slots are executed in order, so that is the first open one. Under
+ * the injected bug `executes-past-a-gap`, it is the request's own.
+ */
 function blockingSlotOf(
   { durable, volatile, rules }: PaxosState,
   { votes }: Leadership,
   request: RequestSubject,
 ): number {
+  const firstOpenSlot = volatile.executed + 1
   const requestSlot = [...votes.keys()].find((slot) => {
     const command = durable.slots.get(slot)?.command ?? null
     return command !== null && isFor(request, command)
   })
-  // The correct rule gives the request's slot only if it is the next in order. An injected bug may skip open slots.
-  const next =
-    requestSlot === undefined ? null : rules.nextToExecute(volatile.executed, new Set([requestSlot]))
-  return next ?? volatile.executed + 1
+  if (requestSlot === undefined) return firstOpenSlot
+  // Asks the rule in force, which may be the bug: if only the request's slot were chosen, would it be executed?
+  const runsOnceChosen = rules.nextToExecute(volatile.executed, new Set([requestSlot])) === requestSlot
+  return runsOnceChosen ? requestSlot : firstOpenSlot
 }
 
 /** MPAXOS-5: a candidate needs a quorum of promises, and then the chosen slots that it has missed. */
@@ -127,7 +140,10 @@ function followerWait(state: PaxosState, request: RequestSubject): Wait {
 
 type Count = { readonly has: number; readonly needs: number }
 
-/** `voters` is a bit set of the nodes that have answered. */
+/**
+ * `voters` is a bit set of the nodes that have answered, and `missing` lists those whose answer would raise the count.
+ * Under the injected bug `counts-an-answer-twice`, that is every node.
+ */
 function tallyOf(state: PaxosState, { voters, count }: Tally): { count: Count; missing: NodeId[] } {
   const missing = state.nodes.filter((node) => state.rules.isNewAnswer(voters, bitOf(state, node)))
   return { count: { has: count, needs: state.quorum }, missing }

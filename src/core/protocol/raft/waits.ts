@@ -60,10 +60,7 @@ function copiesWait(node: RaftNode, leadership: Leadership, index: number): Wait
  */
 function leaderWait(node: RaftNode, leadership: Leadership, request: RequestSubject): Wait | null {
   if (skipsLog(node, request)) {
-    const id = node.rules.readId(request.client, request.seq, 0)
-    const read = leadership.reads.find(({ reader }) =>
-      reader.kind === 'client' ? isFor(request, reader) : reader.id === id,
-    )
+    const read = pendingReadOf(node, leadership, request)
     return read === undefined ? null : readWait(node, leadership, read)
   }
   const index = unappliedIndexOf(node, request)
@@ -74,6 +71,20 @@ function leaderWait(node: RaftNode, leadership: Leadership, request: RequestSubj
     textFor('wait.raft.transfer', { node: node.self, to }),
     fromNodes([to], ['AppendResponse', 'RequestVote']),
     { alsoEndedBy: [fromTimer('transfer')] },
+  )
+}
+
+/** The leader has a read either from its client, or from a follower, which names it only by an id. */
+function pendingReadOf(
+  node: RaftNode,
+  { reads }: Leadership,
+  request: RequestSubject,
+): PendingRead | undefined {
+  // The id is made of the client and `seq`. Only an injected bug uses the follower's count of reads, which is unknown here.
+  const unknownReadCount = 0
+  const forwardedId = node.rules.readId(request.client, request.seq, unknownReadCount)
+  return reads.find(({ reader }) =>
+    reader.kind === 'client' ? isFor(request, reader) : reader.id === forwardedId,
   )
 }
 
@@ -92,7 +103,8 @@ function confirmationWait(node: RaftNode, leadership: Leadership, read: PendingR
   const details = { count, rule: 'confirm-read', alsoEndedBy }
   const responses = fromNodes(missing, ['HeartbeatResponse'])
   if (count.has < count.needs) return waiting(text, responses, details)
-  // A quorum that became complete without a response is counted at the next heartbeat, or at any response.
+  // The quorum is complete, but the leader has not noticed: a change of members has, for example, removed a silent voter.
+  // The leader counts again only when it sends a heartbeat or gets a response to one.
   const anyResponse = fromNodes([...leadership.progress.keys()], ['HeartbeatResponse'])
   return waiting(text, [...responses, fromTimer('heartbeat')], {
     ...details,
@@ -195,27 +207,36 @@ interface Tally {
   readonly missing: readonly NodeId[]
 }
 
-/**
- * Counts the durable copies of an entry that the leader knows of, and names the nodes that could add one. During a change
- * of members, the count is that of the configuration which still lacks its quorum.
- */
+/** Counts the durable copies of an entry that the leader knows of, and names the nodes that could add one. */
 function copiesOf(
   node: RaftNode,
   leadership: Leadership,
   index: number,
 ): Pick<Tally, 'count'> & { readonly sources: WaitSource[] } {
+  const { count, missing } = commitTallyOf(node, leadership, index)
+  return { count, sources: fromNodesOrDisk(node.self, missing, ['AppendResponse', 'InstallResponse']) }
+}
+
+/**
+ * An entry usually needs one quorum, of the newest configuration. RAFT-22: if the members were changed after the entry,
+ * it also needs a quorum of its own configuration, unless it commits together with that change.
+ */
+function commitTallyOf(node: RaftNode, leadership: Leadership, index: number): Tally {
   const matchOf = (voter: NodeId): number =>
     voter === node.self ? leadership.selfMatch : (leadership.progress.get(voter)?.match ?? 0)
-  const stores = (voter: NodeId): boolean => matchOf(voter) >= index
+  const storesEntry = (voter: NodeId): boolean => matchOf(voter) >= index
   const newest = node.configurations.at(-1)!
-  const inNewest = tallyOf(node, newest.configuration, stores)
-  // RAFT-22: an entry before the newest configuration needs a quorum of its own too, until the newest is committed.
-  const atEntry = tallyOf(node, configurationAt(node, index), stores)
-  const lacksNewest = allVoters(newest.configuration).filter((voter) => matchOf(voter) < newest.index)
-  // So a voter that lacks the newest configuration's own entry can also end the wait for an earlier entry.
-  const missing = [...inNewest.missing, ...atEntry.missing, ...(index < newest.index ? lacksNewest : [])]
-  const { count } = inNewest.count.has < inNewest.count.needs ? inNewest : atEntry
-  return { count, sources: fromNodesOrDisk(node.self, missing, ['AppendResponse', 'InstallResponse']) }
+  const inNewest = tallyOf(node, newest.configuration, storesEntry)
+  if (index >= newest.index) return inNewest
+
+  const inOwn = tallyOf(node, configurationAt(node, index), storesEntry)
+  const lacksNewestQuorum = inNewest.count.has < inNewest.count.needs
+  const withoutEntry = [...inNewest.missing, ...inOwn.missing]
+  const withoutChange = allVoters(newest.configuration).filter((voter) => matchOf(voter) < newest.index)
+  return {
+    count: lacksNewestQuorum ? inNewest.count : inOwn.count,
+    missing: [...new Set([...withoutEntry, ...withoutChange])],
+  }
 }
 
 /** In a joint configuration, it counts the half that lacks its quorum. */
