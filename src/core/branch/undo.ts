@@ -2,9 +2,13 @@
  * The logic of Undo. A run cannot be rewound, so Undo starts a new run that continues the old one from just before the
  * user's last move. This file finds that moment, and builds the experiment without the user's later moves.
  *
- * A move is a fault, a heal or an intervention, and a run records a `MoveRow` for each. An experiment lists its
- * interventions as `deeds`. A move "enters" the run at the position in the trace from which a continued run must include
- * it.
+ * A move is a fault, a heal or an intervention. An experiment lists its moves as entries of `faults` and of `deeds` (the
+ * interventions), and a run records a `MoveRow` for each. A row has up to two positions in the trace:
+ *
+ * - Its acceptance by the driver, at `row.timeUs`. `row.seq` is the last event before that.
+ * - Its own event, once the move has taken effect.
+ *
+ * One of the two is the move's start. A run that is continued from there or later keeps the move.
  */
 import { withExplicitFaults } from '../experiment/all-faults.ts'
 import { type Experiment, driverCapabilities } from '../experiment/experiment.ts'
@@ -38,41 +42,46 @@ export interface ManualMove {
   readonly before: RunMoment
 }
 
-/**
- * The move's event, if the move enters the run there. Null if it enters earlier, when the driver accepted it. That is so
- * if it has no event, or if it had to wait for its node, because later moves may then have overtaken it.
- */
-function enteringEvent(row: MoveRow): ReturnType<typeof eventPositionOf> {
-  const event = eventPositionOf(row)
-  if (event === null || receiverOf(row) === null) return event
-  const hasWaited = event.timeUs > row.timeUs || event.seq > row.seq + 1
-  return hasWaited ? null : event
+/** A move starts at its own event if it has one and did not wait for it, and otherwise at its acceptance. */
+export function startOf(row: MoveRow): Pick<MoveRow, 'seq' | 'timeUs'> {
+  return promptEventOf(row) ?? row
 }
 
-/** The position in the trace at which the move enters the run. A run that is continued from there or later keeps it. */
-export function entryOf(row: MoveRow): Pick<MoveRow, 'seq' | 'timeUs'> {
-  return enteringEvent(row) ?? row
+/** Null if the move has no event, or if it had to wait for its node, because later moves may then have overtaken it. */
+function promptEventOf(row: MoveRow): ReturnType<typeof eventPositionOf> {
+  const event = eventPositionOf(row)
+  if (event === null) return null
+  const isForNode = receiverOf(row) !== null
+  const firstSeqAfterAcceptance = row.seq + 1
+  const isDelayed = event.timeUs > row.timeUs || event.seq > firstSeqAfterAcceptance
+  return isForNode && isDelayed ? null : event
 }
 
 export function isMadeBefore(row: MoveRow, moment: RunMoment): boolean {
-  return isBefore(entryOf(row), moment)
+  return isBefore(startOf(row), moment)
 }
 
-/** The user's moves, in the order in which they enter the run. */
+/** The user's moves, in the order of their starts. */
 export function manualRows(rows: readonly MoveRow[]): MoveRow[] {
   return rows
     .filter(({ isManual }) => isManual)
-    .sort((a, b) => entryOf(a).timeUs - entryOf(b).timeUs || entryOf(a).seq - entryOf(b).seq)
+    .sort((a, b) => startOf(a).timeUs - startOf(b).timeUs || startOf(a).seq - startOf(b).seq)
 }
 
-/** The moment from which a run continues without that move. */
+/**
+ * The moment from which a run continues without that move. A moment includes what lies at or before both its `atUs` and
+ * its `seq`, so one of the two must be less than at the move's start.
+ */
 export function momentBefore(row: MoveRow, { experiment, parent }: Omit<SteeredRun, 'moveRows'>): RunMoment {
-  const event = enteringEvent(row)
+  const event = promptEventOf(row)
+  // An acceptance shares its `seq` with the event before it, which must stay. So only an earlier time excludes the move.
   if (event === null) return { atUs: Math.max(0, row.timeUs - 1), seq: row.seq }
+  const previousSeq = event.seq - 1
+  const driver = driverAt({ driver: experiment.driver, segments: segmentsOf(parent) }, event)
   // The simulator gives a move a microsecond of its own, in which other events may precede the move's. The moment must lie
   // before that whole microsecond.
-  const driver = driverAt({ driver: experiment.driver, segments: segmentsOf(parent) }, event)
-  return { atUs: event.timeUs - (driverCapabilities[driver].hasVirtualTime ? 1 : 0), seq: event.seq - 1 }
+  if (driverCapabilities[driver].hasVirtualTime) return { atUs: event.timeUs - 1, seq: previousSeq }
+  return { atUs: event.timeUs, seq: previousSeq }
 }
 
 /** The rows as they were at that moment. */
@@ -88,8 +97,7 @@ export function rowsUpTo(rows: readonly MoveRow[], moment: RunMoment): MoveRow[]
 
 /** The moves that the user has made in this run itself, and not in the run that it continues. */
 export function ownMoves({ experiment, parent, moveRows }: SteeredRun): BranchDifference {
-  const beginning = { atUs: parent?.atUs ?? -1, seq: segmentsOf(parent).at(-1)?.untilSeq ?? 0 }
-  const newRows = manualRows(moveRows).filter((row) => !isMadeBefore(row, beginning))
+  const newRows = manualRows(moveRows).filter((row) => !isInherited(row, parent))
   const { faults } = withExplicitFaults(experiment)
   const rows = rowsOfEntries(faults, moveRows)
   const faultsWith = (kind: 'fault' | 'heal'): BranchDifference['added'] => {
@@ -102,6 +110,13 @@ export function ownMoves({ experiment, parent, moveRows }: SteeredRun): BranchDi
     healed: faultsWith('heal'),
     deeds: newRows.flatMap((row) => (row.kind === 'intervention' ? row.action : [])),
   }
+}
+
+/** Whether the move was made in the parent, before the moment from which this run continues it. */
+function isInherited(row: MoveRow, parent: RunParent | undefined): boolean {
+  if (parent === undefined) return false
+  const lastCopiedSeq = segmentsOf(parent).at(-1)?.untilSeq ?? 0
+  return isMadeBefore(row, { atUs: parent.atUs, seq: lastCopiedSeq })
 }
 
 /** The experiment without the user's moves after that moment. `rows` are those of the whole run. */

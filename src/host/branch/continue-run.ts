@@ -4,9 +4,9 @@ import { type RunParent, segmentsOf } from '../../core/branch/branch.ts'
 import { FaultProgress, unreadDamage } from '../../core/branch/fault-progress.ts'
 import {
   type ManualRecord,
-  entryOf,
   manualRows,
   rowsUpTo,
+  startOf,
   withoutLaterMoves,
 } from '../../core/branch/undo.ts'
 import type { CuttingReplayer } from '../../core/branch/cutting-replayer.ts'
@@ -87,7 +87,7 @@ function lastMoment(run: WrittenRun): RunMoment {
   const workloadUs = Math.round(experiment.durationSeconds * 1_000_000)
   const endUs = manual?.pausedUs ?? Math.min(recordedUs, workloadUs - earlyUsMax)
   const lastMove = manualRows(moveRowsOf(run)).at(-1)
-  const latestUs = Math.max(endUs, parent?.atUs ?? 0, lastMove === undefined ? 0 : entryOf(lastMove).timeUs)
+  const latestUs = Math.max(endUs, parent?.atUs ?? 0, lastMove === undefined ? 0 : startOf(lastMove).timeUs)
   // A recovered run ends with its last event, which may be before the pause that it was in.
   return { atUs: Math.min(latestUs, workloadUs, durationUs ?? Infinity) }
 }
