@@ -16,8 +16,8 @@ export function endsStep(event: TraceEvent): event is StepInput {
  * Where a step ends, given the events that are `later` than the playhead; null if they have no delivery or timeout.
  *
  * - Usually at the first delivery or timeout.
- * - If the delivered message is itself sent among these events, just after the sending, so that the user sees it in
- *   flight.
+ * - If the delivered message is itself sent among these events, the step stops short, so that the user sees it in flight.
+ *   A paused cluster runs everything before that delivery, so the step ends at the last send of any message before it.
  * - On a live node, after the syncs and messages with which the node responds, because it makes them in the same turn.
  */
 export function stepEndUs(
@@ -26,16 +26,18 @@ export function stepEndUs(
 ): number | null {
   const input = later.find(endsStep)
   if (input === undefined) return null
-  const sends = later.filter((event) => event.kind === 'sent').filter(({ timeUs }) => timeUs < input.timeUs)
-  const endingIds = messagesEndingAt(input.timeUs, later)
-  const sendsEndingMessage = sends.some(({ id }) => endingIds.includes(id))
-  if (sendsEndingMessage) return sends.at(-1)!.timeUs
+  const sendsBeforeInput = later
+    .filter((event) => event.kind === 'sent')
+    .filter(({ timeUs }) => timeUs < input.timeUs)
+  const arrivingIds = messagesArrivingAt(input.timeUs, later)
+  const wouldSkipFlight = sendsBeforeInput.some(({ id }) => arrivingIds.includes(id))
+  if (wouldSkipFlight) return sendsBeforeInput.at(-1)!.timeUs
   const node = input.kind === 'fired' ? input.node : input.to
   return isLive(input) && !isClient(node) ? turnEndUs(node, input, later) : input.timeUs
 }
 
 /** The ids of the messages that are delivered or dropped at that time. */
-function messagesEndingAt(timeUs: number, events: readonly TraceEvent[]): number[] {
+function messagesArrivingAt(timeUs: number, events: readonly TraceEvent[]): number[] {
   return events
     .filter(endsStep)
     .flatMap((event) => (event.kind !== 'fired' && event.timeUs === timeUs ? event.id : []))
