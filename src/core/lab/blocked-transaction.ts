@@ -13,6 +13,11 @@ import type { BlockedTransaction, Evidence } from './evidence.ts'
 import type { LabRunData } from './run-data.ts'
 import type { Span } from './unavailable-keys.ts'
 
+interface NodeCrash {
+  readonly node: string
+  readonly atUs: number
+}
+
 export function blockedMsOf({ fromUs, untilUs }: Blockage): number {
   return Math.round((untilUs - fromUs) / 1000)
 }
@@ -71,26 +76,39 @@ function notesAbout(node: string, about: string, { narratedEvents }: LabRunData)
 }
 
 /**
- * Says whether a crashed node's tables of transactions have a row for the step's transaction. Null if it has no such
- * table, if the row may be among those that are not at hand, or if the crash is not the one that left it in doubt.
- * `crashes` are all those of the run.
+ * Says whether a crashed node had a row on disk for the step's transaction. `crash.tables` has the last few rows of each
+ * table that has any, and `crashes` are all those of the run. Null if the crash is not the one to ask about, if the node
+ * has no table of transactions, or if the row may be among the earlier ones.
  */
 export function transactionOnDiskText(
   subject: Evidence | null,
-  crash: { readonly node: string; readonly atUs: number; readonly tables: readonly TableTail[] },
-  crashes: readonly { readonly node: string; readonly atUs: number }[] = [],
+  crash: NodeCrash & { readonly tables: readonly TableTail[] },
+  crashes: readonly NodeCrash[] = [],
 ): CatalogueText | null {
-  if (subject?.kind !== 'transaction') return null
-  const isLaterCrash = subject.outcome !== null && crash.atUs > subject.outcome.atUs
-  const isEarlierCrash = crashes.some(
-    ({ node, atUs }) => node === crash.node && crash.atUs < atUs && atUs <= subject.atUs,
-  )
-  if (isLaterCrash || isEarlierCrash) return null
+  if (subject?.kind !== 'transaction' || !mayHaveBlocked(crash, subject, crashes)) return null
+  const tables = crash.tables.filter(isTransactionTable)
+  if (tables.length === 0) return null
   const values = { txid: subject.txid, node: subject.node, crashed: crash.node }
-  const tables = crash.tables.filter(({ rows }) => rows.every(({ key }) => isTxid(key)))
   const holder = tables.find(({ rows }) => rows.some(({ key }) => key === subject.txid))
   if (holder !== undefined) return textFor('labStep.evidence.row', { ...values, table: holder.table })
-  const hasAllRows = tables.every(({ rows, rowCount }) => rows.length === rowCount)
-  if (tables.length === 0 || !hasAllRows) return null
+  const mayHideRow = tables.some(({ rows, rowCount }) => rows.length !== rowCount)
+  if (mayHideRow) return null
   return textFor('labStep.evidence.noRow', { ...values, tables: tables.map(({ table }) => table).join(', ') })
+}
+
+/** A crash is ruled out if it came after the blockage had ended, or if its node crashed again before the blockage began. */
+function mayHaveBlocked(
+  crash: NodeCrash,
+  { atUs: blockedUs, outcome }: BlockedTransaction,
+  crashes: readonly NodeCrash[],
+): boolean {
+  const isAfterBlockage = outcome !== null && crash.atUs > outcome.atUs
+  if (isAfterBlockage) return false
+  const laterCrashes = crashes.filter(({ node, atUs }) => node === crash.node && atUs > crash.atUs)
+  return laterCrashes.every(({ atUs }) => atUs > blockedUs)
+}
+
+/** A tail always has rows, so their keys tell what the table holds. */
+function isTransactionTable({ rows }: TableTail): boolean {
+  return rows.every(({ key }) => isTxid(key))
 }

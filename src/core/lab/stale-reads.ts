@@ -27,7 +27,8 @@ export function staleReadsIn(
   // The meter reports a read while it observes that read's completion. The loop then pairs the two.
   const judged: JudgedRead[] = []
   const meter = new ConsistencyMeter({ workload: run.experiment.workload.kind }, Infinity, (read) => {
-    if (read.isWrong && read.callUs >= fromUs) judged.push(read)
+    const isStale = read.missedUs !== undefined
+    if (isStale && read.callUs >= fromUs) judged.push(read)
   })
   for (const event of run.events) {
     if (event.timeUs > untilUs || counted.length >= countMax) break
