@@ -6,13 +6,26 @@ import type { Experiment } from '../experiment/experiment.ts'
 import { withChangesExpanded, type SettingValue } from '../experiment/setting-value.ts'
 import type { Intervention } from '../model/intervention.ts'
 
-/** `paths` name the varied settings. Returns the same object if nothing is removed, or if the interventions themselves vary. */
+/** A setting of a campaign, with the values that it takes. */
+interface Axis {
+  readonly path: string
+  readonly values: readonly SettingValue[]
+}
+
+/**
+ * `paths` name the varied settings. Returns the same object if nothing is removed, or if the comparison sets the
+ * interventions itself.
+ */
 export function withoutOverwrites(experiment: Experiment, paths: readonly string[]): Experiment {
   const { deeds = [] } = experiment
-  if (paths.some((path) => path.startsWith('deeds'))) return experiment
+  if (paths.some(isInterventionPath)) return experiment
   const kept = deeds.flatMap((move) => remainderOf(move, paths) ?? [])
   const isUnchanged = deeds.every((move, i) => move === kept[i])
   return isUnchanged ? experiment : { ...experiment, deeds: kept }
+}
+
+function isInterventionPath(path: string): boolean {
+  return path.startsWith('deeds')
 }
 
 /** The intervention without its changes to the varied settings; null if it changes nothing else. */
@@ -33,8 +46,8 @@ function remainderOf(move: Intervention, paths: readonly string[]): Intervention
 }
 
 /**
- * The experiment from which a campaign derives its runs. `grid` has the values of each setting. With `omitsMoves`, the
- * changes to any setting that has several values are removed.
+ * The experiment from which a campaign derives its runs. With `omitsMoves`, the changes to any setting that has several
+ * values in the `grid` are removed.
  */
 export function variedExperiment({
   experiment,
@@ -42,15 +55,17 @@ export function variedExperiment({
   omitsMoves,
 }: {
   readonly experiment: Experiment
-  readonly grid: readonly { readonly path: string; readonly values: readonly SettingValue[] }[]
+  readonly grid: readonly Axis[]
   readonly omitsMoves?: boolean
 }): Experiment {
   if (omitsMoves !== true) return experiment
-  const settings = grid.flatMap(({ path, values }) =>
-    values.length > 1 || path.startsWith('deeds') ? values.map((value) => ({ path, value })) : [],
-  )
-  return withoutOverwrites(
-    experiment,
-    withChangesExpanded(settings).map(({ path }) => path),
-  )
+  // An axis that sets the interventions counts even with a single value, so that `withoutOverwrites` leaves them alone.
+  const axes = grid.filter(({ path, values }) => values.length > 1 || isInterventionPath(path))
+  return withoutOverwrites(experiment, axes.flatMap(pathsSetBy))
+}
+
+/** Usually just the axis's own path. A value of the axis `changes` names the paths itself: `config.R=2; config.W=2`. */
+function pathsSetBy({ path, values }: Axis): string[] {
+  const settings = withChangesExpanded(values.map((value) => ({ path, value })))
+  return settings.map((setting) => setting.path)
 }

@@ -40,17 +40,30 @@ export interface Rejections extends Omit<RequestCounts, 'unanswered'> {
   readonly reasons: readonly string[]
 }
 
+/**
+ * The requests that had not succeeded on time when the workload ended:
+ *
+ * - `slow`: succeeded after the deadline.
+ * - `refused`: either rejected, which is an answer, or turned away without one, as by a node that knows no leader.
+ * - `unanswered`: ended in any other way, such as a timeout or a lost connection.
+ * - `waiting`: still pending, and overdue.
+ */
 type OutcomeCounts = Readonly<Record<MissOutcome, number>>
 type Outcomes = OutcomeCounts & { readonly atStartup: OutcomeCounts }
 
 export const noRequests: RequestCounts = { onTime: 0, slow: 0, unanswered: 0 }
 export const noOutcomes: OutcomeCounts = { slow: 0, refused: 0, unanswered: 0, waiting: 0 }
 
-/** How the requests stood when the workload ended. Each is in one count. */
+/** How the requests stood when the workload ended. Each is in one count, so here `onTime` has only the successes. */
 export function outcomesOf(requests: Requests): Outcomes & { readonly onTime: number } {
-  const { outcomes, slow, unanswered, atStartup, rejected } = requests
-  const others = outcomes ?? { ...noOutcomes, slow, unanswered, atStartup: { ...noOutcomes, ...atStartup } }
-  return { ...others, onTime: countsAtEnd(requests).onTime - (rejected?.onTime ?? 0) }
+  const answeredOnTime = countsAtEnd(requests).onTime
+  const rejectedOnTime = requests.rejected?.onTime ?? 0
+  return { ...(requests.outcomes ?? impliedOutcomes(requests)), onTime: answeredOnTime - rejectedOnTime }
+}
+
+/** `outcomes` is omitted only if no request was refused or waiting, and both ways to count agree on the others. */
+function impliedOutcomes({ slow, unanswered, atStartup }: Requests): Outcomes {
+  return { ...noOutcomes, slow, unanswered, atStartup: { ...noOutcomes, ...atStartup } }
 }
 
 /** The requests that had been answered on time when the workload ended, and those that had missed the deadline. */
@@ -83,7 +96,8 @@ export function refusedShareOf(requests: Requests): number | null {
 /** The requests that had ended without an answer when the workload ended. */
 export function failedCount(requests: Requests): number {
   const { refused, unanswered } = outcomesOf(requests)
-  return refused + unanswered - rejectedCount(requests)
+  const refusedWithoutAnswer = refused - rejectedCount(requests)
+  return refusedWithoutAnswer + unanswered
 }
 
 /** The requests that had succeeded when the workload ended, and the share that had an answer. Null if none was still waiting. */
@@ -91,7 +105,9 @@ export function answersAtEnd(requests: Requests): { readonly ok: number; readonl
   const { onTime, slow, refused, unanswered, waiting } = outcomesOf(requests)
   if (waiting === 0) return null
   const ok = onTime + slow
-  return { ok, share: (ok + rejectedCount(requests)) / (ok + refused + unanswered + waiting) }
+  const answered = ok + rejectedCount(requests)
+  const all = ok + refused + unanswered + waiting
+  return { ok, share: answered / all }
 }
 
 /**
@@ -100,6 +116,9 @@ export function answersAtEnd(requests: Requests): { readonly ok: number; readonl
  */
 export function drawnCounts(requests: Requests): RequestCounts {
   const { onTime, missed } = countsAtEnd(requests)
-  const slow = outcomesOf(requests).slow + (requests.rejected?.slow ?? 0)
-  return { onTime, slow, unanswered: missed - slow }
+  const succeededLate = outcomesOf(requests).slow
+  const rejectedLate = requests.rejected?.slow ?? 0
+  const answeredLate = succeededLate + rejectedLate
+  // A request that missed the deadline had either a late answer or none.
+  return { onTime, slow: answeredLate, unanswered: missed - answeredLate }
 }

@@ -6,6 +6,7 @@ import type { Heading } from '../../diagram/grouping.ts'
 import { networkGroups } from '../../diagram/network-groups.ts'
 import { findFaultKind } from '../../fault/kinds/index.ts'
 import { impairmentOf } from '../../measure/disruption/impairment.ts'
+import type { DiskCell, DiskLegend } from '../../model/display/disk-table.ts'
 import type { FaceItem } from '../../model/display/node-face.ts'
 import { killingFaults } from '../../model/fault.ts'
 import { clientIds, nodeIdsOf, type NodeId } from '../../model/identity.ts'
@@ -13,6 +14,7 @@ import { topologyOf } from '../../model/settings/sites.ts'
 import { hasStableLeader } from '../../narrative/incidents.ts'
 import { findProtocolInfo } from '../../protocol/protocol-info-of.ts'
 import type { CatalogueText } from '../../text/catalogue-text.ts'
+import type { SceneNode } from '../cluster/scene.ts'
 import { nodeStates, type NodeState } from './node-states.ts'
 import { faultsAt, type PicturedRun } from './pictured-cluster.ts'
 import type { Picture } from './pictures.ts'
@@ -71,8 +73,10 @@ export function withSides(picture: Picture, run: PicturedRun): PictureWithSides 
   const hasHeadings = isDivided && groups.length <= headedSidesMax && sites.length === 0
   const isLinkedToPrevious = (i: number): boolean =>
     links.some(({ from, to }) => Math.min(from, to) === i - 1 && Math.max(from, to) === i)
+  // The picture's `grouping` comes from `networkGroups` too, so without sites it lists the same groups in the same order.
+  const headings = hasHeadings ? grouping.groups.map(({ heading }) => heading) : []
   const sides = groups.map((members, i): Side => ({
-    heading: hasHeadings ? (grouping.groups[i]?.heading ?? null) : null,
+    heading: headings[i] ?? null,
     sites: sites.filter((site) => site.nodes.some((node) => members.includes(node))).map(({ name }) => name),
     isApart: i > 0 && !isLinkedToPrevious(i),
     cards: cards.filter((card) => members.includes(card.nodes[0]!)),
@@ -92,13 +96,11 @@ function cardsOf(picture: Picture, run: PicturedRun, faults: ReturnType<typeof f
       findFaultKind(kind)?.targetType === 'nodes' && kind !== 'pause' && !killingFaults.includes(kind),
   )
   return nodes.map(({ node, face }): Card => {
-    const span = states.get(node)!.findLast(({ fromUs }) => fromUs <= atUs)
-    // Without the node's view, the title only quotes the role of its span.
-    const hasOwnTitle = face !== null && face.title.values['role'] === undefined
+    const current = states.get(node)!.findLast(({ fromUs }) => fromUs <= atUs)
     return {
       nodes: [node],
-      state: span?.state ?? 'unstarted',
-      role: hasOwnTitle ? face.title.key : (span?.role ?? null),
+      state: current?.state ?? 'unstarted',
+      role: roleOf(face, current?.role ?? null),
       status: face?.subtitle ? [face.subtitle] : [],
       faults: [...new Set(impairing.filter(({ targets }) => targets.includes(node)).map(({ kind }) => kind))],
       ...contentsOf(node, picture),
@@ -106,16 +108,25 @@ function cardsOf(picture: Picture, run: PicturedRun, faults: ReturnType<typeof f
   })
 }
 
+/**
+ * A face is what the picture draws of a node, and its title is usually the role: `Leader`. Where the node's state was not
+ * at hand, the title is only a template around the value `role`. The role that the node last noted in the trace is used then.
+ */
+function roleOf(face: SceneNode['face'], notedRole: string | null): string | null {
+  if (face === null) return notedRole
+  const isTemplate = face.title.values['role'] !== undefined
+  return isTemplate ? notedRole : face.title.key
+}
+
 /** The node's row of the picture's table of disks. In a log, a column's subject is the index of its entry. */
 function contentsOf(node: NodeId, { disks }: Picture): Pick<Card, 'items' | 'behind'> {
   const file = disks?.files.find((row) => row.node === node)
   if (disks === null || file === undefined) return { items: [], behind: 0 }
-  const meanings: Partial<Record<string, CatalogueText>> = { ...disks.legend }
   const items = disks.columns.flatMap(({ title, differs }, i) =>
-    (file.cells[i] ?? []).map(({ text, mark, status }) => ({
+    (file.cells[i] ?? []).map((cell) => ({
       label: title,
-      text,
-      mark: mark && { kind: mark, meaning: meanings[mark]?.key ?? status?.key ?? text.key },
+      text: cell.text,
+      mark: markOf(cell, disks.legend),
       differs,
     })),
   )
@@ -124,4 +135,12 @@ function contentsOf(node: NodeId, { disks }: Picture): Pick<Card, 'items' | 'beh
     .findLast((subject) => typeof subject === 'number')
   const behind = typeof file.endsAt === 'number' && lastIndex !== undefined ? lastIndex - file.endsAt : 0
   return { items, behind }
+}
+
+/** The response needs a meaning for every mark, but the legend explains only some. The cell's own words stand in for the rest. */
+function markOf({ mark, status, text }: DiskCell, legend: DiskLegend): FaceItem['mark'] {
+  if (mark === null) return null
+  const explanations: Partial<Record<string, CatalogueText>> = { ...legend }
+  const ownWords = status ?? text
+  return { kind: mark, meaning: (explanations[mark] ?? ownWords).key }
 }

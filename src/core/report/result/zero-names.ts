@@ -7,7 +7,7 @@
  * describe.
  *
  * `plot.note(classes, text, span, room)` draws a label within `span`, or else beside it within `room`. It returns null if
- * the label fits nowhere.
+ * the label fits nowhere. A drawn label takes its place away from later ones, so the order of the calls is their priority.
  */
 import { common, lengthUs, outside, overlapping, union, type Span } from '../../measure/availability/spans.ts'
 import { shownOutages, timesOf } from '../../measure/curves/curve-outages.ts'
@@ -43,36 +43,54 @@ const zeroValueWidth = 44
 /** In pixels. If less than this remains of a zero beside an outage, the eye takes it for a part of that outage. */
 const remainderWidthMin = 12
 
-/** The outages get their labels first, then the other zeros. A zero whose label has no room gets a small symbol instead. */
 export function zeroNames(curve: NamedCurve, plot: CurvePlot, frame: ChartFrame): Content {
-  const { measures, stretches, shown, untilUs } = curve
-  const drawnZeros = zerosOf(shown)
-  const outages = shownOutages(measures)
+  const drawnZeros = zerosOf(curve.shown)
+  const outages = visibleOutages(curve, frame)
+  const otherZeros = zerosBeside(outages, curve, frame)
+  // In the order of priority: the outages' labels, the other zeros' labels, and a small symbol for each that found no room.
+  const ofOutages = outageLabels(outages, union([...drawnZeros, ...outages]), curve, plot, frame)
+  const ofOtherZeros = longestFirst(otherZeros).map((span) => ({
+    span,
+    label: zeroLabel(span, curve.measures, plot, frame),
+  }))
+  const placements = [...ofOutages, ...ofOtherZeros]
+  const withoutLabel = placements.filter(({ label }) => label === null).map(({ span }) => span)
+  const symbols = plot.marks(
+    partsWithin(withoutLabel, drawnZeros),
+    frame.text('chart.served.nobody'),
+    drawnZeros,
+  )
+  return [placements.map(({ label }) => label), symbols]
+}
+
+/** The outages in the frame, cut off where the curve ends. */
+function visibleOutages({ measures, untilUs }: NamedCurve, frame: ChartFrame): Downtime[] {
+  return shownOutages(measures)
     .map((outage) => ({ ...outage, untilUs: Math.min(outage.untilUs, untilUs) }))
     .filter((outage) => lengthUs(outage) > 0 && frame.shows(outage))
-  const isRemainder = (part: Span, zero: Span): boolean =>
-    lengthUs(part) < lengthUs(zero) && frame.x(part.untilUs) - frame.x(part.fromUs) < remainderWidthMin
-  const otherZeros = zerosOf(stretches)
+}
+
+/** What the outages leave of the zeros in the frame. A zero without an outage stays, however narrow it is. */
+function zerosBeside(outages: readonly Span[], { stretches }: NamedCurve, frame: ChartFrame): Span[] {
+  const standsAlone = (part: Span, zero: Span): boolean =>
+    lengthUs(part) === lengthUs(zero) || isWide(part, frame)
+  return zerosOf(stretches)
     .filter((zero) => frame.shows(zero))
-    .flatMap((zero) => outside(outages, zero).filter((part) => !isRemainder(part, zero)))
-  const placements = [
-    ...outageLabels(outages, union([...drawnZeros, ...outages]), curve, plot, frame),
-    ...longestFirst(otherZeros).map((span) => ({ span, label: zeroLabel(span, measures, plot, frame) })),
-  ]
-  const withoutLabel = placements.filter(({ label }) => label === null).map(({ span }) => span)
-  const symbolSpans = withoutLabel.flatMap((span) =>
-    overlapping(drawnZeros, span).map((zero) => common(zero, span)),
-  )
-  return [
-    placements.map(({ label }) => label),
-    plot.marks(symbolSpans, frame.text('chart.served.nobody'), drawnZeros),
-  ]
+    .flatMap((zero) => outside(outages, zero).filter((part) => standsAlone(part, zero)))
+}
+
+/** Whether a part of a zero can be told from the outage beside it. */
+function isWide({ fromUs, untilUs }: Span, frame: ChartFrame): boolean {
+  return frame.x(untilUs) - frame.x(fromUs) >= remainderWidthMin
 }
 
 /** The parts of the spans in which the quorum's track is lost. */
 export function withoutQuorum(spans: readonly Span[], quorum: Measures['quorum']): Span[] {
-  const lost = timesOf(quorum, 'lost')
-  return spans.flatMap((span) => overlapping(lost, span).map((item) => common(item, span)))
+  return partsWithin(spans, timesOf(quorum, 'lost'))
+}
+
+function partsWithin(spans: readonly Span[], periods: readonly Span[]): Span[] {
+  return spans.flatMap((span) => overlapping(periods, span).map((period) => common(period, span)))
 }
 
 function zerosOf(stretches: readonly Stretch<Step>[]): Span[] {
@@ -87,27 +105,12 @@ function longestFirst<S extends Span>(spans: readonly S[]): S[] {
 function outageLabels(
   outages: readonly Downtime[],
   occupied: readonly Span[],
-  { measures, untilUs }: NamedCurve,
+  curve: NamedCurve,
   plot: CurvePlot,
   frame: ChartFrame,
 ): Placement[] {
-  // The label of an outage that goes on may follow the curve's value, where nothing is drawn yet.
-  const afterValueUs = frame.timeAt(frame.x(frame.knownUs) + zeroValueWidth)
-  const ahead = { fromUs: afterValueUs, untilUs: frame.span.untilUs }
-  const curveEnd = { fromUs: afterValueUs, untilUs: afterValueUs }
-  const labelOf = (outage: Downtime): Content => {
-    const classes = `toned strong tone-${toneOfOutage(measures, outage)}`
-    const time = seconds(lengthUs(outage))
-    const text = frame.text('page.outage', { time })
-    const around = surroundings(outage, occupied, untilUs, frame)
-    const goesOn = (outage.isOpen || outage.untilUs === untilUs) && lengthUs(ahead) > 0
-    const withinOrAfter = (): Content =>
-      plot.note(classes, text, outage, { ...around, fromUs: outage.fromUs })
-    const aheadOfCurve = (): Content => (goesOn ? plot.note(classes, text, curveEnd, ahead) : null)
-    const lengthOnly = (): Content => plot.note(classes, formatText(time, frame.language), outage)
-    const onEitherSide = (): Content => plot.note(classes, text, outage, around)
-    return withinOrAfter() ?? aheadOfCurve() ?? lengthOnly() ?? onEitherSide()
-  }
+  const labelOf = (outage: Downtime): Content =>
+    outageLabel(outage, roomAround(outage, occupied, curve.untilUs, frame), curve, plot, frame)
   const [longest, ...shorter] = longestFirst(outages)
   if (longest === undefined) return []
   const main = { span: longest, label: labelOf(longest) }
@@ -117,22 +120,49 @@ function outageLabels(
   return [main, ...shorter.map((span, i) => ({ span, label: i < labelledCount ? labelOf(span) : null }))]
 }
 
-/**
- * The time in which a label may stand beside its outage: up to the next zero, and back halfway to the one before,
- * whose own label goes there. It has no room on a side where the same zero goes on.
- */
-function surroundings(outage: Span, occupied: readonly Span[], untilUs: number, frame: ChartFrame): Span {
+/** Tries four placements, from the best to the worst, and draws the first that fits. */
+function outageLabel(
+  outage: Downtime,
+  room: Span,
+  { measures, untilUs }: NamedCurve,
+  plot: CurvePlot,
+  frame: ChartFrame,
+): Content {
+  const classes = `toned strong tone-${toneOfOutage(measures, outage)}`
+  const time = seconds(lengthUs(outage))
+  const text = frame.text('page.outage', { time })
+  const goesOn = outage.isOpen || outage.untilUs === untilUs
+  const withinOrAfter = (): Content => plot.note(classes, text, outage, { ...room, fromUs: outage.fromUs })
+  const afterCurve = (): Content => (goesOn ? labelAfterCurve(classes, text, plot, frame) : null)
+  const lengthOnly = (): Content => plot.note(classes, formatText(time, frame.language), outage)
+  const onEitherSide = (): Content => plot.note(classes, text, outage, room)
+  return withinOrAfter() ?? afterCurve() ?? lengthOnly() ?? onEitherSide()
+}
+
+/** Draws a label behind the value at the curve's end, where nothing is drawn yet. */
+function labelAfterCurve(classes: string, text: string, plot: CurvePlot, frame: ChartFrame): Content {
+  const valueEndUs = frame.timeAt(frame.x(frame.knownUs) + zeroValueWidth)
+  const room = { fromUs: valueEndUs, untilUs: frame.span.untilUs }
+  // No label fits within a point, so it stands beside it and points back.
+  const point = { fromUs: valueEndUs, untilUs: valueEndUs }
+  return lengthUs(room) > 0 ? plot.note(classes, text, point, room) : null
+}
+
+/** The time in which a label may stand beside its outage. It has no room on a side where the same zero goes on. */
+function roomAround(outage: Span, occupied: readonly Span[], curveEndUs: number, frame: ChartFrame): Span {
   const index = occupied.findIndex((span) => overlaps(span, outage))
   const wholeZero = occupied[index]!
+  const hasZeroBefore = isWide({ fromUs: wholeZero.fromUs, untilUs: outage.fromUs }, frame)
+  const hasZeroAfter = isWide({ fromUs: outage.untilUs, untilUs: wholeZero.untilUs }, frame)
+  // Back to halfway, which leaves the rest for the previous zero's own label.
   const previous = occupied[index - 1]
-  const next = occupied[index + 1]
-  const isWide = (fromUs: number, toUs: number): boolean =>
-    frame.x(toUs) - frame.x(fromUs) >= remainderWidthMin
   const earliestUs = previous === undefined ? 0 : (previous.untilUs + outage.fromUs) / 2
-  const latestUs = next === undefined ? untilUs : next.fromUs - frame.columnUs
+  // On to the next zero, with one column of the chart as a margin.
+  const next = occupied[index + 1]
+  const latestUs = next === undefined ? curveEndUs : next.fromUs - frame.columnUs
   return {
-    fromUs: isWide(wholeZero.fromUs, outage.fromUs) ? outage.fromUs : earliestUs,
-    untilUs: isWide(outage.untilUs, wholeZero.untilUs) ? outage.untilUs : latestUs,
+    fromUs: hasZeroBefore ? outage.fromUs : earliestUs,
+    untilUs: hasZeroAfter ? outage.untilUs : latestUs,
   }
 }
 
