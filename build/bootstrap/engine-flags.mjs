@@ -11,3 +11,9 @@ const crashWorkaroundFlags =
  * threads, and with a semi-space of 8 MiB a campaign is 10 % slower.
  */
 export const engineFlags = [...crashWorkaroundFlags, '--max-semi-space-size=16']
+
+/**
+ * For tools and tests that compute in one thread. They make mostly short-lived objects, which a larger young generation
+ * collects more cheaply. The flags apply to every thread, so whatever starts many keeps the product's.
+ */
+export const computingFlags = [...engineFlags, '--min-semi-space-size=64', '--max-semi-space-size=64']

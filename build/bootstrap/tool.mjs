@@ -1,20 +1,29 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { runChild } from './child.mjs'
-import { engineFlags } from './engine-flags.mjs'
+import { computingFlags, engineFlags } from './engine-flags.mjs'
 import { nodeProgram, toolEnvironment } from './node-program.mjs'
 import { fromRoot } from './repository.mjs'
 
 /** Tools whose package has another name than the program. */
 const packageOf = { playwright: '@playwright/test', tsc: 'typescript-native' }
 
+/** The test runners are not among these, because the programs that they test inherit their flags. */
+const computingTools = ['electron-vite', 'eslint', 'vite', 'vue-tsc']
+
+/** The native compiler and oxlint's type checker are written in Go. They collect less often while memory allows it. */
+const goTools = ['oxlint', 'tsc']
+const goCollector = { GOGC: '400', GOMEMLIMIT: '3GiB' }
+
 /** Runs a development tool of ours (`vitest`, `eslint`, …) with our Node and answers how it ended. */
 export function runTool(name, args, { env = {}, ...options } = {}) {
-  return runNode([toolScript(name), ...args], { env, ...options })
+  const flags = computingTools.includes(name) ? computingFlags : engineFlags
+  const collector = goTools.includes(name) ? goCollector : {}
+  return runNode([toolScript(name), ...args], { flags, env: { ...collector, ...env }, ...options })
 }
 
 /** Runs the selected Node with these arguments; `env` is added to the environment. */
-export function runNode(args, { env = {}, ...options } = {}) {
-  return runChild(nodeProgram(), [...engineFlags, ...args], {
+export function runNode(args, { flags = engineFlags, env = {}, ...options } = {}) {
+  return runChild(nodeProgram(), [...flags, ...args], {
     ...options,
     env: toolEnvironment({ ...plainOutput(), ...env }),
   })
