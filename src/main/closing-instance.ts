@@ -15,8 +15,11 @@ export function announceClosing(): void {
 
 /** Blocks, because the single-instance lock must be taken before Electron is ready. */
 export function awaitClosingInstance(): void {
+  // Without an announcement, the time is 0, which is long ago.
   const [processId = 0, sinceMs = 0] = recall('closing.txt').split(' ').map(Number)
+  // The clock may have been set back since.
+  const isRecent = (): boolean => Math.abs(Date.now() - sinceMs) < closingMsMax
+  // Nothing ever wakes this, so waiting on it is a blocking sleep.
   const sleeper = new Int32Array(new SharedArrayBuffer(4))
-  while (Math.abs(Date.now() - sinceMs) < closingMsMax && processId !== process.pid && isRunning(processId))
-    Atomics.wait(sleeper, 0, 0, pollMs)
+  while (isRecent() && processId !== process.pid && isRunning(processId)) Atomics.wait(sleeper, 0, 0, pollMs)
 }

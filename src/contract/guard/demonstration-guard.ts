@@ -1,3 +1,8 @@
+/**
+ * Validates the file of a demonstration: a script that ends in harm without one of a protocol's rules. Each step says a
+ * sentence, makes moves, and lets the cluster run. Its `outcomes` are the ways in which it can end, each recognized by the
+ * nodes' decisions.
+ */
 import * as v from 'valibot'
 import { faultKinds } from '../../core/fault/kinds/index.ts'
 import { faultActionGuard } from './fault-guard.ts'
@@ -35,6 +40,7 @@ const outcome = record({
 
 /** A file `resources/demonstrations/<protocol>/<rule>.json`. `cluster` has its differences from the protocol's sandbox. */
 export const demonstrationGuard = record({
+  // When the rule matters.
   when: sentence,
   cluster: v.optional(
     v.looseObject({ config: v.exactOptional(configGuard), workload: v.exactOptional(mapOf(v.unknown())) }),
@@ -50,7 +56,10 @@ export const demonstrationGuard = record({
     }),
     20,
   ),
+  // The check that fails without the rule, or `unserved`.
   harm: name,
+  // That check needs the run's final reads.
   finishes: v.optional(flag(), false),
+  // The decision with which a node prevents the harm.
   reason: v.exactOptional(record({ node: name, id: name })),
 })

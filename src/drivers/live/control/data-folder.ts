@@ -7,8 +7,9 @@ import type { NodeId } from '../../../core/model/identity.ts'
 import { textFor } from '../../../core/text/catalogue-text.ts'
 import { UserError } from '../../../contract/user-error.ts'
 
-/** The files of a node, and those that a killed test of the folder has left. */
+/** A node's database, or the `probe.db` with which the app tests a folder, and SQLite's files beside them. */
 const ownFile = /^(n\d+|probe)\.db(-wal|-shm|-journal)?$/
+/** Each run has a folder that is named after its id. */
 const runId = /^\d{8}-\d{6}-[0-9a-f]{6}$/
 
 /** The database file of a node. */
@@ -36,14 +37,14 @@ export function wipeDatabase(folder: string, node: NodeId): void {
 }
 
 /**
- * Deletes the databases of the runs beside that run's folder, and none of the user's files. Windows cannot delete a file
+ * Deletes the databases of all runs but the one in `runFolder`, and none of the user's files. Windows cannot delete a file
  * that another program has open, so that one is left for the next call, without waiting for it.
  */
-export function removeOtherDatabases(folder: string): void {
-  // Releases up to 0.7.0 kept the databases in the parent folder itself.
-  if (existsSync(folder)) removeDatabasesIn(dirname(folder), folder)
+export function removeOtherDatabases(runFolder: string): void {
+  if (existsSync(runFolder)) removeDatabasesIn(dirname(runFolder), runFolder)
 }
 
+/** Clears the runs' folders in `folder`, and `folder` itself, where releases up to 0.7.0 kept the databases. */
 function removeDatabasesIn(folder: string, keptFolder: string): void {
   for (const entry of readdirSync(folder, { withFileTypes: true })) {
     const path = join(folder, entry.name)

@@ -5,6 +5,8 @@
 
 const framesPerSecond = 20
 const intervalMs = { awake: 1000 / framesPerSecond, resting: 1000 }
+/** One second of frames. The checkers' last results arrive within that, and only a frame takes them to the screen. */
+const repeatsBeforeRest = framesPerSecond
 
 export class FrameTimer {
   /** Makes a frame, and returns whether that only repeats the previous one of a pause. */
@@ -31,9 +33,8 @@ export class FrameTimer {
     this.#timer = null
   }
 
-  /** The checkers' results for the last events arrive within a second, and only a frame takes them to the screen. */
   get #isResting(): boolean {
-    return this.#repeatCount >= framesPerSecond
+    return this.#repeatCount >= repeatsBeforeRest
   }
 
   #tick(): void {
@@ -44,6 +45,7 @@ export class FrameTimer {
   #setRepeatCount(count: number): void {
     const wasResting = this.#isResting
     this.#repeatCount = count
-    if (this.#timer !== null && this.#isResting !== wasResting) this.start()
+    const hasRateChanged = this.#isResting !== wasResting
+    if (this.#timer !== null && hasRateChanged) this.start()
   }
 }

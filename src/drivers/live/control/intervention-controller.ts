@@ -59,7 +59,7 @@ export class InterventionController {
   #lastRequestNumber = 0
   #hasSwitchExited = false
   /** Resolves when the scheduled interventions that were due so far are in effect. */
-  #applied = Promise.resolve()
+  #scheduledSoFar = Promise.resolve()
 
   constructor(setup: InterventionControllerSetup) {
     this.#setup = setup
@@ -72,7 +72,7 @@ export class InterventionController {
   schedule(interventions: readonly Intervention[]): void {
     for (const intervention of interventions)
       this.#setup.alarms.at(intervention.atMs * 1000, () => {
-        this.#applied = this.#applied.then(() => this.#actScheduled(intervention))
+        this.#scheduledSoFar = this.#scheduledSoFar.then(() => this.#actScheduled(intervention))
       })
   }
 
@@ -80,35 +80,33 @@ export class InterventionController {
   async act(move: IdentifiedIntervention, pausedState: PausedState | null): Promise<InterventionResult> {
     const { handles, emit, reportMove, postToClients } = this.#setup
     const intervention = untimedAction(move)
+    const accepted: InterventionResult = { kind: 'applied', intervention }
+    const refused = (reason: CatalogueText): InterventionResult => ({ kind: 'refused', reason })
     const handleOf = (node: NodeId): NodeHandle | undefined => handles.find(({ id }) => id === node)
-    const resultOf = (reason: CatalogueText | null): InterventionResult =>
-      reason === null ? { kind: 'applied', intervention } : { kind: 'refused', reason }
     switch (intervention.kind) {
       // An operator's command to a node.
       case 'administer': {
         const handle = handleOf(intervention.node)
         if (handle?.isUp !== true)
-          return resultOf(textFor('run.noEffect.nodeDown', { node: intervention.node }))
+          return refused(textFor('run.noEffect.nodeDown', { node: intervention.node }))
         reportMove({ move })
         handle.administer(intervention.command, move)
-        return resultOf(null)
+        return accepted
       }
       // Fires one of a node's timers now.
       case 'fire': {
         const handle = handleOf(intervention.node)
-        const timers = handle?.timers ?? []
-        const problem = timerProblem(
-          intervention,
-          timers.map(({ timer }) => timer),
-        )
-        if (problem !== null) return resultOf(problem)
+        const pendingTimers = (handle?.timers ?? []).map(({ timer }) => timer)
+        const problem = timerProblem(intervention, pendingTimers)
+        if (problem !== null) return refused(problem)
         reportMove({ move })
         handle?.fire(intervention.timer, move)
-        return resultOf(null)
+        return accepted
       }
       // One request of a client, or a change of the workload's traffic.
       case 'ask':
       case 'traffic':
+        // An own client is one that is created for a request of the user's.
         if (intervention.kind === 'ask' && isOwnClient(intervention.client)) {
           this.#setup.join(intervention)
           // The switch must know the new client's links before that client sends anything.
@@ -116,11 +114,11 @@ export class InterventionController {
         }
         reportMove({ move })
         postToClients({ kind: 'act', intervention, move })
-        return resultOf(null)
+        return accepted
       // A student's action in a lab. It is only recorded: the moves that follow it have the effect.
       case 'operate':
         emit({ kind: 'intervened', deed: intervention }, { move, result: applied })
-        return resultOf(null)
+        return accepted
       // Acts on messages that are in flight now (`handle`), or on future ones (`intercept`).
       case 'handle':
       case 'intercept': {
@@ -131,11 +129,13 @@ export class InterventionController {
           move,
           pausedState,
         }))
-        return response?.result ?? resultOf(textFor('run.noEffect.runEnded'))
+        return response?.result ?? refused(textFor('run.noEffect.runEnded'))
       }
       case 'configure':
-      case 'addNode':
-        return resultOf(await this.#setup.settings.apply(intervention, move))
+      case 'addNode': {
+        const problem = await this.#setup.settings.apply(intervention, move)
+        return problem === null ? accepted : refused(problem)
+      }
       default:
         return unreachable(intervention)
     }
@@ -151,7 +151,10 @@ export class InterventionController {
     return interventions.filter((intervention) => !rules.includes(intervention))
   }
 
-  /** Applies the interventions that are due at the start of a continued run, before any message moves, and schedules the others. */
+  /**
+   * Starts a run that continues another from the time `atUs`. Before any message moves, it applies what was under way or
+   * due at that time: the operator's commands, the pending moves, and the scheduled interventions. It schedules the rest.
+   */
   async continueFrom({ dueCommands, moveRows, dueInterventions, atUs }: Continuation): Promise<void> {
     for (const { node, command } of dueCommands)
       this.#setup.handles.find(({ id, isUp }) => id === node && isUp)?.administer(command)
@@ -212,7 +215,8 @@ export class InterventionController {
     const result = await this.act(move, null)
     if (result.kind !== 'refused') return
     const report = { move, result: { kind: 'no-effect', reason: result.reason } } as const
-    // A refused move gets an event that says it had no effect. A command has none, because only its node records it.
+    // A refused move gets an event that says it had no effect. An operator's command has none, because only its node
+    // records it.
     if (move.action.kind === 'administer') this.#setup.reportMove(report)
     else this.#setup.emit({ kind: 'intervened', deed: untimedAction(move), isVain: true }, report)
   }

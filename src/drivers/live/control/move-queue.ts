@@ -4,7 +4,8 @@
  */
 import { setTimeout } from 'node:timers/promises'
 
-/** A thread that is stuck, as on a slow disk, holds up the next move for about this many milliseconds. */
+const pollMs = 1
+/** A thread that is stuck, as on a slow disk, holds up the next move for this many polls, or about two seconds. */
 const pollsMax = 2_000
 /** A paused run is stepped at most this often for one move. Inputs that were due already may use up the first steps. */
 const stepsMax = 20
@@ -12,7 +13,7 @@ const stepsMax = 20
 export interface MoveQueueSetup {
   /** Moves the run's clock to its next microsecond. */
   readonly tick: () => void
-  /** Takes a step of a paused run. False if it is not paused. */
+  /** Lets a paused run advance by one step, as the Step button does. False if it is not paused. */
   readonly step: () => Promise<boolean>
 }
 
@@ -20,7 +21,7 @@ export interface MoveQueueSetup {
 export interface PostedMove {
   /** True until it is recorded. */
   readonly isAwaited: () => boolean
-  /** A node must run to take the move, so a paused run has to make a step before it is recorded. */
+  /** The move goes to a node, which takes it only on its next turn. In a paused run, that requires a step. */
   readonly needsTurn: boolean
 }
 
@@ -28,8 +29,8 @@ export interface MoveOptions {
   /** Runs before the move gets its time. */
   readonly prepare?: () => Promise<void>
   /**
-   * The move is aimed at a message in flight, which a step could deliver. It then does not wait for an earlier move that
-   * needs one.
+   * No step may be taken before this move, because it is aimed at a message in flight, which a step could deliver. If the
+   * previous move is waiting for a node's turn, this one therefore goes ahead without it.
    */
   readonly forbidsStep?: boolean
 }
@@ -46,10 +47,12 @@ export class MoveQueue {
   /** Makes the move in a microsecond of its own, once the earlier ones are recorded. */
   make<T>(move: () => T | Promise<T>, { prepare, forbidsStep = false }: MoveOptions = {}): Promise<T> {
     const made = this.#last.then(async () => {
-      const posted = this.#posted
+      const previous = this.#posted
       this.#posted = null
-      const needsForbiddenStep = forbidsStep && posted?.needsTurn === true
-      if (posted !== null && !needsForbiddenStep) await this.#awaitRecord(posted)
+      if (previous !== null) {
+        const goesAhead = forbidsStep && previous.needsTurn
+        if (!goesAhead) await this.#awaitRecord(previous)
+      }
       await prepare?.()
       this.#setup.tick()
       return move()
@@ -68,7 +71,7 @@ export class MoveQueue {
     for (let polls = 0; polls < pollsMax && steps < stepsMax && isAwaited(); polls++) {
       const hasStepped = needsTurn && (await this.#setup.step())
       if (hasStepped) steps++
-      else await setTimeout(1)
+      else await setTimeout(pollMs)
     }
   }
 }
