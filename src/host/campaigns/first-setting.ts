@@ -19,6 +19,7 @@ export async function findFirstSetting(given: Experiment, pool: PoolOptions): Pr
   const experiment = runnableExperiment({ ...given, driver: 'simulated' })
   const settings = settingsToTry(experiment, offeredSettings(experiment, protocolInfoOf(experiment)))
   if (settings.length === 0) return null
+  /** The runs in the order of the experiments; null for one that was given up. */
   const simulate = (experiments: readonly Experiment[]): Promise<(ComparedRun | null)[]> =>
     mapOnWorkers(experiments, (call, one) => call('trial', one, eventsMax), pool)
   const [baseline = null] = await simulate([experiment])
@@ -30,12 +31,14 @@ export async function findFirstSetting(given: Experiment, pool: PoolOptions): Pr
       .map((variant) => ({ setting, variant })),
   )
   const runs = await simulate(variants.map(({ variant }) => variant))
+  const finished = variants.flatMap(({ setting }, i) => {
+    const run = runs[i] ?? null
+    return run === null ? [] : { setting, run }
+  })
+  // The baseline stands for each setting's present value, which was not simulated again.
   const tried = settings.map((setting) => ({
     setting,
-    runs: [
-      baseline,
-      ...runs.flatMap((run, i) => (run !== null && variants[i]!.setting === setting ? run : [])),
-    ],
+    runs: [baseline, ...finished.filter((one) => one.setting === setting).map(({ run }) => run)],
   }))
   return settingThatMatters(baseline, tried)?.path ?? null
 }

@@ -1,13 +1,17 @@
-/** Checks the names that a board uses whenever it is loaded. */
+/**
+ * A board is a paused cluster on which the learner delivers each message and fires each timer, as in a puzzle. Whenever
+ * one is loaded, this checks that the messages, timers, nodes and keys which it names exist.
+ */
 import { driverCapabilities, type Experiment } from '../../core/experiment/experiment.ts'
 import { runSetup } from '../../core/experiment/run-setup.ts'
 import { interventionProblem } from '../../core/experiment/validation/intervention-problem.ts'
 import type { BoardRules } from '../../core/lab/board.ts'
 import { nodeIdsOf } from '../../core/model/identity.ts'
 import { isReadOnly, type Operation } from '../../core/model/operation.ts'
-import type { ProtocolInfo } from '../../core/protocol/contract.ts'
+import type { Protocol, ProtocolInfo } from '../../core/protocol/contract.ts'
 import { prefixed, problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { keysOfFinalReads, unreadKeyOf } from '../../core/workload/unread-key.ts'
+import type { WorkloadSettings } from '../../core/workload/workload.ts'
 
 /** Each problem begins with its path in the board. */
 export function boardProblems(board: BoardRules): CatalogueText[] {
@@ -16,31 +20,47 @@ export function boardProblems(board: BoardRules): CatalogueText[] {
   if (problem !== null) return [problem]
   const { protocol, workload } = runSetup(experiment)
   const types = messageTypes(protocol)
+  // A board names a timer by its first word: `votes` for `votes TXID`.
   const timers = (protocol.timers ?? []).map((timer) => timer.split(' ')[0]!)
-  const keysRead = Object.values(board.requests).flatMap(({ operation }) =>
-    isReadOnly(operation) && 'key' in operation ? operation.key : [],
-  )
-  const keyProblems = (path: string, operation: Operation): CatalogueText[] => {
-    const key = unreadKeyOf(operation, workload)
-    return key === null || keysRead.includes(key) ? [] : nameProblems(path, key, keysOfFinalReads(workload))
-  }
   return [
     ...nameListProblems('automatic', board.automatic, [...types, ...timers]),
     ...nameListProblems('hidden', board.hidden, types),
     ...nameListProblems('timers', board.timers ?? [], timers),
-    ...(board.liars !== undefined && protocol.guide?.lies === undefined
-      ? [problemAt('liars', textFor('puzzle.noLies', { protocol: protocol.id }))]
-      : nameListProblems('liars', board.liars ?? [], nodeIdsOf(experiment))),
+    ...liarProblems(board, protocol),
     ...Object.entries(board.requests).flatMap(([name, request]) => [
       ...nestedProblems(
         `requests.${name}`,
         interventionProblem({ kind: 'ask', ...request }, experiment, protocol),
       ),
-      ...keyProblems(`requests.${name}.operation.key`, request.operation),
+      ...unreadKeyProblems(`requests.${name}.operation.key`, request.operation, board, workload),
     ]),
   ]
 }
 
+/** The liars are the nodes whose messages the learner may falsify. The protocol must define such lies. */
+function liarProblems({ liars, experiment }: BoardRules, protocol: Protocol): CatalogueText[] {
+  if (liars === undefined) return []
+  if (protocol.guide?.lies === undefined)
+    return [problemAt('liars', textFor('puzzle.noLies', { protocol: protocol.id }))]
+  return nameListProblems('liars', liars, nodeIdsOf(experiment))
+}
+
+/** An update's key must be read by the run's final reads or by one of the board's requests, or its loss could not show. */
+function unreadKeyProblems(
+  path: string,
+  update: Operation,
+  { requests }: BoardRules,
+  workload: WorkloadSettings,
+): CatalogueText[] {
+  const key = unreadKeyOf(update, workload)
+  if (key === null) return []
+  const isReadOnBoard = Object.values(requests).some(
+    ({ operation }) => isReadOnly(operation) && 'key' in operation && operation.key === key,
+  )
+  return isReadOnBoard ? [] : nameProblems(path, key, keysOfFinalReads(workload))
+}
+
+/** A board needs a built-in protocol in the simulator, without scheduled faults or interventions (`deeds`). */
 export function experimentProblem(experiment: Experiment): CatalogueText | null {
   if (!driverCapabilities[experiment.driver].isDeterministic || experiment.code !== undefined)
     return problemAt('experiment', textFor('puzzle.needsBuiltIn'))

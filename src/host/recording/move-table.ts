@@ -1,4 +1,10 @@
-/** The table of a run file that has one row for each move. The files of releases up to 0.8.0 lack it. */
+/**
+ * The table of a run file that has one row for each move (a fault, a heal or an intervention). The files of releases up to
+ * 0.8.0 lack it.
+ *
+ * A row points into the trace, whose events count from 1. `seq` is the last event before the move was accepted.
+ * `outcome.seq` is the move's own event if it has one, and otherwise the last event before it was settled.
+ */
 import { moveRowsGuard } from '../../contract/guard/move-guard.ts'
 import { validateWith } from '../../contract/guard/validate.ts'
 import { UserError } from '../../contract/user-error.ts'
@@ -61,7 +67,8 @@ export function checkPositions(rows: readonly MoveRow[], length: number): void {
   rows.forEach(({ seq, outcome }, index) => {
     if (seq > length) throw rowError(index, 'seq', textFor('runFile.moveOutsideTrace', { seq, length }))
     if (outcome.kind === 'pending') return
-    if (outcome.seq > length || (outcome.hasEvent && outcome.seq === 0))
+    const isEventBeforeFirst = outcome.hasEvent && outcome.seq === 0
+    if (outcome.seq > length || isEventBeforeFirst)
       throw rowError(index, 'outcome.seq', textFor('runFile.moveOutsideTrace', { seq: outcome.seq, length }))
   })
 }

@@ -52,6 +52,8 @@ type FileReader = (columns?: { readonly upTo?: Subject; readonly about?: string 
 
 /** The room for the files' columns, in log entries. */
 const filesWidth = 5
+/** A time in milliseconds may be off by a fraction of this once it is converted. */
+const roundingUs = 1
 
 /** Null if the recording does not have the nodes' states. */
 export function viewerOf(file: RunFile): Viewer | null {
@@ -82,7 +84,7 @@ function recordedViewer(): Viewer {
 
 function replayingViewer(file: RunFile): Viewer {
   const setup = recordedSetup(file.record)
-  const lastUserRequest = new LastOwnRequest(file)
+  const lastOwnRequest = new LastOwnRequest(file)
   const isUnmatched = unmatchedIn(file.operationEvents)
   let replayer = new Replayer(setup)
   /** The last column that was shown when the files last disagreed. */
@@ -99,17 +101,20 @@ function replayingViewer(file: RunFile): Viewer {
   return {
     observe(event) {
       replayer.observe(event)
-      lastUserRequest.observe(event)
+      lastOwnRequest.observe(event)
     },
     skipTo(timeUs) {
       const saved = file.stateBefore?.(timeUs) ?? null
-      if (saved === null || saved.seq <= replayer.seq || saved.nodes.size !== setup.nodes) return null
-      lastUserRequest.skip(replayer.seq, saved.seq)
+      if (saved === null || saved.seq <= replayer.seq) return null
+      const lacksAddedNode = saved.nodes.size !== setup.nodes
+      if (lacksAddedNode) return null
+      lastOwnRequest.skip(replayer.seq, saved.seq)
       replayer = new Replayer(setup, saved)
       return saved
     },
     stateAt(atUs, names = []) {
-      if (replayer.difference !== null) return { views: new Map() }
+      const hasDiverged = replayer.difference !== null
+      if (hasDiverged) return { views: new Map() }
       const nodes = replayer.presentNodes.map(([node, replayed]) => ({
         node,
         view: replayed.view(atUs),
@@ -121,13 +126,15 @@ function replayingViewer(file: RunFile): Viewer {
         const query = {
           width: filesWidth,
           upTo: null,
+          // The table stays at the user's request or at a disagreement, instead of following the newest columns.
           stops,
-          requests: lastUserRequest.requests,
+          requests: lastOwnRequest.requests,
           file: null,
           ...columns,
         }
         return withUnmatched(readDisks(source, query), isUnmatched)
       }
+      // A node's name is no subject of a column.
       const subjects = names.filter((name) => !nodes.some(({ node }) => node === name))
       return { views, ...(namedFiles(read, subjects) ?? latestFiles(read)) }
     },
@@ -175,7 +182,7 @@ class LastOwnRequest {
     if (event.kind !== 'invoked') return
     const { client, op: seq, operation, timeUs } = event
     const index = this.#unsent.findIndex((request) => {
-      const isDue = request.atMs * 1000 < timeUs + 1
+      const isDue = request.atMs * 1000 < timeUs + roundingUs
       return request.client === client && isDue && jsonDifference(request.operation, operation) === null
     })
     if (index === -1) return

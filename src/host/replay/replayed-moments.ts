@@ -48,9 +48,10 @@ class MomentReplay {
   readonly #ahead: Map<number, WantedMoment>
   /** The moments that it has passed, with the writes for which each still waits. */
   readonly #syncing = new Map<number, UnsyncedWrites>()
+  /** The pending writes of all nodes at the replay's current event. */
   readonly #unsynced: UnsyncedWrites = new Map()
-  /** The latest moment for which a checkpoint has been considered. */
-  #soughtUs = -1
+  /** The last moment for which `#skipAhead` has looked for a checkpoint. It looks once for each. */
+  #soughtUs = -Infinity
 
   constructor(file: RunFile, viewer: Viewer, wanted: readonly WantedMoment[]) {
     this.#file = file
@@ -83,10 +84,14 @@ class MomentReplay {
 
   /** Goes on from the checkpoint before the next moment, if that is far enough, and returns it. */
   #skipAhead(nowUs: number): SavedReplayState | null {
-    if (this.#syncing.size > 0 || this.#ahead.size === 0 || nowUs <= this.#soughtUs) return null
-    this.#soughtUs = Math.min(...[...this.#ahead.values()].map(({ atUs }) => atUs))
-    if (this.#soughtUs - nowUs <= skippedUsMin) return null
-    const checkpoint = this.#viewer.skipTo?.(this.#soughtUs - 1) ?? null
+    const needsNextEvents = this.#syncing.size > 0
+    const hasSoughtAlready = nowUs <= this.#soughtUs
+    if (needsNextEvents || hasSoughtAlready || this.#ahead.size === 0) return null
+    const nextMomentUs = Math.min(...[...this.#ahead.values()].map(({ atUs }) => atUs))
+    this.#soughtUs = nextMomentUs
+    if (nextMomentUs - nowUs <= skippedUsMin) return null
+    // A checkpoint at the moment's own time could be past its event.
+    const checkpoint = this.#viewer.skipTo?.(nextMomentUs - 1) ?? null
     if (checkpoint === null) return null
     this.#unsynced.clear()
     for (const [node, state] of checkpoint.nodes)
@@ -110,16 +115,18 @@ class MomentReplay {
     else removeSynced(this.#unsynced, event)
   }
 
+  /** Takes a passed moment's state again if this event syncs the last write that it waits for. */
   #retakeSynced(event: TraceEvent): void {
     for (const [index, writes] of this.#syncing) {
       const { atUs, nodes } = this.#wanted[index]!
       const hasNodeChanged = isClusterEvent(event) && 'node' in event && nodes.includes(event.node)
       const isTooLate = event.timeUs > atUs + syncWaitUsMax
-      if (writes.size === 0 || hasNodeChanged || isTooLate) this.#syncing.delete(index)
-      else {
-        removeSynced(writes, event)
-        if (writes.size === 0) this.#take(index, { atUs: event.timeUs, seq: event.seq })
+      if (writes.size === 0 || hasNodeChanged || isTooLate) {
+        this.#syncing.delete(index)
+        continue
       }
+      removeSynced(writes, event)
+      if (writes.size === 0) this.#take(index, { atUs: event.timeUs, seq: event.seq })
     }
   }
 

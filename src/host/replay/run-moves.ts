@@ -31,17 +31,24 @@ export function movesOfRun(run: WrittenRun): ManualMove[] {
     const before = momentBefore(row, run.record)
     const seq = eventPositionOf(row)?.seq
     // The event of an administrative command is not among the major events.
-    if (seq !== undefined) return { event: major.get(seq) ?? run.events(seq - 1, 1)[0]!, before }
-    if (!isInProgress || row.outcome.kind !== 'pending' || row.kind !== 'intervention') return []
+    if (seq !== undefined) return { event: major.get(seq) ?? eventAt(run, seq), before }
+    const mayStillHappen = isInProgress && row.outcome.kind === 'pending'
+    if (!mayStillHappen || row.kind !== 'intervention') return []
     const placeholder = { deed: untimedAction(row), seq: run.trace.length + 1, timeUs: row.timeUs }
     return { event: { kind: 'intervened', ...placeholder }, before }
   })
+}
+
+function eventAt(run: WrittenRun, seq: number): TraceEvent {
+  const previousSeq = seq - 1
+  return run.events(previousSeq, 1)[0]!
 }
 
 function rowsOfOldRun(run: WrittenRun): MoveRow[] {
   const { experiment, manual, durationUs = Infinity } = run.record
   const schedule = { ...experiment, faults: allFaults(plannedExperiment(run.record)) }
   const major = [...run.majorEvents]
+  // A light recording has no events of commands.
   if (experiment.recording === 'light') return inferredRows({ experiment: schedule, events: major, manual })
   return inferredRows({
     experiment: schedule,
@@ -56,10 +63,17 @@ function commandEvents(run: WrittenRun, major: readonly TraceEvent[]): Iterable<
   const commands = new Map<number, TraceEvent>()
   for (const deed of run.record.experiment.deeds ?? []) {
     if (deed.kind !== 'administer') continue
+    // A live run may follow its schedule a little early.
     const fromUs = deed.atMs * 1000 - earlyUsMax
-    for (const event of run.after(major.findLast(({ timeUs }) => timeUs < fromUs)?.seq ?? 0)) {
-      if (event.kind !== 'administered' || event.timeUs < fromUs || commands.has(event.seq)) continue
-      if (event.node !== deed.node || event.command.kind !== deed.command.kind) continue
+    const searchAfterSeq = major.findLast(({ timeUs }) => timeUs < fromUs)?.seq ?? 0
+    const isItsEvent = (event: TraceEvent): boolean =>
+      event.kind === 'administered' &&
+      event.timeUs >= fromUs &&
+      event.node === deed.node &&
+      event.command.kind === deed.command.kind
+    for (const event of run.after(searchAfterSeq)) {
+      // Of two like commands, the second gets the second event.
+      if (!isItsEvent(event) || commands.has(event.seq)) continue
       commands.set(event.seq, event)
       break
     }

@@ -5,6 +5,9 @@
  * The transcript shows one subject at a time, which is the latest group of moves (faults, heals and interventions) with
  * their consequences. The reasons for the nodes' decisions are not in the trace, so the subject's events are replayed
  * through the protocol's code to get them. While the subject stays the same, each call reads only the new events.
+ *
+ * Before the first move, the subject is the workload's traffic. The messages, moves and reasons that are collected
+ * from the events are called utterances, and the rows are selected from them.
  */
 import { Replayer } from '../../core/replay/replayer.ts'
 import { driverCapabilities, type Experiment } from '../../core/experiment/experiment.ts'
@@ -39,10 +42,11 @@ interface Reading {
   readonly key: string
   readonly utterances: Utterances
   readonly replayer: Replayer | null
+  /** Why the events are not replayed: the recording is `light`, or the run too `heavy`. */
   readonly limit: Transcript['limit']
   last: Position
   /** The rows that were selected last, with the query that gave them, so that an unchanged query costs nothing. */
-  folded?: { readonly key: string; readonly rows: Transcript['rows'] }
+  selected?: { readonly key: string; readonly rows: Transcript['rows'] }
 }
 
 export class TranscriptReader {
@@ -86,11 +90,11 @@ export class TranscriptReader {
     await this.#advance(run, reading, subject.fromUs, until)
 
     const context = { experiment, info: protocolInfoOf(experiment), until }
-    const folded = this.#rowsOf(reading, subjects, { ...context, moves, onlyMoves, waiting: query.waiting })
-    const all = withLostMoves(folded, this.hidesFaults ? [] : moveRows, context)
+    const selected = this.#rowsOf(reading, subjects, { ...context, moves, onlyMoves, waiting: query.waiting })
+    // A lost move never took effect and has no event, so its row comes from the run's list of moves.
+    const all = withLostMoves(selected, this.hidesFaults ? [] : moveRows, context)
     const rows = fitting(all, transcriptRowsMax)
-    const hasReachedEventLimit = until.seq < asked.seq && reading.last.seq >= until.seq
-    const endUs = hasReachedEventLimit ? Math.min(until.timeUs, reading.last.timeUs) : until.timeUs
+    const endUs = followedUntilUs(asked, until, reading.last)
     return {
       ...empty,
       rows,
@@ -114,7 +118,8 @@ export class TranscriptReader {
   ): Transcript['rows'] {
     const { until, onlyMoves, waiting } = options
     const key = JSON.stringify([until, reading.last.seq, onlyMoves, waiting])
-    if (reading.folded?.key === key) return reading.folded.rows
+    if (reading.selected?.key === key) return reading.selected.rows
+    // The protocol's guide says which reasons are decisions: those behind the choices of its questions.
     const questions = reading.replayer?.protocol.guide?.questions ?? []
     const choices = questions.flatMap((question) => Object.values(question))
     const rows = rowsOf(reading.utterances.all, {
@@ -124,7 +129,7 @@ export class TranscriptReader {
       decisions: new Set(choices.flatMap(({ reasons }) => reasons)),
       paused: subjects.pausedAt(until),
     })
-    reading.folded = { key, rows }
+    reading.selected = { key, rows }
     return rows
   }
 
@@ -152,19 +157,20 @@ export class TranscriptReader {
   }
 
   /** The reading of that subject: the current one, or a new one that begins at the subject's start. */
-  async #readingOf(run: WrittenRun, { fromUs, moves: [first] }: Subject): Promise<Reading> {
+  async #readingOf(run: WrittenRun, subject: Subject): Promise<Reading> {
     const { experiment } = run.record
-    const key = `${fromUs} ${first?.seq} ${experiment.nodes}`
+    const { fromUs } = subject
+    const [firstMove] = subject.moves
+    const key = `${fromUs} ${firstMove?.seq} ${experiment.nodes}`
     if (this.#reading?.key === key) return this.#reading
     const info = protocolInfoOf(experiment)
     // Only a built-in protocol is replayed. Looking at a run must not execute a user's code or an external program.
     const isBuiltIn = !info.code && !info.external && experimentProblem(experiment, info) === null
-    // The run has had more than `replayedRateMax` events per second up to its subject's first move.
-    const isHeavy = first !== undefined && first.seq > replayedRateMax * Math.max(1, first.timeUs / 1_000_000)
+    const isHeavy = firstMove !== undefined && isHeavyUpTo(firstMove)
     const limit = limitOf(experiment, isHeavy && isBuiltIn)
     if (isBuiltIn) this.#routine ??= routineOf(experiment)
     const replayer = isBuiltIn && limit === null ? await this.#replayerBefore(run, fromUs) : null
-    const seq = replayer?.seq ?? (isHeavy ? first.seq - 1 : seqBefore(run, fromUs))
+    const seq = replayer?.seq ?? startSeqOf(run, subject)
     const utterances = new Utterances(info, driverCapabilities[experiment.driver].recordsEveryDrop)
     this.#reading = { key, utterances, replayer, limit, last: { seq, timeUs: fromUs } }
     return this.#reading
@@ -174,6 +180,7 @@ export class TranscriptReader {
   async #replayerBefore(run: WrittenRun, fromUs: number): Promise<Replayer> {
     const previous = this.#reading?.replayer
     const isNear = previous && previous.timeUs < fromUs && fromUs - previous.timeUs < followed.us
+    // A replayer cannot take in a node that was added after it was made.
     if (isNear && previous.nodes.size === run.record.experiment.nodes) return previous
     const { saved } = await replayUntil(run, fromUs - 1, { ...this.#replay, toleratesDivergence: true })
     const setup = recordedSetup(run.record)
@@ -205,6 +212,23 @@ function followedUntil(asked: Position, lastMove: Position | undefined): Positio
     timeUs: Math.min(asked.timeUs, lastMove.timeUs + followed.us),
     seq: Math.min(asked.seq, lastMove.seq + followed.events),
   }
+}
+
+/** The time up to which the consequences were followed. It is earlier than planned if the limit on events came first. */
+function followedUntilUs(asked: Position, until: Position, lastRead: Position): number {
+  const hasReachedEventLimit = until.seq < asked.seq && lastRead.seq >= until.seq
+  return hasReachedEventLimit ? Math.min(until.timeUs, lastRead.timeUs) : until.timeUs
+}
+
+/** Whether the run has had more than `replayedRateMax` events per second up to there. */
+function isHeavyUpTo({ seq, timeUs }: Position): boolean {
+  const seconds = Math.max(1, timeUs / 1_000_000)
+  return seq > replayedRateMax * seconds
+}
+
+/** The event after which a reading without a replayer begins. In a heavy run, it skips what precedes the first move. */
+function startSeqOf(run: WrittenRun, { fromUs, moves: [firstMove] }: Subject): number {
+  return firstMove !== undefined && isHeavyUpTo(firstMove) ? firstMove.seq - 1 : seqBefore(run, fromUs)
 }
 
 function limitOf({ recording }: Experiment, isTooHeavyToReplay: boolean): Transcript['limit'] {

@@ -60,6 +60,7 @@ export class StateCache {
       if (stored === null || !Number.isSafeInteger(stored.atUs)) break
       const state = this.#unseal(kinds.replay, stored)
       if (state !== null) return unpackValue(state) as SavedReplayState | null
+      // Its signature does not match, so the one before it is tried.
       untilUs = stored.atUs - 1
     }
     return null

@@ -22,10 +22,14 @@ export function missedWriteOf(
   trace: Iterable<TraceEvent>,
 ): MissedWrite | null {
   const { state, checks } = dataAnswer({ ...run, narratedEvents: [] })
-  const models = state === 'wrong' || state === 'lost' ? nodeModelsOf(run.experiment) : null
+  if (state !== 'wrong' && state !== 'lost') return null
+  // The models tell from the trace which writes each node has.
+  const models = nodeModelsOf(run.experiment)
   if (models === null) return null
+  const [blamedCheck] = checks
   const violations = violatedChecks(protocolInfoOf(run.experiment), run.verdicts)
-  const verdict = violations.find((violation) => violation.verdict.check === checks[0])?.verdict
+  const verdict = violations.find((violation) => violation.verdict.check === blamedCheck)?.verdict
+  // The witness gives the counterexample as indexes into the history.
   if (verdict === undefined || verdict.witness.operations.length === 0) return null
   const start = traceUpTo(verdict.witness.operations, trace)
   if (start === null) return null
@@ -44,13 +48,15 @@ interface TraceStart {
   readonly history: readonly HistoryOperation[]
 }
 
-/** Reads the trace until those operations of the history have ended, or the trace has. */
+/** Reads the trace until the operations at those indexes have ended, or it has. Null if one has not even begun by then. */
 function traceUpTo(operations: readonly number[], trace: Iterable<TraceEvent>): TraceStart | null {
   const events: TraceEvent[] = []
   const fold = new HistoryFold()
   const { history } = fold
-  const completionSeqOf = (index: number): number | null => history[index]?.events[1] ?? null
-  const hasEnded = (index: number): boolean => completionSeqOf(index) !== null
+  function hasEnded(index: number): boolean {
+    const [_invocationSeq, completionSeq = null] = history[index]?.events ?? []
+    return completionSeq !== null
+  }
   for (const event of trace) {
     events.push(event)
     fold.observe(event)

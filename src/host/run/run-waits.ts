@@ -2,6 +2,9 @@
  * After a run with slow or unanswered requests, finds what they were mostly waiting for, such as a majority that a
  * partition cut off. It replays the trace through a `WaitProfile`, which samples the waits of the open requests at a fixed
  * interval. The result is stored with the measures.
+ *
+ * The samples cover the period that the result explains. Their interval is fitted to its costliest part, in which the
+ * requests were served worst.
  */
 import { segmentsOf, type RunParent } from '../../core/branch/branch.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
@@ -25,7 +28,7 @@ export interface ProfiledRun {
 
 /** The profile reads this many events at most, which takes about two seconds. */
 export const profiledEventsMax = 400_000
-/** Bounds on the number of samples in the period in which service was worst. */
+/** Bounds on the number of samples in the costliest part. */
 const sampleCount = { min: 20, max: 400 }
 /** Within those bounds, a request is sampled this often before its deadline. */
 const samplesPerDeadline = 5
@@ -60,7 +63,7 @@ export async function largestWaitOf(
   const largest = profile.largest(Math.min(last.timeUs, endUs))
   const isCutShort = last.seq >= profiledEventsMax && last.timeUs < period.untilUs
   if (!isCutShort) return largest
-  // The limit on events has ended the profile early. Its wait is still named if at least half of the worst period was
+  // The limit on events has ended the profile early. Its wait is still named if at least half of the costliest part was
   // seen, but without a share, which would be a guess.
   const hasSeenHalf = last.timeUs > costliest.fromUs + lengthUs(costliest) / 2
   return largest !== null && hasSeenHalf ? { ...largest, share: null } : null
@@ -73,8 +76,10 @@ function costliestPart(period: Span, { impact }: Measures): Span {
 }
 
 function sampleIntervalUs(costliest: Span, deadlineUs: number): number {
-  const usualUs = Math.min(deadlineUs / samplesPerDeadline, lengthUs(costliest) / sampleCount.min)
-  return Math.ceil(Math.max(intervalUsMin, usualUs, lengthUs(costliest) / sampleCount.max))
+  const wantedUs = deadlineUs / samplesPerDeadline
+  const longestUs = lengthUs(costliest) / sampleCount.min
+  const shortestUs = Math.max(intervalUsMin, lengthUs(costliest) / sampleCount.max)
+  return Math.ceil(Math.max(shortestUs, Math.min(wantedUs, longestUs)))
 }
 
 /** The trace of a repeatable run, which is simulated only as far as it is read. */
@@ -95,6 +100,7 @@ function replayerOf({ experiment, parent }: ProfiledRun): Replayer | null {
   const setup = runSetup(experiment)
   if (setup.protocol.waitOf === undefined) return null
   const segments = segmentsOf(parent)
-  const authenticator = signaturesOf({ ...experiment, driver: (segments[0] ?? experiment).driver })
+  const firstDriver = segments[0]?.driver ?? experiment.driver
+  const authenticator = signaturesOf({ ...experiment, driver: firstDriver })
   return new Replayer({ ...setup, driver: experiment.driver, segments, authenticator })
 }

@@ -36,6 +36,8 @@ interface Library {
 /** Creates the player that makes a demonstration's moves in the session. */
 type PlayerOf = (session: Session) => DemonstrationPlayer
 
+/** A run's speed is a multiple of this. */
+const realTime = 1
 /** The phases in which a run's clock is going. */
 const clockPhases: readonly SessionState['phase'][] = ['starting', 'running', 'finishing']
 
@@ -121,6 +123,7 @@ export class Workbench {
 
   /** Why a run cannot continue from that moment, or else from its end; null if it can. */
   async refusal({ call }: Library, id: string, moment: RunMoment | null): Promise<CatalogueText | null> {
+    // Only a run in progress answers here. The library answers for a saved one.
     const answer = await this.soFar(id)?.('refusal', moment)
     // The user is looking at a moment from which the run can go on, so the threads for that are started now.
     if (answer?.reason === null && this.#session?.state.runId === id)
@@ -143,37 +146,31 @@ export class Workbench {
       const previous = this.#session
       const isCurrent = previous?.state.runId === id
       const currentSpeed = isCurrent ? previous.state.speed : null
-      const speedOf = (run: ContinuedRun): number => {
-        const chosen = speed ?? Math.min(1, currentSpeed ?? run.from.speed)
-        checkSpeed(run.experiment, chosen)
-        return chosen
-      }
       // The fast way starts from the unsaved run, and saves that afterwards. If it is not possible, the run is saved first.
       const mayStartBeforeSave = isCurrent && savesLater && moment !== null
       const beginning = mayStartBeforeSave ? await previous.continued(moment) : null
       await earlierSave
       if (previous !== null && beginning !== null) {
-        const session = await this.#startBeside(previous, beginning, speedOf(beginning.run))
+        const chosenSpeed = continuedSpeed(beginning.run, speed, currentSpeed)
+        const session = await this.#startBeside(previous, beginning, chosenSpeed)
         noteWhenSaved(library, session)
         return { id, session: session.state }
       }
-      try {
+      return this.#replacing(previous, async () => {
+        // The library can continue only a saved run. If the current run is another, it is saved once the library has agreed.
         if (isCurrent) {
           await this.#checkContinuable(library, previous, moment, speed)
           await previous.retire()
         }
         const { run, summary } = await library.call('continued', id, moment)
-        const chosen = speedOf(run)
+        const chosenSpeed = continuedSpeed(run, speed, currentSpeed)
         await previous?.retire()
-        const session = await this.#startFrom(run, chosen, (started) =>
+        const session = await this.#startFrom(run, chosenSpeed, (started) =>
           started.takePrefix(prefixPages(library, id, run)),
         )
         noteWhenSaved(library, session)
         return { ...summary, session: session.state }
-      } finally {
-        // If no new run has started, the screen must learn that the previous one has ended.
-        if (this.#session === previous) previous?.reveal()
-      }
+      })
     })
   }
 
@@ -182,21 +179,27 @@ export class Workbench {
     prepare: () => Promise<{ readonly run: ContinuedRun; readonly events: PrefixPage }>,
     ownerOf: (session: Session) => SessionOwner,
   ): Promise<Session> {
-    return this.#enqueue(async () => {
+    return this.#enqueue(() => {
       const previous = this.#session
-      try {
+      return this.#replacing(previous, async () => {
         const [{ run, events }] = await Promise.all([prepare(), previous?.retire()])
-        return await this.#startFrom(run, 1, async (session) => {
+        return this.#startFrom(run, realTime, async (session) => {
           const owner = ownerOf(session)
           session.setOwner(owner)
           await session.takePrefix([events])
           await owner.begin()
         })
-      } finally {
-        // If no new run has started, the screen must learn that the previous one has ended.
-        if (this.#session === previous) previous?.reveal()
-      }
+      })
     })
+  }
+
+  /** `retire` hides a run's end from the screen. If `start` brings no new run in its place, that end is shown after all. */
+  async #replacing<T>(previous: Session | null, start: () => Promise<T>): Promise<T> {
+    try {
+      return await start()
+    } finally {
+      if (this.#session === previous) previous?.reveal()
+    }
   }
 
   /** Throws the reasons that are known before the run is finished, because finishing it cannot be taken back. */
@@ -348,6 +351,13 @@ export class Workbench {
   }
 }
 
+/** The speed that was asked for, or else the run's own, but at most real time. Throws if the run cannot have it. */
+function continuedSpeed(run: ContinuedRun, asked: number | undefined, current: number | null): number {
+  const speed = asked ?? Math.min(realTime, current ?? run.from.speed)
+  checkSpeed(run.experiment, speed)
+  return speed
+}
+
 /** A run is named by a parameter, or by a member of one, as in a report's subject. */
 function namesRun(parameters: readonly unknown[], id: string): boolean {
   return parameters.some((value) =>
@@ -365,19 +375,20 @@ function noteWhenSaved({ call }: Library, session: Session): void {
 
 /**
  * The first `copiedCount` events of the saved run: in packed pages as far as possible, and then the rest with the
- * `completions`.
+ * `completions`, the events that complete what was under way at the moment.
  */
 async function* prefixPages(
   { call }: Library,
   id: string,
   { copiedCount, completions }: ContinuedRun,
 ): AsyncGenerator<PrefixPage> {
-  let seq = 0
+  let doneCount = 0
   for (;;) {
-    const page = await call('packedParts', id, seq, Math.min(prefixPageLength, copiedCount - seq))
+    const page = await call('packedParts', id, doneCount, Math.min(prefixPageLength, copiedCount - doneCount))
     if (page === null) break
     yield page
-    seq = page.next.first - 1
+    // Events count from 1, and `next.first` is the first one after the page.
+    doneCount = page.next.first - 1
   }
-  yield [...(await call('events', id, seq, copiedCount - seq)), ...completions]
+  yield [...(await call('events', id, doneCount, copiedCount - doneCount)), ...completions]
 }

@@ -26,13 +26,15 @@ import {
 /** Each problem begins with its path in the step. */
 export function puzzleProblems(step: PuzzleStep): CatalogueText[] {
   const { experiment, correct } = step
-  if (experimentProblem(experiment) !== null) return boardProblems(step)
+  const unsuitable = experimentProblem(experiment)
+  if (unsuitable !== null) return [unsuitable]
   const { protocol } = runSetup(experiment)
   const notes = Object.keys(protocol.notes)
   // `correctRules` gives the puzzle as it is replayed: without its injected bug, and with `correct.config`.
   const replayed = correct && correctRules(step, correct).experiment
   const correctProblem = replayed && configProblem(replayed, protocol)
   return [
+    // The board is the part that a puzzle shares with a play: its requests, messages and timers.
     ...boardProblems(step),
     ...nameListProblems('correct.differsIn', correct?.differsIn ?? [], [...messageTypes(protocol), ...notes]),
     ...nestedProblems('correct', correctProblem ?? null),

@@ -13,6 +13,7 @@ import { countedRunsFolder } from '../../data-folder.ts'
 export function countedRuns(store: LabProgressStore): ReadonlySet<string> {
   const work = [
     ...Object.values(store.all.labs),
+    // The store keeps a second copy of the progress file, and the work for a lab's other revisions.
     ...Object.values(store.kept.latest?.labs ?? {}),
     ...store.replacedWork().map(({ progress }) => progress),
   ]
@@ -23,17 +24,24 @@ export function countedRuns(store: LabProgressStore): ReadonlySet<string> {
 export function withLabUse(runs: readonly RunSummary[], store: LabProgressStore): RunSummary[] {
   const counted = countedRuns(store)
   return runs.map((run) => {
-    const checked = store.checkedRuns.all.find(({ runId }) => runId === run.id)
-    const attempt = checked && store.checkedRuns.of(checked).indexOf(checked) + 1
+    const attempt = attemptNumberOf(run.id, store)
     // An attempt at an incident continues a simulated opening. No other run of a lab continues another.
     const { origin } = run
     const isContinued = origin?.kind === 'branch' && origin.isContinued === true
     return {
       ...run,
       ...(counted.has(run.id) && { countsForLab: true }),
-      ...(isContinued && attempt && { origin: { ...origin, attempt } }),
+      ...(isContinued && attempt !== null && { origin: { ...origin, attempt } }),
     }
   })
+}
+
+/** The run's place among those that were checked for the same step, from 1. Null if it is not one of them. */
+function attemptNumberOf(id: string, { checkedRuns }: LabProgressStore): number | null {
+  const checked = checkedRuns.all.find(({ runId }) => runId === id)
+  if (checked === undefined) return null
+  const runsOfStep = checkedRuns.of(checked)
+  return runsOfStep.indexOf(checked) + 1
 }
 
 /** Removes the deleted runs that no longer count. Progress that could not be read may need any of them. */

@@ -68,7 +68,8 @@ function lacksWork(own: LabProgress, other: LabProgress): boolean {
  * answers and keeps every count of attempts, which a damaged file does not.
  */
 function wasStartedOver({ labs, firstAnswers }: AllProgress, lab: string, before: LabProgress): boolean {
-  return firstAnswers?.[lab] !== undefined && higherAttempts(labs[lab]!, before).length === 0
+  const hasKeptAttempts = (): boolean => higherAttempts(labs[lab]!, before).length === 0
+  return firstAnswers?.[lab] !== undefined && hasKeptAttempts()
 }
 
 /** Returns `own` with the work of `other` for every step that it has no work for. */
@@ -83,7 +84,8 @@ function withWorkOf(own: LabProgress, other: LabProgress): LabProgress {
 }
 
 export function hasWork({ answers, runs, programs, plays = {} }: LabProgress): boolean {
-  const hasPlayed = Object.values(plays).some(({ moves, best = moves }) => best.length > 0)
+  // `best` is a puzzle's shortest win, and `moves` are those on its board now.
+  const hasPlayed = Object.values(plays).some(({ moves, best }) => (best ?? moves).length > 0)
   return hasPlayed || Object.keys({ ...answers, ...runs, ...programs }).length > 0
 }
 
@@ -97,7 +99,8 @@ export function merged(
   const restored: string[] = []
   for (const [id, progress] of Object.entries(backup.labs)) {
     const own = local.labs[id] ?? emptyProgress
-    if (hasWork(own) && own.passed.length >= progress.passed.length) continue
+    const keepsOwn = hasWork(own) && own.passed.length >= progress.passed.length
+    if (keepsOwn) continue
     const revision = backup.revisions[id]
     if (revision !== undefined) revisions[id] = revision
     labs[id] = replacing(own, progress)
@@ -112,12 +115,15 @@ export function merged(
 
 /** Returns `progress` with the code, the attempts and the final predictions of the work that it replaces. */
 export function replacing(own: LabProgress, progress: LabProgress): LabProgress {
-  return withPredictionsOf(withDraftsOf(withAttemptsOf(progress, own), own), own)
+  const withAttempts = withAttemptsOf(progress, own)
+  const withDrafts = withDraftsOf(withAttempts, own)
+  return withPredictionsOf(withDrafts, own)
 }
 
 /** Returns the attempt counts. For answers stored before attempts were counted, infers the smallest possible count. */
 export function attemptsOf({ answers, passed, attempts }: LabProgress): AttemptsByStep {
   const inferred = Object.entries(answers).flatMap(([step, { first, last }]): [string, Attempts][] => {
+    // Only the first and the last answer are known. A step without a first one, such as a free text, gets no count.
     const count = first === last ? 1 : 2
     const passedAt = passed.includes(step) ? count : null
     return first === null ? [] : [[step, { count, passedAt }]]
