@@ -13,6 +13,7 @@ export function useRunNotices(): void {
   const session = useSession()
   const notices = useNotices()
   const draft = useDraft()
+  // `displaced` is the latest run that was saved to make way for something else.
   watch(
     () => session.displaced!,
     ({ runId, experiment: ended }) => {
@@ -21,6 +22,7 @@ export function useRunNotices(): void {
       notices.notify(t('editor.runSaved'), canContinue ? { label: t('bench.continue'), run } : null)
     },
   )
+  // Finishing a run gives it a duration, so one that is done and still open-ended has reached the limit.
   watch(
     () => session.state?.phase === 'done' && isOpenEnded(session.state.experiment),
     (reached) => {

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The protocol's rules, with the switches that change them at the playhead. */
+/**
+ * The protocol's rules, with the switches that change them at the playhead. The list also has the built-in bugs that can be
+ * injected, and for some protocols only those.
+ */
 import { computed, shallowRef, watch } from 'vue'
 import type { RuleSwitch } from '../../../core/narrative/rule-switches.ts'
 import '../../kit/text/node-words.ts'
@@ -23,6 +26,7 @@ const disabledReason = useInjectionDisabledReason()
 const { intervene } = useContinue()
 
 const hasRules = computed(() => rules.all.some(({ kind }) => kind === 'rule'))
+/** Only in a protocol without rules do bugs have demonstrations, so only there is their list read. */
 const demonstrationOf = useDemonstrationOf(() => !hasRules.value)
 const listed = computed(() => rules.all.filter(isListed))
 

@@ -7,6 +7,7 @@
 import { computed } from 'vue'
 import type { DemonstrationView } from '../../../core/lab/demonstration.ts'
 import { withOwnClientNamed } from '../../../core/narrative/own-client-name.ts'
+import type { CatalogueText } from '../../../core/text/catalogue-text.ts'
 import Icon from '../../kit/Icon.vue'
 import { currentLanguage, localize, t } from '../../kit/text/text.ts'
 import { useOpenComparison } from '../../stores/actions/use-open-comparison.ts'
@@ -33,8 +34,11 @@ const caption = computed(() => {
   const state = t(view.hasRule ? 'demonstration.on' : 'demonstration.off', { kind, number: number ?? 0 })
   const { step, stepCount, outcome } = view
   if (outcome?.kind === 'prevented') return t('demonstration.prevented', { state })
-  const about = t('demonstration.about', { state, text: (!view.hasRule && changeText) || title })
-  return step === 0 || outcome !== null ? about : t('demonstration.step', { step, stepCount, about })
+  // `changeText` says how the nodes behave without the rule. An injected bug has none.
+  const text = view.hasRule ? title : (changeText ?? title)
+  const about = t('demonstration.about', { state, text })
+  const isInStep = step > 0 && outcome === null
+  return isInStep ? t('demonstration.step', { step, stepCount, about }) : about
 })
 
 /** What happened in the previous step, in the script's own words or as recorded. */
@@ -49,12 +53,7 @@ const sentence = computed(() => {
   const { outcome, say } = view
   const next = say[currentLanguage.value]
   if (outcome === null) return stated.value === '' ? next : t('demonstration.then', { say: next })
-  // A script has no key or value that looks like a client's id.
-  if (outcome.kind === 'harmed')
-    return localize(
-      withOwnClientNamed(outcome.harm, () => true),
-      { initial: 'upper', shortTimes: true },
-    )
+  if (outcome.kind === 'harmed') return harmSentence(outcome.harm)
   if (outcome.kind === 'spoiled') return t('demonstration.spoiled')
   const { reason } = outcome
   return reason === null
@@ -62,6 +61,14 @@ const sentence = computed(() => {
     : t('demonstration.said', { node: reason.node, text: reason.text })
 })
 
+/** The ids of the user's clients, such as u1, are replaced by a name. */
+function harmSentence(harm: CatalogueText): string {
+  // Any value may be replaced, because a script has no key or value that looks like such an id.
+  const mayBeClient = (): boolean => true
+  return localize(withOwnClientNamed(harm, mayBeClient), { initial: 'upper', shortTimes: true })
+}
+
+/** Opens the runs without the rule and with it side by side. */
 async function compare(): Promise<void> {
   const pair = demonstration.pair!
   // Saving takes a while. If the user goes elsewhere meanwhile, the comparison is not opened.

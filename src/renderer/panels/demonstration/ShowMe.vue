@@ -18,8 +18,11 @@ const workbench = useWorkbench()
 const navigation = useNavigation()
 const demonstrationOf = useDemonstrationOf()
 const showMe = useShowMe()
+/** The rule's demonstration: null if it has none, and undefined until that is known. */
 const entry = computed(() => demonstrationOf(rule))
-const plays = useQuery('plays.list', () => (isBrief && entry.value !== null ? null : []))
+const linksPlay = computed(() => !isBrief || entry.value === null)
+/** A query without parameters (`[]`), which null turns off. */
+const plays = useQuery('plays.list', () => (linksPlay.value ? [] : null))
 watch([entry, plays.data], () => emit('loaded'))
 const examples = computed(
   () => plays.data.value?.find(({ protocol }) => protocol === workbench.experiment.protocol)?.plays ?? [],

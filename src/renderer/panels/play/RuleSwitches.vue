@@ -37,12 +37,17 @@ const explainsAll = computed(() => opened.value === undefined)
 const isOn = ({ kind, isSwitched }: RuleSwitch): boolean => (kind === 'rule' ? !isSwitched : isSwitched)
 const isKnown = ({ id }: RuleSwitch): boolean => known?.includes(id) ?? true
 const isBroken = ({ kind, isSwitched }: RuleSwitch): boolean => isSwitched && kind !== 'extension'
+/** A rule that is switched says what the nodes do instead, if it has such a text. */
+const explanationOf = ({ isSwitched, changeText, text }: RuleSwitch): string =>
+  localize(isSwitched ? (changeText ?? text) : text)
 const groups = computed(() => {
   const listed = rules.filter((rule) => rule.kind === 'rule' || isKnown(rule))
+  // A list of nothing but bugs needs no heading for them.
+  const hasRules = rules.some(({ kind }) => kind === 'rule')
   return [
     { kind: 'rule', heading: '' },
     { kind: 'extension', heading: t('steer.extensions') },
-    { kind: 'bug', heading: rules.some(({ kind }) => kind === 'rule') ? t('steer.bugs') : '' },
+    { kind: 'bug', heading: hasRules ? t('steer.bugs') : '' },
   ]
     .map((group) => ({ ...group, rows: listed.filter(({ kind }) => kind === group.kind) }))
     .filter(({ rows }) => rows.length > 0)
@@ -51,6 +56,7 @@ const groups = computed(() => {
 const list = useTemplateRef<HTMLElement>('list')
 
 function scrollToRevealed(): void {
+  // In a play, the list must not scroll away from the switch that the learner is using.
   const isUsingPlaySwitches = explainsAll.value && list.value?.contains(document.activeElement)
   if (isUsingPlaySwitches) return
   list.value?.querySelector(`[data-rule="${revealed}"]`)?.scrollIntoView({ block: 'nearest' })
@@ -103,7 +109,7 @@ watch([list, () => revealed, isRevealedSwitched, () => slotState[0], () => slotS
               @click="$emit('flip', rule)"
             />
             <p v-if="explainsAll || opened === rule.id" class="soft">
-              {{ localize((rule.isSwitched && rule.changeText) || rule.text) }}
+              {{ explanationOf(rule) }}
             </p>
             <slot :rule="rule" />
           </template>

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The table of a run's steps, which are the periods between its faults. A click on a row moves the playhead there. */
+/**
+ * The table of a run's steps, which are the periods between its faults. A row without a `step` is a single request within
+ * the step above it. A click on a row moves the playhead there.
+ */
 import { computed } from 'vue'
 import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
 import type { RunStep } from '../../../core/report/steps/run-steps.ts'
@@ -9,7 +12,7 @@ import '../on-disk/messages.ts'
 
 const { steps, protocol } = defineProps<{ steps: readonly RunStep[]; protocol: ProtocolInfo | null }>()
 const emit = defineEmits<{ seek: [atUs: number] }>()
-/** The cells of this column are buttons, so that the keyboard reaches each row. */
+/** The cells of the third column, which names the move, are buttons, so that the keyboard reaches each row. */
 const buttonColumn = 2
 const table = computed(() => stepTable(steps, protocol, currentLanguage.value))
 </script>

@@ -12,18 +12,19 @@ import { momentName } from '../experiment/explanations.ts'
 const workbench = useWorkbench()
 const textbook = useTextbookMove()
 
+/** Before it is made, the move waits for the cluster's first answers, and then for its moment in the protocol. */
 const isWaiting = computed(() => textbook.stage === 'answers' || textbook.stage === 'moment')
-const question = computed(() => t(`textbook.${workbench.experiment.protocol}.watch`))
+const whatToWatch = computed(() => t(`textbook.${workbench.experiment.protocol}.watch`))
 const status = computed(() => {
-  if (!isWaiting.value) return textbook.isRecent ? question.value : ''
+  if (!isWaiting.value) return textbook.isRecent ? whatToWatch.value : ''
   if (textbook.stage === 'answers' || textbook.move === null) return t('steer.awaitsAnswers')
   const moment = momentName(textbook.move.moment!)
   return t(textbook.isTrafficOff ? 'steer.awaitsWithoutTraffic' : 'steer.awaits', { moment })
 })
 
 /** The second click of a double click would cancel the move. */
-function onClick({ detail }: MouseEvent): void {
-  if (detail > 1) return
+function onClick({ detail: clickCount }: MouseEvent): void {
+  if (clickCount > 1) return
   if (isWaiting.value) textbook.cancel()
   else void textbook.start()
 }
@@ -35,7 +36,7 @@ function onClick({ detail }: MouseEvent): void {
     class="button suggested"
     type="button"
     data-testid="textbook-move"
-    :title="question"
+    :title="whatToWatch"
     @click="onClick"
   >
     {{ t(isWaiting ? 'steer.cancelMove' : `textbook.${workbench.experiment.protocol}.move`) }}

@@ -10,6 +10,7 @@ import { t } from '../../kit/text/text.ts'
 import { useFaults } from '../../stores/actions/use-faults.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 
+/** `boxes` are the buttons' places, one on each wall. `regions` are the groups of nodes between walls, from left to right. */
 const { boxes, regions } = defineProps<{ boxes: readonly Box[]; regions: Regions['regions'] }>()
 const workbench = useWorkbench()
 const { heal } = useFaults()

@@ -1,6 +1,9 @@
 /**
  * Finds room in the cluster's drawing for the parts that come and go: each node's badges and buttons, and the Heal button
  * on the wall between two sides of a partition. Each part tries a list of positions, and takes the best that is free.
+ *
+ * A node's `place` is its centre, with the boxes that the layout has reserved for its label and its button. A node's boxes
+ * are relative to that centre, and `shifted(box, place)` puts one on the stage, the area of the whole drawing.
  */
 import { boxAround, contains, intersects, padded, shifted, type Box } from '../../../core/diagram/geometry.ts'
 import { indents, reachOf, type NodePlace, type NodeSize } from '../../../core/diagram/ring-layout.ts'
@@ -55,11 +58,13 @@ export function shownBadges({ badges }: NodeLook, { isRoomy }: NodeSize): BadgeD
 export function wallButtonBoxes({ walls, places, size }: StageLayout): Box[] {
   const taken = [...places.values()].flatMap((place) => nodeBoxes(place, size))
   return walls.map(({ left, top, height }) => {
+    // The positions go up the wall, from one step above its foot to the regions' headings.
     const positionCount = Math.max(1, Math.floor((height - headingPx - wallButtonSize.height) / wallStepPx))
+    const lowestTop = top + height - wallButtonSize.height - wallStepPx
     const boxes = Array.from({ length: positionCount }, (_, i) => ({
       ...wallButtonSize,
       left: left - wallButtonSize.width / 2,
-      top: top + height - wallButtonSize.height - wallStepPx * (i + 1),
+      top: lowestTop - wallStepPx * i,
     }))
     return leastCovering(boxes, taken)
   })
@@ -116,20 +121,21 @@ function actionBox(
 ): Box | null {
   const { action } = place
   if (action === null) return null
-  if (appearance !== 'down' && appearance !== 'paused')
-    return appearance === 'leader' && offersCrash ? action : null
+  if (appearance === 'leader') return offersCrash ? action : null
+  const isStopped = appearance === 'down' || appearance === 'paused'
+  if (!isStopped) return null
   const widened = (box: Box): Box => ({
     ...box,
     left: box.left - longerWordPx,
     width: box.width + 2 * longerWordPx,
   })
-  const hasNeighbour = [...places.values()].some(
+  const wouldTouchNeighbour = [...places.values()].some(
     (other) =>
       other !== place &&
       other.action !== null &&
       intersects(shifted(widened(action), place), shifted(widened(other.action), other)),
   )
-  return hasNeighbour ? action : widened(action)
+  return wouldTouchNeighbour ? action : widened(action)
 }
 
 /** Badges without room for their words show only their icons, and lie on the rim if even those have none. */
@@ -147,8 +153,8 @@ function badgesBox(
   // A lease counts down in its badge, which should not move with every digit.
   const worded = { width: step * Math.ceil((compact.width + wordsPx) / step), height, isCompact: false }
   // Small nodes show only icons, except for a lock, whose text matters most.
-  const hasRoom = size.isRoomy || badges[0]!.icon === 'lock'
-  const sizes = hasRoom && worded.width <= widthMax ? [worded, compact] : [compact]
+  const mayShowWords = size.isRoomy || badges[0]!.icon === 'lock'
+  const sizes = mayShowWords && worded.width <= widthMax ? [worded, compact] : [compact]
   const free = sizes.flatMap((one) => boxesAround(one, place, size)).find(isFree)
   return free ?? { ...compact, left: -compact.width / 2, top: size.radius - rimOverlap }
 }
@@ -156,7 +162,8 @@ function badgesBox(
 function movesSize({ appearance }: NodeLook, action: Box | null): Size {
   const { height, running, down, menu } = movesPx
   if (appearance !== 'down') return { width: running, height }
-  return { width: action === null ? down : menu, height }
+  const hasOwnRestartButton = action !== null
+  return { width: hasOwnRestartButton ? menu : down, height }
 }
 
 /** The buttons stay on the stage and clear of the node's own parts, and cover as little as they can of the others. */
@@ -167,16 +174,18 @@ function movesBox(
   { size, bounds }: StageLayout,
   covered: readonly Box[],
 ): Box {
-  const beyondOwn = ownBoxes.flatMap(({ top, height }) => [top - moves.height - 1, top + height + 1])
-  const candidates = [
-    ...boxesAround(moves, place, size),
-    ...beyondOwn.map((top) => ({ ...moves, left: -moves.width / 2, top })),
-  ].map((box) => {
-    const placed = shifted(box, place)
-    return { ...placed, left: Math.max(0, Math.min(placed.left, bounds.width - box.width)) }
+  const topsAboveAndBelow = ownBoxes.flatMap(({ top, height }) => [top - moves.height - 1, top + height + 1])
+  const centred = topsAboveAndBelow.map((top) => ({ ...moves, left: -moves.width / 2, top }))
+  const withinWidth = (box: Box): Box => ({
+    ...box,
+    left: Math.max(0, Math.min(box.left, bounds.width - box.width)),
   })
+  const candidates = [...boxesAround(moves, place, size), ...centred].map((box) =>
+    withinWidth(shifted(box, place)),
+  )
   const onStage = candidates.filter((box) => contains(bounds, box))
   const clear = onStage.filter((box) => !ownBoxes.some((part) => intersects(box, shifted(part, place))))
+  // If no candidate meets both conditions, the second is dropped, and then the first.
   const preferred = [clear, onStage].find((boxes) => boxes.length > 0) ?? candidates
   const best = leastCovering(preferred, covered)
   return shifted(best, { x: -place.x, y: -place.y })
@@ -193,6 +202,7 @@ function boxesAround<S extends Size>(box: S, { label }: NodePlace, size: NodeSiz
     { left: -reach - width, top: -height / 2 },
   ]
   if (label === null) return atCircle.map((corner) => ({ ...box, ...corner }))
+  // The box is aligned as the label's text is. Its indent is 0 for left, 0.5 for centred and 1 for right.
   const left = label.left + indents[label.align] * (label.width - width)
   const atLabel = [label.top + label.height, label.top - height].map((top) => ({ left, top }))
   return [...atCircle, ...atLabel].map((corner) => ({ ...box, ...corner }))

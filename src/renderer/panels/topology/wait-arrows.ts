@@ -91,12 +91,13 @@ export function waitArrows(
 
   /** The x of the first wall that stops the leg; null if none does. */
   function wallOf({ from, to, obstacle }: WaitLeg): number | null {
+    if (obstacle !== 'partition') return null
     const start = placeOf(from)!.x
     const end = placeOf(to)!.x
     const between = walls
       .map(({ left }) => left)
       .filter((x) => x > Math.min(start, end) && x < Math.max(start, end))
-    if (obstacle !== 'partition' || between.length === 0) return null
+    if (between.length === 0) return null
     return start < end ? Math.min(...between) : Math.max(...between)
   }
 
@@ -124,12 +125,13 @@ export function waitArrows(
     const wantedIndex = isOnLink ? Math.floor(whole.length / 2) : whole.length - 1
     // The cross moves back along the arrow until it covers no label or button.
     const freeIndex = whole.findLastIndex((point, i) => i <= wantedIndex && hasRoomForCross(point, avoided))
-    const at = freeIndex < 0 ? wantedIndex : freeIndex
-    const cross = whole[at]!
+    const hasFreePoint = freeIndex >= 0
+    const crossIndex = hasFreePoint ? freeIndex : wantedIndex
+    const cross = whole[crossIndex]!
     const isClear = (point: Point): boolean => distance(point, cross) > crossRadiusPx + gapPx.beforeCross
     return [
-      { ...arrow, points: whole.slice(0, at).filter(isClear), cross },
-      { ...arrow, points: whole.slice(at).filter(isClear), isBeyond: true },
+      { ...arrow, points: whole.slice(0, crossIndex).filter(isClear), cross },
+      { ...arrow, points: whole.slice(crossIndex).filter(isClear), isBeyond: true },
     ]
   }
 
@@ -152,8 +154,10 @@ function crossOnWall(
 ): Point {
   const inTheWay = [...places.values()].flatMap((place) => {
     const [circle, ...labels] = nodeBoxes({ ...place, action: null }, size)
+    // The arrow starts at `from`, so that node's own circle is not in its way.
     return place === from ? labels : [circle!, ...labels]
   })
+  // The candidates lie at whole steps above and below `from`, as far as the stage reaches.
   const stepCount = Math.ceil(bounds.height / wallStepPx)
   const candidates = Array.from({ length: 2 * stepCount }, (_, i) => ({
     x,

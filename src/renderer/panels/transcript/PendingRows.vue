@@ -17,6 +17,8 @@ const moves = useMoves()
 const notices = useNotices()
 const inFlight = useInFlight()
 
+/** The due time of a held message. */
+const neverUs = Infinity
 const shownMax = 12
 /** This many scheduled events are shown however many messages are held. */
 const scheduledMin = 3
@@ -27,12 +29,11 @@ interface PendingEvent {
   readonly location: string
   /** The node that handles the event. */
   readonly node: string
-  /** Infinite if the message is held; undefined on the live driver, where it is unknown. */
+  /** `neverUs` if the message is held; undefined on the live driver, where it is unknown. */
   readonly dueUs: number | undefined
   readonly trigger: () => Promise<void>
 }
 
-/** Soonest first, then the events of paused nodes, and the held messages last. */
 const pending = computed<readonly PendingEvent[]>(() => {
   const { messages, timers } = inFlight.pending ?? { messages: [], timers: [] }
   const deliveries = messages.map(({ id, from, to, message, dueUs }, i): PendingEvent => ({
@@ -40,7 +41,7 @@ const pending = computed<readonly PendingEvent[]>(() => {
     name: t('transcript.deliver', { name: message.type }),
     location: `${nameOf(from)} → ${nameOf(to)}`,
     node: to,
-    dueUs: dueUs === null ? Infinity : dueUs,
+    dueUs: dueUs === null ? neverUs : dueUs,
     async trigger() {
       if (moves.isUnreachable(from, to)) notices.notify(t('message.whyUnreachable', { from, to }))
       else await moves.deliver(id, { kind: 'handle', message: id, how: { kind: 'deliver' } })
@@ -54,25 +55,33 @@ const pending = computed<readonly PendingEvent[]>(() => {
     dueUs,
     trigger: () => moves.fire(node, timer),
   }))
-  return [...deliveries, ...timerFirings].sort((a, b) => dueTimeOf(a) - dueTimeOf(b))
+  return [...deliveries, ...timerFirings]
 })
-/** A paused node handles nothing, so its events come after all others that are not held. */
-const waitsForNode = ({ node, dueUs }: PendingEvent): boolean =>
-  dueUs !== Infinity && workbench.nodes.some((frame) => frame.node === node && frame.paused)
-const dueTimeOf = (event: PendingEvent): number =>
-  waitsForNode(event) ? Number.MAX_VALUE : (event.dueUs ?? 0)
-/** Held messages come first, because only the user releases them. */
+
+const isHeld = ({ dueUs }: PendingEvent): boolean => dueUs === neverUs
+const isAtPausedNode = ({ node }: PendingEvent): boolean =>
+  workbench.nodes.some((frame) => frame.node === node && frame.paused)
+
+/**
+ * Held messages come first, because only the user releases them. The other events follow, soonest first, and last those of
+ * paused nodes, which handle nothing.
+ */
 const shown = computed(() => {
-  const held = pending.value.filter(({ dueUs }) => dueUs === Infinity)
-  const scheduled = pending.value.slice(0, pending.value.length - held.length)
-  return [...held, ...scheduled.slice(0, Math.max(scheduledMin, shownMax - held.length))]
+  const held = pending.value.filter(isHeld)
+  const scheduled = pending.value.filter((event) => !isHeld(event))
+  const atRunningNodes = scheduled.filter((event) => !isAtPausedNode(event))
+  const inOrder = [
+    ...atRunningNodes.toSorted((a, b) => (a.dueUs ?? 0) - (b.dueUs ?? 0)),
+    ...scheduled.filter(isAtPausedNode),
+  ]
+  return [...held, ...inOrder.slice(0, Math.max(scheduledMin, shownMax - held.length))]
 })
 
 function dueText(event: PendingEvent): string {
   const { dueUs } = event
-  if (waitsForNode(event)) return t('message.nodePaused')
+  if (isHeld(event)) return t('message.held')
+  if (isAtPausedNode(event)) return t('message.nodePaused')
   if (dueUs === undefined) return t('message.onWay')
-  if (dueUs === Infinity) return t('message.held')
   return `+${durationText(Math.max(0, dueUs - (inFlight.pending?.atUs ?? 0)))}`
 }
 </script>

@@ -2,6 +2,7 @@
 /**
  * The transcript: the messages, faults and decisions around the playhead, one row each. Unless the user asks for all rows,
  * it lists only as many as fit without scrolling. Each row has a weight, and the rows with the lowest are left out.
+ * Outside labs and demonstrations, it starts from the brief list, a selection of the most important rows.
  */
 import { computed, ref, useTemplateRef, watch } from 'vue'
 import type { RuleSwitch } from '../../../core/narrative/rule-switches.ts'
@@ -41,6 +42,7 @@ const navigation = useNavigation()
 const isHeld = useIsHeld()
 const disabledReason = useInjectionDisabledReason('interventions')
 const isPointedAt = ref(false)
+/** `earlier` is set while an earlier group of moves is shown. `visited` is the row that the playhead was moved to. */
 const { transcript, error, earlier, visited, visit } = useTranscript(isPointedAt)
 const list = useTemplateRef<HTMLElement>('list')
 const { width, height } = useElementSize(list, undefined, { box: 'border-box' })
@@ -63,6 +65,7 @@ const weights = {
   current: 8,
   /** A rule is switched off to see what the nodes do without it. */
   switchedRule: 6,
+  /** The row belongs to the request whose wait the heading explains. */
   waiting: 6,
   /** A demonstration has so many moves that they would crowd out what its latest step has caused. */
   earlierStep: -100,
@@ -111,11 +114,11 @@ function isCurrent({ row, key }: DrawnRow): boolean {
   return !workbench.isPlaying && (key === clicked.value || isInFlight)
 }
 
-function weightOf(line: DrawnRow): number {
-  const { row, rule } = line
+function weightOf(drawn: DrawnRow): number {
+  const { row, rule } = drawn
   const weight =
     row.weight + (rule?.isSwitched ? weights.switchedRule : 0) + (row.isWaiting ? weights.waiting : 0)
-  if (isCurrent(line)) return weight + weights.current
+  if (isCurrent(drawn)) return weight + weights.current
   const isEarlierStep = row.timeUs < (demonstration.atPlayhead?.movedUs ?? 0)
   return isEarlierStep ? weight + weights.earlierStep : weight
 }
@@ -125,17 +128,18 @@ const fitted = computed((before?: readonly DrawnRow[]): readonly DrawnRow[] => {
   // A click on a row moves the playhead there (`visited`). The same rows then stay, so that none moves from under the
   // pointer.
   if (visited.value !== null && before)
-    return all.value.filter(({ key }) => before.some((line) => line.key === key))
-  const weighed = all.value.map((line) => ({ ...line, weight: weightOf(line) }))
-  const isWanted = (line: DrawnRow): boolean => isCurrent(line) || line.rule?.isSwitched === true
+    return all.value.filter(({ key }) => before.some((drawn) => drawn.key === key))
+  const weighed = all.value.map((drawn) => ({ ...drawn, weight: weightOf(drawn) }))
+  const isWanted = (drawn: DrawnRow): boolean => isCurrent(drawn) || drawn.rule?.isSwitched === true
   const listed = isTaught.value ? weighed : briefRows(weighed, isWanted)
-  if (height.value === 0) return listed
+  const isMeasured = height.value !== 0
+  if (!isMeasured) return listed
   const roomPx = height.value / scale.value - (hasPending.value ? px.pending : 0)
   return fitting(listed, roomPx, ({ heightPx }) => heightPx)
 })
-const lines = computed(() => (showsAll.value ? all.value : fitted.value))
+const shown = computed(() => (showsAll.value ? all.value : fitted.value))
 /** A struck-out receiver, as the example for the legend. */
-const missed = computed(() => lines.value.find(({ row }) => row.missed.length > 0)?.row.missed[0])
+const missed = computed(() => shown.value.find(({ row }) => row.missed.length > 0)?.row.missed[0])
 /** The footnote that says what the list leaves out, and why. */
 const note = computed(() => {
   if (transcript.value === null) return ''
@@ -187,26 +191,26 @@ function focusRow(event: KeyboardEvent, step: number): void {
       </p>
       <ol>
         <li
-          v-for="line in lines"
-          :key="line.key"
-          :data-row="line.row.kind"
+          v-for="drawn in shown"
+          :key="drawn.key"
+          :data-row="drawn.row.kind"
           :class="{
-            own: line.row.isOwn,
-            waiting: line.row.isWaiting,
-            later: visited !== null && line.row.seq > visited.seq,
+            own: drawn.row.isOwn,
+            waiting: drawn.row.isWaiting,
+            later: visited !== null && drawn.row.seq > visited.seq,
           }"
         >
           <button
             class="row"
             type="button"
-            :aria-current="visited !== null && line.key === clicked"
-            @click="open(line)"
+            :aria-current="visited !== null && drawn.key === clicked"
+            @click="open(drawn)"
             @keydown.down.prevent.stop="focusRow($event, 1)"
             @keydown.up.prevent.stop="focusRow($event, -1)"
           >
-            <span class="who" :class="{ 'above-rule': hasRuleBelow(line) }">
-              {{ line.who }}{{ line.receivers.length > 0 ? ' → ' : ' ' }}
-              <template v-for="{ name, isMissed } in line.receivers" :key="`${isMissed}`">
+            <span class="who" :class="{ 'above-rule': hasRuleBelow(drawn) }">
+              {{ drawn.who }}{{ drawn.receivers.length > 0 ? ' → ' : ' ' }}
+              <template v-for="{ name, isMissed } in drawn.receivers" :key="`${isMissed}`">
                 <s v-if="isMissed"
                   >{{ name }}<span class="hidden-text"> ({{ t('transcript.missed') }}) </span></s
                 >
@@ -214,25 +218,25 @@ function focusRow(event: KeyboardEvent, step: number): void {
               </template>
             </span>
             <span class="words">
-              <b v-if="line.name">{{ line.name }}</b> {{ line.text }}
-              <span v-if="line.fates" class="fates">{{ line.fates }}{{ ' ' }}</span>
-              <small v-if="line.aside">{{ line.aside }}</small>
+              <b v-if="drawn.name">{{ drawn.name }}</b> {{ drawn.text }}
+              <span v-if="drawn.fates" class="fates">{{ drawn.fates }}{{ ' ' }}</span>
+              <small v-if="drawn.aside">{{ drawn.aside }}</small>
             </span>
           </button>
           <button
-            v-if="line.rule"
+            v-if="drawn.rule"
             class="rule"
-            :class="{ broken: line.rule.isSwitched }"
+            :class="{ broken: drawn.rule.isSwitched }"
             type="button"
-            :title="localize(line.rule.title)"
-            @click="rules.show(line.rule.id)"
+            :title="localize(drawn.rule.title)"
+            @click="rules.show(drawn.rule.id)"
           >
-            {{ t('heading.rule', { number: line.rule.number! }) }}
+            {{ t('heading.rule', { number: drawn.rule.number! }) }}
           </button>
           <RowMessages
-            v-if="line.key === clicked && selection.messageIsInRow && selection.message !== null"
-            :marks="line.row.marks"
-            @choose="visit(line.row, $event)"
+            v-if="drawn.key === clicked && selection.messageIsInRow && selection.message !== null"
+            :marks="drawn.row.marks"
+            @choose="visit(drawn.row, $event)"
           />
         </li>
       </ol>

@@ -1,7 +1,8 @@
 /**
  * Reads the transcript (the list of messages, faults and decisions) at the playhead from the host. A click on a row
  * "visits" it: the playhead moves to the row's time, and the list is frozen until the playhead leaves that time. Otherwise
- * the later rows would vanish at the click. A mark is the summary of one of a row's messages.
+ * the later rows would vanish at the click. A mark is the summary of one of a row's messages. Its `fate` and
+ * `endUs` are null while the message is in flight.
  */
 import { computed, shallowRef, watch, type ComputedRef, type Ref } from 'vue'
 import type { MessageMark } from '../../../contract/session.ts'
@@ -72,7 +73,8 @@ export function useTranscript(isPointedAt: Readonly<Ref<boolean>>): ShownTranscr
     const firstRow = shown.value?.rows[0]
     const showsRequests = shown.value?.hasMoves === false && !next.hasMoves && !next.onlyMoves
     const isOtherRequest = firstRow !== undefined && firstRow.seq !== next.rows[0]?.seq
-    if (!workbench.isAtNow || !showsRequests || !isOtherRequest) return false
+    const wouldReplaceRequest = workbench.isAtNow && showsRequests && isOtherRequest
+    if (!wouldReplaceRequest) return false
     return next.rows.length === 0 || (isPointedAt.value && workbench.isPlaying)
   }
 
@@ -105,6 +107,7 @@ export function useTranscript(isPointedAt: Readonly<Ref<boolean>>): ShownTranscr
     (_, before) => {
       lastVisit.value = null
       earlier.value = null
+      // A continuation goes on showing its parent's moves until its own transcript arrives.
       const continuesShownRun = workbench.parent?.id === before
       if (!continuesShownRun || shown.value?.hasMoves === false) shown.value = null
     },
@@ -127,13 +130,17 @@ export function useTranscript(isPointedAt: Readonly<Ref<boolean>>): ShownTranscr
     const isInFlightAtPlayhead = mark?.fate === null && !wasPlaying && visited.value === null
     // The message can be seen where the playhead is, so the playhead stays.
     if (isInFlightAtPlayhead) return
-    const atUs = mark === undefined ? row.timeUs + 1 : inFlightUs(mark, row, shown.value!)
+    const atUs = mark === undefined ? justAfter(row.timeUs) : inFlightUs(mark, row, shown.value!)
     workbench.seek(Math.min(atUs, workbench.elapsedUs))
     lastVisit.value = { row, atUs: workbench.nowUs }
     view.revealPlayhead()
   }
 
   return { transcript: stable(() => shown.value), error, earlier, visited, visit }
+}
+
+function justAfter(timeUs: number): number {
+  return timeUs + 1
 }
 
 /** Of the nodes' messages in the row, prefers one in flight, and then one that was delivered. */
@@ -145,6 +152,9 @@ function defaultMessage(row: TranscriptRow): MessageMark | undefined {
 /**
  * The time to which a click on a row seeks, so that its message is seen in flight. That is halfway between the last thing
  * that began during the flight (a message of the row, or a move) and the first arrival after it.
+ *
+ * For example, a leader sends to n2 at 10 ms and to n3 at 12 ms, and they arrive at 20 and 30 ms. The result is 16 ms,
+ * when both are in flight.
  */
 function inFlightUs({ sentUs, endUs }: MessageMark, { marks }: TranscriptRow, { rows }: Transcript): number {
   const moves = rows.filter(({ kind, isOwn }) => kind === 'move' || (kind === 'request' && isOwn))
@@ -155,5 +165,5 @@ function inFlightUs({ sentUs, endUs }: MessageMark, { marks }: TranscriptRow, { 
   ]
   const fromUs = Math.max(sentUs, ...starts.filter((us) => us < (endUs ?? Infinity)))
   const ends = marks.flatMap((mark) => (mark.endUs !== null && mark.endUs > fromUs ? mark.endUs : []))
-  return ends.length === 0 ? fromUs + 1 : Math.floor((fromUs + Math.min(...ends)) / 2)
+  return ends.length === 0 ? justAfter(fromUs) : Math.floor((fromUs + Math.min(...ends)) / 2)
 }

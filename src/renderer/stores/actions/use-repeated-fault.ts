@@ -16,24 +16,26 @@ export function useRepeatedFault(): (action: FaultAction) => string | null {
       up,
       leads: view?.leads ?? false,
       epoch: view?.epoch ?? 0,
+      // Only a random choice of a node reads this, and such a fault never counts as a repeat.
       isBackup: false,
     })),
     sites: workbench.experiment.sites ?? [],
   }))
-  const active = computed(() => [
-    ...workbench.faults.flatMap((fault) =>
+  /** The faults that will be active once the host has made the requested heals and injections, each with its nodes. */
+  const active = computed(() => {
+    const staying = workbench.faults.flatMap((fault) =>
       'action' in fault && !pending.healIds.includes(fault.id) ? fault : [],
-    ),
-    ...pending.injections.flatMap(({ action }) => resolvedNow(action, cluster.value) ?? []),
-  ])
+    )
+    const requested = pending.injections.flatMap(({ action }) => resolvedNow(action, cluster.value) ?? [])
+    return [...staying, ...requested]
+  })
 
   return (action) => {
     const repeated = active.value.length === 0 ? null : repeatedFault(action, active.value, cluster.value)
     if (repeated === null) return null
-    const [node, otherNode] = repeated.targets
+    const { targets } = repeated
     const isIsolation = repeated.action.kind === 'partition' && repeated.action.shape === 'isolate'
-    if (isIsolation && node !== undefined && otherNode === undefined)
-      return t('faults.alreadyIsolated', { node })
+    if (isIsolation && targets.length === 1) return t('faults.alreadyIsolated', { node: targets[0]! })
     const name = localize(faultTitle([{ ...repeated, kind: repeated.action.kind }]))
     return t('faults.alreadyActive', { name })
   }

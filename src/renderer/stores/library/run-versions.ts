@@ -64,12 +64,15 @@ function previousVersionOf(id: string, byId: ReadonlyMap<string, RunSummary>): s
   const parentId = run && continuedFrom(run)
   if (parentId === undefined) return null
   const parent = byId.get(parentId)
+  // The versions of a sandbox stay together even if their common parent is gone.
   if (parent === undefined || isContinuation(parent)) return parentId
-  // A preset's run, or an attempt, remains a result of its own when a sandbox begins from it.
+  // A preset's run, or an attempt, remains a result of its own when a sandbox begins from it. Only a sandbox's summary
+  // has `moves`.
   const isSandbox = parent.origin === undefined && parent.moves !== undefined
   return isSandbox ? parentId : null
 }
 
+/** The id of the run that this one continues: its parent, or if that was deleted, its nearest ancestor in the list. */
 function continuedFrom(run: RunSummary): string | undefined {
   const { origin } = run
   return origin?.kind === 'branch' && isContinuation(run) ? (origin.ancestorId ?? origin.parentId) : undefined

@@ -1,7 +1,18 @@
 <script setup lang="ts">
-/** The goals of a step with `restarted` checks, in the order of doing them. Only the next thing to do has a button. */
+/**
+ * The checklist of a lab's step in which the student crashes a node and restarts it. Each of the step's `restarted` checks
+ * becomes two tasks, and its other goals stand where they can be met. For one check, the list is:
+ *
+ * 1. Crash the node.
+ * 2. The goals that must be met while it is down (phase `fault`).
+ * 3. Restart it.
+ * 4. The goals that can be met at any time (`run`), and those that only the finished run decides (`end`).
+ * 5. Finish the run.
+ *
+ * Only the first open task has a button.
+ */
 import { computed, inject, useTemplateRef, watch } from 'vue'
-import type { ExperimentStep } from '../../../../core/lab/lab.ts'
+import type { ExperimentStep, RestartCheck } from '../../../../core/lab/lab.ts'
 import { restartChecksOf, restartTargetText } from '../../../../core/lab/restart-check.ts'
 import type { StepGoal } from '../../../../core/lab/step-goals.ts'
 import { commaList } from '../../../../core/narrative/name-list.ts'
@@ -23,7 +34,7 @@ interface Action {
 }
 
 interface Task extends Goal {
-  /** The student's own moves have a number. The other goals are met by waiting, or as the step's text says. */
+  /** The student's own moves are numbered from 0. The other goals are met by waiting, or as the step's text says. */
   readonly move?: number
   /** Only the finished run decides it, so it holds up no other. */
   readonly isDeferred?: boolean
@@ -33,6 +44,7 @@ interface Task extends Goal {
 }
 
 const { step, goals } = defineProps<{ step: ExperimentStep; goals: readonly StepGoal[] }>()
+/** The host's view of the run: its crashes, the progress of each check, and the nodes that suit the next crash. */
 const { view } = inject(liveStepKey)!
 const session = useSession()
 const selection = useSelection()
@@ -67,67 +79,86 @@ const restartAction = (node: string): Action => ({
   run: inPresent(() => faults.healNode(node, ['crash'])),
 })
 
-/** Crashed nodes that no task is waiting for. */
-const strays = computed(() =>
-  (view.value?.crashes ?? [])
-    .filter(({ node, isDown }) => isDown && acceptsFaults.value && crashed.value.includes(node))
-    .filter(({ node }) => !view.value!.tasks.some((task) => task.node === node && !task.isRestarted)),
-)
+function isAwaitingRestart(node: string): boolean {
+  return view.value!.tasks.some((task) => task.node === node && !task.isRestarted)
+}
+
+/** The crashes that count for no check, and whose nodes are still down. Each gets a Restart button below the list. */
+const strays = computed(() => {
+  if (!acceptsFaults.value) return []
+  return (view.value?.crashes ?? []).filter(
+    ({ node, isDown }) => isDown && crashed.value.includes(node) && !isAwaitingRestart(node),
+  )
+})
 
 const stateOf = (isDone: boolean): Goal['state'] => (isDone ? 'met' : 'open')
 
-function failureOf(goal: StepGoal): Omit<Goal, 'title'> {
+/** The node that was crashed for the check at that index, or null, and whether it has been restarted. */
+function progressOf(index: number): { node: string | null; isRestarted: boolean } {
+  return view.value?.tasks[index] ?? { node: null, isRestarted: false }
+}
+
+/** The state and explanation of the check at that index, if it has failed. They replace those of one of its two tasks. */
+function failureOf(index: number): Omit<Goal, 'title'> | null {
+  const goal = goals.filter(({ kind }) => kind === 'restarted')[index]
+  if (goal?.state !== 'failed') return null
   const { state, detail, help } = localizedGoal(goal)
   return { state, detail, help }
 }
 
-const restartTasks = computed(() =>
-  restartChecksOf(step).flatMap((check, index): Task[] => {
-    const { node = null, isRestarted = false } = view.value?.tasks[index] ?? {}
-    const who = restartTargetText(check, step.experiment)
-    const goal = goals.filter(({ kind }) => kind === 'restarted')[index]
-    // The check's failure stands below the first of its two moves that is missing.
-    const failure = goal?.state === 'failed' && failureOf(goal)
-    const candidates = view.value?.candidates ?? []
-    // The view lags behind a click, and must not offer a second crash meanwhile.
-    const isTaken =
-      pending.nodes.size > 0 || candidates.some((candidate) => crashed.value.includes(candidate))
-    return [
-      {
-        move: 2 * index,
-        title: localize(textFor(index === 0 ? 'restart.task.crash' : 'restart.task.crashNext', { who })),
-        state: stateOf(node !== null),
-        ...(node === null && failure),
-        actions: isTaken ? [] : candidates.map(crashAction),
-        waitsFor:
-          isTaken || strays.value.length > 0
-            ? ''
-            : localize(textFor('restart.waitsForRows', { who, tables: commaList(check.tables) })),
-      },
-      {
-        move: 2 * index + 1,
-        title: t('restart.task.restart'),
-        state: stateOf(isRestarted),
-        ...(node !== null && failure),
-        actions: node !== null && crashed.value.includes(node) ? [restartAction(node)] : [],
-      },
-    ]
-  }),
+function crashTask(check: RestartCheck, index: number): Task {
+  const hasCrashed = progressOf(index).node !== null
+  const who = restartTargetText(check, step.experiment)
+  const candidates = view.value?.candidates ?? []
+  // The view lags behind a click, and must not offer a second crash meanwhile.
+  const isCrashUnderway = pending.nodes.size > 0 || candidates.some((node) => crashed.value.includes(node))
+  // A node is a candidate only once it has rows in the check's tables. The task says so, unless a crash is in the way.
+  const waitsForRows = !isCrashUnderway && strays.value.length === 0
+  return {
+    title: localize(textFor(index === 0 ? 'restart.task.crash' : 'restart.task.crashNext', { who })),
+    state: stateOf(hasCrashed),
+    ...(!hasCrashed && failureOf(index)),
+    actions: isCrashUnderway ? [] : candidates.map(crashAction),
+    waitsFor: waitsForRows
+      ? localize(textFor('restart.waitsForRows', { who, tables: commaList(check.tables) }))
+      : '',
+  }
+}
+
+function restartTask(index: number): Task {
+  const { node, isRestarted } = progressOf(index)
+  const hasCrashed = node !== null
+  return {
+    title: t('restart.task.restart'),
+    state: stateOf(isRestarted),
+    ...(hasCrashed && failureOf(index)),
+    actions: hasCrashed && crashed.value.includes(node) ? [restartAction(node)] : [],
+  }
+}
+
+/** A crash and a restart for each check. */
+const moveTasks = computed((): Task[] =>
+  restartChecksOf(step)
+    .flatMap((check, index) => [crashTask(check, index), restartTask(index)])
+    .map((task, move) => ({ ...task, move })),
 )
 
-/** The crash and the restart stand for the checks that ask for them, unless a failure is left to explain. */
-const otherGoals = computed(() => {
+/** Whether the goal only asks for a crash, as a task does already. One with the lab's own `label` may say more. */
+function repeatsCrashTask({ kind, label }: StepGoal): boolean {
   const asksOnlyForCrashes = step.checks.every((check) => check.kind !== 'fault' || check.fault === 'crash')
-  const isCovered = ({ kind, label }: StepGoal): boolean =>
-    kind === 'fault' && asksOnlyForCrashes && label === undefined
-  const isExplained = restartTasks.value.some(({ state }) => state === 'failed')
-  return goals.filter(
-    (goal) => goal.kind !== 'restarted' && (!isCovered(goal) || (goal.state === 'failed' && !isExplained)),
-  )
-})
+  return kind === 'fault' && asksOnlyForCrashes && label === undefined
+}
 
-/** A goal about the fault is not met by a crash that the step does not ask for. */
-function afterCrash(goal: StepGoal): StepGoal {
+/** Whether the goal gets a line of its own. One that repeats a task does so only for a failure that no task shows. */
+function isListed(goal: StepGoal): boolean {
+  if (goal.kind === 'restarted') return false
+  if (!repeatsCrashTask(goal)) return true
+  const hasFailedTask = moveTasks.value.some(({ state }) => state === 'failed')
+  return goal.state === 'failed' && !hasFailedTask
+}
+
+/** A goal about the fault stays open until a suitable node is crashed, although another crash may have met it. */
+function reopenedIfPremature(goal: StepGoal): StepGoal {
   const lacksCrash = view.value?.tasks.every(({ node }) => node === null) ?? false
   const isPremature = lacksCrash && goal.phase === 'fault' && goal.state === 'met'
   if (!isPremature) return goal
@@ -135,16 +166,22 @@ function afterCrash(goal: StepGoal): StepGoal {
   return { ...rest, state: 'open', detail: null }
 }
 
-function awaited(phase: StepGoal['phase'], waitsFor: string): Task[] {
-  return otherGoals.value
-    .filter((goal) => goal.phase === phase)
-    .map(afterCrash)
+/** The listed goals of that phase, as tasks without a button. */
+function goalTasks(phase: StepGoal['phase'], waitsFor: string): Task[] {
+  return goals
+    .filter((goal) => goal.phase === phase && isListed(goal))
+    .map(reopenedIfPremature)
     .map((goal) => ({ ...localizedGoal(goal), actions: [], waitsFor }))
 }
 
+function deferredIfOpen(task: Task): Task {
+  return task.state === 'open' ? { ...task, detail: t('restart.atEnd'), isDeferred: true } : task
+}
+
 const tasks = computed((): Task[] => {
-  const moves = restartTasks.value
-  const isDown = moves.at(-1)!.state === 'open'
+  const moves = moveTasks.value
+  const upToLastCrash = moves.slice(0, -1)
+  const lastRestart = moves.at(-1)!
   const finish: Task = {
     move: moves.length,
     title: t('restart.task.finish'),
@@ -152,16 +189,16 @@ const tasks = computed((): Task[] => {
     actions: [{ label: t('restart.finish'), run: inPresent(control.finish) }],
   }
   return [
-    ...moves.slice(0, -1),
-    ...awaited('fault', t(isDown ? 'restart.staysDown' : 'restart.tryAgain')),
-    moves.at(-1)!,
-    ...awaited('run', t('restart.goalOpen')),
-    ...awaited('end', '').map((task) =>
-      task.state === 'open' ? { ...task, detail: t('restart.atEnd'), isDeferred: true } : task,
-    ),
+    ...upToLastCrash,
+    // Once the node is back, these goals need another crash.
+    ...goalTasks('fault', t(lastRestart.state === 'open' ? 'restart.staysDown' : 'restart.tryAgain')),
+    lastRestart,
+    ...goalTasks('run', t('restart.goalOpen')),
+    ...goalTasks('end', '').map(deferredIfOpen),
     finish,
   ]
 })
+/** The next thing to do. There is none unless the step's run is in progress. */
 const current = computed(() =>
   acceptsFaults.value
     ? tasks.value.find(({ state, isDeferred }) => state === 'open' && !isDeferred)

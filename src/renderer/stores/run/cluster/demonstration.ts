@@ -27,7 +27,7 @@ export const useDemonstration = defineStore('demonstration', () => {
       const before = latest.value
       const { parent, phase } = session.state!
       const wasUnfinished = before?.outcome === null
-      const isSameOrContinuedRun = [runId, parent?.id].includes(before?.runId ?? '')
+      const isSameOrContinuedRun = before !== null && [runId, parent?.id].includes(before.runId)
       const goesOn = session.isActive && isSameOrContinuedRun && phase !== 'finishing'
       // The run goes on without its script, because the user has taken over.
       if (view === undefined && wasUnfinished && goesOn) notices.notify(t('demonstration.left'))
@@ -39,9 +39,11 @@ export const useDemonstration = defineStore('demonstration', () => {
 
   const shown = computed(() => (latest.value?.runId === workbench.runId ? latest.value : null))
   /** Null while the user looks at an earlier moment, because the demonstration's texts describe the latest one. */
-  const atPlayhead = computed(() =>
-    workbench.isPast && !(workbench.isSaved && workbench.nowUs >= workbench.endUs) ? null : shown.value,
-  )
+  const atPlayhead = computed(() => {
+    const isAtEndOfSavedRun = workbench.isSaved && workbench.nowUs >= workbench.endUs
+    const isAtLatestMoment = !workbench.isPast || isAtEndOfSavedRun
+    return isAtLatestMoment ? shown.value : null
+  })
   /**
    * The ids of the runs without the rule (`left`) and with it (`right`), once the first has shown the harm and the second
    * has prevented it.

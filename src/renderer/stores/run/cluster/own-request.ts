@@ -24,6 +24,8 @@ import { wrongKindOf } from '../../../../core/narrative/wrong-answer.ts'
 
 /** Requests that are typed during one pause are this close in run time. */
 const togetherMs = 1
+/** A request's time is in milliseconds, and may be off by a fraction of this once it is converted. */
+const roundingUs = 1
 /** An own client shows its answer for this long on the screen. */
 const answerShownUs = 4_000_000
 
@@ -34,8 +36,10 @@ export const useOwnRequest = defineStore('own-request', () => {
   const all = computed(() => (workbench.experimentSoFar.deeds ?? []).filter(isOwnRequest))
   /** A long run forgets its old operations. Requests before this time are left out. */
   const knownFromUs = (): number => (operations.isComplete ? 0 : (operations.events[0]?.timeUs ?? Infinity))
-  /** The latest one at the playhead. */
-  const latest = computed(() => all.value.findLast(({ atMs }) => atMs * 1000 < workbench.nowUs + 1) ?? null)
+  /** The latest request at the playhead. */
+  const latest = computed(
+    () => all.value.findLast(({ atMs }) => atMs * 1000 < workbench.nowUs + roundingUs) ?? null,
+  )
   /**
    * The latest request and those that were sent in the same pause. `issued` is a request's operation, or null until its
    * client has issued it.
@@ -79,7 +83,9 @@ export const useOwnRequest = defineStore('own-request', () => {
    */
   const shownClients = stable(() => {
     const { experiment, nowUs, speed } = workbench
-    const recent = endingAfter(nowUs - answerShownUs * Math.min(1, speed))
+    // In slow motion, the same time on the screen is less run time.
+    const shownRunUs = answerShownUs * Math.min(1, speed)
+    const recent = endingAfter(nowUs - shownRunUs)
     const shownOwnClients = completions.value
       .map(([client]) => client)
       .filter((client) => client === failedClient.value || recent.includes(client))
@@ -100,7 +106,7 @@ export const useOwnRequest = defineStore('own-request', () => {
   function issuedFor({ client, operation, atMs }: (typeof all.value)[number]): ClientOperation | null {
     const invocation = operations.events.find(
       (event) =>
-        event.timeUs > atMs * 1000 - 1 &&
+        event.timeUs > atMs * 1000 - roundingUs &&
         event.kind === 'invoked' &&
         event.client === client &&
         jsonDifference(event.operation, operation) === null,
@@ -112,7 +118,7 @@ export const useOwnRequest = defineStore('own-request', () => {
   function isBusy(client: ClientId): boolean {
     const clients = clientIds(workbench.experiment.workload.clients)
     return latestOperations(operations.events, clients, workbench.nowUs).some(
-      (latest) => latest.client === client && latest.completion === null,
+      (one) => one.client === client && one.completion === null,
     )
   }
 

@@ -24,11 +24,13 @@ export const useRules = defineStore('rules', () => {
   const history = computed(() => {
     const { protocol, experiment } = workbench
     if (all.value.length === 0) return []
-    const switches = interventionMoves(experiment).filter(({ action }) => action.kind === 'configure')
-    return [0, ...switches.map(({ atUs }) => atUs)].map((sinceUs, count) => ({
-      sinceUs,
-      rules: ruleSwitches(protocol!, experiment, switches.slice(0, count)),
-    }))
+    const changes = interventionMoves(experiment).filter(({ action }) => action.kind === 'configure')
+    const atStart = { sinceUs: 0, rules: ruleSwitches(protocol!, experiment, []) }
+    const afterChanges = changes.map(({ atUs }, index) => {
+      const changesSoFar = changes.slice(0, index + 1)
+      return { sinceUs: atUs, rules: ruleSwitches(protocol!, experiment, changesSoFar) }
+    })
+    return [atStart, ...afterChanges]
   })
   /**
    * A rule that is switched off, although no client has seen any harm. A check that clients do not see, such as an
@@ -37,7 +39,8 @@ export const useRules = defineStore('rules', () => {
   const untested = computed(() => {
     const { protocol, experiment, verdicts, isPast } = workbench
     if (all.value.length === 0 || verdicts === null) return null
-    return untestedRule(isPast ? ruleSwitches(protocol!, experiment) : all.value, verdicts, data.answer)
+    const afterAllChanges = isPast ? ruleSwitches(protocol!, experiment) : all.value
+    return untestedRule(afterAllChanges, verdicts, data.answer)
   })
   /** The rule whose explanation the user has opened. */
   const opened = ref<string | null>(null)
