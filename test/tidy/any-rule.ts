@@ -31,6 +31,8 @@ export function silencedOffences(files: readonly SourceText[]): string[] {
 }
 
 function anyLocations(file: SourceText): string[] {
+  // Parsing takes most of the time.
+  if (!/\bany\b/.test(file.text)) return []
   return nodesOf(file)
     .filter((node) => node.kind === ts.SyntaxKind.AnyKeyword)
     .map((node) => locationOf(file, node))

@@ -31,6 +31,8 @@ export function ipcOffences(files: readonly SourceText[]): string[] {
 }
 
 function usesName(file: SourceText, name: string): boolean {
+  // Parsing takes most of the time.
+  if (!file.text.includes(name)) return false
   return nodesOf(file).some((node) => {
     if (ts.isIdentifier(node)) return node.text === name
     return ts.isPropertyAccessExpression(node) && node.getText().replace('globalThis.', '') === name
