@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { describe, expect, it } from 'vitest'
+import { afterAll, describe, expect, it } from 'vitest'
 import { clientChecks } from '../../src/core/check/run/check-names.ts'
 import { ShadowDisk } from '../../src/core/check/run/shadow-disk.ts'
 import { imageSource } from '../../src/core/protocol/_parts/on-disk/image-source.ts'
@@ -126,6 +126,13 @@ function textTests(protocol: Protocol): void {
 
 /** Declares the contract tests that need random fault schedules. */
 export function stormTests(protocol: Protocol, stormSeeds: readonly number[], hint: StormHint = {}): void {
+  const runs = new Map<number, ReturnType<typeof run>>()
+  const runOf = (seed: number): ReturnType<typeof run> => {
+    if (!runs.has(seed)) runs.set(seed, run(stormSetup(protocol, seed, null, hint)))
+    return runs.get(seed)!
+  }
+  afterAll(() => runs.clear())
+
   it('step is pure: equal nodes return equal plain effects, which are never mutated afterwards', () => {
     const twins = twinProtocol(protocol)
     for (const seed of stormSeeds) {
@@ -137,9 +144,7 @@ export function stormTests(protocol: Protocol, stormSeeds: readonly number[], hi
   })
 
   it('the fingerprint depends only on the seed, even when two simulations are interleaved', () => {
-    const fingerprints = stormSeeds
-      .slice(0, 2)
-      .map((seed) => run(stormSetup(protocol, seed, null, hint)).fingerprint)
+    const fingerprints = stormSeeds.slice(0, 2).map((seed) => runOf(seed).fingerprint)
     const interleaved = stormSeeds
       .slice(0, 2)
       .map((seed) => new Simulation(stormSetup(protocol, seed, null, hint), () => {}))
@@ -151,7 +156,7 @@ export function stormTests(protocol: Protocol, stormSeeds: readonly number[], hi
 
   it('a node can restart from every state that its disk reached', () => {
     for (const seed of stormSeeds.slice(0, 2))
-      restartFromEveryDiskState(protocol, stormSetup(protocol, seed, null, hint))
+      restartFromEveryDiskState(protocol, stormSetup(protocol, seed, null, hint), runOf(seed).trace)
   })
 
   it('node views are always valid and translated, with at most one leader in the highest epoch', () => {
@@ -166,7 +171,7 @@ export function stormTests(protocol: Protocol, stormSeeds: readonly number[], hi
 
   it('every explained note has a text, and every message type has a text and a purpose', () => {
     for (const seed of stormSeeds) {
-      for (const event of run(stormSetup(protocol, seed, null, hint)).trace) {
+      for (const event of runOf(seed).trace) {
         if (event.kind === 'noted')
           checkMessageText(protocol.explain(event.note, event.node), event.note.kind)
         if (event.kind !== 'sent' || event.message.type === 'Request' || event.message.type === 'Response')
@@ -278,12 +283,16 @@ function run(setup: SimulationSetup): { trace: TraceEvent[]; fingerprint: string
 }
 
 /** After each sync or crash, checks that a node created from that disk starts and can be described. */
-function restartFromEveryDiskState(protocol: Protocol, setup: SimulationSetup): void {
+function restartFromEveryDiskState(
+  protocol: Protocol,
+  setup: SimulationSetup,
+  trace: readonly TraceEvent[],
+): void {
   const nodes = nodeIds(setup.nodes)
   const config = completeConfig(protocol.configFields, setup.config)
   const disks = new Map(nodes.map((node) => [node, new ShadowDisk(protocol.tables)]))
-  let starts = 0
-  for (const event of run(setup).trace) {
+  const roleTypes = new Set<string>()
+  for (const event of trace) {
     const disk = 'node' in event ? disks.get(event.node) : undefined
     if (disk === undefined || !('node' in event)) continue
     disk.observe(event)
@@ -294,10 +303,9 @@ function restartFromEveryDiskState(protocol: Protocol, setup: SimulationSetup): 
     const image = new Map([...disk.image].map(([table, rows]) => [table, new Map(rows)]))
     const state = protocol.create(context, image)
     protocol.step(state, { kind: 'started', nowUs: event.timeUs })
-    expect(protocol.describe(state).role).toBeTypeOf('string')
-    starts++
+    roleTypes.add(typeof protocol.describe(state).role)
   }
-  expect(starts).toBeGreaterThan(0)
+  expect([...roleTypes]).toEqual(['string'])
 }
 
 function checkViews(protocol: Protocol, simulation: Simulation, seed: number): void {

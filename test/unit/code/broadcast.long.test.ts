@@ -39,7 +39,7 @@ test('A protocol that never delivers is unknown if liveness is not checked', asy
   const silent = source
     .replace('ctx.deliver(entry.value)', '')
     .replace('mutants:', 'recoveryMs: null, mutants:')
-  expect(await testProtocol(silent)).toMatchObject({
+  expect(await testProtocol(silent, 'native', { isExact: true })).toMatchObject({
     verdict: 'unknown',
     first: { check: 'broadcast-integrity' },
   })

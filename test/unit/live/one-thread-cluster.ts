@@ -88,6 +88,17 @@ export async function pass(ms: number): Promise<void> {
   await settle()
 }
 
+/** Lets time pass until the run has ended. */
+export async function passUntil<End>(ending: Promise<End>): Promise<End> {
+  const state = { isOver: false }
+  void Promise.allSettled([ending]).then(() => (state.isOver = true))
+  while (!state.isOver) {
+    await pass(10)
+    await vi.dynamicImportSettled()
+  }
+  return ending
+}
+
 async function settle(): Promise<void> {
   for (let turn = 0; turn < turnsPerMs; turn++) await nextTurn()
 }

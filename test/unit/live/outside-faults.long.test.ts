@@ -18,7 +18,7 @@ import { newRunHead } from '../../../src/host/run/run-experiment.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { everyNth } from '../../soak.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
-import { pass, replaceThreads } from './one-thread-cluster.ts'
+import { pass, passUntil, replaceThreads } from './one-thread-cluster.ts'
 
 const crash = { kind: 'crash', target: 'n2', atMs: 500, untilMs: 800 }
 const laterCrash = { ...crash, atMs: 700 }
@@ -36,19 +36,14 @@ async function touchedRun(settings: object, touch: (folder: string) => void) {
     events.push(...taken)
     pipeline.take(taken)
   }
-  const state = { isOver: false }
   const ending = runLive(
     experiment,
     { take, shorten: (actual) => pipeline.checker.shorten(actual) },
     { databasesFolder },
-  ).finally(() => (state.isOver = true))
+  )
   await pass(600)
   touch(databasesFolder)
-  while (!state.isOver) {
-    await pass(10)
-    await vi.dynamicImportSettled()
-  }
-  writeRunFile(path, { ...pipeline.end(await ending), events })
+  writeRunFile(path, { ...pipeline.end(await passUntil(ending)), events })
   const run = readRunFile(path)
   const { data, why } = resultOf({ ...run, narratedEvents: run.events, endUs: run.durationUs })
   return {

@@ -6,8 +6,10 @@ import type { Experiment } from '../../../../src/core/experiment/experiment.ts'
 import { forStudent } from '../../../../src/core/lab/for-student.ts'
 import type { Submission } from '../../../../src/core/lab/submission.ts'
 import type { Fault } from '../../../../src/core/model/fault.ts'
+import { protocolOf } from '../../../../src/core/protocol/protocol-of.ts'
 import { formatText } from '../../../../src/core/text/format.ts'
 import { temporaryFolder } from '../../../../src/platform/node/folders.ts'
+import { passUntil, replaceThreads } from '../../live/one-thread-cluster.ts'
 import { runExperiment } from '../traced-run.ts'
 import { classCsv } from '../../../../src/core/report/class-csv.ts'
 import { classLines, refusedLines } from '../../../../src/host/labs/grading/class-text.ts'
@@ -236,7 +238,7 @@ test('a student who submits twice is counted once and not flagged for copying', 
   const { grades, questions } = await gradeClass(
     ['first', 'second'].map((file) => ({ file, read: () => text })),
     labs,
-    {},
+    { workers: 1 },
   )
   expect(grades.map(({ remarks }) => remarks.map((remark) => formatText(remark, 'en')))).toEqual([
     ['The same student submitted again: second.'],
@@ -246,7 +248,8 @@ test('a student who submits twice is counted once and not flagged for copying', 
 })
 
 test('a live run cannot be replayed, so it is submitted in full and marked as live', async () => {
-  const text = await createSubmission('Ida', 1500, correctAnswer, { driver: 'live' })
+  replaceThreads(protocolOf(experiment))
+  const text = await passUntil(createSubmission('Ida', 1500, correctAnswer, { driver: 'live' }))
   const live = {
     ...lab,
     steps: lab.steps.map((step) =>

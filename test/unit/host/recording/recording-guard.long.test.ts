@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import { expect, test } from 'vitest'
 import { validateWith } from '../../../../src/contract/guard/validate.ts'
 import { moveRowsGuard } from '../../../../src/contract/guard/move-guard.ts'
@@ -35,7 +36,11 @@ test.each(protocols)('a recording of $id passes validation', async (protocol) =>
     const { events, ...record } = await runWithAllFaults(protocol, mutant)
     expect(events.length).toBeGreaterThan(100)
     const guard = new EventGuard()
-    for (const event of events) expect(guard.validate(JSON.parse(JSON.stringify(event)))).toEqual(event)
+    for (const event of events) {
+      const validated = guard.validate(JSON.parse(JSON.stringify(event)))
+      // Node's comparison is stricter, and many times faster.
+      if (!isDeepStrictEqual(validated, event)) expect(validated).toEqual(event)
+    }
     const { measures, moveRows, ...written } = JSON.parse(JSON.stringify(record)) as typeof record
     expect(recordedRun(written)).toEqual(written)
     expect(validateWith(measuresGuard, measures)).toEqual(measures)

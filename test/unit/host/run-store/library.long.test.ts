@@ -14,19 +14,18 @@ import { sampleRun } from '../sample-run.ts'
 import { openLibrary } from './open-library.ts'
 import { scratchFolder } from '../scratch-folder.ts'
 
+const run = await sampleRun()
 let library: RunLibrary
 let runs: string
-let run: RecordedRun
 let progressUpdates: LibraryProgress[]
 
-beforeEach(async () => {
+beforeEach(() => {
   const folder = scratchFolder()
   runs = join(folder, 'runs')
   const folders = { runs, bin: join(folder, 'bin') }
   for (const subfolder of Object.values(folders)) mkdirSync(subfolder)
   progressUpdates = []
   library = openLibrary(folders, (progress) => progressUpdates.push(progress))
-  run = await sampleRun()
   writeRunFile(join(runs, `${run.id}.faultline`), run)
 })
 
@@ -290,7 +289,7 @@ describe('an imported run file', () => {
   })
 
   test('leaves no files when the import is cancelled', async () => {
-    const long = await sampleRun({ durationSeconds: 12 })
+    const long = await sampleRun({ durationSeconds: 12 }, { skipsBlame: true })
     const file = incomingFile(long)
     const importing = library.importFile(file)
     library.cancel()

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest'
+import { protocolOf } from '../../../../src/core/protocol/protocol-of.ts'
 import { validExperiment } from '../../../../src/host/experiments/experiment-text.ts'
 import type { NodesStopped } from '../../../../src/drivers/driver.ts'
 import * as pipeline from '../../../../src/host/run/run-experiment.ts'
+import { passUntil, replaceThreads } from '../../live/one-thread-cluster.ts'
 import { runExperiment } from '../traced-run.ts'
 
 const experiment = validExperiment({
@@ -16,7 +18,8 @@ const experiment = validExperiment({
 test('nodes stopped by a full disk are reported, along with the loss of service', async () => {
   let stopped: NodesStopped | null = null
   let crashCount = 0
-  await pipeline.runExperiment(experiment, {
+  replaceThreads(protocolOf(experiment))
+  const ending = pipeline.runExperiment(experiment, {
     diskPagesMax: 7,
     onEvent({ kind }) {
       if (kind === 'crashed') crashCount++
@@ -24,6 +27,7 @@ test('nodes stopped by a full disk are reported, along with the loss of service'
     shouldFinish: () => crashCount >= 2,
     onNodesStopped: (nodes) => (stopped = nodes),
   })
+  await passUntil(ending)
   expect(stopped).toMatchObject({ keptServing: false })
   expect(stopped!.sentences.length).toBeGreaterThanOrEqual(2)
   for (const message of stopped!.sentences) expect(message).toMatch(/^The disk of n[123] is full: /)
