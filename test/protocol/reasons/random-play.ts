@@ -1,4 +1,5 @@
 /** Random moves of the board on bare nodes, which shows each step together with the state before it. */
+import { plainCopy } from '../../../src/core/base/plain-copy.ts'
 import { prng } from '../../../src/core/base/prng.ts'
 import { applyWrite, copyDisk, emptyDisk } from '../../../src/core/model/durable.ts'
 import type { Reason } from '../../../src/core/model/display/guide.ts'
@@ -67,11 +68,11 @@ export function randomPlay(protocol: Protocol, board: Board, seed: number, mutan
   const recording: Protocol = {
     ...commentary.protocol,
     step(state, input) {
-      const before = structuredClone(memoryOf(state))
+      const before = plainCopy(memoryOf(state))
       const effects = commentary.protocol.step(state, input)
       moves.at(-1)!.push({
         before,
-        after: structuredClone(memoryOf(state)),
+        after: plainCopy(memoryOf(state)),
         input,
         message: input.message ?? input.done,
         from: input.from ?? before.self,

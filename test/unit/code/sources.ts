@@ -35,10 +35,16 @@ export default defineProtocol({
 `
 }
 
+/** Reading a source simulates it in the sandbox, and many tests begin with the same one. */
+const readCodes = new Map<string, ProtocolCode>()
+
 /** Loads a protocol from its source. On failure, the promise rejects with the message that a user would see. */
 export async function loadProtocolCode(source: string): Promise<ProtocolCode> {
+  const known = readCodes.get(source)
+  if (known !== undefined) return loadSandbox(source).then(() => known)
   const parsed = await readSource('mine.ts', source)
   if (parsed.kind === 'refused') throw new Error(formatText(parsed.sentence, 'en'))
+  readCodes.set(source, parsed.code)
   return parsed.code
 }
 

@@ -15,8 +15,11 @@ import { textbookCluster } from '../../../src/core/experiment/sandbox.ts'
 
 async function run(experiment: Experiment, options?: RunBlameOptions) {
   const events: TraceEvent[] = []
-  const checked = checkExperiment(experiment, { onEvent: (event) => events.push(event) })
-  const blamed = await withBlame({ ...checked, experiment }, options)
+  const checked = checkExperiment(experiment, {
+    fingerprinted: false,
+    onEvent: (event) => events.push(event),
+  })
+  const blamed = await withBlame({ ...checked, experiment }, options ?? { trace: events })
   const { measures } = blamed
   const result = resultOf({ ...blamed, narratedEvents: [], endUs: events.at(-1)!.timeUs })
   expect(JSON.stringify(resultText(result, 'zh-CN').why)).not.toMatch(/\{\w+[},]|why\.\w/)

@@ -8,6 +8,7 @@ import type { ExperimentStep } from '../../../src/core/lab/lab.ts'
 import { progressScore } from '../../../src/core/lab/progress-score.ts'
 import type { Quantity } from '../../../src/core/lab/quantity.ts'
 import { pendingSteps } from '../../../src/core/lab/spoilers.ts'
+import type { SubmittedRun } from '../../../src/core/lab/submission.ts'
 import { isRoleNote } from '../../../src/core/model/note.ts'
 import { narrate } from '../../../src/core/narrative/narration.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
@@ -22,6 +23,7 @@ import { stepOf } from '../../../src/host/labs/labs.ts'
 import { LabProgressStore } from '../../../src/host/labs/progress/lab-progress.ts'
 import { solutionsOf } from '../../../src/host/labs/verification/lab-solutions.ts'
 import { verifyExperiments } from '../../../src/host/labs/verification/lab-verification.ts'
+import type { RecordedRun } from '../../../src/host/recording/recorded-run.ts'
 import { readRunFile, writeRunFile } from '../../../src/host/recording/run-file.ts'
 import type { LibraryThread } from '../../../src/host/labs/lab-library.ts'
 import { temporaryFolder } from '../../../src/platform/node/folders.ts'
@@ -37,11 +39,12 @@ const folder = temporaryFolder()
 afterAll(() => folder.remove())
 
 /** A student's run has the student's name as its id. */
+const savedRuns = new Map<string, { run: RecordedRun; submitted: SubmittedRun }>()
 const library = {
   call: async (method: string, id: string, about: { [name: string]: Quantity } & ExperimentStep) => {
-    const path = join(folder.path, id)
-    if (method === 'evaluate') return evaluateStep(about, readRunFile(path), null)
-    return method === 'facts' ? factsOf(readRunFile(path), about) : submittedRun(path)
+    const { run, submitted } = savedRuns.get(id)!
+    if (method === 'evaluate') return evaluateStep(about, run, null)
+    return method === 'facts' ? factsOf(run, about) : submitted
   },
 } as unknown as LibraryThread
 
@@ -49,7 +52,9 @@ const library = {
 async function readFigures(student: string): Promise<string> {
   const { experiment } = stepOf(forStudent(shared, student), step.about, ['experiment'])
   const run = await runExperiment(experiment)
-  writeRunFile(join(folder.path, student), run)
+  const path = join(folder.path, student)
+  writeRunFile(path, run)
+  savedRuns.set(student, { run: readRunFile(path), submitted: submittedRun(path) })
   const lines = run.events.flatMap((event) =>
     narrate(event, protocolInfoOf(experiment).explain).map(
       (sentence) => `${(event.timeUs / 1e6).toFixed(3)} ${formatText(sentence, 'en')}`,
@@ -152,7 +157,7 @@ describe('in format 3', () => {
 
   /** The answers, from a scan of the trace: the partition begins at 1.5 s. */
   function rightNumbers(): number[] {
-    const notes = [...readRunFile(join(folder.path, 'Ada')).events].filter((event) => event.kind === 'noted')
+    const notes = savedRuns.get('Ada')!.run.events.filter((event) => event.kind === 'noted')
     const roles = notes.filter(({ note }) => note.kind === 'role')
     const leader = roles.find(({ note, timeUs }) => isRoleNote(note) && note.leads && timeUs > 1.5e6)!
     const next = roles.find(({ node, seq }) => node === 'n1' && seq > leader.seq)!

@@ -7,8 +7,13 @@ import { experimentFile } from '../experiment/experiment-file.ts'
 import { preset } from '../replay/replayed-run.ts'
 import { isSoak } from '../../soak.ts'
 
-const run = (file: object) =>
-  outputOf(validExperiment({ name: 'result', protocol: 'raft', nodes: 3, durationSeconds: 3, ...file }))
+/** Blame takes most of the time of a run with damage, and answers only “Why?”. */
+const unblamed = { skipsBlame: true }
+const run = (file: object, options = {}) =>
+  outputOf(
+    validExperiment({ name: 'result', protocol: 'raft', nodes: 3, durationSeconds: 3, ...file }),
+    options,
+  )
 const crashAll = { kind: 'crash', target: 'all', atMs: 1000 }
 
 const healthy = await run({})
@@ -51,10 +56,13 @@ describe('Data', () => {
   })
 
   test.each(['full', 'light'])('is lost if keys cannot be decoded, in a %s recording', async (recording) => {
-    const { result, requests, verdicts } = await outputOf({
-      ...preset('erasure-coded-three-losses'),
-      recording,
-    })
+    const { result, requests, verdicts } = await outputOf(
+      {
+        ...preset('erasure-coded-three-losses'),
+        recording,
+      },
+      unblamed,
+    )
     const refused = requests.filter(({ reason }) => reason === 'too few fragments are left')
     expect(verdicts.filter(({ answer }) => answer === 'illegal')).toEqual([])
     expect(result.data.state).toBe('lost')
@@ -76,7 +84,7 @@ describe('Data', () => {
 
   test('is lost if every server is wiped and the primary refuses to serve', async () => {
     const faults = ['n2', 'n3', 'n4'].map((target) => ({ kind: 'wipe', target, atMs: 1000, untilMs: 1500 }))
-    const { data } = (await run({ protocol: 'primary-backup', nodes: 4, faults })).result
+    const { data } = (await run({ protocol: 'primary-backup', nodes: 4, faults }, unblamed)).result
     expect(data).toMatchObject({ state: 'lost', text: expect.stringContaining('had lost its data') })
   })
 
@@ -253,7 +261,10 @@ test('The headline asks and answers the three questions in both languages', () =
 
 test('the timeline marks a column as unanswered only if such a request waited in it', async () => {
   const faults = ['n1', 'n2', 'n3'].map((target) => ({ kind: 'wipe', target, atMs: 1000, untilMs: 1500 }))
-  const { lines, requests } = await run({ protocol: 'erasure-coded', nodes: 6, durationSeconds: 6, faults })
+  const { lines, requests } = await run(
+    { protocol: 'erasure-coded', nodes: 6, durationSeconds: 6, faults },
+    unblamed,
+  )
   const row = lines().find((line) => line.startsWith('Requests'))!
   const marks = row.slice(lines().at(-1)!.indexOf('0s')).slice(0, 48)
   // The history has no end for a request of unknown outcome, so only the columns after the last of those count.

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { findPresetByName } from '../../../../src/contract/preset.ts'
 import { isRoleNote } from '../../../../src/core/model/note.ts'
 import { overallTone } from '../../../../src/core/report/document.ts'
@@ -61,10 +61,11 @@ test('every preset that can be simulated has a lesson to check', () => {
   expect(Object.keys(lessons)).toEqual(expect.arrayContaining(Object.keys(damageOutcomes)))
 })
 
-describe.each(simulable)('$id', (preset) => {
-  test('takes less than a minute, gives the expected verdict and states its lesson', async () => {
+test.each(simulable)(
+  '$id takes less than a minute, gives the expected verdict, states its lesson and is replayed without a difference',
+  async (preset) => {
     expect(preset.experiment.durationSeconds).toBeLessThan(55)
-    const run = await runExperiment({ ...preset.experiment, driver: 'simulated' })
+    const run = await simulatePreset(preset.id)
     expect(overallTone(run.verdicts)).toBe(preset.expected)
     expect(run.measures.faults.filter((fault) => fault.inert)).toEqual([])
     expectLesson(preset.id, run)
@@ -72,15 +73,11 @@ describe.each(simulable)('$id', (preset) => {
       const outcomes = Object.entries(run.measures.damage ?? {}).filter(([, rows]) => rows !== 0)
       expect(outcomes.map(([name]) => name)).toEqual([damageOutcomes[preset.id]])
     }
-  })
-
-  test('is replayed without a difference from its recorded trace', async () => {
-    const { experiment, events } = await simulatePreset(preset.id)
-    const replayer = replayAlongside(experiment, 10_000, events)
+    const replayer = replayAlongside(run.experiment, 10_000, run.events)
     expect(replayer.difference).toBeNull()
     expect(replayer.seq).toBeGreaterThan(1_000)
-  })
-})
+  },
+)
 
 test('the presets show what their descriptions say', async () => {
   const leaderCrashRun = await simulatePreset('leader-dies')
