@@ -1,5 +1,8 @@
-/** The real host on a new data folder. It has a process of its own, because the page's clock and globals are fake. */
-import { fork } from 'node:child_process'
+/**
+ * The real host on a new data folder. It runs in another process, because the page's clock and globals are fake. Once
+ * it has closed, the next host gets that process, whose code is loaded and optimized by then.
+ */
+import { fork, type ChildProcess } from 'node:child_process'
 import { EventEmitter, once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -20,14 +23,19 @@ export type HostMessage =
 
 const compileCache = join(import.meta.dirname, '../../../node_modules/.tmp/compile-cache')
 
-/** Emits `frame` with the stream's name and its frame. */
-export class TestHost extends EventEmitter {
-  readonly dataFolder = mkdtempSync(join(tmpdir(), 'faultline-app-'))
-  readonly #process = fork(join(import.meta.dirname, 'host-process.ts'), [this.dataFolder], {
+const idleProcesses: ChildProcess[] = []
+
+function startProcess(): ChildProcess {
+  return fork(join(import.meta.dirname, 'host-process.ts'), {
     execArgv: engineFlags,
     env: { NODE_COMPILE_CACHE: compileCache, ...process.env },
   })
-  readonly #exited = once(this.#process, 'exit')
+}
+
+/** Emits `frame` with the stream's name and its frame. */
+export class TestHost extends EventEmitter {
+  readonly dataFolder = mkdtempSync(join(tmpdir(), 'faultline-app-'))
+  readonly #process = idleProcesses.pop() ?? startProcess()
   #lastId = 0
   #hasSession = false
   #hasCampaign = false
@@ -42,6 +50,7 @@ export class TestHost extends EventEmitter {
         this.#hasSession = !['done', 'failed'].includes((frame as AppStreams['session']).state.phase)
       this.emit('frame', stream, frame)
     })
+    this.#process.send({ id: 0, channel: 'open', parameters: [this.dataFolder] } satisfies HostRequest)
   }
 
   /** Whether a run or a campaign is in progress, so that another frame will come. */
@@ -73,10 +82,10 @@ export class TestHost extends EventEmitter {
     return this.request('runs.carryOut', await this.request('experiments.parse', text), null)
   }
 
+  /** Never resolves if the host leaves a timer or a thread that would keep its process alive. */
   async close(): Promise<void> {
-    // In Node.js, `disconnect` never completes while a message is partly received, as a long frame may be.
-    this.#process.send({ id: 0, channel: 'disconnect', parameters: [] } satisfies HostRequest)
-    await this.#exited
+    await this.send('close', [])
+    idleProcesses.push(this.#process.removeAllListeners('message'))
     rmSync(this.dataFolder, { recursive: true, force: true })
   }
 }
