@@ -32,7 +32,7 @@ test('Goals are shown before a run and tick during it, and Finish checks the run
     'Linearizability holds',
   ])
   await user.run()
-  await user.runFor(2)
+  await user.skip(2)
   await expect(goals.locator('[data-state=met] strong')).toHaveText(['A node crashes'])
   await expect(app.getByRole('button', { name: 'Send', exact: true })).toBeVisible()
   await expect(app.getByTestId('lab-points')).toHaveText('0 of 3 points')
@@ -72,7 +72,7 @@ test('Run waits for the name from which the step’s seed comes', async ({ app }
   await app.getByLabel(t('labs.yourName')).fill('Student 1')
   await user.button('labs.begin').click()
   await user.run()
-  await user.runFor(2)
+  await user.skip(2)
   await user.finish()
   await expect(app.getByTestId('lab-points')).toHaveText('3 of 3 points')
 })
@@ -88,7 +88,7 @@ test('A second try counts without Finish, and the explanation opens during it', 
   await app.goto('#lab=small')
   const user = new User(app)
   await user.run()
-  await user.runFor(1)
+  await user.skip(1)
   const leader = await user.leaderId()
   const follower = leader === 'n1' ? 'n2' : 'n1'
   await user.chooseFromNodeMenu(follower, 'faults.isolate')
@@ -96,7 +96,7 @@ test('A second try counts without Finish, and the explanation opens during it', 
   await user.chooseFromNodeMenu(follower, 'faults.reconnect')
   await user.chooseFromNodeMenu(leader, 'faults.isolate')
   const cutAt = user.seconds()
-  await user.runFor(4)
+  await user.skip(4)
   await expect(app.getByTestId('goals').locator('[data-state=met]')).toHaveCount(2)
   const leftAt = user.seconds()
   await user.button('labs.next').click()
@@ -135,13 +135,13 @@ test('The goals of a restart stand in the order of doing them, and the restart w
     t('restart.task.finish'),
   ])
   await user.run()
-  await user.runFor(1)
+  await user.skip(1)
   await goals.getByRole('button', { name: /^Crash/ }).click()
   await user.runFor(1)
   await expect(goals.getByRole('status')).toHaveText(t('restart.staysDown'))
-  await user.runFor(5)
+  await user.skip(5)
   await goals.getByRole('button', { name: /^Restart/ }).click()
-  await user.runFor(1)
+  await user.skip(1)
   await goals.getByRole('button', { name: t('restart.finish') }).click()
   await expect(app.getByTestId('lab-points')).toHaveText('3 of 3 points')
 })
@@ -156,7 +156,7 @@ test('A crash of another node ticks no goal, and a missing restart fails only it
   })
   const goals = app.getByTestId('goals')
   await user.run()
-  await user.runFor(1)
+  await user.skip(1)
   const follower = (await user.leaderId()) === 'n1' ? 'n2' : 'n1'
   await user.chooseFromNodeMenu(follower, 'faults.crash')
   await user.runFor(3)
@@ -165,9 +165,9 @@ test('A crash of another node ticks no goal, and a missing restart fails only it
     .getByTestId('restart-tasks')
     .getByRole('button', { name: /^Restart/ })
     .click()
-  await user.runFor(1)
+  await user.skip(1)
   await goals.getByRole('button', { name: /^Crash/ }).click()
-  await user.runFor(3)
+  await user.skip(3)
   await user.finish()
   await expect(goals.locator('[data-state=failed] strong')).toHaveText([t('restart.task.restart')])
   await expect(goals.locator('[data-state=met] strong')).toHaveText(['Crash the leader', t('goals.served')])
@@ -209,10 +209,10 @@ describe('A step that asks for a cut and its heal', () => {
 
   async function runWith(user: User, ...moves: string[]): Promise<void> {
     await user.run()
-    await user.runFor(1)
+    await user.skip(1)
     for (const move of moves) {
       await user.chooseFromNodeMenu('n1', move)
-      await user.runFor(1)
+      await user.skip(1)
     }
   }
 

@@ -65,7 +65,7 @@ test('An impossible move gets a message at its control, keys work from a list, a
   await send('read x', follower)
   await expect(app.locator('form.send')).toContainText(t('steer.targetDown', { node: follower }))
   await host.request('session.inject', { kind: 'remove-member', target: follower, atMs: 0, untilMs: null })
-  await user.runFor(2)
+  await user.skip(2)
   // Send knows the members from the measures, which arrive later than the clock.
   await app.until(() => expect(useWorkbench().measures?.faults.at(-1)?.kind).toBe('remove-member'))
   await send('read x', follower)

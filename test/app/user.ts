@@ -82,11 +82,11 @@ export class User {
     if (!(await this.app.until(() => summary.element().closest('details')!.open))) await summary.click()
   }
 
-  /** Returns the palette. */
+  /** Returns the palette, before it has indexed the whole manual for its last group of results. */
   async typeInPalette(text: string): Promise<Locator> {
     await this.app.press('Control+k')
     const palette = this.app.getByRole('dialog', { name: t('app.palette') })
-    await palette.locator('input').fill(text)
+    await palette.locator('input').fill(text, { pauseMs: 1 })
     return palette
   }
 
@@ -144,14 +144,18 @@ export class User {
     await this.app.until(() => expect(this.seconds()).toBeGreaterThanOrEqual(end))
   }
 
+  /** Like `runFor`, but a simulation goes faster meanwhile, so it may get much further. */
+  async skip(seconds: number): Promise<void> {
+    const { request } = this.app.host
+    await request('session.setSpeed', 5)
+    await this.runFor(seconds)
+    await request('session.setSpeed', 1)
+  }
+
   /** A recording skips to its end, and a paced simulation gets full speed. */
   async runToEnd(): Promise<void> {
-    const { request } = this.app.host
     await expect(this.phase).toHaveAttribute('data-bench-run')
-    if (this.app.host.isStreaming)
-      await request('session.setSpeed', 100).catch(async (error: Error) =>
-        expect((await request('session.get'))!.state.phase, error.message).toMatch(/judging|done/),
-      )
+    if (this.app.host.isStreaming) await this.#hurry()
     else {
       await expect(this.phase).toHaveText(t('bench.recorded'))
       await this.app.press('End')
@@ -159,9 +163,19 @@ export class User {
     await this.untilSaved()
   }
 
+  /** A simulation waits for its last responses at full speed. */
   async finish(): Promise<void> {
     await this.button('bench.finish').first().click()
+    const { phase, experiment } = (await this.app.host.request('session.get'))!.state
+    if (phase === 'finishing' && experiment.driver === 'simulated') await this.#hurry()
     await this.untilSaved()
+  }
+
+  async #hurry(): Promise<void> {
+    const { request } = this.app.host
+    await request('session.setSpeed', 100).catch(async (error: Error) =>
+      expect((await request('session.get'))!.state.phase, error.message).toMatch(/judging|done/),
+    )
   }
 
   async untilSaved(): Promise<void> {

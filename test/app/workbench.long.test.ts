@@ -45,7 +45,7 @@ test('While a run is in progress, its past shows the causes of a message, and a 
   await user.setUp()
   await user.simulate()
   const leader = await user.leaderId()
-  await user.runFor(3)
+  await user.skip(3)
   await user.playhead.fill('1200000')
   await user.openTab('timeline')
   await app.getByTestId('widen').click()

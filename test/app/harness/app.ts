@@ -73,7 +73,7 @@ export class App extends Locator {
   #unmount!: () => void
 
   constructor(host: TestHost, browser: Browser) {
-    super({ until: (check) => this.until(check), tick: () => this.tick(), visit: browser.visit })
+    super({ until: (check) => this.until(check), tick: (ms) => this.tick(ms), visit: browser.visit })
     this.host = host
     this.#browser = browser
     this.#load()
@@ -111,10 +111,10 @@ export class App extends Locator {
     await this.settle()
   }
 
-  async tick(): Promise<void> {
+  async tick(ms = tickMs): Promise<void> {
     await vi.dynamicImportSettled()
     await this.#connection.exchange(setImmediate)
-    await vi.advanceTimersByTimeAsync(tickMs - 1)
+    await vi.advanceTimersByTimeAsync(ms - 1)
     await vi.dynamicImportSettled()
     // Vue ignores an event that is no younger than its listener.
     await vi.advanceTimersByTimeAsync(1)

@@ -6,7 +6,7 @@ export type TextPattern = string | RegExp
 export interface Page {
   /** Lets responses arrive and time pass until `check` no longer throws, and returns its result. */
   until<T>(check: () => T): Promise<T>
-  tick(): Promise<void>
+  tick(ms?: number): Promise<void>
   visit(hash: string): void
 }
 
@@ -139,8 +139,8 @@ export class Locator {
     if (!(await this.page.until(() => this.element().checked))) await this.click()
   }
 
-  /** Types a value. A text field commits it when it loses the focus. */
-  fill(value: string): Promise<void> {
+  /** Types a value. A text field commits it when it loses the focus. The user then pauses, by default for a tick. */
+  fill(value: string, { pauseMs }: { pauseMs?: number } = {}): Promise<void> {
     return this.#act((field) => {
       const commit = (): void => void field.dispatchEvent(new Event('change', bubbling))
       field.focus()
@@ -148,7 +148,7 @@ export class Locator {
       field.dispatchEvent(new Event('input', bubbling))
       if (field.type === 'range') commit()
       else field.addEventListener('blur', commit, { once: true, capture: true })
-    })
+    }, pauseMs)
   }
 
   /** Inserts a text into a code editor. */
@@ -182,7 +182,7 @@ export class Locator {
     })
   }
 
-  async #act(action: (element: HTMLInputElement) => void): Promise<void> {
+  async #act(action: (element: HTMLInputElement) => void, pauseMs?: number): Promise<void> {
     const target = await this.page.until(() => {
       const element = this.element()
       if (!isVisible(element) || !isEnabled(element))
@@ -190,7 +190,7 @@ export class Locator {
       return element
     })
     action(target)
-    await this.page.tick()
+    await this.page.tick(pauseMs)
   }
 
   #within(step: string, find: (root: Element) => Element[]): Locator {
