@@ -24,14 +24,16 @@ class PooledThread extends Worker {
   jobCount = 0
 }
 
-const idle = new Map(pooledNames.map((name) => [name, new Set<PooledThread>()]))
+const idle = new Map<string, Set<PooledThread>>()
 
-/** From now on, `new Worker` in this thread takes from the pool. */
-export function poolThreads(): void {
+/** From now on, `new Worker` in this thread takes from the pool, also for `moreNames`. */
+export function poolThreads(moreNames: readonly string[] = []): void {
+  const names = [...pooledNames, ...moreNames]
+  for (const name of names) if (!idle.has(name)) idle.set(name, new Set())
   threads.Worker = new Proxy(Worker, {
     construct(_, [file, options = {}]: ConstructorParameters<typeof Worker>) {
-      const pool = idle.get(options.name ?? '')
-      return pool === undefined ? new Worker(file, options) : new BorrowedThread(pool, options)
+      const { name = '' } = options
+      return names.includes(name) ? new BorrowedThread(idle.get(name)!, options) : new Worker(file, options)
     },
   })
   syncBuiltinESMExports()

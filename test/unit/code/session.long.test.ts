@@ -7,6 +7,9 @@ import { Workbench } from '../../../src/host/session/workbench.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
 import { loadProtocolCode, loadExample, registerSource } from './sources.ts'
 import { isSoak } from '../../soak.ts'
+import { usePooledThreads } from '../../pooled-threads.ts'
+
+usePooledThreads()
 
 test.each(['simulated', 'live'] as const)(
   'The workbench runs and checks a protocol file on the %s driver',

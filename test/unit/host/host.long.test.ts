@@ -5,6 +5,9 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import type { SessionFrame } from '../../../src/contract/session.ts'
 import { createHost, type Host } from '../../../src/host/host.ts'
 import { scratchFolder } from './scratch-folder.ts'
+import { usePooledThreads } from '../../pooled-threads.ts'
+
+usePooledThreads()
 
 let folder: string
 let host: Host

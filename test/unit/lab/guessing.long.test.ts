@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
-import { expect, test } from 'vitest'
+import { beforeAll, expect, test } from 'vitest'
+import type { LabHistory } from '../../../src/contract/lab.ts'
 import { isClose } from '../../../src/core/lab/answers.ts'
 import type { Lab } from '../../../src/core/lab/lab.ts'
 import { pointsOf } from '../../../src/core/lab/score.ts'
@@ -20,6 +21,9 @@ import {
   stepsOf,
   sum,
 } from './guessing.ts'
+import { usePooledThreads } from '../../pooled-threads.ts'
+
+usePooledThreads('history-check')
 
 const labs = readLabs((problem) => expect.fail(problem))
 const steps = stepsOf(labs)
@@ -27,7 +31,10 @@ const withOptions = steps.filter((step) => 'options' in step)
 const choices = withOptions.filter(({ isMultiple }) => !isMultiple)
 const orders = choices.map(ordersOf)
 const historySteps = steps.filter((step) => step.kind === 'history')
-const histories = await Promise.all(historySteps.map(checkedHistory))
+const histories: LabHistory[] = []
+beforeAll(async () => {
+  for (const step of historySteps) histories.push(await checkedHistory(step))
+})
 const historyProbabilities = (rule: typeof atRandom) =>
   historySteps.map((step, i) => probabilityOf(rule, step, histories[i]!))
 

@@ -4,6 +4,9 @@ import { expect, test } from 'vitest'
 import { formatText } from '../../../src/core/text/format.ts'
 import { checkLabFile, type LabFileCheck } from '../../../src/host/labs/verification/lab-check.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
+import { usePooledThreads } from '../../pooled-threads.ts'
+
+usePooledThreads('history-check')
 
 const crash = { kind: 'crash', target: 'n1', atMs: 300 }
 

@@ -10,6 +10,9 @@ import { readLab } from '../../../src/host/labs/labs.ts'
 import { renderedText } from '../cli/rendered-markdown.ts'
 import { csvRows } from '../grading/generated-submissions.ts'
 import { submissionsByStep } from './model-student.ts'
+import { usePooledThreads } from '../../pooled-threads.ts'
+
+usePooledThreads('history-check')
 
 const folder = 'test/inputs/graded'
 const lab = readLab(`${folder}/lab.json`)

@@ -14,6 +14,9 @@ import { measure } from '../../../../src/core/measure/measures.ts'
 import { historyBand } from '../../../../src/host/run-store/run-history.ts'
 import { noEffect } from '../../../../src/core/trace/fault-effect.ts'
 import { injected } from '../../../injected.ts'
+import { usePooledThreads } from '../../../pooled-threads.ts'
+
+usePooledThreads('history-check')
 
 let folder: string
 let histories: HistoryService

@@ -5,6 +5,9 @@ import { expect, test } from 'vitest'
 import { openHistory, type HistoryInputSource } from '../../../../src/host/histories/history-check.ts'
 import { threadMemoryLimitMb } from '../../../../src/platform/node/memory.ts'
 import { scratchFolder } from '../scratch-folder.ts'
+import { usePooledThreads } from '../../../pooled-threads.ts'
+
+usePooledThreads('history-check')
 
 const staleReadHistory = [
   '{:process 0, :type :invoke, :f :write, :value 1, :time 1000}',

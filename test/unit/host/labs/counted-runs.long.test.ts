@@ -6,6 +6,9 @@ import { createHost } from '../../../../src/host/host.ts'
 import { gradeSubmission } from '../../../../src/host/labs/grading/submission-grading.ts'
 import { readLab } from '../../../../src/host/labs/labs.ts'
 import { releasedCopy } from '../../released-fixtures.ts'
+import { usePooledThreads } from '../../../pooled-threads.ts'
+
+usePooledThreads()
 
 const lab = { id: 'frozen-account', format: 6 } as const
 const [passed, failed, ordinary] = ['083452-8177e1', '083422-05b4a7', '083142-a69f6a'].map(

@@ -2,6 +2,9 @@ import { expect, test } from 'vitest'
 import { formatText } from '../../../../src/core/text/format.ts'
 import type { HistoryStep } from '../../../../src/core/lab/lab.ts'
 import { historyProblem, isCorrectAnswer, checkedHistory } from '../../../../src/host/labs/lab-history.ts'
+import { usePooledThreads } from '../../../pooled-threads.ts'
+
+usePooledThreads('history-check')
 
 /** A sequential history in which operation 3 reads 1 after the write of 2 has returned. */
 const staleRead = [

@@ -21,6 +21,9 @@ import { parseLab } from '../../../../src/host/labs/files/lab-file.ts'
 import { stepOf } from '../../../../src/host/labs/labs.ts'
 import type { LibraryThread } from '../../../../src/host/labs/lab-library.ts'
 import { readRunFile, writeRunFile } from '../../../../src/host/recording/run-file.ts'
+import { usePooledThreads } from '../../../pooled-threads.ts'
+
+usePooledThreads()
 
 const englishText = (en: string) => ({ en })
 const lab = parseLab(
@@ -238,7 +241,7 @@ test('a student who submits twice is counted once and not flagged for copying', 
   const { grades, questions } = await gradeClass(
     ['first', 'second'].map((file) => ({ file, read: () => text })),
     labs,
-    { workers: 1 },
+    {},
   )
   expect(grades.map(({ remarks }) => remarks.map((remark) => formatText(remark, 'en')))).toEqual([
     ['The same student submitted again: second.'],

@@ -4,6 +4,9 @@ import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { createHost } from '../../../../src/host/host.ts'
 import { scratchFolder } from '../scratch-folder.ts'
+import { usePooledThreads } from '../../../pooled-threads.ts'
+
+usePooledThreads()
 
 /** A data folder written by the first release, which was killed during a run. */
 const firstReleaseFolder = fileURLToPath(new URL('first-version', import.meta.url))
