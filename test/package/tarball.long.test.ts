@@ -225,10 +225,7 @@ describe.skipIf(process.platform === 'win32')('The installed tarball', () => {
     })
 
     test('has declarations that accept the examples and reject an unknown message type', async () => {
-      const check = (file: string) =>
-        tool('typescript/bin/tsc', '--noEmit', '--strict', '--module', 'nodenext', '--target', 'es2023', file)
       await shell('faultline init typed.ts --example raft')
-      await check('typed.ts')
       save(
         'wrong.ts',
         readFileSync(join(user.home, 'typed.ts'), 'utf8').replace(
@@ -236,7 +233,13 @@ describe.skipIf(process.platform === 'win32')('The installed tarball', () => {
           "{ type: 'Veto', term }",
         ),
       )
-      await expect(check('wrong.ts')).rejects.toMatchObject({ stdout: expect.stringContaining('Veto') })
+      const flags = '--noEmit --strict --skipDefaultLibCheck --module nodenext --target es2023'.split(' ')
+      const { stdout } = await tool('typescript/bin/tsc', ...flags, 'typed.ts', 'wrong.ts').catch(
+        (error: { stdout: string }) => error,
+      )
+      // An error begins with its file, and its further lines are indented.
+      expect(new Set(stdout.match(/^[^\s(]+/gm)), stdout).toEqual(new Set(['wrong.ts']))
+      expect(stdout).toContain('Veto')
     })
   })
 

@@ -16,6 +16,9 @@ import { StateCache } from '../../src/host/replay/state-cache.ts'
 import { runExperiment, saveAs } from '../../src/host/run/run-experiment.ts'
 import { everyNth } from '../soak.ts'
 import { scratchFolder } from '../unit/host/scratch-folder.ts'
+import { useBundledThreads } from './bundled-threads.ts'
+
+useBundledThreads()
 
 const seed = 5
 

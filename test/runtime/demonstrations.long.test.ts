@@ -1,7 +1,7 @@
 /** Plays demonstrations through the host, as Show me does. */
 import { expect, test } from 'vitest'
 import type { SessionState } from '../../src/contract/session.ts'
-import { pauseMsOf, type DemonstrationRequest } from '../../src/core/lab/demonstration.ts'
+import { pauseMsOf, type Demonstration, type DemonstrationRequest } from '../../src/core/lab/demonstration.ts'
 import { listDemonstrations, readDemonstration } from '../../src/host/demonstrations/demonstration-files.ts'
 import type { Host } from '../../src/host/host.ts'
 import { breadth } from '../soak.ts'
@@ -43,17 +43,29 @@ const inCi = [
   keepPromise,
   { protocol: 'two-phase-commit', rule: 'never-alone' },
 ]
-for (const { protocol, rule } of breadth(inCi, listDemonstrations()))
-  test(`${protocol}/${rule} pauses live before each step, and does harm only without the rule`, async () => {
-    const demonstration = readDemonstration(protocol, rule)
-    const pausesMs = demonstration.steps.map((_, step) => pauseMsOf(demonstration, step))
-    const play = async (hasRule: boolean) =>
-      playToEnd(await started({ protocol, rule, hasRule, driver: 'live' }))
-    expect(await Promise.all([play(false), play(true)])).toMatchObject([
-      { pausesMs, outcome: { kind: 'harmed' } },
-      { pausesMs, outcome: { kind: 'prevented', reason: demonstration.reason ?? null } },
-    ])
+const played = breadth(inCi, listDemonstrations())
+const nameOf = ({ protocol, rule }: Demonstration): string => `${protocol}/${rule}`
+
+// A demonstration runs at a tenth of real time, so its cluster mostly waits. Three are played side by side.
+for (let first = 0; first < played.length; first += 3) {
+  const batch = played.slice(first, first + 3).map(({ protocol, rule }) => readDemonstration(protocol, rule))
+  test(`${batch.map(nameOf).join(', ')}: each pauses live before each step, and does harm only without the rule`, async () => {
+    const plays = batch.flatMap((one) => [false, true].map((hasRule) => ({ ...one, hasRule })))
+    // Starting threads takes the processors, so no script begins until all clusters wait in their first pause.
+    const hosts = await Promise.all(
+      plays.map(({ protocol, rule, hasRule }) => started({ protocol, rule, hasRule, driver: 'live' })),
+    )
+    await Promise.all(hosts.map(nextPause))
+    const ends = await Promise.all(hosts.map(playToEnd))
+    for (const [index, play] of plays.entries())
+      expect
+        .soft(ends[index], `${nameOf(play)} ${play.hasRule ? 'with' : 'without'} the rule`)
+        .toMatchObject({
+          pausesMs: play.steps.map((_, step) => pauseMsOf(play, step)),
+          outcome: play.hasRule ? { kind: 'prevented', reason: play.reason ?? null } : { kind: 'harmed' },
+        })
   })
+}
 
 test('Step and a double Resume make each move of a demonstration once', async () => {
   const host = await started({})

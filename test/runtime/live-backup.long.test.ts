@@ -2,6 +2,9 @@ import { expect, test } from 'vitest'
 import { isRoleNote } from '../../src/core/model/note.ts'
 import { runExperiment } from '../../src/host/run/run-experiment.ts'
 import { buildExperiment } from '../unit/experiment/budget-fixtures.ts'
+import { useBundledThreads } from './bundled-threads.ts'
+
+useBundledThreads()
 
 test('in a live run, `backup` chooses a server that the view service has made a backup', async () => {
   const roles = new Map<string, string>()

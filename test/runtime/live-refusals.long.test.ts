@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest'
 import { runExperiment } from '../../src/host/run/run-experiment.ts'
 import { buildExperiment } from '../unit/experiment/budget-fixtures.ts'
+import { useBundledThreads } from './bundled-threads.ts'
+
+useBundledThreads()
 
 test.each(['full', 'light'] as const)(
   'a rejected admin command is reported as having no effect in a live %s recording',

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { test, vi, type TestContext } from 'vitest'
 import { prng } from '../../src/core/base/prng.ts'
 import { checkTrace } from '../../src/core/check/run/check-trace.ts'
 import { untoleratedFaults } from '../../src/core/fault/untolerated-faults.ts'
@@ -25,9 +25,16 @@ function toleratedStorm(protocol: Protocol): Parameters<typeof stormFaults>[0] {
   return { ...storm, kinds: storm.kinds.filter((kind) => !untolerated.includes(kind)) }
 }
 
-test.for(protocols)(
-  `$id violates no guarantee under random faults (seed ${seed})`,
-  async (protocol, { onTestFinished }) => {
+const title = `$id violates no guarantee under random faults (seed ${seed})`
+const rests = ({ restMs }: Protocol): boolean => restMs !== undefined
+
+test.for(protocols.filter((protocol) => !rests(protocol)))(title, expectNoViolation)
+
+// These wait for seconds before their final reads. More than two at once would starve the clusters of other files.
+vi.setConfig({ maxConcurrency: 2 })
+test.concurrent.for(protocols.filter(rests))(title, expectNoViolation)
+
+async function expectNoViolation(protocol: Protocol, { expect, onTestFinished }: TestContext): Promise<void> {
     const trial = await LiveTrial.start({
       protocol,
       seed,
@@ -56,5 +63,4 @@ test.for(protocols)(
     // The smallest protocol has one invariant, the write-ahead rule and one check of its clients.
     expect(verdicts.length).toBeGreaterThanOrEqual(3)
     trial.expectReplayToMatch()
-  },
-)
+}

@@ -15,6 +15,7 @@ import type { LiveFrame } from '../../src/drivers/live/control/live-frame.ts'
 import type { LiveSetup } from '../../src/drivers/live/control/live-setup.ts'
 import { signaturesOfRun } from '../../src/drivers/live/cross-thread/node-keys.ts'
 import { scaledTimeout } from '../patience.ts'
+import { useBundledThreads } from './bundled-threads.ts'
 import { protocol as ledger } from './ledger-protocol.ts'
 
 // Threads that run from source would otherwise strip the types of the same files again at every start.
@@ -59,6 +60,7 @@ export class LiveTrial {
    * Starts a cluster. The default is three nodes of the test protocol in ledger-protocol.ts, with four busy clients.
    */
   static async start(overrides: TrialSetup = {}): Promise<LiveTrial> {
+    useBundledThreads()
     const { workload, ...rest } = overrides
     const trial = new LiveTrial({
       protocol: ledger,

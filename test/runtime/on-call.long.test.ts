@@ -14,6 +14,7 @@ import { drivers } from '../../src/drivers/drivers.ts'
 import { createHost, type Host } from '../../src/host/host.ts'
 import { breadth, isSoak } from '../soak.ts'
 import { scratchFolder } from '../unit/host/scratch-folder.ts'
+import { useBundledThreads } from './bundled-threads.ts'
 import { frameWith } from './frame-with.ts'
 import { incidentLabs, OnCallStudent, startHost } from './on-call-student.ts'
 
@@ -31,6 +32,7 @@ async function onCall(host: Promise<Host>, id = lab): Promise<OnCallStudent> {
 
 /** A host without the live driver, as in the web edition. */
 function simulatingHost(folder?: string): Promise<Host> {
+  useBundledThreads()
   const { live } = drivers
   Object.assign(drivers, { live: undefined })
   onTestFinished(() => void Object.assign(drivers, { live }))

@@ -10,6 +10,7 @@ import { replay } from '../../../src/host/replay/replay.ts'
 import { runExperiment, saveAs } from '../../../src/host/run/run-experiment.ts'
 import { temporaryFolder } from '../../../src/platform/node/folders.ts'
 import { openSqlite } from '../../../src/platform/node/sqlite.ts'
+import { useBundledThreads } from '../bundled-threads.ts'
 import { frameWith } from '../frame-with.ts'
 import { loadHost } from '../load-host.ts'
 
@@ -25,6 +26,7 @@ export class ContinuingHost {
   }
 
   static async start(options: Partial<HostOptions> = {}): Promise<ContinuingHost> {
+    useBundledThreads()
     const folder = temporaryFolder()
     const { dataFolder = join(folder.path, 'lab') } = options
     const lab = new ContinuingHost(await loadHost()({ dataFolder, shell: 'browser', ...options }), dataFolder)

@@ -8,6 +8,9 @@ import { validExperiment } from '../../../src/host/experiments/experiment-text.t
 import { replay } from '../../../src/host/replay/replay.ts'
 import { runExperiment, traced } from '../../unit/host/traced-run.ts'
 import { openRunFile, writeRunFile, type RunFile } from '../../../src/host/recording/run-file.ts'
+import { useBundledThreads } from '../bundled-threads.ts'
+
+useBundledThreads()
 
 let folder: string
 let live: RunFile

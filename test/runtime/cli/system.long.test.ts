@@ -1,12 +1,13 @@
 /** Tests `run --system`, `test --system` and `system check` with the HTTP template, and with small adapters that keep their data in memory. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { beforeEach, describe, expect, test, vi } from 'vitest'
+import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import { powerLossProblem } from '../../../src/drivers/external/power/power-probe.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { openRunFile, readRunFile } from '../../../src/host/recording/run-file.ts'
+import { temporaryFolder } from '../../../src/platform/node/folders.ts'
 import { resourcesFolder } from '../../../src/platform/node/shipped.ts'
 import { cliProgram, faultline } from '../../bundle.ts'
 import { scaledTimeout } from '../../patience.ts'
@@ -17,8 +18,7 @@ const canLosePower = (await powerLossProblem()) === null
 const http = join(resourcesFolder, 'systems/http')
 
 /** `members` replace those of a correct one-node system, whose process records its id, a child's id and its folder. */
-function writeAdapter(members: string) {
-  const folder = scratchFolder()
+function writeAdapter(members: string, folder = scratchFolder()) {
   const [path, ids, out] = ['adapter.ts', 'ids', 'run.faultline'].map((name) => join(folder, name)) as [
     string,
     string,
@@ -100,22 +100,6 @@ describe.runIf(process.platform === 'linux')('a real system', () => {
     const { code, err } = await faultline('run', '--system', path)
     expect([code, err, started()]).toEqual([1, expect.stringMatching(message), []])
   })
-
-  test.each([
-    ["['set']", ['--language', 'zh-CN'], 0, /^通过 +register：.*违反了 linearizable.*并未承诺/],
-    ["['set', 'linearizable']", [], 2, /^FAILED +register: a check is violated/],
-    ["['set']", ['--set', 'checks=["linearizable"]'], 2, /^FAILED +register: a check is violated/],
-  ])(
-    'system check judges stale reads by the promises %s and flags %j',
-    async (promises, flags, exit, line) => {
-      // The first ten reads of written keys lag. Later reads show that no write is lost.
-      const { path } = writeAdapter(`promises: () => ${promises}, register: { write,
-      read: async (_: unknown, key: string) =>
-        data.has(key) && lagging-- > 0 ? null : read(_, key) }`)
-      const { code, out, err } = await faultline('system', 'check', path, ...flags)
-      expect([code, out], err).toEqual([exit, expect.stringMatching(line)])
-    },
-  )
 
   const failures: [string, RegExp][] = [
     [
@@ -390,8 +374,40 @@ describe.runIf(process.platform === 'linux')('a real system', () => {
     const { code, err } = await faultline('run', join(http, 'experiment.json'))
     expect([code, err]).toEqual([1, expect.stringMatching(/name it with `faultline run --system`/)])
   })
+})
 
-  test("the HTTP template's replica gives stale reads while it is cut off", async () => {
+// These runs take seconds, and mostly wait.
+describe.runIf(process.platform === 'linux').concurrent('real systems side by side', () => {
+  let folder: ReturnType<typeof temporaryFolder>
+  beforeAll(() => {
+    folder = temporaryFolder()
+    vi.stubEnv('FAULTLINE_DATA', join(folder.path, 'data'))
+    return () => {
+      vi.unstubAllEnvs()
+      folder.remove()
+    }
+  })
+
+  test.for([
+    ["['set']", ['--language', 'zh-CN'], 0, /^通过 +register：.*违反了 linearizable.*并未承诺/],
+    ["['set', 'linearizable']", [], 2, /^FAILED +register: a check is violated/],
+    ["['set']", ['--set', 'checks=["linearizable"]'], 2, /^FAILED +register: a check is violated/],
+  ] as const)(
+    'system check judges stale reads by the promises %s and flags %j',
+    async ([promises, flags, exit, line], { expect }) => {
+      // The first ten reads of written keys lag. Later reads show that no write is lost.
+      const { path } = writeAdapter(
+        `promises: () => ${promises}, register: { write,
+      read: async (_: unknown, key: string) =>
+        data.has(key) && lagging-- > 0 ? null : read(_, key) }`,
+        mkdtempSync(join(folder.path, 'adapter-')),
+      )
+      const { code, out, err } = await faultline('system', 'check', path, ...flags)
+      expect([code, out], err).toEqual([exit, expect.stringMatching(line)])
+    },
+  )
+
+  test("the HTTP template's replica gives stale reads while it is cut off", async ({ expect }) => {
     const run = ['run', join(http, 'experiment.json'), '--system', join(http, 'http.ts')]
     const { code, out } = await faultline(
       ...run,
@@ -405,7 +421,9 @@ describe.runIf(process.platform === 'linux')('a real system', () => {
     expect([code, out]).toEqual([2, expect.stringMatching(/Stale read/)])
   })
 
-  test("a test finds the Raft store's early acknowledgement, and saves its faults as an experiment", async () => {
+  test("a test finds the Raft store's early acknowledgement, and saves its faults as an experiment", async ({
+    expect,
+  }) => {
     const words = ['--system', 'test/inputs/raft-store/adapter.mjs', '--set', 'config.bug=early-ack']
     const { code, out } = await faultline('test', ...words, '--json')
     const { rounds, saved, experimentFile } = JSON.parse(out) as {
