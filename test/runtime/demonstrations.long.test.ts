@@ -4,9 +4,12 @@ import type { SessionState } from '../../src/contract/session.ts'
 import { pauseMsOf, type Demonstration, type DemonstrationRequest } from '../../src/core/lab/demonstration.ts'
 import { listDemonstrations, readDemonstration } from '../../src/host/demonstrations/demonstration-files.ts'
 import type { Host } from '../../src/host/host.ts'
+import { usePooledThreads } from '../pooled-threads.ts'
 import { breadth } from '../soak.ts'
 import { ContinuingHost } from './branch/continuing-host.ts'
 import { frameWith } from './frame-with.ts'
+
+usePooledThreads()
 
 const keepPromise = { protocol: 'paxos', rule: 'keep-promise' }
 

@@ -4,8 +4,11 @@ import { RunChecker } from '../../src/core/experiment/run-checker.ts'
 import type { Experiment } from '../../src/core/experiment/experiment.ts'
 import type { Measures } from '../../src/core/measure/measures.ts'
 import type { TraceEvent } from '../../src/core/trace/event.ts'
+import { usePooledThreads } from '../pooled-threads.ts'
 import { ContinuingHost } from './branch/continuing-host.ts'
 import { frameWith } from './frame-with.ts'
+
+usePooledThreads()
 
 const charted = ({ curves, series, operations }: Measures) => ({ curves, series, operations })
 

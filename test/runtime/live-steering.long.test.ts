@@ -11,10 +11,13 @@ import { branchRun } from '../../src/host/branch/branch.ts'
 import type { Host } from '../../src/host/host.ts'
 import { openRunFile, writeRunFile, type RunFile } from '../../src/host/recording/run-file.ts'
 import { replay } from '../../src/host/replay/replay.ts'
+import { usePooledThreads } from '../pooled-threads.ts'
 import { isSoak } from '../soak.ts'
 import { runExperiment, traced } from '../unit/host/traced-run.ts'
 import { frameWith } from './frame-with.ts'
 import { loadHost } from './load-host.ts'
+
+usePooledThreads()
 
 let folder: string
 let host: Host

@@ -35,32 +35,32 @@ vi.setConfig({ maxConcurrency: 2 })
 test.concurrent.for(protocols.filter(rests))(title, expectNoViolation)
 
 async function expectNoViolation(protocol: Protocol, { expect, onTestFinished }: TestContext): Promise<void> {
-    const trial = await LiveTrial.start({
-      protocol,
-      seed,
-      nodes: protocol.nodeCount.default,
-      // The schedule is much longer than the run normally needs, in case the machine is busy.
-      faults: stormFaults(toleratedStorm(protocol), 20 * seconds * 1000, prng(seed, 'storm')),
-      workload: {
-        kind: protocol.workloads[0]!,
-        clients: 5,
-        ratePerSecond: 200,
-        mix: { read: 2, write: 3, cas: 1 },
-      },
-    })
-    onTestFinished(() => trial.dispose())
-    let remaining = effectiveFaults
-    await Promise.all([
-      trial.first(({ timeUs }) => timeUs >= seconds * 1_000_000),
-      trial.first((event) => event.kind === 'healed' && !isInert(event.effect) && --remaining <= 0),
-      trial.acknowledged(breadth(5, 21)),
-    ])
-    const verdicts = checkTrace(trial.checkSetup, await trial.finish())
+  const trial = await LiveTrial.start({
+    protocol,
+    seed,
+    nodes: protocol.nodeCount.default,
+    // The schedule is much longer than the run normally needs, in case the machine is busy.
+    faults: stormFaults(toleratedStorm(protocol), 20 * seconds * 1000, prng(seed, 'storm')),
+    workload: {
+      kind: protocol.workloads[0]!,
+      clients: 5,
+      ratePerSecond: 200,
+      mix: { read: 2, write: 3, cas: 1 },
+    },
+  })
+  onTestFinished(() => trial.dispose())
+  let remaining = effectiveFaults
+  await Promise.all([
+    trial.first(({ timeUs }) => timeUs >= seconds * 1_000_000),
+    trial.first((event) => event.kind === 'healed' && !isInert(event.effect) && --remaining <= 0),
+    trial.acknowledged(breadth(5, 21)),
+  ])
+  const verdicts = checkTrace(trial.checkSetup, await trial.finish())
 
-    expect(trial.problems).toEqual([])
-    expect(trial.all('healed')).toHaveLength(trial.all('injected').length)
-    expect(trial.failedGuarantees(verdicts)).toEqual([])
-    // The smallest protocol has one invariant, the write-ahead rule and one check of its clients.
-    expect(verdicts.length).toBeGreaterThanOrEqual(3)
-    trial.expectReplayToMatch()
+  expect(trial.problems).toEqual([])
+  expect(trial.all('healed')).toHaveLength(trial.all('injected').length)
+  expect(trial.failedGuarantees(verdicts)).toEqual([])
+  // The smallest protocol has one invariant, the write-ahead rule and one check of its clients.
+  expect(verdicts.length).toBeGreaterThanOrEqual(3)
+  trial.expectReplayToMatch()
 }

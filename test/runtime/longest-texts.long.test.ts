@@ -7,10 +7,13 @@ import { keyLengthMax } from '../../src/core/model/operation.ts'
 import { chosenMomentsMax } from '../../src/core/report/run-about.ts'
 import type { Language } from '../../src/core/text/language.ts'
 import type { Host } from '../../src/host/host.ts'
+import { usePooledThreads } from '../pooled-threads.ts'
 import { breadth } from '../soak.ts'
 import { scratchFolder } from '../unit/host/scratch-folder.ts'
 import { frameWith } from './frame-with.ts'
 import { startHost } from './on-call-student.ts'
+
+usePooledThreads()
 
 const alphabets = { en: [...'abcdeéßXYZ'], 'zh-CN': [...'选举日志复制𠀀𠮷Ra'] }
 const cases = breadth<readonly (readonly [Language, number])[]>(

@@ -7,9 +7,12 @@ import type { InterventionAction } from '../../src/core/model/intervention.ts'
 import type { TraceEvent } from '../../src/core/trace/event.ts'
 import { continuedSandbox } from '../../src/host/branch/continue-run.ts'
 import type { RunFile } from '../../src/host/recording/run-file.ts'
+import { usePooledThreads } from '../pooled-threads.ts'
 import { breadth } from '../soak.ts'
 import { ContinuingHost } from './branch/continuing-host.ts'
 import { frameWith } from './frame-with.ts'
+
+usePooledThreads()
 
 /** A move as the trace, Results and the report must have it. In a report, a request is no step. */
 interface Noted {

@@ -7,9 +7,12 @@ import { eventPositionOf, withChangedRows, type MoveRow } from '../../src/core/t
 import { formatText } from '../../src/core/text/format.ts'
 import { continuedSandbox } from '../../src/host/branch/continue-run.ts'
 import type { RunFile } from '../../src/host/recording/run-file.ts'
+import { usePooledThreads } from '../pooled-threads.ts'
 import { breadth } from '../soak.ts'
 import { ContinuingHost } from './branch/continuing-host.ts'
 import { frameWith } from './frame-with.ts'
+
+usePooledThreads()
 
 class User {
   /** The accepted moves. */

@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest'
+import { usePooledThreads } from '../pooled-threads.ts'
 import { breadth } from '../soak.ts'
 import { incidentLabs, OnCallStudent, startHost } from './on-call-student.ts'
+
+usePooledThreads()
 
 test.each(breadth(['full-disk'], incidentLabs))(
   '%s: a wrong and a right way end on a live cluster as they do in the simulator',

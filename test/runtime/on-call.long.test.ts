@@ -12,11 +12,14 @@ import { formatText } from '../../src/core/text/format.ts'
 import { lanes } from '../../src/core/trace/lane.ts'
 import { drivers } from '../../src/drivers/drivers.ts'
 import { createHost, type Host } from '../../src/host/host.ts'
+import { usePooledThreads } from '../pooled-threads.ts'
 import { breadth, isSoak } from '../soak.ts'
 import { scratchFolder } from '../unit/host/scratch-folder.ts'
 import { useBundledThreads } from './bundled-threads.ts'
 import { frameWith } from './frame-with.ts'
 import { incidentLabs, OnCallStudent, startHost } from './on-call-student.ts'
+
+usePooledThreads()
 
 const wholeRun = { fromUs: 0, untilUs: 1e9, node: null }
 const diskQuery = { width: 5, upTo: null, stops: [], requests: [], file: null }

@@ -10,10 +10,13 @@ import type { TraceEvent } from '../../src/core/trace/event.ts'
 import { FileReader } from '../../src/drivers/live/control/file-reader.ts'
 import { NodeDisk } from '../../src/drivers/live/node/node-disk.ts'
 import { fileDebugService } from '../../src/host/run-store/debug-service.ts'
+import { usePooledThreads } from '../pooled-threads.ts'
 import { diskQuery, shownRows } from '../protocol/disk-samples.ts'
 import { scratchFolder } from '../unit/host/scratch-folder.ts'
 import { frameWith } from './frame-with.ts'
 import { loadHost } from './load-host.ts'
+
+usePooledThreads()
 
 /** Every table of a file, as table → key → value. */
 function contentsOf(file: string) {

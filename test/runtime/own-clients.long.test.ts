@@ -2,11 +2,14 @@ import { expect, test } from 'vitest'
 import { isOwnClient } from '../../src/core/model/identity.ts'
 import type { TraceEvent } from '../../src/core/trace/event.ts'
 import { historyOf } from '../../src/core/trace/history.ts'
+import { usePooledThreads } from '../pooled-threads.ts'
 import { ContinuingHost } from './branch/continuing-host.ts'
 import { frameWith } from './frame-with.ts'
 import { branchRun } from '../../src/host/branch/branch.ts'
 import { saveAs } from '../../src/host/run/run-experiment.ts'
 import type { NodeFrame } from '../../src/contract/session.ts'
+
+usePooledThreads()
 
 const write = (value: number, home: string, node: string) =>
   ({

@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest'
 import { sandboxOf, textbookCluster } from '../../src/core/experiment/sandbox.ts'
+import { usePooledThreads } from '../pooled-threads.ts'
 import { ContinuingHost } from './branch/continuing-host.ts'
 import { frameWith } from './frame-with.ts'
+
+usePooledThreads()
 
 test('every move of a live pause can be undone before the run resumes, also after a crash', async () => {
   const lab = await ContinuingHost.start()

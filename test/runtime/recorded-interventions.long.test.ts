@@ -2,12 +2,15 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
+import { usePooledThreads } from '../pooled-threads.ts'
 import { runExperiment } from '../unit/host/traced-run.ts'
 import type { Host } from '../../src/host/host.ts'
 import { replay } from '../../src/host/replay/replay.ts'
 import { openRunFile } from '../../src/host/recording/run-file.ts'
 import { frameWith } from './frame-with.ts'
 import { loadHost } from './load-host.ts'
+
+usePooledThreads()
 
 let folder: string
 let host: Host

@@ -1,8 +1,11 @@
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { temporaryFolder } from '../../src/platform/node/folders.ts'
+import { usePooledThreads } from '../pooled-threads.ts'
 import { frameWith } from './frame-with.ts'
 import { loadHost } from './load-host.ts'
+
+usePooledThreads()
 
 test.each(['live', 'simulated'])(
   'queries about the past of a %s run give the same results while it runs and after it is saved',

@@ -9,7 +9,10 @@ import type { RawTerminal } from '../../../src/cli/output/terminal.ts'
 import { CampaignFile } from '../../../src/host/campaigns/campaign-file.ts'
 import type { CampaignReport } from '../../../src/host/campaigns/campaign-text.ts'
 import { cliProgram, runCommandLine } from '../../bundle.ts'
+import { usePooledThreads } from '../../pooled-threads.ts'
 import { isSoak } from '../../soak.ts'
+
+usePooledThreads()
 
 let folder = ''
 let stdout = ''

@@ -6,6 +6,7 @@ import { baselineOf } from '../../../src/core/experiment/deadline.ts'
 import { storedFormats } from '../../../src/host/stored-formats.ts'
 import { openDatabase } from '../../../src/platform/node/database.ts'
 import type { Caller } from '../../../src/platform/worker-call.ts'
+import { usePooledThreads } from '../../pooled-threads.ts'
 import { runExperiment } from '../../unit/host/traced-run.ts'
 import type { CampaignReport } from '../../../src/host/campaigns/campaign-text.ts'
 import { Campaign, type SeedPool } from '../../../src/host/campaigns/campaign.ts'
@@ -17,6 +18,8 @@ import { readRunFile } from '../../../src/host/recording/run-file.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { faultline, faultlineJson } from '../../bundle.ts'
 import { scratchFolder } from '../../unit/host/scratch-folder.ts'
+
+usePooledThreads()
 
 const failover = {
   name: 'Failover',

@@ -6,7 +6,11 @@ import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import * as bundle from '../../bundle.ts'
+import { usePooledThreads } from '../../pooled-threads.ts'
 import { isSoak } from '../../soak.ts'
+
+// The soak run tests the limits of time and memory, which need new threads.
+if (!isSoak) usePooledThreads('history-check')
 
 let folder: string
 let printed: bundle.CommandOutput

@@ -9,8 +9,11 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { faultline, type CommandOutput } from '../../bundle.ts'
+import { usePooledThreads } from '../../pooled-threads.ts'
 import { renderedText } from '../../unit/cli/rendered-markdown.ts'
 import { everyNth } from '../../soak.ts'
+
+usePooledThreads('history-check')
 
 interface InputCase {
   /** A file or folder in test/inputs. */

@@ -2,8 +2,11 @@ import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { faultline } from '../../bundle.ts'
+import { usePooledThreads } from '../../pooled-threads.ts'
 import { isSoak } from '../../soak.ts'
 import { scratchFolder } from '../../unit/host/scratch-folder.ts'
+
+usePooledThreads()
 
 const released = (path: string): string => join(import.meta.dirname, '../../released', path)
 const submissions = ['6c409736', '28ac5f2d', '001e295a', '79d9bcb0']

@@ -3,8 +3,11 @@ import { join } from 'node:path'
 import { strToU8, zipSync } from 'fflate'
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { faultline, runCommandLine } from '../../bundle.ts'
+import { usePooledThreads } from '../../pooled-threads.ts'
 import { scratchFolder } from '../../unit/host/scratch-folder.ts'
 import { csvRows, labFolder, perfectPlan, completeLab } from '../../unit/grading/generated-submissions.ts'
+
+usePooledThreads()
 
 let folder = ''
 beforeEach(() => {

@@ -23,8 +23,11 @@ import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { commandsOf } from '../../../src/cli/command-help.ts'
 import type * as CommandLine from '../../../src/cli/command-line.ts'
 import { resourcesFolder, rootFolder } from '../../../src/platform/node/shipped.ts'
+import { usePooledThreads } from '../../pooled-threads.ts'
 import { releasedFixtures } from '../../unit/released-files.ts'
 import { everyNth } from '../../soak.ts'
+
+usePooledThreads()
 
 const folder = mkdtempSync(join(tmpdir(), 'faultline-language-'))
 let commandLine: typeof CommandLine

@@ -3,7 +3,10 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { commandsOf } from '../../../src/cli/command-help.ts'
 import { createProgram, faultline, faultlineJson } from '../../bundle.ts'
+import { usePooledThreads } from '../../pooled-threads.ts'
 import { scratchFolder } from '../../unit/host/scratch-folder.ts'
+
+usePooledThreads()
 
 test('the storms command treats --seeds 4..5 like --seeds 2 --from 4', async () => {
   const ranged = await faultlineJson('storms', 'PAXOS', '--seeds', '4..5', '--json')

@@ -2,7 +2,10 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { faultline } from '../../bundle.ts'
+import { usePooledThreads } from '../../pooled-threads.ts'
 import { scratchFolder } from '../../unit/host/scratch-folder.ts'
+
+usePooledThreads()
 
 const campaign = 'campaign leader-dies --seeds 1 --grid durationSeconds=1 --workers 1 --csv-runs'.split(' ')
 

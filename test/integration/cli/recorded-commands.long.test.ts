@@ -8,11 +8,14 @@ import type { DisplaySnapshot } from '../../../src/core/replay/display-snapshot.
 import { withLegacyNotation } from '../../../src/core/trace/injection.ts'
 import type { Replay } from '../../../src/host/replay/replay.ts'
 import type { RunComparison } from '../../../src/host/run-store/run-comparison.ts'
+import { usePooledThreads } from '../../pooled-threads.ts'
 import { runExperiment } from '../../unit/host/traced-run.ts'
 import { readRunFile, writeRunFile } from '../../../src/host/recording/run-file.ts'
 import * as bundle from '../../bundle.ts'
 import { writeForgedRun } from '../../unit/host/forged-run.ts'
 import { preset } from '../../unit/replay/replayed-run.ts'
+
+usePooledThreads()
 
 let folder: string
 let printed: bundle.CommandOutput

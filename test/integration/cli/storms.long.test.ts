@@ -3,8 +3,11 @@ import { join } from 'node:path'
 import { beforeEach, expect, test } from 'vitest'
 import type { RawTerminal } from '../../../src/cli/output/terminal.ts'
 import { runCommandLine } from '../../bundle.ts'
+import { usePooledThreads } from '../../pooled-threads.ts'
 import { isSoak } from '../../soak.ts'
 import { scratchFolder } from '../../unit/host/scratch-folder.ts'
+
+usePooledThreads()
 
 let stdout = ''
 let stderr = ''

@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest'
 import type { TheoryReport } from '../../../src/host/theory/theory-report.ts'
 import { faultline } from '../../bundle.ts'
+import { usePooledThreads } from '../../pooled-threads.ts'
+
+usePooledThreads()
 
 const theory = (line: string) => faultline('theory', ...line.split(' '))
 

@@ -5,8 +5,11 @@ import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { languages } from '../../../src/core/text/language.ts'
 import { faultline, faultlineJson } from '../../bundle.ts'
+import { usePooledThreads } from '../../pooled-threads.ts'
 import { countOf, neutralText, usersText } from '../../users-text.ts'
 import { breadth } from '../../soak.ts'
+
+usePooledThreads('history-check')
 
 let folder: string
 

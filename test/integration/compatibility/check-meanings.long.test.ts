@@ -5,9 +5,12 @@ import { expect, test } from 'vitest'
 import { historyModels } from '../../../src/core/check/history/history-models.ts'
 import type { Verdict } from '../../../src/core/model/verdict.ts'
 import { faultline } from '../../bundle.ts'
+import { usePooledThreads } from '../../pooled-threads.ts'
 import { breadth } from '../../soak.ts'
 import { scratchFolder } from '../../unit/host/scratch-folder.ts'
 import { historyText, meanings, namesIn, type Meaning } from './check-meanings.ts'
+
+usePooledThreads('history-check')
 
 function historyFile(meaning: Meaning): string {
   const path = join(scratchFolder(), 'history.jsonl')

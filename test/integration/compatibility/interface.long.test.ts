@@ -7,6 +7,7 @@ import { firstRelease, releases, secondRelease } from '../../../src/core/lab/rev
 import { aboutFields } from '../../../src/core/report/run-about.ts'
 import { runCommandLine } from '../../bundle.ts'
 import { scaledTimeout } from '../../patience.ts'
+import { usePooledThreads } from '../../pooled-threads.ts'
 import { isSoak } from '../../soak.ts'
 import { scratchFolder } from '../../unit/host/scratch-folder.ts'
 import { releasedFixtures, unpackReleases } from '../../unit/released-files.ts'
@@ -14,6 +15,8 @@ import { releasedCopy } from '../../unit/released-fixtures.ts'
 import { startServer } from '../server-process.ts'
 import { observe, type Observations } from './interface-probe.ts'
 import { changedValues, releasedValues, systemCommands } from './values.ts'
+
+usePooledThreads('history-check')
 
 /** Prerequisites that a listed lab no longer has. The labs that they name still exist. */
 const formerPrerequisites = [

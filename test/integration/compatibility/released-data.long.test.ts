@@ -22,6 +22,7 @@ import { readRunFile } from '../../../src/host/recording/run-file.ts'
 import { parsePlayState } from '../../../src/renderer/stores/library/play-address.ts'
 import { cliProgram, faultline, faultlineJson } from '../../bundle.ts'
 import { scaledTimeout } from '../../patience.ts'
+import { usePooledThreads } from '../../pooled-threads.ts'
 import { isSoak } from '../../soak.ts'
 import { scratchFolder } from '../../unit/host/scratch-folder.ts'
 import { releasedFixtures } from '../../unit/released-files.ts'
@@ -40,6 +41,8 @@ import {
   type Expected,
   type NodeFiles,
 } from './released-answers.ts'
+
+usePooledThreads('history-check')
 
 /** A larger set of the first two releases, in the same layout. It is not part of a clone. */
 const fullSet = process.env.FAULTLINE_RELEASED

@@ -6,9 +6,12 @@ import type { RunFile } from '../../../src/host/recording/run-file.ts'
 import { replay } from '../../../src/host/replay/replay.ts'
 import { replayExactly } from '../../../src/host/replay/run-snapshot.ts'
 import { saveAs } from '../../../src/host/run/run-experiment.ts'
+import { usePooledThreads } from '../../pooled-threads.ts'
 import { isSoak } from '../../soak.ts'
 import { frameWith } from '../frame-with.ts'
 import { ContinuingHost } from './continuing-host.ts'
+
+usePooledThreads()
 
 /** Each fault has a node to itself, with the event that shows its effect. */
 const cases = [

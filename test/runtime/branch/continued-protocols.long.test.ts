@@ -5,8 +5,11 @@ import { protocols } from '../../../src/core/protocol/registry.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import type { RunFile } from '../../../src/host/recording/run-file.ts'
 import { replayExactly } from '../../../src/host/replay/run-snapshot.ts'
+import { usePooledThreads } from '../../pooled-threads.ts'
 import { breadth, everyNth } from '../../soak.ts'
 import { ContinuingHost, storedTables } from './continuing-host.ts'
+
+usePooledThreads()
 
 const seed = 11
 const momentCount = breadth(1, 10)

@@ -19,10 +19,13 @@ import {
 import { replay } from '../../../src/host/replay/replay.ts'
 import { replayExactly } from '../../../src/host/replay/run-snapshot.ts'
 import { openSqlite } from '../../../src/platform/node/sqlite.ts'
+import { usePooledThreads } from '../../pooled-threads.ts'
 import { breadth, everyNth, isSoak } from '../../soak.ts'
 import { loadExample } from '../../unit/code/sources.ts'
 import { frameWith } from '../frame-with.ts'
 import { ContinuingHost } from './continuing-host.ts'
+
+usePooledThreads()
 
 const links = { kind: 'delay', links: 'all', meanMs: 20, jitterMs: 0, atMs: 0 }
 const raft = {
