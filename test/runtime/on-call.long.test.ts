@@ -3,6 +3,7 @@ import { once } from 'node:events'
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
+import { engineFlags } from '../../build/bootstrap/engine-flags.mjs'
 import type { SessionFrame } from '../../src/contract/session.ts'
 import { textbookCluster } from '../../src/core/experiment/sandbox.ts'
 import { isIncidentStep } from '../../src/core/lab/incident/incident.ts'
@@ -223,9 +224,8 @@ describe('a live attempt', () => {
 
   test('is kept, and stays hidden, if the app is killed', async () => {
     const folder = scratchFolder()
-    const child = fork(join(import.meta.dirname, '../app/harness/host-process.ts'), [folder], {
-      execArgv: [],
-    })
+    const child = fork(join(import.meta.dirname, '../app/harness/host-process.ts'), { execArgv: engineFlags })
+    child.send({ id: 0, channel: 'open', parameters: [folder] })
     onTestFinished(() => void child.kill('SIGKILL'))
     const request = (channel: string, parameters: unknown): Promise<unknown> =>
       new Promise((resolve, reject) => {
