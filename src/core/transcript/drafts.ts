@@ -117,8 +117,9 @@ export class Drafts {
       return
     }
 
-    // An utterance that could not join a row with its words is news, such as a retry that arrives after a loss, so it may
-    // have one row above the limit. The messages of untold exchanges may not: every later round of them would claim it.
+    // An utterance that could not join a row with its words is news, so it may have one row above the limit. With a limit
+    // of 1, a lost "append entry 7" has the sort's only row. Its retry that arrives gets the spare one; "append entry 8"
+    // would not. The messages of untold exchanges have no spare row: every later round of them would claim it.
     const isUntoldMessage = folding.kind === 'message' && !isTold
     const hasSpareRow = sameWords.length > 0 && !isUntoldMessage
     const allowedCount = hasSpareRow ? rowsMax + 1 : rowsMax
@@ -177,7 +178,10 @@ export class Drafts {
     // Other messages must also have the same cause, like the answers to one broadcast.
     if (utterance.step.exchange !== row.first.step.exchange) return false
     const [firstSender] = row.from
-    return mark.from !== firstSender || !this.#hasReasonedSince(row, mark.from)
+    if (mark.from !== firstSender) return true
+    // The first sender now writes to another node. If it has given a reason meanwhile, as for asking a stand-in, that begins
+    // a new round.
+    return !this.#hasReasonedSince(row, firstSender)
   }
 
   /**

@@ -5,7 +5,7 @@
  * 1. `subjects.ts` picks the subject: the latest group of moves, or the workload's ordinary traffic before the first move.
  * 2. `utterances.ts` collects everything that could be listed, and groups it into exchanges. An exchange is a request or
  * timeout with all that it causes.
- * 3. `rows.ts` selects among that, and `drafts.ts` merges what is alike.
+ * 3. `rows.ts` makes the rows: `lister.ts` selects among the utterances, and `drafts.ts` merges what is alike.
  * 4. `weights.ts` gives each row a weight, which is its priority. Where room is short, the functions below keep the rows
  * with the highest.
  */

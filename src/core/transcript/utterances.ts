@@ -1,5 +1,5 @@
 /**
- * Collects everything that a transcript may list, and attributes it to the request or timeout that caused it. `rows.ts`
+ * Collects everything that a transcript may list, and attributes it to the request or timeout that caused it. `lister.ts`
  * then selects from that.
  *
  * - An utterance is a message, a note, a node's reasons for what it does, a request, an answer or another event.
