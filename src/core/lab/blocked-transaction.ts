@@ -4,7 +4,7 @@
  * time between them is a blockage.
  */
 import { isTxid } from '../model/algorithms/transaction-id.ts'
-import { isBlockedNote } from '../model/note.ts'
+import { isBlockedNote, type BlockedNote } from '../model/note.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { Blockage } from '../trace/blockages.ts'
 import type { EventOf } from '../trace/event.ts'
@@ -57,10 +57,14 @@ export function noteEvidence(
   { node, note, seq, timeUs: atUs }: EventOf<'noted'>,
   runData: LabRunData,
 ): Evidence {
-  const isInDoubt = note.kind === 'blocked' && isBlockedNote(note) && isTxid(note.about)
-  if (!isInDoubt) return { kind: 'moment', atUs }
+  if (!beginsDoubt(note)) return { kind: 'moment', atUs }
   const laterNotes = notesAbout(node, note.about, runData).filter((later) => later.seq > seq)
   return { kind: 'transaction', atUs, node, txid: note.about, outcome: outcomeAmong(laterNotes) }
+}
+
+function beginsDoubt(note: EventOf<'noted'>['note']): note is BlockedNote {
+  // `isBlockedNote` accepts the notes at both ends of a blockage: `blocked` and `unblocked`.
+  return isBlockedNote(note) && note.kind === 'blocked' && isTxid(note.about)
 }
 
 function outcomeAmong(notes: readonly EventOf<'noted'>[]): BlockedTransaction['outcome'] {
@@ -77,8 +81,8 @@ function notesAbout(node: string, about: string, { narratedEvents }: LabRunData)
 
 /**
  * Says whether a crashed node had a row on disk for the step's transaction. `crash.tables` has the last few rows of each
- * table that has any, and `crashes` are all those of the run. Null if the crash is not the one to ask about, if the node
- * has no table of transactions, or if the row may be among the earlier ones.
+ * table that has any, and `crashes` are all those of the run. Null if this crash cannot have caused the blockage, if
+ * the node has no table of transactions, or if the row may be among the earlier ones.
  */
 export function transactionOnDiskText(
   subject: Evidence | null,

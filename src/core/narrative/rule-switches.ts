@@ -54,6 +54,7 @@ export function ruleSwitches(
     .filter((mutant) => !rules.some(({ change }) => isInEffect(change, { mutant, config: {} })))
     .map((mutant) => bugAsRule(info, mutant))
   const numbered = rules.filter(({ isExtension }) => !isExtension)
+  const numbers = new Map(numbered.map((rule, index) => [rule, index + 1]))
   return [...rules, ...bugs].map((rule): RuleSwitch => {
     const { change } = rule
     const isSwitched = isInEffect(change, current)
@@ -62,8 +63,8 @@ export function ruleSwitches(
     const isBug = change !== null && 'mutant' in change
     return {
       ...rule,
-      kind: bugs.includes(rule) ? 'bug' : rule.isExtension ? 'extension' : 'rule',
-      number: numbered.indexOf(rule) + 1 || null,
+      kind: kindOf(rule, bugs),
+      number: numbers.get(rule) ?? null,
       isSwitched,
       sinceMs: since?.move?.action.atMs ?? null,
       isLatest: since === current,
@@ -82,6 +83,11 @@ export function flippedRule(
 ): (RuleSwitch & { readonly number: number }) | null {
   const rule = switches.find(({ isLatest, isDisplaced }) => isLatest && !isDisplaced)
   return rule?.number ? { ...rule, number: rule.number } : null
+}
+
+function kindOf(rule: Rule, bugs: readonly Rule[]): RuleSwitch['kind'] {
+  if (bugs.includes(rule)) return 'bug'
+  return rule.isExtension ? 'extension' : 'rule'
 }
 
 function isInEffect(change: RuleChange | null, { mutant, config }: Variant): boolean {

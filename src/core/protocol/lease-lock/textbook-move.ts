@@ -2,7 +2,8 @@ import type { TextbookMove } from '../_parts/textbook-move.ts'
 
 /**
  * Kleppmann's example: the lock's holder is paused until its lease has ended. The other worker gets a job, so that it
- * takes the lock meanwhile. The workers are n3 and n4, and the lock server's log names the holder.
+ * takes the lock meanwhile. The move is offered only in the textbook cluster (see `textbookMoveOf`), whose workers are n3
+ * and n4. The lock server's log names the holder.
  */
 export const pausedHolder: TextbookMove = {
   moment: 'lockGranted',

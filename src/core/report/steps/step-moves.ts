@@ -53,22 +53,30 @@ function interventionSteps(move: InterventionMove, all: readonly Move[], run: Pi
 }
 
 /**
- * The table's entries for a fault's start or heal. If the fault ended before its heal, the start gives both entries, and the
- * heal none.
+ * The table's entries for a fault's start or heal. Two times can end a fault: its heal (`healUs`), and the moment at which it
+ * really stops acting (`realEndUs`). The table's entry for the end is at the earlier one:
+ *
+ * - A crash is healed at 5 s, and its node is back at 5.2 s. The heal gives the entry, at 5 s.
+ * - A supervisor restarts the node at 3 s. The start gives both entries, and the heal none.
  */
-function faultSteps({ kind, atUs, fault }: FaultMove, period: FaultPeriod, run: PicturedRun): StepMove[] {
-  const endAt = (us: number): StepMove => ({ atUs: us, name: () => endName(period, us, run) })
-  // A supervisor can end a crash before it is healed, and a rolling restart ends by itself.
-  const actualEndUs = period.untilUs ?? Infinity
-  const endsBeforeHeal = actualEndUs < (fault.untilUs ?? Infinity)
-  if (kind === 'heal') return endsBeforeHeal ? [] : [endAt(atUs)]
-  const start: StepMove = {
+function faultSteps(move: FaultMove, period: FaultPeriod, run: PicturedRun): StepMove[] {
+  const { fault } = move
+  const healUs = fault.untilUs ?? Infinity
+  const realEndUs = period.untilUs ?? Infinity
+  const endsBeforeHeal = realEndUs < healUs
+  const endAt = (atUs: number): StepMove => ({
     atUs,
+    name: () => endName(period, { atUs, realEndUs }, run),
+  })
+  if (move.kind === 'heal') return endsBeforeHeal ? [] : [endAt(move.atUs)]
+  const start: StepMove = {
+    atUs: move.atUs,
     name: () => startName(period),
     // A fault that another program has caused (`outside`) has no settings to show.
     ...('action' in fault && !fault.outside && { fault: fault.action }),
   }
-  return endsBeforeHeal && actualEndUs > atUs ? [start, endAt(actualEndUs)] : [start]
+  const takesTime = realEndUs > start.atUs
+  return endsBeforeHeal && takesTime ? [start, endAt(realEndUs)] : [start]
 }
 
 function startName({ faults: [report], title }: FaultPeriod): CatalogueText {
@@ -79,31 +87,31 @@ function startName({ faults: [report], title }: FaultPeriod): CatalogueText {
   return cutsClients ? textFor('steps.move.withClients', { fault: title }) : title
 }
 
+/** The time of the table's entry for a fault's end, and the same or later time at which the fault stopped acting. */
+interface FaultEnd {
+  readonly atUs: number
+  readonly realEndUs: number
+}
+
 /** The end of a fault is called a restart if it had stopped its nodes, and all of them have started again. */
-function endName(period: FaultPeriod, atUs: number, run: PicturedRun): CatalogueText {
-  const { faults } = period
-  // The period of a fault that stopped nodes lasts until they are back, which can be later than its heal at `atUs`.
-  const backUs = period.untilUs!
+function endName({ faults }: FaultPeriod, end: FaultEnd, run: PicturedRun): CatalogueText {
   const kind = findFaultKind(faults[0].kind)
   const nodes = [...new Set(faults.flatMap(({ targets }) => targets))]
   const started = run.events.flatMap((event) =>
-    event.kind === 'started' && event.timeUs >= atUs && event.timeUs <= backUs ? event.node : [],
+    event.kind === 'started' && event.timeUs >= end.atUs && event.timeUs <= end.realEndUs ? event.node : [],
   )
   // A rolling restart stops its nodes in `turns`.
   const stopsNodesAtOnce =
     kind?.unavailability === 'temporary' && kind.turns === undefined && nodes.length > 0
   if (stopsNodesAtOnce && nodes.every((node) => started.includes(node)))
-    return remarked(
-      textFor('steps.move.restart', { nodes: nameList(nodes) }),
-      restartRemarks(atUs, backUs, run),
-    )
+    return remarked(textFor('steps.move.restart', { nodes: nameList(nodes) }), restartRemarks(end, run))
   const isPartition = kind?.targetType === 'sides'
   return textFor(isPartition ? 'steps.move.heal' : 'steps.move.end', { fault: faultTitle(faults) })
 }
 
-function restartRemarks(fromUs: number, untilUs: number, { experiment }: PicturedRun): CatalogueText[] {
-  if (untilUs > experiment.durationSeconds * 1_000_000) return [textFor('steps.move.unfinished')]
-  const tookUs = untilUs - fromUs
+function restartRemarks({ atUs, realEndUs }: FaultEnd, { experiment }: PicturedRun): CatalogueText[] {
+  if (realEndUs > experiment.durationSeconds * 1_000_000) return [textFor('steps.move.unfinished')]
+  const tookUs = realEndUs - atUs
   return tookUs > shortestOutageUs ? [textFor('steps.move.took', { time: duration(tookUs) })] : []
 }
 
@@ -148,10 +156,11 @@ function hasFoundNothing(
   reports: readonly InterventionReport[],
 ): boolean {
   const { kind } = move.action
-  // A command or a fired timer that has a row has its outcome there, which the caller has already looked at.
-  if (kind === 'administer' && move.row !== undefined) return false
+  // A row's outcome says whether a command or a timer had an effect, and `outcomeRemarks` has already read it.
+  const hasRow = move.row !== undefined
+  if (hasRow && (kind === 'administer' || kind === 'fire')) return false
   // A timer without a row was never fired.
-  if (kind === 'fire') return move.row === undefined
+  if (kind === 'fire') return true
   const timeOf = ({ row, atUs }: Move): number => (row && eventPositionOf(row))?.timeUs ?? atUs
   const atUs = timeOf(move)
   // The measures' reports have no ids. Moves of one kind and time are matched with their reports by their order.

@@ -36,6 +36,9 @@ export interface SingleRequest {
 
 export type RequestedRun = PicturedRun & { readonly history: readonly HistoryOperation[] }
 
+/** The end of a request that is still open when the run ends. It is later than every step. */
+const neverUs = Infinity
+
 /** For each of the consecutive spans. The last one begins at the run's end, so it counts nothing. */
 export function countRequests(run: RequestedRun, spans: readonly Span[]): StepRequests[] {
   const endUs = spans.at(-1)!.fromUs
@@ -105,29 +108,39 @@ function firstCalledIn(
 
 function stateOf(request: HistoryOperation, deadlineUs: number): Ending {
   const { outcome, reason, callUs, returnUs } = request
-  const state = requestState(isAnswer(request), (returnUs ?? Infinity) - callUs, deadlineUs)
+  const state = requestState(isAnswer(request), (returnUs ?? neverUs) - callUs, deadlineUs)
   const isAnsweredWithNo = outcome === 'fail' && isRefusal(reason)
   if (!isAnsweredWithNo) return state
   return state === 'onTime' ? 'rejected' : 'refused'
 }
 
 /**
- * Returns a function that gives the time at which a request ended, or Infinity. A history has no such time for a request
- * with an unknown outcome. It is then taken from the measures' list of missed requests or, without that list, estimated
- * as the time of the last known event before its end.
+ * Returns a function that gives the time at which a request ended, or `neverUs`. A history has no such time for a request
+ * with an unknown outcome. It is then taken from the measures' list of missed requests or, without that list, estimated.
  */
-function requestEnds({ measures, events, history }: RequestedRun): (request: HistoryOperation) => number {
-  const { misses } = measures.series.requests
+function requestEnds(run: RequestedRun): (request: HistoryOperation) => number {
+  const { misses } = run.measures.series.requests
   const listed = new Map(misses?.map((miss) => [`${miss.client} ${miss.fromUs}`, miss.untilUs]))
-  return ({ client, callUs, returnUs, events: [, endSeq] }) => {
+  return (request) => {
+    const { client, callUs, returnUs } = request
     if (returnUs !== null) return returnUs
+    const { endSeq } = seqsOf(request)
     const isStillOpen = endSeq === null
-    if (isStillOpen) return Infinity
-    // The list has every request that failed by the end.
-    if (misses !== undefined) return listed.get(`${client} ${callUs}`) ?? Infinity
-    // The last summary event and the last invocation before the end. Both lists are in the order of the trace.
-    const eventBefore = events[countWhile(events, ({ seq }) => seq < endSeq) - 1]
-    const callBefore = history[countWhile(history, ({ events: [seq] }) => seq < endSeq) - 1]
-    return Math.max(callUs, eventBefore?.timeUs ?? 0, callBefore?.callUs ?? 0)
+    if (isStillOpen) return neverUs
+    // The list has every request that failed by the run's end.
+    if (misses !== undefined) return listed.get(`${client} ${callUs}`) ?? neverUs
+    return Math.max(callUs, lastKnownUsBefore(endSeq, run))
   }
+}
+
+/** The positions in the trace of the events that began and ended the request. */
+function seqsOf({ events: [callSeq, endSeq] }: HistoryOperation): { callSeq: number; endSeq: number | null } {
+  return { callSeq, endSeq }
+}
+
+/** The time of the last summary event or call before that position in the trace, or else 0. Both lists are in its order. */
+function lastKnownUsBefore(seq: number, { events, history }: RequestedRun): number {
+  const lastEvent = events[countWhile(events, (event) => event.seq < seq) - 1]
+  const lastCall = history[countWhile(history, (request) => seqsOf(request).callSeq < seq) - 1]
+  return Math.max(lastEvent?.timeUs ?? 0, lastCall?.callUs ?? 0)
 }

@@ -26,10 +26,15 @@ const { canInject } = useFaults()
 const filters = { cluster: useShownPurposes('cluster'), slowed: useShownPurposes('slowed') }
 const isOpen = ref(false)
 
-/** A simulation finds key moments in its trace. */
-const hasMoments = computed(
-  () => !driverCapabilities[workbench.experiment.driver].hasVirtualTime || !workbench.isLightRecording,
-)
+/**
+ * Whether the run can pause at a key moment of its protocol, such as an election. A simulation finds those in its trace, so
+ * it needs a full recording. Live nodes watch for them themselves.
+ */
+const canPauseAtMoments = computed(() => {
+  const isSimulated = driverCapabilities[workbench.experiment.driver].hasVirtualTime
+  const hasFullRecording = !workbench.isLightRecording
+  return hasFullRecording || !isSimulated
+})
 const canGrow = computed(
   () => workbench.protocol !== null && growthProblem(workbench.experiment, workbench.protocol) === null,
 )
@@ -50,7 +55,7 @@ const changes = computed(() => {
     <PopoverTrigger class="button">{{ t('steer.options') }}<Icon class="arrow" name="next" /></PopoverTrigger>
     <PopoverPortal>
       <PopoverContent class="menu cluster-options" align="start" :side-offset="4" :collision-padding="8">
-        <PauseWhen v-if="canSteer && hasMoments" />
+        <PauseWhen v-if="canSteer && canPauseAtMoments" />
         <TrafficControl v-if="canSteer" />
         <div class="buttons">
           <MessageFilter

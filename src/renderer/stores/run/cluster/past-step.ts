@@ -64,7 +64,11 @@ export const usePastStep = defineStore('past-step', () => {
     )
   }
 
-  /** Calls in quick succession take one step each. */
+  /**
+   * Calls in quick succession take one step each. They may overlap while the events are read, which is no race: all wait for
+   * the same response, and the part after the `await` runs without a break. It moves the playhead and the shared `playheadUs`
+   * together, so the next call finds them equal, and steps on from there.
+   */
   async function step(): Promise<void> {
     replay.isPlaying = false
     playheadUs = workbench.moment.atUs
