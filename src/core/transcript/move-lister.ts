@@ -2,10 +2,9 @@
  * Lists a transcript's moves, which are its faults, heals and interventions. A burst is a series of moves in quick
  * succession.
  */
-import type { TraceEvent } from '../trace/event.ts'
+import type { EventOf, TraceEvent } from '../trace/event.ts'
 import { repeat, togetherUs, type Draft, type Drafts } from './drafts.ts'
 import { moveKey, moveText, type MoveContext } from './move-text.ts'
-import { stoppingFaults } from './subjects.ts'
 import type { Utterance } from './utterances.ts'
 import { weights } from './weights.ts'
 
@@ -63,14 +62,25 @@ function isNewBurst(move: TraceEvent, previous: TraceEvent): boolean {
   return move.timeUs - previous.timeUs > togetherUs
 }
 
-/** Whether the event only repeats a move's row: a pause, or a crash that lost no writes, of a node that a move stopped. */
+/** For each way in which a node stops: the fault whose row says so, and the event with which the node is back. */
+const stops = {
+  crashed: { faultKind: 'crash', endKind: 'started' },
+  paused: { faultKind: 'pause', endKind: 'resumed' },
+} as const
+
+/** Whether the event only repeats a move's row, as "n2 crashed" does below "Crash of n2". Lost writes are news. */
 export function isSaidByMove(event: TraceEvent, moves: readonly TraceEvent[]): boolean {
   const isPlainStop = event.kind === 'paused' || (event.kind === 'crashed' && event.lost.length === 0)
-  if (!isPlainStop) return false
-  return moves.some(
-    (move) =>
-      move.kind === 'injected' &&
-      stoppingFaults.includes(move.faultKind) &&
-      move.targets.includes(event.node),
-  )
+  return isPlainStop && isStoppedByMove(event, moves)
+}
+
+/** Whether an earlier move has stopped the node in this way, and the node has not been back since, which is a move too. */
+function isStoppedByMove(stop: EventOf<'crashed' | 'paused'>, moves: readonly TraceEvent[]): boolean {
+  const { faultKind, endKind } = stops[stop.kind]
+  const earlier = moves.filter(({ seq }) => seq < stop.seq)
+  const stopsNode = (move: TraceEvent): boolean =>
+    move.kind === 'injected' && move.faultKind === faultKind && move.targets.includes(stop.node)
+  const bringsNodeBack = (move: TraceEvent): boolean => move.kind === endKind && move.node === stop.node
+  const latest = earlier.findLast((move) => stopsNode(move) || bringsNodeBack(move))
+  return latest !== undefined && stopsNode(latest)
 }

@@ -23,7 +23,7 @@ export interface Subject {
 /** The transcript lists a move's consequences for at most this long, and for at most this many events. */
 export const followed = { us: 15_000_000, events: 40_000 }
 /** The faults that stop a node. The node's own events (crashed, paused, started, resumed) already tell what they do. */
-export const stoppingFaults = ['crash', 'pause']
+const stoppingFaults = ['crash', 'pause']
 /** A move within this time of the previous one joins its group. At the default playback speed, this takes half a minute. */
 const joiningUs = 3_000_000
 const movesMax = 24
