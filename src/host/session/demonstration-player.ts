@@ -48,7 +48,7 @@ export class DemonstrationPlayer {
    * - `busy`: the player is making a step's moves, or reading the outcome.
    * - `finishing`: the run is making its final reads, which the outcome needs.
    * - `over`: the outcome is known.
-   * - `abandoned`: the user has taken over, or has finished the run early.
+   * - `abandoned`: the user has taken over, or the run has ended or failed before the outcome was known.
    */
   #phase: 'running' | 'waiting' | 'busy' | 'finishing' | 'over' | 'abandoned' = 'running'
   /**
@@ -113,6 +113,7 @@ export class DemonstrationPlayer {
     if (this.#phase === 'busy') return
     if (this.#phase === 'waiting') {
       await this.#whileBusy(() => this.#makeMoves())
+      // A spoiled run stays paused. One that the user has taken over meanwhile goes on, as they have asked.
       if (this.#outcome !== null) return
     }
     await this.#session[how]()
@@ -141,6 +142,16 @@ export class DemonstrationPlayer {
 
   onSaved(verdicts: readonly Verdict[]): void {
     if (this.#phase === 'finishing') this.#conclude(harmOf(this.#demonstration, verdicts, []))
+    else this.#abandonUnlessOver()
+  }
+
+  onFailed(): void {
+    this.#abandonUnlessOver()
+  }
+
+  /** The run has ended, so no outcome can come any more. */
+  #abandonUnlessOver(): void {
+    if (this.#phase !== 'over') this.#phase = 'abandoned'
   }
 
   /**
@@ -149,7 +160,9 @@ export class DemonstrationPlayer {
    */
   async #whileBusy(work: () => Promise<void>): Promise<void> {
     this.#phase = 'busy'
-    await work().catch(() => this.#isStillPlaying && this.#end({ kind: 'spoiled' }))
+    await work().catch(() => {
+      if (this.#isStillPlaying || this.#phase === 'finishing') this.#end({ kind: 'spoiled' })
+    })
     this.#session.refresh()
   }
 
@@ -191,6 +204,7 @@ export class DemonstrationPlayer {
   async #examine(): Promise<void> {
     await this.#session.pauseAt(null)
     const evidence = await this.#session.soFar('evidence', this.#demonstration, this.#step)
+    // There is no evidence once the run is saved, and `onSaved` then abandons the demonstration.
     if (evidence === null || !this.#isStillPlaying) return
     this.#reason = evidence.reason
     this.#statements = evidence.statements

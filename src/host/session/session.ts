@@ -476,7 +476,7 @@ export class Session {
     // The threads outlive the run, and their end does not undo a saved one.
     if (this.#isOver || this.#state.phase === 'failed' || this.#state.phase === 'done') return
     this.#owner?.onFinishing()
-    this.player?.onFinishing()
+    this.player?.onFailed()
     this.#updateState({ phase: 'failed', problem })
     this.#setBegun()
     this.#setSaved(false)

@@ -1,5 +1,5 @@
 /** The player's conclusion about runs that a busy computer has spoiled, which no real cluster does on request. */
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { verbatim } from '../../../src/core/text/catalogue-text.ts'
 import { readDemonstration } from '../../../src/host/demonstrations/demonstration-files.ts'
 import { DemonstrationPlayer } from '../../../src/host/session/demonstration-player.ts'
@@ -11,17 +11,27 @@ const harm = verbatim('Two values.')
 const reason = { ...demonstration.reason!, rules: [], text: verbatim('No.') }
 const succeed = async (): Promise<void> => undefined
 
+/** A player whose session succeeds in everything but the `changes`. */
+function playerWith(changes: object, hasRule = false, script = demonstration): DemonstrationPlayer {
+  const calls = { act: succeed, pauseAt: succeed, resume: succeed, refresh: succeed, finishQuickly: succeed }
+  const session = { ...calls, soFar: async () => ({ harm, reason, statements: [] }), ...changes }
+  return new DemonstrationPlayer(session as unknown as Session, script, hasRule)
+}
+
+async function played(player: DemonstrationPlayer): Promise<DemonstrationPlayer> {
+  for (player.onPaused(player.pauseUs); player.view!.isWaiting; player.onPaused(player.pauseUs))
+    await player.goOn('resume')
+  await new Promise(setImmediate)
+  return player
+}
+
 async function outcomeOf(
   hasRule: boolean,
   found: Omit<Evidence, 'statements'>,
   act = succeed,
 ): Promise<string | undefined> {
-  const evidence = { ...found, statements: [] }
-  const session = { act, pauseAt: succeed, resume: succeed, refresh: succeed, soFar: async () => evidence }
-  const player = new DemonstrationPlayer(session as unknown as Session, demonstration, hasRule)
-  for (player.onPaused(player.pauseUs); player.view!.isWaiting; player.onPaused(player.pauseUs))
-    await player.goOn('resume')
-  await new Promise(setImmediate)
+  const soFar = async (): Promise<Evidence> => ({ ...found, statements: [] })
+  const player = await played(playerWith({ act, soFar }, hasRule))
   return player.view!.outcome?.kind
 }
 
@@ -39,4 +49,41 @@ test('a demonstration whose move is refused ends as spoiled', async () => {
   expect(await outcomeOf(false, { harm, reason }, () => Promise.reject(new Error('No effect.')))).toBe(
     'spoiled',
   )
+})
+
+const withFinalReads = { ...demonstration, finishes: true }
+
+test('a demonstration whose run refuses to finish ends as spoiled', async () => {
+  const finishQuickly = (): Promise<void> => Promise.reject(new Error('Not now.'))
+  const player = await played(playerWith({ finishQuickly }, false, withFinalReads))
+  expect(player.view!.outcome).toEqual({ kind: 'spoiled' })
+})
+
+test('a demonstration is abandoned if its run fails during the final reads', async () => {
+  const player = await played(playerWith({}, false, withFinalReads))
+  expect(player.view!.outcome).toBeNull()
+  player.onFailed()
+  expect(player.view).toBeNull()
+})
+
+test('a demonstration is abandoned if its run is saved before the outcome is read', async () => {
+  const player = await played(playerWith({ soFar: async () => null }))
+  player.onSaved([])
+  expect(player.view).toBeNull()
+})
+
+test('a known outcome stays when the run is saved or fails', async () => {
+  const player = await played(playerWith({}))
+  player.onSaved([])
+  player.onFailed()
+  expect(player.view!.outcome).toEqual({ kind: 'harmed', harm })
+})
+
+test('a run that the user has resumed goes on, although they take over during the moves', async () => {
+  const resume = vi.fn(succeed)
+  const player = playerWith({ resume })
+  player.onPaused(player.pauseUs)
+  await Promise.all([player.goOn('resume'), player.abandon()])
+  expect(player.view).toBeNull()
+  expect(resume).toHaveBeenCalledOnce()
 })
