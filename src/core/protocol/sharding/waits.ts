@@ -32,8 +32,10 @@ function serverWait(node: Server, request: RequestSubject, key: string): Wait | 
     return refusing(textFor('wait.sharding.unconfigured', { node: node.self }), configuration)
   const owner = lookUp(node, node.now, key)
   if (owner !== node.self) {
-    // The last handover lets the node enter the next configuration, which may give it the key.
-    const alsoEndedBy = fromNodes(awaitedBy(node), ['Handover'])
+    // The next configuration may give the node the key, but is ignored until the current one's handovers have arrived. With
+    // the bug `old-owner-keeps-serving`, such a handover can itself make the node serve a request that it holds.
+    const senders = awaitedBy(node)
+    const alsoEndedBy = senders.length > 0 ? fromNodes(senders, ['Handover']) : configuration
     return { ...referral(node, request, key, owner), alsoEndedBy }
   }
   // SHARD-6: the node owns the key, but has not received it. It has a previous owner, or it would be served already.
