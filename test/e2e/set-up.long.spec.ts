@@ -10,8 +10,9 @@ import { Workbench } from './workbench.ts'
 const previewed = (app: Page): Promise<void> =>
   expect(app.getByTestId('preview')).toHaveAttribute('data-status', 'current')
 
-/** Drags between two shares of an element's width. */
+/** Drags between two shares of an element's width. It waits for the preview, whose answers move the chart. */
 async function drag(element: Locator, from: number, to: number): Promise<void> {
+  await previewed(element.page())
   const { mouse } = element.page()
   const { x, y, width, height } = (await element.boundingBox())!
   await mouse.move(x + from * width, y + height / 2)
