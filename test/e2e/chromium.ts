@@ -27,11 +27,36 @@ const offlineFlags = [
 /** Without a graphics card, Chromium would emulate one. */
 const drawingFlags = ['--disable-gpu']
 
+/** Chromium reads only the last `--disable-features`, so ours repeats Playwright's. */
+const playwrightDisables = [
+  'AimEnabled',
+  'AvoidCorsURLLoaderRestartOnRedirect',
+  'AvoidUnnecessaryBeforeUnloadCheckSync',
+  'DestroyProfileOnBrowserClose',
+  'HttpsFirstBalancedModeAutoEnable',
+  'HttpsUpgrades',
+  'LensOverlay',
+  'MediaRouter',
+  'NetworkTimeServiceQuerying',
+  'OptimizationHints',
+  'PaintHolding',
+  'PreconnectToSearch',
+  'TcpPortRandomizationWin',
+  'ThirdPartyStoragePartitioning',
+  'msEdgeUpdateLaunchServicesPreferredVersion',
+  'msForceBrowserSignIn',
+]
+
+/** Even a headless window loads its address bar's popups as web pages, which costs half as much as loading the app. */
+const addressBarPopups = ['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup']
+
+const featureFlags = [`--disable-features=${[...playwrightDisables, ...addressBarPopups].join()}`]
+
 const executablePath = chromiumPath()
 
 export const launchOptions = {
   ...(executablePath === undefined ? {} : { executablePath }),
   // Chromium cannot save to a non-ASCII path under a locale that is not installed, or is not UTF-8.
   ...(process.platform === 'linux' && { env: { ...process.env, LC_ALL: 'C.UTF-8' } }),
-  args: [...rootFlags, ...offlineFlags, ...drawingFlags],
+  args: [...rootFlags, ...offlineFlags, ...drawingFlags, ...featureFlags],
 } satisfies LaunchOptions
