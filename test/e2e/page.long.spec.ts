@@ -75,7 +75,7 @@ test('After the first visit the web edition loads offline, with its runs, manual
   browser,
 }) => {
   const server = await servePage()
-  const context = await browser.newContext()
+  const context = await browser.newContext({ serviceWorkers: 'allow' })
   const first = await context.newPage()
   await first.goto(`${server.address}#preset=leader-dies`)
   await first.evaluate(() => caches.open('of another page').then(() => null))

@@ -109,6 +109,13 @@ export class Workbench {
     await this.page.locator(`[data-command="preset ${id}"]`).click()
   }
 
+  /** Starts the start view's live Raft cluster at full speed. At its own, the first election takes seconds. */
+  async startRaftSandbox(): Promise<void> {
+    await this.page.getByRole('button', { name: 'Start a live Raft cluster' }).first().click()
+    await expect(this.phase).toHaveAttribute('data-bench-run')
+    await request(this.page, 'session.setSpeed', 1)
+  }
+
   get phase(): Locator {
     return this.page.getByTestId('phase')
   }
@@ -343,6 +350,6 @@ function middle(a: Point, b: Point): Point {
 async function idOf(nodes: Locator): Promise<string> {
   let ids: string[] = []
   const read = () => nodes.evaluateAll((all) => all.map((element) => element.getAttribute('data-node') ?? ''))
-  await expect.poll(async () => (ids = await read())).toHaveLength(1)
+  await expect.poll(async () => (ids = await read()), { intervals: [100, 250] }).toHaveLength(1)
   return ids[0]!
 }
