@@ -5,6 +5,7 @@
 import { once } from 'node:events'
 import { createServer, type AddressInfo } from 'node:net'
 import { chromium, expect, type Browser, type Locator, type Page } from '@playwright/test'
+import { shortLivedSwitches } from '../e2e/short-lived.ts'
 import { scaledTimeout } from '../patience.ts'
 import type { DesktopProgram } from './desktop-program.ts'
 
@@ -22,7 +23,11 @@ export interface AppWindow {
 /** Starts the program, and returns when it shows a screen. */
 export async function openWindow(program: DesktopProgram, args: readonly string[]): Promise<AppWindow> {
   // Message animations keep a CPU busy.
-  const window = await attachedStart(program, ['--force-prefers-reduced-motion', ...args])
+  const window = await attachedStart(program, [
+    '--force-prefers-reduced-motion',
+    ...shortLivedSwitches,
+    ...args,
+  ])
   await expect(window.app.getByRole('main').getByRole('button', { disabled: false }).first()).toBeVisible()
   return window
 }

@@ -6,6 +6,7 @@ import { expect, test as base } from '@playwright/test'
 import { openWindow, type AppWindow } from './app-window.ts'
 import { DesktopProgram } from './desktop-program.ts'
 import { LoginManager } from './login-manager.ts'
+import { handOver } from './ordinary-user.ts'
 import { X11Desktop, type Size } from './x11-desktop.ts'
 
 interface Fixtures {
@@ -26,7 +27,22 @@ interface Fixtures {
   openWindow: (...args: string[]) => Promise<AppWindow>
 }
 
-export const test = base.extend<Fixtures>({
+interface WorkerFixtures {
+  /** The bytecode of the app's threads, which a user has from the second start on. */
+  compileCache: string
+}
+
+export const test = base.extend<Fixtures, WorkerFixtures>({
+  compileCache: [
+    // oxlint-disable-next-line no-empty-pattern
+    async ({}, use) => {
+      const folder = mkdtempSync(join(tmpdir(), 'faultline-bytecode-'))
+      handOver(folder)
+      await use(folder)
+      rmSync(folder, { recursive: true, force: true, maxRetries: 5 })
+    },
+    { scope: 'worker' },
+  ],
   screenSize: [{ width: 1600, height: 1000 }, { option: true }],
   // Playwright reads the parameter's pattern to learn what a fixture needs; this one needs nothing.
   // oxlint-disable-next-line no-empty-pattern
@@ -52,8 +68,9 @@ export const test = base.extend<Fixtures>({
     await use(folder)
     execFileSync('umount', ['--lazy', folder])
   },
-  program: async ({ home, desktopIfAny }, use, info) => {
+  program: async ({ home, desktopIfAny, compileCache }, use, info) => {
     const program = new DesktopProgram(home, desktopIfAny?.display)
+    program.env['NODE_COMPILE_CACHE'] = compileCache
     await use(program)
     await program.kill()
     if (info.status !== info.expectedStatus) console.error(program.standardError)

@@ -13,7 +13,7 @@ test('Edit > Undo, its key and the palette each take back one move, and the menu
     await desktop.press('alt+e')
     await desktop.chooseFromMenu(...keys)
   }
-  await app.getByRole('button', { name: 'Start a live Raft cluster' }).first().click()
+  await bench.startRaftSandbox()
   await bench.leaderId()
   await bench.button('bench.pause').click()
   for (const [index, node] of ['n1', 'n2', 'n3', 'n4'].entries()) {

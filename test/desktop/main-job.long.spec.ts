@@ -50,9 +50,7 @@ test(
     }
 
     let cluster = new Workbench(first.app)
-    await first.app.getByRole('button', { name: 'Start a live Raft cluster' }).first().click()
-    await expect(cluster.phase).toHaveAttribute('data-bench-run')
-    await request(first.app, 'session.setSpeed', 1)
+    await cluster.startRaftSandbox()
     const leader = await cluster.leaderId()
     await cluster.chooseFromNodeMenu(leader, 'faults.crash')
     await expect(cluster.node(leader)).toHaveAccessibleName(new RegExp(t('topology.crashed')))

@@ -9,8 +9,8 @@ export default defineConfig({
   snapshotPathTemplate: '{testDir}/pictures/{arg}{ext}',
   outputDir: fileURLToPath(new URL('../../node_modules/.tmp/e2e/desktop', import.meta.url)),
   // Chromium stops drawing a covered window, and only on Linux has each test a screen of its own.
-  workers: process.platform === 'linux' ? 2 : 1,
-  expect: { ...base.expect, toPass: { timeout: base.expect!.timeout! } },
+  workers: process.platform === 'linux' ? base.workers! : 1,
+  expect: { ...base.expect, toPass: { timeout: base.expect!.timeout!, intervals: [100] } },
   projects: [{ name: 'desktop' }],
   use: { screenshot: 'only-on-failure' },
 })

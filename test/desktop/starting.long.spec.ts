@@ -11,6 +11,7 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { dirname, join } from 'node:path'
+import { Workbench } from '../e2e/workbench.ts'
 import { expect, test } from './desktop.fixture.ts'
 import { sampleFile } from './sample-files.ts'
 
@@ -37,10 +38,12 @@ test('With 2,000 runs and a broken lab, the app names the lab and starts a clust
   writeFileSync(lab, '{ "id": ')
   const run = sampleFile(home, 'run')
   for (let i = 0; i < 2000; i++) copyFileSync(run, join(runs, `${i}.faultline`))
+  // The app leaves the cache to this variable.
+  delete program.env.NODE_COMPILE_CACHE
   program.allowError(/^faultline: skipped: .*broken/)
   const { app, quit } = await openWindow()
   await expect(app.getByText(lab).first()).toBeVisible()
-  await app.getByRole('button', { name: 'Start a live Raft cluster' }).first().click()
+  await new Workbench(app).startRaftSandbox()
   await expect(app.locator('[data-node][data-look=leader]').first()).toBeVisible()
   await quit()
   expect(existsSync(join(program.dataFolder, 'window/compile-cache')), 'bytecode in a named folder').toBe(
@@ -56,6 +59,7 @@ test('A damaged compile cache is replaced, that of another version is deleted, a
   test.skip(process.platform !== 'linux', 'Elsewhere the default folders are those of the real user.')
   test.skip(process.env.FAULTLINE_DESKTOP?.endsWith('.AppImage') === true, 'An AppImage has no such cache.')
   delete program.env.FAULTLINE_DATA
+  delete program.env.NODE_COMPILE_CACHE
   await (await openWindow()).quit()
   const [cache] = globSync(join(home, '.config/*/window/compile-cache')) as [string]
   const entries = (): string[] => globSync(join(cache, '*/*/*'))
