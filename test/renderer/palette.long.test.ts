@@ -9,6 +9,7 @@ import { useNavigation } from '../../src/renderer/stores/ui/navigation.ts'
 import { useSettings } from '../../src/renderer/stores/ui/settings.ts'
 import { useReplay } from '../../src/renderer/stores/run/replay.ts'
 import { useStageView } from '../../src/renderer/stores/run/stage-views.ts'
+import { breadth, everyNth } from '../soak.ts'
 import { messagesOf } from '../catalogue.ts'
 import { fakeApp, type FakeApp } from './fake-app.ts'
 import { mounted, installApp } from './mounted.ts'
@@ -74,7 +75,7 @@ const commandQueries = [
   ['spacetime', '时空图', 'view-timeline'],
 ] as const
 
-describe.each(['en', 'zh-CN'] as const)('With the interface in %s', (language) => {
+describe.each(breadth<Language[]>(['zh-CN'], ['en', 'zh-CN']))('With the interface in %s', (language) => {
   test("searching for an action's name lists it first", async () => {
     await openPalette(violated, language)
     for (const [english, chinese, id] of commandQueries)
@@ -159,11 +160,14 @@ test.each([
   expect(useNavigation().paletteIsOpen).toBe(false)
 })
 
-test.each(['word', 'pdf', 'markdown'])('“%s” opens the report of the shown run', async (query) => {
-  await openPalette(violated)
-  await choose(query)
-  expect(useNavigation().report).toEqual({ run: violated.summary.id })
-})
+test.each(everyNth(3, ['word', 'pdf', 'markdown']))(
+  '“%s” opens the report of the shown run',
+  async (query) => {
+    await openPalette(violated)
+    await choose(query)
+    expect(useNavigation().report).toEqual({ run: violated.summary.id })
+  },
+)
 
 test('“throughput” opens the Timeline tab of the workbench', async () => {
   await openPalette(violated)

@@ -5,6 +5,7 @@ import { compilerData } from '../../build/typescript-plugin.ts'
 import { joinBundle } from '../../src/core/code/bundle.ts'
 import { createProject, type Compiler } from '../../src/renderer/panels/code/language/project.ts'
 import { createQueries } from '../../src/renderer/panels/code/language/queries.ts'
+import { everyNth } from '../soak.ts'
 
 const queries = createQueries(createProject({ ts, ...compilerData('.') } as Compiler, 'en'))
 const read = (path: string): string => readFileSync(path, 'utf8')
@@ -21,7 +22,7 @@ const withStatement = (statement: string): string =>
 describe('type errors', () => {
   test('the examples, skeletons and solutions have none, with or without their types', () => {
     expect(shipped.length).toBeGreaterThan(10)
-    for (const path of shipped)
+    for (const path of everyNth(3, shipped))
       expect([path, marked(read(path)), marked(asJavaScript(read(path)))]).toEqual([path, [], []])
   })
 

@@ -119,7 +119,7 @@ test('every experiment has its lesson', () => {
   )
 })
 
-describe.each(everyNth(6, Object.entries(lessons)))('%s', (name, [data, service, why, never]) => {
+describe.each(everyNth(12, Object.entries(lessons)))('%s', (name, [data, service, why, never]) => {
   let trial: Trial
   beforeAll(async () => {
     trial = await trialOf(validExperiment(JSON.parse(readFileSync(new URL(`${name}.json`, folder), 'utf8'))))

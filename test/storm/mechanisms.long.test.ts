@@ -49,7 +49,7 @@ const mechanisms: Record<string, RegExp> = {
   'weak-quorums': /^With R \+ W ≤ N \(1 \+ 1 ≤ 3\)/,
 }
 
-describe.each(everyNth(6, names))('%s', (name) => {
+describe.each(everyNth(12, names))('%s', (name) => {
   let trial: Trial
   beforeAll(async () => {
     trial = await trialOf(validExperiment(JSON.parse(readFileSync(new URL(`${name}.json`, folder), 'utf8'))))

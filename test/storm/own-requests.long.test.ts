@@ -33,7 +33,7 @@ test.each(cases)(
 )
 
 // The requests change the run, so the pinned seed is only the first one to try.
-test.each(everyNth(25, mutants))(
+test.each(everyNth(60, mutants))(
   'the injected bug $title is detected among random requests by hand',
   ({ protocol, mutant, seed }) => {
     const experimentAt = (candidate: number): Experiment =>

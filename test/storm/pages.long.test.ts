@@ -8,7 +8,7 @@ import { brokenLaws, type laws, type Page } from './statements/page-laws.ts'
 import { randomSandbox } from './statements/random-user.ts'
 import { pageOf } from './statements/sandbox-page.ts'
 
-const [first = 0, count = breadth(8, 2_000)] = process.env.FAULTLINE_SANDBOXES?.split(':').map(Number) ?? []
+const [first = 0, count = breadth(1, 2_000)] = process.env.FAULTLINE_SANDBOXES?.split(':').map(Number) ?? []
 
 const foundSeeds = [
   // The only request is slow, and then the traffic is off.

@@ -11,7 +11,7 @@ import { checkStatements, trialOf, type Trial } from './statements/trial.ts'
 /** One seed for each protocol. The benchmark uses other seeds. */
 const seeds = Array.from({ length: protocolInfos.length * breadth(1, 20) }, (_, seed) => seed)
 
-test.each(everyNth(3, seeds))(
+test.each(everyNth(6, seeds))(
   'every statement about random experiment %i holds, under any deadline',
   async (seed) => {
     const trial = await trialOf(randomExperiment(seed))

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { RunSetup } from '../../src/core/driver/setup.ts'
 import { Simulation } from '../../src/core/simulator/simulation.ts'
-import { breadth } from '../soak.ts'
+import { breadth, isSoak } from '../soak.ts'
 import { checkAnswers } from './waits/answer-law.ts'
 import { expectLaws, seedsFrom, waitingProtocols } from './waits/laws.ts'
 import { checkObstacles } from './waits/obstacle-law.ts'
@@ -9,7 +9,7 @@ import { lateTimeOf } from './waits/stated-share.ts'
 import { variantOf } from './waits/variants.ts'
 import { withOtherNodesNamed, withSourceLeftOut } from './waits/wrong-waits.ts'
 
-const [first = 2, count = breadth(6, 300)] = process.env.FAULTLINE_WAITS?.split(':').map(Number) ?? []
+const [first = 2, count = breadth(3, 300)] = process.env.FAULTLINE_WAITS?.split(':').map(Number) ?? []
 const seedsPerTest = 50
 
 describe.each(waitingProtocols.map((protocol) => [protocol.id, protocol] as const))('%s', (_, protocol) => {
@@ -20,7 +20,7 @@ describe.each(waitingProtocols.map((protocol) => [protocol.id, protocol] as cons
     test(`obeys both laws in the seeds from ${from}`, () => expectLaws(protocol, seeds))
   }
 
-  test('breaks each law with waits that are wrong on purpose', ({ skip }) => {
+  test.runIf(isSoak)('breaks each law with waits that are wrong on purpose', ({ skip }) => {
     const holdsRequests = seedsFrom(0, 20).some((seed) => checkAnswers(variantOf(protocol, seed)).answers > 0)
     skip(!holdsRequests, 'Its nodes answer in the step that takes the request.')
     const inSomeSeed = (breaks: (setup: RunSetup) => boolean) =>

@@ -5,6 +5,7 @@ import type { Protocol } from '../../../src/core/protocol/contract.ts'
 import { pbft } from '../../../src/core/protocol/pbft/machine.ts'
 import type { SimulationSetup } from '../../../src/core/simulator/simulation.ts'
 import { workloadDefaults } from '../../../src/core/workload/workload.ts'
+import { breadth } from '../../soak.ts'
 import { runStorm, stormSetup, type StormOutcome } from '../../storm/storm.ts'
 
 const protocol = pbft as Protocol
@@ -58,14 +59,15 @@ describe('PBFT with Byzantine replicas', () => {
   })
 
   it('has no violation under random fault schedules with a Byzantine replica', () => {
+    const runCount = breadth(4, 8)
     let byzantineRuns = 0
-    for (let seed = 1; seed <= 60 && byzantineRuns < 8; seed++) {
+    for (let seed = 1; seed <= 60 && byzantineRuns < runCount; seed++) {
       const setup = stormSetup(protocol, seed, null, { nodes: 4 })
       if (!setup.faults.some(({ kind }) => kind === 'byzantine')) continue
       byzantineRuns++
       expect(runStorm(setup).findings, `seed ${seed}`).toEqual([])
     }
-    expect(byzantineRuns).toBe(8)
+    expect(byzantineRuns).toBe(runCount)
   })
 
   it('does not violate B6 when a stable checkpoint was not yet durable at a crash (storm seed 870)', () => {

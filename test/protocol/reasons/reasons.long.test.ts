@@ -19,7 +19,7 @@ import { raftReference } from './raft-reference.ts'
 import { randomPlay } from './random-play.ts'
 import { shardingReference } from './sharding-reference.ts'
 
-const movesInAll = breadth(1_500, 30_000)
+const movesInAll = breadth(800, 30_000)
 
 const read = { f: 'read', key: 'x' }
 const register = {

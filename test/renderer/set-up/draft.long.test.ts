@@ -232,7 +232,7 @@ describe('The form of a fault', () => {
     ])
   })
 
-  test.each(everyNth(4, faultKinds))(
+  test.each(everyNth(8, faultKinds))(
     'of the kind %s has a translated label for every field',
     async (kind) => {
       await startWith({ faults: [{ ...defaultAction(kind, 'n1'), atMs: 0, untilMs: 1_000 }] })

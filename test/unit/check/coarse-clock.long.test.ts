@@ -24,7 +24,7 @@ describe('on a coarse clock', () => {
           // Blind writes alone give the transaction checker no dependency to check.
           if (verdict!.sentence.key !== 'transactions.no-order') expect(verdict!.answer).toBe(expected)
         }),
-        { numRuns: breadth(900, 3_000) },
+        { numRuns: breadth(450, 3_000) },
       )
       expect(seen.size).toBe(2)
     },
@@ -53,7 +53,7 @@ describe('on a coarse clock', () => {
           for (const weaker of weakerChecks)
             expect(answer(history, weakerModel, weaker), weaker).not.toBe('illegal')
         }),
-        { numRuns: breadth(450, 1_500) },
+        { numRuns: breadth(150, 1_500) },
       )
     },
   )

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { isSoak } from '../../soak.ts'
+import { breadth } from '../../soak.ts'
 import { examplePath, loadProtocolCode, registerSource, testProtocol } from './sources.ts'
 
 const source = readFileSync(examplePath('broadcast'), 'utf8')
 
 test('The causal broadcast example passes', async () => {
-  const result = await testProtocol(source, 'native', { seeds: isSoak ? 100 : 6 })
+  const result = await testProtocol(source, 'native', { seeds: breadth(3, 100) })
   expect(result).toMatchObject({ verdict: 'ok', unknown: 0 })
 })
 

@@ -10,6 +10,7 @@ import { defaultConditions } from '../../../src/core/code/manifest.ts'
 import { formatText } from '../../../src/core/text/format.ts'
 import { loadCode } from '../../../src/drivers/code/load-code.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
+import { breadth } from '../../soak.ts'
 import {
   enginesOf,
   examplePath,
@@ -217,6 +218,6 @@ describe('an eventual register', () => {
   })
 
   test.each(['s.rank - 1', '-ctx.wallClock'])('that ranks writes by %s passes', async (rank) => {
-    expect((await testProtocol(register(rank), 'native', { seeds: 20 })).verdict).toBe('ok')
+    expect((await testProtocol(register(rank), 'native', { seeds: breadth(6, 20) })).verdict).toBe('ok')
   })
 })

@@ -6,7 +6,7 @@ import { seedExperiment } from '../../../src/core/campaign/code-schedule.ts'
 import { runSeed } from '../../../src/core/campaign/seed-runner.ts'
 import { withEngine } from '../../../src/core/code/engine.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
-import { breadth } from '../../soak.ts'
+import { breadth, isSoak } from '../../soak.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
 import { enginesOf, loadExample, testProtocol } from './sources.ts'
 import { saveCounterexample } from '../../../src/host/code/counterexample.ts'
@@ -33,10 +33,10 @@ const mutants = {
   ],
 }
 
-const slowToFind = ['counts-duplicates', 'forgets-vote', 'no-sessions']
+const slowToFind = ['no-tie-break', 'counts-duplicates', 'forgets-vote', 'no-sessions']
 
 describe.each(Object.entries(mutants))('The example %s', (name, names) => {
-  const seeds = breadth(10, 150)
+  const seeds = breadth(4, 150)
 
   test(`passes ${seeds} seeds`, async () => {
     expect(await testProtocol(await loadExample(name), 'native', { seeds })).toMatchObject({
@@ -60,7 +60,7 @@ describe.each(Object.entries(mutants))('The example %s', (name, names) => {
 
   test('has valid experiments, with the same fingerprints in both engines', async () => {
     const code = await loadExample(name)
-    for (let seed = 1; seed <= breadth(40, 200); seed++) {
+    for (let seed = 1; seed <= breadth(20, 200); seed++) {
       const { triggers: _, ...experiment } = seedExperiment(code, seed)
       expect(validExperiment(experiment).seed).toBe(seed)
     }
@@ -86,7 +86,7 @@ test('ABD without write-back shrinks to one fault and at most three operations',
   expect(sizes?.after.operations).toBeLessThanOrEqual(3)
 })
 
-test('Raft with local reads shrinks from a dense schedule to at most two faults', async () => {
+test.runIf(isSoak)('Raft with local reads shrinks from a dense schedule to at most two faults', async () => {
   const [code, mutant] = [await loadExample('raft'), 'local-reads']
   const { first } = await testProtocol(code, 'native', { seeds: 200, mutant, generator: 2 })
   const failure = { experiment: { ...seedExperiment(code, first!.seed, 2), mutant }, check: 'linearizable' }

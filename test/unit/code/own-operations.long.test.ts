@@ -17,7 +17,7 @@ const source = readFileSync(new URL('../../inputs/lock-server.ts', import.meta.u
 const lineOf = (text: string): number => source.split('\n').findIndex((line) => line.includes(text)) + 1
 
 test('a lock server passes its specification, and fails it if anyone can unlock', async () => {
-  expect((await testProtocol(source, 'native', { seeds: breadth(6, 200) })).verdict).toBe('ok')
+  expect((await testProtocol(source, 'native', { seeds: breadth(3, 200) })).verdict).toBe('ok')
   const { verdict, first } = await testProtocol(source, 'sandbox', { seeds: 5, mutant: 'anyone-unlocks' })
   expect([verdict, first?.check]).toEqual(['illegal', 'linearizable'])
 })

@@ -15,7 +15,7 @@ const testWithoutAudit = (options: CodeTestOptions) =>
   testSeeds(code, options, (experiment) => checkSeed(experiment, engines, 'never'))
 
 test('A correct Paxos passes', async () => {
-  const seeds = breadth(10, 150)
+  const seeds = breadth(4, 150)
   expect(await testWithoutAudit({ seeds })).toMatchObject({ passed: seeds })
 })
 

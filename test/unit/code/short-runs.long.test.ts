@@ -40,7 +40,7 @@ describe('the untimed model', () => {
     },
   )
 
-  test.each(everyNth(3, readdirSync(new URL('../../inputs/real-bugs', import.meta.url))))(
+  test.each(everyNth(6, readdirSync(new URL('../../inputs/real-bugs', import.meta.url))))(
     'replays every short run of %s step by step, at the same times',
     async (file) => {
       const stepsOf = ({ steps }: UntimedRun) => steps.map(({ action, atUs }) => `${action.id} ${atUs}`)

@@ -10,7 +10,7 @@ import { CampaignFile } from '../../../src/host/campaigns/campaign-file.ts'
 import { cellsOf, seedExperiment } from '../../../src/host/campaigns/cells.ts'
 import { seedResult } from '../../../src/host/campaigns/seed-result.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
-import { breadth, everyNth, isSoak } from '../../soak.ts'
+import { breadth, isSoak } from '../../soak.ts'
 import { releasedCopy } from '../released-fixtures.ts'
 
 interface Lesson extends GridAxis {
@@ -177,13 +177,18 @@ function campaignOf(given: unknown, { path, values }: GridAxis, seedCount: numbe
   return file
 }
 
-test.each(everyNth(8, lessons))("$name concludes with the textbook's lesson", (lesson) => {
-  const experiment = readJson(`../../inputs/comparisons/${lesson.name}.json`)
-  const [headline, rest] = wordsOf(campaignOf(experiment, lesson, breadth(9, 20)))
-  expect(headline).toMatch(lesson.headline)
-  if (lesson.adds) expect(rest).toMatch(lesson.adds)
-  if (lesson.never) expect(`${headline} ${rest}`).not.toMatch(lesson.never)
-})
+const sample = ['commit-coordinator-crash', 'ring-against-modulo']
+
+test.each(lessons.filter(({ name }) => isSoak || sample.includes(name)))(
+  "$name concludes with the textbook's lesson",
+  (lesson) => {
+    const experiment = readJson(`../../inputs/comparisons/${lesson.name}.json`)
+    const [headline, rest] = wordsOf(campaignOf(experiment, lesson, breadth(9, 20)))
+    expect(headline).toMatch(lesson.headline)
+    if (lesson.adds) expect(rest).toMatch(lesson.adds)
+    if (lesson.never) expect(`${headline} ${rest}`).not.toMatch(lesson.never)
+  },
+)
 
 test.runIf(isSoak)(
   'the comparison of cluster sizes in the lab design-a-store shows the answer to its question',

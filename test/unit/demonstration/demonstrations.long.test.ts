@@ -5,7 +5,7 @@ import {
   listDemonstrations,
   readDemonstration,
 } from '../../../src/host/demonstrations/demonstration-files.ts'
-import { breadth } from '../../soak.ts'
+import { breadth, everyNth } from '../../soak.ts'
 import { simulated } from './simulated.ts'
 
 test('each of the 21 rule switches of Raft, Paxos and two-phase commit has a demonstration', () => {
@@ -40,7 +40,7 @@ for (const { protocol, rule } of listDemonstrations())
   describe(`${protocol}/${rule}`, () => {
     const demonstration = readDemonstration(protocol, rule)
     const { withRule, withoutRule } = demonstration.clusters
-    const seeds = Array.from({ length: breadth(4, 20) }, (_, index) => withRule.seed + index)
+    const seeds = Array.from({ length: breadth(2, 20) }, (_, index) => withRule.seed + index)
 
     test(`does its harm in each of ${seeds.length} seeds without the rule`, () => {
       for (const seed of seeds) {
@@ -64,11 +64,14 @@ for (const { protocol, rule } of listDemonstrations())
     // A live node starts a little late, so a move can overtake a timer that it follows in the simulator.
     // On a busy computer it starts much later, for which only a script that waits for timers must allow.
     const busyShiftsMs = [-160, -120, -80].filter((shiftMs) => demonstration.startMs + shiftMs >= 100)
-    test.for([...busyShiftsMs, -20, -10, -3])('goes the same with its moves shifted by %i ms', (shiftMs) => {
-      const shifted = { ...demonstration, startMs: demonstration.startMs + shiftMs }
-      expect(simulated(shifted, withoutRule)).toMatchObject({ harm: expect.anything(), vainMoves: [] })
-      expect(simulated(shifted, withRule)).toMatchObject({ harm: null, vainMoves: [], lacksReason: false })
-    })
+    test.for(everyNth(3, [...busyShiftsMs, -20, -10, -3]))(
+      'goes the same with its moves shifted by %i ms',
+      (shiftMs) => {
+        const shifted = { ...demonstration, startMs: demonstration.startMs + shiftMs }
+        expect(simulated(shifted, withoutRule)).toMatchObject({ harm: expect.anything(), vainMoves: [] })
+        expect(simulated(shifted, withRule)).toMatchObject({ harm: null, vainMoves: [], lacksReason: false })
+      },
+    )
 
     test('reaches each outcome that a step lists, with the rule or without it', () => {
       const runs = [withRule, withoutRule].map((cluster) => simulated(demonstration, cluster))

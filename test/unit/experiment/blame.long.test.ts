@@ -447,7 +447,7 @@ describe('a row names only', () => {
       .filter(({ affects, evidence }) => affects === 'clients' && evidence.isCutOff)
       .map(({ subjects, evidence }) => [subjects, evidence.nodes])
 
-  it.each(everyNth(4, [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]))(
+  it.each(everyNth(10, [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]))(
     'the clients on the minority side of a partition (seed %i)',
     async (seed) => {
       expect(await stranded(experimentFile('partition', { seed }))).toEqual([

@@ -13,6 +13,7 @@ import { PacedSimulation } from '../../../src/drivers/simulated/paced-simulation
 import { shrinkRun } from '../../../src/host/debug/shrink.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { runExperiment } from '../../../src/host/run/run-experiment.ts'
+import { breadth } from '../../soak.ts'
 
 const leaderCannotReceive: Fault = {
   kind: 'partition',
@@ -101,7 +102,7 @@ test('a manual fault turns off liveness monitoring, and the run still replays', 
 })
 
 test.each(protocols)('the random fault schedules of $id are valid experiment files', (protocol) => {
-  for (let seed = 1; seed <= 60; seed++) {
+  for (let seed = 1; seed <= breadth(20, 60); seed++) {
     const hint = { generator: seed % 3 === 0 ? 1 : 2, disks: seed % 4 === 0 } as const
     const experiment = stormExperiment(stormSetup(protocol, seed, null, hint))
     expect(validExperiment(JSON.parse(JSON.stringify(experiment)))).toEqual(experiment)

@@ -73,7 +73,7 @@ const cells: unknown[][] = [
 
 describe.each(formats)('in %s', (_, rowsOf, textOf) => {
   test('a further field changes neither the verdict nor its evidence', async () => {
-    for (const seed of seeds(breadth(2, 16) * names.length)) {
+    for (const seed of seeds(breadth(1, 16) * names.length)) {
       const random = prng(seed, 'further field')
       const pick = <T>(choices: readonly T[]): T => choices[Math.floor(random.unit() * choices.length)]!
       const isStale = random.unit() < 0.5
@@ -181,7 +181,7 @@ describe.each([
   ]
 
   test.each(times)('given %s', async (_name, timesOf) => {
-    for (const seed of seeds(breadth(4, 60))) {
+    for (const seed of seeds(breadth(2, 60))) {
       const [unknown, goesOn] = [[0, 0.02, 0.05, 0.05][seed % 4], seed % 4 >= 2]
       // Ten times as fast, several operations of a client fall into one tick.
       const speed = seed % 4 === 3 ? 10 : 1

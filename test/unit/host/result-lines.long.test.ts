@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { widthOf, wrapToWidth } from '../../../src/core/text/display-width.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
+import { breadth } from '../../soak.ts'
 import { outputOf } from './checked-run.ts'
 import { experimentFile } from '../experiment/experiment-file.ts'
 import { preset } from '../replay/replayed-run.ts'
@@ -8,7 +9,7 @@ import { preset } from '../replay/replayed-run.ts'
 describe.each([
   ['nine-nodes', experimentFile('nine-nodes')],
   ['allowed-violation', experimentFile('allowed-violation')],
-  ['degraded-write-lost', experimentFile('degraded-write-lost')],
+  ...breadth([], [['degraded-write-lost', experimentFile('degraded-write-lost')] as const]),
   ['lost-write', preset('lost-write')],
 ])('The output for %s', (_, experiment) => {
   test('fits 18 lines of 100 columns and names every violated check', async () => {

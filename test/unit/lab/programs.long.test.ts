@@ -57,7 +57,7 @@ describe.each([...new Set(stages.map(({ lab }) => lab))])('the mutated solution 
   })
 
   const wrong = mutants.filter(({ name }) => !correct.includes(name))
-  test.each(wrong.filter((_, index) => index % breadth(6, 1) === breadth(1, 0)))(
+  test.each(wrong.filter((_, index) => index % breadth(12, 1) === breadth(1, 0)))(
     'loses points with $name',
     async ({ source }) => {
       for (const { step } of own) if ((await grade(step, source)) !== null) return
@@ -145,12 +145,15 @@ describe('a Raft with other messages, empty heartbeats and no no-op', () => {
   )
   const { step: partitions } = stage('write-raft/partitions')
 
-  test.each(['replicate', 'partitions', 'crashes'])('passes the stage %s', async (id) => {
-    const { step } = stage(`write-raft/${id}`)
-    // These seeds have each kind of schedule.
-    for (const seeds of isSoak ? rangesOf(step) : [[1, 4] as const, [9, 9] as const])
-      expect(await grade(step, source, seeds)).toBeNull()
-  })
+  test.each(breadth(['crashes'], ['replicate', 'partitions', 'crashes']))(
+    'passes the stage %s',
+    async (id) => {
+      const { step } = stage(`write-raft/${id}`)
+      // These seeds have each kind of schedule.
+      for (const seeds of isSoak ? rangesOf(step) : [[1, 4] as const, [9, 9] as const])
+        expect(await grade(step, source, seeds)).toBeNull()
+    },
+  )
 
   test('is told which field its view lacks', async () => {
     expect((await grade(partitions, original))?.message).toMatch(/has no valid votedFor/)

@@ -23,7 +23,7 @@ import { readLabs, stepOf } from '../../../src/host/labs/labs.ts'
 import { simulateAttempt, type Attempt } from '../../../src/host/labs/verification/lab-attempt.ts'
 import { solutionsOf } from '../../../src/host/labs/verification/lab-solutions.ts'
 import { measureRun } from '../../../src/host/recording/remeasure.ts'
-import { everyNth } from '../../soak.ts'
+import { breadth, everyNth } from '../../soak.ts'
 import { submissionText } from './small-lab.ts'
 
 const steps = readLabs((problem) => expect.fail(problem))
@@ -155,7 +155,7 @@ test('the bank follows the transaction that its crash blocked, although an earli
   })
 })
 
-test.each(['cut-the-network/dynamo', 'bank-without-coordinator/live'])(
+test.each([...breadth([], ['cut-the-network/dynamo']), 'bank-without-coordinator/live'])(
   '%s: the lab report states the evidence of the second try',
   async (name) => {
     const { lab, step } = steps.find((other) => other.name === name)!

@@ -49,7 +49,7 @@ function asShown(run: LabRun): LabRun {
 // The steps that neither have a student's seed nor compare with it are the same for all: `labs.long.test.ts` runs them.
 test.each(
   everyNth(
-    3,
+    6,
     labs
       .filter((lab) => isPersonalized(lab) && !lab.steps.some(isIncidentStep))
       .map((lab) => [lab.id, lab] as const),

@@ -43,7 +43,7 @@ const schedules = {
 const cases = protocolInfos.flatMap(({ id }, p) =>
   [2, 8, 200].flatMap((rate, r) =>
     Object.entries(schedules)
-      .filter((_, s) => isSoak || s === (p + r) % 3)
+      .filter((_, s) => isSoak || (r === p % 3 && s === Math.floor(p / 3) % 3))
       .map(([name, faults]) => [id, rate, name, faults] as const),
   ),
 )

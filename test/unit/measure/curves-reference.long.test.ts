@@ -79,7 +79,8 @@ const schedules = {
 }
 
 describe.each(Object.keys(systems))('%s', (protocol) => {
-  test.each(Object.entries(schedules).slice(0, breadth(2, 4)))(
+  const turn = Object.keys(systems).indexOf(protocol) % 2
+  test.each(Object.entries(schedules).filter((_, index) => isSoak || index === turn))(
     'has the curves of the definition with %s',
     (_, faults) => {
       for (const seed of breadth([1], [1, 2, 3, 4, 5])) expectNaive(simulate(protocol, faults, { seed }))

@@ -5,7 +5,7 @@ import { protocolInfos } from '../../../src/core/protocol/protocol-infos.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { outputOf } from '../host/checked-run.ts'
 import { experimentFile } from '../experiment/experiment-file.ts'
-import { everyNth } from '../../soak.ts'
+import { breadth, everyNth } from '../../soak.ts'
 
 const run = (name: string, change = {}) => outputOf(experimentFile(name, change))
 const median = (values: number[]) => values.toSorted((a, b) => a - b)[Math.ceil(values.length / 2) - 1]
@@ -115,7 +115,7 @@ describe('The recovery time', () => {
 
   test.each([0.01, 0.05, 0.2])('counts from the crash and not from a loss of %s all along', (probability) => {
     const [loss, crash] = experimentFile('loss').faults
-    for (const seed of [1, 2, 3]) {
+    for (const seed of breadth([1], [1, 2, 3])) {
       const ms = recoveryMs('loss', { seed, faults: [{ ...loss, probability }, crash] })
       expect(ms, `seed ${seed}`).toBeGreaterThan(100)
       expect(ms, `seed ${seed}`).toBeLessThan(probability < 0.1 ? 1500 : 4000)

@@ -333,7 +333,7 @@ describe('The list is bounded, and says what it leaves out:', () => {
 
 test.for(
   Array.from(
-    { length: breadth(16, 320) },
+    { length: breadth(8, 320) },
     (_, seed) => [seed, protocolInfos[seed % protocolInfos.length]!.id] as const,
   ),
 )(
@@ -389,7 +389,7 @@ test.for(
   },
 )
 
-test.for(everyNth(3, incidentIds))('The transcript of the incident %s names no fault', async (id) => {
+test.for(everyNth(6, incidentIds))('The transcript of the incident %s names no fault', async (id) => {
   const step = incidentOf(id)
   const attempt = new SimulatedAttempt(step)
   attempt.wait(500)

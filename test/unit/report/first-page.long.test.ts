@@ -14,6 +14,7 @@ import { runExperiment } from '../host/traced-run.ts'
 import { documentOf } from '../../../src/host/run-store/run-report.ts'
 import { openRunFile, writeRunFile } from '../../../src/host/recording/run-file.ts'
 import { readPresets } from '../../../src/host/presets/presets.ts'
+import { breadth } from '../../soak.ts'
 import { sampleDocument } from './sample-document.ts'
 
 /** Simulates a preset, saves and reopens the run file, and returns its report document. */
@@ -118,9 +119,13 @@ describe('The report fits a few printed pages', () => {
       .match(/<(li|tr|p|h2|h3|pre)\b/g)!.length
   }
 
-  test('for the preset with the most checks and violations', async () => {
-    expect(linesOf(await documentOfPreset('consensus-lock-without-fence'))).toBeLessThan(60)
-  })
+  // The preset of the soak run has the most checks and violations.
+  test.each(breadth(['lost-write'], ['lost-write', 'consensus-lock-without-fence']))(
+    'for the preset %s',
+    async (id) => {
+      expect(linesOf(await documentOfPreset(id))).toBeLessThan(60)
+    },
+  )
 
   test('with a repeated violation, by counting the repeats after the first', () => {
     const lost = (time: string): CatalogueText =>

@@ -10,7 +10,7 @@ import type { Submission } from '../../../src/core/lab/submission.ts'
 import { submissionReport } from '../../../src/host/labs/grading/submission-report.ts'
 import * as labHistory from '../../../src/host/labs/lab-history.ts'
 import { readLabs } from '../../../src/host/labs/labs.ts'
-import { isSoak } from '../../soak.ts'
+import { breadth, isSoak } from '../../soak.ts'
 import { submissionsByStep } from './model-student.ts'
 
 // Checking a history starts a thread, which would take most of the time. This one is always illegal.
@@ -111,8 +111,10 @@ async function reportOf(work: Submission, lab: Lab, isRevealed = false): Promise
 test.each(labs.map((lab) => [lab.id, lab] as const))(
   'the report of %s gives away no answer at any step',
   async (id, lab) => {
-    const isSimulated = isSoak || simulatedLabs.includes(id)
-    for (const isMistaken of isSimulated ? [true] : [false, true]) {
+    const isAlwaysSimulated = simulatedLabs.includes(id)
+    const mistakes = isAlwaysSimulated ? [true] : breadth([labs.indexOf(lab) % 2 === 0], [false, true])
+    for (const isMistaken of mistakes) {
+      const isSimulated = isMistaken && (isSoak || isAlwaysSimulated)
       const plan = { isWrong: () => isMistaken, ...(isSimulated && { folder: `resources/labs/${id}` }) }
       const failed = lab.steps.filter(
         ({ kind }) =>

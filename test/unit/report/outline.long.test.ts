@@ -12,6 +12,7 @@ import type { RunFile } from '../../../src/host/recording/run-file.ts'
 import { fileDebugService } from '../../../src/host/run-store/debug-service.ts'
 import { picturesOfRun } from '../../../src/host/replay/run-pictures.ts'
 import { reportOfRuns } from '../../../src/host/run-store/run-report.ts'
+import { everyNth } from '../../soak.ts'
 import { sampleRun } from '../host/sample-run.ts'
 import { runExperiment } from '../host/traced-run.ts'
 import { unformattedIn } from './every-view.ts'
@@ -29,7 +30,7 @@ const drawingsOf = (report: Report) => writeHtml(report, 'en').match(/<figure cl
 const bodyOf = (...files: RunFile[]) =>
   writeMarkdown(reportOfRuns(files, 'en')).split('<details>')[0]!.replaceAll('\u00a0', ' ')
 
-test.each(['raft', 'paxos', 'two-phase-commit', 'dynamo', 'sharding'])(
+test.each(everyNth(2, ['raft', 'paxos', 'two-phase-commit', 'dynamo', 'sharding']))(
   'each figure of %s draws the cells that the replay has at its moment, in their order',
   async (protocol) => {
     const cluster = textbookCluster(protocol)

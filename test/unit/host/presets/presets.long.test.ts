@@ -3,6 +3,8 @@ import { findPresetByName } from '../../../../src/contract/preset.ts'
 import { isRoleNote } from '../../../../src/core/model/note.ts'
 import { overallTone } from '../../../../src/core/report/document.ts'
 import { readPresets } from '../../../../src/host/presets/presets.ts'
+import type { RunOptions } from '../../../../src/host/run/run-experiment.ts'
+import { everyNth } from '../../../soak.ts'
 import { replayAlongside } from '../../replay/replayed-run.ts'
 import { runExperiment } from '../traced-run.ts'
 import { expectLesson, lessons } from './preset-lessons.ts'
@@ -11,8 +13,17 @@ const errors: string[] = []
 const presets = readPresets((message) => errors.push(message))
 /** Presets for external systems are run in test/runtime/external/etcd.long.test.ts. */
 const simulable = presets.filter(({ experiment }) => experiment.driver !== 'external')
-const simulatePreset = (id: string): ReturnType<typeof runExperiment> =>
-  runExperiment({ ...presets.find((preset) => preset.id === id)!.experiment, driver: 'simulated' })
+const simulatePreset = (id: string, options?: RunOptions): ReturnType<typeof runExperiment> =>
+  runExperiment({ ...presets.find((preset) => preset.id === id)!.experiment, driver: 'simulated' }, options)
+
+/** Their lessons quote what only the re-runs find. */
+const needBlame = ['cloudflare-broken-link', 'paxos-minority-crash', 'region-lost']
+/** These are also blamed by re-runs and replayed, which takes longer than the run itself. */
+const thorough = new Set([
+  ...simulable.slice(0, 6),
+  ...simulable.filter(({ id }) => needBlame.includes(id)),
+  ...everyNth(5, simulable),
+])
 
 /** The outcome of every damaged row, in the presets about disks. */
 const damageOutcomes: Record<string, string> = {
@@ -62,10 +73,10 @@ test('every preset that can be simulated has a lesson to check', () => {
 })
 
 test.each(simulable)(
-  '$id takes less than a minute, gives the expected verdict, states its lesson and is replayed without a difference',
+  '$id takes less than a minute, gives the expected verdict and states its lesson, and is replayed without a difference if it is in the sample',
   async (preset) => {
     expect(preset.experiment.durationSeconds).toBeLessThan(55)
-    const run = await simulatePreset(preset.id)
+    const run = await simulatePreset(preset.id, thorough.has(preset) ? undefined : { skipsBlame: true })
     expect(overallTone(run.verdicts)).toBe(preset.expected)
     expect(run.measures.faults.filter((fault) => fault.inert)).toEqual([])
     expectLesson(preset.id, run)
@@ -73,6 +84,7 @@ test.each(simulable)(
       const outcomes = Object.entries(run.measures.damage ?? {}).filter(([, rows]) => rows !== 0)
       expect(outcomes.map(([name]) => name)).toEqual([damageOutcomes[preset.id]])
     }
+    if (!thorough.has(preset)) return
     const replayer = replayAlongside(run.experiment, 10_000, run.events)
     expect(replayer.difference).toBeNull()
     expect(replayer.seq).toBeGreaterThan(1_000)

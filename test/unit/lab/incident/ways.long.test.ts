@@ -127,7 +127,7 @@ describe.each(incidentIds)('the incident %s', (id) => {
   })
 
   test('gives a true account of random actions', () => {
-    for (let seed = 1; seed <= breadth(4, 60); seed++) {
+    for (let seed = 1; seed <= breadth(2, 60); seed++) {
       const [own, random] = [shuffled(seed), prng(seed, id)]
       const offered = offeredActions(own)
       const attempt = new SimulatedAttempt(own, seed)
