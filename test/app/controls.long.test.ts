@@ -1,4 +1,5 @@
 import { t } from '../e2e/screen-text.ts'
+import { breadth } from '../soak.ts'
 import { test, type App } from './harness/app.ts'
 import { expect } from './harness/expect.ts'
 import { quietRaft } from './quiet-raft.ts'
@@ -49,7 +50,7 @@ test('A node restarts during a pause, and after Undo, Step and Resume go on with
 test('Drop on a delivered message continues the run from before its delivery', async ({ app, host }) => {
   const { user, follower } = await pausedRaft(app)
   const message = app.getByRole('region', { name: t('message.title'), exact: true })
-  for (let round = 0; round < 2; round++) {
+  for (let round = 0; round < breadth(1, 2); round++) {
     const before = await stateOf(app)
     await app.press(follower.slice(1))
     await user.inspector.getByRole('tab', { name: t('inspector.messages') }).click()

@@ -1,5 +1,6 @@
 import { sandboxOf, textbookCluster } from '../../src/core/experiment/sandbox.ts'
 import { t } from '../e2e/screen-text.ts'
+import { breadth } from '../soak.ts'
 import { test, type App } from './harness/app.ts'
 import { expect } from './harness/expect.ts'
 import { quietRaft } from './quiet-raft.ts'
@@ -48,7 +49,7 @@ test('Two leaders in one term are labelled by their harm, and not by the unsaved
   await expect(user.verdict).toContainText('Election Safety')
 })
 
-for (const way of ['another move', 'Undo', 'Finish'])
+for (const way of ['another move', 'Undo', ...breadth([], ['Finish'])])
   test(`After ${way} midway, a demonstration says nothing more`, async ({ app }) => {
     const { user, heading, take } = await shown(app)
     await take(1)

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { describe } from 'vitest'
 import { labFormat } from '../../src/core/lab/lab.ts'
 import { t } from '../e2e/screen-text.ts'
+import { isSoak } from '../soak.ts'
 import { crashStep, labText, text } from '../unit/lab/small-lab.ts'
 import { test, type App } from './harness/app.ts'
 import { expect } from './harness/expect.ts'
@@ -244,7 +245,7 @@ describe('A step that asks for a cut and its heal', () => {
     await app.until(() => expect(user.seconds() > 1 && user.seconds() < endSeconds - 1).toBe(true))
   })
 
-  test('is repeated without the heal, says so, and keeps its points', async ({ app }) => {
+  test.runIf(isSoak)('is repeated without the heal, says so, and keeps its points', async ({ app }) => {
     const user = await openStep(app)
     await pass(user)
     await runWith(user, 'faults.isolate')

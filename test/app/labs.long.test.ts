@@ -140,49 +140,50 @@ async function expectResult(user: User, passes: boolean): Promise<void> {
   await expect(user.app.getByTestId('lab-result')).toHaveAttribute('data-passed', String(passes))
 }
 
-test('A lab on failover fails a run without a crash, passes one with a failover, and keeps its progress after a reload', async ({
-  app,
-}) => {
-  const user = await open(app, (await app.host.request('labs.openFile', failoverLab)).id, 'pause', '0.8')
-  await run(user)
-  await user.leaderId()
-  await finishAndExpect(user, false)
+test.runIf(isSoak)(
+  'A lab on failover fails a run without a crash, passes one with a failover, and keeps its progress after a reload',
+  async ({ app }) => {
+    const user = await open(app, (await app.host.request('labs.openFile', failoverLab)).id, 'pause', '0.8')
+    await run(user)
+    await user.leaderId()
+    await finishAndExpect(user, false)
 
-  await run(user)
-  await user.leaderId()
-  await user.command('command.crashLeader')
-  const leader = (await user.crashedNodes.getAttribute('data-node'))!
-  const next = await user.leaderId(leader)
-  await user.runFor(2)
-  await finishAndExpect(user, true)
-  await user.button('labs.next').click()
-  await expect(user.phase).toHaveText(t('bench.recorded'))
-  await findFailover(user, next)
-  await expect(app.getByText(t('labs.right'), { exact: true })).toBeVisible()
-  await user.button('labs.next').click()
-  await expect(app.getByText(t('labs.predictionRight'))).toHaveCount(2)
-  const explained = new RegExp(`the leader ${leader} crashed .* ${next} was elected \\d+ ms later`)
-  await expect(app.getByRole('main')).toContainText(explained)
-  await expect(app.getByRole('main')).not.toContainText(/[{}]/)
+    await run(user)
+    await user.leaderId()
+    await user.command('command.crashLeader')
+    const leader = (await user.crashedNodes.getAttribute('data-node'))!
+    const next = await user.leaderId(leader)
+    await user.runFor(2)
+    await finishAndExpect(user, true)
+    await user.button('labs.next').click()
+    await expect(user.phase).toHaveText(t('bench.recorded'))
+    await findFailover(user, next)
+    await expect(app.getByText(t('labs.right'), { exact: true })).toBeVisible()
+    await user.button('labs.next').click()
+    await expect(app.getByText(t('labs.predictionRight'))).toHaveCount(2)
+    const explained = new RegExp(`the leader ${leader} crashed .* ${next} was elected \\d+ ms later`)
+    await expect(app.getByRole('main')).toContainText(explained)
+    await expect(app.getByRole('main')).not.toContainText(/[{}]/)
 
-  await expect(app.getByRole('main')).toContainText(t('labs.you', { value: '1600 ms' }))
-  await expect(app.getByRole('main')).toContainText(/measured: \d+ ms/)
+    await expect(app.getByRole('main')).toContainText(t('labs.you', { value: '1600 ms' }))
+    await expect(app.getByRole('main')).toContainText(/measured: \d+ ms/)
 
-  await app.reload()
-  await user.open('app.labs')
-  await expect(app.locator('[data-lab=failover]')).toHaveAttribute(
-    'aria-description',
-    new RegExp(t('labs.progress', { done: 4, of: 4 })),
-  )
+    await app.reload()
+    await user.open('app.labs')
+    await expect(app.locator('[data-lab=failover]')).toHaveAttribute(
+      'aria-description',
+      new RegExp(t('labs.progress', { done: 4, of: 4 })),
+    )
 
-  await app.locator('[data-lab=failover]').click()
-  await user.button('labs.reset').click()
-  await user.button('labs.resetCancel').click()
-  await expect(app.getByRole('main')).toContainText(explained)
-  await user.button('labs.reset').click()
-  await user.button('labs.resetConfirm').click()
-  await expect(app.locator('[data-step=story]')).toHaveAttribute('aria-current', 'step')
-})
+    await app.locator('[data-lab=failover]').click()
+    await user.button('labs.reset').click()
+    await user.button('labs.resetCancel').click()
+    await expect(app.getByRole('main')).toContainText(explained)
+    await user.button('labs.reset').click()
+    await user.button('labs.resetConfirm').click()
+    await expect(app.locator('[data-step=story]')).toHaveAttribute('aria-current', 'step')
+  },
+)
 
 test.runIf(isSoak)(
   'The minority lab fails a run without a partition, and passes one that isolates the leader',

@@ -7,7 +7,7 @@ import { test, withApp, type App } from './harness/app.ts'
 import { injectedFailure, type Call } from './harness/connection.ts'
 import { User } from './user.ts'
 
-const seeds = Array.from({ length: breadth(2, 30) }, (_, index) => index + 1)
+const seeds = Array.from({ length: breadth(1, 30) }, (_, index) => index + 1)
 const burstsPerSeed = 6
 /** A live run follows the wall clock, so its schedules do not repeat exactly. Only every third seed starts one. */
 const liveActions = ['the sandbox', 'Run']

@@ -1,3 +1,4 @@
+import { everyNth } from '../soak.ts'
 import { test, type App } from './harness/app.ts'
 import { expect } from './harness/expect.ts'
 import { learnerSearches, subjectSearches } from './learner-searches.ts'
@@ -10,10 +11,10 @@ async function resultsFor(app: App, query: string, count: number): Promise<strin
   return options.map((option) => option.getAttribute('data-command')).join()
 }
 
-for (const [column, name] of [
+for (const [column, name] of everyNth(2, [
   [0, 'English'],
   [1, '中文'],
-] as const)
+] as const))
   test(`In ${name}, Home’s search answers most learners’ questions, finds unlisted subjects, and hides an incident’s cause`, async ({
     app,
   }) => {

@@ -1,6 +1,7 @@
 import { useWorkbench } from '../../src/renderer/stores/run/workbench.ts'
 import { textbookSandbox } from '../../src/core/experiment/sandbox.ts'
 import { t } from '../e2e/screen-text.ts'
+import { everyNth } from '../soak.ts'
 import { test, type App } from './harness/app.ts'
 import { expect } from './harness/expect.ts'
 import { User } from './user.ts'
@@ -26,7 +27,7 @@ async function sandbox(app: App, protocol: string, driver: 'live' | 'simulated',
 
 const pausesAt = (moment: string) => `Pause when: ${t(`moment.${moment}`)} · Traffic: Off`
 
-for (const driver of ['simulated', 'live'] as const)
+for (const driver of everyNth(2, ['simulated', 'live'] as const))
   test(`the textbook move blocks 2PC, keeps the user's "Pause when", and one Undo takes it back (${driver})`, async ({
     app,
   }) => {

@@ -1,5 +1,6 @@
 import { sandboxOf, textbookCluster } from '../../src/core/experiment/sandbox.ts'
 import { t } from '../e2e/screen-text.ts'
+import { isSoak } from '../soak.ts'
 import { test, type App } from './harness/app.ts'
 import { expect } from './harness/expect.ts'
 import { quietRaft } from './quiet-raft.ts'
@@ -141,25 +142,26 @@ test('Undo takes back all the faults of one click, and separate clicks one at a 
   }
 })
 
-test('Home leads back to an open sandbox, and the main button or a notice continues a finished one', async ({
-  app,
-}) => {
-  const { user, leader } = await quietRaft(app)
-  await user.button('bench.pause').click()
-  await user.button('app.start').click()
-  await expect(app.getByTestId('open-cluster')).toContainText('Moves is still open (paused)')
-  await user.button('start.return').click()
-  await user.finish()
-  await expect(app.getByRole('toolbar')).toHaveCount(0)
-  await user.button('bench.continue', app.getByRole('banner')).click()
-  await expect(user.phase).toHaveText(t('phase.paused'))
+test.runIf(isSoak)(
+  'Home leads back to an open sandbox, and the main button or a notice continues a finished one',
+  async ({ app }) => {
+    const { user, leader } = await quietRaft(app)
+    await user.button('bench.pause').click()
+    await user.button('app.start').click()
+    await expect(app.getByTestId('open-cluster')).toContainText('Moves is still open (paused)')
+    await user.button('start.return').click()
+    await user.finish()
+    await expect(app.getByRole('toolbar')).toHaveCount(0)
+    await user.button('bench.continue', app.getByRole('banner')).click()
+    await expect(user.phase).toHaveText(t('phase.paused'))
 
-  await user.button('app.start').click()
-  await app.locator('[data-question=crashes]').click()
-  await app.locator('[data-preset]').first().click()
-  await expect(user.phase).toHaveText(t('bench.recorded'))
-  await expect(app.getByTestId('main-button')).toHaveText(t('bench.runLive'))
-  await user.button('bench.continue', app.locator('.notices')).click()
-  await expect(user.phase).toHaveText(t('phase.paused'))
-  expect(await user.leaderId()).toBe(leader)
-})
+    await user.button('app.start').click()
+    await app.locator('[data-question=crashes]').click()
+    await app.locator('[data-preset]').first().click()
+    await expect(user.phase).toHaveText(t('bench.recorded'))
+    await expect(app.getByTestId('main-button')).toHaveText(t('bench.runLive'))
+    await user.button('bench.continue', app.locator('.notices')).click()
+    await expect(user.phase).toHaveText(t('phase.paused'))
+    expect(await user.leaderId()).toBe(leader)
+  },
+)

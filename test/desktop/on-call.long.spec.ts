@@ -6,6 +6,7 @@ import { readLabs } from '../../src/host/labs/labs.ts'
 import { axeViolations } from '../e2e/axe.ts'
 import { t } from '../e2e/screen-text.ts'
 import { Workbench } from '../e2e/workbench.ts'
+import { isSoak, widerInSoak } from '../soak.ts'
 import { expect, test } from './desktop.fixture.ts'
 
 const student = 'Student 1'
@@ -55,8 +56,8 @@ async function follow(page: Page, step: IncidentStep, { actions, outcome }: Inci
 
 for (const lab of labs)
   test(
-    `${lab.id}: a wrong repair does not pass, and the right one does`,
-    { tag: lab.id === 'full-disk' ? [] : ['@soak'] },
+    `${lab.id}: the right repair passes${isSoak ? ', after a wrong one that does not' : ''}`,
+    lab.id === 'full-disk' ? widerInSoak : { tag: '@soak' },
     async ({ openWindow }) => {
       test.setTimeout(3 * timeout)
       const step = forStudent(lab, student).steps.find(isIncidentStep)!
@@ -74,11 +75,12 @@ for (const lab of labs)
       }
 
       await bench.button('onCall.start').click()
-      await expect(bench.button('bench.pause')).toBeEnabled()
-      await follow(app, step, way('harmed', 'fragile', 'unrepaired'))
-
-      await bench.button('onCall.again').click()
-      await expect(app.getByTestId('lab-panel')).toContainText(t('onCall.attempt', { number: 2 }))
+      if (isSoak) {
+        await expect(bench.button('bench.pause')).toBeEnabled()
+        await follow(app, step, way('harmed', 'fragile', 'unrepaired'))
+        await bench.button('onCall.again').click()
+        await expect(app.getByTestId('lab-panel')).toContainText(t('onCall.attempt', { number: 2 }))
+      }
       await expect(bench.button('bench.pause')).toBeEnabled()
       await follow(app, step, way('repaired'))
       await expect(app.getByTestId('goals').locator('[data-state=met]')).toHaveCount(

@@ -51,28 +51,28 @@ test('With 2,000 runs and a broken lab, the app names the lab and starts a clust
   )
 })
 
-test('A damaged compile cache is replaced, that of another version is deleted, and a read-only one does no harm', async ({
-  program,
-  home,
-  openWindow,
-}) => {
-  test.skip(process.platform !== 'linux', 'Elsewhere the default folders are those of the real user.')
-  test.skip(process.env.FAULTLINE_DESKTOP?.endsWith('.AppImage') === true, 'An AppImage has no such cache.')
-  delete program.env.FAULTLINE_DATA
-  delete program.env.NODE_COMPILE_CACHE
-  await (await openWindow()).quit()
-  const [cache] = globSync(join(home, '.config/*/window/compile-cache')) as [string]
-  const entries = (): string[] => globSync(join(cache, '*/*/*'))
-  const damage = (): void => entries().forEach((path) => writeFileSync(path, 'damaged'))
-  damage()
-  mkdirSync(join(cache, 'other-version'))
-  await (await openWindow()).quit()
-  expect(entries().some((path) => readFileSync(path, 'utf8') !== 'damaged')).toBe(true)
-  expect(existsSync(join(cache, 'other-version'))).toBe(false)
+test(
+  'A damaged compile cache is replaced, that of another version is deleted, and a read-only one does no harm',
+  { tag: '@soak' },
+  async ({ program, home, openWindow }) => {
+    test.skip(process.platform !== 'linux', 'Elsewhere the default folders are those of the real user.')
+    test.skip(process.env.FAULTLINE_DESKTOP?.endsWith('.AppImage') === true, 'An AppImage has no such cache.')
+    delete program.env.FAULTLINE_DATA
+    delete program.env.NODE_COMPILE_CACHE
+    await (await openWindow()).quit()
+    const [cache] = globSync(join(home, '.config/*/window/compile-cache')) as [string]
+    const entries = (): string[] => globSync(join(cache, '*/*/*'))
+    const damage = (): void => entries().forEach((path) => writeFileSync(path, 'damaged'))
+    damage()
+    mkdirSync(join(cache, 'other-version'))
+    await (await openWindow()).quit()
+    expect(entries().some((path) => readFileSync(path, 'utf8') !== 'damaged')).toBe(true)
+    expect(existsSync(join(cache, 'other-version'))).toBe(false)
 
-  damage()
-  const folders = [cache, ...globSync(join(cache, '{*,*/*}'))]
-  for (const folder of folders) chmodSync(folder, 0o555)
-  await (await openWindow()).quit()
-  for (const folder of folders) chmodSync(folder, 0o755)
-})
+    damage()
+    const folders = [cache, ...globSync(join(cache, '{*,*/*}'))]
+    for (const folder of folders) chmodSync(folder, 0o555)
+    await (await openWindow()).quit()
+    for (const folder of folders) chmodSync(folder, 0o755)
+  },
+)

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { isSoak, widerInSoak } from '../soak.ts'
 import { request } from './app-request.ts'
 import { expect, test } from './app.fixture.ts'
 import { axeViolations } from './axe.ts'
@@ -51,38 +52,40 @@ async function eachView(
   }
 }
 
-test('In Chinese no view has missing, English or clipped text, and the light theme survives a reload', async ({
-  app: page,
-  dataFolder,
-}) => {
-  await new Workbench(page).choose('app.more', 'app.settings')
-  const zh = uiTexts('zh-CN')
-  await page.getByRole('radio', { name: zh('settings.languageName') }).check()
-  await page.getByRole('button', { name: zh('app.results') }).click()
-  const chooser = page.waitForEvent('filechooser')
-  await page.getByRole('button', { name: zh('runs.import'), exact: true }).click()
-  await (await chooser).setFiles(await recordedFile('duelling-leaders', 1, dataFolder))
-  await page.locator('tr[data-run]').getByRole('button').first().click()
-  await expect(new Workbench(page).phase).toHaveText(zh('bench.recorded'))
-  await new Workbench(page).verdict.click()
-  await expect(page.getByTestId('story-head')).toBeVisible()
-  await new Workbench(page).openDetails()
-  expect(await textsLeftInEnglish(page), 'the summary of a run').toEqual([])
-  await page.getByRole('button', { name: zh('bench.closeReplay') }).click()
-  await eachView(page, zh, async (view) => {
-    expect(await textsLeftInEnglish(page), `${view}: English texts`).toEqual([])
-    expect(await page.evaluate(untranslatedKeys), `${view}: untranslated keys`).toEqual([])
-    expect(await page.evaluate(clippedTexts), `${view}: clipped texts`).toEqual([])
-    expect(await axeViolations(page), `${view}: axe violations`).toEqual([])
-  })
-  await page.getByRole('radio', { name: zh('settings.light'), exact: true }).check()
-  await expect(page.locator('html')).toHaveAttribute('data-theme', 'light')
-  // The theme changes before it is stored, and a reload cancels the request.
-  await expect.poll(() => request(page, 'settings.get')).toMatchObject({ theme: 'light' })
-  await page.reload()
-  await expect(page.getByRole('heading', { level: 1, name: zh('app.settings') })).toBeVisible()
-  await expect(page.locator('html')).toHaveAttribute('data-theme', 'light')
-})
+test(
+  'In Chinese no view has missing, English or clipped text, and the light theme survives a reload',
+  widerInSoak,
+  async ({ app: page, dataFolder }) => {
+    await new Workbench(page).choose('app.more', 'app.settings')
+    const zh = uiTexts('zh-CN')
+    await page.getByRole('radio', { name: zh('settings.languageName') }).check()
+    await page.getByRole('button', { name: zh('app.results') }).click()
+    const chooser = page.waitForEvent('filechooser')
+    await page.getByRole('button', { name: zh('runs.import'), exact: true }).click()
+    await (await chooser).setFiles(await recordedFile('duelling-leaders', 1, dataFolder))
+    await page.locator('tr[data-run]').getByRole('button').first().click()
+    await expect(new Workbench(page).phase).toHaveText(zh('bench.recorded'))
+    await new Workbench(page).verdict.click()
+    await expect(page.getByTestId('story-head')).toBeVisible()
+    await new Workbench(page).openDetails()
+    expect(await textsLeftInEnglish(page), 'the summary of a run').toEqual([])
+    await page.getByRole('button', { name: zh('bench.closeReplay') }).click()
+    await eachView(page, zh, async (view) => {
+      expect(await textsLeftInEnglish(page), `${view}: English texts`).toEqual([])
+      expect(await page.evaluate(untranslatedKeys), `${view}: untranslated keys`).toEqual([])
+      expect(await page.evaluate(clippedTexts), `${view}: clipped texts`).toEqual([])
+      // The test of the dark theme runs axe on every view.
+      if (isSoak || view === 'start') expect(await axeViolations(page), `${view}: axe violations`).toEqual([])
+    })
+    await page.getByRole('radio', { name: zh('settings.light'), exact: true }).check()
+    await expect(page.locator('html')).toHaveAttribute('data-theme', 'light')
+    // The theme changes before it is stored, and a reload cancels the request.
+    await expect.poll(() => request(page, 'settings.get')).toMatchObject({ theme: 'light' })
+    await page.reload()
+    await expect(page.getByRole('heading', { level: 1, name: zh('app.settings') })).toBeVisible()
+    await expect(page.locator('html')).toHaveAttribute('data-theme', 'light')
+  },
+)
 
 test('At 200 % zoom no view overflows horizontally', { tag: '@soak' }, async ({ app: page }) => {
   // At 200 % zoom, a 1280 by 720 window has half the width and height in CSS pixels.

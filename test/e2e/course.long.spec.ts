@@ -35,11 +35,8 @@ async function expectFullPoints(app: Page, player: LabPlayer): Promise<void> {
   )
 }
 
-/** The only lab that is played outside the soak run. It has walkthroughs, a decision and a puzzle, but no run. */
-const cheapLab = 'one-phase-more'
-const labs = isSoak
-  ? readLabs((problem) => expect(problem).toBeUndefined())
-  : [readLab(`resources/labs/${cheapLab}/lab.json`)]
+// Reading the labs takes time, also in a run that leaves these tests out.
+const labs = isSoak ? readLabs((problem) => expect(problem).toBeUndefined()) : []
 
 // test/desktop/on-call.long.spec.ts plays the incidents.
 for (const lab of labs.filter(({ steps }) => !steps.some(isIncidentStep))) {
@@ -47,10 +44,10 @@ for (const lab of labs.filter(({ steps }) => !steps.some(isIncidentStep))) {
   if (lab.steps.every(({ kind }) => ['story', 'prediction', 'programming', 'explanation'].includes(kind)))
     continue
   const isCore = corePath.some((id) => id === lab.id)
-  for (const language of isCore && isSoak ? languages : (['en'] as const))
+  for (const language of isCore ? languages : (['en'] as const))
     test(
       `The right answers to ${lab.id} (${isCore ? 'core path, ' : ''}${language}) earn full points on the screen`,
-      { tag: isSoak ? tag : [] },
+      { tag },
       ({ app, dataFolder }) => expectFullPoints(app, new LabPlayer(app, dataFolder, lab, language)),
     )
 }

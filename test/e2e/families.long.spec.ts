@@ -41,17 +41,21 @@ test(
   },
 )
 
-test('The search field finds a preset by keywords, and Enter runs the first match', async ({ app }) => {
-  const field = app.getByPlaceholder(t('start.find'))
-  const first = app.locator('[data-command][data-highlighted]')
-  await app.getByTestId('search').click()
-  await app.keyboard.type('byzantine primary equivocating')
-  await expect(first).toHaveAttribute('data-command', 'preset pbft-equivocating-primary')
-  await field.press('Escape')
-  await expect(field).toHaveCount(0)
-  await app.keyboard.press('/')
-  await field.fill('lock fencing')
-  await expect(first).toHaveAttribute('data-command', /^preset /)
-  await field.press('Enter')
-  await expect(app.locator('.node:not([data-look=idle])').first()).toBeVisible()
-})
+test(
+  'The search field finds a preset by keywords, and Enter runs the first match',
+  { tag: '@soak' },
+  async ({ app }) => {
+    const field = app.getByPlaceholder(t('start.find'))
+    const first = app.locator('[data-command][data-highlighted]')
+    await app.getByTestId('search').click()
+    await app.keyboard.type('byzantine primary equivocating')
+    await expect(first).toHaveAttribute('data-command', 'preset pbft-equivocating-primary')
+    await field.press('Escape')
+    await expect(field).toHaveCount(0)
+    await app.keyboard.press('/')
+    await field.fill('lock fencing')
+    await expect(first).toHaveAttribute('data-command', /^preset /)
+    await field.press('Enter')
+    await expect(app.locator('.node:not([data-look=idle])').first()).toBeVisible()
+  },
+)

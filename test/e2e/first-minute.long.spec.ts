@@ -5,36 +5,38 @@ import { Workbench } from './workbench.ts'
 
 test.use({ reducedMotion: 'no-preference' })
 
-test('A preset plays a cluster whose leader crashes, and the summary gives the three answers', async ({
-  app,
-}) => {
-  const bench = new Workbench(app)
-  await bench.runPreset('leader-dies')
-  await bench.runToEnd()
-  const answers = app.getByTestId('story-head')
-  await expect(answers).toContainText(/data safe\?\s*Yes, 0 writes lost.*served\?.*Why\?/)
-  await expectFewControls(app, 'the summary')
-  await expect(answers).toContainText(/served\?\s*Not for \d/)
-  await bench.openDetails()
-  await expect(app.getByTestId('said')).toContainText(/n\d is elected leader/)
-  await bench.openTab('timeline')
-  await expect(app.getByTestId('window-heading')).toContainText(/^n\d/)
-  await bench.openTab('setup')
-  await expect(app.getByTestId('preset-description')).toContainText('Raft, five nodes')
-  await expect(bench.verdict).toHaveText('Linearizability held')
-  await bench.verdict.click()
-  await app
-    .getByRole('table', { name: t('steps.title') })
-    .getByRole('button', { name: /^Crash of n\d \(leader\)/ })
-    .click()
-  await expect(bench.tab('cluster')).toBeChecked()
+test(
+  'A preset plays a cluster whose leader crashes, and the summary gives the three answers',
+  { tag: '@soak' },
+  async ({ app }) => {
+    const bench = new Workbench(app)
+    await bench.runPreset('leader-dies')
+    await bench.runToEnd()
+    const answers = app.getByTestId('story-head')
+    await expect(answers).toContainText(/data safe\?\s*Yes, 0 writes lost.*served\?.*Why\?/)
+    await expectFewControls(app, 'the summary')
+    await expect(answers).toContainText(/served\?\s*Not for \d/)
+    await bench.openDetails()
+    await expect(app.getByTestId('said')).toContainText(/n\d is elected leader/)
+    await bench.openTab('timeline')
+    await expect(app.getByTestId('window-heading')).toContainText(/^n\d/)
+    await bench.openTab('setup')
+    await expect(app.getByTestId('preset-description')).toContainText('Raft, five nodes')
+    await expect(bench.verdict).toHaveText('Linearizability held')
+    await bench.verdict.click()
+    await app
+      .getByRole('table', { name: t('steps.title') })
+      .getByRole('button', { name: /^Crash of n\d \(leader\)/ })
+      .click()
+    await expect(bench.tab('cluster')).toBeChecked()
 
-  await bench.open('app.runs')
-  const row = app.locator('[data-run]')
-  await expect(row).toHaveCount(1)
-  await expect(row).toContainText('The leader dies')
-  await expect(row.locator('.answer.ok')).toBeVisible()
-})
+    await bench.open('app.runs')
+    const row = app.locator('[data-run]')
+    await expect(row).toHaveCount(1)
+    await expect(row).toContainText('The leader dies')
+    await expect(row.locator('.answer.ok')).toBeVisible()
+  },
+)
 
 test('A run can be started, crashed, healed, summarised and branched by keyboard alone', async ({ app }) => {
   const bench = new Workbench(app)

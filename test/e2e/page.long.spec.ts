@@ -5,7 +5,7 @@ import type { Experiment } from '../../src/core/experiment/experiment.ts'
 import { Simulation } from '../../src/core/simulator/simulation.ts'
 import { createFingerprint } from '../../src/core/trace/fingerprint.ts'
 import { pagePolicy } from '../../src/contract/page-policy.ts'
-import { isSoak, widerInSoak } from '../soak.ts'
+import { breadth, isSoak, widerInSoak } from '../soak.ts'
 import { request } from './app-request.ts'
 import { expect, test } from './app.fixture.ts'
 import { axeViolations } from './axe.ts'
@@ -34,21 +34,25 @@ test('The web edition has the content security policy of the app, and the licenc
   expect(await textOf('fonts-licence.txt')).toContain('SIL OPEN FONT LICENSE')
 })
 
-test('The web edition simulates a demonstration, without its rule and then with it', async ({ app }) => {
-  await app.getByRole('button', { name: t('question.rules') }).click()
-  await app.locator('[data-demonstration="paxos/prepare-first"]').click()
-  const heading = app.getByTestId('demonstration')
-  for (const outcome of ['harmed', 'prevented']) {
-    for (const step of [1, 2]) {
-      await expect(heading).toContainText(`Step ${step} of 2`)
-      await request(app, 'session.setSpeed', 1)
-      await heading.getByRole('button', { name: t('demonstration.next') }).click()
+test(
+  'The web edition simulates a demonstration, without its rule and then with it',
+  { tag: '@soak' },
+  async ({ app }) => {
+    await app.getByRole('button', { name: t('question.rules') }).click()
+    await app.locator('[data-demonstration="paxos/prepare-first"]').click()
+    const heading = app.getByTestId('demonstration')
+    for (const outcome of ['harmed', 'prevented']) {
+      for (const step of [1, 2]) {
+        await expect(heading).toContainText(`Step ${step} of 2`)
+        await request(app, 'session.setSpeed', 1)
+        await heading.getByRole('button', { name: t('demonstration.next') }).click()
+      }
+      await expect(heading).toHaveAttribute('data-outcome', outcome)
+      await heading.getByRole('button').click()
     }
-    await expect(heading).toHaveAttribute('data-outcome', outcome)
-    await heading.getByRole('button').click()
-  }
-  await expect(app.getByText('Only run A violated a guarantee.')).toBeVisible()
-})
+    await expect(app.getByText('Only run A violated a guarantee.')).toBeVisible()
+  },
+)
 
 /** Simulates the experiment in this process and returns its fingerprint. */
 function fingerprintInNode(experiment: Experiment): string {
@@ -64,7 +68,7 @@ test('Every protocol has the same fingerprint in the browser as in Node', widerI
   const simulable = presets.filter(({ experiment }) => experiment.driver !== 'external')
   const onePerProtocol = new Map(simulable.map((preset) => [preset.experiment.protocol, preset])).values()
   for (const { id, experiment } of isSoak ? simulable : onePerProtocol) {
-    const durationSeconds = Math.min(experiment.durationSeconds, 5)
+    const durationSeconds = Math.min(experiment.durationSeconds, breadth(2, 5))
     const simulated = { ...experiment, driver: 'simulated', durationSeconds } as const
     const run = await request(app, 'runs.carryOut', simulated, null)
     expect((await request(app, 'runs.open', run)).fingerprint, id).toBe(fingerprintInNode(simulated))
