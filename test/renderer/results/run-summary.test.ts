@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { flushPromises } from '@vue/test-utils'
 import { describe, expect, test } from 'vitest'
+import { nextTick } from 'vue'
 import { validateBranchChange } from '../../../src/core/branch/branch.ts'
 import type { WindowQuery } from '../../../src/contract/run.ts'
 import { experimentDefaults, type Experiment } from '../../../src/core/experiment/experiment.ts'
@@ -84,6 +85,45 @@ describe('The summary of a run', () => {
     )
     await flushPromises()
     expect(stage.view).toBe('cluster')
+  })
+
+  test.each(['setup', 'timeline', 'compare'] as const)(
+    'does not replace the tab %s when the run ends',
+    async (tab) => {
+      installApp()
+      const session = useSession()
+      const stage = useStageView()
+      mounted({ setup: () => (useSummaryOnFinish(), () => null) })
+      session.handleFrames(frame({ events }))
+      stage.show(tab)
+      await flushPromises()
+      session.handleFrames(frame({ state: state({ phase: 'judging' }) }))
+      await flushPromises()
+      expect(stage.view).toBe(tab)
+    },
+  )
+
+  test.each([
+    ['cluster', 'summary'],
+    ['timeline', 'timeline'],
+  ] as const)('a playback that ends on the tab %s leaves %s open', async (tab, expected) => {
+    installApp(
+      fakeApp({
+        'runs.open': () => Promise.resolve({ ...recorded, measures: measure(events) }),
+        'runs.window': () => Promise.resolve({ before, events, of: events.length }),
+      }),
+    )
+    const replay = useReplay()
+    await replay.open('run-1')
+    useNavigation().go({ view: 'workbench' })
+    useStageView().show(tab)
+    mounted({ setup: () => (useSummaryOnFinish(), () => null) })
+    replay.isPlaying = true
+    await nextTick()
+    replay.seek(replay.endUs)
+    replay.isPlaying = false
+    await flushPromises()
+    expect(useStageView().view).toBe(expected)
   })
 
   test('lists the steps, and a click on a row moves the playhead there', async () => {
