@@ -58,6 +58,17 @@ describe.each<EngineName>(['native', 'sandbox'])('In the %s engine', (name) => {
     ])
   })
 
+  test('a falsy value is persisted like any other, and does not delete its key', async () => {
+    const values = [0, false, null, '']
+    const { protocol, started: startNode } = await loadMachine(`disk: { k: 'initial' }, onTimer(ctx) {
+      for (const value of ${JSON.stringify(values)}) { ctx.persist('k', value); console.log(ctx.disk.k === value) } }`)
+    const effects = protocol.step(startNode(), timer)
+    expect(effects.filter(({ kind }) => kind === 'persist')).toEqual([
+      { kind: 'persist', writes: values.map((value) => ({ kind: 'put', table: 'data', key: 'k', value })) },
+    ])
+    expect(logLines(effects)).toEqual(values.map(() => 'true'))
+  })
+
   test("a handler cannot mutate the sender's message", async () => {
     const { protocol, started: startNode } = await loadMachine('onMessage(_, __, m) { m.list.push(2) }')
     const message = { type: 'M', list: [1] }
