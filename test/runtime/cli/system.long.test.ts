@@ -436,8 +436,10 @@ describe.runIf(process.platform === 'linux').concurrent('real systems side by si
     expect(experiment.faults.map(({ atMs }) => Math.round(atMs * 1000))).toEqual(
       measures.faults.map(({ fromUs }) => fromUs),
     )
-    const [first] = validExperiment(JSON.parse(readFileSync(experimentFile, 'utf8'))).faults
-    expect(first).toEqual({
+    const repeated = validExperiment(JSON.parse(readFileSync(experimentFile, 'utf8')))
+    const { protocol, nodes, workload, seed } = experiment
+    expect(repeated).toMatchObject({ protocol, nodes, workload, seed, config: { bug: 'early-ack' } })
+    expect(repeated.faults[0]).toEqual({
       kind: 'partition',
       shape: 'isolate',
       target: 'leader',
