@@ -165,7 +165,13 @@ test.each(drivers)(
     expect(outcomesOf(rows)).toEqual(['lost', 'applied'])
 
     const { md } = await api['reports.draft']({ run: user.runId }, 'en')
-    expect(md.match(/snapshot[^|;]*\(lost\)/gi)).toHaveLength(1)
+    // A picture's caption may repeat a step's moves, depending on when they fell, so only the table counts.
+    expect(
+      md
+        .match(/^\|.*/gm)!
+        .join('\n')
+        .match(/snapshot[^|;]*\(lost\)/gi),
+    ).toHaveLength(1)
     const transcript = await api['runs.transcript'](user.runId, { timeUs: rows[3]!.timeUs })
     const lost = transcript.rows.filter(({ lostMove }) => lostMove !== undefined)
     expect(lost.map(({ text }) => formatText(text!, 'en'))).toEqual([
