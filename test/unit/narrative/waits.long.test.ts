@@ -89,7 +89,6 @@ test.each(Object.entries(reasons))(
   async (name, [text, obstacle, count]) => {
     const why = await whyOf(recorded(experimentOf(name)))
     expect(why.text).toMatch(text)
-    expect(why.rule).toBe('wait')
     expect(why.wait!.text.startsWith(why.wait!.node)).toBe(true)
     expect(why.wait!.sources.map((source) => source.obstacle)).toEqual(
       Array.from({ length: count }, () => obstacle),
@@ -176,4 +175,21 @@ describe('the waits at a moment', () => {
     for (const seconds of [7, 7.5, 3.5])
       expect(await reader.read(run, at(seconds))).toEqual(await fresh(seconds))
   })
+})
+
+test.each([
+  [
+    'no-quorum',
+    { protocol: 'raft', faults: ['n1', 'n2'].map((target) => ({ kind: 'crash', target, atMs: 1_000 })) },
+  ],
+  ['needed-node', { protocol: 'two-phase-commit', faults: [{ kind: 'crash', target: 'n1', atMs: 1_000 }] }],
+])('`rule` keeps the released id %s beside a wait', async (rule, settings) => {
+  const file = { name: rule, driver: 'simulated', nodes: 3, durationSeconds: 3, ...settings }
+  const why = await whyOf(recorded(validExperiment(file)))
+  expect(why.rule).toBe(rule)
+  expect(why.wait).not.toBeNull()
+})
+
+test('`rule` is `wait` if no other mechanism was found', async () => {
+  expect((await whyOf(recorded(experimentOf('raft-slow-disks')))).rule).toBe('wait')
 })

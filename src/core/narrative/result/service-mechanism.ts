@@ -128,7 +128,8 @@ export function withLargestWait(lost: LostService, found: Chosen<Mechanism>): Ch
     ...(isBeside ? found.statement.statements : inDoubt),
     ...openBreakerTexts(lost),
   ]
-  return { rule: 'wait', statement: { ...found?.statement, statements, wait } }
+  // Programs compare `rule` with the ids of released rules, so a rule that applies keeps its id.
+  return { rule: found?.rule ?? 'wait', statement: { ...found?.statement, statements, wait } }
 }
 
 /** A request that its client holds back reaches no node, so no wait shows why. */

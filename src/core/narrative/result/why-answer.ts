@@ -234,7 +234,7 @@ function isStatedBy(mechanism: Chosen<Mechanism>, { kind, targets }: FaultReport
   const { wait, disruption } = mechanism.statement
   const obstacle = kind === 'crash' ? 'down' : 'paused'
   const stated =
-    mechanism.rule === 'needed-node'
+    mechanism.rule === 'needed-node' && wait === undefined
       ? (disruption?.evidence.nodes ?? [])
       : (wait?.sources ?? []).flatMap((source) => (source.obstacle === obstacle ? source.node : []))
   return targets.every((node) => stated.includes(node))
