@@ -120,6 +120,8 @@ function otherValue(field: ConfigField, value: ConfigValue): ConfigValue {
 
 function bugAsRule(info: ProtocolInfo, mutant: string): Rule {
   const key = mutantKey(info, mutant)
-  const words = { title: textFor(`${key}.title`), text: textFor(key), changeText: null }
+  // A user's bug has only its description.
+  const title = textFor(info.code === undefined ? `${key}.title` : key)
+  const words = { title, text: textFor(key), changeText: null }
   return { id: mutant, ...words, cites: [], isExtension: false, change: { mutant } }
 }

@@ -3,6 +3,7 @@ import { ruleSwitches, type RuleSwitch } from '../../../src/core/narrative/rule-
 import type { Intervention } from '../../../src/core/model/intervention.ts'
 import type { Config } from '../../../src/core/protocol/contract.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
+import { formatText } from '../../../src/core/text/format.ts'
 
 /** The list after these switches were clicked, a second apart. */
 function after(
@@ -42,4 +43,17 @@ test('injected bugs are listed if the protocol has no rules, or if the run has h
   const bug = 'truncates-on-every-append'
   expect(after('raft', []).has(bug)).toBe(false)
   expect(after('raft', [bug], {}, bug).get(bug)).toMatchObject({ kind: 'bug', isSwitched: false })
+})
+
+test('the switch of a user’s bug has the user’s words, and that of a built-in bug its short title', () => {
+  const builtIn = protocolInfoOf({ protocol: 'multi-paxos' })
+  const mutants = { forgets: 'A write is not persisted.' }
+  const own = {
+    ...builtIn,
+    names: { ...builtIn.names, mutant: ['forgets'] },
+    code: { manifest: { mutants } },
+  }
+  const firstOf = (info: object) => ruleSwitches(info as typeof builtIn, { config: {}, mutant: null })[0]!
+  expect(formatText(firstOf(own).title, 'en')).toBe(mutants.forgets)
+  expect(firstOf(builtIn).title.key).toBe(`multi-paxos.mutant.${builtIn.names.mutant[0]}.title`)
 })
