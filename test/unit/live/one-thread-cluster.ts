@@ -20,7 +20,7 @@ import type { LiveFrame } from '../../../src/drivers/live/control/live-frame.ts'
 import type { LiveSetup } from '../../../src/drivers/live/control/live-setup.ts'
 import { SharedState } from '../../../src/drivers/live/cross-thread/shared-state.ts'
 import * as threads from '../../../src/drivers/live/cross-thread/thread.ts'
-import { NodeDisk } from '../../../src/drivers/live/node/node-disk.ts'
+import * as disks from '../../../src/drivers/live/node/node-disk.ts'
 import { NodeLoop } from '../../../src/drivers/live/node/node-loop.ts'
 import { NodeThread } from '../../../src/drivers/live/node/node-thread.ts'
 import * as processorWait from '../../../src/drivers/live/node/processor-wait.ts'
@@ -135,13 +135,16 @@ function startThread(
   onReport: (report: unknown) => void,
 ) {
   const report = (message: unknown): void => void nextTurn().then(() => onReport(message))
-  const loads = vi.spyOn(NodeDisk.prototype, 'load')
+  const { NodeDisk } = disks
+  let disk: disks.NodeDisk | undefined
+  const opens = vi.spyOn(disks, 'NodeDisk').mockImplementation(function (...args) {
+    return (disk = new NodeDisk(...args))
+  })
   const thread =
     name === 'node'
       ? new NodeThread(data, protocol, report)
       : new (name === 'switch' ? SwitchThread : ClientThread)(data, report)
-  const [disk] = loads.mock.contexts as NodeDisk[]
-  loads.mockRestore()
+  opens.mockRestore()
   const ports: MessagePort[] = []
   const worker = new EventEmitter()
   let isTerminated = false
