@@ -92,7 +92,6 @@ describe('a run whose votes time out', () => {
     'gets only its blame if it has no wait in the period: %j',
     async (largestWait) => {
       expect(await whyWith({ largestWait })).toMatchObject({
-        rule: null,
         wait: null,
         text: expect.stringMatching(/^Caused by the 250\sms delay/),
       })

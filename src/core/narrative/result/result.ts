@@ -75,7 +75,7 @@ export interface StatedWait extends Omit<LargestWait, 'chain'> {
 /** Explains the data answer if that is `lost` or `wrong`, and otherwise the service answer. */
 export interface WhyAnswer extends Wording {
   readonly state: 'unknown' | 'inferred' | 'nothing' | 'no-fault' | 'one' | 'together' | 'either' | 'several'
-  /** The id of the rule that made `lead`; null if the answer only names faults. */
+  /** The id of the mechanism; null if none was found. */
   readonly rule: string | null
   /** The `Mechanism.cause`, or else the cause of the period's disruption. Null if neither is known. */
   readonly cause: string | null

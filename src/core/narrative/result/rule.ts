@@ -24,7 +24,7 @@ export interface Example {
 export type Chosen<Statement> = { readonly rule: string; readonly statement: Statement } | null
 
 export function firstStatement<Subject, Statement extends object>(
-  rules: readonly Rule<Subject, Statement>[],
+  rules: readonly Omit<Rule<Subject, Statement>, 'example'>[],
   subject: Subject,
 ): Chosen<Statement> {
   for (const rule of rules) {

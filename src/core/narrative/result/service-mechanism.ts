@@ -33,15 +33,16 @@ export interface LostService {
   readonly lack: Disruption | undefined
 }
 
-type Test = (item: Disruption, run: MeasuredRun) => boolean
+export type DisruptionTest = (item: Disruption, run: MeasuredRun) => boolean
 
 /** A quorum of one is a needed node. */
-const lacksQuorum: Test = (item, run) =>
+const lacksQuorum: DisruptionTest = (item, run) =>
   item.cause === 'no-quorum' && item.evidence.needed !== 1 && isQuorumKnown(run, [item])
-const lacksNode: Test = ({ evidence: { role, needed, nodes }, ...span }, run) =>
+const lacksNode: DisruptionTest = ({ evidence: { role, needed, nodes }, ...span }, run) =>
   nodes.length > 0 && (role !== undefined || needed === 1) && hasInitialNeeds(run, [span])
 /** A leader that stepped down was not missing, and the nodes' notes say why it did. */
-const lacksLeader: Test = ({ evidence: { leaderWas } }) => leaderWas !== undefined && leaderWas !== 'deposed'
+const lacksLeader: DisruptionTest = ({ evidence: { leaderWas } }) =>
+  leaderWas !== undefined && leaderWas !== 'deposed'
 
 /** This many preemptions in one disruption are a duel, and in a time without any answer a livelock. */
 const preemptionsMin = 10
@@ -128,7 +129,6 @@ export function withLargestWait(lost: LostService, found: Chosen<Mechanism>): Ch
     ...(isBeside ? found.statement.statements : inDoubt),
     ...openBreakerTexts(lost),
   ]
-  // Programs compare `rule` with the ids of released rules, so a rule that applies keeps its id.
   return { rule: found?.rule ?? 'wait', statement: { ...found?.statement, statements, wait } }
 }
 
@@ -160,40 +160,43 @@ function beyondToleranceTexts(
   return [textFor('why.wait.tolerance', { nodes: nameList(faulty), count: faulty.length, tolerated })]
 }
 
-export function lostServiceOf(run: MeasuredRun): LostService {
+/** `furtherLacks` are other kinds of disruption that may be the `lack`. */
+export function lostServiceOf(run: MeasuredRun, furtherLacks: readonly DisruptionTest[] = []): LostService {
   const { impact, disruptions: all } = run.measures
   const period = answeredPeriod(run.measures)
   const disruptions = all.filter((item) => overlapUs(item, period) > 0)
-  const tests = [lacksQuorum, lacksNode, lacksLeader]
+  const tests = [lacksQuorum, lacksNode, lacksLeader, ...furtherLacks]
   const lacks = disruptions.filter((item) => tests.some((test) => test(item, run)))
   // What only some clients lacked does not explain why nobody was answered.
   const ofAll = lacks.filter(({ affects }) => impact?.kind !== 'outage' || affects !== 'clients')
   return { run, period, disruptions, lack: longestIn(ofAll, period) ?? longestIn(lacks, period) }
 }
 
-/**
- * States the lack if its faults account for half of the disrupted time. If the lack itself was shorter than that, it
- * gets its own time.
- */
+/** States the main lack. If it was shorter than half of the disrupted time, it gets its own time. */
 function statedLack(
   lost: LostService,
-  test: Test,
+  test: DisruptionTest,
   textOf: (item: Disruption, run: MeasuredRun) => CatalogueText,
 ): Mechanism | null {
   const { run, lack } = lost
-  if (lack === undefined || !test(lack, run)) return null
-  // `recovery` says only that a fault had ended, so it is no sequel while another one lasts.
-  const isSequel = (item: Disruption): boolean =>
-    item.cause !== 'recovery' ||
-    faultsDuring(run.measures, item).every((report) => isBackground(report, run.measures))
-  const related = lost.disruptions.filter(
-    (item) => item !== lack && item.faults.some((fault) => lack.faults.includes(fault)) && isSequel(item),
-  )
-  if (!fillsHalf([lack, ...related], lost, outageUnderOtherFaults(lost, lack))) return null
+  if (lack === undefined || !test(lack, run) || !isMainLack(lost, lack)) return null
   const statement = textOf(lack, run)
   const needsTime = !fillsHalf([lack], lost) && lack.evidence.leaderlessUs === undefined
   const stated = needsTime ? textFor('why.dated', { statement, ...periodText(lack).values }) : statement
   return { statements: [stated, ...inDoubtTexts(lost)], disruption: lack }
+}
+
+/** Whether the lack's faults account for half of the disrupted time. */
+export function isMainLack(lost: LostService, lack: Disruption): boolean {
+  const { measures } = lost.run
+  // `recovery` says only that a fault had ended, so it is no sequel while another one lasts.
+  const isSequel = (item: Disruption): boolean =>
+    item.cause !== 'recovery' ||
+    faultsDuring(measures, item).every((report) => isBackground(report, measures))
+  const related = lost.disruptions.filter(
+    (item) => item !== lack && item.faults.some((fault) => lack.faults.includes(fault)) && isSequel(item),
+  )
+  return fillsHalf([lack, ...related], lost, outageUnderOtherFaults(lost, lack))
 }
 
 /** Quotes a node that came to be in doubt in the period, or else names one that already was. */
@@ -216,7 +219,7 @@ function outageUnderOtherFaults({ run: { measures }, period }: LostService, lack
 }
 
 /** Whether the spans fill half of the period's time in disruptions and in the `further` spans. */
-function fillsHalf(
+export function fillsHalf(
   spans: readonly Span[],
   { disruptions, period }: LostService,
   further: readonly Span[] = [],

@@ -32,11 +32,11 @@ import {
   type Outcome,
 } from './blame-statement.ts'
 import { damageRules, withMissedWrite } from './data-mechanism.ts'
-import { leadingNotes } from './quotations.ts'
+import { serviceClassOf } from './released-rules.ts'
 import type { DataAnswer, Mechanism, Result, ServiceAnswer, WhyAnswer } from './result.ts'
 import { crashesOf, firstStatement, type Chosen, type Rule } from './rule.ts'
 import { forgivenWait, seconds, serviceAnswer } from './service-answer.ts'
-import { lostServiceOf, serviceRules, withLargestWait } from './service-mechanism.ts'
+import { lostServiceOf, serviceRules, withLargestWait, type LostService } from './service-mechanism.ts'
 import { marginOf, survivalRules } from './survival.ts'
 import {
   episodeStatement,
@@ -363,10 +363,19 @@ function serviceExplanation(whole: MeasuredRun, service: ServiceAnswer): WhyAnsw
       : lostQuorumTexts(run)),
     ...(isStalled ? [textFor('why.stalled')] : []),
   ])
+  return answer.rule === 'injected-bug' ? answer : classified(answer, lost)
+}
+
+/** Sets the `rule` and the `cause` of an answer about lost service. */
+function classified(answer: WhyAnswer, lost: LostService): WhyAnswer {
+  const found = serviceClassOf(lost)
+  const disruption = found?.disruption ?? mainDisruption(lost.run.measures)
   const isKnown = disruption !== undefined && !['unexplained', 'recovery'].includes(disruption.cause)
-  const isFenced = observed === null && leadingNotes(measures)[0]?.note === 'fenced'
-  if (answer.cause === null && isFenced) return { ...answer, cause: 'fencedRequests' }
-  return { ...answer, cause: answer.cause ?? (isKnown ? disruption.cause : null) }
+  return {
+    ...answer,
+    rule: found?.rule ?? answer.rule,
+    cause: found?.cause ?? (isKnown ? disruption.cause : null),
+  }
 }
 
 function aboutOutage(

@@ -2,6 +2,7 @@
 import { upperInitial } from '../../comparison/setting-label.ts'
 import { finiteValue, metrics, type MetricName } from '../../measure/metrics.ts'
 import { shownMeasures } from '../../measure/shown-measures.ts'
+import { statesMechanism } from '../../narrative/result/released-rules.ts'
 import { questions } from '../../narrative/result/result-text.ts'
 import { formatSummaryLine, serviceWhyOf } from '../../narrative/run-summary.ts'
 import { ruleWarnings } from '../../narrative/untested-rule.ts'
@@ -129,7 +130,8 @@ function figureRows(language: Language): RowSource[] {
 /** Empty if it is unknown, if the three answers give it, or if it would only name one of a sandbox's moves. */
 function serviceCause({ document, page: { events, result } }: RunColumn, language: Language): string {
   const why = serviceWhyOf({ ...document, narratedEvents: events, endUs: document.durationUs }, result)
-  if (why === null || (!why.rule && (why.state === 'unknown' || wasSandbox(document.experiment)))) return ''
+  if (why === null) return ''
+  if (!statesMechanism(why) && (why.state === 'unknown' || wasSandbox(document.experiment))) return ''
   const text = formatSummaryLine(why.lead, language)
   return text === formatSummaryLine(result.why.lead, language) ? '' : text
 }
