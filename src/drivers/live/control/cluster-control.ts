@@ -136,6 +136,8 @@ export class ClusterControl implements Calls {
         this.#mesh.refresh()
       },
       onResumed: () => {
+        this.#alarms.arm()
+        this.#endAlarm.arm()
         postToSwitch({ kind: 'resume' })
         this.#clients.post({ kind: 'refresh' })
       },

@@ -40,7 +40,7 @@ export class RunAlarms {
     this.#cancelTimer()
   }
 
-  /** Arms the real timer. Call it when the clock's rate has changed. */
+  /** Arms the real timer. Call it when the run resumes, or when the clock's rate has changed. */
   arm(): void {
     this.#cancelTimer()
     const delayMs = this.#delayMs()

@@ -115,6 +115,7 @@ export class SwitchThread {
           this.#report({ kind: 'listed', number: command.number, messages })
         })
       case 'resume':
+        this.#refusals?.arm()
         return this.#runTurn(() => this.#interventions.resume())
       case 'releaseHeld':
         return this.#runTurn(() => this.#interventions.releaseHeld())
