@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, readFileSync, renameSync, symlinkSync } from 'node:f
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { describe, expect, test } from 'vitest'
-import { firstRelease, secondRelease } from '../../../src/core/lab/revision.ts'
+import { firstRelease, releases, secondRelease } from '../../../src/core/lab/revision.ts'
 import type { SubmissionGrade } from '../../../src/core/lab/submission.ts'
 import { readRunFile } from '../../../src/host/recording/run-file.ts'
 import { rootFolder } from '../../../src/platform/node/shipped.ts'
@@ -25,115 +25,118 @@ import {
 /** Above the limit of every system. */
 const deadProcess = 2 ** 30
 
-describe.each(releasesInFull.filter((one) => one !== firstRelease && one !== secondRelease))(
-  'release %s',
-  (release) => {
-    const expected = expectedIn(join(releasedFixtures, release)) as Expected &
-      Required<Pick<Expected, 'grades' | 'backup' | 'library'>>
-    const at = unpackedForSuite(join(releasedFixtures, release))
+const storesCode = (release: string): boolean => release !== firstRelease && release !== secondRelease
 
-    test.each(Object.entries(expected.reports ?? {}))('%s has its report', async (name, report) => {
-      expect(await reportOf(at(name))).toEqual(report)
-    })
+describe.each(releasesInFull.filter(storesCode))('release %s', (release) => {
+  const expected = expectedIn(join(releasedFixtures, release)) as Expected &
+    Required<Pick<Expected, 'grades' | 'backup'>>
+  const at = unpackedForSuite(join(releasedFixtures, release))
 
-    test.each(Object.entries(expected.interrupted ?? {}))(
-      '%s is recovered with its history',
-      async (name, report) => {
-        // The writer's process id may be in use on this machine.
-        const partial = at(name.replace(/\d+\.partial$/, `${deadProcess}.partial`))
-        renameSync(at(name), partial)
-        const { code, out, err } = await faultline('recover', partial)
-        expect(code, err).toBe(0)
-        expect(await reportOf(out.trim())).toMatchObject(report)
-      },
-    )
+  test.each(Object.entries(expected.reports ?? {}))('%s has its report', async (name, report) => {
+    expect(await reportOf(at(name))).toEqual(report)
+  })
 
-    test.each(expected.protocols ?? [])(
-      'test $file $options has its verdict',
-      async ({ file, options, code, result }) => {
-        const printed = await faultline('test', at(file), ...options, '--json')
-        expect(printed.code, printed.err).toBe(code)
-        expect(JSON.parse(printed.out)).toMatchObject(result)
-      },
-    )
-
-    test.each(Object.entries(expected.grades))(
-      '%s has its points, attempts, answers and code',
-      async (name, grade) => {
-        const { code, out, err } = await faultline('labs', 'check', at('hand-ins', name), '--json')
-        expect(code, out + err).toBe(0)
-        const [graded] = (JSON.parse(out) as { grades: [SubmissionGrade] }).grades
-        expect(workOf(graded)).toMatchObject(grade)
-      },
-    )
-
-    // Grading a student's Raft takes over a minute.
-    test.each(Object.entries(expected.puzzles ?? {}).filter(([lab]) => isSoak || lab !== 'write-raft'))(
-      'the unfinished work for %s keeps its points',
-      async (lab, grade) => {
-        const { grades } = await faultlineJson<{ grades: [SubmissionGrade] }>(
-          ...['labs', 'check', at('puzzles', `${lab}.handin`), '--json'],
-        )
-        expect(workOf(grades[0])).toMatchObject(grade)
-      },
-    )
-
-    test.each(Object.entries(expected.systemRuns ?? {}))(
-      '%s has its system, faults and adapter',
-      (name, experiment) => {
-        expect(readRunFile(at(name)).experiment).toMatchObject(experiment)
-      },
-    )
-
-    test.each(Object.entries(expected.gradebooks ?? {}))('%s gets its grade', async (name, row) => {
-      const { code, err } = await faultline(
-        ...['labs', 'grade', at('hand-ins', 'leader-dies.handin')],
-        ...['--gradebook', at(name), '-o', at('filled.csv')],
-      )
+  test.each(Object.entries(expected.interrupted ?? {}))(
+    '%s is recovered with its history',
+    async (name, report) => {
+      // The writer's process id may be in use on this machine.
+      const partial = at(name.replace(/\d+\.partial$/, `${deadProcess}.partial`))
+      renameSync(at(name), partial)
+      const { code, out, err } = await faultline('recover', partial)
       expect(code, err).toBe(0)
-      expect(readFileSync(at('filled.csv'), 'utf8').split(/\r?\n/)).toContain(row)
-    })
+      expect(await reportOf(out.trim())).toMatchObject(report)
+    },
+  )
 
-    test.each(Object.entries(expected.replacedWork ?? {}))(
-      'the replaced work for %s is restored',
-      async (lab, work) => {
-        const { ask } = await startServer(at('replaced-work'))
-        const progress = async () =>
-          (await ask<{ id: string; progress: object }[]>('labs.list')).find(({ id }) => id === lab)!.progress
-        expect(await progress()).not.toMatchObject(work)
-        for (const { name } of await ask<{ name: string }[]>('files.restorable'))
-          await ask('files.restore', name)
-        expect(await progress()).toMatchObject(work)
-      },
-    )
+  test.each(expected.protocols ?? [])(
+    'test $file $options has its verdict',
+    async ({ file, options, code, result }) => {
+      const printed = await faultline('test', at(file), ...options, '--json')
+      expect(printed.code, printed.err).toBe(code)
+      expect(JSON.parse(printed.out)).toMatchObject(result)
+    },
+  )
 
-    test('the progress backup is restored into a new data folder', async () => {
-      const data = scratchFolder()
-      cpSync(at('labs'), join(data, 'labs'), { recursive: true })
-      const { ask } = await startServer(data)
-      const content = readFileSync(at('progress-backup.json'), 'utf8')
-      const file = { name: 'progress-backup.json', mediaType: 'application/json', encoding: 'utf8', content }
-      expect(await ask('labs.importProgress', file)).toMatchObject(expected.backup.result)
-      const labs = await ask<{ id: string; progress: object }[]>('labs.list')
-      expect(Object.fromEntries(labs.map(({ id, progress }) => [id, progress]))).toMatchObject(
-        expected.backup.progress,
+  test.each(Object.entries(expected.grades))(
+    '%s has its points, attempts, answers and code',
+    async (name, grade) => {
+      const { code, out, err } = await faultline('labs', 'check', at('hand-ins', name), '--json')
+      expect(code, out + err).toBe(0)
+      const [graded] = (JSON.parse(out) as { grades: [SubmissionGrade] }).grades
+      expect(workOf(graded)).toMatchObject(grade)
+    },
+  )
+
+  // Grading a student's Raft takes over a minute.
+  test.each(Object.entries(expected.puzzles ?? {}).filter(([lab]) => isSoak || lab !== 'write-raft'))(
+    'the unfinished work for %s keeps its points',
+    async (lab, grade) => {
+      const { grades } = await faultlineJson<{ grades: [SubmissionGrade] }>(
+        ...['labs', 'check', at('puzzles', `${lab}.handin`), '--json'],
       )
-    })
+      expect(workOf(grades[0])).toMatchObject(grade)
+    },
+  )
 
-    if (expected.linkWithCode !== undefined)
-      test('the link with code runs', async () => {
-        const link = readFileSync(at('link-with-code.txt'), 'utf8').trim()
-        expect(await faultlineJson('run', link, '--json')).toMatchObject(expected.linkWithCode!)
-      })
+  test.each(Object.entries(expected.systemRuns ?? {}))(
+    '%s has its system, faults and adapter',
+    (name, experiment) => {
+      expect(readRunFile(at(name)).experiment).toMatchObject(experiment)
+    },
+  )
 
-    test('the program that uses the library has its results', async () => {
-      mkdirSync(at('library', 'node_modules'))
-      symlinkSync(rootFolder, at('library', 'node_modules', 'faultline'), 'junction')
-      const { stdout } = await promisify(execFile)(process.execPath, [at('library', 'program.mjs')])
-      expect(JSON.parse(stdout)).toMatchObject(expected.library)
+  test.each(Object.entries(expected.gradebooks ?? {}))('%s gets its grade', async (name, row) => {
+    const { code, err } = await faultline(
+      ...['labs', 'grade', at('hand-ins', 'leader-dies.handin')],
+      ...['--gradebook', at(name), '-o', at('filled.csv')],
+    )
+    expect(code, err).toBe(0)
+    expect(readFileSync(at('filled.csv'), 'utf8').split(/\r?\n/)).toContain(row)
+  })
+
+  test.each(Object.entries(expected.replacedWork ?? {}))(
+    'the replaced work for %s is restored',
+    async (lab, work) => {
+      const { ask } = await startServer(at('replaced-work'))
+      const progress = async () =>
+        (await ask<{ id: string; progress: object }[]>('labs.list')).find(({ id }) => id === lab)!.progress
+      expect(await progress()).not.toMatchObject(work)
+      for (const { name } of await ask<{ name: string }[]>('files.restorable'))
+        await ask('files.restore', name)
+      expect(await progress()).toMatchObject(work)
+    },
+  )
+
+  test('the progress backup is restored into a new data folder', async () => {
+    const data = scratchFolder()
+    cpSync(at('labs'), join(data, 'labs'), { recursive: true })
+    const { ask } = await startServer(data)
+    const content = readFileSync(at('progress-backup.json'), 'utf8')
+    const file = { name: 'progress-backup.json', mediaType: 'application/json', encoding: 'utf8', content }
+    expect(await ask('labs.importProgress', file)).toMatchObject(expected.backup.result)
+    const labs = await ask<{ id: string; progress: object }[]>('labs.list')
+    expect(Object.fromEntries(labs.map(({ id, progress }) => [id, progress]))).toMatchObject(
+      expected.backup.progress,
+    )
+  })
+
+  if (expected.linkWithCode !== undefined)
+    test('the link with code runs', async () => {
+      const link = readFileSync(at('link-with-code.txt'), 'utf8').trim()
+      expect(await faultlineJson('run', link, '--json')).toMatchObject(expected.linkWithCode!)
     })
-  },
-)
+})
+
+describe.each(releases.filter(storesCode))('release %s', (release) => {
+  const at = unpackedForSuite(join(releasedFixtures, release))
+
+  test('the program that uses the library has its results', async () => {
+    mkdirSync(at('library', 'node_modules'))
+    symlinkSync(rootFolder, at('library', 'node_modules', 'faultline'), 'junction')
+    const { stdout } = await promisify(execFile)(process.execPath, [at('library', 'program.mjs')])
+    expect(JSON.parse(stdout)).toMatchObject(expectedIn(join(releasedFixtures, release)).library!)
+  })
+})
 
 function workOf(graded: SubmissionGrade): object {
   const steps = graded.steps.map(
