@@ -137,7 +137,7 @@ function lostRow(move: MoveContent, timeUs: number, events: readonly TraceEvent[
 }
 
 /**
- * The row of a move that was carried out. A row's `seq` is the last event before the move, and its outcome's is the move's
+ * The row of a move that was applied. A row's `seq` is the last event before the move, and its outcome's is the move's
  * own event: 41 and 42, for example. Without an event, both are 0.
  */
 function settled(move: MoveContent, timeUs: number, event: TraceEvent | undefined): UnnumberedRow {

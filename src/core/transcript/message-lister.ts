@@ -11,7 +11,6 @@ import { weights } from './weights.ts'
 
 export type SentMessage = Utterance & Sending
 
-/** What is known about the origin of a message. */
 interface Origin {
   /** It goes back to a request or timeout whose consequences are listed in full. */
   readonly isTold: boolean

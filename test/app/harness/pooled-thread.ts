@@ -7,7 +7,7 @@ import { resolveImportsDirectly } from '../../../src/platform/node/import-resolu
 import { poolThreads, type Job } from './thread-pool.ts'
 
 const pool = threads.parentPort!
-/** What the end of a thread would have ended. */
+/** The resources that the end of a real thread would release. */
 const timers = new Set<NodeJS.Timeout>()
 const immediates = new Set<NodeJS.Immediate>()
 const databases = new Set<Database.Database>()

@@ -6,7 +6,7 @@ import { EventEmitter } from 'node:events'
 import { syncBuiltinESMExports } from 'node:module'
 import threads, { type MessagePort, type Transferable, type WorkerOptions } from 'node:worker_threads'
 
-/** What a pooled thread is to run. `port` stands in for its `parentPort`. */
+/** The work of a pooled thread. `port` stands in for its `parentPort`. */
 export interface Job {
   readonly workerData: { readonly entryUrl: string }
   readonly port: MessagePort

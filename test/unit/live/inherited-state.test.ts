@@ -1,4 +1,4 @@
-/** What a continued live run takes over from its parent, and a restarted node from its cluster. */
+/** The state that a continued live run inherits from its parent, and a restarted node from its cluster. */
 import { expect, test, vi } from 'vitest'
 import { CuttingReplayer } from '../../../src/core/branch/cutting-replayer.ts'
 import type { Continuation } from '../../../src/core/driver/continuation.ts'

@@ -70,7 +70,7 @@ function visibleOutages({ measures, untilUs }: NamedCurve, frame: ChartFrame): D
     .filter((outage) => lengthUs(outage) > 0 && frame.shows(outage))
 }
 
-/** What the outages leave of the zeros in the frame. A zero without an outage stays, however narrow it is. */
+/** The parts of the frame's zeros that no outage covers. A zero without an outage stays, however narrow it is. */
 function zerosBeside(outages: readonly Span[], { stretches }: NamedCurve, frame: ChartFrame): Span[] {
   const standsAlone = (part: Span, zero: Span): boolean =>
     lengthUs(part) === lengthUs(zero) || isWide(part, frame)
