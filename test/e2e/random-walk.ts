@@ -102,7 +102,7 @@ class Walker {
     const roll = random.unit()
     if (roll < 0.005) {
       await page.reload()
-      await page.locator('main button').first().waitFor()
+      await page.locator('main').getByText(/\S/).filter({ visible: true }).first().waitFor()
       return 'reload'
     }
     if (roll < 0.025) {
