@@ -1,7 +1,7 @@
 import { course, coveredLabs, type Lesson } from '../../src/core/lab/course.ts'
 import { isIncidentStep } from '../../src/core/lab/incident/incident.ts'
 import type { Lab } from '../../src/core/lab/lab.ts'
-import { isScored, pointsOf } from '../../src/core/lab/score.ts'
+import { isScored, pointsOf } from '../../src/core/lab/grading/score.ts'
 import { formatKey } from '../../src/core/text/format.ts'
 import type { Language } from '../../src/core/text/language.ts'
 import { theoryPages } from '../../src/core/theory/pages.ts'

@@ -1,9 +1,9 @@
 /** The types of the channels with which the app plays a user's protocol on the board. */
 import type { StateChange, StateValue } from '../core/code/node-state.ts'
-import type { BoardRules, Move, Position } from '../core/lab/board.ts'
-import type { CodeBoard, CodeMadeMove, CodeStep, FailurePlay } from '../core/lab/code-board.ts'
+import type { BoardRules, Move, Position } from '../core/lab/board/board.ts'
+import type { CodeBoard, CodeMadeMove, CodeStep, FailurePlay } from '../core/lab/board/code-board.ts'
 import type { Requirements } from '../core/lab/program.ts'
-import type { Violation } from '../core/lab/saved-play.ts'
+import type { Violation } from '../core/lab/board/saved-play.ts'
 import type { NodeId } from '../core/model/identity.ts'
 import type { CatalogueText } from '../core/text/catalogue-text.ts'
 import type { EventOf } from '../core/trace/event.ts'

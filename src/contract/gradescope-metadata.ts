@@ -1,6 +1,6 @@
 /** Reads who submitted from Gradescope's two metadata files. */
 import * as v from 'valibot'
-import type { Account, Uploader } from '../core/lab/uploader.ts'
+import type { Account, Uploader } from '../core/lab/grading/uploader.ts'
 import { textFor } from '../core/text/catalogue-text.ts'
 import { UserError } from './user-error.ts'
 

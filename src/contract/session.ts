@@ -1,7 +1,7 @@
 import type { RunParent } from '../core/branch/branch.ts'
 import type { PaceState } from '../core/driver/pace-state.ts'
 import type { Experiment } from '../core/experiment/experiment.ts'
-import type { DemonstrationView } from '../core/lab/demonstration.ts'
+import type { DemonstrationView } from '../core/lab/board/demonstration.ts'
 import type { Fault } from '../core/model/fault.ts'
 import type { Json } from '../core/base/json.ts'
 import type { NodeId } from '../core/model/identity.ts'

@@ -2,7 +2,7 @@
  * Recognizes submissions among other files and inside zip archives. Used by both the command line and the class view.
  */
 import type { UnzipOptions } from 'fflate'
-import type { Uploader } from '../core/lab/uploader.ts'
+import type { Uploader } from '../core/lab/grading/uploader.ts'
 import { textFor } from '../core/text/catalogue-text.ts'
 import { exportUploaders } from './gradescope-metadata.ts'
 import { uploadersOf } from './upload-path.ts'

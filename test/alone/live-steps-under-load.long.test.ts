@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
 import { expect, onTestFinished, test } from 'vitest'
-import { restartChecksOf } from '../../src/core/lab/restart-check.ts'
+import { restartChecksOf } from '../../src/core/lab/checks/restart-check.ts'
 import { readLabs } from '../../src/host/labs/labs.ts'
 import { LiveStepPlayer } from '../runtime/server/live-step-player.ts'
 import { startServer } from '../integration/server-process.ts'

@@ -1,7 +1,7 @@
 import '../catalogue.ts'
 import type { Page } from '@playwright/test'
 import { corePath } from '../../src/core/lab/course.ts'
-import { isScored, pointsOf, roundedPoints, scoreText } from '../../src/core/lab/score.ts'
+import { isScored, pointsOf, roundedPoints, scoreText } from '../../src/core/lab/grading/score.ts'
 import { formatText } from '../../src/core/text/format.ts'
 import { languages } from '../../src/core/text/language.ts'
 import { parseLab } from '../../src/host/labs/files/lab-file.ts'

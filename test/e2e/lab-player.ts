@@ -4,12 +4,12 @@ import { join } from 'node:path'
 import { expect, type Locator, type Page } from '@playwright/test'
 import { studentSetting } from '../../src/contract/api.ts'
 import { unreachable } from '../../src/core/base/unreachable.ts'
-import { selectedIn } from '../../src/core/lab/answers.ts'
-import { canBeMetEarly } from '../../src/core/lab/checks-so-far.ts'
+import { selectedIn } from '../../src/core/lab/grading/answers.ts'
+import { canBeMetEarly } from '../../src/core/lab/checks/checks-so-far.ts'
 import { isIncidentStep, type IncidentStep } from '../../src/core/lab/incident/incident.ts'
-import { factsOf } from '../../src/core/lab/facts.ts'
+import { factsOf } from '../../src/core/lab/run/facts.ts'
 import { forStudent } from '../../src/host/labs/for-student.ts'
-import { illustrationOf, type LabComparison } from '../../src/core/lab/illustration.ts'
+import { illustrationOf, type LabComparison } from '../../src/core/lab/display/illustration.ts'
 import {
   legalHistory,
   type EstimateStep,
@@ -19,9 +19,9 @@ import {
   type LabStep,
   type ObservationStep,
 } from '../../src/core/lab/lab.ts'
-import { expectedFigures, observedQuantities } from '../../src/core/lab/observation.ts'
-import { isLiveStep, restartChecksOf } from '../../src/core/lab/restart-check.ts'
-import type { SavedPlay } from '../../src/core/lab/saved-play.ts'
+import { expectedFigures, observedQuantities } from '../../src/core/lab/checks/observation.ts'
+import { isLiveStep, restartChecksOf } from '../../src/core/lab/checks/restart-check.ts'
+import type { SavedPlay } from '../../src/core/lab/board/saved-play.ts'
 import { isOwnRequest } from '../../src/core/model/intervention.ts'
 import { narrate } from '../../src/core/narrative/narration.ts'
 import { protocolInfoOf } from '../../src/core/protocol/protocol-info-of.ts'

@@ -1,7 +1,7 @@
 /** Follows saved plays on the screen. */
 import { expect, type Page } from '@playwright/test'
 import { questionBefore } from '../../src/core/board/ask.ts'
-import type { SavedPlay } from '../../src/core/lab/saved-play.ts'
+import type { SavedPlay } from '../../src/core/lab/board/saved-play.ts'
 
 /** Opens the question before that step, unless it is open, and gives the node's own answer. */
 export async function answerRightly(page: Page, play: SavedPlay, step: number): Promise<void> {

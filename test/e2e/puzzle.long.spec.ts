@@ -1,6 +1,6 @@
 import '../catalogue.ts'
 import { correctReplay } from '../../src/core/board/correct-replay.ts'
-import { pointsOf } from '../../src/core/lab/score.ts'
+import { pointsOf } from '../../src/core/lab/grading/score.ts'
 import { isSoak } from '../soak.ts'
 import { request } from './app-request.ts'
 import { expect, test } from './app.fixture.ts'

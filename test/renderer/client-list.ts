@@ -1,8 +1,8 @@
 import { h } from 'vue'
 import { clientColumn } from '../../src/core/diagram/client-places.ts'
 import { clientIds } from '../../src/core/model/identity.ts'
-import ClientList from '../../src/renderer/panels/topology/ClientList.vue'
-import { useClientRows } from '../../src/renderer/panels/topology/use-client-rows.ts'
+import ClientList from '../../src/renderer/panels/topology/clients/ClientList.vue'
+import { useClientRows } from '../../src/renderer/panels/topology/clients/use-client-rows.ts'
 import { mounted } from './mounted.ts'
 
 /** Mounts that many clients of the current run, in one column. */

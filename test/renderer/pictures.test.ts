@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { faultBands, plannedBands } from '../../src/renderer/stores/run/fault-bands.ts'
-import { partitionFromStroke } from '../../src/renderer/panels/topology/stroke-partition.ts'
+import { partitionFromStroke } from '../../src/renderer/panels/topology/network/stroke-partition.ts'
 import { clockText } from '../../src/renderer/kit/text/time-text.ts'
 import { toneOfRun, verdictState } from '../../src/renderer/kit/verdict-state.ts'
 import { noEffect } from '../../src/core/trace/fault-effect.ts'

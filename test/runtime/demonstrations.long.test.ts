@@ -1,7 +1,11 @@
 /** Plays demonstrations through the host, as Show me does. */
 import { expect, test } from 'vitest'
 import type { SessionState } from '../../src/contract/session.ts'
-import { pauseMsOf, type Demonstration, type DemonstrationRequest } from '../../src/core/lab/demonstration.ts'
+import {
+  pauseMsOf,
+  type Demonstration,
+  type DemonstrationRequest,
+} from '../../src/core/lab/board/demonstration.ts'
 import { listDemonstrations, readDemonstration } from '../../src/host/demonstrations/demonstration-files.ts'
 import type { Host } from '../../src/host/host.ts'
 import { usePooledThreads } from '../pooled-threads.ts'

@@ -1,6 +1,6 @@
 /** Validators for the points that a teacher gives for free text. */
 import * as v from 'valibot'
-import type { FreeTextId } from '../../core/lab/teacher-points.ts'
+import type { FreeTextId } from '../../core/lab/grading/teacher-points.ts'
 import { id, list, numberWithin, record, text } from './field.ts'
 
 export const pointsGuard = numberWithin(0, 1_000)

@@ -1,6 +1,6 @@
 /** "You are the node": the engine is the key, and a wrong answer that an injected bug gives is played out. */
-import { deliverAll, singleMoves, type BoardRules, type Position } from '../lab/board.ts'
-import type { PlayQuestion, SavedPlay } from '../lab/saved-play.ts'
+import { deliverAll, singleMoves, type BoardRules, type Position } from '../lab/board/board.ts'
+import type { PlayQuestion, SavedPlay } from '../lab/board/saved-play.ts'
 import type { Choice, Question } from '../model/display/guide.ts'
 import type { NodeId } from '../model/identity.ts'
 import { questionOf } from '../protocol/_parts/guide.ts'

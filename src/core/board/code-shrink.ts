@@ -2,7 +2,7 @@
 import { groupBy } from '../base/group-by.ts'
 import type { Engine } from '../code/engine.ts'
 import type { ProtocolCode } from '../code/manifest.ts'
-import { settleMove, type FailurePlay } from '../lab/code-board.ts'
+import { settleMove, type FailurePlay } from '../lab/board/code-board.ts'
 import { listedMoves, moveNames, objectOf, verbOf, type ListedMove } from './code-move.ts'
 import {
   clientsOf,

@@ -1,7 +1,7 @@
 /** Replays a play on the correct protocol. */
 import { canonicalJson } from '../base/canonical-json.ts'
 import type { Json } from '../base/json.ts'
-import type { CorrectProtocol, PuzzleReplay, PuzzleRules } from '../lab/puzzle.ts'
+import type { CorrectProtocol, PuzzleReplay, PuzzleRules } from '../lab/board/puzzle.ts'
 import type { NodeId } from '../model/identity.ts'
 import type { TraceEvent } from '../trace/event.ts'
 import { Play } from './play.ts'

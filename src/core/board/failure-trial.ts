@@ -1,7 +1,7 @@
 /** Tells whether a list of moves shows a failure, and rewrites such lists into ones that are easier to read. */
 import type { Engine } from '../code/engine.ts'
 import type { ProtocolCode } from '../code/manifest.ts'
-import { settleMove, type CodeBoard, type CodeMadeMove, type FailurePlay } from '../lab/code-board.ts'
+import { settleMove, type CodeBoard, type CodeMadeMove, type FailurePlay } from '../lab/board/code-board.ts'
 import { nodeIds, type ClientId } from '../model/identity.ts'
 import { checkInfoOf } from '../model/results/check-table.ts'
 import { finalCheckOf } from '../protocol/_user-code/code-views.ts'

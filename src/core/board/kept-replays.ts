@@ -1,4 +1,4 @@
-import type { BoardRules } from '../lab/board.ts'
+import type { BoardRules } from '../lab/board/board.ts'
 import { Replay } from './replay.ts'
 
 /** Enough for both sides of a comparison in two windows. A replay holds its whole trace. */

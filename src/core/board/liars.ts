@@ -4,7 +4,7 @@
  */
 import { jsonDifference } from '../base/json-difference.ts'
 import { falseReply } from '../fault/false-reply.ts'
-import type { BoardRules, HeldMessage, Move } from '../lab/board.ts'
+import type { BoardRules, HeldMessage, Move } from '../lab/board/board.ts'
 import type { Response } from '../model/envelope.ts'
 import type { Fault } from '../model/fault.ts'
 import { isClient, nodeIdsOf, type NodeId } from '../model/identity.ts'

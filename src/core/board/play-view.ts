@@ -2,7 +2,7 @@
 import { canonicalJson } from '../base/canonical-json.ts'
 import type { Json } from '../base/json.ts'
 import type { Experiment } from '../experiment/experiment.ts'
-import { singleMoves, type BoardRules, type MadeMove } from '../lab/board.ts'
+import { singleMoves, type BoardRules, type MadeMove } from '../lab/board/board.ts'
 import {
   freeMovesMax,
   scriptedCount,
@@ -11,7 +11,7 @@ import {
   type PlayState,
   type PlayView,
   type SavedPlay,
-} from '../lab/saved-play.ts'
+} from '../lab/board/saved-play.ts'
 import { listedRules, rulesOf } from '../protocol/_parts/guide.ts'
 import { protocolOf } from '../protocol/protocol-of.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'

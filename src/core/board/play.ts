@@ -17,7 +17,7 @@ import {
   type MadeMove,
   type Move,
   type Position,
-} from '../lab/board.ts'
+} from '../lab/board/board.ts'
 import type { DiskImage } from '../model/durable.ts'
 import type { Fault } from '../model/fault.ts'
 import { isClient, type ClientId, type NodeId } from '../model/identity.ts'

@@ -1,6 +1,6 @@
 /** Verifies a lab's position: its moves are possible, and the key of a decision is what the node does. */
-import { singleMoves, type BoardRules } from '../lab/board.ts'
-import { illustrationOf, type LabPosition } from '../lab/illustration.ts'
+import { singleMoves, type BoardRules } from '../lab/board/board.ts'
+import { illustrationOf, type LabPosition } from '../lab/display/illustration.ts'
 import type { Lab } from '../lab/lab.ts'
 import { prefixed, problemAt, textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { Play } from './play.ts'

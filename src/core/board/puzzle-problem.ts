@@ -1,7 +1,7 @@
 /** Verifies a teacher's puzzle by playing it. */
 import { studentSeed } from '../lab/for-student.ts'
 import type { Lab } from '../lab/lab.ts'
-import { differsByStudent, type PuzzleStep } from '../lab/puzzle.ts'
+import { differsByStudent, type PuzzleStep } from '../lab/board/puzzle.ts'
 import { prefixed, problemAt, textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { correctReplay, correctRules } from './correct-replay.ts'
 import { holds, isWon } from './goal.ts'

@@ -1,5 +1,5 @@
 /** Grades a student's stored play by replaying it, for the board and for the teacher alike. */
-import type { MadeMove } from '../lab/board.ts'
+import type { MadeMove } from '../lab/board/board.ts'
 import {
   countedMoves,
   movesMax,
@@ -7,8 +7,8 @@ import {
   type PuzzleStep,
   type PuzzleView,
   type StoredPlay,
-} from '../lab/puzzle.ts'
-import { pointsOf, roundedPoints, type Score } from '../lab/score.ts'
+} from '../lab/board/puzzle.ts'
+import { pointsOf, roundedPoints, type Score } from '../lab/grading/score.ts'
 import type { NodeId } from '../model/identity.ts'
 import { problemAt, textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { correctReplay } from './correct-replay.ts'

@@ -1,7 +1,7 @@
 /** Replays a learner's moves on a board whose rules may have changed since, so that some moves may be impossible. */
 import { TraceMonitor } from '../check/run/trace-monitor.ts'
-import { singleMoves, type BoardRules, type MadeMove } from '../lab/board.ts'
-import type { PlayOutcome, SavedPlay, Violation } from '../lab/saved-play.ts'
+import { singleMoves, type BoardRules, type MadeMove } from '../lab/board/board.ts'
+import type { PlayOutcome, SavedPlay, Violation } from '../lab/board/saved-play.ts'
 import type { Experiment } from '../experiment/experiment.ts'
 import { checkSetup } from '../experiment/run-setup.ts'
 import { isClient } from '../model/identity.ts'

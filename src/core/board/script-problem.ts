@@ -1,8 +1,8 @@
 /** Verifies a saved play: every move is possible, every question has an answer, and every claim holds. */
 import { canonicalJson } from '../base/canonical-json.ts'
 import type { Json } from '../base/json.ts'
-import { singleMoves, type MadeMove } from '../lab/board.ts'
-import type { Claims, SavedPlay } from '../lab/saved-play.ts'
+import { singleMoves, type MadeMove } from '../lab/board/board.ts'
+import type { Claims, SavedPlay } from '../lab/board/saved-play.ts'
 import { movedKeys, type RingPicture } from '../model/display/ring-picture.ts'
 import { rulesOf } from '../protocol/_parts/guide.ts'
 import { protocolOf } from '../protocol/protocol-of.ts'

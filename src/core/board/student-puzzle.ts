@@ -1,7 +1,7 @@
 /** Gives each student their own roles and opening. The teacher's solution, adapted to them, proves that they can win. */
 import { prng, type Prng } from '../base/prng.ts'
 import type { LocalizedText } from '../lab/lab.ts'
-import type { PuzzleStep } from '../lab/puzzle.ts'
+import type { PuzzleStep } from '../lab/board/puzzle.ts'
 import { inAllLanguages } from '../text/language.ts'
 import { isWon } from './goal.ts'
 import { movesOf, Play } from './play.ts'

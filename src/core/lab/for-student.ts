@@ -1,8 +1,8 @@
 /** Personalizes a lab by deriving seeds from the student's name. */
 import { hashOf } from '../base/hash.ts'
 import type { Lab } from './lab.ts'
-import { differsByStudent } from './puzzle.ts'
-import { illustrationOf, isDrawn } from './illustration.ts'
+import { differsByStudent } from './board/puzzle.ts'
+import { illustrationOf, isDrawn } from './display/illustration.ts'
 import { isIncidentStep } from './incident/incident.ts'
 import { shufflesOf, withShuffle } from './incident/shuffle.ts'
 

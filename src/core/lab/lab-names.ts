@@ -1,10 +1,10 @@
 /** Display names for a lab's steps, questions and answers. */
 import type { Language } from '../text/language.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
-import { isKey, selectedIn, type QuestionStep, type LabAnswer } from './answers.ts'
-import { illustrationOf } from './illustration.ts'
+import { isKey, selectedIn, type QuestionStep, type LabAnswer } from './grading/answers.ts'
+import { illustrationOf } from './display/illustration.ts'
 import type { Lab } from './lab.ts'
-import type { ClassQuestion } from './submission.ts'
+import type { ClassQuestion } from './grading/submission.ts'
 
 /** Names a step by its number on the screen and its id in the file. */
 export function stepName({ steps }: Lab, id: string): CatalogueText {

@@ -2,7 +2,7 @@ import { canonicalJson } from '../base/canonical-json.ts'
 import type { Json } from '../base/json.ts'
 import type { Lab, LabStep } from './lab.ts'
 import { furtherTests, generatorOf } from './program.ts'
-import { isScored, pointsOf } from './score.ts'
+import { isScored, pointsOf } from './grading/score.ts'
 
 /** The first release. Its labs and progress files have format 1, and its runs record no build. */
 export const firstRelease = 'c4898be6'

@@ -1,5 +1,5 @@
 /** The face with which the board, and a lab's report of it, show a node. */
-import type { BoardRules, Position } from '../lab/board.ts'
+import type { BoardRules, Position } from '../lab/board/board.ts'
 import { briefFace, faceOf, type FaceRow, type NodeFace } from '../model/display/node-face.ts'
 import type { NodeId } from '../model/identity.ts'
 import { textFor, verbatim } from '../text/catalogue-text.ts'

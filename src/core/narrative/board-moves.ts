@@ -1,6 +1,6 @@
 /** The moves on the board and its clients' operations in plain words, for the screen and for lab reports. */
 import { unreachable } from '../base/unreachable.ts'
-import type { ClientOperation, Move } from '../lab/board.ts'
+import type { ClientOperation, Move } from '../lab/board/board.ts'
 import { messageName } from '../model/display/message-names.ts'
 import { isReadOnly, type Operation } from '../model/operation.ts'
 import { operationText } from '../model/display/operation-text.ts'

@@ -4,7 +4,7 @@
  */
 import { isAnswer } from '../measure/availability/answer.ts'
 import type { NodeStatusView } from '../driver/node-status.ts'
-import { evidenceText, noEvidence, staleReadTitle, type StepEvidence } from '../lab/evidence.ts'
+import { evidenceText, noEvidence, staleReadTitle, type StepEvidence } from '../lab/checks/evidence.ts'
 import { operationResultText, operationText } from '../model/display/operation-text.ts'
 import type { ClientId, NodeId } from '../model/identity.ts'
 import { isRoleNote } from '../model/note.ts'

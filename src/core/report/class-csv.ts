@@ -1,6 +1,6 @@
 /** The results of a class as CSV. */
 import { formatText } from '../text/format.ts'
-import type { LabAnswer } from '../lab/answers.ts'
+import type { LabAnswer } from '../lab/grading/answers.ts'
 import { answerText, findQuestionStep, questionName, stepName, titleOf } from '../lab/lab-names.ts'
 import type { Lab } from '../lab/lab.ts'
 import { findRevision } from '../lab/revision.ts'
@@ -10,8 +10,8 @@ import {
   type GradedStep,
   type RejectedSubmission,
   type SubmissionGrade,
-} from '../lab/submission.ts'
-import { uploaderLabel } from '../lab/uploader.ts'
+} from '../lab/grading/submission.ts'
+import { uploaderLabel } from '../lab/grading/uploader.ts'
 import type { Language } from '../text/language.ts'
 import { problemAt, textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { csvText, withoutFormula } from './csv.ts'

@@ -1,5 +1,5 @@
-import { isPrediction, type GivenAnswer } from '../lab/answers.ts'
-import { parseFactReference } from '../lab/facts.ts'
+import { isPrediction, type GivenAnswer } from '../lab/grading/answers.ts'
+import { parseFactReference } from '../lab/run/facts.ts'
 import { answerText, plainText } from '../lab/lab-names.ts'
 import type { Lab, LabStep } from '../lab/lab.ts'
 import type { Language } from '../text/language.ts'

@@ -6,9 +6,9 @@ import { failurePlay } from '../../core/board/code-failure.ts'
 import { shrinkFailure } from '../../core/board/code-shrink.ts'
 import type { Manifest } from '../../core/code/manifest.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
-import type { FailurePlay } from '../../core/lab/code-board.ts'
+import type { FailurePlay } from '../../core/lab/board/code-board.ts'
 import type { Requirements } from '../../core/lab/program.ts'
-import type { Violation } from '../../core/lab/saved-play.ts'
+import type { Violation } from '../../core/lab/board/saved-play.ts'
 import { loadSandbox } from '../../drivers/code/load-code.ts'
 
 export interface FailedRun extends Violation {

@@ -4,8 +4,8 @@
  * replayed to get them.
  */
 import { checkRun } from '../../core/experiment/run-checker.ts'
-import { harmOf, type Demonstration, type Statement } from '../../core/lab/demonstration.ts'
-import { statementsOf, type TimedReason } from '../../core/lab/step-statements.ts'
+import { harmOf, type Demonstration, type Statement } from '../../core/lab/board/demonstration.ts'
+import { statementsOf, type TimedReason } from '../../core/lab/board/step-statements.ts'
 import type { Reason } from '../../core/model/display/guide.ts'
 import { Commentary } from '../../core/protocol/_parts/commentary.ts'
 import { Replayer } from '../../core/replay/replayer.ts'

@@ -1,10 +1,10 @@
 /** Decides which of a student's runs of an experiment counts, so that repeating it never costs points. */
 import type { LabProgress } from '../../contract/lab.ts'
 import { UserError } from '../../contract/user-error.ts'
-import { isClose } from '../../core/lab/answers.ts'
-import { parseFactReference } from '../../core/lab/facts.ts'
+import { isClose } from '../../core/lab/grading/answers.ts'
+import { parseFactReference } from '../../core/lab/run/facts.ts'
 import type { ExperimentStep, Lab, LabStep } from '../../core/lab/lab.ts'
-import { figureMarks } from '../../core/lab/observation.ts'
+import { figureMarks } from '../../core/lab/checks/observation.ts'
 import type { LibraryThread } from './lab-library.ts'
 import { figuresOfRun, recheckObservations } from './lab-observations.ts'
 import type { LabProgressStore } from './progress/lab-progress.ts'

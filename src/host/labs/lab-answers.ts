@@ -1,9 +1,9 @@
 /** Checks that an answer has the shape that its step takes. */
 import type { LabReference } from '../../contract/lab.ts'
 import { UserError } from '../../contract/user-error.ts'
-import { selectedIn, type LabAnswer, type QuestionStep } from '../../core/lab/answers.ts'
+import { selectedIn, type LabAnswer, type QuestionStep } from '../../core/lab/grading/answers.ts'
 import type { Lab } from '../../core/lab/lab.ts'
-import { numbersOf } from '../../core/lab/observation.ts'
+import { numbersOf } from '../../core/lab/checks/observation.ts'
 import type { LabRegistry } from './lab-registry.ts'
 
 const questionKinds = [

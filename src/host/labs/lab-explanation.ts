@@ -5,7 +5,7 @@ import {
   placeholdersIn,
   type Facts,
   type TextFormatter,
-} from '../../core/lab/facts.ts'
+} from '../../core/lab/run/facts.ts'
 import type { Lab, LabStep, LocalizedText } from '../../core/lab/lab.ts'
 import { inAllLanguages } from '../../core/text/language.ts'
 import { formatText } from '../../core/text/format.ts'

@@ -2,8 +2,13 @@
 import type { LabProgress } from '../../contract/lab.ts'
 import { UserError } from '../../contract/user-error.ts'
 import type { ExperimentStep, Lab } from '../../core/lab/lab.ts'
-import { figureFacts, runFigures, type RunFigures, type StepFigures } from '../../core/lab/step-figures.ts'
-import { stepFocus } from '../../core/lab/step-focus.ts'
+import {
+  figureFacts,
+  runFigures,
+  type RunFigures,
+  type StepFigures,
+} from '../../core/lab/display/step-figures.ts'
+import { stepFocus } from '../../core/lab/display/step-focus.ts'
 import type { LibraryThread } from './lab-library.ts'
 
 /** The baseline is the run that the student has checked for that step. A deleted run has no figures. */

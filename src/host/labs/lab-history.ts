@@ -2,7 +2,7 @@
 import { bytesOf } from '#platform/bytes.ts'
 import type { LabHistory } from '../../contract/lab.ts'
 import { UserError } from '../../contract/user-error.ts'
-import type { LabAnswer } from '../../core/lab/answers.ts'
+import type { LabAnswer } from '../../core/lab/grading/answers.ts'
 import { legalHistory, type HistoryStep } from '../../core/lab/lab.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { openHistory } from '../histories/history-check.ts'

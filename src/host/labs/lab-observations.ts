@@ -1,7 +1,7 @@
 /** Checks a student's observations against the runs in their library. */
 import type { LabProgress } from '../../contract/lab.ts'
 import { UserError } from '../../contract/user-error.ts'
-import type { LabAnswer } from '../../core/lab/answers.ts'
+import type { LabAnswer } from '../../core/lab/grading/answers.ts'
 import type { Lab, ObservationStep } from '../../core/lab/lab.ts'
 import {
   acceptedFigures,
@@ -9,7 +9,7 @@ import {
   observationsAbout,
   observedQuantities,
   type AcceptedFigures,
-} from '../../core/lab/observation.ts'
+} from '../../core/lab/checks/observation.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
 import type { LibraryThread } from './lab-library.ts'
 import { stepOf } from './labs.ts'

@@ -16,7 +16,12 @@ import { studentPuzzle } from '../../core/board/student-puzzle.ts'
 import { homePuzzle } from '../../core/lab/course.ts'
 import { stepName } from '../../core/lab/lab-names.ts'
 import type { Lab } from '../../core/lab/lab.ts'
-import { countedMoves, type PuzzleStep, type PuzzleView, type StoredPlay } from '../../core/lab/puzzle.ts'
+import {
+  countedMoves,
+  type PuzzleStep,
+  type PuzzleView,
+  type StoredPlay,
+} from '../../core/lab/board/puzzle.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
 import type { LabRegistry } from './lab-registry.ts'
 import { findLab, isShipped, stepOf } from './labs.ts'

@@ -5,7 +5,7 @@
 import { driverCapabilities, type Experiment } from '../../core/experiment/experiment.ts'
 import { runSetup } from '../../core/experiment/run-setup.ts'
 import { interventionProblem } from '../../core/experiment/validation/intervention-problem.ts'
-import type { BoardRules } from '../../core/lab/board.ts'
+import type { BoardRules } from '../../core/lab/board/board.ts'
 import { nodeIdsOf } from '../../core/model/identity.ts'
 import { isReadOnly, type Operation } from '../../core/model/operation.ts'
 import type { Protocol, ProtocolInfo } from '../../core/protocol/contract.ts'

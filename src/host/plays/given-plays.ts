@@ -9,8 +9,8 @@ import {
   refusalText,
   type GivenPlayId,
   type GivenRefusal,
-} from '../../core/lab/given-state.ts'
-import type { PlayEntry, SavedPlay } from '../../core/lab/saved-play.ts'
+} from '../../core/lab/board/given-state.ts'
+import type { PlayEntry, SavedPlay } from '../../core/lab/board/saved-play.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
 import { inSlices } from './in-slices.ts'
 import { findPlay, revisionLength } from './saved-plays.ts'

@@ -7,16 +7,16 @@ import { localized } from '../../core/board/given/given-protocol.ts'
 import { playView } from '../../core/board/play-view.ts'
 import { movesOf, Play } from '../../core/board/play.ts'
 import { atOnce, scriptMoves } from '../../core/board/replay.ts'
-import { selectedIn, selectionOf, type LabAnswer } from '../../core/lab/answers.ts'
-import { isGivenPlay, refusalText, type GivenPlayId } from '../../core/lab/given-state.ts'
+import { selectedIn, selectionOf, type LabAnswer } from '../../core/lab/grading/answers.ts'
+import { isGivenPlay, refusalText, type GivenPlayId } from '../../core/lab/board/given-state.ts'
 import {
   isDerived,
   positionPlay,
   type DerivedQuestion,
   type LabPosition,
-} from '../../core/lab/illustration.ts'
+} from '../../core/lab/display/illustration.ts'
 import type { Lab, LabOption } from '../../core/lab/lab.ts'
-import { startOfPlay, type PlayStep, type SavedPlay } from '../../core/lab/saved-play.ts'
+import { startOfPlay, type PlayStep, type SavedPlay } from '../../core/lab/board/saved-play.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
 import { findPlay } from './saved-plays.ts'
 

@@ -6,8 +6,8 @@ import { KeptReplays } from '../../core/board/kept-replays.ts'
 import { playExperiment, stepwiseView } from '../../core/board/play-view.ts'
 import { studentPuzzle } from '../../core/board/student-puzzle.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
-import { isGivenPlay } from '../../core/lab/given-state.ts'
-import { illustrationOf, isDerived, positionPlay } from '../../core/lab/illustration.ts'
+import { isGivenPlay } from '../../core/lab/board/given-state.ts'
+import { illustrationOf, isDerived, positionPlay } from '../../core/lab/display/illustration.ts'
 import type { Lab, LabStep } from '../../core/lab/lab.ts'
 import {
   homeOf,
@@ -15,7 +15,7 @@ import {
   type PlayState,
   type PlayView,
   type SavedPlay,
-} from '../../core/lab/saved-play.ts'
+} from '../../core/lab/board/saved-play.ts'
 import { protocolOf } from '../../core/protocol/protocol-of.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
 import { givenEntries, givenRevision, reachGiven } from './given-plays.ts'

@@ -10,10 +10,15 @@ import { UserError } from '../../contract/user-error.ts'
 import { canonicalJson } from '../../core/base/canonical-json.ts'
 import { hashOf } from '../../core/base/hash.ts'
 import type { Json } from '../../core/base/json.ts'
-import type { BoardRules } from '../../core/lab/board.ts'
+import type { BoardRules } from '../../core/lab/board/board.ts'
 import type { LocalizedText } from '../../core/lab/lab.ts'
 import { releases } from '../../core/lab/revision.ts'
-import { startOfPlay, type PlayEntry, type PlayState, type SavedPlay } from '../../core/lab/saved-play.ts'
+import {
+  startOfPlay,
+  type PlayEntry,
+  type PlayState,
+  type SavedPlay,
+} from '../../core/lab/board/saved-play.ts'
 import { prefixed, problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import { inAllLanguages } from '../../core/text/language.ts'
 import { validExperiment } from '../experiments/experiment-text.ts'

@@ -1,7 +1,7 @@
 /** The crashes of a run, each with the node's memory before it and after the restart. */
 import type { Experiment } from '../../core/experiment/experiment.ts'
-import { crashesOf, type Crash } from '../../core/lab/crashes.ts'
-import { memoryChanges, type MemoryChange } from '../../core/lab/memory-changes.ts'
+import { crashesOf, type Crash } from '../../core/lab/run/crashes.ts'
+import { memoryChanges, type MemoryChange } from '../../core/lab/run/memory-changes.ts'
 import type { NodeView } from '../../core/model/display/node-view.ts'
 import { replayUntil, type WrittenRun } from './replayed-run.ts'
 

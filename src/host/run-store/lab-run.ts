@@ -1,4 +1,4 @@
-import type { LabRun } from '../../core/lab/run-data.ts'
+import type { LabRun } from '../../core/lab/run/run-data.ts'
 import type { RunFile } from '../recording/run-file.ts'
 
 /** Adapts a run file for the labs' checks, which read it event by event. */

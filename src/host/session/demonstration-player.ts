@@ -16,7 +16,7 @@ import {
   type DemonstrationRequest,
   type DemonstrationView,
   type ScriptedMove,
-} from '../../core/lab/demonstration.ts'
+} from '../../core/lab/board/demonstration.ts'
 import type { FaultAction } from '../../core/model/fault.ts'
 import { sandboxSpeed } from '../../core/model/settings/speed.ts'
 import type { Verdict } from '../../core/model/verdict.ts'

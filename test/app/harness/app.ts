@@ -12,7 +12,7 @@ import type { NamedFile } from '../../../src/platform/file.ts'
 import { setApiClient } from '../../../src/renderer/api/api-client.ts'
 import Root from '../../../src/renderer/app/App.vue'
 // Test files share their modules, but the mock below lasts only for the first, which may never draw a cluster.
-import '../../../src/renderer/panels/topology/use-topology.ts'
+import '../../../src/renderer/panels/topology/graph/use-topology.ts'
 import { scaledTimeout } from '../../patience.ts'
 import { textOf } from './accessibility.ts'
 import { fakeBrowser, tickMs, type Browser } from './browser.ts'

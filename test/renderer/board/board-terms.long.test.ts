@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { prng } from '../../../src/core/base/prng.ts'
 import { checkFailure } from '../../../src/core/narrative/verdict-text.ts'
-import type { BoardRules } from '../../../src/core/lab/board.ts'
+import type { BoardRules } from '../../../src/core/lab/board/board.ts'
 import { rulesOf } from '../../../src/core/protocol/_parts/guide.ts'
 import { protocolOf } from '../../../src/core/protocol/protocol-of.ts'
 import { violationsOf } from '../../../src/core/board/goal.ts'

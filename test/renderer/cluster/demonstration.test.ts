@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { DemonstrationOutcome } from '../../../src/core/lab/demonstration.ts'
+import type { DemonstrationOutcome } from '../../../src/core/lab/board/demonstration.ts'
 import { useDemonstration } from '../../../src/renderer/stores/run/cluster/demonstration.ts'
 import { useSession } from '../../../src/renderer/stores/run/session/session.ts'
 import { installApp } from '../mounted.ts'

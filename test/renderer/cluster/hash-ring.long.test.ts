@@ -4,7 +4,7 @@ import type { NodeFrame } from '../../../src/contract/session.ts'
 import { faceOf } from '../../../src/core/model/display/node-face.ts'
 import HashRing from '../../../src/renderer/kit/drawing/HashRing.vue'
 import { arcPath, ownerAt, ringArcs, type RingMember } from '../../../src/core/diagram/ring-arcs.ts'
-import { useHashRing } from '../../../src/renderer/panels/topology/use-hash-ring.ts'
+import { useHashRing } from '../../../src/renderer/panels/topology/nodes/use-hash-ring.ts'
 import { mounted, installApp } from '../mounted.ts'
 import { nodeFrame } from '../samples.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { computed, nextTick, shallowRef } from 'vue'
-import { useMessageCount } from '../../../src/renderer/panels/topology/use-message-canvas.ts'
+import { useMessageCount } from '../../../src/renderer/panels/topology/messages/use-message-canvas.ts'
 
 test.each([0.1, 1])('A message every 10 ms of run time is 100 per second at the speed %d', async (speed) => {
   const frame = shallowRef({ sample: [], of: 0 })

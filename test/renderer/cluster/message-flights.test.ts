@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest'
 import type { MessageMark } from '../../../src/contract/session.ts'
 import type { Point } from '../../../src/core/diagram/geometry.ts'
-import { MessageFlights, type RouteOf } from '../../../src/renderer/panels/topology/message-flights.ts'
+import {
+  MessageFlights,
+  type RouteOf,
+} from '../../../src/renderer/panels/topology/messages/message-flights.ts'
 
 /** The marks travel from 0 to 1,000, which is 9 pixels short of each rim. */
 const [from, to] = [-9, 1_009].map((x) => ({ x, y: 0 })) as [Point, Point]

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { boxAround, contains, intersects, shifted } from '../../../src/core/diagram/geometry.ts'
 import { stageLayout } from '../../../src/core/diagram/stage-layout.ts'
-import { wordsBox } from '../../../src/renderer/panels/topology/node-label.ts'
-import { placeParts } from '../../../src/renderer/panels/topology/node-parts.ts'
-import type { NodeLook } from '../../../src/renderer/panels/topology/use-node-looks.ts'
+import { wordsBox } from '../../../src/renderer/panels/topology/nodes/node-label.ts'
+import { placeParts } from '../../../src/renderer/panels/topology/nodes/node-parts.ts'
+import type { NodeLook } from '../../../src/renderer/panels/topology/nodes/use-node-looks.ts'
 import { plainStage } from '../../unit/diagram/plain-stage.ts'
 
 const badges = [{ icon: 'disk', tone: 'fault', text: 'Slow disk', label: 'Slow disk' }] as const

@@ -4,7 +4,7 @@ import type { DiskQuery, DiskTable } from '../../../src/core/model/display/disk-
 import { readDisks, type DiskSource } from '../../../src/core/protocol/_parts/on-disk/read-disks.ts'
 import { columnWidths } from '../../../src/renderer/panels/on-disk/column-widths.ts'
 import OnDisk from '../../../src/renderer/panels/on-disk/OnDisk.vue'
-import { useShownNodes } from '../../../src/renderer/panels/topology/use-shown-nodes.ts'
+import { useShownNodes } from '../../../src/renderer/panels/topology/nodes/use-shown-nodes.ts'
 import { useOnDisk } from '../../../src/renderer/stores/run/cluster/on-disk.ts'
 import { useReplay } from '../../../src/renderer/stores/run/replay.ts'
 import { useSelection } from '../../../src/renderer/stores/run/selection.ts'

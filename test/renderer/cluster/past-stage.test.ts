@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { sandboxOf, textbookCluster } from '../../../src/core/experiment/sandbox.ts'
-import { useStage } from '../../../src/renderer/panels/topology/use-stage.ts'
+import { useStage } from '../../../src/renderer/panels/topology/layout/use-stage.ts'
 import { useSession } from '../../../src/renderer/stores/run/session/session.ts'
 import { useWorkbench } from '../../../src/renderer/stores/run/workbench.ts'
 import { inSetup, installApp } from '../mounted.ts'

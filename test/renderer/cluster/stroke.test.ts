@@ -1,6 +1,6 @@
 import { flushPromises } from '@vue/test-utils'
 import { expect, test } from 'vitest'
-import { useStroke } from '../../../src/renderer/panels/topology/use-stroke.ts'
+import { useStroke } from '../../../src/renderer/panels/topology/network/use-stroke.ts'
 import { useFaults } from '../../../src/renderer/stores/actions/use-faults.ts'
 import { useNotices } from '../../../src/renderer/stores/ui/notices.ts'
 import { inSetup, installApp } from '../mounted.ts'

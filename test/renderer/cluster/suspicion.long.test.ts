@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { NodeFrame } from '../../../src/contract/session.ts'
 import type { Suspicion } from '../../../src/core/model/display/node-view.ts'
-import { suspicionsOf, formatSuspicions } from '../../../src/renderer/panels/topology/suspicion.ts'
+import { suspicionsOf, formatSuspicions } from '../../../src/renderer/panels/topology/nodes/suspicion.ts'
 
 function frame(node: string, suspects: readonly Suspicion[], up = true): NodeFrame {
   return { node, up, paused: false, view: { suspects } } as unknown as NodeFrame

@@ -7,8 +7,12 @@ import type { ChainStep, Obstacle } from '../../../src/core/model/results/wait-c
 import { withOwnClientNamed } from '../../../src/core/narrative/own-client-name.ts'
 import { textFor, verbatim } from '../../../src/core/text/catalogue-text.ts'
 import { chainSentences, splitAt } from '../../../src/renderer/panels/cluster/heading-parts.ts'
-import { wallButtonBoxes } from '../../../src/renderer/panels/topology/node-parts.ts'
-import { crossRadiusPx, waitArrows, waitLegs } from '../../../src/renderer/panels/topology/wait-arrows.ts'
+import { wallButtonBoxes } from '../../../src/renderer/panels/topology/nodes/node-parts.ts'
+import {
+  crossRadiusPx,
+  waitArrows,
+  waitLegs,
+} from '../../../src/renderer/panels/topology/waits/wait-arrows.ts'
 import { plainStage } from '../../unit/diagram/plain-stage.ts'
 
 const step = (node: string, sources: readonly string[], obstacle: Obstacle | null = null): ChainStep => ({

@@ -1,7 +1,7 @@
 import { config, flushPromises, type VueWrapper } from '@vue/test-utils'
 import { expect, test, vi } from 'vitest'
 import type { LabProgress } from '../../../src/contract/lab.ts'
-import { noEvidence } from '../../../src/core/lab/evidence.ts'
+import { noEvidence } from '../../../src/core/lab/checks/evidence.ts'
 import type { Lab, LabStep } from '../../../src/core/lab/lab.ts'
 import LabExplanation from '../../../src/renderer/screens/course/steps/LabExplanation.vue'
 import LabView from '../../../src/renderer/screens/course/LabView.vue'

@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs'
 import { strFromU8, unzipSync } from 'fflate'
 import { expect, test } from 'vitest'
-import { formulasIn } from '../../../src/core/lab/formulas.ts'
+import { formulasIn } from '../../../src/core/lab/display/formulas.ts'
 import { reportDraft } from '../../../src/core/report/draft.ts'
 import { labTextBlock } from '../../../src/core/report/lab/lab-text.ts'
 import { list, paragraphs, table, type Block, type Report } from '../../../src/core/report/sections.ts'

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { playView } from '../../../src/core/board/play-view.ts'
 import { Play, playMoves } from '../../../src/core/board/play.ts'
-import { startOfPlay, type SavedPlay } from '../../../src/core/lab/saved-play.ts'
+import { startOfPlay, type SavedPlay } from '../../../src/core/lab/board/saved-play.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { playFiles } from '../../../src/host/plays/saved-plays.ts'
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { isScored } from '../../../src/core/lab/score.ts'
+import { isScored } from '../../../src/core/lab/grading/score.ts'
 import { installLab } from '../../../src/host/labs/labs.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
 

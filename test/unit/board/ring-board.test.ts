@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { startOfPlay } from '../../../src/core/lab/saved-play.ts'
+import { startOfPlay } from '../../../src/core/lab/board/saved-play.ts'
 import { readOf, ringClients, ringDrawing, ringMoves } from '../../../src/core/report/lab/board-ring.ts'
 import { playView } from '../../../src/core/board/play-view.ts'
 import { Play } from '../../../src/core/board/play.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { statementsOf } from '../../../src/core/lab/step-statements.ts'
+import { statementsOf } from '../../../src/core/lab/board/step-statements.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
 import {
   listDemonstrations,

@@ -2,8 +2,13 @@
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { checkRun } from '../../../src/core/experiment/run-checker.ts'
 import { runSetup } from '../../../src/core/experiment/run-setup.ts'
-import { harmOf, isHealedBy, pauseMsOf, type Demonstration } from '../../../src/core/lab/demonstration.ts'
-import { statementsOf, type TimedReason } from '../../../src/core/lab/step-statements.ts'
+import {
+  harmOf,
+  isHealedBy,
+  pauseMsOf,
+  type Demonstration,
+} from '../../../src/core/lab/board/demonstration.ts'
+import { statementsOf, type TimedReason } from '../../../src/core/lab/board/step-statements.ts'
 import { toneOf } from '../../../src/core/model/verdict.ts'
 import { Commentary } from '../../../src/core/protocol/_parts/commentary.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'

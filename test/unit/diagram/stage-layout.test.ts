@@ -13,7 +13,7 @@ import {
 import { noHeading, ungrouped, type Grouping } from '../../../src/core/diagram/grouping.ts'
 import { nodeBoxes, stageLayout, type StageLayout } from '../../../src/core/diagram/stage-layout.ts'
 import { clientIds, nodeIds } from '../../../src/core/model/identity.ts'
-import { routeTo } from '../../../src/renderer/panels/topology/route-to.ts'
+import { routeTo } from '../../../src/renderer/panels/topology/layout/route-to.ts'
 import { plainStage } from './plain-stage.ts'
 
 /** The stage in a window of 1280 by 720 pixels. */

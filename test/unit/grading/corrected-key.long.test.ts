@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { classQuestions } from '../../../src/core/lab/class-table.ts'
+import { classQuestions } from '../../../src/core/lab/grading/class-table.ts'
 import { archiveTeacherLab, earlierRevisions } from '../../../src/host/labs/files/lab-revisions.ts'
 import { gradeSubmission } from '../../../src/host/labs/grading/submission-grading.ts'
 import { installLab, stepOf } from '../../../src/host/labs/labs.ts'

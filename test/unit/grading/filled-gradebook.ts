@@ -1,5 +1,5 @@
 /** Makes up grades and enters them into a gradebook. */
-import type { SubmissionGrade } from '../../../src/core/lab/submission.ts'
+import type { SubmissionGrade } from '../../../src/core/lab/grading/submission.ts'
 import { fillGradebook, type FillOptions } from '../../../src/core/report/gradebook/fill-gradebook.ts'
 import { readGradebook } from '../../../src/core/report/gradebook/gradebook.ts'
 import { formatText } from '../../../src/core/text/format.ts'

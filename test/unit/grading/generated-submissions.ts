@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import Papa from 'papaparse'
-import type { SubmittedRun } from '../../../src/core/lab/submission.ts'
+import type { SubmittedRun } from '../../../src/core/lab/grading/submission.ts'
 import { LabProgressStore } from '../../../src/host/labs/progress/lab-progress.ts'
 import { readLab, stepOf } from '../../../src/host/labs/labs.ts'
 import { submissionFile } from '../../../src/host/labs/grading/submission.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { formatText } from '../../../src/core/text/format.ts'
-import { withComparisonRemarks } from '../../../src/core/lab/class-table.ts'
+import { withComparisonRemarks } from '../../../src/core/lab/grading/class-table.ts'
 import { fill, fillWith, grade } from './filled-gradebook.ts'
 import { csvRows } from './generated-submissions.ts'
 

@@ -1,6 +1,6 @@
 /** A teacher asks for a majority of three where last term's students were asked for a majority of five. */
 import { describe, expect, test } from 'vitest'
-import { tasksOf } from '../../../src/core/lab/tasks.ts'
+import { tasksOf } from '../../../src/core/lab/grading/tasks.ts'
 import { parseLab } from '../../../src/host/labs/files/lab-file.ts'
 import { gradeSubmission } from '../../../src/host/labs/grading/submission-grading.ts'
 

@@ -1,4 +1,4 @@
-import type { PuzzleStep } from '../../../src/core/lab/puzzle.ts'
+import type { PuzzleStep } from '../../../src/core/lab/board/puzzle.ts'
 import { readLabs } from '../../../src/host/labs/labs.ts'
 
 export function builtInPuzzles(): { lab: string; step: PuzzleStep }[] {

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { evaluateChecks } from '../../../src/core/lab/evaluate.ts'
+import { evaluateChecks } from '../../../src/core/lab/checks/evaluate.ts'
 import type { LabCheck } from '../../../src/core/lab/lab.ts'
-import type { LabRun } from '../../../src/core/lab/run-data.ts'
-import { factsOf } from '../../../src/core/lab/facts.ts'
+import type { LabRun } from '../../../src/core/lab/run/run-data.ts'
+import { factsOf } from '../../../src/core/lab/run/facts.ts'
 import { hasMessage } from '../../../src/core/text/catalogue.ts'
 import { RunBuilder, verdict } from './run-builder.ts'
 

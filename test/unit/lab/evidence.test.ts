@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { collectRunData } from '../../../src/core/lab/run-data.ts'
+import { collectRunData } from '../../../src/core/lab/run/run-data.ts'
 import { measureRun } from '../../../src/host/recording/remeasure.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 

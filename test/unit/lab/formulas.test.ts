@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { fillPlaceholders, placeholdersIn } from '../../../src/core/lab/facts.ts'
-import { formulasIn } from '../../../src/core/lab/formulas.ts'
+import { fillPlaceholders, placeholdersIn } from '../../../src/core/lab/run/facts.ts'
+import { formulasIn } from '../../../src/core/lab/display/formulas.ts'
 
 test.each([
   ['It costs $5 or $10, and $$x$$ is text.', []],

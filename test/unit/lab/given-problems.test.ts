@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { isPersonalized } from '../../../src/core/lab/for-student.ts'
-import type { DerivedQuestion } from '../../../src/core/lab/illustration.ts'
+import type { DerivedQuestion } from '../../../src/core/lab/display/illustration.ts'
 import { formatText } from '../../../src/core/text/format.ts'
 import { installLab } from '../../../src/host/labs/labs.ts'
 import { playOfStep, viewProblem } from '../../../src/host/plays/lab-positions.ts'

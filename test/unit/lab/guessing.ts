@@ -6,9 +6,9 @@ import { movesOf, Play } from '../../../src/core/board/play.ts'
 import { puzzleResult } from '../../../src/core/board/puzzle-result.ts'
 import { studentPuzzle } from '../../../src/core/board/student-puzzle.ts'
 import { legalHistory, type HistoryStep, type Lab, type LabOption } from '../../../src/core/lab/lab.ts'
-import type { PuzzleStep } from '../../../src/core/lab/puzzle.ts'
-import { isScored, pointsOf, stepScore, type ScoredStep } from '../../../src/core/lab/score.ts'
-import { shuffledOptions } from '../../../src/core/lab/spoilers.ts'
+import type { PuzzleStep } from '../../../src/core/lab/board/puzzle.ts'
+import { isScored, pointsOf, stepScore, type ScoredStep } from '../../../src/core/lab/grading/score.ts'
+import { shuffledOptions } from '../../../src/core/lab/display/spoilers.ts'
 import { isCorrectAnswer } from '../../../src/host/labs/lab-history.ts'
 
 export type ChoiceStep = Extract<ScoredStep, { options: unknown }>

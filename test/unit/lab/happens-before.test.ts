@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { evaluateChecks } from '../../../src/core/lab/evaluate.ts'
+import { evaluateChecks } from '../../../src/core/lab/checks/evaluate.ts'
 import { LogicalClocks } from '../../../src/core/trace/logical-clocks.ts'
 import { loadCode } from '../../../src/drivers/code/load-code.ts'
 import { readLab, stepOf } from '../../../src/host/labs/labs.ts'

@@ -1,7 +1,7 @@
 /** Up to 0.9.0, the observation of r-plus-w asked for the first hinted replica that a write counted, but its key was the first that was sent. */
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { factsOf } from '../../../src/core/lab/facts.ts'
+import { factsOf } from '../../../src/core/lab/run/facts.ts'
 import { forStudent } from '../../../src/host/labs/for-student.ts'
 import type { Lab } from '../../../src/core/lab/lab.ts'
 import {
@@ -9,7 +9,7 @@ import {
   expectedFigures,
   figureKey,
   observedQuantities,
-} from '../../../src/core/lab/observation.ts'
+} from '../../../src/core/lab/checks/observation.ts'
 import { findRevision } from '../../../src/core/lab/revision.ts'
 import type { DynamoNote } from '../../../src/core/protocol/dynamo/messages.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Lab, LocalizedText } from '../../../src/core/lab/lab.ts'
-import { isLiveStep } from '../../../src/core/lab/restart-check.ts'
+import { isLiveStep } from '../../../src/core/lab/checks/restart-check.ts'
 import type { Language } from '../../../src/core/text/language.ts'
 import { readLabs } from '../../../src/host/labs/labs.ts'
 import { messagesOf } from '../../catalogue.ts'

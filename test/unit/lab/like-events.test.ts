@@ -1,7 +1,11 @@
 import { expect, test } from 'vitest'
-import { factsOf } from '../../../src/core/lab/facts.ts'
+import { factsOf } from '../../../src/core/lab/run/facts.ts'
 import type { ObservationStep } from '../../../src/core/lab/lab.ts'
-import { acceptedFigures, matchesFigures, observedQuantities } from '../../../src/core/lab/observation.ts'
+import {
+  acceptedFigures,
+  matchesFigures,
+  observedQuantities,
+} from '../../../src/core/lab/checks/observation.ts'
 import { inAllLanguages } from '../../../src/core/text/language.ts'
 import { RunBuilder } from './run-builder.ts'
 

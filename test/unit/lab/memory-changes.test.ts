@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { memoryChanges } from '../../../src/core/lab/memory-changes.ts'
+import { memoryChanges } from '../../../src/core/lab/run/memory-changes.ts'
 import type { NodeView } from '../../../src/core/model/display/node-view.ts'
 
 const viewWith = (values: Record<string, string>) =>

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { withExplicitFaults } from '../../../src/core/experiment/all-faults.ts'
 import type { ExperimentStep } from '../../../src/core/lab/lab.ts'
-import { offeredMoves, runMismatchProblem } from '../../../src/core/lab/run-match.ts'
+import { offeredMoves, runMismatchProblem } from '../../../src/core/lab/checks/run-match.ts'
 import { RunSchedule } from '../../../src/core/experiment/run-schedule.ts'
 import { crashStep, labOf } from './small-lab.ts'
 

@@ -5,8 +5,8 @@ import { canonicalJson } from '../../../src/core/base/canonical-json.ts'
 import { hashOf } from '../../../src/core/base/hash.ts'
 import type { Json } from '../../../src/core/base/json.ts'
 import { corePath } from '../../../src/core/lab/course.ts'
-import { evaluateChecks } from '../../../src/core/lab/evaluate.ts'
-import type { Submission } from '../../../src/core/lab/submission.ts'
+import { evaluateChecks } from '../../../src/core/lab/checks/evaluate.ts'
+import type { Submission } from '../../../src/core/lab/grading/submission.ts'
 import type { Lab, LabStep } from '../../../src/core/lab/lab.ts'
 import {
   criteriaOf,

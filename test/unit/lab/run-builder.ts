@@ -1,6 +1,6 @@
 import { experimentDefaults, type Experiment } from '../../../src/core/experiment/experiment.ts'
 import type { FaultAction } from '../../../src/core/model/fault.ts'
-import type { LabRun } from '../../../src/core/lab/run-data.ts'
+import type { LabRun } from '../../../src/core/lab/run/run-data.ts'
 import { noWitness, type Verdict } from '../../../src/core/model/verdict.ts'
 import { textFor } from '../../../src/core/text/catalogue-text.ts'
 import type { Note } from '../../../src/core/model/effect.ts'

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { ChecksSoFar } from '../../../src/core/lab/checks-so-far.ts'
-import { evaluateChecks } from '../../../src/core/lab/evaluate.ts'
-import { factsOf } from '../../../src/core/lab/facts.ts'
+import { ChecksSoFar } from '../../../src/core/lab/checks/checks-so-far.ts'
+import { evaluateChecks } from '../../../src/core/lab/checks/evaluate.ts'
+import { factsOf } from '../../../src/core/lab/run/facts.ts'
 import type { LabCheck } from '../../../src/core/lab/lab.ts'
-import type { LabRun } from '../../../src/core/lab/run-data.ts'
+import type { LabRun } from '../../../src/core/lab/run/run-data.ts'
 import type { Operation } from '../../../src/core/model/operation.ts'
 import { RunBuilder } from './run-builder.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { lastReadableStep, pendingSteps, shuffledOptions } from '../../../src/core/lab/spoilers.ts'
+import { lastReadableStep, pendingSteps, shuffledOptions } from '../../../src/core/lab/display/spoilers.ts'
 import { findLab, readLabs, stepOf } from '../../../src/host/labs/labs.ts'
 
 const lab = findLab(

@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { checkTrace } from '../../../src/core/check/run/check-trace.ts'
 import { checkSetup } from '../../../src/core/experiment/run-setup.ts'
-import { evaluateStep } from '../../../src/core/lab/evaluate.ts'
-import { factsOf } from '../../../src/core/lab/facts.ts'
+import { evaluateStep } from '../../../src/core/lab/checks/evaluate.ts'
+import { factsOf } from '../../../src/core/lab/run/facts.ts'
 import { isPersonalized } from '../../../src/core/lab/for-student.ts'
-import { isDrawn } from '../../../src/core/lab/illustration.ts'
+import { isDrawn } from '../../../src/core/lab/display/illustration.ts'
 import { forStudent } from '../../../src/host/labs/for-student.ts'
 import type { Lab } from '../../../src/core/lab/lab.ts'
 import {
@@ -14,8 +14,8 @@ import {
   expectedFigures,
   matchesFigures,
   observedQuantities,
-} from '../../../src/core/lab/observation.ts'
-import type { LabRun } from '../../../src/core/lab/run-data.ts'
+} from '../../../src/core/lab/checks/observation.ts'
+import type { LabRun } from '../../../src/core/lab/run/run-data.ts'
 import { narrate } from '../../../src/core/narrative/narration.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
 import { formatText } from '../../../src/core/text/format.ts'

@@ -5,7 +5,7 @@ import { measureTables } from '../../../src/core/measure/campaign-tables.ts'
 import { measure } from '../../../src/core/measure/measures.ts'
 import { campaignMeasures, type CampaignMeasure } from '../../../src/core/measure/metric-keys.ts'
 import { metrics, traceMetric, type Reading } from '../../../src/core/measure/metrics.ts'
-import { factsOf } from '../../../src/core/lab/facts.ts'
+import { factsOf } from '../../../src/core/lab/run/facts.ts'
 import { RunBuilder } from '../lab/run-builder.ts'
 
 test.each(['jsonKey', 'campaignKey', 'labKey'] as const)('no two metrics share a %s', (field) => {

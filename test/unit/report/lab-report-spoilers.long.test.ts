@@ -3,10 +3,10 @@
  * has other keys for the questions that are still open, and other words wherever the student has not read yet.
  */
 import { beforeAll, expect, test, vi } from 'vitest'
-import { isPrediction, selectedIn } from '../../../src/core/lab/answers.ts'
+import { isPrediction, selectedIn } from '../../../src/core/lab/grading/answers.ts'
 import type { Lab, LabStep } from '../../../src/core/lab/lab.ts'
-import { isScored } from '../../../src/core/lab/score.ts'
-import type { Submission } from '../../../src/core/lab/submission.ts'
+import { isScored } from '../../../src/core/lab/grading/score.ts'
+import type { Submission } from '../../../src/core/lab/grading/submission.ts'
 import { submissionReport } from '../../../src/host/labs/grading/submission-report.ts'
 import * as labHistory from '../../../src/host/labs/lab-history.ts'
 import { readLabs } from '../../../src/host/labs/labs.ts'

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import type { Lab } from '../../../src/core/lab/lab.ts'
-import type { Submission } from '../../../src/core/lab/submission.ts'
+import type { Submission } from '../../../src/core/lab/grading/submission.ts'
 import { classCsv } from '../../../src/core/report/class-csv.ts'
 import { parseLab } from '../../../src/host/labs/files/lab-file.ts'
 import { gradeSubmission } from '../../../src/host/labs/grading/submission-grading.ts'

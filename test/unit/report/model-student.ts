@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { correctReplay } from '../../../src/core/board/correct-replay.ts'
 import { studentPuzzle } from '../../../src/core/board/student-puzzle.ts'
-import { selectedIn, type LabAnswer } from '../../../src/core/lab/answers.ts'
-import { factsOf } from '../../../src/core/lab/facts.ts'
+import { selectedIn, type LabAnswer } from '../../../src/core/lab/grading/answers.ts'
+import { factsOf } from '../../../src/core/lab/run/facts.ts'
 import { forStudent } from '../../../src/host/labs/for-student.ts'
 import { isIncidentStep } from '../../../src/core/lab/incident/incident.ts'
 import { simulateWay } from '../../../src/core/lab/incident/simulate-way.ts'
@@ -14,8 +14,8 @@ import {
   expectedFigures,
   figureKey,
   observedQuantities,
-} from '../../../src/core/lab/observation.ts'
-import type { Submission } from '../../../src/core/lab/submission.ts'
+} from '../../../src/core/lab/checks/observation.ts'
+import type { Submission } from '../../../src/core/lab/grading/submission.ts'
 import { loadCode } from '../../../src/drivers/code/load-code.ts'
 import { checkedHistory, isCorrectAnswer } from '../../../src/host/labs/lab-history.ts'
 import { simulateAttempt } from '../../../src/host/labs/verification/lab-attempt.ts'

@@ -1,9 +1,9 @@
 /** Paxos from given acceptors: the moves that lead to their promises and votes, and which values can still be chosen. */
 import { unreachable } from '../../base/unreachable.ts'
 import type { Prng } from '../../base/prng.ts'
-import type { BoardRequest, BoardRules } from '../../lab/board.ts'
-import type { GivenRefusal, Outlook } from '../../lab/given-state.ts'
-import type { ScriptStep } from '../../lab/saved-play.ts'
+import type { BoardRequest, BoardRules } from '../../lab/board/board.ts'
+import type { GivenRefusal, Outlook } from '../../lab/board/given-state.ts'
+import type { ScriptStep } from '../../lab/board/saved-play.ts'
 import { ballotNumber, ballotOfNumber, ballotText, type Ballot } from '../../model/algorithms/ballot.ts'
 import { clientIds, nodeIdsOf, type NodeId } from '../../model/identity.ts'
 import { textFor, verbatim, type CatalogueText } from '../../text/catalogue-text.ts'

@@ -2,8 +2,8 @@
  * A play that starts from a typed state. The state is not loaded into the disks: the script consists of ordinary moves
  * that lead to it, so Undo, links, rule switches and checkers treat it like any other play.
  */
-import type { GivenPlayId, GivenRefusal, Outlook } from '../../lab/given-state.ts'
-import type { SavedPlay, ScriptStep } from '../../lab/saved-play.ts'
+import type { GivenPlayId, GivenRefusal, Outlook } from '../../lab/board/given-state.ts'
+import type { SavedPlay, ScriptStep } from '../../lab/board/saved-play.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import type { Play } from '../play.ts'
 import type { Stepwise } from '../replay.ts'

@@ -1,9 +1,9 @@
 /** What a protocol provides so that a play can start from a given state. */
 import { assert } from '../../base/assert.ts'
 import type { Prng } from '../../base/prng.ts'
-import type { BoardRules } from '../../lab/board.ts'
-import type { GivenRefusal, GivenState, Outlook } from '../../lab/given-state.ts'
-import type { ScriptStep } from '../../lab/saved-play.ts'
+import type { BoardRules } from '../../lab/board/board.ts'
+import type { GivenRefusal, GivenState, Outlook } from '../../lab/board/given-state.ts'
+import type { ScriptStep } from '../../lab/board/saved-play.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { formatText } from '../../text/format.ts'

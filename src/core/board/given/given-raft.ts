@@ -1,9 +1,9 @@
 /** Raft from given logs: the moves that lead to them, and who can be elected. */
 import { unreachable } from '../../base/unreachable.ts'
 import type { Prng } from '../../base/prng.ts'
-import type { BoardRules } from '../../lab/board.ts'
-import type { GivenRefusal, GivenState, Outlook } from '../../lab/given-state.ts'
-import type { ScriptStep } from '../../lab/saved-play.ts'
+import type { BoardRules } from '../../lab/board/board.ts'
+import type { GivenRefusal, GivenState, Outlook } from '../../lab/board/given-state.ts'
+import type { ScriptStep } from '../../lab/board/saved-play.ts'
 import { nodeIdsOf, type NodeId } from '../../model/identity.ts'
 import { textFor, verbatim, type CatalogueText } from '../../text/catalogue-text.ts'
 import { movesOf, Play } from '../play.ts'

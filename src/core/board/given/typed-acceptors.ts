@@ -1,5 +1,5 @@
 /** Reads the acceptors of Paxos from text: for each, its promise and the ballot and value that it has accepted. */
-import type { GivenRefusal } from '../../lab/given-state.ts'
+import type { GivenRefusal } from '../../lab/board/given-state.ts'
 import { invalid, nodeRows, quoted, typedRows, type TypedRow } from './typed-rows.ts'
 import { blank, fieldNames, filler, unspacedName } from './typed-words.ts'
 

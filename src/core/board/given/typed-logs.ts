@@ -1,5 +1,5 @@
 /** Reads Raft's logs from text: for each node, the terms of its entries. */
-import type { GivenRefusal } from '../../lab/given-state.ts'
+import type { GivenRefusal } from '../../lab/board/given-state.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import type { Log } from './raft-history.ts'
 import { invalid, nodeRows, quoted, typedRows, type TypedRow } from './typed-rows.ts'

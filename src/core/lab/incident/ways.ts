@@ -2,7 +2,7 @@
 import { canonicalJson } from '../../base/canonical-json.ts'
 import { formatText } from '../../text/format.ts'
 import { inAllLanguages } from '../../text/language.ts'
-import { fillPlaceholders, placeholdersIn } from '../facts.ts'
+import { fillPlaceholders, placeholdersIn } from '../run/facts.ts'
 import type { LocalizedText } from '../lab.ts'
 import type { AttemptFacts, AttemptState } from './attempt.ts'
 import type { IncidentWay, LabIncident } from './incident.ts'

@@ -1,10 +1,15 @@
 /** Enters the points of a class into a gradebook export, one column per lab, and leaves every other byte as it is. */
-import { isForeign, latestGrades } from '../../lab/class-table.ts'
+import { isForeign, latestGrades } from '../../lab/grading/class-table.ts'
 import { titleOf } from '../../lab/lab-names.ts'
 import type { Lab } from '../../lab/lab.ts'
-import { roundedPoints } from '../../lab/score.ts'
-import { normalizeId } from '../../lab/student-name.ts'
-import { failureReasons, isUndecided, studentLabel, type SubmissionGrade } from '../../lab/submission.ts'
+import { roundedPoints } from '../../lab/grading/score.ts'
+import { normalizeId } from '../../lab/grading/student-name.ts'
+import {
+  failureReasons,
+  isUndecided,
+  studentLabel,
+  type SubmissionGrade,
+} from '../../lab/grading/submission.ts'
 import type { Language } from '../../text/language.ts'
 import { problemAt, textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { cellNumber, cellValue, csvDocumentText, setCell } from './csv-document.ts'

@@ -1,7 +1,7 @@
 /** Finds a gradebook row by the name and id in a file. If the match is ambiguous, it returns no row and a reason. */
-import type { RosterEntry } from '../../lab/canvas-download.ts'
-import { isSameName, normalizeId } from '../../lab/student-name.ts'
-import type { Author } from '../../lab/uploader.ts'
+import type { RosterEntry } from '../../lab/grading/canvas-download.ts'
+import { isSameName, normalizeId } from '../../lab/grading/student-name.ts'
+import type { Author } from '../../lab/grading/uploader.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { cellNumber } from './csv-document.ts'
 import type { Gradebook, GradebookStudent } from './gradebook.ts'

@@ -1,7 +1,7 @@
 /** Finds the gradebook rows of a submission from its uploader, and checks that the file does not name somebody else. */
-import { isSameName, isSimilarName } from '../../lab/student-name.ts'
-import { studentLabel, type SubmissionGrade } from '../../lab/submission.ts'
-import { namesUploader, uploaderLabel, type Account, type Uploader } from '../../lab/uploader.ts'
+import { isSameName, isSimilarName } from '../../lab/grading/student-name.ts'
+import { studentLabel, type SubmissionGrade } from '../../lab/grading/submission.ts'
+import { namesUploader, uploaderLabel, type Account, type Uploader } from '../../lab/grading/uploader.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { Gradebook, GradebookStudent } from './gradebook.ts'
 import { fullName, hasId, hasName, linesOf, matchStudent } from './student-match.ts'

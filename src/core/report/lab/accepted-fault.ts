@@ -3,7 +3,7 @@
  * did the most harm. In a lab, the chart marks the accepted one instead.
  */
 import type { ExperimentStep } from '../../lab/lab.ts'
-import { askedFaults } from '../../lab/student-task.ts'
+import { askedFaults } from '../../lab/advice/student-task.ts'
 import type { ChartFault } from '../result/chart-faults.ts'
 
 export interface MarkedFaults<Bar extends ChartFault> {

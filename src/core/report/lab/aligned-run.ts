@@ -3,10 +3,10 @@
  * aligned, and the read or transaction to point at. It evaluates the step's checks, which the renderer must not load, so
  * only the host imports it.
  */
-import { evaluateStep, judgedFault } from '../../lab/evaluate.ts'
-import { stepEvidence } from '../../lab/evidence.ts'
+import { evaluateStep, judgedFault } from '../../lab/checks/evaluate.ts'
+import { stepEvidence } from '../../lab/checks/evidence.ts'
 import type { ExperimentStep } from '../../lab/lab.ts'
-import type { LabRun } from '../../lab/run-data.ts'
+import type { LabRun } from '../../lab/run/run-data.ts'
 import type { Language } from '../../text/language.ts'
 import type { ReportDocument } from '../document.ts'
 import { reportOverviewOf } from '../report-overview.ts'

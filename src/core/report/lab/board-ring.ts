@@ -1,7 +1,7 @@
 /** The hash ring of a position in words and marks, for the screen and for lab reports. */
 import { addressToken } from '../../diagram/address-token.ts'
 import type { RingKey } from '../../diagram/ring-arcs.ts'
-import type { BoardRules, Move, Position } from '../../lab/board.ts'
+import type { BoardRules, Move, Position } from '../../lab/board/board.ts'
 import {
   movedKeys,
   type KeyState,

@@ -3,11 +3,11 @@
  * printed, nor is the key of a question, nor any text of a step that has no work, nor an incident's cause before a pass.
  */
 import { studentPuzzle } from '../../board/student-puzzle.ts'
-import { failedRunsOf } from '../../lab/failed-runs.ts'
+import { failedRunsOf } from '../../lab/grading/failed-runs.ts'
 import { isIncidentStep } from '../../lab/incident/incident.ts'
 import type { ProgrammingStep } from '../../lab/lab.ts'
-import { lastReadableStep } from '../../lab/spoilers.ts'
-import { isUndecided, studentLabel } from '../../lab/submission.ts'
+import { lastReadableStep } from '../../lab/display/spoilers.ts'
+import { isUndecided, studentLabel } from '../../lab/grading/submission.ts'
 import type { Language } from '../../text/language.ts'
 import { writeHtml } from '../html.ts'
 import { writeMarkdown } from '../markdown.ts'

@@ -1,6 +1,6 @@
 /** A lab's own texts in a report. They are Markdown with formulas, unlike anything that a student wrote. */
 import { Marked, type MarkedToken, type Token } from 'marked'
-import { splitFormulas, type Formula } from '../../lab/formulas.ts'
+import { splitFormulas, type Formula } from '../../lab/display/formulas.ts'
 import type { Lab } from '../../lab/lab.ts'
 import { escapeControls } from '../../text/control-characters.ts'
 import { list, paragraphs, table, type Block } from '../sections.ts'

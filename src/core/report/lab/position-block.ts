@@ -1,5 +1,5 @@
 /** A position on the board: each node's face, and each client's requests. */
-import type { BoardRules, Position } from '../../lab/board.ts'
+import type { BoardRules, Position } from '../../lab/board/board.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { boardFace } from '../../narrative/board-face.ts'
 import { describeOutcome, describeRequest } from '../../narrative/board-moves.ts'

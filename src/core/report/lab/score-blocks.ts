@@ -1,5 +1,5 @@
 /** The student and the points, at the top of a lab report and beside each step. */
-import type { Score } from '../../lab/score.ts'
+import type { Score } from '../../lab/grading/score.ts'
 import { icon } from '../result/icons.ts'
 import { element, markupText, type Markup } from '../result/markup.ts'
 import { table, type Block } from '../sections.ts'

@@ -1,6 +1,6 @@
 /** The rows that a run's chart can have, and what the chart needs of each. */
 import { unreachable } from '../../base/unreachable.ts'
-import type { Evidence } from '../../lab/evidence.ts'
+import type { Evidence } from '../../lab/checks/evidence.ts'
 import type { TakenAction } from '../../lab/incident/attempt.ts'
 import type { FailureProbability } from '../../debug/turning-point.ts'
 import { hasQuorumBug } from '../../diagram/quorum-text.ts'

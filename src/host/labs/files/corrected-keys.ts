@@ -1,6 +1,6 @@
 /** Keys of released labs that were not what their questions ask for. Work for those revisions is right under either key. */
 import type { Lab, ObservedFigure } from '../../../core/lab/lab.ts'
-import type { NoteFilter } from '../../../core/lab/quantity.ts'
+import type { NoteFilter } from '../../../core/lab/run/quantity.ts'
 
 interface Correction {
   readonly lab: string

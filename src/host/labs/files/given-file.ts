@@ -1,7 +1,7 @@
 /** Validates the state that a step of a lab's file gives in place of moves. */
 import { UserError } from '../../../contract/user-error.ts'
-import { givenPlayIds, isGivenPlay } from '../../../core/lab/given-state.ts'
-import type { DerivedQuestion, LabPosition } from '../../../core/lab/illustration.ts'
+import { givenPlayIds, isGivenPlay } from '../../../core/lab/board/given-state.ts'
+import type { DerivedQuestion, LabPosition } from '../../../core/lab/display/illustration.ts'
 import { problemAt, textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
 import { boardOfPosition, problemOf } from '../../plays/lab-positions.ts'
 

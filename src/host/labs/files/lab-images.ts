@@ -4,7 +4,7 @@
  */
 import { base64Of } from '#platform/bytes.ts'
 import { joinPath, isFolder, pathExists, readBytes } from '#platform/files.ts'
-import { proseOf } from '../../../core/lab/formulas.ts'
+import { proseOf } from '../../../core/lab/display/formulas.ts'
 import type { Lab } from '../../../core/lab/lab.ts'
 import { textsOf } from './lab-texts.ts'
 

@@ -1,5 +1,5 @@
 /** Validates and completes the translations of a lab's texts. */
-import { proseOf } from '../../../core/lab/formulas.ts'
+import { proseOf } from '../../../core/lab/display/formulas.ts'
 import type { Lab, LocalizedText } from '../../../core/lab/lab.ts'
 import {
   languages as supportedLanguages,

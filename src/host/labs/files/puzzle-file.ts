@@ -11,7 +11,7 @@ import { correctRules } from '../../../core/board/correct-replay.ts'
 import { checkNames } from '../../../core/check/run/check-names.ts'
 import { checkSetup, runSetup } from '../../../core/experiment/run-setup.ts'
 import { configProblem } from '../../../core/experiment/validation/config-problem.ts'
-import type { GoalCondition, PuzzleStep } from '../../../core/lab/puzzle.ts'
+import type { GoalCondition, PuzzleStep } from '../../../core/lab/board/puzzle.ts'
 import { clientIds, nodeIdsOf } from '../../../core/model/identity.ts'
 import { problemAt, textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
 import {

@@ -1,11 +1,15 @@
 /** Grades all submissions of a class. */
 import { coreCount } from '#platform/threads.ts'
 import { UserError } from '../../../contract/user-error.ts'
-import { withoutFalseUploaders, type RosterEntry } from '../../../core/lab/canvas-download.ts'
-import { classQuestions, withComparisonRemarks } from '../../../core/lab/class-table.ts'
-import type { ClassQuestion, RejectedSubmission, SubmissionGrade } from '../../../core/lab/submission.ts'
+import { withoutFalseUploaders, type RosterEntry } from '../../../core/lab/grading/canvas-download.ts'
+import { classQuestions, withComparisonRemarks } from '../../../core/lab/grading/class-table.ts'
+import type {
+  ClassQuestion,
+  RejectedSubmission,
+  SubmissionGrade,
+} from '../../../core/lab/grading/submission.ts'
 import type { Lab } from '../../../core/lab/lab.ts'
-import type { Uploader } from '../../../core/lab/uploader.ts'
+import type { Uploader } from '../../../core/lab/grading/uploader.ts'
 import { GraderPool, type PoolGradingOptions } from './grader-pool.ts'
 import { gradeSubmission } from './submission-grading.ts'
 

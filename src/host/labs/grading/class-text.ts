@@ -1,14 +1,14 @@
 /** The results of a class as text and as JSON. */
 import { findQuestionStep, listedAnswers, questionLine, titleOf } from '../../../core/lab/lab-names.ts'
 import type { Lab } from '../../../core/lab/lab.ts'
-import { scoreText } from '../../../core/lab/score.ts'
+import { scoreText } from '../../../core/lab/grading/score.ts'
 import {
   classNotes,
   failureReasons,
   outcomeOf,
   studentLabel,
   studentRemarks,
-} from '../../../core/lab/submission.ts'
+} from '../../../core/lab/grading/submission.ts'
 import type { Language } from '../../../core/text/language.ts'
 import { problemAt, textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
 import { formatText } from '../../../core/text/format.ts'

@@ -2,7 +2,7 @@
 import { coreCount, startThread } from '#platform/threads.ts'
 import { reasonOf, UserError } from '../../../contract/user-error.ts'
 import type { Lab } from '../../../core/lab/lab.ts'
-import type { SubmissionGrade } from '../../../core/lab/submission.ts'
+import type { SubmissionGrade } from '../../../core/lab/grading/submission.ts'
 import { textFor } from '../../../core/text/catalogue-text.ts'
 import { throwIfAborted } from '../../../platform/event-loop.ts'
 import { OverBudget } from '../../../platform/thread.ts'

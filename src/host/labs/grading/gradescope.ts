@@ -2,15 +2,15 @@
 import { formatText } from '../../../core/text/format.ts'
 import { titleOf } from '../../../core/lab/lab-names.ts'
 import type { Lab } from '../../../core/lab/lab.ts'
-import { scoreText } from '../../../core/lab/score.ts'
+import { scoreText } from '../../../core/lab/grading/score.ts'
 import {
   failureReasons,
   freeTextOf,
   isUndecided,
   studentLabel,
   type GradedStep,
-} from '../../../core/lab/submission.ts'
-import { namesUploader, uploaderLabel } from '../../../core/lab/uploader.ts'
+} from '../../../core/lab/grading/submission.ts'
+import { namesUploader, uploaderLabel } from '../../../core/lab/grading/uploader.ts'
 import type { Language } from '../../../core/text/language.ts'
 import { problemAt, textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
 import type { ClassGrading } from './class-grading.ts'

@@ -3,7 +3,7 @@ import type { IncidentStep, IncidentWay } from '../../../core/lab/incident/incid
 import { attemptOf } from '../../../core/lab/incident/recorded-attempt.ts'
 import { simulateWay } from '../../../core/lab/incident/simulate-way.ts'
 import { wayOf } from '../../../core/lab/incident/ways.ts'
-import type { SubmittedRun } from '../../../core/lab/submission.ts'
+import type { SubmittedRun } from '../../../core/lab/grading/submission.ts'
 import type { IncidentAccount, Repair } from '../../../core/report/happened/account.ts'
 import { quotedReason } from '../../../core/report/happened/quote.ts'
 import { RepairWording, type RecordedRepair } from '../../../core/report/happened/repairs.ts'

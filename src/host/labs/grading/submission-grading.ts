@@ -17,11 +17,11 @@ import {
   type GivenAnswer,
   type QuestionStep,
   type LabAnswer,
-} from '../../../core/lab/answers.ts'
-import { evaluateStep } from '../../../core/lab/evaluate.ts'
-import { factsOf, parseFactReference } from '../../../core/lab/facts.ts'
+} from '../../../core/lab/grading/answers.ts'
+import { evaluateStep } from '../../../core/lab/checks/evaluate.ts'
+import { factsOf, parseFactReference } from '../../../core/lab/run/facts.ts'
 import { forStudent } from '../for-student.ts'
-import { writtenLength } from '../../../core/lab/identical-work.ts'
+import { writtenLength } from '../../../core/lab/grading/identical-work.ts'
 import { isIncidentStep, type IncidentStep } from '../../../core/lab/incident/incident.ts'
 import { resultOfAttempt } from '../../../core/lab/incident/recorded-attempt.ts'
 import { stepName } from '../../../core/lab/lab-names.ts'
@@ -40,10 +40,10 @@ import {
   matchesFigures,
   observedQuantities,
   type AcceptedFigures,
-} from '../../../core/lab/observation.ts'
-import type { RoutineRemark } from '../../../core/lab/submission.ts'
-import { isLiveStep } from '../../../core/lab/restart-check.ts'
-import { runMismatchProblem } from '../../../core/lab/run-match.ts'
+} from '../../../core/lab/checks/observation.ts'
+import type { RoutineRemark } from '../../../core/lab/grading/submission.ts'
+import { isLiveStep } from '../../../core/lab/checks/restart-check.ts'
+import { runMismatchProblem } from '../../../core/lab/checks/run-match.ts'
 import { seedCountOf, seedsProblem, type SeedRange } from '../../../core/lab/program.ts'
 import { findRevision, firstRelease } from '../../../core/lab/revision.ts'
 import {
@@ -54,22 +54,22 @@ import {
   totalScore,
   type Score,
   type ScoredStep,
-} from '../../../core/lab/score.ts'
+} from '../../../core/lab/grading/score.ts'
 import {
   isUndecided,
   type GradedStep,
   type Submission,
   type SubmissionGrade,
   type SubmittedRun,
-} from '../../../core/lab/submission.ts'
+} from '../../../core/lab/grading/submission.ts'
 import {
   changeOf,
   recordsWording,
   tasksOf,
   withCurrentFigures,
   withCurrentKeys,
-} from '../../../core/lab/tasks.ts'
-import type { PuzzleStep } from '../../../core/lab/puzzle.ts'
+} from '../../../core/lab/grading/tasks.ts'
+import type { PuzzleStep } from '../../../core/lab/board/puzzle.ts'
 import { playProblems } from '../../../core/board/puzzle-problem.ts'
 import { puzzleResult } from '../../../core/board/puzzle-result.ts'
 import { studentPuzzle } from '../../../core/board/student-puzzle.ts'

@@ -4,7 +4,7 @@ import { validateWith } from '../../../contract/guard/validate.ts'
 import { teacherPointsGuard } from '../../../contract/guard/teacher-points-guard.ts'
 import type { StoredTeacherPoints } from '../../../contract/lab.ts'
 import { storedFormats } from '../../stored-formats.ts'
-import { withEntry, type FreeTextId } from '../../../core/lab/teacher-points.ts'
+import { withEntry, type FreeTextId } from '../../../core/lab/grading/teacher-points.ts'
 import { VersionedFile, type StoredFormat } from '../../versioned-file.ts'
 
 type Content = Pick<StoredTeacherPoints, 'entries'>

@@ -13,11 +13,11 @@ import {
   withAttempt,
   type QuestionStep,
   type LabAnswer,
-} from '../../../core/lab/answers.ts'
+} from '../../../core/lab/grading/answers.ts'
 import type { FreeTextStep, Lab, ObservationStep, ProgrammingStep } from '../../../core/lab/lab.ts'
-import { figureKey, numbersOf } from '../../../core/lab/observation.ts'
-import type { StoredPlay } from '../../../core/lab/puzzle.ts'
-import { isScored } from '../../../core/lab/score.ts'
+import { figureKey, numbersOf } from '../../../core/lab/checks/observation.ts'
+import type { StoredPlay } from '../../../core/lab/board/puzzle.ts'
+import { isScored } from '../../../core/lab/grading/score.ts'
 import { currentLabId, firstRelease, secondRelease } from '../../../core/lab/revision.ts'
 import { textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
 import { VersionedFile, type StoredFormat } from '../../versioned-file.ts'

@@ -11,8 +11,8 @@
 import type { LabProgress } from '../../../contract/lab.ts'
 import { canonicalJson } from '../../../core/base/canonical-json.ts'
 import type { Json } from '../../../core/base/json.ts'
-import type { Attempts, AttemptsByStep, FirstAnswers } from '../../../core/lab/answers.ts'
-import type { StoredPlay } from '../../../core/lab/puzzle.ts'
+import type { Attempts, AttemptsByStep, FirstAnswers } from '../../../core/lab/grading/answers.ts'
+import type { StoredPlay } from '../../../core/lab/board/puzzle.ts'
 
 export interface AllProgress {
   readonly labs: { readonly [lab: string]: LabProgress }

@@ -1,6 +1,6 @@
 /** Finds the formulas and images in a lab's texts that students would not see as intended. */
 import { joinPath, pathExists } from '#platform/files.ts'
-import { formulasIn, katexOptions, proseOf, type Formula } from '../../../core/lab/formulas.ts'
+import { formulasIn, katexOptions, proseOf, type Formula } from '../../../core/lab/display/formulas.ts'
 import type { Lab } from '../../../core/lab/lab.ts'
 import { problemAt, textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
 import { imageBytesMax, imageExtensions, imagesIn } from '../files/lab-images.ts'

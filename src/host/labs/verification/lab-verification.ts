@@ -4,10 +4,10 @@ import { driverCapabilities } from '../../../core/experiment/experiment.ts'
 import { checkSetup } from '../../../core/experiment/run-setup.ts'
 import { formatText } from '../../../core/text/format.ts'
 import { simulateAttempt, type Attempt } from './lab-attempt.ts'
-import { evaluateStep } from '../../../core/lab/evaluate.ts'
-import type { LabRun } from '../../../core/lab/run-data.ts'
-import { runMismatchProblem } from '../../../core/lab/run-match.ts'
-import { factsOf, factsUsedBy, type Facts } from '../../../core/lab/facts.ts'
+import { evaluateStep } from '../../../core/lab/checks/evaluate.ts'
+import type { LabRun } from '../../../core/lab/run/run-data.ts'
+import { runMismatchProblem } from '../../../core/lab/checks/run-match.ts'
+import { factsOf, factsUsedBy, type Facts } from '../../../core/lab/run/facts.ts'
 import type { ExperimentStep, Lab, LabCheckItem, ObservationStep } from '../../../core/lab/lab.ts'
 import {
   acceptedFigures,
@@ -16,9 +16,9 @@ import {
   matchesFigures,
   observationsAbout,
   observedQuantities,
-} from '../../../core/lab/observation.ts'
-import { stepEvidence } from '../../../core/lab/evidence.ts'
-import { experimentAskedAbout, momentUs } from '../../../core/lab/step-display.ts'
+} from '../../../core/lab/checks/observation.ts'
+import { stepEvidence } from '../../../core/lab/checks/evidence.ts'
+import { experimentAskedAbout, momentUs } from '../../../core/lab/display/step-display.ts'
 import { isOwnRequest } from '../../../core/model/intervention.ts'
 import { narrate } from '../../../core/narrative/narration.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'

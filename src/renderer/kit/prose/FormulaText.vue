@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { splitFormulas } from '../../../core/lab/formulas.ts'
+import { splitFormulas } from '../../../core/lab/display/formulas.ts'
 import Formula from './Formula.vue'
 
 /** Plain text whose formulas are typeset. For Markdown, use Prose. */

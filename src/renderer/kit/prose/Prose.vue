@@ -2,7 +2,7 @@
 import DOMPurify from 'dompurify'
 import { Marked } from 'marked'
 import { inject, ref, watchPostEffect } from 'vue'
-import { splitFormulas } from '../../../core/lab/formulas.ts'
+import { splitFormulas } from '../../../core/lab/display/formulas.ts'
 import { proseImages } from './prose-images.ts'
 import { showFormula } from './show-formula.ts'
 

@@ -2,7 +2,7 @@
 import DOMPurify from 'dompurify'
 import katex from 'katex'
 import 'katex/dist/katex.min.css'
-import { katexOptions } from '../../../core/lab/formulas.ts'
+import { katexOptions } from '../../../core/lab/display/formulas.ts'
 
 /**
  * Renders HTML for display and MathML for screen readers. An invalid formula is shown as its source, in the error

@@ -1,7 +1,7 @@
 /** Text as the runs of a Word paragraph. */
 import { Math as Equation, Tab, TextRun, type IRunOptions, type ParagraphChild } from 'docx'
 import { latexToMath } from 'docx/math'
-import { splitFormulas } from '../../../core/lab/formulas.ts'
+import { splitFormulas } from '../../../core/lab/display/formulas.ts'
 import { escapeCharacter, escapeControls } from '../../../core/text/control-characters.ts'
 
 export type RunWriter = (text: string, format?: IRunOptions) => ParagraphChild[]

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { Move, Position } from '../../../core/lab/board.ts'
+import type { Move, Position } from '../../../core/lab/board/board.ts'
 import ActionMenu from '../../kit/ActionMenu.vue'
 import Icon from '../../kit/Icon.vue'
 import { t } from '../../kit/text/text.ts'

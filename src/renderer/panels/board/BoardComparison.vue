@@ -1,6 +1,6 @@
 <script setup lang="ts" generic="Side extends ComparedSide">
 import { computed } from 'vue'
-import type { BoardRules } from '../../../core/lab/board.ts'
+import type { BoardRules } from '../../../core/lab/board/board.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import Icon from '../../kit/Icon.vue'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { checkName } from '../../../core/narrative/verdict-text.ts'
-import type { Violation } from '../../../core/lab/saved-play.ts'
+import type { Violation } from '../../../core/lab/board/saved-play.ts'
 import type { Fact } from '../../../core/model/display/guide.ts'
 import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
 import Icon from '../../kit/Icon.vue'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, reactive, ref } from 'vue'
-import type { HeldMessage, Move, Position } from '../../../core/lab/board.ts'
+import type { HeldMessage, Move, Position } from '../../../core/lab/board/board.ts'
 import type { Address } from '../../../core/model/identity.ts'
 import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
 import { t } from '../../kit/text/text.ts'

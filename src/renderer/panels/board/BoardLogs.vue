@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, useTemplateRef, watch } from 'vue'
-import type { BoardRules, Position } from '../../../core/lab/board.ts'
-import type { Outlook } from '../../../core/lab/given-state.ts'
+import type { BoardRules, Position } from '../../../core/lab/board/board.ts'
+import type { Outlook } from '../../../core/lab/board/given-state.ts'
 import type { LogTable } from '../../../core/model/display/log-table.ts'
 import Icon from '../../kit/Icon.vue'
 import { localize, t } from '../../kit/text/text.ts'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { HeldMessage, Move, Position } from '../../../core/lab/board.ts'
+import type { HeldMessage, Move, Position } from '../../../core/lab/board/board.ts'
 import { messageName } from '../../../core/model/display/message-names.ts'
 import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
 import ActionMenu from '../../kit/ActionMenu.vue'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, useSlots } from 'vue'
-import type { BoardRules, Move, Position } from '../../../core/lab/board.ts'
+import type { BoardRules, Move, Position } from '../../../core/lab/board/board.ts'
 import { boardFace } from '../../../core/narrative/board-face.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import { drawnFace, faceMarkup } from '../../../core/report/result/face-markup.ts'

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { Outlook } from '../../../core/lab/given-state.ts'
+import type { Outlook } from '../../../core/lab/board/given-state.ts'
 import { localize } from '../../kit/text/text.ts'
 
 /** The answer to the question that a given state poses. */

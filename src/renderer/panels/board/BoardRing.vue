@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, useTemplateRef } from 'vue'
-import type { Move } from '../../../core/lab/board.ts'
+import type { Move } from '../../../core/lab/board/board.ts'
 import type { RingPicture } from '../../../core/model/display/ring-picture.ts'
 import { readOf, ringDrawing } from '../../../core/report/lab/board-ring.ts'
 import HashRing from '../../kit/drawing/HashRing.vue'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { Position } from '../../../core/lab/board.ts'
-import type { GivenState } from '../../../core/lab/given-state.ts'
+import type { Position } from '../../../core/lab/board/board.ts'
+import type { GivenState } from '../../../core/lab/board/given-state.ts'
 import { rowText } from '../../../core/report/result/face-markup.ts'
 import { currentLanguage, localize, t } from '../../kit/text/text.ts'
 

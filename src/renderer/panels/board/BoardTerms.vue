@@ -5,7 +5,7 @@ const firstMet = new Map<string, string>()
 
 <script setup lang="ts">
 import { computed, ref, watchEffect } from 'vue'
-import type { BoardRules, MadeMove, Move, Position } from '../../../core/lab/board.ts'
+import type { BoardRules, MadeMove, Move, Position } from '../../../core/lab/board/board.ts'
 import { ringMoves } from '../../../core/report/lab/board-ring.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import { hasMessage } from '../../../core/text/catalogue.ts'

@@ -6,9 +6,9 @@ import {
   type MadeMove,
   type Move,
   type Position,
-} from '../../../core/lab/board.ts'
-import type { Outlook } from '../../../core/lab/given-state.ts'
-import type { Violation } from '../../../core/lab/saved-play.ts'
+} from '../../../core/lab/board/board.ts'
+import type { Outlook } from '../../../core/lab/board/given-state.ts'
+import type { Violation } from '../../../core/lab/board/saved-play.ts'
 import { briefFace, faceOf } from '../../../core/model/display/node-face.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'

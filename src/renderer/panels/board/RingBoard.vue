@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, useTemplateRef, watch } from 'vue'
-import type { BoardRules, Move, Position } from '../../../core/lab/board.ts'
+import type { BoardRules, Move, Position } from '../../../core/lab/board/board.ts'
 import type { RingPicture } from '../../../core/model/display/ring-picture.ts'
 import type { Address, NodeId } from '../../../core/model/identity.ts'
 import { ringClients, ringMoves } from '../../../core/report/lab/board-ring.ts'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { BoardRules, Position } from '../../../core/lab/board.ts'
+import type { BoardRules, Position } from '../../../core/lab/board/board.ts'
 import type { RingPicture } from '../../../core/model/display/ring-picture.ts'
 import { ringClients } from '../../../core/report/lab/board-ring.ts'
 import { t } from '../../kit/text/text.ts'

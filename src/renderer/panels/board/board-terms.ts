@@ -5,7 +5,7 @@ import {
   type MadeMove,
   type Move,
   type Position,
-} from '../../../core/lab/board.ts'
+} from '../../../core/lab/board/board.ts'
 import type { NodeFace } from '../../../core/model/display/node-face.ts'
 import { isClient } from '../../../core/model/identity.ts'
 import { messageName } from '../../../core/model/display/message-names.ts'

@@ -8,7 +8,7 @@ import type {
   MadeMove,
   Move,
   Position,
-} from '../../../core/lab/board.ts'
+} from '../../../core/lab/board/board.ts'
 import type { Request, Response } from '../../../core/model/envelope.ts'
 import { isClient, type NodeId } from '../../../core/model/identity.ts'
 import type { LogTable } from '../../../core/model/display/log-table.ts'

@@ -1,5 +1,5 @@
-import type { Position } from '../../../core/lab/board.ts'
-import type { Violation } from '../../../core/lab/saved-play.ts'
+import type { Position } from '../../../core/lab/board/board.ts'
+import type { Violation } from '../../../core/lab/board/saved-play.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 
 /** One of the two positions of a comparison. */

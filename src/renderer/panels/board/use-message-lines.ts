@@ -1,7 +1,7 @@
 /** The curves from each sender's card to its waiting messages, measured from the page. */
 import { useMutationObserver } from '@vueuse/core'
 import { shallowRef, watchPostEffect, type Ref } from 'vue'
-import type { HeldMessage } from '../../../core/lab/board.ts'
+import type { HeldMessage } from '../../../core/lab/board/board.ts'
 import { addressColour } from './address-colour.ts'
 import { useResize } from '../../kit/element-size.ts'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The verdict on the code at the end of the play's moves. */
 import { computed } from 'vue'
-import type { Violation } from '../../../core/lab/saved-play.ts'
+import type { Violation } from '../../../core/lab/board/saved-play.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import Icon from '../../kit/Icon.vue'
 import { localize, t } from '../../kit/text/text.ts'

@@ -5,7 +5,7 @@
  * rule, `prevented` with it, or `spoiled` if the run did not go as scripted.
  */
 import { computed } from 'vue'
-import type { DemonstrationView } from '../../../core/lab/demonstration.ts'
+import type { DemonstrationView } from '../../../core/lab/board/demonstration.ts'
 import { withOwnClientNamed } from '../../../core/narrative/own-client-name.ts'
 import type { CatalogueText } from '../../../core/text/catalogue-text.ts'
 import Icon from '../../kit/Icon.vue'

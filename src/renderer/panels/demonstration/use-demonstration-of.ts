@@ -1,4 +1,4 @@
-import type { DemonstrationEntry } from '../../../core/lab/demonstration.ts'
+import type { DemonstrationEntry } from '../../../core/lab/board/demonstration.ts'
 import { useQuery } from '../../stores/host/use-query.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 

@@ -4,7 +4,7 @@
  */
 import type { DriverKind } from '../../../core/experiment/experiment.ts'
 import { textbookCluster } from '../../../core/experiment/sandbox.ts'
-import type { DemonstrationEntry } from '../../../core/lab/demonstration.ts'
+import type { DemonstrationEntry } from '../../../core/lab/board/demonstration.ts'
 import { ruleSwitches, type RuleSwitch } from '../../../core/narrative/rule-switches.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import '../../kit/text/node-words.ts'

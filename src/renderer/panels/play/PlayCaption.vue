@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, useTemplateRef, watch } from 'vue'
-import { decidingReason } from '../../../core/lab/deciding-reason.ts'
-import type { PlayView } from '../../../core/lab/saved-play.ts'
+import { decidingReason } from '../../../core/lab/board/deciding-reason.ts'
+import type { PlayView } from '../../../core/lab/board/saved-play.ts'
 import type { Choice } from '../../../core/model/display/guide.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import Icon from '../../kit/Icon.vue'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { PlayComparison, PlayView } from '../../../core/lab/saved-play.ts'
+import type { PlayComparison, PlayView } from '../../../core/lab/board/saved-play.ts'
 import { commaList } from '../../../core/narrative/name-list.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import { currentLanguage, localize, t } from '../../kit/text/text.ts'

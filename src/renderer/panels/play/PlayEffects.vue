@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { singleMoves, type MadeMove } from '../../../core/lab/board.ts'
-import type { PlayView } from '../../../core/lab/saved-play.ts'
+import { singleMoves, type MadeMove } from '../../../core/lab/board/board.ts'
+import type { PlayView } from '../../../core/lab/board/saved-play.ts'
 import type { Reason } from '../../../core/model/display/guide.ts'
 import { messageName } from '../../../core/model/display/message-names.ts'
 import { commaList } from '../../../core/narrative/name-list.ts'

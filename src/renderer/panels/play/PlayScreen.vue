@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, useTemplateRef } from 'vue'
-import { homeOf, startOfPlay, type PlayState, type PlayView } from '../../../core/lab/saved-play.ts'
+import { homeOf, startOfPlay, type PlayState, type PlayView } from '../../../core/lab/board/saved-play.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import Icon from '../../kit/Icon.vue'
 import { currentLanguage, localize, t } from '../../kit/text/text.ts'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { PlayEntry } from '../../../core/lab/saved-play.ts'
+import type { PlayEntry } from '../../../core/lab/board/saved-play.ts'
 import { currentLanguage, t } from '../../kit/text/text.ts'
 
 /** Leads from a rule's switch to the play that shows why the rule is needed. A question is shorter than a walkthrough. */

@@ -1,4 +1,4 @@
-import type { PlayView } from '../../../core/lab/saved-play.ts'
+import type { PlayView } from '../../../core/lab/board/saved-play.ts'
 import type { Rule } from '../../../core/model/display/guide.ts'
 import type { RuleSwitch } from '../../../core/narrative/rule-switches.ts'
 

@@ -1,7 +1,12 @@
 /** A learner's way through a saved play: along its script, away from it, and back. */
 import { computed, ref, shallowRef, type ComputedRef, type Ref } from 'vue'
-import type { Move } from '../../../core/lab/board.ts'
-import { scriptedCount, startOfPlay, type PlayState, type PlayView } from '../../../core/lab/saved-play.ts'
+import type { Move } from '../../../core/lab/board/board.ts'
+import {
+  scriptedCount,
+  startOfPlay,
+  type PlayState,
+  type PlayView,
+} from '../../../core/lab/board/saved-play.ts'
 import type { Choice } from '../../../core/model/display/guide.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import { useQuery } from '../../stores/host/use-query.ts'

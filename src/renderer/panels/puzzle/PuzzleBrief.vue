@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { PuzzleView } from '../../../core/lab/puzzle.ts'
+import type { PuzzleView } from '../../../core/lab/board/puzzle.ts'
 import { messageName } from '../../../core/model/display/message-names.ts'
 import { commaList } from '../../../core/narrative/name-list.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'

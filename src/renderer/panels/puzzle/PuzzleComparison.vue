@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { PuzzleReplay, PuzzleStep } from '../../../core/lab/puzzle.ts'
+import type { PuzzleReplay, PuzzleStep } from '../../../core/lab/board/puzzle.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import Icon from '../../kit/Icon.vue'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { useTemplateRef, watch } from 'vue'
-import type { MadeMove } from '../../../core/lab/board.ts'
+import type { MadeMove } from '../../../core/lab/board/board.ts'
 import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
 import { t } from '../../kit/text/text.ts'
 import { moveText } from '../board/board-text.ts'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, useTemplateRef } from 'vue'
-import type { Move } from '../../../core/lab/board.ts'
-import { countedMoves, type PuzzleView } from '../../../core/lab/puzzle.ts'
+import type { Move } from '../../../core/lab/board/board.ts'
+import { countedMoves, type PuzzleView } from '../../../core/lab/board/puzzle.ts'
 import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
 import Icon from '../../kit/Icon.vue'
 import Prose from '../../kit/prose/Prose.vue'

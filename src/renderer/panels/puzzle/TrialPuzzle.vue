@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { useSessionStorage } from '@vueuse/core'
-import type { PuzzleView } from '../../../core/lab/puzzle.ts'
+import type { PuzzleView } from '../../../core/lab/board/puzzle.ts'
 import { apiClient } from '../../api/api-client.ts'
 import PuzzleScreen, { type PuzzleSource } from './PuzzleScreen.vue'
 import { useNotices } from '../../stores/ui/notices.ts'

@@ -9,8 +9,8 @@ import { appearanceColour, nodeAppearance } from '../../stores/run/node-appearan
 import { useSelection } from '../../stores/run/selection.ts'
 import { useNodeAlias } from '../../stores/run/use-maelstrom-names.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
-import { useNodeLabels } from '../topology/use-node-labels.ts'
-import { useNodeStatus } from '../topology/use-node-status.ts'
+import { useNodeLabels } from '../topology/nodes/use-node-labels.ts'
+import { useNodeStatus } from '../topology/nodes/use-node-status.ts'
 import { laneY, type Lanes } from './lanes.ts'
 import { ownClientsIn } from '../../../core/model/intervention.ts'
 

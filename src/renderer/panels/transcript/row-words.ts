@@ -10,7 +10,7 @@ import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
 import { withOwnClientNamed } from '../../../core/narrative/own-client-name.ts'
 import { localize, t } from '../../kit/text/text.ts'
 import { secondsText } from '../../kit/text/time-text.ts'
-import { messageWords } from '../topology/message-words.ts'
+import { messageWords } from '../topology/messages/message-words.ts'
 
 export interface RowWords {
   /** The senders, or the time if the row has none. */

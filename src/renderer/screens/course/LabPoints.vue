@@ -3,8 +3,8 @@ import { PopoverContent, PopoverPortal, PopoverRoot, PopoverTrigger } from 'reka
 import { computed } from 'vue'
 import { isPersonalized } from '../../../core/lab/for-student.ts'
 import type { Lab } from '../../../core/lab/lab.ts'
-import { progressScore } from '../../../core/lab/progress-score.ts'
-import { isScored, scoreText, stepScore, totalScore } from '../../../core/lab/score.ts'
+import { progressScore } from '../../../core/lab/grading/progress-score.ts'
+import { isScored, scoreText, stepScore, totalScore } from '../../../core/lab/grading/score.ts'
 import { localize, t } from '../../kit/text/text.ts'
 import { useLabs } from '../../stores/library/labs.ts'
 

@@ -1,5 +1,5 @@
 import type { LabStep } from '../../../core/lab/lab.ts'
-import { experimentAskedAbout } from '../../../core/lab/step-display.ts'
+import { experimentAskedAbout } from '../../../core/lab/display/step-display.ts'
 
 /**
  * Returns the experiment, history or programming step that a step refers to. An explanation names that step, and a

@@ -1,6 +1,6 @@
 /** Opens the Experiment tab on the comparison of the step that is shown. */
 import { onBeforeUnmount, watch } from 'vue'
-import { illustrationOf } from '../../../core/lab/illustration.ts'
+import { illustrationOf } from '../../../core/lab/display/illustration.ts'
 import type { LabStep } from '../../../core/lab/lab.ts'
 import { useDraft } from '../../stores/experiment/draft.ts'
 import { useEditor } from '../../stores/run/editor.ts'

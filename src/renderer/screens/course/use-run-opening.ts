@@ -1,6 +1,6 @@
 /** Opens a finished run of a lab at the view and the moment that the open step declares. */
 import { computed, onBeforeUnmount, watch } from 'vue'
-import { momentUs, type RunOpening } from '../../../core/lab/step-display.ts'
+import { momentUs, type RunOpening } from '../../../core/lab/display/step-display.ts'
 import { useReplay } from '../../stores/run/replay.ts'
 import { useTimelineView } from '../../stores/run/timeline-view.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'

@@ -5,8 +5,8 @@ import {
   givenExamples,
   givenLengthMax,
   type GivenPlayId,
-} from '../../../core/lab/given-state.ts'
-import type { PlayState } from '../../../core/lab/saved-play.ts'
+} from '../../../core/lab/board/given-state.ts'
+import type { PlayState } from '../../../core/lab/board/saved-play.ts'
 import { apiClient } from '../../api/api-client.ts'
 import Icon from '../../kit/Icon.vue'
 import ReadFailure from '../../kit/ReadFailure.vue'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, useTemplateRef, watchPostEffect } from 'vue'
-import type { ProtocolPlays } from '../../../core/lab/saved-play.ts'
+import type { ProtocolPlays } from '../../../core/lab/board/saved-play.ts'
 import ActionMenu from '../../kit/ActionMenu.vue'
 import Icon from '../../kit/Icon.vue'
 import { currentLanguage, t } from '../../kit/text/text.ts'

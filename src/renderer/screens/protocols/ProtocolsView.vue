@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watch } from 'vue'
 import { appLinkPrefix } from '../../../contract/link-prefix.ts'
-import { isGivenPlay } from '../../../core/lab/given-state.ts'
-import type { PlayState, PlayView } from '../../../core/lab/saved-play.ts'
+import { isGivenPlay } from '../../../core/lab/board/given-state.ts'
+import type { PlayState, PlayView } from '../../../core/lab/board/saved-play.ts'
 import { copyText } from '../../kit/copy-text.ts'
 import Icon from '../../kit/Icon.vue'
 import { currentLanguage, t } from '../../kit/text/text.ts'

@@ -1,6 +1,6 @@
 /** Explains why a move, or continuing the run, is unavailable. */
 import { computed, type ComputedRef } from 'vue'
-import type { OfferedMoves } from '../../../core/lab/run-match.ts'
+import type { OfferedMoves } from '../../../core/lab/checks/run-match.ts'
 import { useLabs } from '../library/labs.ts'
 import { useNavigation } from '../ui/navigation.ts'
 import { t } from '../../kit/text/text.ts'

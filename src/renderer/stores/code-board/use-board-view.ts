@@ -9,7 +9,7 @@ import type {
   Refusal,
 } from '../../../contract/code-board.ts'
 import type { CodeFile } from '../../../contract/code.ts'
-import type { Move } from '../../../core/lab/board.ts'
+import type { Move } from '../../../core/lab/board/board.ts'
 import type { Requirements } from '../../../core/lab/program.ts'
 import { verbatim } from '../../../core/text/catalogue-text.ts'
 import { apiClient } from '../../api/api-client.ts'

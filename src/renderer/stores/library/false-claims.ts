@@ -1,6 +1,6 @@
 /** The common false claims that plays and theory pages refute, and the texts by which a search finds them and the pages. */
 import type { LocalizedText } from '../../../core/lab/lab.ts'
-import type { ProtocolPlays } from '../../../core/lab/saved-play.ts'
+import type { ProtocolPlays } from '../../../core/lab/board/saved-play.ts'
 import { formatKey } from '../../../core/text/format.ts'
 import { inAllLanguages } from '../../../core/text/language.ts'
 import type { SearchTexts } from '../../kit/search/search.ts'

@@ -1,6 +1,6 @@
 /** A learner's place in a play as a link holds it: `step;switches;answer;moves;checksum`, with commas in the lists. */
 import { hashOf } from '../../../core/base/hash.ts'
-import { freeMovesMax, startOfPlay, type PlayState } from '../../../core/lab/saved-play.ts'
+import { freeMovesMax, startOfPlay, type PlayState } from '../../../core/lab/board/saved-play.ts'
 
 const checksumLength = 4
 

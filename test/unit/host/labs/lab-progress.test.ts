@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, test } from 'vitest'
-import type { QuestionStep } from '../../../../src/core/lab/answers.ts'
+import type { QuestionStep } from '../../../../src/core/lab/grading/answers.ts'
 import { findLab, readLabs, stepOf } from '../../../../src/host/labs/labs.ts'
 import { LabProgressStore } from '../../../../src/host/labs/progress/lab-progress.ts'
 import { scratchFolder } from '../scratch-folder.ts'

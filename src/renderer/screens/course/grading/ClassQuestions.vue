@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { classQuestions } from '../../../../core/lab/class-table.ts'
-import type { SubmissionGrade } from '../../../../core/lab/submission.ts'
+import { classQuestions } from '../../../../core/lab/grading/class-table.ts'
+import type { SubmissionGrade } from '../../../../core/lab/grading/submission.ts'
 import { listedAnswers } from '../../../../core/lab/lab-names.ts'
 import type { Lab } from '../../../../core/lab/lab.ts'
 import { currentLanguage, t } from '../../../kit/text/text.ts'

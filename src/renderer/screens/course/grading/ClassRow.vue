@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { findQuestionStep, titleOf } from '../../../../core/lab/lab-names.ts'
-import { scoreText } from '../../../../core/lab/score.ts'
+import { scoreText } from '../../../../core/lab/grading/score.ts'
 import {
   failureReasons,
   studentRemarks,
@@ -9,9 +9,9 @@ import {
   outcomeOf,
   type GradedStep,
   type SubmissionGrade,
-} from '../../../../core/lab/submission.ts'
-import { freeTextId, pointsForSameText } from '../../../../core/lab/teacher-points.ts'
-import { uploaderLabel } from '../../../../core/lab/uploader.ts'
+} from '../../../../core/lab/grading/submission.ts'
+import { freeTextId, pointsForSameText } from '../../../../core/lab/grading/teacher-points.ts'
+import { uploaderLabel } from '../../../../core/lab/grading/uploader.ts'
 import { parseNumberField, validateNumberInput, type NumberBounds } from '../../../kit/text/number-text.ts'
 import { currentLanguage, localize, t } from '../../../kit/text/text.ts'
 import { useNotices } from '../../../stores/ui/notices.ts'

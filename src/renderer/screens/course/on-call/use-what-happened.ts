@@ -1,6 +1,6 @@
 /** The state that the stage and the panel share in the steps after an incident. */
 import { computed, shallowRef, watch, type ComputedRef, type Ref } from 'vue'
-import { illustrationOf } from '../../../../core/lab/illustration.ts'
+import { illustrationOf } from '../../../../core/lab/display/illustration.ts'
 import { isIncidentStep, type IncidentStep } from '../../../../core/lab/incident/incident.ts'
 import type { LabStep } from '../../../../core/lab/lab.ts'
 import type { IncidentAccount } from '../../../../core/report/happened/account.ts'

@@ -2,7 +2,7 @@
 import { SplitterGroup, SplitterPanel, SplitterResizeHandle } from 'reka-ui'
 import { computed } from 'vue'
 import type { ExperimentStep } from '../../../../core/lab/lab.ts'
-import type { StepFocus } from '../../../../core/lab/step-focus.ts'
+import type { StepFocus } from '../../../../core/lab/display/step-focus.ts'
 import { t } from '../../../kit/text/text.ts'
 import { usePanes } from '../../../stores/ui/use-panes.ts'
 import { useSideContent } from '../../../stores/run/cluster/use-side-panel.ts'

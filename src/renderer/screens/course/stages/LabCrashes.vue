@@ -2,10 +2,10 @@
 /** A crashed node's memory before the crash and after the restart, and the rows that its disk held in between. */
 import { computed, inject, ref, watch } from 'vue'
 import type { LiveStepView } from '../../../../contract/lab.ts'
-import { transactionOnDiskText } from '../../../../core/lab/blocked-transaction.ts'
+import { transactionOnDiskText } from '../../../../core/lab/run/blocked-transaction.ts'
 import type { ExperimentStep } from '../../../../core/lab/lab.ts'
-import { variableGloss } from '../../../../core/lab/memory-changes.ts'
-import { restartChecksOf } from '../../../../core/lab/restart-check.ts'
+import { variableGloss } from '../../../../core/lab/run/memory-changes.ts'
+import { restartChecksOf } from '../../../../core/lab/checks/restart-check.ts'
 import { commaList } from '../../../../core/narrative/name-list.ts'
 import { findProtocolInfo } from '../../../../core/protocol/protocol-info-of.ts'
 import { localize, t } from '../../../kit/text/text.ts'

@@ -3,7 +3,7 @@
 import { useStyleTag } from '@vueuse/core'
 import { computed } from 'vue'
 import type { ExperimentStep } from '../../../../core/lab/lab.ts'
-import type { StepFocus } from '../../../../core/lab/step-focus.ts'
+import type { StepFocus } from '../../../../core/lab/display/step-focus.ts'
 import { figureBars, figureBarsMarkup, figureBarsStyle } from '../../../../core/report/lab/figure-bars.ts'
 import { MarkupView } from '../../../kit/drawing/markup-view.ts'
 import { currentLanguage, t } from '../../../kit/text/text.ts'

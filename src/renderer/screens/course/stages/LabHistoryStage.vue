@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, reactive, shallowRef } from 'vue'
 import type { RecordedOperation } from '../../../../core/history/recorded-history.ts'
-import type { LabAnswer } from '../../../../core/lab/answers.ts'
+import type { LabAnswer } from '../../../../core/lab/grading/answers.ts'
 import { legalHistory, type HistoryStep } from '../../../../core/lab/lab.ts'
 import { operationText } from '../../../../core/history/recorded-text.ts'
 import { provideHistory } from '../../../panels/history/shown-history.ts'

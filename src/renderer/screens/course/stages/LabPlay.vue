@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useSessionStorage } from '@vueuse/core'
 import type { Lab } from '../../../../core/lab/lab.ts'
-import { homeOf, type PlayState, type PlayStep } from '../../../../core/lab/saved-play.ts'
+import { homeOf, type PlayState, type PlayStep } from '../../../../core/lab/board/saved-play.ts'
 import { apiClient as host } from '../../../api/api-client.ts'
 import { t } from '../../../kit/text/text.ts'
 import PlayScreen, { type PlaySource } from '../../../panels/play/PlayScreen.vue'

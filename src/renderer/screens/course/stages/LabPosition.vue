@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { selectedIn, selectionOf } from '../../../../core/lab/answers.ts'
-import type { LabPosition } from '../../../../core/lab/illustration.ts'
+import { selectedIn, selectionOf } from '../../../../core/lab/grading/answers.ts'
+import type { LabPosition } from '../../../../core/lab/display/illustration.ts'
 import type { LabStep } from '../../../../core/lab/lab.ts'
-import { startOfPlay } from '../../../../core/lab/saved-play.ts'
+import { startOfPlay } from '../../../../core/lab/board/saved-play.ts'
 import { currentLanguage, localize, t } from '../../../kit/text/text.ts'
 import { addressColour } from '../../../panels/board/address-colour.ts'
 import BoardTerms from '../../../panels/board/BoardTerms.vue'

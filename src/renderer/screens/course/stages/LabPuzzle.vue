@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { Lab } from '../../../../core/lab/lab.ts'
-import type { PuzzleStep, PuzzleView } from '../../../../core/lab/puzzle.ts'
+import type { PuzzleStep, PuzzleView } from '../../../../core/lab/board/puzzle.ts'
 import { apiClient as host } from '../../../api/api-client.ts'
 import { t } from '../../../kit/text/text.ts'
 import PuzzleScreen, { type PuzzleSource } from '../../../panels/puzzle/PuzzleScreen.vue'

@@ -1,7 +1,7 @@
 /** The step at which a lab opens. A lab's progress does not know what has been read, so the tab remembers its step. */
 import type { LabProgress } from '../../../../contract/lab.ts'
 import type { Lab, LabStep } from '../../../../core/lab/lab.ts'
-import { isScored } from '../../../../core/lab/score.ts'
+import { isScored } from '../../../../core/lab/grading/score.ts'
 
 const keyOf = (lab: string): string => `open step ${lab}`
 

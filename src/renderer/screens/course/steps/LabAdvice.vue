@@ -2,8 +2,8 @@
 /** The one thing to do next in a step's run, with the button that does it. */
 import { computed, useTemplateRef, watch } from 'vue'
 import { unreachable } from '../../../../core/base/unreachable.ts'
-import type { Advice, AdvisedMove } from '../../../../core/lab/advice.ts'
-import { adviceText } from '../../../../core/lab/advice-text.ts'
+import type { Advice, AdvisedMove } from '../../../../core/lab/advice/advice.ts'
+import { adviceText } from '../../../../core/lab/advice/advice-text.ts'
 import type { ExperimentStep } from '../../../../core/lab/lab.ts'
 import { operationText } from '../../../../core/model/display/operation-text.ts'
 import { currentLanguage, localize, t } from '../../../kit/text/text.ts'

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { isClose } from '../../../../core/lab/answers.ts'
+import { isClose } from '../../../../core/lab/grading/answers.ts'
 import type { LabStep } from '../../../../core/lab/lab.ts'
-import { formatQuantity } from '../../../../core/lab/quantity.ts'
+import { formatQuantity } from '../../../../core/lab/run/quantity.ts'
 import { currentLanguage, t } from '../../../kit/text/text.ts'
 import { guessScale } from './guess-scale.ts'
 import { useLabs } from '../../../stores/library/labs.ts'

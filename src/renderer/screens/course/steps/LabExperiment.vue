@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, inject, useTemplateRef, watch } from 'vue'
 import type { ExperimentStep } from '../../../../core/lab/lab.ts'
-import { isLiveStep, restartChecksOf } from '../../../../core/lab/restart-check.ts'
-import type { StepGoal } from '../../../../core/lab/step-goals.ts'
+import { isLiveStep, restartChecksOf } from '../../../../core/lab/checks/restart-check.ts'
+import type { StepGoal } from '../../../../core/lab/display/step-goals.ts'
 import Prose from '../../../kit/prose/Prose.vue'
 import type { ReadError } from '../../../kit/read-error.ts'
 import ReadFailure from '../../../kit/ReadFailure.vue'

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { mapProse } from '../../../../core/lab/formulas.ts'
+import { mapProse } from '../../../../core/lab/display/formulas.ts'
 import type { Lab, LabStep } from '../../../../core/lab/lab.ts'
-import { pendingSteps } from '../../../../core/lab/spoilers.ts'
+import { pendingSteps } from '../../../../core/lab/display/spoilers.ts'
 import { commaList } from '../../../../core/narrative/name-list.ts'
 import { currentLanguage, t } from '../../../kit/text/text.ts'
 import Prose from '../../../kit/prose/Prose.vue'

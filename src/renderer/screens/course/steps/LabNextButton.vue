@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Lab } from '../../../../core/lab/lab.ts'
-import { isScored } from '../../../../core/lab/score.ts'
+import { isScored } from '../../../../core/lab/grading/score.ts'
 import { t } from '../../../kit/text/text.ts'
 import { useLabs } from '../../../stores/library/labs.ts'
 

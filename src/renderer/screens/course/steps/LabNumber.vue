@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { isKey } from '../../../../core/lab/answers.ts'
+import { isKey } from '../../../../core/lab/grading/answers.ts'
 import type { NumberStep } from '../../../../core/lab/lab.ts'
 import { parseNumberField } from '../../../kit/text/number-text.ts'
 import { currentLanguage, t } from '../../../kit/text/text.ts'

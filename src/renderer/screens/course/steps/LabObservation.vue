@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import type { Lab, ObservationStep } from '../../../../core/lab/lab.ts'
-import { answerOf, gradedAttemptsMax, numbersOf } from '../../../../core/lab/observation.ts'
+import { answerOf, gradedAttemptsMax, numbersOf } from '../../../../core/lab/checks/observation.ts'
 import { parseNumberField } from '../../../kit/text/number-text.ts'
 import { currentLanguage, t } from '../../../kit/text/text.ts'
 import { useLabs } from '../../../stores/library/labs.ts'

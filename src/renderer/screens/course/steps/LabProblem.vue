@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, onBeforeUnmount } from 'vue'
-import type { DerivedQuestion } from '../../../../core/lab/illustration.ts'
+import type { DerivedQuestion } from '../../../../core/lab/display/illustration.ts'
 import ReadFailure from '../../../kit/ReadFailure.vue'
 import { t } from '../../../kit/text/text.ts'
 import { useQuery } from '../../../stores/host/use-query.ts'

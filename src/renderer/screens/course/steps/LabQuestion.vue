@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { isKey, selectedIn, selectionOf } from '../../../../core/lab/answers.ts'
+import { isKey, selectedIn, selectionOf } from '../../../../core/lab/grading/answers.ts'
 import type { LabStep } from '../../../../core/lab/lab.ts'
-import { shuffledOptions } from '../../../../core/lab/spoilers.ts'
+import { shuffledOptions } from '../../../../core/lab/display/spoilers.ts'
 import { currentLanguage, t } from '../../../kit/text/text.ts'
 import { useLabs } from '../../../stores/library/labs.ts'
 import { useSettings } from '../../../stores/ui/settings.ts'

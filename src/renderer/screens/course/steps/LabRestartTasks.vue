@@ -13,8 +13,8 @@
  */
 import { computed, inject } from 'vue'
 import type { ExperimentStep, RestartCheck } from '../../../../core/lab/lab.ts'
-import { restartChecksOf, restartTargetText } from '../../../../core/lab/restart-check.ts'
-import type { StepGoal } from '../../../../core/lab/step-goals.ts'
+import { restartChecksOf, restartTargetText } from '../../../../core/lab/checks/restart-check.ts'
+import type { StepGoal } from '../../../../core/lab/display/step-goals.ts'
 import { textFor } from '../../../../core/text/catalogue-text.ts'
 import { localize, t } from '../../../kit/text/text.ts'
 import { useSession } from '../../../stores/run/session/session.ts'

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { inject } from 'vue'
 import { corePath } from '../../../../core/lab/course.ts'
-import { isDrawn } from '../../../../core/lab/illustration.ts'
+import { isDrawn } from '../../../../core/lab/display/illustration.ts'
 import type { Lab, LabStep } from '../../../../core/lab/lab.ts'
 import { currentLanguage, t } from '../../../kit/text/text.ts'
 import { useLabs } from '../../../stores/library/labs.ts'

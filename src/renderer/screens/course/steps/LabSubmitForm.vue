@@ -3,7 +3,7 @@ import { computed, inject, onBeforeUnmount, ref, useId, useTemplateRef } from 'v
 import { studentIdSetting, studentSetting } from '../../../../contract/api.ts'
 import { isPersonalized } from '../../../../core/lab/for-student.ts'
 import type { Lab } from '../../../../core/lab/lab.ts'
-import { isScored } from '../../../../core/lab/score.ts'
+import { isScored } from '../../../../core/lab/grading/score.ts'
 import { apiClient as host } from '../../../api/api-client.ts'
 import { currentLanguage, t } from '../../../kit/text/text.ts'
 import { useAutosave } from '../../../kit/use-autosave.ts'

@@ -1,4 +1,4 @@
-import type { StepGoal } from '../../../../core/lab/step-goals.ts'
+import type { StepGoal } from '../../../../core/lab/display/step-goals.ts'
 import { currentLanguage, localize } from '../../../kit/text/text.ts'
 
 /** A line of a step's list of goals, in the user's language. */

@@ -1,10 +1,10 @@
 import type { InjectionKey } from 'vue'
 import type { LabProgress } from '../../../../contract/lab.ts'
-import { isPrediction } from '../../../../core/lab/answers.ts'
+import { isPrediction } from '../../../../core/lab/grading/answers.ts'
 import type { Lab, LabStep } from '../../../../core/lab/lab.ts'
-import { progressScore } from '../../../../core/lab/progress-score.ts'
-import { isScored, pointsOf } from '../../../../core/lab/score.ts'
-import { lastReadableStep } from '../../../../core/lab/spoilers.ts'
+import { progressScore } from '../../../../core/lab/grading/progress-score.ts'
+import { isScored, pointsOf } from '../../../../core/lab/grading/score.ts'
+import { lastReadableStep } from '../../../../core/lab/display/spoilers.ts'
 import { t } from '../../../kit/text/text.ts'
 
 /** Opens the lab's step at that index. */

@@ -12,10 +12,10 @@ import {
   type Ref,
 } from 'vue'
 import type { LiveStepView } from '../../../../contract/lab.ts'
-import type { Advice } from '../../../../core/lab/advice.ts'
+import type { Advice } from '../../../../core/lab/advice/advice.ts'
 import type { ExperimentStep, Lab } from '../../../../core/lab/lab.ts'
-import { restartChecksOf } from '../../../../core/lab/restart-check.ts'
-import { isHandsOn } from '../../../../core/lab/student-task.ts'
+import { restartChecksOf } from '../../../../core/lab/checks/restart-check.ts'
+import { isHandsOn } from '../../../../core/lab/advice/student-task.ts'
 import { operationText } from '../../../../core/model/display/operation-text.ts'
 import { labReference, useLabs } from '../../../stores/library/labs.ts'
 import { useRequestTarget } from '../../../stores/run/cluster/request-target.ts'

@@ -10,9 +10,9 @@
  * A run is checked when the host has graded it and updated the progress.
  */
 import { computed, provide, type ComputedRef, type InjectionKey } from 'vue'
-import { noEvidence, type StepEvidence } from '../../../../core/lab/evidence.ts'
+import { noEvidence, type StepEvidence } from '../../../../core/lab/checks/evidence.ts'
 import type { ExperimentStep } from '../../../../core/lab/lab.ts'
-import type { StepGoal } from '../../../../core/lab/step-goals.ts'
+import type { StepGoal } from '../../../../core/lab/display/step-goals.ts'
 import { stable } from '../../../kit/stable.ts'
 import { useQuery, type Query } from '../../../stores/host/use-query.ts'
 import { labReference, useLabs } from '../../../stores/library/labs.ts'

@@ -4,7 +4,7 @@
  */
 import { defineStore } from 'pinia'
 import { computed, shallowRef, watch } from 'vue'
-import type { DemonstrationView } from '../../../../core/lab/demonstration.ts'
+import type { DemonstrationView } from '../../../../core/lab/board/demonstration.ts'
 import { t } from '../../../kit/text/text.ts'
 import { useNotices } from '../../ui/notices.ts'
 import { useSession } from '../session/session.ts'

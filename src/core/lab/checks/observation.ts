@@ -1,0 +1,151 @@
+/** Observations: events and numbers that a student finds in their own run, and whether an answer matches them. */
+import { inAllLanguages } from '../../text/language.ts'
+import type { LabAnswer } from '../grading/answers.ts'
+import type { Facts } from '../run/facts.ts'
+import type { Lab, NumberFigure, ObservationStep, ObservedFigure, Operand } from '../lab.ts'
+import { shownSeconds, type RunQuantity } from '../run/quantity.ts'
+
+/** Later answers earn nothing, so that trying one number after another does not pay. */
+export const gradedAttemptsMax = 2
+
+const separator = '; '
+
+/**
+ * An answer holds one number for each figure of the step, in order. That of an event is its time in seconds, exact or
+ * rounded as in the event list.
+ */
+export function answerOf(numbers: readonly number[]): string {
+  return numbers.join(separator)
+}
+
+/** The numbers of an answer; null unless it has one for each figure. */
+export function numbersOf({ figures }: ObservationStep, answer: LabAnswer): number[] | null {
+  const numbers = String(answer)
+    .split(separator)
+    .map((part) => (part.trim() === '' ? NaN : Number(part)))
+  return numbers.length === figures.length && numbers.every(Number.isFinite) ? numbers : null
+}
+
+/** The operands of a typed figure, by their keys in the lab's file. */
+export function operandsOf(figure: NumberFigure): [key: string, operand: Operand][] {
+  return (['value', 'minus', 'per', 'times'] as const).flatMap((key): [string, Operand][] =>
+    figure[key] === undefined ? [] : [[key, figure[key]]],
+  )
+}
+
+/** The quantities to pass to `factsOf`, whose result `expectedFigures` and `acceptedFigures` read. */
+export function observedQuantities(step: ObservationStep): { readonly [name: string]: RunQuantity } {
+  return Object.fromEntries(
+    withCorrections(step).figures.flatMap((figure, index): [string, RunQuantity][] =>
+      'event' in figure
+        ? [
+            [`event${index}`, { event: figure.event }],
+            [`like${index}`, { like: figure.event }],
+          ]
+        : operandsOf(figure).flatMap(([key, operand]): [string, RunQuantity][] =>
+            typeof operand === 'number' ? [] : [[`${key}${index}`, operand]],
+          ),
+    ),
+  )
+}
+
+/** The step's figures in a run; null if the run lacks one of them. */
+export function expectedFigures({ figures }: ObservationStep, facts: Facts): number[] | null {
+  const values = figures.map((figure, index) => {
+    const fact = (key: string): number => {
+      const value = facts[`${key}${index}`]
+      return typeof value === 'number' ? value : NaN
+    }
+    if ('event' in figure) return fact('event')
+    const {
+      value = NaN,
+      minus = 0,
+      per = 1,
+      times = 1,
+    } = Object.fromEntries(
+      operandsOf(figure).map(([key, operand]) => [key, typeof operand === 'number' ? operand : fact(key)]),
+    )
+    return Number((((value - minus) / per) * times).toFixed(6))
+  })
+  return values.every(Number.isFinite) ? values : null
+}
+
+/** For each figure, the values that count as right. */
+export type AcceptedFigures = readonly (readonly number[])[]
+
+/**
+ * An event may also be given by its time in the event list, or as a like event with that time. Null if the run lacks one
+ * of the figures.
+ */
+export function acceptedFigures(step: ObservationStep, facts: Facts): AcceptedFigures | null {
+  const all = withCorrections(step)
+  const expected = expectedFigures(all, facts)
+  if (expected === null) return null
+  const accepted = expected.map((value, index) =>
+    'event' in all.figures[index]!
+      ? [shownSeconds(Math.round(value * 1e6)), ...(facts[`like${index}`] as readonly number[])]
+      : [value],
+  )
+  return step.figures.map((_, index) => [
+    ...accepted[index]!,
+    ...(accepted[step.figures.length + index] ?? []),
+  ])
+}
+
+/** The step with its corrected figures after its own. */
+function withCorrections(step: ObservationStep): ObservationStep {
+  return { ...step, figures: [...step.figures, ...(step.correctedFigures ?? [])] }
+}
+
+/** For each figure, whether the answer has it right. */
+export function figureMarks(
+  step: ObservationStep,
+  answer: LabAnswer,
+  accepted: AcceptedFigures | null,
+): boolean[] {
+  const numbers = numbersOf(step, answer)
+  return step.figures.map((figure, index) => {
+    if (numbers === null || accepted === null) return false
+    return accepted[index]!.some((value) => Math.abs(numbers[index]! - value) <= toleranceOf(figure) + 1e-9)
+  })
+}
+
+export function matchesFigures(
+  step: ObservationStep,
+  answer: LabAnswer,
+  accepted: AcceptedFigures | null,
+): boolean {
+  return figureMarks(step, answer, accepted).every(Boolean)
+}
+
+/** The key under which the attempts at one figure are counted. No step has such an id. */
+export function figureKey({ id }: ObservationStep, index: number): string {
+  return `${id}#${index + 1}`
+}
+
+export function observationsAbout({ steps }: Pick<Lab, 'steps'>, experiment: string): ObservationStep[] {
+  return steps.filter((step) => step.kind === 'observation').filter(({ about }) => about === experiment)
+}
+
+/** For callers that read format 2, in which every figure has a `value`: that of an event is its time. */
+export function withEventTimes(lab: Lab): Lab {
+  const withTime = (figure: ObservedFigure): ObservedFigure => {
+    if (!('event' in figure)) return figure
+    const take = figure.event.take === 'last' ? 'lastAtSeconds' : 'firstAtSeconds'
+    return { ...figure, value: { ...figure.event, take }, unit: inAllLanguages(() => 's'), tolerance: 0 }
+  }
+  const steps = lab.steps.map((step) =>
+    step.kind === 'observation' ? { ...step, figures: step.figures.map(withTime) } : step,
+  )
+  return { ...lab, steps }
+}
+
+/** By default, half of the last digit on the screen: times are shown to the millisecond, and the rest as integers. */
+function toleranceOf(figure: ObservedFigure): number {
+  if ('event' in figure) return 0
+  const { value, tolerance, per, times } = figure
+  const isTime = typeof value === 'object' && 'take' in value && timeTakes.includes(value.take)
+  return tolerance ?? (isTime && per === undefined && times === undefined ? 0.0005 : 0.5)
+}
+
+const timeTakes: readonly unknown[] = ['firstAtSeconds', 'lastAtSeconds', 'startSeconds', 'endSeconds']

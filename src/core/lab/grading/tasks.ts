@@ -1,0 +1,137 @@
+/**
+ * A step's task is what the student was asked to do: all that decides its grade, apart from its key and its points. If a
+ * teacher edits a lab, the points apply to earlier work and the task does not. The key applies if the step reads the same.
+ */
+import { canonicalJson } from '../../base/canonical-json.ts'
+import { hashOf } from '../../base/hash.ts'
+import type { Json } from '../../base/json.ts'
+import { selectedIn } from './answers.ts'
+import { parseFactReference } from '../run/facts.ts'
+import type { Lab, LabStep, ObservationStep } from '../lab.ts'
+import { criteriaOf } from '../revision.ts'
+import { isScored, pointsOf, type ScoredStep } from './score.ts'
+
+/**
+ * For each scored step, the hashes of its task, its wording and its criteria, joined by `+`. Release 0.4.0 wrote only
+ * the first.
+ */
+export type Tasks = { readonly [step: string]: string }
+
+/**
+ * How a step differs from the one that a student was given. `question`: it reads differently and accepts other work,
+ * so its key is that of another question. `task`: it asks for other work in the same words, or with the same key.
+ */
+export type StepChange = 'none' | 'task' | 'question'
+
+export function tasksOf({ steps }: Lab): Tasks {
+  const hashes = (step: ScoredStep): string[] =>
+    [taskOf(step, steps), wordingOf(step), criteriaOf(step)].map((part) =>
+      hashOf(canonicalJson(part as Json)),
+    )
+  return Object.fromEntries(steps.filter(isScored).map((step) => [step.id, hashes(step).join('+')]))
+}
+
+/** Compares two entries of `Tasks`. A regrade takes every edit for a correction, whatever its wording. */
+export function changeOf(asked: string | undefined, current: string, isRegrade: boolean): StepChange {
+  const [task, wording, criteria] = current.split('+')
+  const [askedTask, askedWording = wording, askedCriteria] = (asked ?? '').split('+')
+  const isTaskChanged = askedTask !== task
+  const isReworded = askedWording !== wording && !isRegrade
+  if (isReworded && (isTaskChanged || askedCriteria !== criteria)) return 'question'
+  return isTaskChanged ? 'task' : 'none'
+}
+
+export function recordsWording(tasks: Tasks | undefined): boolean {
+  return Object.values(tasks ?? {}).some((hashes) => hashes.includes('+'))
+}
+
+/** A former revision with the points of the current one, and with its keys wherever they answer the former question. */
+export function withCurrentKeys(former: Lab, current: Lab, isRegrade: boolean): Lab {
+  const [asked, tasks] = [tasksOf(former), tasksOf(current)]
+  const steps = former.steps.map((step): LabStep => {
+    const edited = current.steps.filter(isScored).find(({ id }) => id === step.id)
+    if (edited === undefined || !isScored(step)) return step
+    const change = changeOf(asked[step.id], tasks[step.id]!, isRegrade)
+    if (change === 'none') return edited
+    const points = pointsOf(edited)
+    const isKeyOffered =
+      change === 'task' &&
+      'options' in step &&
+      'options' in edited &&
+      step.isMultiple === edited.isMultiple &&
+      selectedIn(edited.correct).every((key) => step.options.some(({ id }) => id === key))
+    return isKeyOffered ? { ...step, points, correct: edited.correct } : { ...step, points }
+  })
+  return { ...former, steps }
+}
+
+/**
+ * A former observation with the current figures; null unless they differ and take the same answers. They may be a
+ * correction, or suit only a changed experiment, so the grader tries both.
+ */
+export function withCurrentFigures(former: ScoredStep, current: Lab): ObservationStep | null {
+  const edited = current.steps.find(({ id }) => id === former.id)
+  if (former.kind !== 'observation' || edited?.kind !== 'observation') return null
+  const keysOf = ({ figures }: ObservationStep): string =>
+    JSON.stringify(figures.map(({ label: _, ...key }) => key))
+  const takesSameAnswers = JSON.stringify(taskOf(former, [])) === JSON.stringify(taskOf(edited, []))
+  return takesSameAnswers && keysOf(former) !== keysOf(edited) ? { ...former, figures: edited.figures } : null
+}
+
+function taskOf(step: ScoredStep, steps: readonly LabStep[]): unknown[] {
+  const experiment = (id: string | null): unknown[] =>
+    steps.filter((other) => other.id === id).flatMap(criteriaOf)
+  switch (step.kind) {
+    case 'prediction':
+    case 'question':
+      return [step.kind, step.options.map(({ id }) => id).sort(), step.isMultiple ?? false]
+    case 'number':
+    case 'free-text':
+      return [step.kind]
+    case 'history':
+      return criteriaOf({ ...step, correct: [] })
+    case 'estimate':
+      return [step.kind, experiment(parseFactReference(step.fact)[0])]
+    case 'observation':
+      return [
+        step.kind,
+        step.figures.map((figure) => 'event' in figure),
+        step.isMarkedByFigure ?? false,
+        experiment(step.about),
+      ]
+    case 'experiment':
+      return [criteriaOf(step), experiment(step.against)]
+    case 'programming':
+    case 'puzzle':
+      return criteriaOf(step)
+  }
+}
+
+/** The texts that pose the task. Hints and explanations are not among them. */
+function wordingOf(step: ScoredStep): unknown[] {
+  switch (step.kind) {
+    case 'prediction':
+    case 'question':
+      return [
+        step.question,
+        Object.fromEntries(step.options.map(({ id, text }) => [id, text])),
+        ...[step.position ?? [], step.comparison ?? []].flat(),
+      ]
+    case 'number':
+    case 'estimate':
+      return [step.question, step.unit ?? null]
+    case 'free-text':
+    case 'history':
+      return [step.question]
+    case 'observation':
+      return [
+        step.question,
+        step.figures.map((figure) => [figure.label, ('unit' in figure && figure.unit) ?? false]),
+      ]
+    case 'experiment':
+    case 'programming':
+      return [step.text]
+    case 'puzzle':
+      return [step.title, step.text]
+  }
+}
