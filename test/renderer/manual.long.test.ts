@@ -68,10 +68,10 @@ const releasedIds = globSync('test/released/*/manual-sections.json').flatMap(
   (path) => JSON.parse(readFileSync(path, 'utf8')) as string[],
 )
 
-test.each(languages)('in %s, every link of a released manual leads to a page', (language) => {
+test.each(languages)('in %s, every link of a released manual leads to a heading', (language) => {
   const ids = new Set(readManual(language).pages.flatMap(({ sections }) => sections.map(({ id }) => id)))
   expect(releasedIds).toContain('cli.exit-codes')
-  expect(releasedIds.filter((id) => !ids.has(currentIdOf(id).split('.')[0]!))).toEqual([])
+  expect([...new Set(releasedIds)].filter((id) => !ids.has(currentIdOf(id)))).toEqual([])
   expect([...movedHeadings].filter(([from, to]) => ids.has(from) || !ids.has(to))).toEqual([])
 })
 
