@@ -7,28 +7,28 @@ import type { EventOf, TraceEvent } from '../trace/event.ts'
 
 type RequestEvent = EventOf<'invoked' | 'completed'>
 
-/** A client's requests since its last answer. */
+/** A client that is waiting for an answer, perhaps through several requests that have failed in a row. */
 export interface OverdueClient {
   readonly client: ClientId
-  /** When the first of them began. */
+  /** The start of the first of those requests. */
   readonly sinceUs: number
-  /** Null if there are several, or if the only one has failed. */
+  /** The operation of its open request. Null once any of those requests has failed. */
   readonly operation: Operation | null
 }
 
-/** Those that have had no answer for longer than `overdueUs`, the longest first. `events` are in order of time. */
+/** The clients that have waited for longer than `overdueUs`, the longest wait first. `events` are in order of time. */
 export function overdueClients(
   events: readonly TraceEvent[],
   clients: readonly ClientId[],
   { nowUs, overdueUs }: { readonly nowUs: number; readonly overdueUs: number },
 ): OverdueClient[] {
   return [...eventsSinceAnswer(events, clients, nowUs)]
-    .flatMap(([client, latestFirst]) => waitingClient(client, latestFirst, nowUs) ?? [])
+    .flatMap(([client, latestFirst]) => currentWait(client, latestFirst, nowUs) ?? [])
     .filter(({ sinceUs }) => nowUs - sinceUs > overdueUs)
     .sort((a, b) => a.sinceUs - b.sinceUs)
 }
 
-/** Each client's events since its last answer, the latest first. */
+/** Each client's invocations and failures since its last answer, the latest first. It reads the trace backwards. */
 function eventsSinceAnswer(
   events: readonly TraceEvent[],
   clients: readonly ClientId[],
@@ -48,21 +48,23 @@ function eventsSinceAnswer(
 }
 
 /**
- * A client's wait reaches back through its failed requests, up to a long pause. After "invoked at 2 s, failed at 3 s,
- * invoked at 3.1 s", it has been waiting since 2 s.
+ * A wait continues across a failed request if the client tries again within `failureShownUs`. After "invoked at 2 s,
+ * failed at 3 s, invoked at 3.1 s", it has been waiting since 2 s. Null if the client has been idle for longer than that.
  */
-function waitingClient(
+function currentWait(
   client: ClientId,
   latestFirst: readonly RequestEvent[],
   nowUs: number,
 ): OverdueClient | null {
-  let waiting: OverdueClient | null = null
-  let sinceUs = nowUs
+  let wait: OverdueClient | null = null
   for (const event of latestFirst) {
-    if (event.kind === 'invoked') {
-      sinceUs = event.timeUs
-      waiting = { client, sinceUs, operation: event === latestFirst[0] ? event.operation : null }
-    } else if (sinceUs - event.timeUs > failureShownUs) break
+    if (event.kind === 'completed') {
+      const idleUs = (wait?.sinceUs ?? nowUs) - event.timeUs
+      if (idleUs > failureShownUs) break
+    } else {
+      const isOpen = event === latestFirst[0]
+      wait = { client, sinceUs: event.timeUs, operation: isOpen ? event.operation : null }
+    }
   }
-  return waiting
+  return wait
 }

@@ -89,7 +89,7 @@ export async function profileWaits(
     found && isCutShort && untilUs < period.untilUs ? partlySeen(found, period, untilUs, measures) : found
   const waits = { ...(largest && { largestWait: largest }) }
   if (replayer === null) return waits
-  const { model, misses } = options
+  const { model, knownLate: misses } = options
   const { events } = profile.cluster
   const states = clusterStates({ ...options, events, topology: model, interferences: [], endUs: untilUs + 1 })
   const history = new ClusterHistory(states, model, [])
@@ -117,7 +117,7 @@ function profileOptions({ experiment, measures }: ProfiledRun, lateUs: number): 
     model: systemModelOf(experiment, info),
     faults: measures.faults,
     admitted: admittedNodes(measures.interventions ?? []),
-    misses: measures.series.requests.misses,
+    knownLate: measures.series.requests.misses,
     deadlineUs,
     intervalUs: Math.max(intervalUsMin, Math.ceil(intervalUs)),
     isQuorumKnownAt: (atUs) =>

@@ -8,28 +8,33 @@ import type { ClientId, NodeId } from '../../model/identity.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { LabCheck, LabCheckItem } from '../lab.ts'
 
-/** A check that something does not happen, or that bounds a figure of the whole run, has no evidence. */
+/**
+ * The event that satisfied a check, at the time `atUs`. A check that something does not happen, or that bounds a figure
+ * of the whole run, has none.
+ */
 export type Evidence =
   | { readonly kind: 'fault'; readonly atUs: number }
-  /**
-   * An election, an answer, a heal or a node's note. `answer` states it if the student made that request and no other.
-   * `noteSeq` is the position of a note in the trace.
-   */
-  | {
-      readonly kind: 'moment'
-      readonly atUs: number
-      readonly answer?: CatalogueText
-      readonly noteSeq?: number
-    }
   | { readonly kind: 'crash'; readonly atUs: number; readonly seq: number }
   | { readonly kind: 'violation'; readonly atUs: number; readonly check: string }
   | StaleRead
   | BlockedTransaction
+  | OtherEvent
+
+/** An election, a heal, the answer to a request, or a note that a node wrote into the trace. */
+interface OtherEvent {
+  readonly kind: 'moment'
+  readonly atUs: number
+  /** For an answer, a sentence that quotes it. Set only if the student made this request and no other. */
+  readonly answer?: CatalogueText
+  /** For a note, its position in the trace. */
+  readonly noteSeq?: number
+}
 
 export interface StaleRead {
   readonly kind: 'read'
   /** The time of its answer. */
   readonly atUs: number
+  /** The time at which the client sent it. */
   readonly callUs: number
   readonly client: ClientId
   /** The operation and its result, as a client's row shows them. */
@@ -37,26 +42,27 @@ export interface StaleRead {
   readonly result: string
   /** The time at which the oldest write that it misses was acknowledged. */
   readonly missedUs: number
-  /** The kind of the fault during which the check counts reads; `run` if it counts all. */
+  /** The period in which the check counts reads: a kind of fault, such as `partition`, or `run` for the whole run. */
   readonly during: string
 }
 
+/** A transaction whose participant `node` has voted yes, and is in doubt until it learns the decision. */
 export interface BlockedTransaction {
   readonly kind: 'transaction'
   /** The time at which the node reported that it was in doubt. */
   readonly atUs: number
   readonly node: NodeId
   readonly txid: string
-  /** Null if the node has not learned it. */
+  /** The decision, and the time at which the node learned it. Null while it is still in doubt. */
   readonly outcome: { readonly atUs: number; readonly decision: string } | null
 }
 
 export interface StepEvidence {
-  /** The read, transaction or violation that the step is about; null if its checks have accepted none. */
+  /** The read, transaction or violation that the step is about; null if no check has one as its evidence. */
   readonly subject: Evidence | null
-  /** The step does not count wrong reads before this time, at which its fault began. */
+  /** The start of the fault, if the step counts only the stale reads during that fault. Otherwise 0. */
   readonly countsFromUs: number
-  /** The start of each fault, and the time of each crash, that its checks have accepted. */
+  /** The times of the faults and crashes that are the evidence of a check. */
   readonly faultsUs: readonly number[]
   /** The evidence of each check, in their order. */
   readonly byCheck: readonly (Evidence | null)[]
@@ -64,7 +70,7 @@ export interface StepEvidence {
 
 export const noEvidence: StepEvidence = { subject: null, countsFromUs: 0, faultsUs: [], byCheck: [] }
 
-/** The most specific first. */
+/** The kinds that can be a step's subject, the most specific first. */
 const subjectKinds: readonly Evidence['kind'][] = ['read', 'transaction', 'violation']
 
 /** `items` are the results of the `checks`, in the same order. */
@@ -73,34 +79,32 @@ export function stepEvidence(
   items: readonly (LabCheckItem | null)[],
 ): StepEvidence {
   const byCheck = items.map((item) => item?.evidence ?? null)
-  const accepted = byCheck.filter((evidence) => evidence !== null)
-  const faultsUs = accepted.filter(({ kind }) => kind === 'fault' || kind === 'crash').map(({ atUs }) => atUs)
-  // If the step has shown lost writes, that loss is its point. Its stale reads are only a symptom, and are not pointed
-  // out.
+  const found = byCheck.filter((evidence) => evidence !== null)
+  const faultsUs = found.filter(({ kind }) => kind === 'fault' || kind === 'crash').map(({ atUs }) => atUs)
+  // A step that has shown lost writes gets no subject: a stale read would only be a symptom of that loss.
   const showsLoss = checks.some((check, index) => asksFor('lostWrites', check) && items[index]?.passed)
   if (showsLoss) return { ...noEvidence, faultsUs, byCheck }
   return {
-    subject: mostSpecific(accepted),
-    countsFromUs: countingStartUs(checks, accepted),
+    subject: mostSpecific(found),
+    countsFromUs: countingStartUs(checks, found),
     faultsUs,
     byCheck,
   }
 }
 
-function mostSpecific(accepted: readonly Evidence[]): Evidence | null {
+function mostSpecific(found: readonly Evidence[]): Evidence | null {
   for (const kind of subjectKinds) {
-    const subject = accepted.findLast((evidence) => evidence.kind === kind)
+    const subject = found.findLast((evidence) => evidence.kind === kind)
     if (subject !== undefined) return subject
   }
   return null
 }
 
-/** The start of the step's fault, if the step counts only the stale reads during a fault; otherwise 0. */
-function countingStartUs(checks: readonly LabCheck[], accepted: readonly Evidence[]): number {
+function countingStartUs(checks: readonly LabCheck[], found: readonly Evidence[]): number {
   const countsOnlyDuringFault = checks.some(
     (check) => asksFor('staleReads', check) && (check.during ?? 'run') !== 'run',
   )
-  const fault = accepted.find(({ kind }) => kind === 'fault')
+  const fault = found.find(({ kind }) => kind === 'fault')
   return countsOnlyDuringFault && fault !== undefined ? fault.atUs : 0
 }
 
@@ -112,7 +116,7 @@ export function canHaveEvidence(check: LabCheck): boolean {
   return check.kind !== 'ratio' && check.kind !== 'minority-silent' && check.kind !== 'no-inert-fault'
 }
 
-/** Whether the check requires that the run has such anomalies. */
+/** Whether the check requires at least one stale read, or at least one lost write. */
 export function asksFor(
   measure: 'staleReads' | 'lostWrites',
   check: LabCheck,
@@ -120,7 +124,10 @@ export function asksFor(
   return check.kind === 'measure' && check.measure === measure && (check.min ?? 0) > 0
 }
 
-/** Null if the check's own sentence says it all, or if a later step may ask the student to find the event. */
+/**
+ * A sentence that describes the event. Null if the check's own result already does, or if a later step may ask the student
+ * to find the event.
+ */
 export function evidenceText(evidence: Evidence | null | undefined): CatalogueText | null {
   if (evidence === null || evidence === undefined) return null
   switch (evidence.kind) {

@@ -17,7 +17,7 @@ export interface NodeModels {
 }
 
 /** Where the write was at one moment, and why each node that answered the read lacked it. */
-export type Whereabouts = Pick<MissedWrite, 'atUs' | 'entry' | 'holders' | 'answerers'>
+export type WriteLocation = Pick<MissedWrite, 'atUs' | 'entry' | 'holders' | 'answerers'>
 
 /** A message that carries the write to a node. */
 interface WriteMessage {
@@ -67,7 +67,7 @@ export class WriteTrail {
   }
 
   /** Null if one of these answering nodes has the write, or if the trace cannot tell. */
-  whereabouts(nodes: readonly NodeId[], atUs: number): Whereabouts | null {
+  location(nodes: readonly NodeId[], atUs: number): WriteLocation | null {
     if (this.#followed === null) return null
     const { model } = this.#followed
     const answerers = nodes.flatMap((node) => {

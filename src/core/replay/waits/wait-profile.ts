@@ -1,9 +1,10 @@
 /**
- * Samples what a run's late requests were waiting for, as a profiler samples stacks. A request is late if it is slow or
- * unanswered. The profile keeps every sample, and neither weighs nor chooses.
+ * Samples the reasons for which a run's late requests waited, as a profiler samples stacks. A request is late if it is
+ * answered after its deadline, or not at all.
  *
- * The open requests are sampled at a fixed interval, and on both sides of each fault, heal, crash and start. A sample stands
- * for the time that is nearer to it than to its request's other samples, so the samples of a request add up to its length.
+ * The open requests are sampled at a fixed interval, and just before and after each fault, heal, crash and start. When a
+ * request ends, its duration is divided among its samples: each gets the time that is nearest to it. A request from 0 to
+ * 100 ms with samples at 20 and 60 ms thus gives 40 ms to the first reason, and 60 ms to the second.
  */
 import { isAnswer } from '../../measure/availability/answer.ts'
 import type { ListedMiss } from '../../measure/availability/request-log.ts'
@@ -24,20 +25,22 @@ export interface ProfileOptions extends Hindsight {
   readonly model: SystemModel
   readonly deadlineUs: number
   readonly intervalUs: number
-  /** The late requests, if the measures list them. Otherwise every request is sampled, and kept if it turns out late. */
-  readonly misses: readonly ListedMiss[] | undefined
+  /** The late requests, if they are known in advance. Otherwise every request is sampled, and kept if it turns out late. */
+  readonly knownLate: readonly ListedMiss[] | undefined
   /** Whether the quorum at that time is still the one with which the run began. */
   readonly isQuorumKnownAt: (timeUs: number) => boolean
 }
 
-interface TakenSample extends ReasonedWait {
+/** The reason for which a request was waiting at one instant. */
+interface PointSample extends ReasonedWait {
   readonly atUs: number
-  /** The chain that begins at the client's own attempts. `chain` is the one that gives the reason. */
+  /** The chain of waits from the node that the client has asked. `chain`, which gives the reason, may begin elsewhere. */
   readonly ownChain: WaitChain | null
 }
 
-export interface Sample extends Span, TakenSample {
-  /** Its length. For the last sample of a request that failed early, also the time from there to the deadline. */
+/** A sample with its part of the request's duration. */
+export interface Sample extends Span, PointSample {
+  /** The time that the client lost. A request that fails early counts as a whole deadline, and its last sample gets the rest. */
   readonly clientUs: number
 }
 
@@ -46,18 +49,18 @@ export interface LateRequest {
   readonly fromUs: number
   /** At least one. */
   readonly samples: readonly Sample[]
-  /** The words with which a node aborted it in the end. A redirect, or a refusal that a wait explains, does not count. */
+  /** The error with which a node aborted it. Null for a redirect, and for an error that a wait already explains. */
   readonly refusal: string | null
 }
 
 interface OpenRequest {
   readonly traced: TracedRequest
-  readonly taken: TakenSample[]
+  readonly taken: PointSample[]
 }
 
-/** The samples of a request lie at least its age divided by this apart, so that a long wait costs few. */
+/** An old request is sampled less often, to bound the cost: at an age of 5 s, at most once in 5 s / 50. */
 const samplesPerAge = 50
-/** Without `misses`, a request is first sampled once it has used this share of its deadline. */
+/** Without `knownLate`, a request is first sampled once it has used this share of its deadline. */
 const firstSampleShare = 1 / 4
 
 export class WaitProfile {
@@ -67,37 +70,40 @@ export class WaitProfile {
   readonly #options: ProfileOptions
   readonly #replayer: Replayer | null
   readonly #tracer: WaitTracer
-  /** Only its caches of the quorum are used. */
+  /** Computes and caches whether a state of the cluster has a quorum. It is given no history. */
   readonly #quorums: ClusterHistory
-  /** The client and start of each of the `misses`. */
-  readonly #missKeys: ReadonlySet<string> | null
+  /** The `requestKey` of each request of `knownLate`. */
+  readonly #lateKeys: ReadonlySet<string> | null
   readonly #open = new Map<ClientId, OpenRequest>()
   readonly #late: LateRequest[] = []
+  /** The time of the next periodic sample. */
   #nextUs = 0
   /** The time of a change in the cluster after which no sample has been taken yet. */
   #changedUs: number | null = null
 
   constructor(options: ProfileOptions, replayer: Replayer | null) {
-    const { model, deadlineUs, misses } = options
+    const { model, deadlineUs, knownLate } = options
     this.#options = options
     this.#replayer = replayer
     this.cluster = new CurrentCluster(model, deadlineUs, options)
     this.#tracer = new WaitTracer(deadlineUs, replayer, this.cluster)
     this.#quorums = new ClusterHistory([], model, [])
-    this.#missKeys =
-      misses === undefined ? null : new Set(misses.map(({ client, fromUs }) => `${client} ${fromUs}`))
+    this.#lateKeys =
+      knownLate === undefined
+        ? null
+        : new Set(knownLate.map(({ client, fromUs }) => requestKey(client, fromUs)))
   }
 
   observe(event: TraceEvent): void {
     const { kind, timeUs } = event
     this.#sampleUntil(timeUs)
-    if (kind !== 'noted' && changesState(event, false) && this.#changedUs === null) {
+    const changesCluster = kind !== 'noted' && changesState(event, false)
+    if (changesCluster && this.#changedUs === null) {
+      // This is the sample before the change. `#sampleUntil` takes the one after it.
       this.#sampleAll(timeUs - 1)
       this.#changedUs = timeUs
     }
-    const isMove =
-      kind === 'injected' || kind === 'healed' || (kind === 'intervened' && event.deed.kind !== 'ask')
-    if (isMove) this.movesUs.push(timeUs)
+    if (isMove(event)) this.movesUs.push(timeUs)
     this.#replayer?.observe(event)
     this.#tracer.observe(event)
     if (kind === 'invoked') this.#onInvoked(event)
@@ -108,9 +114,10 @@ export class WaitProfile {
   end(endUs: number): LateRequest[] {
     this.#sampleUntil(endUs)
     for (const open of this.#open.values()) {
-      if (this.#missKeys === null && endUs - open.traced.sinceUs <= this.#options.deadlineUs) continue
+      const isLate = this.#lateKeys !== null || endUs - open.traced.sinceUs > this.#options.deadlineUs
+      if (!isLate) continue
       if (open.taken.length === 0) this.#sample(open, endUs)
-      this.#keep(open, endUs, null)
+      this.#recordLate(open, endUs, null)
     }
     this.#open.clear()
     return this.#late
@@ -132,7 +139,7 @@ export class WaitProfile {
 
   #isDue({ traced, taken }: OpenRequest, nowUs: number): boolean {
     const ageUs = nowUs - traced.sinceUs
-    if (this.#missKeys === null && ageUs < firstSampleShare * this.#options.deadlineUs) return false
+    if (this.#lateKeys === null && ageUs < firstSampleShare * this.#options.deadlineUs) return false
     return taken.length === 0 || nowUs - taken.at(-1)!.atUs >= ageUs / samplesPerAge
   }
 
@@ -153,7 +160,7 @@ export class WaitProfile {
   }
 
   #onInvoked({ client, timeUs }: EventOf<'invoked'>): void {
-    if (this.#missKeys?.has(`${client} ${timeUs}`) === false) return
+    if (this.#lateKeys?.has(requestKey(client, timeUs)) === false) return
     this.#open.set(client, { traced: this.#tracer.requests.get(client)!, taken: [] })
   }
 
@@ -164,33 +171,45 @@ export class WaitProfile {
     this.#open.delete(client)
     const isOverdue = timeUs - open.traced.sinceUs > this.#options.deadlineUs
     if (isAnswer(event) && !isOverdue) return
-    // If the client itself refused the request, as an open circuit breaker does, the trace shows that only now.
     const { refusal, asked } = open.traced
-    if (refusal?.by === client && asked.size === 0) open.taken.length = 0
+    // An open circuit breaker, for example, never sends the request. The trace shows that only now, so the samples are wrong.
+    const wasNeverSent = refusal?.by === client && asked.size === 0
+    if (wasNeverSent) open.taken.length = 0
     if (!isOverdue || open.taken.length === 0) this.#sampleEnd(open, timeUs)
     const isAborted = refusal?.isUnexplained === true && !isAnswer(event)
-    this.#keep(open, timeUs, isAborted ? reason : null)
+    this.#recordLate(open, timeUs, isAborted ? reason : null)
   }
 
-  /** A node that has aborted a request waits for nothing any more. What it waited for until then stays the reason. */
+  /** Takes a last sample. It is dropped if it has no reason, as after an abort, so that the previous reason lasts to the end. */
   #sampleEnd(open: OpenRequest, endUs: number): void {
     this.#sample(open, endUs)
     if (open.taken.length > 1 && open.taken.at(-1)!.reason === 'unknown') open.taken.pop()
   }
 
-  #keep({ traced: { request, sinceUs }, taken }: OpenRequest, endUs: number, refusal: string | null): void {
+  /** Records the request as late, and divides its duration among its samples. */
+  #recordLate(
+    { traced: { request, sinceUs }, taken }: OpenRequest,
+    endUs: number,
+    refusal: string | null,
+  ): void {
     const midpoints = taken.slice(1).map(({ atUs }, i) => Math.round((taken[i]!.atUs + atUs) / 2))
     const boundaries = [sinceUs, ...midpoints, endUs]
     const toDeadlineUs = Math.max(0, this.#options.deadlineUs - (endUs - sinceUs))
     const samples = taken.map((sample, i) => {
       const [fromUs, untilUs] = [boundaries[i]!, boundaries[i + 1]!]
-      return {
-        ...sample,
-        fromUs,
-        untilUs,
-        clientUs: untilUs - fromUs + (i === taken.length - 1 ? toDeadlineUs : 0),
-      }
+      const isLast = i === taken.length - 1
+      return { ...sample, fromUs, untilUs, clientUs: untilUs - fromUs + (isLast ? toDeadlineUs : 0) }
     })
     this.#late.push({ request, fromUs: sinceUs, samples, refusal })
   }
+}
+
+function requestKey(client: ClientId, startUs: number): string {
+  return `${client} ${startUs}`
+}
+
+/** A fault, a heal, or an intervention other than a request by hand. */
+function isMove(event: TraceEvent): boolean {
+  if (event.kind === 'intervened') return event.deed.kind !== 'ask'
+  return event.kind === 'injected' || event.kind === 'healed'
 }

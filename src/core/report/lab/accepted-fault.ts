@@ -1,37 +1,49 @@
 /**
- * A student may try a fault several times in one run, and the step accepts one try. The run's own result blames whichever
- * did the most harm. In a lab, the chart marks the accepted one instead.
+ * A student may inject a fault several times in one run, for example first on the wrong node. The step's checks accept
+ * one of these attempts. The chart draws each fault as a bar, and normally highlights ("blames") the one that did the
+ * most harm. In a lab it highlights the accepted attempt instead, and draws the others grey.
  */
 import type { ExperimentStep } from '../../lab/lab.ts'
 import { askedFaults } from '../../lab/advice/student-task.ts'
 import type { ChartFault } from '../result/chart-faults.ts'
 
 export interface MarkedFaults<Bar extends ChartFault> {
+  /** All bars, in the same order. */
   readonly faults: readonly Bar[]
-  /** The ids of the student's faults that were over before the accepted ones, or came after them. */
+  /** The ids of the attempts that have ended, and overlap with no accepted one. */
   readonly unaccepted: readonly string[]
 }
 
-/** `acceptedUs` has a time within each fault that the step has accepted. */
+/** `isSlip` is the API's released name for "unaccepted". */
+const unacceptedMark = { state: 'unblamed', isSlip: true, remark: null } as const
+
+/** `acceptedUs` has a time within each fault that the step's checks have accepted. */
 export function markAccepted<Bar extends ChartFault>(
   step: ExperimentStep,
   acceptedUs: readonly number[],
   bars: readonly Bar[],
 ): MarkedFaults<Bar> {
-  const isScripted = ({ kind }: Bar): boolean => step.experiment.faults.some((fault) => fault.kind === kind)
-  const tries = bars.filter((bar) => bar.kind !== undefined && !bar.isBackground && !isScripted(bar))
-  const accepted = acceptedUs.flatMap((atUs) => tries.findLast((bar) => overlaps(bar, atUs, atUs)) ?? [])
-  if (askedFaults(step).length === 0 || accepted.length === 0 || tries.length === 1)
-    return { faults: bars, unaccepted: [] }
+  const attempts = bars.filter((bar) => isStudentFault(step, bar))
+  const accepted = acceptedUs.flatMap((atUs) => attempts.findLast((bar) => overlaps(bar, atUs, atUs)) ?? [])
+  const hasChoice = askedFaults(step).length > 0 && attempts.length > 1 && accepted.length > 0
+  if (!hasChoice) return { faults: bars, unaccepted: [] }
+
+  const overlapsAccepted = (bar: Bar): boolean =>
+    accepted.some(({ fromUs, untilUs }) => overlaps(bar, fromUs, untilUs))
   // A fault that is still active may yet be accepted.
-  const unaccepted = tries.filter(
-    (bar) => bar.untilUs !== null && !accepted.some(({ fromUs, untilUs }) => overlaps(bar, fromUs, untilUs)),
-  )
-  const marked = (bar: Bar): Bar => {
-    if (unaccepted.includes(bar)) return { ...bar, state: 'unblamed', isSlip: true, remark: null }
-    return accepted.includes(bar) && bar.state === 'unblamed' ? { ...bar, state: 'blamed' } : bar
-  }
-  return { faults: bars.map(marked), unaccepted: unaccepted.map(({ id }) => id) }
+  const unaccepted = attempts.filter((bar) => bar.untilUs !== null && !overlapsAccepted(bar))
+  const faults = bars.map((bar): Bar => {
+    if (unaccepted.includes(bar)) return { ...bar, ...unacceptedMark }
+    if (accepted.includes(bar) && bar.state === 'unblamed') return { ...bar, state: 'blamed' }
+    return bar
+  })
+  return { faults, unaccepted: unaccepted.map(({ id }) => id) }
+}
+
+/** An injected fault, of a kind that the lab does not inject itself, and no standing property of the links. */
+function isStudentFault(step: ExperimentStep, { kind, isBackground }: ChartFault): boolean {
+  const isScripted = step.experiment.faults.some((fault) => fault.kind === kind)
+  return kind !== undefined && !isBackground && !isScripted
 }
 
 function overlaps(bar: ChartFault, fromUs: number, untilUs: number | null): boolean {
