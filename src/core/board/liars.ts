@@ -23,7 +23,7 @@ export class Liars {
   /** The fault that marks each liar. */
   readonly #faults = new Map<NodeId, Fault>()
   /** The name of the lie in each rewritten message, by the message's id. */
-  readonly #told = new Map<number, string>()
+  readonly #lieNames = new Map<number, string>()
   /** The clients' operations, by client and sequence number. */
   readonly #operations = new Map<string, Operation>()
 
@@ -56,21 +56,21 @@ export class Liars {
 
   /** The message, with the name of its lie if it has been rewritten. */
   marked(held: HeldMessage): HeldMessage {
-    const lie = this.#told.get(held.id)
+    const lie = this.#lieNames.get(held.id)
     return lie === undefined ? held : { ...held, lie }
   }
 
   /** `name` is the message as moves write it. */
   movesFor(message: HeldMessage, name: string): Move[] {
     const mayLie = this.#rules.budget === undefined || this.#faults.has(message.from)
-    const lies = mayLie && !this.#told.has(message.id) ? Object.keys(this.#liesIn(message)) : []
+    const lies = mayLie && !this.#lieNames.has(message.id) ? Object.keys(this.#liesIn(message)) : []
     return lies.map((lie) => ({ kind: 'lie', message, lie, text: `lie ${name} ${lie}` }))
   }
 
   /** Makes the sender a liar, and returns the edit that turns its message into the lie. */
-  tell({ message: held, lie }: Move & { readonly kind: 'lie' }): Handling {
+  rewrite({ message: held, lie }: Move & { readonly kind: 'lie' }): Handling {
     this.add(held.from)
-    this.#told.set(held.id, lie)
+    this.#lieNames.set(held.id, lie)
     const truth = new Map(Object.entries(held.message))
     const changed = Object.entries(this.#liesIn(held)[lie]!()).filter(
       ([name, value]) => jsonDifference(truth.get(name), value) !== null,

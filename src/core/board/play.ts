@@ -310,7 +310,7 @@ export class Play<Rules extends BoardRules = BoardRules> {
       case 'lie': {
         const text = textFor(`lie.${move.lie}.told`)
         this.#commentary.add({ node: move.message.from, id: move.lie, rules: [], text })
-        return this.#handle(move.message, this.#liars.tell(move))
+        return this.#handle(move.message, this.#liars.rewrite(move))
       }
       case 'fire':
         return void this.#act({ kind: 'fire', node: move.node, timer: move.timer })

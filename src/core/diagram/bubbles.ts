@@ -13,7 +13,7 @@ import {
 } from './geometry.ts'
 
 /** A message between nodes, in the reader's language. */
-export interface Utterance {
+export interface WordedMessage {
   readonly from: NodeId
   readonly to: NodeId
   readonly name: string
@@ -22,7 +22,7 @@ export interface Utterance {
 }
 
 /** Equal messages as one. */
-export interface Quote extends Omit<Utterance, 'to'> {
+export interface Quote extends Omit<WordedMessage, 'to'> {
   readonly to: readonly NodeId[]
   /** The later senders of the same words. */
   readonly others: readonly NodeId[]
@@ -63,18 +63,18 @@ export function inFocus<M extends { readonly sentUs: number; readonly subject?: 
  * The last message of each sender, newest first. `sent` is oldest first. Equal messages stay with their first sender,
  * and go when it says something else, so that no text moves.
  */
-export function quotesOf(sent: readonly Utterance[]): Quote[] {
+export function quotesOf(sent: readonly WordedMessage[]): Quote[] {
   const latest = new Map<NodeId, Quote>()
-  for (const { to, ...utterance } of sent) {
-    const { from, name, text } = utterance
+  for (const { to, ...message } of sent) {
+    const { from, name, text } = message
     const equal = [...latest.values()].find((quote) => quote.name === name && quote.text === text)
     if (equal?.from !== from) latest.delete(from)
     for (const quote of latest.values())
       if (quote !== equal && quote.others.includes(from))
         latest.set(quote.from, { ...quote, others: quote.others.filter((other) => other !== from) })
-    if (equal === undefined) latest.set(from, { ...utterance, to: [to], others: [] })
+    if (equal === undefined) latest.set(from, { ...message, to: [to], others: [] })
     else if (equal.from === from)
-      latest.set(from, { ...equal, sentUs: utterance.sentUs, to: including(equal.to, to) })
+      latest.set(from, { ...equal, sentUs: message.sentUs, to: including(equal.to, to) })
     else latest.set(equal.from, { ...equal, others: including(equal.others, from) })
   }
   return [...latest.values()].sort((a, b) => b.sentUs - a.sentUs).slice(0, bubblesMax)

@@ -9,7 +9,7 @@ import type { TraceEvent } from '../trace/event.ts'
 import type { MoveContent, MoveResult, MoveRow } from '../trace/move-row.ts'
 import { earlyUsMax, faultsIn, type RunFault } from './recorded.ts'
 
-/** How releases 0.7.0 and 0.8.0 told the user's moves from the schedule. In earlier ones, all count as scheduled. */
+/** How releases 0.7.0 and 0.8.0 distinguished the user's moves from the schedule. In earlier ones, all count as scheduled. */
 export interface ManualMarks {
   /** The ids of the faults that the user has injected. */
   readonly faults?: readonly string[]

@@ -16,7 +16,7 @@ import { reportedBudget } from './budget-text.ts'
 export function* renderJson(document: ReportDocument, language: Language): Generator<string> {
   const { title, lead, course, moments, summary, result } = reportOverviewOf(document, language)
   const {
-    story: _told,
+    story: _story,
     summaryEvents: _counted,
     proof: _shown,
     moveRows: _rows,

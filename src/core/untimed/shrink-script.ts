@@ -3,7 +3,7 @@ import { playScript, type UntimedRun } from './play-script.ts'
 import type { Action, ScriptRules } from './script.ts'
 import type { UntimedSetup } from './untimed-setup.ts'
 
-/** Is told the cost of each attempt in inputs, and answers whether to go on. */
+/** Receives the cost of each attempt in inputs, and answers whether to go on. */
 export type Continues = (inputs: number) => boolean | Promise<boolean>
 
 /** Whether a run shows the failure. */

@@ -46,7 +46,7 @@ function marksWithin(
   }
 }
 
-/** The next event may be a move that ends a message at once, so only a later end is told. */
+/** The next event may be a move that ends a message at once, so only a later end is reported. */
 function inFlightAfter(seq: number, events: readonly TraceEvent[], file: WrittenRun): SentMessage[] {
   const open = sentMessages(
     events.filter((event) => event.seq <= seq),

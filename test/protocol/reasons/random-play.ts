@@ -118,7 +118,7 @@ export function randomPlay(protocol: Protocol, board: Board, seed: number, mutan
     move(host, { kind: 'started', incarnation: ++host.incarnation })
   }
   /** If the protocol tolerates it, one node sometimes lies. */
-  const told = (self: string, to: string, message) => {
+  const withLie = (self: string, to: string, message) => {
     if (protocol.guide?.lies === undefined || self !== nodes[seed % 2] || random.chance(0.7)) return message
     const authenticator = standInAuthenticator(self, seed)
     const lies = Object.values(protocol.guide.lies(message, { self, to, nodes, authenticator }))
@@ -130,7 +130,7 @@ export function randomPlay(protocol: Protocol, board: Board, seed: number, mutan
     const { from, to, message } = inFlight[index]!
     if (random.chance(0.93)) inFlight.splice(index, 1)
     if (random.chance(0.88))
-      move(hosts[nodes.indexOf(to)], { kind: 'received', from, message: told(from, to, message) })
+      move(hosts[nodes.indexOf(to)], { kind: 'received', from, message: withLie(from, to, message) })
   }
   const request = (host): void => {
     const isRetry = requests.length > 0 && random.chance(0.2)

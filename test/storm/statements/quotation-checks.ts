@@ -4,7 +4,7 @@ import type { Expect, ObservedRun } from './observed-run.ts'
 import { isRounded } from './row-checks.ts'
 
 /** A note of a node in English, or the reason for which a request failed. `key` is equal for those of one form. */
-export interface Utterance {
+export interface LogLine {
   readonly timeUs: number
   readonly key: string
   readonly text: string
@@ -20,7 +20,7 @@ export function checkQuotations(
   run: ObservedRun,
   { said, saidWithoutFaults, impact }: Measures,
   quoted: readonly string[],
-  utterances: { readonly own: readonly Utterance[]; readonly faultless: () => readonly Utterance[] },
+  log: { readonly own: readonly LogLine[]; readonly faultless: () => readonly LogLine[] },
   expect: Expect,
 ): void {
   if (quoted.length === 0) return
@@ -33,9 +33,9 @@ export function checkQuotations(
       said,
     )
   }
-  const inPeriod = utterances.own.filter(({ timeUs }) => fromUs <= timeUs && timeUs < untilUs)
+  const inPeriod = log.own.filter(({ timeUs }) => fromUs <= timeUs && timeUs < untilUs)
   // The notes of a Byzantine node are not counted, nor the role in which a node starts.
-  const isCounted = ({ timeUs }: Utterance): boolean =>
+  const isCounted = ({ timeUs }: LogLine): boolean =>
     !run.activeFaults(timeUs).some(({ faultKind }) => faultKind === 'byzantine') &&
     !run.events('started').some((event) => event.timeUs === timeUs)
   for (const sentence of quoted) {
@@ -45,7 +45,7 @@ export function checkQuotations(
     )
     expect(source !== undefined, 'quotation: nobody said that then', sentence)
     const count = Number(others) + 1
-    const isAlike = (item: Utterance): boolean => shapeOf(item.text) === shapeOf(text)
+    const isAlike = (item: LogLine): boolean => shapeOf(item.text) === shapeOf(text)
     const [least, most] = [
       inPeriod.filter(isAlike).filter(isCounted),
       inPeriod.filter(({ key }) => key === source?.key),
@@ -56,7 +56,7 @@ export function checkQuotations(
       most.length,
     ])
     if (saidWithoutFaults === undefined) continue
-    const usual = utterances.faultless().filter(isAlike).length
+    const usual = log.faultless().filter(isAlike).length
     expect(count > 2 * usual, 'quotation: also said without faults', [sentence, usual])
   }
 }

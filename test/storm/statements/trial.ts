@@ -31,7 +31,7 @@ import { checkFigures } from './figure-checks.ts'
 import { checkMechanism } from './mechanism-checks.ts'
 import { checkMovesInForce } from './move-checks.ts'
 import { ObservedRun, type Expect } from './observed-run.ts'
-import { checkQuotations, type Utterance } from './quotation-checks.ts'
+import { checkQuotations, type LogLine } from './quotation-checks.ts'
 import { checkDisruptions } from './row-checks.ts'
 import { checkViews } from './view-checks.ts'
 import { checkWait } from './wait-checks.ts'
@@ -120,7 +120,7 @@ export function checkStatements({ run, statements }: Trial): { found: FalseState
   checkDataAnswer(run, verdicts, result.data, expect)
   const others = checkWait(run, measures, result, mechanism, expect)
   checkMechanism(run, measures, result, others, expect)
-  checkQuotations(run, measures, said, utterancesOf(run, measures), expect)
+  checkQuotations(run, measures, said, logLinesOf(run, measures), expect)
   checkMovesInForce(run, verdicts, result, expect)
   if (
     measures.lostTime !== undefined &&
@@ -154,10 +154,10 @@ function observe(experiment: Experiment, trace: readonly TraceEvent[], deadlineM
   return new ObservedRun(experiment, [...renderCsv(historyOf(trace))].join(''), trace, deadlineMs)
 }
 
-/** What is said in the run, and after start-up in the run with only the whole-run delays that are not blamed. */
-function utterancesOf({ experiment, trace, faults, endUs }: ObservedRun, { serviceBlame }: Measures) {
+/** The log lines of the run, and those after start-up in the run with only the whole-run delays that are not blamed. */
+function logLinesOf({ experiment, trace, faults, endUs }: ObservedRun, { serviceBlame }: Measures) {
   const protocol = protocolOf(experiment)
-  const inWords = (events: readonly TraceEvent[]): Utterance[] =>
+  const inWords = (events: readonly TraceEvent[]): LogLine[] =>
     events.flatMap((event) => {
       const { timeUs } = event
       if (event.kind === 'completed' && event.reason !== null)
@@ -165,8 +165,8 @@ function utterancesOf({ experiment, trace, faults, endUs }: ObservedRun, { servi
       const [text] = event.kind === 'noted' ? narrate(event, protocol.explain) : []
       return text === undefined ? [] : { timeUs, key: text.key, text: formatText(text, 'en') }
     })
-  let known: Utterance[] | undefined
-  const faultless = (): Utterance[] => {
+  let known: LogLine[] | undefined
+  const faultless = (): LogLine[] => {
     const kept = faults
       .filter(
         ({ faultKind, fromUs, untilUs }) =>

@@ -24,11 +24,11 @@ const advised = labs.flatMap(({ id, steps }) =>
   }),
 )
 
-function slip(student: SimulatedStudent, step: ExperimentStep, random: Prng): void {
+function makeMistake(student: SimulatedStudent, step: ExperimentStep, random: Prng): void {
   const pick = <T>(items: readonly T[]): T => items[random.integer(0, items.length - 1)]!
   const node = pick(nodeIdsOf(step.experiment))
   const request = step.advice?.request
-  const slips = [
+  const mistakes = [
     () => student.inject({ kind: 'crash', target: node }),
     () => student.inject({ kind: 'pause', target: node }),
     // Two of these in a row are the right fault, ended too soon.
@@ -37,13 +37,15 @@ function slip(student: SimulatedStudent, step: ExperimentStep, random: Prng): vo
     ...student.activeFaults.map((id) => () => student.heal(id)),
   ]
   if (step.experiment.nodes > 1)
-    slips.push(() => student.inject({ kind: 'partition', shape: 'isolate', target: node, clients: 'home' }))
-  if (request !== undefined) slips.push(() => student.send(request.operation, node))
+    mistakes.push(() =>
+      student.inject({ kind: 'partition', shape: 'isolate', target: node, clients: 'home' }),
+    )
+  if (request !== undefined) mistakes.push(() => student.send(request.operation, node))
   if (offeredMoves(step).interventions && random.chance(0.3))
-    slips.push(() =>
+    mistakes.push(() =>
       student.act({ kind: 'intercept', next: { to: node, count: null }, how: { kind: 'hold' } }),
     )
-  pick(slips)()
+  pick(mistakes)()
 }
 
 /** Returns the advice that ends the run. The student takes a moment for each move. */
@@ -60,13 +62,13 @@ function followAdvice(student: SimulatedStudent, random: Prng): 'finish' | 'run-
 const seeds = Array.from({ length: breadth(3, 60) }, (_, index) => index + 1)
 
 describe.each(advised)('the step %s', (name, step) => {
-  test('is passed by following the advice to the letter, after any slips', async () => {
+  test('is passed by following the advice to the letter, after any mistakes', async () => {
     await loadCode(step.experiment)
     for (const seed of seeds) {
       const random = prng(seed, name)
       let student = new SimulatedStudent(step, seed).wait(random.integer(200, 3000))
       for (let count = random.integer(1, 4); count > 0; count--)
-        slip(student.wait(random.integer(20, 800)), step, random)
+        makeMistake(student.wait(random.integer(20, 800)), step, random)
       if (followAdvice(student, random) === 'run-again') {
         // Only an intervention, or a request that can be made once, spoils a run for good.
         expect(student.log.join('\n'), `seed ${seed}`).toMatch(/"kind":"(intercept|ask)"/)
@@ -88,7 +90,7 @@ describe.each(advised)('the step %s', (name, step) => {
       const student = new SimulatedStudent(step, seed)
       expect(followAdvice(student, random)).toBe('finish')
       for (let count = random.integer(1, 3); count > 0; count--)
-        slip(student.wait(random.integer(20, 800)), step, random)
+        makeMistake(student.wait(random.integer(20, 800)), step, random)
       const { items } = student.wait(600).finish()
       const lost = step.checks.filter(
         (check, index) => (canBeMetEarly(check) || check.kind === 'restarted') && !items[index]!.passed,

@@ -62,9 +62,9 @@ describe.each([
   ['whose-value', 'n2'],
 ])('%s: after a crash that was restarted too soon', (id, target) => {
   const step = liveStepOf(id)
-  const slip: Outage = [target, 3000, 3050]
-  const leftDown = runOf(step, slip, [target, 7000, null])
-  const restarted = runOf(step, slip, [target, 7000, 11_000])
+  const tooShort: Outage = [target, 3000, 3050]
+  const leftDown = runOf(step, tooShort, [target, 7000, null])
+  const restarted = runOf(step, tooShort, [target, 7000, 11_000])
   const { node, seq } = crashesIn(leftDown)[1]!
 
   test.each([7010, 10_900])('the restart of the second crash is open at %i ms', async (nowMs) => {

@@ -21,13 +21,13 @@ test.each([
   ['says nothing if the run refuses the pause', run('running'), false, []],
   ['lets a run finish', run('finishing'), true, []],
   ['does nothing while no clock runs', null, true, []],
-])('sleep %s', async (_, state, canPause, told) => {
+])('sleep %s', async (_, state, canPause, expectedCalls) => {
   const onPaused = vi.fn<(runId: string) => void>()
   const pauseRun = () => (canPause ? Promise.resolve() : Promise.reject(new Error('Refused.')))
   followSleep({ pauseRun, onPaused })(state)
   for (const event of ['resume', 'suspend', 'resume']) powerMonitor.emit(event)
   await nextTurn()
-  expect(onPaused.mock.calls).toEqual(told)
+  expect(onPaused.mock.calls).toEqual(expectedCalls)
 })
 
 test('App Nap is held off once while a clock runs, and no longer', () => {

@@ -72,7 +72,7 @@ const saved = (name: string) =>
     ),
   )
 
-function told({ run: { trace }, ...checked }: Profiled) {
+function resultTexts({ run: { trace }, ...checked }: Profiled) {
   const stepped = { ...checked, events: trace, history: historyOf(trace), durationUs: trace.at(-1)!.timeUs }
   const result = resultOf({ ...checked, narratedEvents: trace, endUs: stepped.durationUs })
   const page = resultPage(stepped, { result }, 'en')
@@ -184,21 +184,21 @@ describe('the first sentence', () => {
       /^A key needed 2 of its replicas/,
     ],
   ])('about %s', async (_, runOf, sentence) => {
-    const { lead, chineseLead } = told(await runOf())
+    const { lead, chineseLead } = resultTexts(await runOf())
     expect(lead.replace(/\.$/, '')).toMatch(sentence)
     expect(lead.split(' ').length).toBeLessThanOrEqual(14)
     expect(chineseLead.match(/\p{Script=Han}|\w[\w.]*/gu)!.length).toBeLessThanOrEqual(28)
   })
 
   test('has a wait as evidence that does not name the harmless crash', async () => {
-    const { why } = told(await saved('harmless-crash'))
+    const { why } = resultTexts(await saved('harmless-crash'))
     expect(why.text).toContain('n1 is waiting for its disk')
     expect(why.text + why.wait!.text).not.toContain('n3 is down')
   })
 })
 
 test('each step that harmed clients has its own sentence, and "Why?" points to the others', async () => {
-  const { reasons, why } = told(await saved('isolated-bystander'))
+  const { reasons, why } = resultTexts(await saved('isolated-bystander'))
   expect(reasons.map((text) => text?.split(',')[0])).toEqual([
     undefined,
     undefined,
@@ -211,16 +211,16 @@ test('each step that harmed clients has its own sentence, and "Why?" points to t
 
 test('"Why?" says so if the worst step is not that of the outage beside it', async () => {
   const faults = [crash('n1', 500, 1_500), crash('n3', 2_500)]
-  const { lead, service } = told(await run('three-phase-commit', faults, { durationSeconds: 5 }))
+  const { lead, service } = resultTexts(await run('three-phase-commit', faults, { durationSeconds: 5 }))
   expect(service.outage!.untilUs).toBeLessThan(2_500_000)
   expect(lead).toMatch(/^In step 3, requests needed the participant n3/)
-  expect(told(await run('three-phase-commit', faults.slice(0, 1))).lead).toMatch(
+  expect(resultTexts(await run('three-phase-commit', faults.slice(0, 1))).lead).toMatch(
     /^Requests needed the coordinator/,
   )
 })
 
 test('a restart that lets the waiting requests end at once is no harmed step', async () => {
-  const { reasons, why } = told(
+  const { reasons, why } = resultTexts(
     await run('sharding', [crash('n2', 1_500, 2_300)], { workload: { policy: { giveUpMs: 3_000 } } }),
   )
   expect(reasons.map(Boolean)).toEqual([false, true, false])
@@ -229,7 +229,7 @@ test('a restart that lets the waiting requests end at once is no harmed step', a
 
 test('the evidence about the user’s own request is the wait that it met', async () => {
   const operation = { f: 'write', key: 'k1', value: 901 }
-  const { why } = told(
+  const { why } = resultTexts(
     await run('raft', [crash('n1', 2_005)], {
       workload: { clients: 1, ratePerSecond: 0.01 },
       deeds: [
@@ -243,7 +243,9 @@ test('the evidence about the user’s own request is the wait that it met', asyn
 
 describe('no colour is guessed', () => {
   test('for a light recording, whose requests keep the colour of their outcome', async () => {
-    const { lostTime, chart, reasons } = told(await run('raft', [crash('leader')], { recording: 'light' }))
+    const { lostTime, chart, reasons } = resultTexts(
+      await run('raft', [crash('leader')], { recording: 'light' }),
+    )
     expect(lostTime.map(({ reason }) => reason)).toEqual(['unknown'])
     expect(chart).not.toContain('class="reason ')
     expect(chart).toContain('class="slow"')
@@ -257,7 +259,7 @@ describe('no colour is guessed', () => {
     const known = (parts: typeof strict) => timeByReason(parts).filter(({ reason }) => reason !== 'unknown')
     expect(known(strict)).toEqual(known(failover.parts))
     expect(timeByReason(strict)[0]!.reason).toBe('unknown')
-    expect(told(failover).chart).toMatch(/class="reason-label middle reason-timeout"[^>]*>Timeout</)
+    expect(resultTexts(failover).chart).toMatch(/class="reason-label middle reason-timeout"[^>]*>Timeout</)
   })
 })
 
@@ -281,5 +283,5 @@ test('the reasons of 64 clients’ many requests are stored as sums of bounded s
   expect(requests).toEqual([])
   expect(sums.length).toBeLessThanOrEqual(2 * lostTimeLimits.sumSpans)
   expect(sumBreaches(busy)).toEqual([])
-  expect(told(busy).lostTime[0]!.reason).toBe('unreachable')
+  expect(resultTexts(busy).lostTime[0]!.reason).toBe('unreachable')
 })

@@ -239,7 +239,7 @@ function playBallot(play: Play, ballot: Ballot, promisers: readonly number[], ca
     count: nodes.length,
   })
   const values = { ballot: ballotText(ballot), proposer, ...(cast && { value: cast.value }) }
-  const told = cast
+  const acceptPhase = cast
     ? textFor('given.acceptors.accepts', names(among(voters)))
     : textFor('given.acceptors.unheard')
   const reason = play.moves
@@ -251,7 +251,7 @@ function playBallot(play: Play, ballot: Ballot, promisers: readonly number[], ca
     heading: localized(textFor(cast ? 'given.acceptors.proposes' : 'given.acceptors.prepares', values)),
     text: localized(
       textFor('given.acceptors.promises', names(prepared)),
-      told,
+      acceptPhase,
       textFor('given.acceptors.ballotEnds'),
     ),
     button: localized(textFor('given.acceptors.toBallot', values)),

@@ -1,7 +1,7 @@
 /**
  * Finds a history of Paxos that leaves the acceptors with given promises and votes, or proves that there is none.
  *
- * An acceptor answers ballots in rising order, so any history can be told ballot by ballot. The only freedom is in the
+ * An acceptor answers ballots in rising order, so any history can be replayed ballot by ballot. The only freedom is in the
  * votes that have been replaced since. Such a vote is of use only if it makes a later ballot propose its value, and then
  * an acceptor that ends with a vote of that ballot can have cast it as well as any other.
  */

@@ -1,7 +1,7 @@
 /**
  * Finds a history of Raft that ends in given logs, or proves that there is none.
  *
- * A node takes entries only from a leader of its current term, so any history can be told term by term. The entries of a
+ * A node takes entries only from a leader of its current term, so any history can be replayed term by term. The entries of a
  * term show the log with which its leader was elected. With those logs fixed, the nodes are independent of each other,
  * except that each term needs a leader and a majority.
  */

@@ -23,7 +23,7 @@ export interface JudgedRead {
 /** Whether the result of a successful operation is wrong; null if it has read nothing. Called in order of completion. */
 export type ResultTest = (operation: Operation, result: Json) => boolean | null
 
-/** Null if single reads of the workload cannot be told to be wrong. */
+/** Null if a single read of this workload cannot be classified as right or wrong. */
 export function wrongReadKindOf(workload: WorkloadId | undefined): WrongReadKind | null {
   if (workload === 'bank') return 'total'
   if (workload === 'decree') return 'decree'

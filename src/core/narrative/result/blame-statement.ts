@@ -80,7 +80,7 @@ export function blameStatement<R>(
     const unknown = { state: 'unknown', faults: [], effects: [] } as const
     if (isUnnamed && hasMechanism && faultsBefore(run, untilUs).length === 0)
       return { ...unknown, sentences: others }
-    // No re-run has told the faults from the interventions that came between them and the harm.
+    // No re-run has separated the faults from the interventions that came between them and the harm.
     const sinceUs = Math.max(...reports.map(({ fromUs }) => fromUs))
     const switches = measures.interventions?.filter(({ action }) => action.kind === 'configure') ?? []
     const isBetween = [...acting, ...switches].some(

@@ -63,7 +63,7 @@ const actions = computed(() =>
     </p>
     <p class="content">
       {{ content }}
-      <strong v-if="held.lie" class="told">{{ lieTag }}</strong>
+      <strong v-if="held.lie" class="lie-tag">{{ lieTag }}</strong>
       <ActionMenu v-else-if="lies.length > 0" :label="t('lie.button')" :actions="lies" />
       <button
         v-else-if="shortening"
@@ -141,7 +141,7 @@ const actions = computed(() =>
   overflow-wrap: anywhere;
 }
 
-.told,
+.lie-tag,
 .content > :deep(button) {
   float: right;
   margin-left: 4px;
@@ -150,7 +150,7 @@ const actions = computed(() =>
   font-size: 12px;
 }
 
-.told {
+.lie-tag {
   background: var(--fault);
   color: var(--ground);
 }

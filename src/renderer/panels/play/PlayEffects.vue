@@ -65,8 +65,13 @@ function otherLines({ move, events, reasons }: MadeMove, isNamed: boolean): stri
   const outcomes = events.flatMap((event) =>
     event.kind === 'completed' ? t(`play.completed.${event.outcome}`, { client: event.client }) : [],
   )
-  const isTold = reasons.length + outcomes.length > 0 || isNamed || 'node' in move || move.kind === 'drop'
-  return [...losses, ...outcomes, ...(isTold ? [] : effectLines(protocol.value, events, view.play.hidden))]
+  const isDescribed =
+    reasons.length + outcomes.length > 0 || isNamed || 'node' in move || move.kind === 'drop'
+  return [
+    ...losses,
+    ...outcomes,
+    ...(isDescribed ? [] : effectLines(protocol.value, events, view.play.hidden)),
+  ]
 }
 </script>
 

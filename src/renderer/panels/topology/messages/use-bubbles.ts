@@ -121,8 +121,8 @@ function useSaid({ topology, inFlight, styles, looks, focus }: BubbleInput): Com
   const quotes = computed(() => {
     const info = workbench.protocol
     if (info === null) return []
-    const utterances = marks.value.map((mark) => ({ ...mark, ...messageWords(info, mark) }))
-    return quotesOf(utterances).map((quote) => ({
+    const messages = marks.value.map((mark) => ({ ...mark, ...messageWords(info, mark) }))
+    return quotesOf(messages).map((quote) => ({
       ...quote,
       last: marks.value.findLast(({ from }) => from === quote.from)!,
     }))

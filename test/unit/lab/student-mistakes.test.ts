@@ -32,12 +32,12 @@ const cutStep = stepWith([
 const focus = { isAboutData: true, isAboutService: true, figures: [] }
 
 /** n1 leads, and the follower n3 is cut off from 100 to 400 ms. */
-function slip(): RunBuilder {
+function wrongCut(): RunBuilder {
   return new RunBuilder()
     .addElection(10, 'n1', 1)
-    .injectFault(100, 'slip', 'partition', [], [['n3'], ['n1', 'n2']])
+    .injectFault(100, 'wrong', 'partition', [], [['n3'], ['n1', 'n2']])
     .addServedOperation(300, 305, 'n1')
-    .healFault(400, 'slip', 'partition', {})
+    .healFault(400, 'wrong', 'partition', {})
 }
 
 /** The leader is cut off from 500 ms on. */
@@ -57,22 +57,22 @@ function goalsSoFar(step: ExperimentStep, builder: RunBuilder): StepGoal[] {
 
 describe('a step that accepted the second of two cuts', () => {
   const bar = { ids: [], label: '', kind: 'partition', remark: null }
-  const slipBar: ChartFault = { ...bar, id: 'slip', fromUs: 100_000, untilUs: 400_000, state: 'blamed' }
+  const wrongBar: ChartFault = { ...bar, id: 'wrong', fromUs: 100_000, untilUs: 400_000, state: 'blamed' }
   const cutBar: ChartFault = { ...bar, id: 'cut', fromUs: 500_000, untilUs: 705_000, state: 'unblamed' }
   function narrowed(faults: ChartFault[], step = cutStep): ReturnType<StepView['narrowed']> {
-    const evidence = stepEvidence(step.checks, evaluateChecks(step.checks, withCut(slip()).run()).items)
+    const evidence = stepEvidence(step.checks, evaluateChecks(step.checks, withCut(wrongCut()).run()).items)
     const page = { faults, periods: [], verdicts: [], result: { data: { state: 'safe' } } }
     return stepView(step, focus, evidence).narrowed(page as never)
   }
 
   test('marks that cut, and leaves out the answers that may explain the other', () => {
-    const { page, questions } = narrowed([slipBar, cutBar])
+    const { page, questions } = narrowed([wrongBar, cutBar])
     expect(page.faults.map(({ state }) => state)).toEqual(['unblamed', 'blamed'])
     expect(questions).toEqual(['data'])
   })
 
   test('names each cut by itself, and so calls neither harmless', () => {
-    const named = [slipBar, cutBar].map((fault) => ({ ...fault, label: 'Cut' }))
+    const named = [wrongBar, cutBar].map((fault) => ({ ...fault, label: 'Cut' }))
     const frame = { left: 0, right: 800, x: (us: number) => us / 1000, shows: () => true, title: () => '' }
     const text = (key: string, values: CatalogueText['values']): string =>
       formatText(textFor(key, values), 'en')
@@ -87,34 +87,34 @@ describe('a step that accepted the second of two cuts', () => {
 
   test('keeps the blame and the answers if the other cut is the lab’s own', () => {
     const step = stepWith([...cutStep.checks], { faults: [{ kind: 'partition', atMs: 100, untilMs: 400 }] })
-    const { page, questions } = narrowed([slipBar, cutBar], step)
+    const { page, questions } = narrowed([wrongBar, cutBar], step)
     expect([page.faults, questions]).toEqual([
-      [slipBar, cutBar],
+      [wrongBar, cutBar],
       ['data', 'service', 'why'],
     ])
   })
 
   test('keeps the answers if the other fault was active at the same time', () => {
-    expect(narrowed([{ ...slipBar, untilUs: 600_000 }, cutBar]).questions).toHaveLength(3)
+    expect(narrowed([{ ...wrongBar, untilUs: 600_000 }, cutBar]).questions).toHaveLength(3)
   })
 })
 
 describe('a goal about the fault', () => {
   test('stays open after a cut of the wrong node, which the first goal names', () => {
-    const goals = goalsSoFar(cutStep, slip())
+    const goals = goalsSoFar(cutStep, wrongCut())
     expect(goals.map(({ state }) => state)).toEqual(['open', 'open'])
     expect(formatText(goals[0]!.detail!, 'en')).toContain('hit n3, but n1 was the leader')
     expect(goals[1]!.detail).toBeNull()
   })
 
   test('is not shown as met at the end of that run, although its check passes', () => {
-    const { items } = evaluateChecks(cutStep.checks, slip().run())
+    const { items } = evaluateChecks(cutStep.checks, wrongCut().run())
     expect(items.map(({ passed }) => passed)).toEqual([false, true])
     expect(stepGoals(cutStep, items).map(({ state }) => state)).toEqual(['failed', 'open'])
   })
 
   test('is met once the right node is cut off', () => {
-    expect(goalsSoFar(cutStep, withCut(slip())).map(({ state }) => state)).toEqual(['met', 'met'])
+    expect(goalsSoFar(cutStep, withCut(wrongCut())).map(({ state }) => state)).toEqual(['met', 'met'])
   })
 })
 
