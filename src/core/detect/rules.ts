@@ -3,7 +3,7 @@ import type { MemberUpdate } from './message.ts'
 import type { DetectorSettings } from './settings.ts'
 import { phiOf, type PhiTail } from './phi.ts'
 
-/** The decisions that failure detection depends on. An injected bug is the correct table with one member changed. */
+/** The decisions that failure detection depends on. */
 export interface DetectorRules {
   /** Heartbeat detector: the silence after which a peer is suspected. */
   timeoutMs(settings: DetectorSettings): number

@@ -203,7 +203,10 @@ export function driftPercentAllowed(model: FaultModel, config: Config): number {
   return model.driftPercentMax?.(config) ?? (model.beyond.includes('clock') ? 0 : Infinity)
 }
 
-/** An injected bug: a named variant of a protocol with a realistic implementation error. */
+/**
+ * An injected bug: a named variant of a protocol with a realistic implementation error. A protocol keeps the rules that
+ * its guarantees depend on in one table. A bug is that table with one member replaced, so no other code knows about bugs.
+ */
 export interface Mutant {
   /** kebab-case, unique within the protocol: `forgets-vote-on-restart`. */
   readonly name: string

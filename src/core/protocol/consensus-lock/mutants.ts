@@ -1,7 +1,7 @@
 import { correctFenceRules, type FenceRules } from '../../model/algorithms/fenced-register.ts'
 import { ruleTable, type InjectedBug } from '../_parts/rule-table.ts'
 
-/** The rules that injected bugs change. Each bug is the correct table with one member replaced. */
+/** The rules that injected bugs change. */
 export interface Rules extends FenceRules {
   /** CL-6: the first token of a new leader, given the last one that the log has granted. */
   firstToken(last: number): number
@@ -37,7 +37,6 @@ const delayFaults = ['pause', 'delay', 'partition', 'crash'] as const
 /** Short sessions make holders lose their locks more often. */
 const shortSessions = { sessionMs: 150 }
 
-/** `breaks` lists the violated rules of README.md, `caughtBy` the checks that detect the bug, and `storm` the random faults that expose it. */
 const bugs: readonly InjectedBug<Rules>[] = [
   {
     name: 'resource-ignores-tokens',

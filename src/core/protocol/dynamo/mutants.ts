@@ -9,7 +9,7 @@ import { mergeVectors, type VersionVector } from '../../model/algorithms/version
 import { ruleTable, type InjectedBug } from '../_parts/rule-table.ts'
 import type { StormHint } from '../contract.ts'
 
-/** The rules that the guarantees depend on. An injected bug is the correct table with one member changed. */
+/** The rules that the guarantees depend on. */
 export interface Rules {
   /** DYN-2: all nodes in the order in which a key prefers them. */
   preference(ring: HashRing, position: number, count: number): string[]
@@ -52,7 +52,6 @@ const correctRules: Rules = {
 const strict: StormHint['config'] = { sloppy: false, N: 3, R: 2, W: 2 }
 const partitionFaults = ['partition', 'crash', 'loss'] as const
 
-/** `breaks` lists the violated rules of README.md, `caughtBy` the checks that detect the bug, and `storm` the random faults that expose it. */
 const bugs: readonly InjectedBug<Rules>[] = [
   {
     name: 'asks-one-copy',

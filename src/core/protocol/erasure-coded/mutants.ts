@@ -2,7 +2,7 @@ import { ruleTable, type InjectedBug } from '../_parts/rule-table.ts'
 import { decodeBlock, fragmentOf, fragmentWith, withChecksum, type Fragment, type Tag } from './fragments.ts'
 import type { Settings } from './state.ts'
 
-/** The rules that the guarantees depend on. An injected bug is the correct table with one member changed. */
+/** The rules that the guarantees depend on. */
 export interface Rules {
   /** EC-3: the number of nodes that each phase of a write waits for. */
   writeQuorum(settings: Settings): number

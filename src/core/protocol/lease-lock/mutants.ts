@@ -4,7 +4,7 @@ import type { Settings } from './state.ts'
 
 type Variant = Settings['variant']
 
-/** The rules that the guarantees depend on. An injected bug is the correct table with one member changed. */
+/** The rules that the guarantees depend on. */
 export interface Rules {
   /** LL-1: leases expire. */
   readonly expires: boolean
@@ -37,7 +37,6 @@ const correctRules: Rules = {
 
 const fencing: StormHint['config'] = { variant: 'fencing', ttlMs: 60, workMs: 20, replicatedStore: false }
 
-/** `breaks` lists the violated rules of README.md, `caughtBy` the checks that detect the bug, and `storm` the random faults that expose it. */
 const bugs: readonly InjectedBug<Rules>[] = [
   {
     name: 'never-expires',

@@ -11,7 +11,6 @@ const shortTimeouts = { intervalMs: 40, timeoutMs: 120, growMs: 0 }
 const heartbeat = { ...shortTimeouts, detector: 'heartbeat' }
 const swim = { intervalMs: 40, probeTimeoutMs: 10, detector: 'swim', probeOrder: 'shuffled' }
 
-/** `breaks` lists the violated rules of README.md, `caughtBy` the checks that detect the bug, and `storm` the random faults that expose it. */
 const bugs: readonly InjectedBug<Rules>[] = [
   {
     name: 'time-out-within-interval',

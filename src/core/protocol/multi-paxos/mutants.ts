@@ -2,7 +2,7 @@ import { compareBallots, type Ballot } from '../../model/algorithms/ballot.ts'
 import { ruleTable, type InjectedBug } from '../_parts/rule-table.ts'
 import { sameCommand, type CommandId, type Vote } from './messages.ts'
 
-/** The rules that injected bugs change. Each bug is the correct table with one member replaced. */
+/** The rules that injected bugs change. */
 export interface Rules {
   /** The quorum size for this many acceptors. */
   quorum(nodes: number): number
@@ -46,7 +46,6 @@ const correctRules: Rules = {
   matchesLostCommand: sameCommand,
 }
 
-/** `breaks` lists the violated rules of README.md, `caughtBy` the checks that detect the bug, and `storm` the random faults that expose it. */
 const bugs: readonly InjectedBug<Rules>[] = [
   {
     name: 'accepts-below-its-promise',

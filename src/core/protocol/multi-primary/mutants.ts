@@ -9,7 +9,7 @@ import type { StormHint } from '../contract.ts'
 import { ruleTable, type InjectedBug } from '../_parts/rule-table.ts'
 import type { Actor, Update } from './messages.ts'
 
-/** The rules that the guarantees depend on. An injected bug is the correct table with one member changed. */
+/** The rules that the guarantees depend on. */
 export interface Rules {
   /** MMP-7: whether the incoming value replaces the current one. */
   wins(incoming: LwwRegister, local: LwwRegister): boolean
@@ -48,7 +48,6 @@ const correctRules: Rules = {
 
 const lossyFaults: readonly string[] = ['loss', 'partition', 'crash']
 
-/** `breaks` lists the violated rules of README.md, `caughtBy` the checks that detect the bug, and `storm` the random faults that expose it. */
 const bugs: readonly InjectedBug<Rules>[] = [
   {
     name: 'arrival-breaks-ties',

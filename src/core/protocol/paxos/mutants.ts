@@ -6,7 +6,7 @@ import { ruleTable, type InjectedBug } from '../_parts/rule-table.ts'
 import type { Vote } from './messages.ts'
 import type { AcceptorRow } from './state.ts'
 
-/** The rules that the guarantees depend on. An injected bug is the correct table with one member changed. */
+/** The rules that the guarantees depend on. */
 export interface Rules {
   /** The quorum size for this many acceptors. */
   quorum(acceptors: number): number
@@ -51,7 +51,6 @@ const correctRules: Rules = {
 /** Every node holds every role for bugs that need many acceptors and proposers. */
 const allRoles = { proposers: 0, acceptors: 0, learners: 0 }
 
-/** `breaks` lists the violated rules of README.md, `caughtBy` the checks that detect the bug, and `storm` the random faults that expose it. */
 const bugs: readonly InjectedBug<Rules>[] = [
   {
     name: 'accepts-below-its-promise',

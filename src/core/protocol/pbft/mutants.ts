@@ -17,7 +17,7 @@ export interface Choice {
   readonly request: RequestOrNull
 }
 
-/** The rules that injected bugs change. Each bug is the correct table with one member replaced. */
+/** The rules that injected bugs change. */
 export interface Rules {
   /** The number of matching prepares from backups needed in addition to the pre-prepare. */
   prepares(quorum: number): number
@@ -76,7 +76,6 @@ const correctRules: Rules = {
   requiresCertificateOnRepair: true,
 }
 
-/** `breaks` lists the violated rules of README.md, `caughtBy` the checks that detect the bug, and `storm` the random faults that expose it. */
 const bugs: readonly InjectedBug<Rules>[] = [
   {
     name: 'quorum-one-too-small',

@@ -8,10 +8,7 @@ export interface QuorumSettings {
   readonly acknowledgements: number
 }
 
-/**
- * The rules that injected bugs change. Each bug is the correct table with one member replaced; the rest of the protocol
- * does not know about bugs.
- */
+/** The rules that injected bugs change. */
 export interface Rules {
   /**
    * PB-3: the number of backups that must have a write before it is acknowledged. If the view has fewer, no write is
@@ -66,7 +63,6 @@ const correctRules: Rules = {
 
 const lossyFaults = ['loss', 'partition', 'crash', 'delay'] as const
 
-/** `breaks` lists the violated rules of README.md, `caughtBy` the checks that detect the bug, and `storm` the random faults that expose it. */
 const bugs: readonly InjectedBug<Rules>[] = [
   {
     name: 'acknowledges-before-backups',

@@ -1,7 +1,7 @@
 import { ruleTable, type InjectedBug } from '../_parts/rule-table.ts'
 import type { StormHint } from '../contract.ts'
 
-/** The rules that the guarantees depend on. An injected bug is the correct table with one member changed. */
+/** The rules that the guarantees depend on. */
 export interface Rules {
   /** PS-10: a snapshot holds the whole topic. */
   readonly sendsFullSnapshot: boolean
@@ -31,7 +31,6 @@ const correctRules: Rules = {
 
 const logDelivery: StormHint['config'] = { delivery: 'log' }
 
-/** `breaks` lists the violated rules of README.md, `caughtBy` the checks that detect the bug, and `storm` the random faults that expose it. */
 const bugs: readonly InjectedBug<Rules>[] = [
   {
     name: 'sends-only-what-it-retained',

@@ -92,7 +92,6 @@ const crashFaults: StormHint = { faults: ['crash', 'crash', 'loss', 'delay'] }
 /** Without pre-vote and check-quorum, competing candidates are much more frequent. */
 const noPreVoteOrCheckQuorum = { preVote: false, checkQuorum: false }
 
-/** `breaks` lists the violated rules of README.md, `caughtBy` the checks that detect the bug, and `storm` the random faults that expose it. */
 const bugs: readonly InjectedBug<Rules>[] = [
   {
     name: 'keeps-log-in-memory',

@@ -1,7 +1,7 @@
 import { ruleTable, type InjectedBug } from '../_parts/rule-table.ts'
 import type { Decision } from './messages.ts'
 
-/** The rules that injected bugs change. Each bug is the correct table with one member replaced. */
+/** The rules that injected bugs change. */
 export interface Rules {
   /** SC-1: the decision implied by the votes so far among that many participants; null if more are needed. */
   decide(votes: readonly ('yes' | 'no')[], participants: number): Decision | null
@@ -37,7 +37,6 @@ const correctRules: Rules = {
 
 const lossyFaults = ['loss', 'partition', 'crash', 'delay'] as const
 
-/** `breaks` lists the violated rules of README.md, `caughtBy` the checks that detect the bug, and `storm` the random faults that expose it. */
 const bugs: readonly InjectedBug<Rules>[] = [
   {
     name: 'commits-on-any-yes',

@@ -4,7 +4,7 @@ import { ruleTable, type InjectedBug } from '../_parts/rule-table.ts'
 import { rebalanced, correctLookup, type LookupRules } from './placement.ts'
 import type { KeyRecord } from './messages.ts'
 
-/** The rules that the guarantees depend on. An injected bug is the correct table with one member changed. */
+/** The rules that the guarantees depend on. */
 export interface Rules extends LookupRules {
   /** SHARD-4: the owner of each slot after a change. */
   rebalanced(slots: readonly (NodeId | null)[], owners: readonly NodeId[]): readonly NodeId[]
@@ -53,7 +53,6 @@ function takeSlotsFromFirstOwner(
 
 const membershipFaults = ['add-member', 'remove-member'] as const
 
-/** `breaks` lists the violated rules of README.md, `caughtBy` the checks that detect the bug, and `storm` the random faults that expose it. */
 const bugs: readonly InjectedBug<Rules>[] = [
   {
     name: 'ring-is-mod-n',

@@ -13,10 +13,7 @@ import type { SiteState } from './messages.ts'
 /** A terminator's action on the states that it has collected. */
 export type TerminationAction = Decision | 'pre-commit' | 'pre-abort' | 'blocked'
 
-/**
- * The rules that injected bugs change. Each bug is the correct table with one member replaced; the rest of the protocol
- * does not know about bugs.
- */
+/** The rules that injected bugs change. */
 export interface Rules extends VotingRules {
   /** NBC-4: the coordinator's action when all have voted yes. */
   readonly onAllYes: 'pre-commit' | 'commit'
@@ -82,7 +79,6 @@ const lossyNetworkHint: StormHint = {
 }
 const crashOnlyHint: StormHint = { faults: ['crash'], config: { termination: 'skeen' } }
 
-/** `breaks` lists the violated rules of README.md, `caughtBy` the checks that detect the bug, and `storm` the random faults that expose it. */
 const bugs: readonly InjectedBug<Rules>[] = [
   {
     name: 'skips-pre-commit',

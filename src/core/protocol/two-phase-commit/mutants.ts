@@ -8,10 +8,7 @@ import {
   type VotingRules,
 } from '../_parts/atomic-commitment/mutants.ts'
 
-/**
- * The rules that injected bugs change. Each bug is the correct table with one member replaced; the rest of the protocol
- * does not know about bugs.
- */
+/** The rules that injected bugs change. */
 export interface Rules extends VotingRules {
   /** TPC-6: the coordinator's decision when a vote times out. */
   readonly onVoteTimeout: Decision
@@ -39,7 +36,6 @@ const correctRules: Rules = {
 
 const lossyFaults = ['loss', 'partition', 'crash', 'delay'] as const
 
-/** `breaks` lists the violated rules of README.md, `caughtBy` the checks that detect the bug, and `storm` the random faults that expose it. */
 const bugs: readonly InjectedBug<Rules>[] = [
   { ...commitsOnAnyYes, breaks: ['TPC-1'] },
   {
