@@ -118,7 +118,7 @@ export interface LiveStepView {
   readonly tasks: readonly { readonly node: NodeId | null; readonly isRestarted: boolean }[]
   /** The nodes that suit the first unfinished task now. */
   readonly candidates: readonly NodeId[]
-  /** What to do next. Absent once the run has ended, and in a step for which there is no advice. */
+  /** The next move. Absent once the run has ended, and in a step for which there is no advice. */
   readonly advice?: Advice
   /** Oldest first. */
   readonly crashes: readonly CrashView[]

@@ -205,7 +205,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
     zones: ['core/base', 'core/text', 'core/model', 'core/trace', 'core/detect', 'core/measure'],
     types: ['core/protocol', 'core/experiment'],
   },
-  // What every driver shares.
+  // The code that every driver shares.
   'core/driver': {
     zones: ['core/model', 'core/protocol'],
     types: [

@@ -48,7 +48,7 @@ export function campaignLines(
   ]
 }
 
-/** What each cell was given, in a campaign that repeats moves by their meaning. */
+/** The setup of each cell, in a campaign that repeats moves by their meaning. */
 function setupLines({ cells }: CampaignReport, language: Language): string[] {
   const lines = cells.flatMap(({ settings, setup }) => {
     if (setup === undefined) return []

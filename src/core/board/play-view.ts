@@ -54,7 +54,7 @@ export function* stepwiseView(play: SavedPlay, requested: PlayState, kept: KeptR
   const rules = listedRules(protocolOf(play.experiment), play.experiment, state.switched)
   const isFromGiven = play.given !== undefined && state.step === play.script.length - 1
   const outlook = isFromGiven && !isCompared ? outlookOf(run.play) : null
-  // What has been committed or chosen depends on the history, and the script is only one of those that are possible.
+  // The committed entries and chosen values depend on the history, and the script is only one of those that are possible.
   const shown = ({ position, ...rest }: PlayOutcome): PlayOutcome => ({
     ...rest,
     position: { ...position, facts: position.facts.filter(({ tone }) => !isFromGiven || tone !== 'good') },

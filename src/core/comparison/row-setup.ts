@@ -1,4 +1,4 @@
-/** What a row of a comparison was given: its cluster, its requests, and the nodes that its faults hit. */
+/** The setup of a row of a comparison: its cluster, its requests, and the nodes that its faults hit. */
 import { rollups } from 'd3-array'
 import type { AdaptedExperiment } from '../experiment/adapted-experiment.ts'
 import type { Experiment } from '../experiment/experiment.ts'

@@ -83,7 +83,7 @@ export interface Measures {
   readonly writeFates?: readonly WriteFate[]
   /** The blame for `impact`. Its `missed` are those of the whole re-run, or 0 if all lie in start-up. Omitted likewise. */
   readonly serviceBlame?: Blame<ServiceRemainder>
-  /** What the late requests waited for. Omitted if there are none, if the nodes state no waits, and up to 0.9.0. */
+  /** The reasons for which the late requests waited. Omitted if there are none, if the nodes state no waits, and up to 0.9.0. */
   readonly lostTime?: LostTime
   /** For `why.wait`: the largest wait in the period of the answer about service. Omitted if unknown, and up to 0.8.0. */
   readonly largestWait?: LargestWait

@@ -69,7 +69,7 @@ export interface Sending {
 export type Item = {
   readonly event: TraceEvent
   readonly step: Step
-  /** What it says without the values, such as "AppendEntries with entries", whatever the sender and the term. */
+  /** Its text without the values, such as "AppendEntries with entries", whatever the sender and the term. */
   readonly template: string
 } & (
   | ({ readonly kind: 'message' } & Sending)

@@ -1,4 +1,4 @@
-/** What a report says about the user's unanswered writes, against the history and the files that the trace's writes give. */
+/** Tests a report's statements about the user's unanswered writes, against the history and the files that the trace's writes give. */
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import type { ObservedRun, Request } from './observed-run.ts'
 

@@ -1,4 +1,4 @@
-/** What a protocol provides so that a play can start from a given state. */
+/** The functions that a protocol provides so that a play can start from a given state. */
 import { assert } from '../../base/assert.ts'
 import type { Prng } from '../../base/prng.ts'
 import type { BoardRules } from '../../lab/board/board.ts'

@@ -19,7 +19,7 @@ import { closestCrash, emptyTableOf, isCausedBy, isTarget } from '../checks/rest
 import type { FaultSpan, LabRunData } from '../run/run-data.ts'
 import { askedFaults, faultKindOf, isIdle, needsLastingFault } from './student-task.ts'
 
-/** What a step's author knows about its tries, and the checks do not say. */
+/** The author's settings for a step's advice, which cannot be derived from its checks. */
 export interface StepAdvice {
   /** A try that has not met its goals after this much run time never will. By default, it is never given up. */
   readonly retryAfterMs?: number

@@ -12,7 +12,7 @@ export function isGivenPlay(id: string): id is GivenPlayId {
   return givenPlayIds.some((given) => given === id)
 }
 
-/** What a board keeps of the text. */
+/** The parts of the text that a board keeps. */
 export interface GivenState {
   readonly play: GivenPlayId
   /** The nodes that its lines describe. */
@@ -35,7 +35,7 @@ export function refusalText(play: GivenPlayId, { kind, reason }: GivenRefusal): 
     : textFor('given.sentences', { first: textFor(`given.${play}.${kind}`), second: reason })
 }
 
-/** What can follow from a position, if all running nodes reach each other. */
+/** The possible outcomes of a position, if all running nodes reach each other. */
 export interface Outlook {
   readonly answer: CatalogueText
   readonly details: readonly CatalogueText[]

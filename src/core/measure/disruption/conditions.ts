@@ -86,7 +86,7 @@ export class ConditionFinder {
     return period
   }
 
-  /** What was in the way of such a request in that one state. */
+  /** The obstacle to such a request in that one state. */
   conditionAt(index: number, needs: readonly Need[], client: ClientId): Condition | null {
     const history = this.#history
     const state = history.states[index]!

@@ -7,7 +7,7 @@ import type { FaultReport } from '../measures.ts'
 import { changesState, StateFold, type ClusterState, type StateSources } from './cluster-states.ts'
 import { Connectivity } from './impairment.ts'
 
-/** What only the measures of a finished run know: which commands were refused, and when added nodes became members. */
+/** The facts that only the measures of a finished run know: which commands were refused, and when added nodes became members. */
 export type Hindsight = Pick<StateSources, 'faults' | 'admitted'>
 
 export class CurrentCluster {

@@ -19,6 +19,6 @@ export interface LogTableEntry {
   readonly term: number
   /** Its command: `x=1`. */
   readonly text: string
-  /** What the node knows of it. Null while the node is down. */
+  /** Its status, as far as the node knows. Null while the node is down. */
   readonly mark: Mark | null
 }

@@ -12,7 +12,7 @@ interface Span {
   readonly untilUs: number
 }
 
-/** What a run stores about its lost time. */
+/** A run's lost time, as it is stored. */
 export interface LostTime {
   /** The deadline by which the sampled requests were late. */
   readonly deadlineMs: number
@@ -50,7 +50,7 @@ export interface WaitExample {
   readonly chain: WaitChain | null
   /** The node's words, if it refused the request in the end. */
   readonly refusal?: string
-  /** What the cluster's state lacked for the request at that time, and from when to when. */
+  /** The request's need that the cluster's state did not meet at that time, and the period of that lack. */
   readonly lack?: ClusterLack
 }
 

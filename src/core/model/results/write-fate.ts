@@ -1,4 +1,4 @@
-/** What became of one of the user's writes that had no answer at the end, or may have been lost, according to the nodes' files. */
+/** The fate of one of the user's writes that had no answer at the end, or may have been lost, according to the nodes' files. */
 import type { ClientId, NodeId } from '../identity.ts'
 
 /**

@@ -19,7 +19,7 @@ import { lostServiceOf, serviceRules, type LostService } from './service-mechani
 
 export interface ServiceBlame {
   readonly lost: LostService
-  /** What the cluster's states show about that period. */
+  /** The mechanism that the cluster's states show in that period. */
   readonly observed: Chosen<Mechanism>
   readonly harm: Harm
   /** Set if re-runs have shown that the harm needs an injected bug. */

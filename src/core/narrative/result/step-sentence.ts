@@ -28,7 +28,7 @@ import { seconds } from './service-answer.ts'
 export interface StepSentence {
   /** At most 14 words. Null if the reason is unknown. */
   readonly lead: CatalogueText | null
-  /** What else happened to the leader, and what ended the harm. */
+  /** The leader's other events, and the event that ended the harm. */
   readonly sequel: readonly CatalogueText[]
   readonly evidence: readonly CatalogueText[]
   /** The number of the step in which the harm began. That is an earlier one if it has only gone on in this step. */

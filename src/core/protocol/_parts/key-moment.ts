@@ -11,7 +11,7 @@ export interface KeyMoment {
   /** A further condition on the row that is written. */
   readonly isRow?: (value: Json) => boolean
   /**
-   * What it has in common with a moment of other protocols, where a move then waits for that one. At a `decision`, the
+   * The kind of moment that other protocols have too. There, a move waits for that one. At a `decision`, the
    * outcome of a request is final; at a `vote`, a participant has promised to commit.
    */
   readonly shared?: 'write' | 'vote' | 'decision' | 'election' | 'takeover'

@@ -114,7 +114,7 @@ export class ObstacleLog {
     return this.#cluster.isCut(asker, node) ? 'partition' : null
   }
 
-  /** What loses or delays the answer of a reachable node. Its `obstacle` is null if the trace shows none. */
+  /** The cause of the loss or delay of the answer of a reachable node. Its `obstacle` is null if the trace shows none. */
   lossOrDelay(inquiry: Inquiry): ChainSource {
     const exchange = this.#exchangeOf(inquiry)
     const { node } = inquiry.awaited

@@ -20,7 +20,7 @@ export interface TimeFrame {
 
 export interface RowCurveSetup extends TimeFrame {
   readonly height: number
-  /** What went wrong with the data, such as "stale reads"; null if nothing did. */
+  /** The damage to the data, such as "stale reads"; null if there is none. */
   readonly damage: string | null
   readonly hasScale: boolean
   /** The playhead. */

@@ -47,7 +47,7 @@ export interface RowView extends RowName {
   readonly isExcluded: boolean
   readonly cells: readonly CellView[]
   readonly curves: MeanCurves | null
-  /** What went wrong with the data, in a word or two. */
+  /** The damage to the data, in a word or two. */
   readonly damage: string | null
   readonly dots: readonly Dot[]
   /** The text alternative of its drawings. */
@@ -106,7 +106,7 @@ export function curvesEndUs({ rows }: Comparison): number | null {
   return Math.max(0, ...rows.slice(0, drawnRowsMax).map(({ curves }) => curves?.endUs ?? 0)) || null
 }
 
-/** What the curves and figures are, and which rows are missing. */
+/** The legend of the curves and figures, with a note on the rows that are missing. */
 export function legendTexts(comparison: Comparison): CatalogueText[] {
   const { seeds, rows } = comparison
   const isPartial = seeds > chartedSeedsMax && curvesEndUs(comparison) !== null

@@ -40,7 +40,7 @@ export interface RequestStacks {
   readonly bricks: readonly Brick[] | null
   /** The number of rows of bricks, or the largest count of a column if that is greater. */
   readonly peak: number
-  /** What the late requests waited for. Null if that is not known. */
+  /** The lost time of the late requests, by reason. Null if the reasons are not known. */
   readonly parts: readonly LostPart[] | null
 }
 

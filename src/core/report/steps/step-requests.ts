@@ -34,7 +34,7 @@ export interface SingleRequest {
   /** Null if its client never got to it. */
   readonly sent: HistoryOperation | null
   readonly state: Ending | 'waiting' | 'unsent'
-  /** What became of it, if it is a write without an answer, or one that was lost. */
+  /** Its fate, if it is a write without an answer, or one that was lost. */
   readonly fate: CatalogueText | null
 }
 

@@ -14,7 +14,7 @@ function timeText(us: number): CatalogueText {
   return textFor('story.seconds', { value: (us / 1_000_000).toFixed(2) })
 }
 
-/** What became of a request that had no answer when the workload ended at `endUs`. Null for a read, which has no effect. */
+/** The fate of a request that had no answer when the workload ended at `endUs`. Null for a read, which has no effect. */
 export function fateText(
   write: HistoryOperation,
   run: { readonly measures: Measures; readonly history: readonly HistoryOperation[] },

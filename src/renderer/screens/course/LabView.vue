@@ -244,7 +244,7 @@ useRunOpening(
   () => opening.value,
   stepGoals,
 )
-// What the student has opened on one step would cover the subject of the next. So would a node's details after its fault.
+// A drawer that the student has opened on one step would cover the subject of the next. So would a node's details after its fault.
 watch([() => step.value?.id, () => session.state?.activeFaults.length], selection.closeDrawers)
 watch(
   () => step.value?.id,

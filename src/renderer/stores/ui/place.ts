@@ -64,7 +64,7 @@ export type Source =
       readonly isOfRow?: boolean
     }
 
-/** What the Experiment tab shows in place of the draft: a second run beside the source, a saved comparison, or saved runs. */
+/** The comparison that the Experiment tab shows in place of the draft: a second run beside the source, a saved comparison, or saved runs. */
 export type Compared =
   | { readonly kind: 'run' | 'comparison'; readonly id: string }
   | { readonly kind: 'runs'; readonly ids: readonly string[] }

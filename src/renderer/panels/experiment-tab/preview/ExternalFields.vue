@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What a system of real processes needs before it can run. It has no preview, so these fields take its place. */
+/** The settings that a system of real processes needs before it can run. It has no preview, so these fields take its place. */
 import { computed } from 'vue'
 import { systemProtocol } from '../../../../core/protocol/_external/system-manifest.ts'
 import { t } from '../../../kit/text/text.ts'

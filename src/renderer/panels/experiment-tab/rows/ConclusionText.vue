@@ -7,7 +7,7 @@ import { currentLanguage } from '../../../kit/text/text.ts'
 
 const { conclusion, status = '' } = defineProps<{
   conclusion: Pick<Conclusion, 'headline' | 'notes'> | null
-  /** What stands in the place of a missing conclusion. */
+  /** The text that stands in the place of a missing conclusion. */
   status?: string
 }>()
 </script>
