@@ -27,6 +27,27 @@ test.each(
       /^The primary n1 misbehaved, and n2 took over .* n1 is Byzantine/,
     ],
     [
+      'a Byzantine successor that serves nobody does not end the failover',
+      {
+        protocol: 'pbft',
+        nodes: 7,
+        seed: 2,
+        workload: register,
+        faults: [byzantine('equivocate', 'n1'), byzantine('equivocate', 'n2')],
+      },
+      /^The primary n1 misbehaved, and n3 took over/,
+    ],
+    [
+      'a Byzantine backup that is not next in line leaves the failover alone',
+      {
+        protocol: 'pbft',
+        nodes: 7,
+        workload: register,
+        faults: [byzantine('equivocate', 'n1'), byzantine('equivocate', 'n3')],
+      },
+      /^The primary n1 misbehaved, and n2 took over/,
+    ],
+    [
       'a mute coordinator receives its requests',
       { protocol: 'two-phase-commit', faults: [byzantine('mute', 'n1')] },
       /the coordinator n1: n1 is Byzantine/,

@@ -214,19 +214,39 @@ function failoverIn(
   const waits = examples.filter(({ reason }) => reason === 'timeout' || reason === 'election')
   for (const { atUs, lack } of waits) {
     // The cluster's state takes a Byzantine leader for one that works.
-    const index = measures.leaders.findLastIndex(({ timeUs }) => timeUs <= atUs)
-    const [leader, next] = [measures.leaders[index], measures.leaders[index + 1]]
-    const lie = leader && liesAt(atUs, measures).find(({ targets }) => targets.includes(leader.node))
-    if (lie !== undefined) {
-      const loss = lossText(leader!.node, 'byzantine', context)
-      if (next === undefined) return textFor('why.lack.unreplaced', { loss, cause: 'open' })
-      const time = seconds(next.timeUs - Math.max(lie.fromUs, leader!.timeUs))
-      return textFor('why.lack.replaced', { loss, node: next.node, time, who: 'other' })
-    }
+    const byzantine = byzantineFailover(atUs, measures, context)
+    if (byzantine !== null) return byzantine
     if (lack?.cause === 'failover' || lack?.cause === 'stuck-leader')
       return failoverText(lack, { ...context, atUs })
   }
   return null
+}
+
+/**
+ * Null unless the leader at that time is Byzantine. Several such leaders in a row count as one failover if no client got an
+ * answer between them.
+ */
+function byzantineFailover(atUs: number, measures: Measures, context: LackContext): CatalogueText | null {
+  const { leaders, stalls } = measures
+  const lieOf = (index: number): Measures['faults'][number] | undefined =>
+    liesAt(atUs, measures).find(({ targets }) => targets.some((node) => node === leaders[index]?.node))
+  const stall = stalls.find(({ fromUs, untilUs }) => fromUs <= atUs && atUs <= untilUs)
+  const beganInStall = (index: number): boolean => {
+    const timeUs = leaders[index]?.timeUs
+    return stall !== undefined && timeUs !== undefined && stall.fromUs <= timeUs && timeUs <= stall.untilUs
+  }
+
+  let first = leaders.findLastIndex(({ timeUs }) => timeUs <= atUs)
+  if (lieOf(first) === undefined) return null
+  let next = first + 1
+  while (beganInStall(first) && lieOf(first - 1) !== undefined) first--
+  while (beganInStall(next + 1) && lieOf(next) !== undefined) next++
+
+  const [leader, successor] = [leaders[first]!, leaders[next]]
+  const loss = lossText(leader.node, 'byzantine', context)
+  if (successor === undefined) return textFor('why.lack.unreplaced', { loss, cause: 'open' })
+  const time = seconds(successor.timeUs - Math.max(lieOf(first)!.fromUs, leader.timeUs))
+  return textFor('why.lack.replaced', { loss, node: successor.node, time, who: 'other' })
 }
 
 function liesAt(atUs: number, { faults }: Measures): Measures['faults'] {
