@@ -175,6 +175,7 @@ export class CampaignService {
 
   list(language: Language): Promise<SavedCampaign[]> {
     return this.#enqueue(async () => {
+      if (this.#isEmpty) return []
       const { savedCampaignOf } = await import('./saved-campaigns.ts')
       const state = await this.#loadedState().catch(() => null)
       const earlier = (await this.#savedCampaigns()).list(language).filter(({ id }) => id !== state?.id)
@@ -203,7 +204,7 @@ export class CampaignService {
   /** The stored campaigns that `list` leaves out. Their ids are the names of their files. */
   unreadable(): Promise<UnreadableRun[]> {
     return this.#enqueue(async () => {
-      if (!this.#isStored && !pathExists(this.#inFolder('comparisons'))) return []
+      if (this.#isEmpty) return []
       const { unreadableCampaign } = await import('./saved-campaigns.ts')
       const problem = await this.#loadedState().then(() => null, reasonOf)
       const current = problem !== null && this.#isStored ? [unreadableCampaign(this.#path, problem)] : []
@@ -387,6 +388,11 @@ export class CampaignService {
       await this.#forget()
       throw new UserError(textFor('campaigns.setAside', { path: this.#path, backupPath }))
     }
+  }
+
+  /** There is no campaign to list, so the code that reads one need not be loaded. */
+  get #isEmpty(): boolean {
+    return this.#state === null && !this.#isStored && !pathExists(this.#inFolder('comparisons'))
   }
 
   async #savedCampaigns(): Promise<SavedCampaigns> {
