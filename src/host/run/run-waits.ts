@@ -89,14 +89,14 @@ export async function profileWaits(
     found && isCutShort && untilUs < period.untilUs ? partlySeen(found, period, untilUs, measures) : found
   const waits = { ...(largest && { largestWait: largest }) }
   if (replayer === null) return waits
-  const { model, knownLate: misses } = options
+  const { model, knownLate } = options
   const { events } = profile.cluster
   const states = clusterStates({ ...options, events, topology: model, interferences: [], endUs: untilUs + 1 })
   const history = new ClusterHistory(states, model, [])
   const context = {
     deadlineMs: measures.deadlineMs,
     untilUs,
-    areListed: misses !== undefined,
+    areListed: knownLate !== undefined,
     movesUs: profile.movesUs,
     history,
     seesEnd: untilUs === workloadUs,
