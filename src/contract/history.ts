@@ -1,5 +1,5 @@
 import type { Mapping } from '../core/history/mapping/mapping.ts'
-import type { ColumnMap, ReadingReport } from '../core/history/reading-report.ts'
+import type { ReadingReport } from '../core/history/reading-report.ts'
 import type { RecordedHistory, RecordedOperation } from '../core/history/recorded-history.ts'
 import type { CatalogueText } from '../core/text/catalogue-text.ts'
 import type { Localised } from './lab.ts'
@@ -23,7 +23,7 @@ export const uploadsMax = 1000
 export const historyFormats = ['auto', 'edn', 'jsonl', 'json', 'csv', 'porcupine', 'text', 'run'] as const
 export type HistoryFormat = (typeof historyFormats)[number]
 
-export type { ColumnMap, ReadingReport }
+export type { ReadingReport }
 
 /**
  * Options for reading a file, besides its format. Opening consumes an upload, so changing them requires a new upload.

@@ -16,11 +16,6 @@ export interface TriedSetting {
 /** These measures differ between most values of any setting, whatever the faults, so they are not used to choose. */
 const faultFreeCosts: readonly ComparedMeasure[] = ['latencyP50Ms', 'latencyP99Ms', 'messagesPerAnswer']
 
-/** The injected bug or the first strategy, if there is one. It is varied unless another setting is found to matter. */
-export function defaultSetting(offered: readonly OfferedSetting[]): OfferedSetting | undefined {
-  return offered.find(({ group }) => group === 'strategy')
-}
-
 /**
  * The candidates: the protocol's strategies and the cluster's settings. There are none in a run without faults, with an
  * injected bug (which is varied instead), with a user's code (too slow), or with a lab's secret (the learner's task).

@@ -89,11 +89,6 @@ export function offeredSettings(experiment: Experiment, info: ProtocolInfo): Off
   )
 }
 
-/** The ids of all systems that a comparison of this experiment can list. */
-export function systemIds({ protocol }: Experiment): string[] {
-  return [...new Set([protocol, ...protocolInfos.map(({ id }) => id)])]
-}
-
 /** The setting whose two values are the experiment as it is, and with these changes, given as for `--set`. */
 export function changedSetting(experiment: Experiment, set: readonly string[]): VariedSetting {
   const text = set.join('; ')

@@ -92,7 +92,7 @@ defineExpose({ goToLine: (line: number): void => editor.value?.goToLine(line) })
 <template>
   <div class="board-editor" :class="{ beside: board.isOpen }">
     <p v-if="board.isOpen" class="ran small">
-      <span class="soft fill" data-testid="ran-note">{{ note }}</span>
+      <span class="soft fill">{{ note }}</span>
       <label><input v-model="folds" type="checkbox" />{{ t('codeBoard.fold') }}</label>
     </p>
     <CodeEditor

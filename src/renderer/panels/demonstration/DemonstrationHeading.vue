@@ -101,7 +101,7 @@ const isReady = computed(() => (view.isWaiting || view.outcome !== null) && !ses
   <div class="demonstration" :data-outcome="view.outcome?.kind" data-testid="demonstration">
     <div class="fill" aria-live="polite">
       <p class="soft truncate" :title="caption">{{ caption }}</p>
-      <p v-if="stated" class="stated" data-testid="step-outcome">{{ stated }}</p>
+      <p v-if="stated" class="stated">{{ stated }}</p>
       <h2 :title="sentence">{{ sentence }}</h2>
     </div>
     <!-- It is never disabled, which would take the keyboard's focus from it. -->

@@ -13,7 +13,7 @@ const notices = useNotices()
 </script>
 
 <template>
-  <div v-if="reason !== ''" class="lock" data-testid="editor-lock">
+  <div v-if="reason !== ''" class="lock">
     <p class="small">{{ reason }}</p>
     <button v-if="canFinish" class="button" type="button" @click="notices.attempt(editor.finishAndEdit)">
       {{ t('editor.finishAndEdit') }}

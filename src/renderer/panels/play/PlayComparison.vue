@@ -49,7 +49,7 @@ const sides = computed(() => {
 </script>
 
 <template>
-  <BoardComparison v-slot="{ side }" data-testid="play-comparison" :rules="view.play" :sides="sides">
+  <BoardComparison v-slot="{ side }" :rules="view.play" :sides="sides">
     <p v-if="side.sentence" class="sentence">{{ side.sentence[currentLanguage] }}</p>
     <template v-else>
       <div v-if="side.made">

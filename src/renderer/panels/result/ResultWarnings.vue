@@ -7,7 +7,7 @@ defineProps<{ warnings: readonly CatalogueText[] }>()
 </script>
 
 <template>
-  <p v-for="(warning, i) in warnings" :key="i" class="warning" data-testid="result-warning">
+  <p v-for="(warning, i) in warnings" :key="i" class="warning">
     {{ localize(warning) }}
   </p>
 </template>

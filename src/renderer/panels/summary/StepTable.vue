@@ -33,7 +33,7 @@ const table = computed(() => stepTable(steps, protocol, currentLanguage.value))
               <template v-else>{{ cell }}</template>
             </td>
           </tr>
-          <tr v-if="reason" data-testid="step-reason" @click="emit('seek', atUs)">
+          <tr v-if="reason" @click="emit('seek', atUs)">
             <td :colspan="buttonColumn" />
             <td class="reason" :colspan="cells.length - buttonColumn">{{ reason }}</td>
           </tr>

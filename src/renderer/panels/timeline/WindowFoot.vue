@@ -68,7 +68,7 @@ const foldLabel = computed(() => {
       <DebugMenu v-if="navigation.runAccess !== 'guided'" :label="t('timeline.debug')" />
     </span>
     <p class="legend soft">
-      <span data-testid="window-legend">{{ sentences.join(t('text.sentenceSeparator')) }}</span>
+      <span>{{ sentences.join(t('text.sentenceSeparator')) }}</span>
       <button
         v-if="foldableCount > 0 || view.showsAllMessages"
         class="fold"

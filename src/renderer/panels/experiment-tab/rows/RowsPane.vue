@@ -237,7 +237,7 @@ function toggleDetails(): void {
         </button>
       </div>
     </div>
-    <div v-if="detailsAreOpen" ref="details" class="details" data-testid="comparison-details">
+    <div v-if="detailsAreOpen" ref="details" class="details">
       <section v-if="conclusion !== null">
         <h2>{{ t('comparison.findings') }}</h2>
         <ul>

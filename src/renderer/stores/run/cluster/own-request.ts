@@ -122,5 +122,5 @@ export const useOwnRequest = defineStore('own-request', () => {
     )
   }
 
-  return { all, latest, current, issued, isBusy, openClients, shownClients }
+  return { all, latest, current, isBusy, openClients, shownClients }
 })
