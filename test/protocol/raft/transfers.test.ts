@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import { protocols } from '../../../src/core/protocol/registry.ts'
+import { randomPlay } from '../reasons/random-play.ts'
 import { electionUs, RaftCluster } from './raft-cluster.ts'
 
 function transferTarget(cluster: RaftCluster, node = 'n1'): string | null {
@@ -36,6 +38,23 @@ describe('leadership transfer', () => {
       expect(cluster.state('n1').role).toBe('leader')
       expect(transferTarget(cluster)).toBeNull()
     }
+  })
+
+  it('a new candidate gives the transfer as its reason after TimeoutNow, and its timeout otherwise', () => {
+    const board = {
+      sizes: [3],
+      workload: 'register',
+      configs: [{ preVote: false, checkQuorum: false }],
+      operations: [{ f: 'read', key: 'x' }],
+      commands: ['n2', 'n3'].map((to) => ({ kind: 'transferLeadership', to })),
+      moveCount: 400,
+    }
+    const raft = protocols.find(({ id }) => id === 'raft')!
+    const reasons = randomPlay(raft, board, 1)
+      .moves.flat()
+      .filter(({ before, after }) => after.role === 'candidate' && after.term > before.term)
+      .map(({ input, reasons }) => `${input.message?.type ?? input.timer}: ${reasons.at(-1)!.id}`)
+    expect(new Set(reasons)).toEqual(new Set(['election: electionBegins', 'TimeoutNow: leadOffered']))
   })
 
   /** Returns a cluster in which the leader n1 has begun a transfer to the isolated n3. */

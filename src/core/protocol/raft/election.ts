@@ -87,7 +87,7 @@ export function becomePreCandidate(node: RaftNode): void {
 export function becomeCandidate(node: RaftNode, transfer: boolean): void {
   assert(node.role !== 'leader', `${node.self} wants votes although it is the leader of term ${node.term}.`)
   raiseTerm(node, node.term + 1, node.self, 'campaign')
-  node.say?.('electionBegins', { term: node.term })
+  node.say?.(transfer ? 'leadOffered' : 'electionBegins', { term: node.term })
   beginCampaign(node, 'candidate')
   persistHardState(node, { vote: node.term })
   const { index, term } = lastPosition(node)

@@ -35,6 +35,7 @@ export const reasons = {
   rivalLeader: [],
   // Elections.
   electionBegins: ['timeout'],
+  leadOffered: [],
   notElectable: [],
   voteGranted: ['one-vote'],
   alreadyVoted: ['one-vote'],
