@@ -669,6 +669,14 @@ describe('The two curves', () => {
     expect(chart.bars.map(({ fault }) => fault.ids)).toEqual([['f1', 'f2', 'f3']])
   })
 
+  test('do not count the bar of the interventions among the faults of a shared row', () => {
+    const label = 'A name that is too long for its room'.repeat(3)
+    const moves = fault(3, 1_000, { label, marks: [{ atUs: 1e6, label }] })
+    const faults = [fault(1, 1_000, { label }), fault(2, 1_000, { label: `${label}!` }), moves]
+    const { texts } = curvesOf({}, { nowUs: 8e6, height: 100, sharesFaultRow: true }, { faults })
+    expect(texts.filter((text) => /^\d faults/.test(text))).toEqual(['2 faults'])
+  })
+
   test('name each fault of a shared row over its own bar, and over no other', () => {
     const faults = [1, 2, 3].map((i) =>
       fault(i, 2_000 * i, { label: `Cut ${i}${' isolating a node'.repeat(3)}` }),

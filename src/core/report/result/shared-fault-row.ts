@@ -120,9 +120,11 @@ function names(
       ? Math.min(from, Math.max(before.until, before.from + nameWidthMin) + gap)
       : frame.left
     const right = begun.find((other) => other.from > until)?.from ?? frame.right
+    // The interventions share a bar, which is no fault.
+    const faultCount = own.filter(({ fault }) => fault.marks === undefined).length
     const short =
       own.length > 1
-        ? [frame.text('terminal.faults', { count: own.length })]
+        ? [frame.text('terminal.faults', { count: faultCount })]
         : [right - from - gap, until - from].map((room) => fitText(all, Math.max(nameWidthMin, room), font))
     for (const text of [all, ...short]) {
       const width = textWidth(text, font)
