@@ -66,10 +66,12 @@ test.runIf(isSoak)(
 
     await attempt('repaired')
     await expect(picture).toContainText(
-      /attempt 1 · live.*my log is empty.*attempt 2 · live.*Repaired.*Other ways/,
+      /attempt 1 · live.*my log is empty.*attempt 2 · live.*Repaired.*Other repairs/,
     )
+    await expect(app.getByTestId('goals')).toBeVisible()
     await user.button('happened.openRun').first().click()
     await expect(user.topology).toBeVisible()
+    await expect(app.getByTestId('goals')).toHaveCount(0)
     await user.button('happened.back').click()
     await expect(picture).toContainText(t('happened.title.passed'))
 

@@ -187,14 +187,16 @@ describe('the report of an incident', () => {
   test('of a student who was right at once has the harmful way in full, and is the same from an excerpt', async () => {
     const text = await report({ repair: passed })
     expect(passed.excerpt).toBeDefined()
-    expect(text).toMatch(/Another way · simulated[^]*confirmed writes lost[^]*my log is empty[^]*Other ways/)
+    expect(text).toMatch(
+      /Another repair · simulated[^]*confirmed writes lost[^]*my log is empty[^]*Other repairs/,
+    )
     expect(text).toBe(await report({ repair: submittedRecording(right) }))
   })
 
   test('has no sentence of the author’s for an attempt that took another route', async () => {
     const detour = simulateWay(step, [...rightWay.actions, ...rightWay.actions])
     const ownPart = async (repair: SubmittedRun): Promise<string> =>
-      (await report({ repair })).split('Another way')[0]!
+      (await report({ repair })).split('Another repair')[0]!
     const sentence = rightWay.text.en.split('}').at(-1)!
     expect(await ownPart(passed)).toContain(sentence)
     expect(await ownPart(submittedRecording(detour, step))).not.toContain(sentence)

@@ -6,16 +6,24 @@ import { canonicalJson } from '../../base/canonical-json.ts'
 import type { Fault, FaultAction } from '../../model/fault.ts'
 import type { Intervention } from '../../model/intervention.ts'
 import type { TraceEvent } from '../../trace/event.ts'
+import { isObservable } from '../incident/observed-event.ts'
 import type { ExperimentStep } from '../lab.ts'
 
 export interface Staging {
   readonly faults: readonly Fault[]
   readonly deeds: readonly Intervention[]
+  /** In an incident, all interventions that the operator does not see are staging, such as the reads that check the data. */
+  readonly isIncident: boolean
 }
 
-export function stagingOf({ experiment: { faults, deeds = [] }, staging = [] }: ExperimentStep): Staging {
+export function stagingOf({ experiment, staging = [], incident }: ExperimentStep): Staging {
+  const { faults, deeds = [] } = experiment
   const isStaged = ({ kind }: { readonly kind: string }): boolean => staging.includes(kind)
-  return { faults: faults.filter(isStaged), deeds: deeds.filter(isStaged) }
+  return {
+    faults: faults.filter(isStaged),
+    deeds: deeds.filter(isStaged),
+    isIncident: incident !== undefined,
+  }
 }
 
 export function isStagedFault({ faults }: Pick<Staging, 'faults'>, action: FaultAction): boolean {
@@ -26,7 +34,10 @@ export function isStagedFault({ faults }: Pick<Staging, 'faults'>, action: Fault
  * The events that begin or end a part of the staging. A live run makes a move a moment after its time, so
  * its event is the first like it from then on.
  */
-export function stagedAmong({ faults, deeds }: Staging, events: readonly TraceEvent[]): TraceEvent[] {
+export function stagedAmong(
+  { faults, deeds, isIncident }: Staging,
+  events: readonly TraceEvent[],
+): TraceEvent[] {
   const [dueFaults, dueDeeds] = [[...faults], [...deeds]]
   const faultIds = new Set<string>()
   const staged: TraceEvent[] = []
@@ -37,7 +48,8 @@ export function stagedAmong({ faults, deeds }: Staging, events: readonly TraceEv
         faultIds.add(event.fault)
     const isStaged =
       event.kind === 'intervened'
-        ? take(dueDeeds, (deed) => isDue(deed) && deed.kind === event.deed.kind)
+        ? (isIncident && !isObservable(event.deed)) ||
+          take(dueDeeds, (deed) => isDue(deed) && deed.kind === event.deed.kind)
         : (event.kind === 'injected' || event.kind === 'healed') && faultIds.has(event.fault)
     if (isStaged) staged.push(event)
   }

@@ -125,7 +125,7 @@ function isNormalWork({ experiment }: ExperimentStep, action: FaultAction): bool
 }
 
 function withoutScriptedMoves({ experiment }: ExperimentStep, events: readonly TraceEvent[]): TraceEvent[] {
-  const scripted = stagedAmong({ faults: [], deeds: experiment.deeds ?? [] }, events)
+  const scripted = stagedAmong({ faults: [], deeds: experiment.deeds ?? [], isIncident: false }, events)
   return events.filter((event) => !scripted.includes(event))
 }
 

@@ -193,7 +193,7 @@ export function useHeading(): ComputedRef<Heading> {
     const { symptom } = onCall
     if (symptom !== null && (own === null || workbench.nowUs - own.untilUs > onCallUs)) {
       const topic = { kind: 'symptom', sinceUs: workbench.nowUs - onCallUs } as const
-      return { id: 'symptom', title: titleOf(symptom), topic }
+      return { id: 'symptom', title: localize(symptom, { fullStop: false, shortTimes: true }), topic }
     }
     const isOwnOutdated =
       wait.value?.isOwn === false && workbench.nowUs - (own?.untilUs ?? 0) > 2 * newsUs.value

@@ -167,7 +167,7 @@ watchEffect(() => {
 watchEffect((onCleanup) => {
   const isOrdinary = view.value !== null && experiment.value!.incident === undefined
   labs.offered = isOrdinary ? offeredMoves(experiment.value!) : null
-  labs.staging = isOrdinary ? stagingOf(experiment.value!) : null
+  labs.staging = view.value && stagingOf(experiment.value!)
   onCleanup(() => (labs.offered = labs.staging = null))
 })
 /** The step whose code is on the board, which takes the place of the text. */

@@ -5,6 +5,7 @@ import type { AppApi } from '../../../../src/contract/channels.ts'
 import type { RunDetail } from '../../../../src/contract/run.ts'
 import type { MessageMark } from '../../../../src/contract/session.ts'
 import { checkRun } from '../../../../src/core/experiment/run-checker.ts'
+import { stagedAmong, stagingOf } from '../../../../src/core/lab/display/staging.ts'
 import { isIncidentStep } from '../../../../src/core/lab/incident/incident.ts'
 import { SimulatedAttempt } from '../../../../src/core/lab/incident/simulate-way.ts'
 import type { DiskQuery } from '../../../../src/core/model/display/disk-table.ts'
@@ -337,4 +338,13 @@ test('the page gets the changes of members and the last event, but no disk fault
     [],
     [],
   ])
+})
+
+test('a revealed attempt draws its faults and the student’s moves, but not the lab’s own reads and setup', () => {
+  const staged = stagedAmong(stagingOf(step), events)
+  const drawn = events.flatMap((event) =>
+    event.kind === 'intervened' && !staged.includes(event) ? event.deed : [],
+  )
+  expect(new Set(kindsOf(staged))).toEqual(new Set(['intervened']))
+  expect(drawn).toMatchObject([{ kind: 'operate' }, ownRequest])
 })

@@ -31,8 +31,11 @@ const notices = useNotices()
 
 const account = computed(() => happened.account.data.value)
 const isRevealed = computed(() => labs.progress.passed.includes(incident.id) || Boolean(account.value?.cause))
+/** They belong to the attempt that counts, and would be read as those of an opened run. */
 const goals = computed(() =>
-  (account.value?.goals ?? []).map(({ state, lead, detail }) => ({ state, title: lead, detail })),
+  happened.openRunId.value === null
+    ? (account.value?.goals ?? []).map(({ state, lead, detail }) => ({ state, title: lead, detail }))
+    : [],
 )
 const { data: protocols } = useQuery('plays.list', () => [])
 const plays = computed(() => {
