@@ -88,13 +88,18 @@ export function violationsOf(
   { rules, trace }: { readonly rules: BoardRules; readonly trace: Trace | TraceMonitor },
   checks: readonly string[] | null = null,
 ): Violation[] {
-  return checkTrace({ ...checkSetup(rules.experiment), checks }, trace).flatMap((verdict): Violation | [] => {
+  const setup = checkSetup(rules.experiment)
+  // Eventual consistency allows a stale read until the cluster has settled.
+  const missed = textFor(
+    setup.consistency === 'eventual' ? 'puzzle.missedWrite.settled' : 'puzzle.missedWrite',
+  )
+  return checkTrace({ ...setup, checks }, trace).flatMap((verdict): Violation | [] => {
     if (verdict.answer !== 'illegal') return []
     if (verdict.kind === 'exception' && verdict.check !== 'exception')
       return { check: verdict.check, sentence: verdict.sentence, hasThrown: true }
     // Only final reads tell a lost write from a stale read, and a play has none.
     const isMissed = verdict.kind === 'lost-write' || verdict.kind === 'stale-read'
-    return { check: verdict.check, sentence: isMissed ? textFor('puzzle.missedWrite') : verdict.sentence }
+    return { check: verdict.check, sentence: isMissed ? missed : verdict.sentence }
   })
 }
 

@@ -6,6 +6,7 @@ import { importedLine, joinBundle } from '../../../src/core/code/bundle.ts'
 import { withEngine } from '../../../src/core/code/engine.ts'
 import { checkExperiment } from '../../../src/core/experiment/check-experiment.ts'
 import { codeExperiment } from '../../../src/core/experiment/code-experiment.ts'
+import { settleMove } from '../../../src/core/lab/board/code-board.ts'
 import { loadMarkedSandbox, loadSandbox } from '../../../src/drivers/code/load-code.ts'
 import { breadth } from '../../soak.ts'
 import { counterexampleOf } from './counterexample.ts'
@@ -136,4 +137,21 @@ export default defineProtocol({
 })`
   const { text } = await counterexampleOf(source)
   expect(text).toMatch(/n1: machine\.data\.b=(\d+)$[^]*n1: machine\.data\.b \1 → deleted$/m)
+})
+
+test.each([
+  ['eventual', 'puzzle.missedWrite.settled'],
+  ['strong', 'puzzle.missedWrite'],
+])('A read that misses a write is explained by the rule of %s consistency', async (consistency, key) => {
+  const play = await playOf(`import { defineProtocol } from 'faultline'
+export default defineProtocol({
+  name: 'mine', workload: 'counter', nodes: [1], faults: [], consistency: '${consistency}',
+  init: () => ({}),
+  onRequest: (ctx, state, request) => ctx.reply(request, request.f === 'read' ? 0 : null),
+})`)
+  const requests = Object.entries(play.play.rules.requests)
+  const request = (f: string): string =>
+    `request ${requests.find(([, { operation }]) => operation.f === f)![0]} n1`
+  for (const move of [request('increment'), settleMove, request('read')]) play.take(move)
+  expect(play.violations()).toMatchObject([{ check: 'counter', sentence: { key } }])
 })
