@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs'
+import { labFormat } from '../../src/core/lab/lab.ts'
 import { t } from '../e2e/screen-text.ts'
 import { test, type App } from './harness/app.ts'
 import { expect } from './harness/expect.ts'
@@ -30,4 +32,22 @@ test('A test goes on while the student leaves its step and lab, and the next ste
   await app.locator('[data-lab=write-abd]').click()
   await app.locator('[data-step=programming]').first().click()
   await expect(outcome).toContainText('violates')
+})
+
+test('A test that passes closes the board, so that the way to the next step is in sight', async ({
+  app,
+  host,
+}) => {
+  const user = new User(app)
+  const solution = readFileSync('resources/labs/write-raft/solution.ts', 'utf8')
+  await host.request('labs.saveCode', { id: 'write-raft', format: labFormat }, 'replicate', solution)
+  await app.goto('#lab=write-raft')
+  await app.locator('[data-step=prediction]').click()
+  await app.locator('[data-option=partition]').click()
+  await user.button('labs.next').click()
+  await user.button('codeBoard.emptyBoard').click()
+  await expect(user.button('labs.next')).toBeHidden()
+  await user.button('code.saveAndTest').click()
+  await expect(app.getByTestId('lab-panel')).toContainText(t('program.passed'))
+  await expect(user.button('labs.next')).toBeVisible()
 })

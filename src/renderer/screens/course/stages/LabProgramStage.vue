@@ -41,7 +41,10 @@ const problems = computed(() => {
 
 async function test(): Promise<void> {
   const outcome = await runTest()
-  if (outcome?.kind === 'tested') await showFailure(outcome)
+  if (outcome?.kind !== 'tested') return
+  // The board covers the task, whose panel leads on to the next step.
+  if (outcome.verdict === 'ok') hasBoard.value = false
+  else await showFailure(outcome)
 }
 
 async function showFailure({ run, first }: CodeTestResult): Promise<void> {
