@@ -202,7 +202,8 @@ const ClockText = (): string => clockText(workbench.readoutUs)
 
 /* A narrow row shows only the icons; screen readers still get the labels. */
 @container (width < 1000px) {
-  .main :deep(.button) {
+  .main :deep(.button),
+  .transport:has(.targeted) :deep(.button) {
     padding-inline: 5px;
   }
 
