@@ -213,7 +213,9 @@ test.runIf(isSoak)(
   async ({ app }) => {
     const user = await open(app, 'find-the-planted-bug', 'all')
     await app.locator('[data-step=explanation]').click()
-    await expect(app.getByRole('main')).toContainText(t('labs.explanationLocked', { steps: '3, 4, 5' }))
+    await expect(app.getByRole('main')).toContainText(
+      t('labs.explanationLocked', { steps: '3, 4, 5', count: 3 }),
+    )
     await expect(app.getByRole('main')).not.toContainText('fsync')
     await app.locator('[data-step=experiment]').click()
     // A click on Finish would race with the power cut at 4 s.

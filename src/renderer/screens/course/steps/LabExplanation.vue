@@ -45,7 +45,9 @@ const readsAnyway = ref(false)
 
 <template>
   <div v-if="pending.length > 0">
-    <p class="soft note">{{ t('labs.explanationLocked', { steps: commaList(pending) }) }}</p>
+    <p class="soft note">
+      {{ t('labs.explanationLocked', { steps: commaList(pending), count: pending.length }) }}
+    </p>
     <LabSubmitForm v-if="isLast" :lab="lab" />
   </div>
   <div v-else-if="toRepeat !== -1 && !readsAnyway">
