@@ -21,6 +21,12 @@ export function compareTimes(a: Stamp, b: Stamp): number {
   return a.time !== b.time ? a.time - b.time : a.tick - b.tick
 }
 
+/** The clock's reading in groups of three digits, such as `5 313 000`. A hybrid clock's logical part makes it a pair. */
+export function stampText({ time, tick }: Stamp): string {
+  const reading = String(Math.round(time)).replace(/\B(?=(\d{3})+$)/g, '\u00a0')
+  return tick === 0 ? reading : `(${reading}, ${tick})`
+}
+
 /** Last-writer-wins register: the write with the highest timestamp wins (Shapiro et al. 2011, 3.2.1). */
 export interface LwwRegister {
   readonly value: Json

@@ -1,5 +1,6 @@
 /** Multi-primary replication on disk: each node's replica of each key, with the updates that it contains. */
 import { textFor } from '../../text/catalogue-text.ts'
+import { stampText } from '../../model/crdt/lww-register.ts'
 import { versionsOf } from '../../model/crdt/mv-register.ts'
 import { keyLayout, siblingsLook, writesOneOf } from '../_parts/on-disk/key-layout.ts'
 import { displayValue, shortVector } from './describe.ts'
@@ -20,6 +21,11 @@ export const disk = keyLayout({
       return {
         ...siblingsLook(texts, shortVector(seen), cellLengthMax),
         ...(isLongSet && { text: textFor('onDisk.items', { count: values.length }) }),
+        // Last writer wins decides by the timestamp. The status still has the version vector.
+        ...(data.kind === 'register' &&
+          data.written !== null && {
+            note: textFor('multi-primary.timestamp', { timestamp: stampText(data.written.stamp) }),
+          }),
         identity: texts.join(' | '),
         holds: (request) => writesOneOf(request, key, values),
       }

@@ -1,5 +1,6 @@
 import { canonicalJson } from '../../base/canonical-json.ts'
 import { unreachable } from '../../base/unreachable.ts'
+import { stampText } from '../../model/crdt/lww-register.ts'
 import type { Note } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
@@ -15,8 +16,13 @@ export function explain(fact: Note, node: NodeId): CatalogueText | null {
     case 'restored':
       if (note.isNew) return textFor('multi-primary.note.new', { node, actor: note.actor })
       return textFor('multi-primary.note.restored', { node, actor: note.actor, keys: note.keys })
-    case 'updated':
-      return textFor('multi-primary.note.updated', { node, key: note.key, update: intentText(note.intent) })
+    case 'updated': {
+      const { key, intent } = note
+      const update = intentText(intent)
+      return intent.kind === 'write'
+        ? textFor('multi-primary.note.written', { node, key, update, timestamp: stampText(intent.stamp) })
+        : textFor('multi-primary.note.updated', { node, key, update })
+    }
     case 'overwritten':
       return textFor(`multi-primary.note.${note.isConcurrent ? 'concurrent' : 'skewed'}`, {
         key: note.key,
