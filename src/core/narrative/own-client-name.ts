@@ -21,7 +21,7 @@ export function clientList(clients: readonly string[]): CatalogueText | string {
  */
 export function withOwnClientNamed(
   { key, values }: CatalogueText,
-  mayBeClient = (name: string): boolean => name === 'client',
+  mayBeClient = (name: string): boolean => ['client', 'reader', 'writer'].includes(name),
 ): CatalogueText {
   const named = Object.entries(values).map(([name, value]) => {
     if (typeof value === 'object') return [name, withOwnClientNamed(value, mayBeClient)] as const

@@ -7,7 +7,7 @@ import type { Measures } from '../../measure/measures.ts'
 import type { DiskTable, Subject } from '../../model/display/disk-table.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import { earlyUsMax } from '../../moves/recorded.ts'
-import { clientList } from '../../narrative/own-client-name.ts'
+import { clientList, withOwnClientNamed } from '../../narrative/own-client-name.ts'
 import type { RunNarrative } from '../../narrative/run-summary.ts'
 import { endUs } from '../../narrative/summary-violations.ts'
 import type { RunMoment } from '../../replay/segment.ts'
@@ -92,9 +92,9 @@ function counterexampleMoments({ moments, contradiction }: Narrated, healedUs: n
     ({ tag, atUs }) => tag === null && atUs === contradictedUs && atUs < healedUs,
   )
   return [...answers, ...causes, ...contradicted.slice(-1)].map(({ atUs, sentence, tag, nodes }) => ({
-    title: atUs < healedUs ? sentence : textFor('steps.picture.after', { sentence }),
+    title: withOwnClientNamed(atUs < healedUs ? sentence : textFor('steps.picture.after', { sentence })),
     eventUs: atUs,
-    anomaly: tag === 'seen' ? (lines[0] ?? null) : null,
+    anomaly: tag === 'seen' && lines[0] !== undefined ? withOwnClientNamed(lines[0]) : null,
     nodes,
     names: [...Object.values(sentence.values).filter((value) => typeof value === 'string'), ...keys],
   }))

@@ -1,4 +1,5 @@
 import type { StepGoal } from '../../../../core/lab/display/step-goals.ts'
+import { withOwnClientNamed } from '../../../../core/narrative/own-client-name.ts'
 import { currentLanguage, localize } from '../../../kit/text/text.ts'
 
 /** A line of a step's list of goals, in the user's language. */
@@ -17,7 +18,7 @@ export function localizedGoal({ state, title, label, detail, evidence, help }: S
   return {
     state,
     title: label?.[currentLanguage.value] ?? localize(title),
-    detail: shown === null ? undefined : localize(shown),
+    detail: shown === null ? undefined : localize(withOwnClientNamed(shown), { initial: 'upper' }),
     help: help?.[currentLanguage.value],
   }
 }
