@@ -174,7 +174,7 @@ test('The scale turns times and lanes into pixels and back', () => {
 })
 
 describe('The timeline highlights of a verdict', () => {
-  test('contain its counterexample, the blocked operation, and its order with non-decreasing times', () => {
+  test('contain its counterexample, the blocked operation, and its order', () => {
     const operations = [operation(0, { return: 100 }), operation(1, {}), operation(2, {})]
     const witness = { ...noWitness, operations: [2], order: [1, 0, 2, 9], blocked: 1 }
     const sentence = { key: 'x', values: {} }
@@ -182,8 +182,32 @@ describe('The timeline highlights of a verdict', () => {
     expect(marks.counterexample).toEqual([1, 2])
     expect(marks.blocked).toBe(1)
     expect([...marks.order]).toEqual([1, 0, 2])
-    expect([...marks.pointTimes]).toEqual([10, 10, 20])
     expect(marksOf(null, operations).counterexample).toEqual([])
+  })
+
+  const marksFor = (order: number[], operations: RecordedOperation[]) =>
+    marksOf(
+      { check: 'any', answer: 'ok', sentence: { key: 'x', values: {} }, witness: { ...noWitness, order } },
+      operations,
+    )
+
+  test('put the points of concurrent operations inside their bars, each after the one before', () => {
+    const operations = [
+      operation(0, { return: Infinity }),
+      operation(1, { return: 60 }),
+      operation(2, { return: 70 }),
+    ]
+    const order = [2, 0, 1]
+    const { pointTimes } = marksFor(order, operations)
+    for (const [i, index] of order.entries()) {
+      expect(pointTimes[i]).toBeGreaterThan(Math.max(operations[index]!.call, pointTimes[i - 1] ?? 0))
+      expect(pointTimes[i]).toBeLessThan(operations[index]!.return)
+    }
+  })
+
+  test('have no linearization points for an order that ignores real time', () => {
+    const marks = marksFor([1, 0], [operation(0, {}), operation(1, {})])
+    expect([...marks.order, ...marks.pointTimes]).toEqual([])
   })
 })
 

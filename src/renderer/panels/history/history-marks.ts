@@ -1,4 +1,3 @@
-import { linearizationPoints } from '../../../core/check/linearizable/linearization-points.ts'
 import type { RecordedOperation } from '../../../core/history/recorded-history.ts'
 import type { CycleEdge, Verdict, Witness } from '../../../core/model/verdict.ts'
 
@@ -9,7 +8,7 @@ export interface HistoryMarks {
   readonly counterexampleSet: ReadonlySet<number>
   /** The operation that no order can explain, or null. */
   readonly blocked: number | null
-  /** A valid order: its operations and their non-decreasing linearization points. */
+  /** A valid order that respects real time: its operations and their non-decreasing linearization points. */
   readonly order: Int32Array
   readonly pointTimes: Float64Array
   readonly cycle: readonly CycleEdge[]
@@ -35,14 +34,32 @@ export function marksOf(verdict: Verdict | null, operations: readonly RecordedOp
     (index) => operations[index] !== undefined,
   )
   const loadedOrder = order.filter((index) => operations[index] !== undefined)
+  const points = drawnPoints(loadedOrder.map((index) => operations[index]!))
   return {
     counterexample,
     counterexampleSet: new Set(counterexample),
     blocked: blocked !== undefined && operations[blocked] !== undefined ? blocked : null,
-    order: Int32Array.from(loadedOrder),
-    pointTimes: Float64Array.from(linearizationPoints(loadedOrder.map((index) => operations[index]!))),
+    order: Int32Array.from(points === null ? [] : loadedOrder),
+    pointTimes: points ?? new Float64Array(),
     cycle: cycle.filter(({ from, to }) => operations[from] !== undefined && operations[to] !== undefined),
   }
+}
+
+/**
+ * A linearization point in each bar. Each takes a third of the time that is left to it, so that the order can be read
+ * from left to right. Null if the order ignores real time, as a sequentially consistent or a serial one may.
+ */
+function drawnPoints(order: readonly RecordedOperation[]): Float64Array | null {
+  const latest = new Float64Array(order.length)
+  for (let i = order.length - 1; i >= 0; i--)
+    latest[i] = Math.min(order[i]!.return, latest[i + 1] ?? Infinity)
+  const points = new Float64Array(order.length)
+  for (const [i, { call }] of order.entries()) {
+    const earliest = Math.max(call, points[i - 1] ?? -Infinity)
+    if (earliest > latest[i]!) return null
+    points[i] = Number.isFinite(latest[i]) ? earliest + (latest[i]! - earliest) / 3 : earliest
+  }
+  return points
 }
 
 function counterexampleIndexes({ operations, blocked, cycle = [] }: Witness): number[] {
