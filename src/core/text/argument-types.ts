@@ -2,6 +2,7 @@
  * The types that a message can declare for an argument, as in `{reason, key}`. Traces and run files hold such values
  * as plain strings, and a run's fingerprint covers them, so the type is in the message and not in the value.
  */
+import { hasMessage } from './catalogue.ts'
 import { textFor, type CatalogueText } from './catalogue-text.ts'
 
 /** Converts a value to the text to print. `digits` is the precision of seconds under the style `shortTimes`, else null. */
@@ -27,6 +28,8 @@ export const argumentTypes: { readonly [name: string]: ArgumentType } = {
     digits !== null && /^\d{4,}$/.test(value)
       ? textFor('text.seconds', { value: Number((Number(value) / 1000).toPrecision(2)) })
       : textFor('text.milliseconds', { value }),
+  /** The id of an isolation level. The common levels have a translated name. */
+  level: (value) => (hasMessage(`isolation.level.${value}`) ? textFor(`isolation.level.${value}`) : value),
   /** Transaction ids. */
   txid: txidText,
   /** The name of a checked object, from `objectName`. Counters are named c1, c2, … like clients, and get a label. */

@@ -146,3 +146,12 @@ test.each([
 test('Chinese has no space after a quoted value', () => {
   expect(formatText(textFor('comparison.scope', { names: '“异步”' }), 'zh-CN')).toBe('在“异步”时')
 })
+
+test.each([
+  ['snapshot-isolation', 'zh-CN', '快照隔离成立'],
+  ['snapshot-isolation', 'en', 'snapshot-isolation holds'],
+  ['monotonic-view', 'zh-CN', 'monotonic-view 成立'],
+] as const)('the isolation level %s in %s begins a verdict with “%s”', (level, language, start) => {
+  const text = formatText(textFor('isolation.ok', { level, count: 4, reads: 5 }), language)
+  expect(text.slice(0, start.length)).toBe(start)
+})
