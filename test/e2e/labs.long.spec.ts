@@ -121,6 +121,7 @@ test(
     await expect(timeline).toBeVisible()
     await app.getByTestId('history-is-legal').click()
     await expect(feedbackOf(app)).toHaveText(t('labHistory.notLegal'))
+    await expect(app.getByTestId('why-wrong')).toContainText('after the write of 2 has returned')
     // The stale read is the last operation of the third process.
     for (const key of ['ArrowDown', 'ArrowDown', 'ArrowDown', 'End', 'Enter']) await timeline.press(key)
     await expect(feedbackOf(app)).toHaveText(t('labs.right'))

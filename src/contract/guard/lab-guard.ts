@@ -430,6 +430,7 @@ const plainStep = v.variant(
       ),
       correct: v.exactOptional(correctHistoryAnswer),
       why: v.exactOptional(localised),
+      wrongAnswers: v.exactOptional(list(record({ answer: correctHistoryAnswer, why: localised }), 100)),
     }),
     record({ kind: v.literal('free-text'), id, points, question: localised, ...illustration, ...aboutRun }),
     observation,

@@ -260,7 +260,14 @@ export interface HistoryStep {
   readonly correct?: typeof legalHistory | readonly number[]
   /** Shown once the step is passed. */
   readonly why?: LocalizedText
+  /** From format 9 on: the reasons that are shown after these answers. */
+  readonly wrongAnswers?: readonly WrongHistoryAnswer[]
   readonly hint: LocalizedText
+}
+
+export interface WrongHistoryAnswer {
+  readonly answer: typeof legalHistory | readonly number[]
+  readonly why: LocalizedText
 }
 
 /** A condition on a recorded run. */

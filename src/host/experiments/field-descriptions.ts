@@ -237,7 +237,8 @@ export const labFields: Descriptions = {
     sample: 'A history of resources/histories/samples.json, in place of a file.',
     model: 'As in faultline check, like check, level and initial.',
     correct: "By default, any operation of the checker's counterexample.",
-    why: 'Shown once the step is passed.',
+    why: 'Shown once the step is passed, in place of the checker’s verdict.',
+    wrongAnswers: 'From format 9 on. Each why is shown to a student who gives one of the answers beside it.',
   },
   programming: {
     seeds:

@@ -46,6 +46,22 @@ export function isCorrectAnswer({ correct }: HistoryStep, history: LabHistory, a
 }
 
 /**
+ * A checker cites a cycle together with the operations that wrote its values. A student who is told that one of those is
+ * the wrong answer must not then see it marked.
+ */
+export function withMarkedOperations(step: HistoryStep, history: LabHistory): LabHistory {
+  const verdicts = history.verdicts.map((verdict) => {
+    const { cycle, operations } = verdict.witness
+    if (cycle === undefined) return verdict
+    const marked = operations.filter(
+      (index) => cycle.some(({ from }) => from === index) || isCorrectAnswer(step, history, index),
+    )
+    return { ...verdict, witness: { ...verdict.witness, operations: marked } }
+  })
+  return { ...history, verdicts }
+}
+
+/**
  * The operations that a checker cites and that the student can see. The shrunk set counts too, even where the
  * explanation uses other operations: it is a counterexample, and earlier releases cited it.
  */
@@ -69,7 +85,10 @@ export async function historyProblem(step: HistoryStep, stepPath: string): Promi
     if (error instanceof UserError) return problemAt(stepPath, error.sentence)
     throw error
   }
-  const { correct } = step
+  return keyProblem(step, history, stepPath) ?? reasonsProblem(step, history, stepPath)
+}
+
+function keyProblem({ correct }: HistoryStep, history: LabHistory, stepPath: string): CatalogueText | null {
   const violated = history.verdicts.find(({ answer }) => answer === 'illegal')
   const undecided = history.verdicts.find(({ answer }) => answer === 'unknown')
   if (violated === undefined && undecided !== undefined)
@@ -93,4 +112,17 @@ export async function historyProblem(step: HistoryStep, stepPath: string): Promi
     `${stepPath}.correct`,
     textFor('labFile.answerMissesCounterexample', { cited: cited.join(', ') }),
   )
+}
+
+function reasonsProblem(step: HistoryStep, history: LabHistory, stepPath: string): CatalogueText | null {
+  const last = history.operations.length - 1
+  for (const [position, { answer }] of (step.wrongAnswers ?? []).entries()) {
+    const path = `${stepPath}.wrongAnswers[${position}].answer`
+    if (answer !== legalHistory && answer.some((index) => index > last))
+      return problemAt(path, textFor('labFile.indexOutOfRange', { last }))
+    const accepted = [answer].flat().find((one) => isCorrectAnswer(step, history, one))
+    if (accepted !== undefined)
+      return problemAt(path, textFor('labFile.wrongAnswerAccepted', { answer: accepted }))
+  }
+  return null
 }

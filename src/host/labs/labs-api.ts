@@ -21,7 +21,7 @@ import { answeredStep } from './lab-answers.ts'
 import { withFactsFilledIn, withoutSecrets } from './lab-explanation.ts'
 import { stepFiguresOf } from './lab-figures.ts'
 import { goalsOfStep } from './lab-goals.ts'
-import { isCorrectAnswer, isDecided, checkedHistory } from './lab-history.ts'
+import { isCorrectAnswer, isDecided, checkedHistory, withMarkedOperations } from './lab-history.ts'
 import { checkedSides } from './lab-side-by-side.ts'
 import { submissionFile } from './grading/submission.ts'
 import { recordCheckedRun } from './checked-run.ts'
@@ -135,7 +135,9 @@ function studentApi(
     'labs.history': async (id, stepId) => {
       const { lab, step } = registry.step(id, stepId, ['history'])
       const history = await histories.of(step)
-      return progress.of(lab.id).passed.includes(stepId) ? history : { ...history, verdicts: [] }
+      return progress.of(lab.id).passed.includes(stepId)
+        ? withMarkedOperations(step, history)
+        : { ...history, verdicts: [] }
     },
     'labs.check': async (id, stepId, runId) => {
       const { lab, step } = registry.step(id, stepId, ['experiment'])

@@ -5,7 +5,12 @@ import type { NoteTable } from '../../model/note.ts'
 import { prefixed, problemAt, textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { selectedIn } from '../grading/answers.ts'
-import { displayProblem, laterOpeningProblem, pictureProblem } from './display-problem.ts'
+import {
+  displayProblem,
+  laterOpeningProblem,
+  pictureProblem,
+  wrongAnswersProblem,
+} from './display-problem.ts'
 import { factNames, placeholdersIn, parseFactReference } from '../run/facts.ts'
 import { healProblem } from '../checks/heal-check.ts'
 import { illustrationOf } from '../display/illustration.ts'
@@ -54,10 +59,11 @@ function stepProblem(step: LabStep, lab: Lab, notesOf: NotesOf): CatalogueText |
     case 'story':
     case 'free-text':
     case 'number':
-    case 'history':
     case 'puzzle':
     case 'play':
       return null
+    case 'history':
+      return wrongAnswersProblem(step, lab)
     case 'prediction':
     case 'question':
       return step.position?.isDerived ? null : optionsProblem(step, lab)

@@ -36,11 +36,26 @@ test.each([
   )
 })
 
+const why = { en: 'No.', 'zh-CN': '不对。' }
+
 test.each([
   [{ correct: 'legal' }, /^step\.correct: the history is not legal/],
   [{ check: 'sequential' }, /^step\.correct: the history is legal, expected "legal"/],
   [{ correct: [0] }, /^step\.correct: no operation is in the counterexample, expected one of 1, 2, 3/],
   [{ correct: [3, 4] }, /^step\.correct: expected indexes from 0 to 3/],
+  [
+    { wrongAnswers: [{ answer: [0, 4], why }] },
+    /^step\.wrongAnswers\[0\]\.answer: expected indexes from 0 to 3/,
+  ],
+  [
+    {
+      wrongAnswers: [
+        { answer: 'legal', why },
+        { answer: [0, 3], why },
+      ],
+    },
+    /^step\.wrongAnswers\[1\]\.answer: 3 is a correct answer/,
+  ],
   [{ model: 'regster' }, /^step: .*regster.*register/],
   [{ check: 'serial' }, /^step: .*serial.*sequential/],
 ] as const)('a history step with %j is rejected', async (change, message) => {

@@ -40,7 +40,12 @@ const opened = computed(() => ({
 const view = provideHistory(reactive({ operations, verdicts, opened, phase: 'done' as const }))
 
 const lastAnswer = computed(() => labs.progress.answers[step.id]?.last)
-const selected = computed(() => operationName(view.focused))
+/** Once the step is passed, only the button of the accepted answer remains. */
+const isLegal = computed(() => isPassed.value && lastAnswer.value === legalHistory)
+const selected = computed(() => operationName(isPassed.value ? Number(lastAnswer.value) : view.focused))
+const whyWrong = computed(
+  () => step.wrongAnswers?.find(({ answer }) => [answer].flat().some((one) => one === lastAnswer.value))?.why,
+)
 const feedback = computed(() => {
   if (isPassed.value) return t('labs.right')
   if (lastAnswer.value === undefined) return ''
@@ -73,6 +78,7 @@ function onEnter({ target }: KeyboardEvent): void {
         <p v-if="!isPassed" class="soft">{{ t('labHistory.howTo') }}</p>
         <div class="choices">
           <button
+            v-if="!isPassed || selected !== null"
             class="button"
             type="button"
             data-testid="blame-operation"
@@ -84,6 +90,7 @@ function onEnter({ target }: KeyboardEvent): void {
             }}
           </button>
           <button
+            v-if="!isPassed || isLegal"
             class="button"
             type="button"
             data-testid="history-is-legal"
@@ -96,23 +103,29 @@ function onEnter({ target }: KeyboardEvent): void {
         <p class="feedback" :class="isPassed ? 'ok' : 'illegal'" role="status">
           <Icon v-if="feedback" :name="isPassed ? 'check' : 'cross'" />{{ feedback }}
         </p>
+        <div aria-live="polite" data-testid="why-wrong">
+          <Prose v-if="!isPassed && whyWrong" :text="whyWrong[currentLanguage]" />
+        </div>
       </template>
       <Prose v-if="isPassed && step.why" :text="step.why[currentLanguage]" />
-      <p v-for="{ check, sentence } in verdicts" :key="check" class="soft verdict">
-        {{ t('labHistory.checker', { verdict: localize(sentence) }) }}
-      </p>
+      <!-- The author's explanation replaces the checker's, whose terms the lab may not have introduced. -->
+      <template v-else>
+        <p v-for="{ check, sentence } in verdicts" :key="check" class="soft verdict">
+          {{ t('labHistory.checker', { verdict: localize(sentence) }) }}
+        </p>
+      </template>
     </div>
   </section>
 </template>
 
 <style scoped>
 .history > .timeline {
-  flex: 2 1 0;
+  flex: 1 1 0;
   min-height: 200px;
 }
 
 .below {
-  flex: 3 1 0;
+  flex: 1 1 0;
   overflow: auto;
   padding: 16px;
 }
