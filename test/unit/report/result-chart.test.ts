@@ -519,6 +519,20 @@ describe('The two curves', () => {
     expect(notesOf([])).toEqual(['no requests'])
   })
 
+  test.each([
+    ['before', 6000, false],
+    ['after', 500, true],
+  ])('say “no requests” in a gap %s the first success only if that is known', (_, startupMs, isIdle) => {
+    const empty = measure([])
+    const measures = {
+      ...empty,
+      startupMs,
+      requests: { ...empty.requests, onTime: 9, slow: 2, atStartup: { slow: 2, unanswered: 0 } },
+      curves: { served: [step(0, 0), step(1, null), step(6, 1)], reads, upToDate: [step(0, 5)] },
+    }
+    expect(curvesOf({}, {}, { measures }).texts.includes('no requests')).toBe(isIdle)
+  })
+
   test('count stale compare-and-sets apart from the reads', () => {
     expect(curvesOf({ reads: { ...reads, wrong: 3, staleCas: 2 } }).texts).toContain(
       '3 reads and 2 cas stale',

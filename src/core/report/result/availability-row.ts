@@ -206,6 +206,7 @@ function notes(
       .slice(0, notesMax)
   const start = { fromUs: 0, untilUs: stretches[0]?.fromUs ?? untilUs }
   const isStartup = requests.atStartup !== undefined
+  const startupUs = 1000 * (measures.startupMs ?? 0)
   const isIdle = stretches.length > 0 || requests.onTime + requests.slow + requests.unanswered === 0
   return [
     longest(stretches.filter(({ clients }) => clients !== undefined)).map(({ clients = [], ...stretch }) =>
@@ -220,7 +221,10 @@ function notes(
       ),
     ),
     plot.gap(start, isStartup || isIdle ? frame.text(isStartup ? startKey : 'chart.served.idle') : null),
-    gaps.map((gap) => plot.gap(gap, frame.text('chart.served.idle'))),
+    // Until the first success the curve can have a gap although clients are waiting.
+    gaps.map((gap) =>
+      plot.gap(gap, frame.text(isStartup && gap.fromUs < startupUs ? startKey : 'chart.served.idle')),
+    ),
     longest(measures.curves?.noQuorum ?? []).map((span) =>
       plot.period(common(span, { fromUs: 0, untilUs }), frame.text('chart.served.noQuorum')),
     ),

@@ -75,7 +75,8 @@ function foldedRow(own: readonly ClientRow[]): ClientRow {
   const waits = waiting.map(({ waitUs }) => waitUs)
   const text = t('clients.all', { count: own.length })
   const { tries: _tries, ...sender } = own.find(({ waitUs }) => waitUs === 0) ?? own[0]!
-  if (waits.length === 0) return { ...sender, state: 'idle', text, detail: text, timing: t('clients.nobody') }
+  // With no request overdue at this instant, the last answers may still have been late, so nothing is claimed.
+  if (waits.length === 0) return { ...sender, state: 'idle', text, detail: text, timing: '' }
   const values = { count: waits.length, time: durationText(Math.max(...waits)) }
   const detail = t('clients.waiting', values)
   const endsSlow = waiting.every((row) => row.endsSlow)
