@@ -175,8 +175,12 @@ test.each([
 })
 
 test.each([
-  ['a failover', { kind: 'crash', target: 'leader' }, /^At 1\.\d+ s: During step 1 .* waited/],
-  ['a follower’s crash', { kind: 'crash', target: 'follower' }, /^At 3\.0 s: The end of step 1 (?!.*waited)/],
+  ['a failover', { kind: 'crash', target: 'leader' }, /^At 1\.\d+ s: During period 1 .* waited/],
+  [
+    'a follower’s crash',
+    { kind: 'crash', target: 'follower' },
+    /^At 3\.0 s: The end of period 1 (?!.*waited)/,
+  ],
 ])('%s is pictured during its harm, if it has any', async (_, fault, caption) => {
   const cluster = textbookCluster('raft')
   const faults = [...cluster.faults, { ...fault, atMs: 1_200, untilMs: null }]

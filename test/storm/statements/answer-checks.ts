@@ -379,7 +379,7 @@ export function checkWhyAnswer(
     expectOfState(why.faults.every((id) => reproduces([id])))
   // These sentences name faults without blaming them.
   const blaming = why.text.replace(
-    /(Before the violation|Also active|This lasted until step)[^:]*: .*?\.(?: |$)/g,
+    /(Before the violation|Also active|This lasted until period)[^:]*: .*?\.(?: |$)/g,
     '',
   )
   const count = /(\d+) faults \(/.exec(blaming)?.[1]

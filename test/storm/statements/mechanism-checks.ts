@@ -29,7 +29,7 @@ export function checkMechanism(
   const isAboutData = data.state === 'lost' || data.state === 'wrong' || why.rule === 'injected-bug'
   const known = service.state === 'served' ? survival(run) : lostService(run, measures)
   if (!isAboutData)
-    for (const text of sentences) checkText(text.replace(/^In step \d+, /, ''), known, 'mechanism', expect)
+    for (const text of sentences) checkText(text.replace(/^In period \d+, /, ''), known, 'mechanism', expect)
   for (const [pattern, holds] of damage(run))
     for (const match of `${data.text} ${why.text}`.matchAll(pattern))
       expect(holds(...match.slice(1)), `mechanism: ${match[0].replaceAll(/\d+(\.\d+)?/g, 'N')}`, why.text)

@@ -32,7 +32,7 @@ export async function pageOf(experiment: Experiment): Promise<Page> {
     renderReport(document, format, 'en').replaceAll(/[^\S\n]/g, ' ')
   const markdown = text('md').replaceAll('\\|', '/').replaceAll('\\', '')
   const answerTo = (question: string): string => markdown.split(`**${question}** `)[1]!.split('\n')[0]!
-  const rows = /^\| Step \| From .*\n.*\n((?:\|.*\n)+)/m
+  const rows = /^\| Period \| From .*\n.*\n((?:\|.*\n)+)/m
     .exec(markdown)![1]!
     .trimEnd()
     .split('\n')

@@ -99,7 +99,7 @@ export function mechanismOf({ lead, detail, hasMechanism }: WhyAnswer): string[]
       ? Object.values(text.values).flatMap((part) => flattened(part as CatalogueText))
       : [text]
   const isAboutFaults =
-    /Caused |contribute|enough alone|fault disrupted|without any fault|No fault|^Only moves|^Step \d|^This began in step|^This lasted until step|^Requests were late |^From the start|^Clients also lost time|^Unclear|^Also active |^Before the violation|^Rule \d|^The bug |^No outage made|had acted on|^Move: |too little to tell|Re-runs|followed|unclear which|re-run/
+    /Caused |contribute|enough alone|fault disrupted|without any fault|No fault|^Only moves|^Period \d|^This began in period|^This lasted until period|^Requests were late |^From the start|^Clients also lost time|^Unclear|^Also active |^Before the violation|^Rule \d|^The bug |^No outage made|had acted on|^Move: |too little to tell|Re-runs|followed|unclear which|re-run/
   return [lead, ...(detail === null ? [] : flattened(detail))]
     .map((text) => formatText(text, 'en', { fullStop: true }))
     .filter((text) => hasMechanism && !isAboutFaults.test(text))
@@ -129,7 +129,7 @@ export function checkStatements({ run, statements }: Trial): { found: FalseState
     result.why.text.startsWith(mechanism[0])
   )
     expect(
-      mechanism[0].replace(/^In step \d+, /, '').split(' ').length <= 14 ||
+      mechanism[0].replace(/^In period \d+, /, '').split(' ').length <= 14 ||
         result.why.rule === 'injected-bug',
       'why: a long first sentence',
       mechanism[0],

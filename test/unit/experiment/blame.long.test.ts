@@ -303,7 +303,7 @@ describe('blame is inferred, with the reason,', () => {
     const { disruptions, why } = await run(experiment, options)
     expect(disruptions[0]!.blame).toEqual({ method: 'inferred', sets: [['f1']], reason })
     expect(why).toMatchObject({ state: 'inferred', cause: 'no-quorum', faults: ['f1'] })
-    expect(why.text).toMatch(/^No majority was left while n1, n2 and n3 were down\. Step 1: crash/)
+    expect(why.text).toMatch(/^No majority was left while n1, n2 and n3 were down\. Period 1: crash/)
   })
 
   it.each([

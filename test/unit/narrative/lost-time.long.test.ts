@@ -206,14 +206,14 @@ test('each step that harmed clients has its own sentence, and "Why?" points to t
     'n2 returned with a higher term',
     undefined,
   ])
-  expect(why.text).toContain('Clients also lost time in step 3.')
+  expect(why.text).toContain('Clients also lost time in period 3.')
 })
 
 test('"Why?" says so if the worst step is not that of the outage beside it', async () => {
   const faults = [crash('n1', 500, 1_500), crash('n3', 2_500)]
   const { lead, service } = resultTexts(await run('three-phase-commit', faults, { durationSeconds: 5 }))
   expect(service.outage!.untilUs).toBeLessThan(2_500_000)
-  expect(lead).toMatch(/^In step 3, requests needed the participant n3/)
+  expect(lead).toMatch(/^In period 3, requests needed the participant n3/)
   expect(resultTexts(await run('three-phase-commit', faults.slice(0, 1))).lead).toMatch(
     /^Requests needed the coordinator/,
   )

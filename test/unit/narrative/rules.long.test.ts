@@ -87,7 +87,7 @@ describe('a run whose votes time out', () => {
 
   test('has its wait, also if it cannot be re-run', async () => {
     const { text } = await whyWith({ saidWithoutFaults: undefined, serviceBlame: undefined })
-    expect(text).toMatch(/^Slow messages held up .* Step 1: 250\sms delay.* n1 needs .* n3 are delayed/)
+    expect(text).toMatch(/^Slow messages held up .* Period 1: 250\sms delay.* n1 needs .* n3 are delayed/)
   })
 
   test('gets only its blame if it has no waits', async () => {

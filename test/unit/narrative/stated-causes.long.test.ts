@@ -67,18 +67,18 @@ describe('without re-runs, the moves of the worst step are named, and no cause i
   test('of two outages, the longer is explained, and the step of the other is named', async () => {
     const why = await whyOf(commit, [crash('n2', 1000, 1800), crash('n1', 3000, 4600)])
     expect(why).toMatch(
-      / Step 3: crash of n1[^.]*\. This lasted until step 4: restart of n1\..* also lost time in steps? 1\b/,
+      / Period 3: crash of n1[^.]*\. This lasted until period 4: restart of n1\..* also lost time in periods? 1\b/,
     )
     expect(why).not.toMatch(/Caused|crash of n2/)
   })
 
   test('an only outage has no other steps', async () => {
-    expect(await whyOf(commit, [crash('n1', 3000, 4600)])).toMatch(/ Step 1: crash of n1(?!.*also lost)/)
+    expect(await whyOf(commit, [crash('n1', 3000, 4600)])).toMatch(/ Period 1: crash of n1(?!.*also lost)/)
   })
 
   test('harm that goes on through a later move is named after the move that began it', async () => {
     const why = await whyOf(commit, [crash('n1', 1000), isolation('n4', 1600, 4900, 'everywhere')])
-    expect(why).toContain('This began in step 1: crash of n1')
+    expect(why).toContain('This began in period 1: crash of n1')
   })
 })
 

@@ -67,9 +67,9 @@ describe('The pictures of a result', () => {
     const { pictures, measures } = await picturedRun(preset('leader-dies'))
     const [first, second] = measures.leaders.map(({ node }) => node)
     expect(pictures.map((picture) => captionText(picture, 'en'))).toEqual([
-      `During step 1 · crash of ${first} (leader).`,
-      `The end of step 1 · crash of ${first} (leader).`,
-      `The end of step 2 · restart of ${first}.`,
+      `During period 1 · crash of ${first} (leader).`,
+      `The end of period 1 · crash of ${first} (leader).`,
+      `The end of period 2 · restart of ${first}.`,
     ])
     expect(looksOf(pictures[0]!)).toContain(`${first} down`)
     expect(looksOf(pictures[0]!)).not.toContain(`${second} leader`)

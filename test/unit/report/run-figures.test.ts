@@ -148,9 +148,9 @@ describe('The pictures of a report', () => {
       event.kind === 'noted' && isRoleNote(event.note) && event.note.leads ? event : [],
     )
     expect(captions.slice(1).map((caption) => caption.split('**')[1])).toEqual([
-      expect.stringMatching(/^Figure 2\. At 0\.9\d* s: During step 1 · crash of /),
-      `Figure 3. At 1.5 s: The end of step 1 · crash of ${old!.node} (leader).`,
-      `Figure 4. At 2.0 s: The end of step 2 · restart of ${old!.node}.`,
+      expect.stringMatching(/^Figure 2\. At 0\.9\d* s: During period 1 · crash of /),
+      `Figure 3. At 1.5 s: The end of period 1 · crash of ${old!.node} (leader).`,
+      `Figure 4. At 2.0 s: The end of period 2 · restart of ${old!.node}.`,
     ])
     expect(textsOf(chart).filter((label) => /^[1-9]$/.test(label))).toEqual(['1', '2'])
     expect(rows(old!.node).map(([state]) => state)).toEqual([
