@@ -201,6 +201,8 @@ const display = {
     record({
       retryAfterMs: v.exactOptional(numberWithin(1, 3_600_000)),
       request: v.exactOptional(record({ operation: operationGuard, node: v.exactOptional(name) })),
+      nodes: v.exactOptional(list(name, 20)),
+      oneWay: v.exactOptional(flag()),
       spoiledBy: v.exactOptional(record({ ...noteFilter, text: localised })),
     }),
   ),

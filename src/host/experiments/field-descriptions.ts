@@ -179,6 +179,8 @@ export const labFields: Descriptions = {
     retryAfterMs:
       'After this much run time, the student is advised to give up a try that has not met its goals.',
     request: 'Send begins with this request and this receiver.',
+    nodes: 'The nodes that must be down together, or that the partition must cut off together.',
+    oneWay: "The step's partition only drops a node's incoming messages.",
     spoiledBy:
       'After such a note, the noted checks can no longer be met, and the student is advised to run again.',
   },

@@ -5,8 +5,9 @@ import { coveredLabs } from '../../../src/core/lab/course.ts'
 import type { ExperimentStep } from '../../../src/core/lab/lab.ts'
 import { isLiveStep } from '../../../src/core/lab/checks/restart-check.ts'
 import { offeredMoves } from '../../../src/core/lab/checks/run-match.ts'
+import { adviceText } from '../../../src/core/lab/advice/advice-text.ts'
 import { askedFaults } from '../../../src/core/lab/advice/student-task.ts'
-import { nodeIdsOf } from '../../../src/core/model/identity.ts'
+import { nodeIdsOf, without } from '../../../src/core/model/identity.ts'
 import { formatText } from '../../../src/core/text/format.ts'
 import { loadCode } from '../../../src/drivers/code/load-code.ts'
 import { findLab, readLabs, stepOf } from '../../../src/host/labs/labs.ts'
@@ -15,11 +16,11 @@ import { SimulatedStudent } from './simulated-student.ts'
 
 const labs = readLabs((problem) => expect.fail(problem)).filter(({ id }) => !coveredLabs.has(id))
 const stepIn = (lab: string, id: string): ExperimentStep => stepOf(findLab(labs, lab), id, ['experiment'])
-/** The live steps, and the simulated ones that declare advice about a fault. */
+/** The live steps, and the simulated ones that declare advice about a fault, or about a request to one node. */
 const advised = labs.flatMap(({ id, steps }) =>
   steps.flatMap((step) => {
     if (step.kind !== 'experiment' || step.incident !== undefined) return []
-    const hasAdvice = isLiveStep(step) || (step.advice !== undefined && askedFaults(step).length > 0)
+    const hasAdvice = isLiveStep(step) || (step.advice !== undefined && askedFaults(step).length > 0) || step.advice?.request?.node !== undefined
     return hasAdvice ? [[`${id}/${step.id}`, step] as const] : []
   }),
 )
@@ -29,17 +30,23 @@ function makeMistake(student: SimulatedStudent, step: ExperimentStep, random: Pr
   const node = pick(nodeIdsOf(step.experiment))
   const request = step.advice?.request
   const mistakes = [
-    () => student.inject({ kind: 'crash', target: node }),
-    () => student.inject({ kind: 'pause', target: node }),
     // Two of these in a row are the right fault, ended too soon.
     () => student.follow(student.advice().move),
     () => student.follow(student.advice().move),
     ...student.activeFaults.map((id) => () => student.heal(id)),
   ]
-  if (step.experiment.nodes > 1)
-    mistakes.push(() =>
-      student.inject({ kind: 'partition', shape: 'isolate', target: node, clients: 'home' }),
+  if (step.free.includes('faults')) {
+    mistakes.push(
+      () => student.inject({ kind: 'crash', target: node }),
+      () => student.inject({ kind: 'pause', target: node }),
     )
+    if (step.experiment.nodes > 1)
+      mistakes.push(() => student.inject({ kind: 'partition', shape: 'isolate', target: node, clients: 'home' }))
+  } else mistakes.push(() => student.send({ f: 'read', key: 'x' }, node))
+  if (step.advice?.oneWay) mistakes.push(() => student.inject({ kind: 'partition', shape: 'one-way', target: node }))
+  if (askedFaults(step).includes('wipe')) mistakes.push(() => student.inject({ kind: 'wipe', target: node }))
+  else if (step.advice?.nodes !== undefined)
+    mistakes.push(() => student.cut([node, pick(without(nodeIdsOf(step.experiment), [node]))]))
   if (request !== undefined) mistakes.push(() => student.send(request.operation, node))
   if (offeredMoves(step).interventions && random.chance(0.3))
     mistakes.push(() =>
@@ -69,9 +76,11 @@ describe.each(advised)('the step %s', (name, step) => {
       let student = new SimulatedStudent(step, seed).wait(random.integer(200, 3000))
       for (let count = random.integer(1, 4); count > 0; count--)
         makeMistake(student.wait(random.integer(20, 800)), step, random)
+      const mistaken = student.log.join('\n')
       if (followAdvice(student, random) === 'run-again') {
-        // Only an intervention, or a request that can be made once, spoils a run for good.
-        expect(student.log.join('\n'), `seed ${seed}`).toMatch(/"kind":"(intercept|ask)"/)
+        // Only an intervention, a request, or a third lost disk spoils a run for good.
+        const wiped = new Set(mistaken.match(/"wipe","target":"\w+"/g))
+        expect(wiped.size > 2 || /"kind":"(intercept|ask)"/.test(mistaken), `seed ${seed}\n${student.log.join('\n')}`).toBe(true)
         student = new SimulatedStudent(step, seed)
         expect(followAdvice(student, random)).toBe('finish')
       }
@@ -116,7 +125,7 @@ test('a proposal that waits at n1 is to be sent to n3, and one before the crash 
   const step = stepIn('whose-value', 'live')
   const { operation } = step.advice!.request!
   const waiting = new SimulatedStudent(step).wait(2000).inject({ kind: 'crash', target: 'n2' })
-  expect(waiting.wait(100).send(operation, 'n1').wait(500).advice().move).toEqual({ kind: 'send' })
+  expect(waiting.wait(100).send(operation, 'n1').wait(500).advice().move).toEqual({ kind: 'send', request: { operation, node: 'n3' } })
   expect(waiting.send(operation, 'n3').wait(500).advice().move).toMatchObject({ kind: 'end', why: 'done' })
   const early = new SimulatedStudent(step).wait(2000).send(operation, 'n3').wait(500)
   expect(early.advice().move).toEqual({ kind: 'run-again', why: 'spoiled' })
@@ -126,4 +135,48 @@ test('the advice awaits a node’s rows only while that node is running', () => 
   const student = new SimulatedStudent(stepIn('several-machines', 'alone')).wait(100)
   expect(student.advice().move).toMatchObject({ for: 'target', target: { tables: ['data'] } })
   expect(student.advice([]).move).toMatchObject({ for: 'target', target: { tables: [] } })
+})
+
+test('after a wrong cut, the advice is to heal it, and then to cut off the nodes that the step names', () => {
+  const student = new SimulatedStudent(stepIn('r-plus-w', 'stand-ins')).wait(1000)
+  expect(student.advice().isAfterMistake).toBe(false)
+  expect(student.cut(['n2', 'n4']).wait(2000).advice().move).toMatchObject({ kind: 'end', why: 'stray' })
+  expect(student.heal().wait(1000).advice()).toEqual({
+    move: { kind: 'cut', nodes: ['n1', 'n2'] },
+    isAfterMistake: true,
+  })
+})
+
+test('the second of two wipes is no mistake, but a restart between them is, and a third wipe ends the run', () => {
+  const step = stepIn('redundancy', 'wipe')
+  const wiped = (): SimulatedStudent =>
+    new SimulatedStudent(step).wait(2000).inject({ kind: 'wipe', target: 'n1' }).wait(500)
+  expect(wiped().advice()).toMatchObject({ move: { kind: 'wipe', nodes: ['n2'] }, isAfterMistake: false })
+  expect(wiped().heal().wait(1000).advice()).toMatchObject({
+    move: { kind: 'wipe', nodes: ['n1'] },
+    isAfterMistake: true,
+  })
+  const student = wiped().inject({ kind: 'wipe', target: 'n2' }).inject({ kind: 'wipe', target: 'n3' })
+  expect(followAdvice(student, prng(1, 'third'))).toBe('run-again')
+})
+
+test('the advice on an omission speaks of dropped messages, and not of a partition', () => {
+  const step = stepIn('kinds-of-failure', 'omission')
+  const student = new SimulatedStudent(step).wait(4000)
+  const [follower] = without(nodeIdsOf(step.experiment), [student.leader!])
+  student.inject({ kind: 'partition', shape: 'one-way', target: follower! }).wait(100)
+  expect(formatText(adviceText(student.advice(), step)!, 'en')).toContain(`${follower} receives no messages`)
+  expect(student.heal().wait(1000).advice().move).toMatchObject({ kind: 'omit', nodes: [student.leader] })
+})
+
+test('a step without a fault advises its request and then a read, or a new run after a write to another node', () => {
+  const step = stepIn('happens-before', 'physical')
+  const { operation } = step.advice!.request!
+  const student = new SimulatedStudent(step).wait(2000).send(operation, 'n2').wait(500)
+  expect(student.advice()).toEqual({
+    move: { kind: 'send', request: { operation: { f: 'read', key: 'x' }, node: 'n2' } },
+    isAfterMistake: false,
+  })
+  const astray = new SimulatedStudent(step).wait(2000).send(operation, 'n1').wait(500)
+  expect(astray.advice().move).toEqual({ kind: 'run-again', why: 'stray', request: { operation, node: 'n1' } })
 })

@@ -7,6 +7,7 @@ import { ChecksSoFar } from '../../../src/core/lab/checks/checks-so-far.ts'
 import { evaluateStep } from '../../../src/core/lab/checks/evaluate.ts'
 import type { ExperimentStep, LabCheckResult } from '../../../src/core/lab/lab.ts'
 import type { Fault, FaultAction } from '../../../src/core/model/fault.ts'
+import { nodeIdsOf, without } from '../../../src/core/model/identity.ts'
 import type { Intervention, InterventionAction } from '../../../src/core/model/intervention.ts'
 import type { Operation } from '../../../src/core/model/operation.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
@@ -78,12 +79,19 @@ export class SimulatedStudent {
 
   /** Makes an advised move that acts on the run. */
   follow(move: AdvisedMove): this {
-    if (move.kind === 'crash') return this.inject({ kind: 'crash', target: move.nodes[0]! })
+    if (move.kind === 'crash' || move.kind === 'wipe')
+      return this.inject({ kind: move.kind, target: move.nodes[0]! })
+    if (move.kind === 'omit') return this.inject({ kind: 'partition', shape: 'one-way', target: move.nodes[0]! })
+    if (move.kind === 'cut') return this.cut(move.nodes)
     if (move.kind === 'isolate')
       return this.inject({ kind: 'partition', shape: 'isolate', target: move.nodes[0]!, clients: 'home' })
     if (move.kind === 'end') return this.heal(move.fault.id)
-    const request = this.#step.advice?.request
-    return move.kind === 'send' ? this.send(request!.operation, request!.node!) : this
+    return move.kind === 'send' ? this.send(move.request.operation, move.request.node!) : this
+  }
+
+  cut(side: readonly string[]): this {
+    const groups = [side, without(nodeIdsOf(this.#step.experiment), side)]
+    return this.inject({ kind: 'partition', shape: 'groups', groups, clients: 'home' })
   }
 
   finish(): LabCheckResult {

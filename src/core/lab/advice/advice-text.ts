@@ -1,7 +1,9 @@
 /** The sentence that goes with a piece of advice. */
 import { unreachable } from '../../base/unreachable.ts'
+import { operationText } from '../../model/display/operation-text.ts'
+import { nameList } from '../../narrative/name-list.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
-import type { Advice } from './advice.ts'
+import type { Advice, AdvisedRequest } from './advice.ts'
 import type { ExperimentStep } from '../lab.ts'
 import { restartTargetText } from '../checks/restart-check.ts'
 
@@ -12,16 +14,22 @@ export function adviceText(
 ): CatalogueText | null {
   switch (move.kind) {
     case 'crash':
+    case 'wipe':
     case 'isolate':
+    case 'omit':
       return isAfterMistake
         ? textFor(`advice.again.${move.kind}`, { who: restartTargetText(move.target, experiment) })
         : null
+    case 'cut':
+      return isAfterMistake ? textFor('advice.again.cut', { nodes: nameList(move.nodes) }) : null
     case 'end': {
       const { kind, targets } = move.fault
-      const values = { kind, fault: `fault.kind.${kind}`, node: targets.join(' ') }
+      const fault = `fault.kind.${kind === 'omission' ? 'partition' : kind}`
+      const values = { kind, fault, node: targets.join(' ') }
       return move.why === 'done' ? null : textFor(`advice.${move.why}`, values)
     }
     case 'wait': {
+      if (move.for === 'answer') return textFor('advice.wait.answer')
       if (move.for !== 'target') return textFor(`advice.wait.${move.for}`, { kind: move.faultKind })
       const who = restartTargetText(move.target, experiment)
       const { tables } = move.target
@@ -30,11 +38,17 @@ export function adviceText(
         : textFor('advice.wait.rows', { who, tables: tables.join(', ') })
     }
     case 'run-again':
-      return textFor('advice.hopeless')
+      return move.why === 'stray'
+        ? textFor('advice.strayRequest', requestValues(move.request))
+        : textFor('advice.hopeless')
     case 'send':
     case 'finish':
       return null
     default:
       return unreachable(move)
   }
+}
+
+export function requestValues({ operation, node }: AdvisedRequest): { request: string; node: string } {
+  return { request: operationText(operation), node: node ?? 'any' }
 }

@@ -2,13 +2,14 @@
  * Advises a student who injects a step's fault by hand: the one move that leads towards the goals from the run as it is
  * now. After a mistake, that is to end whatever is in the way, and to try again.
  *
- * A try is one fault of the kind that the step asks for, on a node that suits it. The goals about a fault must all be met
- * by the same try, so the advice follows the try that is in force, and not the best one so far.
+ * A try is one fault of the kind that the step asks for, on a node that suits it, or one on each of the nodes that the step
+ * names. The goals about a fault must all be met by the same try, so the advice follows the try that is in force, and not
+ * the best one so far.
  */
-import { canonicalJson } from '../../base/canonical-json.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { isOwnRequest, isWorkloadChange } from '../../model/intervention.ts'
-import type { Operation } from '../../model/operation.ts'
+import { isReadOnly, type Operation } from '../../model/operation.ts'
+import { shapeOf } from '../../trace/injection.ts'
 import { canBeMetEarly } from '../checks/checks-so-far.ts'
 import { crashesOf, type Crash } from '../run/crashes.ts'
 import { itemsOfTry, withJudgedTry } from '../checks/evaluate.ts'
@@ -17,6 +18,7 @@ import { hitLeader } from '../run/main-fault.ts'
 import { quantityOf, type NoteFilter } from '../run/quantity.ts'
 import { closestCrash, emptyTableOf, isCausedBy, isTarget } from '../checks/restart-check.ts'
 import type { FaultSpan, LabRunData } from '../run/run-data.ts'
+import { isSameRequest, requestAdvice } from './request-advice.ts'
 import { askedFaults, faultKindOf, isIdle, needsLastingFault } from './student-task.ts'
 
 /** The author's settings for a step's advice, which cannot be derived from its checks. */
@@ -24,33 +26,51 @@ export interface StepAdvice {
   /** A try that has not met its goals after this much run time never will. By default, it is never given up. */
   readonly retryAfterMs?: number
   /** The request that Send begins with. If the step asks for a fault, the student must send it while that lasts. */
-  readonly request?: { readonly operation: Operation; readonly node?: NodeId }
+  readonly request?: AdvisedRequest
+  /** The nodes that must be down together, or that the partition must cut off together. By default, one node will do. */
+  readonly nodes?: readonly NodeId[]
+  /** The step's partition only drops a node's incoming messages. */
+  readonly oneWay?: boolean
   /** After such a note, no further try can meet the step's `noted` checks. `text` says why. */
   readonly spoiledBy?: NoteFilter & { readonly text: LocalizedText }
 }
 
+export interface AdvisedRequest {
+  readonly operation: Operation
+  readonly node?: NodeId
+}
+
 export type AdvisedStep = Pick<ExperimentStep, 'checks' | 'experiment' | 'advice'>
 
-type AdvisedFault = 'crash' | 'partition'
+type AdvisedFault = 'crash' | 'wipe' | 'partition'
+
+/** A fault of one node. `omit` drops its incoming messages. */
+export type NodeMove = 'crash' | 'wipe' | 'isolate' | 'omit'
 
 export type AdvisedMove =
-  /** Crash or isolate any one of these nodes, which are those that suit `target` now. */
-  | { readonly kind: 'crash' | 'isolate'; readonly nodes: readonly NodeId[]; readonly target: RestartCheck }
+  /** Hit any one of these nodes, which are those that suit `target` now. */
+  | { readonly kind: NodeMove; readonly nodes: readonly NodeId[]; readonly target: RestartCheck }
+  /** Partition the network between these nodes and the others. */
+  | { readonly kind: 'cut'; readonly nodes: readonly NodeId[] }
   /**
    * Heal a fault or restart its node. `done`: its goals are met. `stray`: the step does not ask for it. `early`: its node
-   * had not yet written its rows. `vain`: it is a try that will not meet its goals.
+   * had not yet written its rows. `vain`: it is a try that will not meet its goals. A one-way partition has the
+   * kind `omission`.
    */
   | {
       readonly kind: 'end'
       readonly fault: Pick<FaultSpan, 'id' | 'kind' | 'targets'>
       readonly why: 'done' | 'stray' | 'early' | 'vain'
     }
-  | { readonly kind: 'send' }
+  | { readonly kind: 'send'; readonly request: AdvisedRequest }
   /** `fault`: for the goals of the try in force. `service`: for the clients to be served again. `goal`: for any other. */
-  | { readonly kind: 'wait'; readonly for: 'fault' | 'service' | 'goal'; readonly faultKind: AdvisedFault }
+  | { readonly kind: 'wait'; readonly for: 'fault' | 'service' | 'goal'; readonly faultKind: string }
+  | { readonly kind: 'wait'; readonly for: 'answer' }
   | { readonly kind: 'wait'; readonly for: 'target'; readonly target: RestartCheck }
   | { readonly kind: 'finish' }
   | { readonly kind: 'run-again'; readonly why: 'spoiled' | 'violated' | 'stuck' }
+  /** The student has made this write, which the step does not ask for, and which cannot be taken back. */
+  | { readonly kind: 'run-again'; readonly why: 'stray'; readonly request: AdvisedRequest }
 
 export interface Advice {
   readonly move: AdvisedMove
@@ -66,14 +86,14 @@ export interface RunningNode {
   readonly tables: readonly { readonly table: string; readonly rowCount: number }[]
 }
 
-/** Null unless the step asks for a restart, or only for one crash or one partition. `runData` is the run so far. */
+/** Null unless the step asks for a restart, for one kind of `AdvisedFault`, or only for a request. `runData` is the run so far. */
 export function adviceFor(
   step: AdvisedStep,
   runData: LabRunData,
   nodes: readonly RunningNode[],
 ): Advice | null {
   const kind = advisedFaultOf(step)
-  if (kind === null) return null
+  if (kind === null) return askedFaults(step).length === 0 ? requestAdvice(step, runData) : null
   const adviser = new Adviser(step, kind, runData, nodes)
   const move = adviser.nextMove()
   return { move, isAfterMistake: adviser.isAfterMistake(move) }
@@ -84,8 +104,9 @@ function advisedFaultOf(step: AdvisedStep): AdvisedFault | null {
   const [kind, another] = askedFaults(step)
   // Unless a check names the leader, only the step's author knows that a fault of any one node will do.
   const isTargetKnown = needsLeader(step) || step.advice !== undefined
-  if (!isTargetKnown || another !== undefined || needsSeveralDown(step)) return null
-  return kind === 'crash' || kind === 'partition' ? kind : null
+  if (!isTargetKnown || another !== undefined) return null
+  if (needsSeveralDown(step) && step.advice?.nodes === undefined) return null
+  return kind === 'crash' || kind === 'wipe' || kind === 'partition' ? kind : null
 }
 
 function needsLeader({ checks }: AdvisedStep): boolean {
@@ -118,18 +139,23 @@ class Adviser {
   /** The student's faults, but for the other kinds that the step asks for, and those of them that are in force. */
   readonly #faults: readonly FaultSpan[]
   readonly #active: readonly FaultSpan[]
+  readonly #ended: readonly FaultSpan[]
+  /** The nodes that must be down together, if the step names them. */
+  readonly #victims: readonly NodeId[]
 
   constructor(step: AdvisedStep, kind: AdvisedFault, runData: LabRunData, nodes: readonly RunningNode[]) {
     this.#step = step
     this.#kind = kind
     this.#runData = runData
     this.#nodes = nodes
+    this.#victims = kind === 'partition' ? [] : (step.advice?.nodes ?? [])
     this.#restarts = step.checks.filter((check) => check.kind === 'restarted')
     this.#crashes = crashesOf(runData.run.experiment, runData.run.events)
     const otherKinds: readonly string[] = askedFaults(step).filter((asked) => asked !== kind)
     this.#faults = studentFaults(step, runData).filter((fault) => !otherKinds.includes(fault.kind))
     const healed = runData.narratedEvents.flatMap((event) => (event.kind === 'healed' ? event.fault : []))
     this.#active = this.#faults.filter(({ id }) => !healed.includes(id))
+    this.#ended = this.#faults.filter(({ id }) => healed.includes(id))
   }
 
   nextMove(): AdvisedMove {
@@ -138,26 +164,41 @@ class Adviser {
     if (unmet.length === 0) return { kind: 'finish' }
     const current = this.#active.findLast((fault) => this.#isTry(fault))
     const isNeeded = (fault: FaultSpan): boolean =>
-      fault === current || (fault.kind === 'crash' && current !== undefined && needsSeveralDown(this.#step))
+      fault === current ||
+      (this.#victims.length > 0
+        ? this.#isTry(fault)
+        : fault.kind === 'crash' && current !== undefined && needsSeveralDown(this.#step))
     const stray = this.#active.find((fault) => !isNeeded(fault))
-    if (stray !== undefined) return end(stray, this.#isEarly(stray) ? 'early' : 'stray')
+    if (stray !== undefined) return this.#end(stray, this.#isEarly(stray) ? 'early' : 'stray')
     if (current !== undefined) return this.#duringTry(current)
-    return unmet.some((check) => this.#isAboutTry(check)) ? this.#beforeTry() : this.#wait('goal')
+    const isTryDue =
+      unmet.some((check) => this.#isAboutTry(check)) || this.#spared(this.#faults) !== undefined
+    return isTryDue ? this.#beforeTry() : this.#wait('goal')
   }
 
   isAfterMistake(move: AdvisedMove): boolean {
     if (move.kind === 'run-again' || (move.kind === 'end' && move.why !== 'done')) return true
     const awaitsTry = move.kind === 'wait' && (move.for === 'target' || move.for === 'service')
-    const isTryDue = awaitsTry || move.kind === 'crash' || move.kind === 'isolate'
-    return this.#faults.length + (isTryDue ? 1 : 0) > Math.max(1, this.#restarts.length)
+    const isTryDue = awaitsTry || 'nodes' in move
+    const neededCount = Math.max(1, this.#restarts.length, this.#victims.length)
+    // While none of the victims is down, all of them are still to be hit.
+    const dueCount = this.#active.length === 0 ? Math.max(1, this.#victims.length) : 1
+    return this.#faults.length + (isTryDue ? dueCount : 0) > neededCount
   }
 
   #beforeTry(): AdvisedMove {
     if (this.#isSpoiled()) return { kind: 'run-again', why: 'spoiled' }
     if (!this.#hasRecovered()) return this.#wait('service')
+    const side = this.#step.advice?.nodes
+    if (this.#kind === 'partition' && side !== undefined) return { kind: 'cut', nodes: side }
+    return this.#hit()
+  }
+
+  #hit(): AdvisedMove {
     const target = this.#target()
     const nodes = suitableNodes(target, this.#nodes)
-    if (nodes.length > 0) return { kind: this.#kind === 'crash' ? 'crash' : 'isolate', nodes, target }
+    const partition = this.#step.advice?.oneWay === true ? 'omit' : 'isolate'
+    if (nodes.length > 0) return { kind: this.#kind === 'partition' ? partition : this.#kind, nodes, target }
     if (this.#isStalled()) return stuck
     // A node that is still starting may have its rows already, so only the node is awaited.
     const withoutRows = { ...target, tables: [] }
@@ -167,22 +208,45 @@ class Adviser {
 
   #duringTry(current: FaultSpan): AdvisedMove {
     // Of several crashes that a step asks for, only the last must meet the goals about a fault.
-    if (this.#restarts.length > 1 && this.#target() !== this.#restarts.at(-1)) return end(current, 'done')
+    if (this.#restarts.length > 1 && this.#target() !== this.#restarts.at(-1)) return this.#end(current, 'done')
     const unmet = this.#unmetIn({ ...this.#runData, judged: current })
-    const lasting = unmet.filter((check) => this.#isAboutTry(check) && !isEnding(check))
+    const lasting = unmet.filter((check) => this.#isLasting(check))
     if (lasting.length === 0)
       return unmet.some((check) => isEnding(check) && this.#isAboutTry(check))
-        ? end(current, 'done')
+        ? this.#end(current, 'done')
         : this.#wait('goal')
     if (lasting.some(({ kind }) => kind === 'noted') && this.#isSpoiled())
       return { kind: 'run-again', why: 'spoiled' }
-    if (this.#lacksRequestSince(current.fromUs)) return { kind: 'send' }
+    if (this.#spared(this.#active) !== undefined) {
+      // A node that was restarted meanwhile may still lack its data, so the whole try begins anew.
+      const isBroken = this.#ended.some(({ untilUs }) => untilUs > current.fromUs)
+      return isBroken ? this.#end(current, 'vain') : this.#hit()
+    }
+    if (this.#lacksRequestSince(current.fromUs)) return { kind: 'send', request: this.#step.advice!.request! }
     const isVain = !lasting.every(canBeMetEarly) || (this.#isStalled() && !this.#hasIntervened())
-    return isVain ? end(current, 'vain') : this.#wait('fault')
+    return isVain ? this.#end(current, 'vain') : this.#wait('fault')
   }
 
   #wait(what: 'fault' | 'service' | 'goal'): AdvisedMove {
-    return this.#isStalled() ? stuck : { kind: 'wait', for: what, faultKind: this.#kind }
+    const faultKind = this.#step.advice?.oneWay === true ? 'omission' : this.#kind
+    return this.#isStalled() ? stuck : { kind: 'wait', for: what, faultKind }
+  }
+
+  #end({ id, kind, targets }: FaultSpan, why: (AdvisedMove & { kind: 'end' })['why']): AdvisedMove {
+    const isOneWay = this.#runData.narratedEvents.some(
+      (event) => event.kind === 'injected' && event.fault === id && shapeOf(event) === 'one-way',
+    )
+    return { kind: 'end', fault: { id, kind: isOneWay ? 'omission' : kind, targets }, why }
+  }
+
+  /** The first of the victims that none of these faults hits in the way that the step asks for. */
+  #spared(faults: readonly FaultSpan[]): NodeId | undefined {
+    const hit = faults.flatMap(({ kind, targets }) => (kind === this.#kind ? targets : []))
+    return this.#victims.find((node) => !hit.includes(node))
+  }
+
+  #isLasting(check: LabCheck): boolean {
+    return this.#isAboutTry(check) && !isEnding(check)
   }
 
   #isAboutTry(check: LabCheck): boolean {
@@ -203,13 +267,18 @@ class Adviser {
   /** The node that the next try must hit, as a check: the first restart that is still to do, or else the last. */
   #target(): RestartCheck {
     const open = this.#restarts.find((check) => closestCrash(check, this.#crashes)?.state !== 'restarted')
-    const target = needsLeader(this.#step) ? 'leader' : 'any'
+    const target = this.#spared(this.#active) ?? (needsLeader(this.#step) ? 'leader' : 'any')
     const check = open ?? this.#restarts.at(-1) ?? { kind: 'restarted', target, tables: [] }
     return check.target === 'any' ? { ...check, target } : check
   }
 
   #isTry(fault: FaultSpan): boolean {
     if (fault.kind !== this.#kind) return false
+    if (this.#victims.length > 0) return fault.targets.every((node) => this.#victims.includes(node))
+    const side = this.#step.advice?.nodes
+    // Another partition than the named one counts once it has met the goals.
+    if (side !== undefined && !fault.sides.some((other) => isSameSet(other, side)))
+      return !this.#unmetIn({ ...this.#runData, judged: fault }).some((check) => this.#isLasting(check))
     if (this.#restarts.length === 0) return !needsLeader(this.#step) || hitLeader(fault)
     const crashes = this.#crashesBy(fault)
     // A live node's thread exits a moment after its fault begins.
@@ -226,7 +295,10 @@ class Adviser {
 
   #isViolated(): boolean {
     const violated = this.#runData.run.verdicts.filter(({ answer }) => answer === 'illegal')
-    return this.#step.checks.some(
+    const { checks } = this.#step
+    if (itemsOfTry(checks.filter(isLimitOfRun), this.#runData, checks).some(({ passed }) => !passed))
+      return true
+    return checks.some(
       (check) =>
         check.kind === 'verdict' &&
         check.answer === 'ok' &&
@@ -241,22 +313,23 @@ class Adviser {
 
   /** A try can interrupt the service only once that is back from the previous fault. */
   #hasRecovered(): boolean {
-    if (this.#faults.length === 0 || isIdle(this.#step) || !this.#step.checks.some(needsLastingFault))
-      return true
-    const healedUs = Math.max(...this.#faults.map(({ untilUs }) => untilUs))
-    return this.#runData.acknowledgements.some(({ timeUs }) => timeUs > healedUs)
+    const ended = this.#ended
+    if (ended.length === 0 || isIdle(this.#step) || !this.#step.checks.some(needsLastingFault)) return true
+    const healedUs = Math.max(...ended.map(({ untilUs }) => untilUs))
+    // Before the first write, a disk has nothing to lose.
+    const needsWrite = this.#kind === 'wipe'
+    return this.#runData.acknowledgements.some(
+      ({ timeUs, operation }) => timeUs > healedUs && !(needsWrite && isReadOnly(operation.operation)),
+    )
   }
 
   #lacksRequestSince(fromUs: number): boolean {
     const request = this.#step.advice?.request
     if (request === undefined) return false
-    const wanted = canonicalJson(request.operation)
     return !(this.#runData.run.experiment.deeds ?? []).some(
       (deed) =>
         isOwnRequest(deed) &&
-        1000 * deed.atMs >= fromUs &&
-        (request.node === undefined || deed.node === request.node) &&
-        canonicalJson(deed.operation) === wanted,
+        1000 * deed.atMs >= fromUs && isSameRequest(deed, request),
     )
   }
 
@@ -278,8 +351,15 @@ class Adviser {
   }
 }
 
-function end({ id, kind, targets }: FaultSpan, why: (AdvisedMove & { kind: 'end' })['why']): AdvisedMove {
-  return { kind: 'end', fault: { id, kind, targets }, why }
+function isSameSet(first: readonly NodeId[], second: readonly NodeId[]): boolean {
+  return first.length === second.length && first.every((node) => second.includes(node))
+}
+
+/** Whether the check only limits a count of the whole run's notes. A count never falls, so a failure is final. */
+function isLimitOfRun(check: LabCheck): boolean {
+  if (check.kind !== 'noted' || check.min !== undefined) return false
+  const { take = 'count', during = 'run', since = 'run' } = check
+  return take === 'count' && during === 'run' && since === 'run'
 }
 
 function isEnding({ kind }: LabCheck): boolean {

@@ -111,12 +111,14 @@ function stagingProblem({ staging = [], experiment }: ExperimentStep): Catalogue
 function adviceProblem(step: ExperimentStep, notes: NoteTable): CatalogueText | null {
   if (step.advice === undefined) return null
   if (!isHandsOn(step)) return problemAt('advice', textFor('labFile.adviceNeedsFault'))
-  const { request, spoiledBy } = step.advice
+  const { request, spoiledBy, nodes: named = [] } = step.advice
   const nodes = nodeIdsOf(step.experiment)
   if (request !== undefined && !offeredMoves(step).requests)
     return problemAt('advice.request', textFor('labFile.requestNeedsDeeds'))
   if (request?.node !== undefined && !nodes.includes(request.node))
     return unknownChoice('advice.request.node', request.node, nodes)
+  const unknown = named.findIndex((node) => !nodes.includes(node))
+  if (unknown !== -1) return unknownChoice(`advice.nodes[${unknown}]`, named[unknown]!, nodes)
   const problem = spoiledBy === undefined ? null : quantityProblem(spoiledBy, notes)
   return problem && prefixed('advice.spoiledBy.', problem)
 }

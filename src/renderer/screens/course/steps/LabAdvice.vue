@@ -3,9 +3,9 @@
 import { computed, useTemplateRef, watch } from 'vue'
 import { unreachable } from '../../../../core/base/unreachable.ts'
 import type { Advice, AdvisedMove } from '../../../../core/lab/advice/advice.ts'
-import { adviceText } from '../../../../core/lab/advice/advice-text.ts'
+import { adviceText, requestValues } from '../../../../core/lab/advice/advice-text.ts'
 import type { ExperimentStep } from '../../../../core/lab/lab.ts'
-import { operationText } from '../../../../core/model/display/operation-text.ts'
+import { nodeIdsOf, without } from '../../../../core/model/identity.ts'
 import { currentLanguage, localize, t } from '../../../kit/text/text.ts'
 import { useFaults } from '../../../stores/actions/use-faults.ts'
 import { useRunControl } from '../../../stores/actions/use-run-control.ts'
@@ -38,9 +38,12 @@ const isOutdated = computed(() => {
   const active = session.state?.activeFaults ?? []
   if (move.kind === 'end')
     return pending.healIds.includes(move.fault.id) || !active.some(({ id }) => id === move.fault.id)
-  if (move.kind !== 'crash' && move.kind !== 'isolate') return false
-  const kind = move.kind === 'crash' ? 'crash' : 'partition'
-  return pending.injections.length > 0 || active.some(({ fault }) => fault.kind === kind)
+  if (!('nodes' in move)) return false
+  const isMade = ({ fault, targets }: (typeof active)[number]): boolean =>
+    move.kind === 'crash' || move.kind === 'wipe'
+      ? fault.kind === move.kind && targets.some((node) => move.nodes.includes(node))
+      : fault.kind === 'partition'
+  return pending.injections.length > 0 || active.some(isMade)
 })
 const sentence = computed(() => {
   const { move } = advice
@@ -63,13 +66,27 @@ function actionsOf(move: AdvisedMove): Action[] {
         label: t('advice.isolate', { node }),
         run: () => faults.toggleIsolation(node),
       }))
+    case 'wipe':
+      return move.nodes.map((node) => ({
+        label: t('advice.wipe', { node }),
+        run: () => faults.inject({ kind: 'wipe', target: node }),
+      }))
+    case 'omit':
+      return move.nodes.map((node) => ({
+        label: t('advice.omit', { node }),
+        run: () => faults.inject({ kind: 'partition', shape: 'one-way', target: node }),
+      }))
+    case 'cut': {
+      const groups = [move.nodes, without(nodeIdsOf(step.experiment), move.nodes)]
+      return [{ label: t('advice.cut'), run: () => faults.partition({ kind: 'groups', groups }) }]
+    }
     case 'end': {
       const { id, kind, targets } = move.fault
       return [{ label: t('advice.end', { kind, node: targets.join(' ') }), run: () => faults.heal(id) }]
     }
     case 'send': {
-      const { operation, node = null } = step.advice!.request!
-      const label = t('advice.send', { request: operationText(operation), node: node ?? 'any' })
+      const { operation, node = null } = move.request
+      const label = t('advice.send', requestValues(move.request))
       return [{ label, run: () => notices.attempt(() => sender.send(operation, null, node)) }]
     }
     case 'finish':
