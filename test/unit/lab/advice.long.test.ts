@@ -20,7 +20,10 @@ const stepIn = (lab: string, id: string): ExperimentStep => stepOf(findLab(labs,
 const advised = labs.flatMap(({ id, steps }) =>
   steps.flatMap((step) => {
     if (step.kind !== 'experiment' || step.incident !== undefined) return []
-    const hasAdvice = isLiveStep(step) || (step.advice !== undefined && askedFaults(step).length > 0) || step.advice?.request?.node !== undefined
+    const hasAdvice =
+      isLiveStep(step) ||
+      (step.advice !== undefined && askedFaults(step).length > 0) ||
+      step.advice?.request?.node !== undefined
     return hasAdvice ? [[`${id}/${step.id}`, step] as const] : []
   }),
 )
@@ -41,9 +44,12 @@ function makeMistake(student: SimulatedStudent, step: ExperimentStep, random: Pr
       () => student.inject({ kind: 'pause', target: node }),
     )
     if (step.experiment.nodes > 1)
-      mistakes.push(() => student.inject({ kind: 'partition', shape: 'isolate', target: node, clients: 'home' }))
+      mistakes.push(() =>
+        student.inject({ kind: 'partition', shape: 'isolate', target: node, clients: 'home' }),
+      )
   } else mistakes.push(() => student.send({ f: 'read', key: 'x' }, node))
-  if (step.advice?.oneWay) mistakes.push(() => student.inject({ kind: 'partition', shape: 'one-way', target: node }))
+  if (step.advice?.oneWay)
+    mistakes.push(() => student.inject({ kind: 'partition', shape: 'one-way', target: node }))
   if (askedFaults(step).includes('wipe')) mistakes.push(() => student.inject({ kind: 'wipe', target: node }))
   else if (step.advice?.nodes !== undefined)
     mistakes.push(() => student.cut([node, pick(without(nodeIdsOf(step.experiment), [node]))]))
@@ -80,7 +86,10 @@ describe.each(advised)('the step %s', (name, step) => {
       if (followAdvice(student, random) === 'run-again') {
         // Only an intervention, a request, or a third lost disk spoils a run for good.
         const wiped = new Set(mistaken.match(/"wipe","target":"\w+"/g))
-        expect(wiped.size > 2 || /"kind":"(intercept|ask)"/.test(mistaken), `seed ${seed}\n${student.log.join('\n')}`).toBe(true)
+        expect(
+          wiped.size > 2 || /"kind":"(intercept|ask)"/.test(mistaken),
+          `seed ${seed}\n${student.log.join('\n')}`,
+        ).toBe(true)
         student = new SimulatedStudent(step, seed)
         expect(followAdvice(student, random)).toBe('finish')
       }
@@ -125,7 +134,10 @@ test('a proposal that waits at n1 is to be sent to n3, and one before the crash 
   const step = stepIn('whose-value', 'live')
   const { operation } = step.advice!.request!
   const waiting = new SimulatedStudent(step).wait(2000).inject({ kind: 'crash', target: 'n2' })
-  expect(waiting.wait(100).send(operation, 'n1').wait(500).advice().move).toEqual({ kind: 'send', request: { operation, node: 'n3' } })
+  expect(waiting.wait(100).send(operation, 'n1').wait(500).advice().move).toEqual({
+    kind: 'send',
+    request: { operation, node: 'n3' },
+  })
   expect(waiting.send(operation, 'n3').wait(500).advice().move).toMatchObject({ kind: 'end', why: 'done' })
   const early = new SimulatedStudent(step).wait(2000).send(operation, 'n3').wait(500)
   expect(early.advice().move).toEqual({ kind: 'run-again', why: 'spoiled' })
@@ -160,6 +172,15 @@ test('the second of two wipes is no mistake, but a restart between them is, and 
   expect(followAdvice(student, prng(1, 'third'))).toBe('run-again')
 })
 
+test('a crash in place of the second wipe is a mistake until both disks have been wiped', () => {
+  const student = new SimulatedStudent(stepIn('redundancy', 'wipe')).wait(2000)
+  student.inject({ kind: 'wipe', target: 'n1' }).inject({ kind: 'crash', target: 'n2' }).wait(2000).heal()
+  expect(student.wait(500).advice()).toMatchObject({
+    move: { kind: 'end', why: 'vain' },
+    isAfterMistake: true,
+  })
+})
+
 test('the advice on an omission speaks of dropped messages, and not of a partition', () => {
   const step = stepIn('kinds-of-failure', 'omission')
   const student = new SimulatedStudent(step).wait(4000)
@@ -178,5 +199,9 @@ test('a step without a fault advises its request and then a read, or a new run a
     isAfterMistake: false,
   })
   const astray = new SimulatedStudent(step).wait(2000).send(operation, 'n1').wait(500)
-  expect(astray.advice().move).toEqual({ kind: 'run-again', why: 'stray', request: { operation, node: 'n1' } })
+  expect(astray.advice().move).toEqual({
+    kind: 'run-again',
+    why: 'stray',
+    request: { operation, node: 'n1' },
+  })
 })

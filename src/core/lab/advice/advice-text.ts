@@ -1,17 +1,15 @@
 /** The sentence that goes with a piece of advice. */
 import { unreachable } from '../../base/unreachable.ts'
 import { operationText } from '../../model/display/operation-text.ts'
-import { nameList } from '../../narrative/name-list.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { Advice, AdvisedRequest } from './advice.ts'
+import { askedFaults } from './student-task.ts'
 import type { ExperimentStep } from '../lab.ts'
 import { restartTargetText } from '../checks/restart-check.ts'
 
 /** Null if the move needs no reason: the list of goals asks for it already. */
-export function adviceText(
-  { move, isAfterMistake }: Advice,
-  { experiment }: ExperimentStep,
-): CatalogueText | null {
+export function adviceText({ move, isAfterMistake }: Advice, step: ExperimentStep): CatalogueText | null {
+  const { experiment } = step
   switch (move.kind) {
     case 'crash':
     case 'wipe':
@@ -21,11 +19,12 @@ export function adviceText(
         ? textFor(`advice.again.${move.kind}`, { who: restartTargetText(move.target, experiment) })
         : null
     case 'cut':
-      return isAfterMistake ? textFor('advice.again.cut', { nodes: nameList(move.nodes) }) : null
+      return isAfterMistake ? textFor('advice.again.cut', { nodes: move.nodes.join(', ') }) : null
     case 'end': {
       const { kind, targets } = move.fault
       const fault = `fault.kind.${kind === 'omission' ? 'partition' : kind}`
       const values = { kind, fault, node: targets.join(' ') }
+      if (kind === 'crash' && askedFaults(step).includes('wipe')) return textFor('advice.unwiped', values)
       return move.why === 'done' ? null : textFor(`advice.${move.why}`, values)
     }
     case 'wait': {

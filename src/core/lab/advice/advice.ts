@@ -178,6 +178,7 @@ class Adviser {
 
   isAfterMistake(move: AdvisedMove): boolean {
     if (move.kind === 'run-again' || (move.kind === 'end' && move.why !== 'done')) return true
+    if (this.#victims.length > 0 && this.#faults.some((fault) => !this.#isTry(fault))) return true
     const awaitsTry = move.kind === 'wait' && (move.for === 'target' || move.for === 'service')
     const isTryDue = awaitsTry || 'nodes' in move
     const neededCount = Math.max(1, this.#restarts.length, this.#victims.length)
@@ -208,10 +209,11 @@ class Adviser {
 
   #duringTry(current: FaultSpan): AdvisedMove {
     // Of several crashes that a step asks for, only the last must meet the goals about a fault.
-    if (this.#restarts.length > 1 && this.#target() !== this.#restarts.at(-1)) return this.#end(current, 'done')
+    if (this.#restarts.length > 1 && this.#target() !== this.#restarts.at(-1))
+      return this.#end(current, 'done')
     const unmet = this.#unmetIn({ ...this.#runData, judged: current })
     const lasting = unmet.filter((check) => this.#isLasting(check))
-    if (lasting.length === 0)
+    if (lasting.length === 0 && this.#spared(this.#faults) === undefined)
       return unmet.some((check) => isEnding(check) && this.#isAboutTry(check))
         ? this.#end(current, 'done')
         : this.#wait('goal')
@@ -327,9 +329,7 @@ class Adviser {
     const request = this.#step.advice?.request
     if (request === undefined) return false
     return !(this.#runData.run.experiment.deeds ?? []).some(
-      (deed) =>
-        isOwnRequest(deed) &&
-        1000 * deed.atMs >= fromUs && isSameRequest(deed, request),
+      (deed) => isOwnRequest(deed) && 1000 * deed.atMs >= fromUs && isSameRequest(deed, request),
     )
   }
 

@@ -14,7 +14,10 @@ import type { Advice, AdvisedRequest, AdvisedStep } from './advice.ts'
 const answerWaitMs = 5000
 
 /** The step's request comes first. A goal that asks for a stale read then needs a read of the same key. */
-export function requestAdvice({ checks, experiment, advice }: AdvisedStep, runData: LabRunData): Advice | null {
+export function requestAdvice(
+  { checks, experiment, advice }: AdvisedStep,
+  runData: LabRunData,
+): Advice | null {
   const request = advice?.request
   // Without a receiver, choosing one is the student's task, and only the step's own words can help.
   if (request?.node === undefined) return null
