@@ -128,7 +128,10 @@ test('a goal of ten stale reads shows their count so far', () => {
   }
   const step = stepWith([{ kind: 'measure', measure: 'staleReads', during: 'partition', min: 10 }])
   const [goal] = goalsSoFar(step, builder)
-  expect([goal!.state, formatText(goal!.detail!, 'en')]).toEqual(['open', 'Your run has 2.'])
+  expect([goal!.state, formatText(goal!.detail!, 'en')]).toEqual([
+    'open',
+    'Stale reads during the fault: 2 in your run.',
+  ])
 })
 
 describe('a node that the end of the run restarted', () => {
