@@ -153,11 +153,13 @@ export interface Violation {
  */
 export function violationAt(
   verdicts: readonly Verdict[],
-  { info, nowUs }: Playhead,
+  { info, nowUs, partitions }: Playhead,
   ofRun: readonly string[] = [],
   { subject, countsFromUs }: StepEvidence = noEvidence,
 ): Violation | null {
-  if (subject?.kind === 'read' && subject.atUs <= nowUs)
+  // Beside a healed network, a heading about the partition would read as the present.
+  const isHealed = subject?.kind === 'read' && subject.during === 'partition' && partitions?.count === 0
+  if (subject?.kind === 'read' && subject.atUs <= nowUs && !isHealed)
     return { atUs: subject.atUs, text: staleReadTitle(subject), explanation: evidenceText(subject)! }
   const decisive = subject?.kind === 'violation' ? [subject.check, ...ofRun] : ofRun
   const sinceUs = nowUs >= countsFromUs ? countsFromUs : 0

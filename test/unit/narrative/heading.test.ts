@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { inFocus, type Focus } from '../../../src/core/diagram/bubbles.ts'
 import { nodeIds } from '../../../src/core/model/identity.ts'
 import { noWitness, type Verdict } from '../../../src/core/model/verdict.ts'
+import { noEvidence } from '../../../src/core/lab/checks/evidence.ts'
 import {
   causeOfStepDown,
   currentKeyEvents,
@@ -145,6 +146,19 @@ test('a violation is stated from its time on, and only if it was promised or dec
   expect(stated({})).toBe('Log Matching was violated at 4.100 s')
   expect(stated({ promised: false }, ['R3'])).toBe(stated({}))
   expect([stated({ promised: false }), stated({ atUs: 6e6 })]).toEqual([null, null])
+})
+
+test('a stale read during a partition leaves the heading once the partition is healed', () => {
+  const read = { atUs: 4e6, callUs: 3.9e6, client: 'c1', request: 'read x', result: '1', missedUs: 3e6 }
+  const isStated = (during: string, count: number): boolean => {
+    const evidence = { ...noEvidence, subject: { kind: 'read', ...read, during } } as const
+    return violationAt([], { ...playhead(5e6), partitions: { count, sides: null } }, [], evidence) !== null
+  }
+  expect([isStated('partition', 1), isStated('partition', 0), isStated('run', 0)]).toEqual([
+    true,
+    false,
+    true,
+  ])
 })
 
 test('a violation names the chart’s check, and a rule only if that was off by then', () => {
