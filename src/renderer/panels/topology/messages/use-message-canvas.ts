@@ -155,8 +155,11 @@ export function useMessageCanvas(
       drawClientLinks(context, links)
       if (!showsWait.value) drawLitLinks(context, marks)
       drawMarks(context, marks, selection.message?.id ?? null)
-      // Links and arrowheads pass behind a node's words.
+      // Links and arrowheads pass behind a node's words, and behind the name in its circle.
       for (const { left, top, width, height } of words.value) context.clearRect(left, top, width, height)
+      const half = layout.value.size.radius * Math.SQRT1_2
+      for (const { x, y } of topology.positions.value.values())
+        context.clearRect(x - half, y - half, 2 * half, 2 * half)
       drawNames(context, marks, nameOf, covered.value)
       drawTimers(context, rings, reachOf(layout.value.size) - 3)
     })
