@@ -378,6 +378,8 @@ export interface ProtocolInfo {
    * 500 ms and `lateMessageMs`. A later message postpones it. Clients then read their home nodes, and the reads are compared. By default, clients do not wait.
    */
   restMs?(config: Config): number
+  /** An invariant that forbids a read to miss an acknowledged write, under the settings that do not disable it. */
+  readonly freshReadInvariant?: string
   /**
    * The client-side checks (`linearizable`, `set` …) that the protocol guarantees with these settings, within its fault
    * model. The default is all checks. The other checks run too, and their verdicts are marked as not guaranteed.

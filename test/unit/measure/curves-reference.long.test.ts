@@ -90,8 +90,20 @@ describe.each(Object.keys(systems))('%s', (protocol) => {
   test('has every replica up to date and every client served without faults', () => {
     const { served, upToDate } = simulate(protocol, [], { durationSeconds: 2 }).measures.curves!
     expect(served.map(({ value }) => value)).toEqual([1])
-    expect(upToDate!.map(({ behind }) => behind)).toEqual([[]])
+    expect(upToDate!.filter(({ value, behind }) => value === null || behind.length > 0)).toEqual([])
   })
+})
+
+test.each([
+  ['one key', 1, 3],
+  ['many keys', 40, 5],
+])('Dynamo with %s counts only the nodes that store a written key', (_, keys, expected) => {
+  const workload = { kind: 'kv', clients: 3, ratePerSecond: 25, keys }
+  const { upToDate, events } = simulate('dynamo', [], { nodes: 5, workload })
+  const storing = events.flatMap((event) =>
+    event.kind === 'wrote' && event.writes.some(({ table }) => table === 'versions') ? event.node : [],
+  )
+  expect([upToDate.at(-1)!.value, new Set(storing).size]).toEqual([expected, expected])
 })
 
 describe('Raft', () => {

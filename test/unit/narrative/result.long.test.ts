@@ -55,6 +55,11 @@ describe('Data', () => {
     expect(data.text).toMatch(text)
   })
 
+  test('does not deny the guarantee of strict quorums', async () => {
+    const file = { protocol: 'dynamo', config: { sloppy: false }, workload: { kind: 'register' } }
+    expect((await run(file)).result.data.text).toMatch(/No read was found to be stale\.$/)
+  })
+
   test.each(['full', 'light'])('is lost if keys cannot be decoded, in a %s recording', async (recording) => {
     const { result, requests, verdicts } = await outputOf(
       {

@@ -343,8 +343,9 @@ function safetyOf({ experiment, info, consistency, made: held }: Findings): Stat
   const isExact = collections.includes(kind) || (isFresh && experiment.protocol !== systemProtocol)
   const lead = lostWrites === null ? 'held' : isExact ? 'safe' : 'noLossFound'
   const mayBeStale =
-    info.restMs !== undefined ||
-    held.some(({ check, promised }) => promised === false && checkInfoOf(check).kind === 'history')
+    !held.some(({ check }) => check === info.freshReadInvariant) &&
+    (info.restMs !== undefined ||
+      held.some(({ check, promised }) => promised === false && checkInfoOf(check).kind === 'history'))
   const reads = staleReads ? 'stale' : isFresh ? 'fresh' : mayBeStale ? 'unpromised' : 'noneStale'
   return {
     state: 'safe',

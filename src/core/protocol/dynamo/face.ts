@@ -24,7 +24,7 @@ export function face(node: DynamoNode, { view }: FaceContext): NodeFace {
   return {
     ...headOf(view),
     // In a larger cluster, a node is a replica of only some keys.
-    ...(copies < node.nodes.length && { title: textFor('face.dynamo.node') }),
+    title: textFor(copies < node.nodes.length ? 'face.dynamo.node' : 'face.dynamo.replica'),
     subtitle: textFor('face.dynamo.holds', { keys: versions.size, hints: hints.size }),
     detail: textFor('face.dynamo.sizes', { copies, readQuorum, writeQuorum }),
     tally: pending?.isAnswered === false ? tally : null,

@@ -136,6 +136,7 @@ export const dynamoInfo: ProtocolInfo = {
     phasesOfForward * Number(config['timeoutMs']) +
     2 * Number(config['handoffMs']) +
     (config['antiEntropy'] === true ? (nodesMax - 1) * Number(config['antiEntropyMs']) : 0),
+  freshReadInvariant: 'D1',
   guarantees,
   rules,
   names: {

@@ -28,15 +28,19 @@ export function replicas(setup: ReplicaSetup, listener: ReplicaListener): Replic
   }
 }
 
-/** A node needs only the writes to its own keys. It holds one if it has that version, or one that supersedes it. */
+/**
+ * A node needs only the writes to its own keys, and is not counted while only other keys have been written. It holds a
+ * write if it has that version, or one that supersedes it.
+ */
 export function storedWrites(setup: ReplicaSetup, listener: WriteListener): StoredWrites {
   const replicasOf = preferenceLists(setup)
   const disks = new PerDisk(() => new Map<Key, Siblings>())
   /** By request, the writes that have their quorum, until the client learns of it. */
   const complete = new Map<string, DynamoNote & { kind: 'stored' }>()
   const dots = new Set<string>()
+  const owners = new Set<NodeId>()
   return {
-    members: () => setup.nodes,
+    members: () => setup.nodes.filter((node) => owners.size === 0 || owners.has(node)),
     observe(event) {
       if (event.kind !== 'noted') return
       const note = event.note as DynamoNote
@@ -60,6 +64,9 @@ export function storedWrites(setup: ReplicaSetup, listener: WriteListener): Stor
       if (write === undefined) return listener.undetermined()
       complete.delete(write.id)
       const { key, dot } = write
+      const ownersBefore = owners.size
+      for (const node of replicasOf(key)) owners.add(node)
+      if (owners.size > ownersBefore) listener.membersChanged()
       listener.expect(
         (node) => !replicasOf(key).includes(node) || hasSeen(disks.of(node).get(key) ?? [], dot),
       )
