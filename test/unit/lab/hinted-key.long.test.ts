@@ -84,6 +84,28 @@ test('the current key is the first hinted replica that stays on its side of the 
   }
 })
 
+test('after a first cut that was wrong, the key lies in the partition that met the goals', () => {
+  const step = stepOf(current, 'stand-ins', ['experiment'])
+  const wrong = {
+    kind: 'partition',
+    shape: 'isolate',
+    target: 'n1',
+    clients: 'home',
+    atMs: 200,
+    untilMs: 1200,
+  } as const
+  const { experiment, events } = simulateAttempt({
+    ...solution,
+    experiment: step.experiment,
+    faults: [wrong, ...solution.faults],
+  })
+  const run = { experiment, events, verdicts: [], measures: measureRun(experiment, events) }
+  const observation = observationOf(current)
+  const [seconds] = expectedFigures(observation, factsOf(run, observedQuantities(observation), step))!
+  expect(hintsIn(events).sent).toBeLessThan(1.2)
+  expect(seconds).toBeGreaterThan(2)
+})
+
 test('the corrected key of release 0.9.0 is the hinted replica of the first quorum with a substitute', () => {
   const step = { ...observationOf(released), figures: observationOf(released).correctedFigures! }
   const hints = students.map((student) => {
