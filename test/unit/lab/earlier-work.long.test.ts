@@ -61,20 +61,21 @@ test.each([
   const current = forStudent(findLab(labs, id), 'Ada')
   const solutions = solutionsOf(readFileSync(`resources/labs/${id}/lab.json`, 'utf8'), current)
   const solution = solutions.get(stepId)!.solution!
-  const { experiment } = simulateAttempt({
-    ...solution,
-    experiment: { ...solution.experiment, seed: stepOf(current, stepId, ['experiment']).experiment.seed },
-    faults: solution.faults.map((fault) => ({ ...fault, untilMs: null })),
-  })
-  const run = {
-    id: 'run',
-    appVersion: '0.8.0',
-    protocolVersion: '9',
-    fingerprint: '0',
-    experiment,
-    file: null,
-  }
   const gradeFor = async (lab: Lab) => {
+    const { seed, workload } = stepOf(forStudent(lab, 'Ada'), stepId, ['experiment']).experiment
+    const { experiment } = simulateAttempt({
+      ...solution,
+      experiment: { ...solution.experiment, seed, workload },
+      faults: solution.faults.map((fault) => ({ ...fault, untilMs: null })),
+    })
+    const run = {
+      id: 'run',
+      appVersion: '0.8.0',
+      protocolVersion: '9',
+      fingerprint: '0',
+      experiment,
+      file: null,
+    }
     const { steps } = await gradeSubmission(id, submissionText(lab, { runs: { [stepId]: run } }), labs)
     return steps.find(({ step }) => step === stepId)
   }

@@ -81,7 +81,8 @@ export class SimulatedStudent {
   follow(move: AdvisedMove): this {
     if (move.kind === 'crash' || move.kind === 'wipe')
       return this.inject({ kind: move.kind, target: move.nodes[0]! })
-    if (move.kind === 'omit') return this.inject({ kind: 'partition', shape: 'one-way', target: move.nodes[0]! })
+    if (move.kind === 'omit')
+      return this.inject({ kind: 'partition', shape: 'one-way', target: move.nodes[0]! })
     if (move.kind === 'cut') return this.cut(move.nodes)
     if (move.kind === 'isolate')
       return this.inject({ kind: 'partition', shape: 'isolate', target: move.nodes[0]!, clients: 'home' })
