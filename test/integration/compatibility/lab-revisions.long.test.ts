@@ -24,10 +24,16 @@ const earlierRemark = expect.arrayContaining([{ key: 'lab.hand-in.earlier-revisi
 const hashesOf = (release: string) =>
   (JSON.parse(fixture(release, 'revisions.json')) as { labs: Record<string, string> }).labs
 
-/** The last revisions of format 2, for the labs that have a later format now. Only one still had it in release 0.4.0. */
+/** The last revisions of format 2, for the labs that have a later format now. One kept it until release 0.4.0, and four until 0.9.0. */
 const format2Hashes = (): Record<string, string> => ({
   ...hashesOf('001e295a'),
   'write-raft': hashesOf('79d9bcb0')['write-raft']!,
+  ...Object.fromEntries(
+    ['linearizability', 'write-skew', 'write-a-counter', 'write-abd'].map((id) => [
+      id,
+      hashesOf('ad745586')[id]!,
+    ]),
+  ),
 })
 
 test.runIf(isSoak)(
