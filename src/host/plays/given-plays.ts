@@ -2,7 +2,7 @@
 import { UserError } from '../../contract/user-error.ts'
 import { hashOf } from '../../core/base/hash.ts'
 import { givenPlay, givenProtocols } from '../../core/board/given/given-play.ts'
-import { localized } from '../../core/board/given/given-protocol.ts'
+import { localized } from '../../core/board/given/given-text.ts'
 import {
   defaultGiven,
   givenPlayIds,
@@ -21,7 +21,7 @@ const kept = new Map<string, SavedPlay | GivenRefusal>()
 
 export function givenEntries(protocol: string): PlayEntry[] {
   return givenPlayIds
-    .filter((id) => findPlay(givenProtocols[id].board).experiment.protocol === protocol)
+    .filter((id) => findPlay(givenProtocols[id].basePlayId).experiment.protocol === protocol)
     .map((id) => ({
       id,
       kind: 'given',

@@ -3,7 +3,7 @@ import type { LabProblem } from '../../contract/lab.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { prng } from '../../core/base/prng.ts'
 import { givenPlay, givenProtocols } from '../../core/board/given/given-play.ts'
-import { localized } from '../../core/board/given/given-protocol.ts'
+import { localized } from '../../core/board/given/given-text.ts'
 import { playView } from '../../core/board/play-view.ts'
 import { movesOf, Play } from '../../core/board/play.ts'
 import { atOnce, scriptMoves } from '../../core/board/replay.ts'
@@ -41,7 +41,7 @@ export function playOfStep({ play, given }: PlayStep): SavedPlay {
 export function boardOfPosition({ play, given, seed = 0 }: LabPosition, step: string, round = 0): SavedPlay {
   if (!isGivenPlay(play)) return findPlay(play)
   const text =
-    given === 'drawn' ? givenProtocols[play].draw(prng(seed, `${step} ${round}`)) : given!.join('\n')
+    given === 'drawn' ? givenProtocols[play].randomState(prng(seed, `${step} ${round}`)) : given!.join('\n')
   const whole = reached(play, text)
   return { ...whole, opening: scriptMoves(whole), script: [] }
 }
@@ -82,19 +82,19 @@ export function problemOf({ id, position }: DerivedQuestion, round: number): Pro
   if (known !== undefined) return known
   const board = boardOfPosition(position, id, round)
   const { play: given } = board.given!
-  const cases = givenProtocols[given].cases(new Play(board)).map((one) => {
+  const tried = givenProtocols[given].answerOptions(new Play(board)).map((one) => {
     const play = new Play(board)
-    return { ...one, isPossible: one.play(play), moves: movesOf(play) }
+    return { ...one, isPossible: one.tryOut(play), moves: movesOf(play) }
   })
   const problem = {
     board,
-    options: cases.map(({ id: option, label, isPossible }) => ({
+    options: tried.map(({ id: option, label, isPossible }) => ({
       id: option,
       text: localized(label),
       why: isPossible ? null : localized(textFor(`given.${given}.wrongOption`, { option: label })),
     })),
-    correct: selectionOf(cases.flatMap((one) => (one.isPossible ? one.id : []))),
-    trials: new Map(cases.map((one) => [one.id, one.moves])),
+    correct: selectionOf(tried.flatMap((one) => (one.isPossible ? one.id : []))),
+    trials: new Map(tried.map((one) => [one.id, one.moves])),
   }
   kept.set(key, problem)
   if (kept.size > keptMax) kept.delete(kept.keys().next().value!)

@@ -71,8 +71,8 @@ describe.each([
 })
 
 test('the same seeds draw the same states as when students first submitted answers to them', () => {
-  const hashes = Object.values(givenProtocols).map(({ draw }) =>
-    hashOf(Array.from({ length: 50 }, (_, seed) => draw(prng(seed, 'pinned'))).join('\n\n')),
+  const hashes = Object.values(givenProtocols).map(({ randomState }) =>
+    hashOf(Array.from({ length: 50 }, (_, seed) => randomState(prng(seed, 'pinned'))).join('\n\n')),
   )
   expect(hashes).toEqual(['17629cd3fed78de4', '0c9df7cddc99ff1e'])
 })

@@ -9,18 +9,9 @@ import { clientIds, nodeIdsOf, type NodeId } from '../../model/identity.ts'
 import { textFor, verbatim, type CatalogueText } from '../../text/catalogue-text.ts'
 import { movesOf, Play } from '../play.ts'
 import type { Stepwise } from '../replay.ts'
-import {
-  crashAndRestart,
-  labelled,
-  labelsOf,
-  listOf,
-  localized,
-  make,
-  sentences,
-  type Case,
-  type GivenHistory,
-  type GivenProtocol,
-} from './given-protocol.ts'
+import type { AnswerOption, GivenStateSupport, PathToState } from './given-state-support.ts'
+import { labelled, labelsOf, listOf, localized, sentences } from './given-text.ts'
+import { crashAndRestart, makeMoves } from './make-moves.ts'
 import {
   findPaxosHistory,
   quorumFor,
@@ -33,7 +24,13 @@ import { majorityOf } from './raft-history.ts'
 import { readAcceptors, type TypedAcceptor, type TypedBallot } from './typed-acceptors.ts'
 import { invalid } from './typed-rows.ts'
 
-export const givenPaxos: GivenProtocol = { board: 'paxos.three', history, outlook, cases, draw }
+export const givenPaxos: GivenStateSupport = {
+  basePlayId: 'paxos.three',
+  pathTo,
+  possibleOutcomes,
+  answerOptions,
+  randomState,
+}
 
 const decree = 'd1'
 /** The request for a value that no acceptor has. Those for the others are named `v1`, `v2` and so on. */
@@ -48,7 +45,7 @@ interface Numbering {
   readonly textOf: (number: number) => string
 }
 
-function* history(text: string, base: BoardRules): Stepwise<GivenHistory | GivenRefusal> {
+function* pathTo(text: string, base: BoardRules): Stepwise<PathToState | GivenRefusal> {
   const typed = readAcceptors(text)
   if ('kind' in typed) return typed
   const numbering = numberingOf(typed)
@@ -166,7 +163,7 @@ function boardOf(
   typed: readonly TypedAcceptor[],
   acceptors: readonly GivenAcceptor[],
   proposers: number,
-): GivenHistory['board'] {
+): PathToState['board'] {
   const values = [...new Set(acceptors.flatMap(({ vote }) => vote?.value ?? []))].sort()
   const unused = [...'ZYXWVUTS'].find((letter) => !values.includes(letter))!
   const clients = clientIds(values.length + 1)
@@ -230,9 +227,9 @@ function playBallot(play: Play, ballot: Ballot, promisers: readonly number[], ca
   )!
   const prepared = among([...quorum, ...promisers])
   beginBallot(play, ballot, request)
-  make(play, ...prepared.map((node) => `deliver ${proposer}>${node} Prepare`))
-  make(play, ...among(quorum).map((node) => `deliver ${node}>${proposer} Promise`))
-  make(play, ...among(voters).map((node) => `deliver ${proposer}>${node} Accept`))
+  makeMoves(play, ...prepared.map((node) => `deliver ${proposer}>${node} Prepare`))
+  makeMoves(play, ...among(quorum).map((node) => `deliver ${node}>${proposer} Promise`))
+  makeMoves(play, ...among(voters).map((node) => `deliver ${proposer}>${node} Accept`))
   crashAndRestart(play, proposers)
   const names = (nodes: readonly NodeId[]): CatalogueText['values'] => ({
     nodes: listOf(nodes.map((node) => labelled(node, given?.labels))),
@@ -272,8 +269,8 @@ function beginBallot(play: Play, { round, node }: Ballot, request: string): void
     begin,
     `restart ${node}`,
   ]).flat()
-  if (lost.length > 0) make(play, `isolate ${node}`, ...lost, `reconnect ${node}`)
-  make(play, begin)
+  if (lost.length > 0) makeMoves(play, `isolate ${node}`, ...lost, `reconnect ${node}`)
+  makeMoves(play, begin)
 }
 
 function valueOf({ rules }: Play, request: string): string {
@@ -308,7 +305,7 @@ function acceptorsOf(play: Play): Acceptors {
 }
 
 /** The answer is for all acceptors, since a crashed one may restart. A detail says what is left without those. */
-function outlook(play: Play): Outlook {
+function possibleOutcomes(play: Play): Outlook {
   const { nodes, votes, promises, running, values } = acceptorsOf(play)
   const { proposers } = rolesOf(play.rules)
   const needed = majorityOf(nodes.length)
@@ -359,25 +356,25 @@ function outlook(play: Play): Outlook {
   }
 }
 
-/** Each case is a new ballot of the client with a new value, which hears the majority that is best for the case. */
-function cases(start: Play): Case[] {
+/** Each option is tried by a new ballot of the client with a new value, which hears the majority that is best for it. */
+function answerOptions(start: Play): AnswerOption[] {
   const { nodes, votes, running, values, roundMax } = acceptorsOf(start)
   const byBallot = running.toSorted((a, b) => (votes[a]?.ballot ?? 0) - (votes[b]?.ballot ?? 0))
   const needed = majorityOf(nodes.length)
   return [...values, null].map((value, i) => ({
     id: value === null ? 'new' : `value-${i + 1}`,
     label: value === null ? textFor('given.acceptors.otherValueOption') : verbatim(`“${value}”`),
-    play(play) {
+    tryOut(play) {
       const holders = byBallot.filter((acceptor) => votes[acceptor]?.value === value).slice(-1)
       const quorum = [...new Set([...holders, ...byBallot])]
         .slice(0, needed)
         .map((acceptor) => nodes[acceptor]!)
         .sort()
       beginBallot(play, { round: roundMax + 1, node: 'n1' }, newRequest)
-      make(play, ...quorum.map((node) => `deliver n1>${node} Prepare`))
-      make(play, ...quorum.map((node) => `deliver ${node}>n1 Promise`))
+      makeMoves(play, ...quorum.map((node) => `deliver n1>${node} Prepare`))
+      makeMoves(play, ...quorum.map((node) => `deliver ${node}>n1 Promise`))
       const accept = play.position.messages.find(({ message }) => message.type === 'Accept')?.message
-      make(play, 'isolate n1', 'reconnect n1')
+      makeMoves(play, 'isolate n1', 'reconnect n1')
       return (
         accept !== undefined && 'value' in accept && accept.value === (value ?? valueOf(play, newRequest))
       )
@@ -386,7 +383,7 @@ function cases(start: Play): Case[] {
 }
 
 /** Five acceptors after four ballots, with several values of which not all can be chosen, and none visibly is. */
-function draw(random: Prng): string {
+function randomState(random: Prng): string {
   // Two values can be chosen in most draws, which would make that a good guess.
   const openCount = random.pick([1, 1, 2, 2, 3])
   for (;;) {

@@ -8,10 +8,11 @@ import { textFor } from '../../text/catalogue-text.ts'
 import type { Play } from '../play.ts'
 import type { Stepwise } from '../replay.ts'
 import { givenPaxos } from './given-paxos.ts'
-import { localized, type GivenProtocol } from './given-protocol.ts'
 import { givenRaft } from './given-raft.ts'
+import type { GivenStateSupport } from './given-state-support.ts'
+import { localized } from './given-text.ts'
 
-export const givenProtocols: { readonly [play in GivenPlayId]: GivenProtocol } = {
+export const givenProtocols: { readonly [play in GivenPlayId]: GivenStateSupport } = {
   'raft-logs': givenRaft,
   'paxos-acceptors': givenPaxos,
 }
@@ -23,9 +24,9 @@ export function* givenPlay(
   findPlay: (id: string) => SavedPlay,
 ): Stepwise<SavedPlay | GivenRefusal> {
   const protocol = givenProtocols[id]
-  const history = yield* protocol.history(text, findPlay(protocol.board))
-  if ('kind' in history) return history
-  const { board, steps, down, notes } = history
+  const path = yield* protocol.pathTo(text, findPlay(protocol.basePlayId))
+  if ('kind' in path) return path
+  const { board, steps, down, notes } = path
   const words = (name: string): ReturnType<typeof textFor> => textFor(`given.${id}.${name}`)
   const still = { moves: [], claims: {}, rules: [] }
   const start: ScriptStep = {
@@ -46,5 +47,5 @@ export function* givenPlay(
 
 export function outlookOf(play: Play): Outlook | null {
   const { given } = play.rules
-  return given === undefined ? null : givenProtocols[given.play].outlook(play)
+  return given === undefined ? null : givenProtocols[given.play].possibleOutcomes(play)
 }

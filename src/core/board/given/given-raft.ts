@@ -8,18 +8,9 @@ import { nodeIdsOf, type NodeId } from '../../model/identity.ts'
 import { textFor, verbatim, type CatalogueText } from '../../text/catalogue-text.ts'
 import { movesOf, Play } from '../play.ts'
 import type { Stepwise } from '../replay.ts'
-import {
-  crashAndRestart,
-  labelled,
-  labelsOf,
-  listOf,
-  localized,
-  make,
-  sentences,
-  type Case,
-  type GivenHistory,
-  type GivenProtocol,
-} from './given-protocol.ts'
+import type { AnswerOption, GivenStateSupport, PathToState } from './given-state-support.ts'
+import { labelled, labelsOf, listOf, localized, sentences } from './given-text.ts'
+import { crashAndRestart, makeMoves } from './make-moves.ts'
 import {
   findRaftHistory,
   isPrefix,
@@ -31,12 +22,18 @@ import {
 } from './raft-history.ts'
 import { readLogs } from './typed-logs.ts'
 
-export const givenRaft: GivenProtocol = { board: 'raft.three', history, outlook, cases, draw }
+export const givenRaft: GivenStateSupport = {
+  basePlayId: 'raft.three',
+  pathTo,
+  possibleOutcomes,
+  answerOptions,
+  randomState,
+}
 
 /** No leader hears that an entry of its own term is stored, so one client can go on retrying one write. */
 const request = 'one'
 
-function* history(text: string, base: BoardRules): Stepwise<GivenHistory | GivenRefusal> {
+function* pathTo(text: string, base: BoardRules): Stepwise<PathToState | GivenRefusal> {
   const read = readLogs(text)
   if ('kind' in read) return read
   const { logs: typed, firstIndex } = read
@@ -132,10 +129,10 @@ function playTerm(
     .slice(0, majorityOf(nodes.length) - 1)
   campaign(play, leader, term)
   // Every node hears of the term, so that all end in the same one.
-  make(play, ...others.map((node) => `deliver ${leader}>${node} RequestVote`))
-  make(play, ...voters.map((node) => `deliver ${node}>${leader} VoteResponse`))
+  makeMoves(play, ...others.map((node) => `deliver ${leader}>${node} RequestVote`))
+  makeMoves(play, ...voters.map((node) => `deliver ${node}>${leader} VoteResponse`))
   for (let length = base.length; length <= log.length; length++) {
-    if (length > base.length) make(play, `request ${request} ${leader}`)
+    if (length > base.length) makeMoves(play, `request ${request} ${leader}`)
     for (const [node, count] of receives.entries())
       if (count !== null && Math.max(count, base.length) === length)
         replicate(play, leader, nodes[node]!, log.slice(0, count))
@@ -172,8 +169,8 @@ function playTerm(
 function campaign(play: Play, node: NodeId, term: number): void {
   const timeout = `fire ${node} election`
   const lost = new Array<string>(term - termOf(play, node) - 1).fill(timeout)
-  if (lost.length > 0) make(play, `isolate ${node}`, ...lost, `reconnect ${node}`)
-  make(play, timeout)
+  if (lost.length > 0) makeMoves(play, `isolate ${node}`, ...lost, `reconnect ${node}`)
+  makeMoves(play, timeout)
 }
 
 /** The leader steps back until the follower has this part of its log. The last response is never delivered. */
@@ -189,10 +186,10 @@ function replicate(play: Play, leader: NodeId, follower: NodeId, part: Log): voi
     return prevIndex < part.length ? prevIndex + entries.length : 0
   }
   for (;;) {
-    while (lastIndexSent() > part.length) make(play, `shorten ${name}`)
-    make(play, `deliver ${name}`)
+    while (lastIndexSent() > part.length) makeMoves(play, `shorten ${name}`)
+    makeMoves(play, `deliver ${name}`)
     if (isPrefix(part, logOf(play, follower))) return
-    make(play, `deliver ${follower}>${leader} AppendResponse`)
+    makeMoves(play, `deliver ${follower}>${leader} AppendResponse`)
   }
 }
 
@@ -205,7 +202,7 @@ function termOf(play: Play, node: NodeId): number {
 }
 
 /** A crashed node may restart, so the answer also says what changes then. */
-function outlook(play: Play): Outlook {
+function possibleOutcomes(play: Play): Outlook {
   const { nodes, labels, firstIndex = 1 } = play.rules.given!
   const needed = majorityOf(nodes.length)
   const logs = new Map(nodes.map((node) => [node, logOf(play, node)]))
@@ -232,25 +229,25 @@ function outlook(play: Play): Outlook {
   return { answer, details: [...afterRestart, kept], votes }
 }
 
-function cases({ running, rules }: Play): Case[] {
+function answerOptions({ running, rules }: Play): AnswerOption[] {
   return running.map((candidate) => ({
     id: candidate,
     label: verbatim(labelled(candidate, rules.given?.labels)),
-    play(play) {
+    tryOut(play) {
       campaign(play, candidate, 1 + Math.max(...running.map((node) => termOf(play, node))))
       const voters = running.filter((node) => node !== candidate)
-      make(play, ...voters.map((node) => `deliver ${candidate}>${node} RequestVote`))
+      makeMoves(play, ...voters.map((node) => `deliver ${candidate}>${node} RequestVote`))
       const shape = (): string | undefined =>
         play.position.nodes.find(({ node }) => node === candidate)!.view?.shape
       for (const node of voters)
-        make(play, `${shape() === 'candidate' ? 'deliver' : 'drop'} ${node}>${candidate} VoteResponse`)
+        makeMoves(play, `${shape() === 'candidate' ? 'deliver' : 'drop'} ${node}>${candidate} VoteResponse`)
       return shape() === 'leader'
     },
   }))
 }
 
 /** Five logs that four terms leave, of which the longest cannot win, and one that is not the most up to date can. */
-function draw(random: Prng): string {
+function randomState(random: Prng): string {
   for (;;) {
     let logs: Log[] = [[], [], [], [], []]
     const canWin = (log: Log): boolean => logs.filter((voter) => wouldVote(voter, log)).length >= 3

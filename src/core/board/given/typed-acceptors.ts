@@ -58,11 +58,11 @@ function fieldOf(word: string): Field | undefined {
 }
 
 /** The order of the fields, if this row is a heading. */
-function columnsOf({ content, isAboveRule }: TypedRow): readonly Field[] | null {
+function columnsOf({ content, isAboveSeparator }: TypedRow): readonly Field[] | null {
   const words = wordsOf(content)
   const named = [...new Set(words.flatMap((word) => fieldOf(word) ?? []))]
   if (named.length < 2 || words.some((word) => ballotPattern.test(word) || blank.test(word)))
-    return isAboveRule && !/\d/.test(content) ? fields : null
+    return isAboveSeparator && !/\d/.test(content) ? fields : null
   return named.includes('value')
     ? named
     : named.flatMap((field) => (field === 'ballot' ? [field, 'value'] : field))

@@ -1,4 +1,11 @@
-/** Reads Raft's logs from text: for each node, the terms of its entries. */
+/**
+ * Reads the Raft logs that a user has typed or pasted: a row for each node, with the terms of its entries. Headings may
+ * precede them.
+ *
+ *   index:     1 2 3
+ *   S1 (down): 1 2 4
+ *   S2:        1 2
+ */
 import type { GivenRefusal } from '../../lab/board/given-state.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import type { Log } from './raft-history.ts'
@@ -9,7 +16,7 @@ export interface TypedLog extends Pick<TypedRow, 'label' | 'isDown'> {
   readonly log: Log
 }
 
-/** Each term up to the highest takes an election, and each entry a request. */
+/** The logs are rebuilt by running Raft, where each term costs an election and each entry a request. */
 export const logLimits = { term: 99, entries: 40, differentTerms: 20 }
 
 export interface TypedLogs {
@@ -19,14 +26,11 @@ export interface TypedLogs {
 }
 
 export function readLogs(text: string): TypedLogs | GivenRefusal {
-  const all = typedRows(
-    text,
-    (word) => /^[[({]*(?:t?\d|$)/i.test(word) || wordsOf(word).every((w) => blank.test(w)),
-  )
+  const all = typedRows(text, startsLog)
   if ('kind' in all) return all
-  const headingCount = [...all.map((_, i) => isHeading(all, i)), false].indexOf(false)
-  const indexes = all.slice(0, headingCount).flatMap(({ content }) => wordsOf(content))
-  const firstIndex = Number(indexes.find((word) => /^\d{1,6}$/.test(word)) ?? 1)
+  const headingCount = countHeadings(all)
+  const headingWords = all.slice(0, headingCount).flatMap(({ content }) => wordsOf(content))
+  const firstIndex = Number(headingWords.find((word) => /^\d{1,6}$/.test(word)) ?? 1)
   const rows = nodeRows(all.slice(headingCount))
   if ('kind' in rows) return rows
   const logs: TypedLog[] = []
@@ -40,28 +44,50 @@ export function readLogs(text: string): TypedLogs | GivenRefusal {
   return { logs, firstIndex }
 }
 
+/** Whether a row's first word is already part of the log, like `1`, `[t1` or `empty`, and so is not the node's name. */
+function startsLog(word: string): boolean {
+  return /^[[({]*(?:t?\d|$)/i.test(word) || wordsOf(word).every((part) => blank.test(part))
+}
+
 function wordsOf(content: string): string[] {
   return content.split(/[\s,、;[\](){}`]+/).filter((word) => word !== '')
 }
 
-/** A heading names the columns or counts the indexes. Counting alone is not enough, since 1 2 3 is a log too. */
+function countHeadings(rows: readonly TypedRow[]): number {
+  let count = 0
+  while (count < rows.length && isHeading(rows, count)) count++
+  return count
+}
+
+/** A heading names the columns or counts the indexes. */
 function isHeading(rows: readonly TypedRow[], index: number): boolean {
-  const { label, content, isAboveRule } = rows[index]!
+  const { label, content, isAboveSeparator } = rows[index]!
+  const below = rows.slice(index + 1)
+  // A table that has a separator below every row need not have a header.
+  const isTableHeader = index === 0 && isAboveSeparator && !below[0]?.isAboveSeparator
+  if (isTableHeader) return true
   const words = wordsOf(content)
-  if (label !== null && indexName.test(label)) return true
-  if (isAboveRule && !rows[index + 1]?.isAboveRule && index === 0) return true
   const isCounting = words.every((word, i) => Number(word) === Number(words[0]) + i)
-  if (label !== null) return columnName.test(label) && (isCounting || !/\d/.test(content))
-  const others = rows.slice(index + 1)
-  return isCounting && words.length > 1 && others.length > 1 && others.every((row) => row.label !== null)
+  if (label === null) {
+    // `1 2 3` is a log too, so it is a heading only above several rows that all have a label.
+    const isAboveLabelledRows = below.length > 1 && below.every((row) => row.label !== null)
+    return isCounting && words.length > 1 && isAboveLabelledRows
+  }
+  // As in `index: 1 2 3`, or else `server: 1 2 3` and `server | log`.
+  return indexName.test(label) || (columnName.test(label) && (isCounting || !/\d/.test(content)))
+}
+
+/** As in `(1,1) (2,1)`, where only half of the numbers are terms. A single `[1, 2]` is a log. */
+function hasSeveralTuples(content: string): boolean {
+  const tuples = content.match(/[([{<][^)\]}>]*[,\s][^)\]}>]*[)\]}>]/g) ?? []
+  return tuples.length > 1
 }
 
 function logOf({ line, content }: TypedRow, firstIndex: number): Log | GivenRefusal {
-  // In `(1,1) (2,1)`, half of the numbers are no terms.
-  if ((content.match(/[([{<][^)\]}>]*[,\s][^)\]}>]*[)\]}>]/g) ?? []).length > 1)
-    return invalid('pairs', {}, line)
+  if (hasSeveralTuples(content)) return invalid('pairs', {}, line)
   const written = wordsOf(content)
-  const words = written.slice(0, written.findLastIndex((word) => !blank.test(word)) + 1)
+  const lastEntry = written.findLastIndex((word) => !blank.test(word))
+  const words = written.slice(0, lastEntry + 1)
   if (words.length > logLimits.entries)
     return invalid('tooManyEntries', { count: words.length, max: logLimits.entries }, line)
   const terms = words.map((word) => (/^t?\d+$/i.test(word) ? Number(word.replace(/t/i, '')) : null))

@@ -10,8 +10,8 @@ export interface TypedRow {
   readonly isDown: boolean
   /** The rest of the line. An empty cell of a table is written `-`. */
   readonly content: string
-  /** A rule of a Markdown table follows it. */
-  readonly isAboveRule: boolean
+  /** The next line is a separator, such as the `|---|---|` of a Markdown table. */
+  readonly isAboveSeparator: boolean
 }
 
 export const nodesMax = 7
@@ -34,11 +34,11 @@ export function typedRows(text: string, isContent: (word: string) => boolean): T
   const lines = isOneLine ? plain.trim().split(/[/;]/) : written
   // An empty row of a spreadsheet, or the fence around a block of code.
   const isFiller = (line: string): boolean => /^[\s,;]*$|^\s*```\w*\s*$/.test(line)
-  const isRule = (line = ''): boolean => /^[\s|:+=-]*$/.test(line) && /---|===|-\s*\|/.test(line)
+  const isSeparator = (line = ''): boolean => /^[\s|:+=-]*$/.test(line) && /---|===|-\s*\|/.test(line)
   return lines.flatMap((line, i) =>
-    isFiller(line) || isRule(line)
+    isFiller(line) || isSeparator(line)
       ? []
-      : { line: i + 1, ...rowOf(line, isContent), isAboveRule: isRule(lines[i + 1]) },
+      : { line: i + 1, ...rowOf(line, isContent), isAboveSeparator: isSeparator(lines[i + 1]) },
   )
 }
 
@@ -60,7 +60,10 @@ export function quoted(word: string): string {
   return word.length > 24 ? `${word.slice(0, 23)}…` : word
 }
 
-function rowOf(line: string, isContent: (word: string) => boolean): Omit<TypedRow, 'line' | 'isAboveRule'> {
+function rowOf(
+  line: string,
+  isContent: (word: string) => boolean,
+): Omit<TypedRow, 'line' | 'isAboveSeparator'> {
   const cells = line
     .replace(downMark, '')
     .replace(/^\s*(?:[*•]\s|-\s(?=.*:))/, '')

@@ -63,8 +63,8 @@ test('the logs that random plays leave are rebuilt exactly, and the nodes elect 
     expect(logsOf(play), `seed ${seed}`).toEqual(logs)
     expect([...violationsOf(original), ...violationsOf(play)], `seed ${seed}`).toEqual([])
     const { voters, needed } = outlookOf(play)!.votes!
-    for (const one of givenProtocols['raft-logs'].cases(play))
-      expect(one.play(endOf(saved)), `seed ${seed}, ${one.id}`).toBe(voters[one.id].length >= needed)
+    for (const one of givenProtocols['raft-logs'].answerOptions(play))
+      expect(one.tryOut(endOf(saved)), `seed ${seed}, ${one.id}`).toBe(voters[one.id].length >= needed)
     if (logs.some((a) => logs.some((b) => a.some((term, i) => term !== (b[i] ?? term))))) conflictCount++
   }
   expect(conflictCount).toBeGreaterThan(playCount / 4)
@@ -87,7 +87,9 @@ test('the acceptors that random plays leave are rebuilt exactly, and a case come
       if (2 * heard.length > votes.length) proposals.add(heard[0].value)
     }
     const values = [...new Set(votes.map(({ value }) => value).filter((value) => value !== '-'))].sort()
-    const played = givenProtocols['paxos-acceptors'].cases(play).map((one) => one.play(endOf(saved)))
+    const played = givenProtocols['paxos-acceptors']
+      .answerOptions(play)
+      .map((one) => one.tryOut(endOf(saved)))
     expect(played, `seed ${seed}`).toEqual([...values, '-'].map((value) => proposals.has(value)))
     if (values.length > 1) conflictCount++
   }
