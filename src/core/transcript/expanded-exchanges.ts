@@ -52,7 +52,7 @@ function examples(past: readonly Item[], moves: readonly TraceEvent[]): Exchange
       latestMoveSeq = item.event.seq
       needsExample = item.kind !== 'request'
     }
-    if (item.kind !== 'message' || item.isBackground) continue
+    if (item.kind !== 'message' || item.isHeartbeat) continue
     const { mark, end, step } = item
     if (isLost(mark) && !firstMissSeqs.has(mark.to)) firstMissSeqs.set(mark.to, end!.event.seq)
     const hadMissedBeforeMove = (firstMissSeqs.get(mark.to) ?? Infinity) < latestMoveSeq

@@ -41,8 +41,8 @@ export interface Step {
   /** The templates of the notes that it records, as far as they have a text for the list of events. */
   readonly notes: string[]
   /** The template of the message that is its input. */
-  heard?: string | undefined
-  heardFrom?: Address
+  receivedTemplate?: string | undefined
+  receivedFrom?: Address
   /** It is the node's first start, at which all nodes say the same. */
   isFirst?: boolean
   beginsToLead?: boolean
@@ -60,8 +60,8 @@ export interface Step {
 /** A message between its sending and its end, which is its delivery or loss. `mark` is its summary for display. */
 export interface Sending {
   readonly mark: MessageMark
-  /** A heartbeat or a periodic poll. */
-  readonly isBackground: boolean
+  /** A periodic poll counts as a heartbeat too. */
+  readonly isHeartbeat: boolean
   end?: { readonly event: TraceEvent; readonly fate: DropReason | 'delivered' }
 }
 
@@ -174,15 +174,14 @@ export class ItemCollector {
     const step = isClient(from) ? stepIn(this.#requests.get(from) ?? { cause: event }) : cause
     const mark = messageMark(event, { endUs: null, fate: null }, this.#info)
     const { purpose, isAnswer } = purposeOf(this.#info.messages, mark.type)
-    const isHeartbeat = purpose === 'life'
-    const isBackground = mark.isHousekeeping ?? isHeartbeat
-    if (isAnswer && to === step.heardFrom) step.answered = [...(step.answered ?? []), to]
-    step.asks ||= !isAnswer && !isBackground
-    if (!isBackground && !isClient(from)) this.#attribute(step, event, mark.subject)
+    const isHeartbeat = mark.isHousekeeping ?? purpose === 'life'
+    if (isAnswer && to === step.receivedFrom) step.answered = [...(step.answered ?? []), to]
+    step.asks ||= !isAnswer && !isHeartbeat
+    if (!isHeartbeat && !isClient(from)) this.#attribute(step, event, mark.subject)
     // The words of a message with a subject wrap the message's own text, which is the part that tells its template.
     const words = mark.subject === undefined ? mark.words : (mark.words!.values.value as CatalogueText)
     const template = `${mark.type} ${words?.key}`
-    const item = { kind: 'message', event, step, template, mark, isBackground } as const
+    const item = { kind: 'message', event, step, template, mark, isHeartbeat } as const
     this.all.push(item)
     this.#inFlight.set(id, item)
   }
@@ -210,7 +209,7 @@ export class ItemCollector {
     if (step.exchange.request === undefined && 'key' in message)
       step.exchange = this.#byOwnKey.get(message.key) ?? step.exchange
     // Third, messages about one decree, transaction or lock belong to the request that last sent such a message.
-    if (subject === undefined || isWrapped(message.type)) return
+    if (subject === undefined || isOfInnerProtocol(message.type)) return
     if (step.exchange.request !== undefined) this.#bySubject.set(subject, step.exchange)
     else step.exchange = this.#bySubject.get(subject) ?? step.exchange
   }
@@ -227,8 +226,8 @@ export class ItemCollector {
     if (isClient(event.to)) return
     this.#begin(event, event.to, reasons, sending?.step.exchange)
     const step = this.#lastSteps.get(event.to)!
-    step.heard = sending?.template
-    step.heardFrom = event.from
+    step.receivedTemplate = sending?.template
+    step.receivedFrom = event.from
   }
 
   #onNote(event: EventOf<'noted'>, step: Step): void {
@@ -305,7 +304,7 @@ export class ItemCollector {
 }
 
 /** Whether the message belongs to the protocol that replicates one group of a larger system, such as `Raft.AppendEntries`. */
-export function isWrapped(type: string): boolean {
+export function isOfInnerProtocol(type: string): boolean {
   return type.includes('.')
 }
 

@@ -86,7 +86,7 @@ export class RowList {
    * Whether the row of lost heartbeats can take this one, which is otherwise not listed. The row must keep to one sender
    * or one receiver: "n1, n2 → n3, n4 lost" would claim four broken links where there may be only two.
    */
-  takesLostHeartbeat(heartbeat: SentMessage): boolean {
+  hasRoomForLostHeartbeat(heartbeat: SentMessage): boolean {
     const { mark } = heartbeat
     const [row] = this.#likeRows(heartbeat, null).sameTemplate
     const listed: MessageMark[] = row?.messages ?? []
@@ -128,7 +128,7 @@ export class RowList {
   }
 
   /** Whether the message repeats one of the row's, or went out with them, as in a broadcast or the answers to one. */
-  #takesMessage(row: OpenRow, { mark, step, isBackground }: SentMessage): boolean {
+  #takesMessage(row: OpenRow, { mark, step, isHeartbeat }: SentMessage): boolean {
     const earlier = row.messageOnLinkOf(mark)
     if (earlier !== undefined) {
       // As a mere repeat, a retry that arrives would leave the row saying that the message was lost.
@@ -139,7 +139,7 @@ export class RowList {
     if (isSameBroadcast) return true
     if (mark.sentUs - row.first.event.timeUs > togetherUs) return false
     // Heartbeats may each come from a timer of their own, so for them it is enough to be close in time.
-    if (isBackground) return true
+    if (isHeartbeat) return true
     if (step.exchange !== row.first.step.exchange) return false
     const [firstSender] = row.from
     // A sender that has given a reason meanwhile, as for asking a stand-in, has begun something new.
