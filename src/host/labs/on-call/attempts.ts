@@ -70,7 +70,7 @@ export class Attempts {
     const session = await this.#workbench.startOwned(
       async () => {
         await this.#recovery
-        return this.#library.call('beginning', experiment, step.incident.calledAtMs)
+        return this.#library.call('incidentBeginning', experiment, step.incident.calledAtMs)
       },
       (started) => {
         checkedRuns.set({ ...names, runId: started.state.runId, passed: null })
