@@ -26,8 +26,8 @@ import RoleList from './RoleList.vue'
 import SettingsMenu from './SettingsMenu.vue'
 import { offeredValues, useValues } from './use-values.ts'
 
-/** `offered`: the settings that can be compared, and have no menu on the bar yet. */
-const { offered } = defineProps<{ offered: readonly OfferedSetting[] }>()
+/** `comparable`: the settings that can be compared, and have no menu on the bar yet. */
+const { comparable } = defineProps<{ comparable: readonly OfferedSetting[] }>()
 const draft = useDraft()
 const editor = useEditor()
 const lockReason = useLockReason()
@@ -47,7 +47,7 @@ const { comparesSystems, setValues } = useValues()
 const refusal = ref('')
 const comparedChoices = computed(() => [
   { value: '', label: t('comparison.chooseSetting') },
-  ...offered
+  ...comparable
     .filter(({ path }) => !comparesSystems.value || !isProtocolSetting(path))
     .map(({ path, group }) => ({
       value: path,
@@ -79,7 +79,7 @@ function onToggle({ target }: Event): void {
 }
 
 function compare(path: string): void {
-  refusal.value = path === '' ? '' : setValues(path, offeredValues(offered, path))
+  refusal.value = path === '' ? '' : setValues(path, offeredValues(comparable, path))
 }
 </script>
 
@@ -92,7 +92,7 @@ function compare(path: string): void {
     @toggle="onToggle"
   >
     <ChoiceField
-      v-if="offered.length > 0"
+      v-if="comparable.length > 0"
       class="compared"
       :label="t('comparison.compareValues')"
       value=""

@@ -1,6 +1,10 @@
 <script setup lang="ts">
-/** The settings of the experiment, the most telling ones first. Each has a menu, in which it can get several values. */
+/**
+ * The row of menus for an experiment's settings. In its menu, a setting can get several values, which are then compared.
+ * The main settings always have a menu. Any other has one while it is compared, and is otherwise under "All settings".
+ */
 import { computed } from 'vue'
+import type { SettingValue } from '../../../../core/experiment/setting-value.ts'
 import { strategiesOf } from '../../../../core/protocol/_parts/strategy.ts'
 import { t } from '../../../kit/text/text.ts'
 import { useDraft } from '../../../stores/experiment/draft.ts'
@@ -23,28 +27,34 @@ const draft = useDraft()
 const editor = useEditor()
 const { comparesSystems, valuesOf, choicesOf, summaryOf } = useValues()
 
-const offered = computed(() => settingsToCompare(editor))
+const comparableSettings = computed(() => settingsToCompare(editor))
+const offeredFor = (path: string): readonly SettingValue[] => offeredValues(comparableSettings.value, path)
+
+/** The protocol's main design choices, such as Dynamo's read and write quorums. */
 const strategies = computed(() =>
   editor.protocol === null || comparesSystems.value ? [] : strategiesOf(editor.protocol),
 )
-const nodeChoices = computed(() => choicesOf('nodes', offeredValues(offered.value, 'nodes')))
-const contextPaths = computed(() =>
+/** The settings without which the strategies would be misread, such as the number of replicas beside those quorums. */
+const pathsBesideStrategies = computed(() =>
   strategies.value.length === 0
     ? []
     : (editor.protocol!.strategyContext ?? []).map((name) => `config.${name}`),
 )
-/** The settings whose values are in a menu that is always there. */
-const ownPaths = computed(() => [
+const permanentPaths = computed(() => [
   ...['protocol', 'nodes', 'workload.clients', 'latency', 'loss'],
   ...strategies.value.map(({ name }) => `config.${name}`),
-  ...contextPaths.value,
+  ...pathsBesideStrategies.value,
 ])
-const otherAxes = computed(() => draft.varied.grid.filter(({ path }) => !ownPaths.value.includes(path)))
-const otherSettings = computed(() =>
-  offered.value.filter(
-    ({ path }) => !ownPaths.value.includes(path) && otherAxes.value.every((axis) => axis.path !== path),
+/** The other settings that are being compared. */
+const temporaryPaths = computed(() =>
+  draft.varied.grid.map(({ path }) => path).filter((path) => !permanentPaths.value.includes(path)),
+)
+const settingsWithoutMenu = computed(() =>
+  comparableSettings.value.filter(
+    ({ path }) => !permanentPaths.value.includes(path) && !temporaryPaths.value.includes(path),
   ),
 )
+const nodeChoices = computed(() => choicesOf('nodes', offeredFor('nodes')))
 </script>
 
 <template>
@@ -68,24 +78,19 @@ const otherSettings = computed(() =>
         v-for="strategy in strategies"
         :key="`${editor.experiment.protocol} ${strategy.name}`"
         :strategy="strategy"
-        :offered="offeredValues(offered, `config.${strategy.name}`)"
+        :offered="offeredFor(`config.${strategy.name}`)"
       />
       <ValueMenu
-        v-for="path in contextPaths"
+        v-for="path in pathsBesideStrategies"
         :key="path"
         :path="path"
-        :offered="offeredValues(offered, path)"
+        :offered="offeredFor(path)"
         is-permanent
       />
-      <ClientSettings :offered="offeredValues(offered, 'workload.clients')" />
+      <ClientSettings :offered="offeredFor('workload.clients')" />
       <NetworkSettings />
-      <ValueMenu
-        v-for="{ path } in otherAxes"
-        :key="path"
-        :path="path"
-        :offered="offeredValues(offered, path)"
-      />
-      <AllSettings :offered="otherSettings" />
+      <ValueMenu v-for="path in temporaryPaths" :key="path" :path="path" :offered="offeredFor(path)" />
+      <AllSettings :comparable="settingsWithoutMenu" />
       <SimulateMenu class="last" />
       <EditorToolbar v-if="!draft.isLab" />
     </div>
