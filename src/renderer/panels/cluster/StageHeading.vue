@@ -88,8 +88,8 @@ const lineParts = computed(() => {
   return splitAt(fitting ?? sentences.value.at(-1)!, marked)
 })
 
-watchEffect(() => (waits.isOvershadowed = chain.value === null || doubt.value !== null))
-onUnmounted(() => (waits.isOvershadowed = false))
+watchEffect(() => (waits.isLeadingHidden = chain.value === null || doubt.value !== null))
+onUnmounted(() => (waits.isLeadingHidden = false))
 </script>
 
 <template>

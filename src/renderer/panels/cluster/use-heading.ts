@@ -163,13 +163,13 @@ export function useHeading(): ComputedRef<Heading> {
   /** A request that has failed keeps its last wait for as long as its heading. */
   const ownWait = computed((before?: { readonly id: string; readonly chain: WaitChain | undefined }) => {
     const id = `${workbench.runId} ${request.value?.sinceUs}`
-    if (wait.value?.isOwn === true) return { id, chain: wait.value.chain }
+    if (wait.value?.isUserRequest === true) return { id, chain: wait.value.chain }
     return { id, chain: before?.id === id && request.value?.hasFailed === true ? before.chain : undefined }
   })
 
   const subject = computed((): Subject | null => {
     if (playhead.value === null) return null
-    if (wait.value?.isSelected === true) return waitSubject(wait.value)
+    if (wait.value?.isPinned === true) return waitSubject(wait.value)
     const accepted = stepView()?.noteAt(workbench.feedEvents, workbench.nowUs)
     if (accepted !== undefined) {
       const title = titleOf(eventHeading(accepted, { ...playhead.value, isFast: false }))
@@ -196,7 +196,7 @@ export function useHeading(): ComputedRef<Heading> {
       return { id: 'symptom', title: localize(symptom, { fullStop: false, shortTimes: true }), topic }
     }
     const isOwnOutdated =
-      wait.value?.isOwn === false && workbench.nowUs - (own?.untilUs ?? 0) > 2 * newsUs.value
+      wait.value?.isUserRequest === false && workbench.nowUs - (own?.untilUs ?? 0) > 2 * newsUs.value
     if (
       own !== null &&
       !isOwnOutdated &&
@@ -233,7 +233,7 @@ export function useHeading(): ComputedRef<Heading> {
         title: titleOf(step.description),
         topic: { kind: 'steps', sinceUs: step.sinceUs + 1 },
       }
-    if (wait.value?.isOwn === false && !precedesWait(event.value)) return waitSubject(wait.value)
+    if (wait.value?.isUserRequest === false && !precedesWait(event.value)) return waitSubject(wait.value)
     const isOutdated =
       events.value.isUndisturbed &&
       workbench.nowUs - (event.value?.timeUs ?? 0) > Math.max(routineUs, newsUs.value)

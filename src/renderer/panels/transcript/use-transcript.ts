@@ -45,7 +45,7 @@ export function useTranscript(isPointedAt: Readonly<Ref<boolean>>): ShownTranscr
   const waits = useWaits()
   /** The unanswered request that the heading explains. The transcript lists its messages in full. */
   const waiting = stable(() => {
-    const request = waits.subject?.request
+    const request = waits.highlighted?.request
     return request && { client: request.client, seq: request.seq }
   })
   const shown = shallowRef<Transcript | null>(null)

@@ -65,7 +65,7 @@ function purposeOf(client: ClientId): string {
 }
 
 function choose(client: ClientId): void {
-  if (showsWait(client)) waits.togglePicked(client)
+  if (showsWait(client)) waits.togglePin(client)
   else selection.client = selection.client === client || isOwnClient(client) ? null : client
 }
 
@@ -95,7 +95,7 @@ function reachText(client: ClientId): string {
 <template>
   <section
     class="clients"
-    :class="{ 'has-subject': waits.subject !== null }"
+    :class="{ 'has-subject': waits.highlighted !== null }"
     :aria-label="t('clients.title')"
     @pointerdown.stop
   >
@@ -109,7 +109,7 @@ function reachText(client: ClientId): string {
           slow: row.endsSlow,
           narrow: row.isNarrow,
           own: row.isOwn,
-          subject: isAmong(row.clients, waits.subject?.client),
+          subject: isAmong(row.clients, waits.highlighted?.client),
         },
       ]"
       :style="row.style"
@@ -118,7 +118,7 @@ function reachText(client: ClientId): string {
         class="client"
         type="button"
         :title="purposeOf(row.client)"
-        :aria-pressed="selection.client === row.client || waits.picked === row.client"
+        :aria-pressed="selection.client === row.client || waits.pinnedClient === row.client"
         @click="choose(row.client)"
       >
         <b class="id">{{ row.name }}</b>

@@ -34,10 +34,10 @@ export function useWaitDrawing(
 ): WaitDrawing {
   const waits = useWaits()
   /** The nodes that wait for each other, up to the obstacle. */
-  const chain = computed(() => doubt() ?? waits.subject?.chain ?? null)
+  const chain = computed(() => doubt() ?? waits.highlighted?.chain ?? null)
   /** Who waits for whom. `stable` keeps the old value while the new one is equal, so that the arrows are not routed again. */
   const legs = stable(() =>
-    chain.value === null ? [] : waitLegs(waits.subject?.client ?? null, chain.value),
+    chain.value === null ? [] : waitLegs(waits.highlighted?.client ?? null, chain.value),
   )
   /** The last waiting node, and how many more answers it needs. Null if it is not counting answers. */
   const lack = stable(() => {

@@ -53,7 +53,7 @@ export const useOnDisk = defineStore('on-disk', () => {
   const requests = useIssuedRequests()
   const requestsKey = computed(() => requests.value.map(({ client, seq }) => `${client} ${seq}`).join())
   const waits = useWaits()
-  const waiting = stable(() => waits.subject?.request ?? null)
+  const waiting = stable(() => waits.highlighted?.request ?? null)
   const revision = useRevision()
   const playheadUs = computed(() => (workbench.isPast ? Math.round(workbench.nowUs) : null))
   /** Whether the playhead has jumped since the table was read. In a playback the table follows at its own pace. */

@@ -2,11 +2,8 @@
  * Several clients may be overdue at once, but the heading above the cluster explains only one wait: the leading wait. A
  * wait's chain leads from node to node up to an obstacle, such as a crash.
  *
- * During playback the waits change faster than anyone can read, so the leading wait is found in three stages:
- *
- * 1. `preferred` is the most relevant of the present waits.
- * 2. `chosen` is the preferred wait, or the previous choice if the preferred one would say less about the same cause.
- * 3. `shown` follows the chosen wait, but keeps each for its reading time, as long as `mayStay` allows it.
+ * During playback the waits change faster than anyone can read. So `choose` keeps its previous choice if the new one would
+ * say less, and each choice then stays on the screen long enough to be read (`mayStay`).
  */
 import { computed, type ComputedRef, type Ref } from 'vue'
 import { isOwnClient, type ClientId } from '../../../../core/model/identity.ts'
@@ -31,21 +28,19 @@ export interface ClientWait extends OverdueClient {
 
 export interface LeadingWait extends ClientWait {
   /** The user has sent the request. */
-  readonly isOwn: boolean
-  /** The user has clicked its client. */
-  readonly isSelected: boolean
+  readonly isUserRequest: boolean
+  /** The user has pinned its client, by clicking it. */
+  readonly isPinned: boolean
   /** The request has ended without an answer, so the chain describes the past. */
   readonly hasEnded: boolean
 }
 
 interface Candidates {
-  /** The overdue clients whose wait has a known reason. */
-  readonly all: Readonly<Ref<readonly ClientWait[]>>
   readonly overdue: Readonly<Ref<readonly OverdueClient[]>>
-  /** The clients of the user's latest requests. */
-  readonly ownClients: Readonly<Ref<readonly ClientId[]>>
-  /** The client that the user has clicked. */
-  readonly picked: Readonly<Ref<ClientId | null>>
+  /** The overdue clients whose wait has a known reason. */
+  readonly explained: Readonly<Ref<readonly ClientWait[]>>
+  readonly clientsWithUserRequest: Readonly<Ref<readonly ClientId[]>>
+  readonly pinnedClient: Readonly<Ref<ClientId | null>>
 }
 
 interface Choice extends Pick<ClientWait, 'client' | 'chain' | 'request'> {
@@ -54,34 +49,24 @@ interface Choice extends Pick<ClientWait, 'client' | 'chain' | 'request'> {
 }
 
 export function useLeadingWait({
-  all,
   overdue,
-  ownClients,
-  picked,
+  explained,
+  clientsWithUserRequest,
+  pinnedClient,
 }: Candidates): ComputedRef<LeadingWait | null> {
   const workbench = useWorkbench()
   const operations = useOperations()
 
-  // The user can send a request through any client. `isOwnClient` asks something else: whether the client (u1, u2, …)
-  // exists only for the user's requests, and so is no part of the workload.
-  const hasUserRequest = (client: ClientId): boolean => ownClients.value.includes(client)
+  const isPinned = (client: ClientId): boolean => client === pinnedClient.value
+  const hasUserRequest = (client: ClientId): boolean => clientsWithUserRequest.value.includes(client)
   const overdueOf = (id: ClientId): OverdueClient | undefined =>
     overdue.value.find(({ client }) => client === id)
 
-  /**
-   * Prefers the clicked client, then the user's request, then the workload's client that is shown already (`current`),
-   * then any other.
-   */
-  function preferredWait(current: ClientId | undefined): ClientWait | undefined {
-    const ofWorkload = all.value.filter(({ client }) => !isOwnClient(client))
-    // A wait that a node states says more than one that only the client sees.
-    const statedByNodes = ofWorkload.filter(({ chain }) => !isClientWait(chain))
-    const candidates = statedByNodes.length > 0 ? statedByNodes : ofWorkload
+  function mostRelevantWait(previousClient: ClientId | undefined): ClientWait | undefined {
     return (
-      all.value.find(({ client }) => client === picked.value) ??
-      all.value.find(({ client }) => hasUserRequest(client)) ??
-      candidates.find(({ client }) => client === current) ??
-      candidates[0]
+      explained.value.find(({ client }) => isPinned(client)) ??
+      explained.value.find(({ client }) => hasUserRequest(client)) ??
+      workloadWait(explained.value, previousClient)
     )
   }
 
@@ -90,34 +75,30 @@ export function useLeadingWait({
     return workbench.isPlaying && overdueOf(choice.client) !== undefined
   }
 
-  /** Vue passes a computed value its previous result, which is `before`. */
-  function choose(before: Choice | null = null): Choice | null {
-    const wait = preferredWait(before?.client)
+  function choose(previous: Choice | null): Choice | null {
+    const wait = mostRelevantWait(previous?.client)
     const faultCount = workbench.faultEvents.length
-    const preferred = wait
-      ? { client: wait.client, chain: wait.chain, request: wait.request, faultCount }
-      : null
-    if (before === null || !canKeep(before)) return preferred
+    const next = wait ? { client: wait.client, chain: wait.chain, request: wait.request, faultCount } : null
+    if (previous === null || !canKeep(previous)) return next
     // Between two attempts a client has no wait for an instant. The heading must not flicker then.
-    if (preferred === null) return before
-    if (preferred.client !== before.client) return before.client === picked.value ? before : preferred
-    return addsNothing(preferred, before) ? before : preferred
+    if (next === null) return previous
+    // Nor may it leave a pinned client in that instant.
+    if (next.client !== previous.client) return isPinned(previous.client) ? previous : next
+    return addsNothing(next, previous) ? previous : next
   }
 
-  // `choose` makes a new object each time. `stable` keeps the old one while they are equal.
-  const chosenAnew = computed(choose)
-  const chosen = stable(() => chosenAnew.value)
+  const latestChoice = stable<Choice | null>((previous) => choose(previous ?? null))
 
-  /** Whether the shown wait may stay for its reading time. It gives way at once to a clicked client or the user's request. */
-  function mayStay(held: Choice | null): boolean {
-    if (held === null || !canKeep(held)) return false
-    const chosenClient = chosen.value?.client ?? held.client
-    if (chosenClient === held.client) return true
-    const isNewUserRequest = hasUserRequest(chosenClient) && !hasUserRequest(held.client)
-    return chosenClient !== picked.value && !isNewUserRequest
+  /** Whether the shown choice may delay the latest one. An action of the user's takes effect at once. */
+  function mayStay(shown: Choice | null): boolean {
+    if (shown === null || !canKeep(shown)) return false
+    const nextClient = latestChoice.value?.client
+    if (nextClient === undefined || nextClient === shown.client) return true
+    const isNewUserRequest = hasUserRequest(nextClient) && !hasUserRequest(shown.client)
+    return !isPinned(nextClient) && !isNewUserRequest
   }
 
-  const shown = useHeld(() => chosen.value, mayStay)
+  const shownChoice = useHeld(() => latestChoice.value, mayStay)
 
   function hasEnded({ client, seq }: ClientWait['request']): boolean {
     const lastEvent = operations.events.findLast(
@@ -130,20 +111,31 @@ export function useLeadingWait({
   }
 
   return computed(() => {
-    const held = shown.value
-    const waiting = held && overdueOf(held.client)
-    if (!waiting) return null
-    const { client, chain, request } = held
-    const isSelected = client === picked.value
+    if (shownChoice.value === null) return null
+    const { client, chain, request } = shownChoice.value
+    const waiting = overdueOf(client)
+    if (waiting === undefined) return null
     return {
       ...waiting,
       chain,
       request,
-      isOwn: hasUserRequest(client),
-      isSelected,
+      isUserRequest: hasUserRequest(client),
+      isPinned: isPinned(client),
       hasEnded: hasEnded(request),
     }
   })
+}
+
+/** The wait of one of the workload's clients (c1, c2, …), if possible of the same client as before. */
+function workloadWait(
+  waits: readonly ClientWait[],
+  previousClient: ClientId | undefined,
+): ClientWait | undefined {
+  const ofWorkload = waits.filter(({ client }) => !isOwnClient(client))
+  // A wait that a node states says more than one that only the client sees.
+  const statedByNodes = ofWorkload.filter(({ chain }) => !isClientWait(chain))
+  const candidates = statedByNodes.length > 0 ? statedByNodes : ofWorkload
+  return candidates.find(({ client }) => client === previousClient) ?? candidates[0]
 }
 
 /** Whether a client's next wait says less about the same cause than its earlier one. */

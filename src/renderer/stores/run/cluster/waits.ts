@@ -33,11 +33,10 @@ export const useWaits = defineStore('waits', () => {
 
   const deadlineMs = computed(() => workbench.measures?.deadlineMs ?? null)
   /**
-   * The clients that carry the user's latest requests. A client that was created for the user (`isOwnClient`) always
-   * counts. A client of the workload counts only while the user's request is open, because it then goes back to the
-   * workload.
+   * The clients that carry the user's latest requests. The user's own clients (u1, u2, …) send nothing else, so they
+   * always count. A client of the workload (c1, c2, …) counts only while the user's request is open.
    */
-  const ownClients = stable(() =>
+  const clientsWithUserRequest = stable(() =>
     userRequests.current.flatMap(({ client, issued }) => {
       const isOpen = issued !== null && (issued.completion?.timeUs ?? Infinity) > workbench.nowUs
       return isOpen || isOwnClient(client) ? client : []
@@ -49,9 +48,9 @@ export const useWaits = defineStore('waits', () => {
    */
   const query = computed((): WaitQuery | null => {
     const { phase, isLightRecording, isAfterWorkload, moment } = workbench
-    const hasTrace =
+    const hasFullTrace =
       workbench.protocol !== null && phase !== 'failed' && phase !== 'starting' && !isLightRecording
-    if (!hasTrace || onCall.isShown || isAfterWorkload || deadlineMs.value === null) return null
+    if (!hasFullTrace || onCall.isShown || isAfterWorkload || deadlineMs.value === null) return null
     const seq = moment.seq === undefined ? {} : { seq: moment.seq }
     return { timeUs: moment.atUs, ...seq, deadlineMs: deadlineMs.value }
   })
@@ -64,9 +63,11 @@ export const useWaits = defineStore('waits', () => {
     const userLimit = { nowUs, overdueUs: deadlineUs }
     const playsFast = isPlaying && speed >= 1
     const workloadLimit = { nowUs, overdueUs: playsFast ? Math.max(deadlineUs, readableUs) : deadlineUs }
-    const workloadClients = userRequests.shownClients.filter((id) => !ownClients.value.includes(id))
+    const workloadClients = userRequests.shownClients.filter(
+      (id) => !clientsWithUserRequest.value.includes(id),
+    )
     return [
-      ...overdueClients(operations.events, ownClients.value, userLimit),
+      ...overdueClients(operations.events, clientsWithUserRequest.value, userLimit),
       ...overdueClients(operations.events, workloadClients, workloadLimit),
     ]
   })
@@ -91,8 +92,8 @@ export const useWaits = defineStore('waits', () => {
     },
   )
 
-  /** The overdue clients whose wait has a reason. */
-  const all = computed((): ClientWait[] => {
+  /** The overdue clients whose wait has a known reason. */
+  const explained = computed((): ClientWait[] => {
     if (!data.value) return []
     const { atUs, requests } = data.value
     const lagUs = workbench.nowUs - atUs
@@ -100,8 +101,11 @@ export const useWaits = defineStore('waits', () => {
     const isAboutFuture = lagUs < -1
     if (isAboutFuture || lagUs > lagMaxUs) return []
     return overdue.value.flatMap((waiting) => {
+      // The host's answer may lag, and be about a request from before the client's present wait.
+      const unansweredSinceUs = waiting.sinceUs
       const found = requests.find(
-        ({ client, sinceUs }) => client === waiting.client && sinceUs >= waiting.sinceUs,
+        ({ client, sinceUs: requestStartUs }) =>
+          client === waiting.client && requestStartUs >= unansweredSinceUs,
       )
       if (found === undefined) return []
       const { client, seq, operation, chain } = found
@@ -110,27 +114,29 @@ export const useWaits = defineStore('waits', () => {
   })
   const isOverdue = (id: ClientId): boolean => overdue.value.some(({ client }) => client === id)
 
-  /** The client that the user has clicked, until it is served or the user sends a request. */
-  const picked = shallowRef<ClientId | null>(null)
-  function togglePicked(client: ClientId): void {
-    picked.value = picked.value === client ? null : client
+  /** A click on an overdue client pins it, so that its wait is shown until it is served or the user sends a request. */
+  const pinnedClient = shallowRef<ClientId | null>(null)
+  function togglePin(client: ClientId): void {
+    pinnedClient.value = pinnedClient.value === client ? null : client
   }
-  watch([() => workbench.runId, () => userRequests.latest?.atMs], () => (picked.value = null))
+  watch([() => workbench.runId, () => userRequests.latest?.atMs], () => (pinnedClient.value = null))
   watch(
-    () => picked.value !== null && !isOverdue(picked.value),
+    () => pinnedClient.value !== null && !isOverdue(pinnedClient.value),
     (isServed) => {
-      if (isServed) picked.value = null
+      if (isServed) pinnedClient.value = null
     },
   )
 
   /** The one wait that is worth showing, of all that there are. */
-  const leading = useLeadingWait({ all, overdue, ownClients, picked })
+  const leading = useLeadingWait({ overdue, explained, clientsWithUserRequest, pinnedClient })
   /** The heading above the cluster sets this while it shows something more urgent than a wait, such as a violation. */
-  const isOvershadowed = shallowRef(false)
+  const isLeadingHidden = shallowRef(false)
   /**
    * The wait that the panels highlight, in the colour `--wait`. It is `leading`, or null while the heading shows something
    * else or a demonstration is playing.
    */
-  const subject = computed(() => (isOvershadowed.value || demonstration.atPlayhead ? null : leading.value))
-  return { query, isOverdue, picked, togglePicked, leading, isOvershadowed, subject }
+  const highlighted = computed(() =>
+    isLeadingHidden.value || demonstration.atPlayhead ? null : leading.value,
+  )
+  return { query, isOverdue, pinnedClient, togglePin, leading, isLeadingHidden, highlighted }
 })
