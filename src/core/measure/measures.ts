@@ -87,7 +87,7 @@ export interface Measures {
   readonly lostTime?: LostTime
   /** For `why.wait`: the largest wait in the period of the answer about service. Omitted if unknown, and up to 0.8.0. */
   readonly largestWait?: LargestWait
-  /** What the nodes said in the period of `answeredPeriod`. Omitted without `impact`, and by releases before 0.6.0. */
+  /** What the nodes said in the period of `degradedPeriod`. Omitted without `impact`, and by releases before 0.6.0. */
   readonly said?: Said
   /** How often they say each kind of thing in a whole re-run without faults, after start-up. Omitted without one. */
   readonly saidWithoutFaults?: readonly { readonly kind: string; readonly count: number }[]

@@ -11,7 +11,7 @@ import type { EventOf, TraceEvent } from '../trace/event.ts'
 import { isAnswer } from './availability/answer.ts'
 import { availabilityFigures, availabilitySeries } from './availability/availability.ts'
 import { ClientGroups } from './availability/client-groups.ts'
-import { answeredPeriod, impactBesideStalls, impactOf } from './availability/impact.ts'
+import { degradedPeriod, impactBesideStalls, impactOf } from './availability/impact.ts'
 import { RequestLog } from './availability/request-log.ts'
 import { ServiceLog } from './availability/service-log.ts'
 import { union } from './availability/spans.ts'
@@ -435,7 +435,7 @@ class RunMeter implements Meter {
 
   #said(run: Required<Pick<Measures, 'impact' | 'startupMs' | 'faults' | 'interventions'>>): Said | null {
     if (this.#notes === null || run.impact === null) return null
-    const { fromUs, untilUs } = answeredPeriod(run)
+    const { fromUs, untilUs } = degradedPeriod(run)
     const disturbedUs = Math.min(
       run.impact.fromUs,
       run.faults.find(({ fault }) => !this.#faults.isLinkCondition(fault))?.fromUs ?? Infinity,

@@ -1,5 +1,5 @@
 /** The effects of faults that can be blamed, and how to recognize each in a re-run. */
-import { answeredPeriod } from '../../measure/availability/impact.ts'
+import { degradedPeriod } from '../../measure/availability/impact.ts'
 import { countsAtEnd } from '../../measure/availability/request-counts.ts'
 import { lengthUs, overlapUs, type Span } from '../../measure/availability/spans.ts'
 import { isOfClass } from '../../measure/disruption/affected-class.ts'
@@ -88,7 +88,7 @@ export function serviceEffect(measures: Measures, reruns: Reruns): Effect<Servic
   const impact = measures.impact!
   const { kind, clients } = impact
   const affects = kind === 'reads' || kind === 'writes' ? kind : 'all'
-  const period = answeredPeriod(measures)
+  const period = degradedPeriod(measures)
   const isWholeRun = period.untilUs === Infinity
   const subject = { ...period, affects, subjects: [] } as const
   // If as many other clients wait without a fault, it has only moved the harm.

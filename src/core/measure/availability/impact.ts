@@ -27,10 +27,10 @@ export interface Impact extends Downtime {
 }
 
 /**
- * The period that the answers about a run with an `impact` cover, and that its re-runs compare. If one period had most
- * of the cost, it is that one. Otherwise the answer counts the requests of the whole run, so it is all after start-up.
+ * The period of degraded service that a result describes, and that its re-runs compare. If one outage or sustained
+ * slowdown had most of the cost, it is that one. Otherwise it is the whole run after start-up, and ends at `Infinity`.
  */
-export function answeredPeriod({ impact, startupMs }: Pick<Measures, 'impact' | 'startupMs'>): Span {
+export function degradedPeriod({ impact, startupMs }: Pick<Measures, 'impact' | 'startupMs'>): Span {
   const isOnePeriod = impact?.kind === 'outage' || impact?.kind === 'sustained'
   return isOnePeriod ? impact : { fromUs: (startupMs ?? 0) * 1000, untilUs: Infinity }
 }

@@ -27,17 +27,17 @@ interface Context {
   /** Whether the answer has already said what was observed. */
   readonly hasMechanism: boolean
   /** Whether the faults' effects merely add up. */
-  readonly areSeparate?: boolean
+  readonly effectsAddUp?: boolean
   /** The faults that were active in the period, if the harm has one. */
   readonly active?: readonly FaultReport[]
   /** Names the faults of the harm's time, if there were any. It is said where none can be blamed. */
   readonly inForce?: readonly CatalogueText[]
   /** Whether the harm is a single slow request, which any earlier fault can bring about by shifting the timing. */
-  readonly isSlight?: boolean
+  readonly isOneSlowRequest?: boolean
   /** The time by which the harm had begun, if that is known. */
   readonly harmUs?: number
   /** Whether most of the requests that the answer counts are served in a re-run without some fault. */
-  readonly needsFault?: boolean | undefined
+  readonly isHalvedWithoutOneFault?: boolean | undefined
   /** Later moves cannot have caused it. */
   readonly untilUs: number
 }
@@ -54,11 +54,11 @@ export function blameStatement<R>(
   run: MeasuredRun,
   {
     hasMechanism,
-    areSeparate = false,
+    effectsAddUp = false,
     active = [],
     inForce = [],
-    isSlight = false,
-    needsFault = false,
+    isOneSlowRequest = false,
+    isHalvedWithoutOneFault = false,
     untilUs,
     harmUs = untilUs,
   }: Context,
@@ -109,7 +109,7 @@ export function blameStatement<R>(
     const sentences = [...(hasMechanism ? inForce : lead), textFor('why.timing')]
     return { state: 'unknown', faults: [], effects, sentences }
   }
-  if (count === 0 && needsFault)
+  if (count === 0 && isHalvedWithoutOneFault)
     return { state: 'unknown', faults, effects, sentences: unclear('why.faultsUnclear') }
   const needed = neededMoves(blame, run)
   // The faults were tested with every intervention in place, so they are enough alone only if none of those is needed.
@@ -117,7 +117,7 @@ export function blameStatement<R>(
   if (hasCompany && acting.length > 0 && reports.every(({ fault }) => plainLinkIds(run).has(fault)))
     return { state: 'no-fault', faults: [], effects, sentences: others }
   if (count === 0) return { state: 'no-fault', faults, effects, sentences: [textFor('why.no-fault')] }
-  if (isSlight && count > 1)
+  if (isOneSlowRequest && count > 1)
     return { state: 'unknown', faults: [], effects, sentences: [textFor('why.slight')] }
   const company =
     needed === null
@@ -127,7 +127,7 @@ export function blameStatement<R>(
         : []
   const found = relationOf(blame)
   const relation = found === 'either' && hasCompany ? 'several' : found
-  const state = relation === 'together' && areSeparate ? 'several' : relation
+  const state = relation === 'together' && effectsAddUp ? 'several' : relation
   // Only a re-run without a fault shows that it has contributed. Each set is known to suffice, though.
   const contributes = (id: string): boolean =>
     without.some(({ fault, share = 1 }) => fault === id && share < 1)

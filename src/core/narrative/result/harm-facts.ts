@@ -17,11 +17,11 @@ import {
 import type { Mechanism } from './result.ts'
 import { crashesOf, type Rule } from './rule.ts'
 
-/** `rules` were off at its time, or earlier. */
+/** Lost service or damaged data. `rulesOff` are the switched-off rules and injected bugs of its time, or of an earlier one. */
 export type Harm = {
   readonly run: MeasuredRun
   readonly blame: Blame<unknown>
-  readonly rules: ReturnType<typeof switchedOff>
+  readonly rulesOff: ReturnType<typeof switchedOff>
 }
 
 const namedSettingsMax = 3
@@ -34,16 +34,16 @@ export const rerunRules: readonly Rule<Harm, Mechanism>[] = [
       experiment: { mutant: 'keeps-log-in-memory', workload: { kind: 'set' }, faults: crashesOf('all') },
       says: 'Injected bug: Acknowledged entries are kept only in memory',
     },
-    apply({ run: { info, experiment }, blame, rules }) {
-      const [name] = rules.flatMap(({ change }) => ('mutant' in change! ? change.mutant : []))
+    apply({ run: { info, experiment }, blame, rulesOff }) {
+      const [name] = rulesOff.flatMap(({ change }) => ('mutant' in change! ? change.mutant : []))
       if (name === undefined || blame.needsBug !== true) return null
       const description = textFor(mutantKey(info, name))
       if (name === experiment.mutant && !wasSandbox(experiment))
         return { cause: 'injected-bug', statements: [textFor('why.bug', { description })] }
-      const index = rules.findIndex(isBug)
-      const statements = rules
+      const index = rulesOff.findIndex(isBug)
+      const statements = rulesOff
         .map(switchedOffText)
-        .toSpliced(index + 1, 0, rules[index]!.changeText ?? description)
+        .toSpliced(index + 1, 0, rulesOff[index]!.changeText ?? description)
       return { cause: 'injected-bug', statements }
     },
   },
@@ -56,26 +56,26 @@ export function besideTwin({ run, blame }: Harm): CatalogueText[] {
   return blame.twinSeed === undefined || isAnyBlamed ? [] : faultSentences('why.alsoActive', faults, run)
 }
 
-const isBug = ({ change }: Harm['rules'][number]): boolean => 'mutant' in change!
+const isBug = ({ change }: Harm['rulesOff'][number]): boolean => 'mutant' in change!
 
 /** The switched rules, unless re-runs have confirmed a bug, which states them, or have cleared it. */
-export function ruleFacts({ rules, blame: { needsBug } }: Harm): CatalogueText[] {
-  if (needsBug === true && rules.some(isBug)) return []
-  return rules
+export function ruleFacts({ rulesOff, blame: { needsBug } }: Harm): CatalogueText[] {
+  if (needsBug === true && rulesOff.some(isBug)) return []
+  return rulesOff
     .filter((rule) => (isBug(rule) ? needsBug !== false : rule.sinceMs !== null))
     .map(switchedOffText)
 }
 
 /** The last changes of settings before that time that `said` lacks. Every re-run keeps them, so none can blame them. */
 export function settingFacts(
-  { run, rules }: Harm,
+  { run, rulesOff }: Harm,
   untilUs: number,
   said: readonly CatalogueText[],
 ): CatalogueText[] {
   if (run.experiment.secret !== undefined) return []
   const isSaid = (text: CatalogueText): boolean =>
     said.some((one) => JSON.stringify(one) === JSON.stringify(text))
-  const saidRules = rules.filter((rule) => isSaid(switchedOffText(rule)))
+  const saidRules = rulesOff.filter((rule) => isSaid(switchedOffText(rule)))
   return actingBefore(run, untilUs)
     .filter((one) => one.action.kind === 'configure' && !switchesAny(one, saidRules))
     .slice(-namedSettingsMax)
@@ -83,17 +83,17 @@ export function settingFacts(
     .filter((text) => !isSaid(text))
 }
 
-function switchesAny({ action }: InterventionReport, rules: Harm['rules']): boolean {
-  const names = rules.flatMap(({ change }) => ('config' in change! ? Object.keys(change.config) : []))
+function switchesAny({ action }: InterventionReport, rulesOff: Harm['rulesOff']): boolean {
+  const names = rulesOff.flatMap(({ change }) => ('config' in change! ? Object.keys(change.config) : []))
   return action.kind === 'configure' && names.some((name) => name in action.config!)
 }
 
 /** The faults and interventions before a violation. */
-export function moveFacts({ run, blame, rules }: Harm, untilUs: number): CatalogueText[] {
+export function moveFacts({ run, blame, rulesOff }: Harm, untilUs: number): CatalogueText[] {
   const begun = faultsBefore(run, untilUs)
-  const interventions = actingBefore(run, untilUs).filter((one) => !switchesAny(one, rules))
+  const interventions = actingBefore(run, untilUs).filter((one) => !switchesAny(one, rulesOff))
   // Without any move, re-runs may have blamed the links.
-  const isUntouched = begun.length + rules.length === 0 && !hasInterventions(run.experiment)
+  const isUntouched = begun.length + rulesOff.length === 0 && !hasInterventions(run.experiment)
   const faults = isUntouched
     ? run.measures.faults.filter(({ fault }) => blame.sets.flat().includes(fault))
     : begun

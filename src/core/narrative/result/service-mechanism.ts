@@ -2,7 +2,7 @@
  * Says what the cluster's states show about the period that the answer about service covers. These rules word only runs
  * without reasons, such as a light recording or a run that is still going on.
  */
-import { answeredPeriod } from '../../measure/availability/impact.ts'
+import { degradedPeriod } from '../../measure/availability/impact.ts'
 import { countBefore, overlapUs, union, type Span } from '../../measure/availability/spans.ts'
 import { faultsDuring, longestIn } from '../../measure/disruption/suspects.ts'
 import { isBackground } from '../../measure/recovery.ts'
@@ -93,7 +93,7 @@ export const serviceRules: readonly Rule<LostService, Mechanism>[] = [
 /** `furtherLacks` are other kinds of disruption that may be the `lack`. */
 export function lostServiceOf(run: MeasuredRun, furtherLacks: readonly DisruptionTest[] = []): LostService {
   const { impact, disruptions: all } = run.measures
-  const period = answeredPeriod(run.measures)
+  const period = degradedPeriod(run.measures)
   const disruptions = all.filter((item) => overlapUs(item, period) > 0)
   const tests = [lacksQuorum, lacksNode, lacksLeader, ...furtherLacks]
   const lacks = disruptions.filter((item) => tests.some((test) => test(item, run)))

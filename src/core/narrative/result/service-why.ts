@@ -2,7 +2,6 @@
  * The sentences of "Why?" about lost service. They are those of the step that lost most time: the cluster's state and the
  * waits give its mechanism, and re-runs the faults. Without re-runs, the step's moves are named, and no cause is claimed.
  */
-import { answeredPeriod } from '../../measure/availability/impact.ts'
 import { overlapUs, type Span } from '../../measure/availability/spans.ts'
 import { shownOutages } from '../../measure/curves/curve-outages.ts'
 import { faultsDuring } from '../../measure/disruption/suspects.ts'
@@ -13,6 +12,7 @@ import type { MeasuredRun } from '../key-figures/figure-source.ts'
 import { nameList } from '../name-list.ts'
 import type { RunWithMoves } from '../step-moves.ts'
 import { faultsBefore, faultSentences } from './blame-statement.ts'
+import { reportedOutage } from './explained-period.ts'
 import { ruleFacts, settingFacts } from './harm-facts.ts'
 import { harmedSteps, worstOf, type HarmedStep } from './harmed-steps.ts'
 import type { ServiceAnswer } from './result.ts'
@@ -44,7 +44,7 @@ export function serviceWhy(
   const steps = harmedSteps(run, run.endUs)
   const reasoned = reasonedAccount(run, steps, service)
   const blamed = serviceBlame(run, service, reasoned !== null && reasoned.mechanism.length > 0)
-  const period = answeredPeriod(blamed.lost.run.measures)
+  const { period } = blamed.lost
   const account = reasoned ?? observedAccount(run, steps, period, blamed)
   const { step, origin, decidingFault, mechanism, evidence } = account
   const { bug, statement, harm } = blamed
@@ -52,7 +52,7 @@ export function serviceWhy(
   const isUntouched = run.measures.faults.length === 0 && !step?.moves.length
   const isTested = (span: Span): boolean =>
     overlapUs(span, period) > 0 &&
-    !(blamed.isOfSum && shownOutages(run.measures).some((outage) => overlapUs(outage, span) > 0))
+    !(blamed.mixesCauses && shownOutages(run.measures).some((outage) => overlapUs(outage, span) > 0))
   // Blame that leaves out the fault which completed the step's lack is about a milder harm of the same period.
   const isSameHarm =
     (step === undefined || isTested(step)) &&
@@ -80,14 +80,14 @@ export function serviceWhy(
 function reasonedAccount(
   run: ExplainedRun,
   steps: readonly HarmedStep[],
-  { state, outage }: ServiceAnswer,
+  service: ServiceAnswer,
 ): Account | null {
   const [step] = worstOf(steps)
   if (step === undefined || (step.reason === 'unknown' && step.examples.length === 0)) return null
   const { lead, sequel, evidence, origin, decidingFault } = stepSentence(step, run)
+  const outage = reportedOutage(service)
   // The answer stands beside that about service, and must not be read as the reason of another step's outage.
   const isElsewhere =
-    (state === 'outage' || state === 'paused') &&
     outage !== undefined &&
     overlapUs(step, outage) <= 1000 * run.measures.deadlineMs &&
     origin > 0 &&

@@ -80,7 +80,7 @@ function dataExplanation(run: MeasuredRun, data: DataAnswer, untilUs: number): E
   }
   const isTested = blame.method === 'rerun' || blame.twinSeed !== undefined
   const damage = { run, data, blamed: isTested ? blame.sets.flat() : null }
-  const harm = { run, blame, rules: switchedOff(run, { fromUs: untilUs, untilUs }) }
+  const harm = { run, blame, rulesOff: switchedOff(run, { fromUs: untilUs, untilUs }) }
   const mechanism = withMissedWrite(
     firstStatement(rerunRules, harm) ?? firstStatement(damageRules, damage),
     damage,
