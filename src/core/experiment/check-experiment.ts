@@ -8,7 +8,7 @@ import type { TraceEvent } from '../trace/event.ts'
 import type { Experiment } from './experiment.ts'
 import { RunChecker, type RunAssessment } from './run-checker.ts'
 import { runSetup } from './run-setup.ts'
-import { exactExperiment, hasMovesByMeaning } from './run-schedule.ts'
+import { exactExperiment, hasUnresolvedMoves } from './run-schedule.ts'
 import type { MoveRow } from '../trace/move-row.ts'
 
 export interface ExperimentCheckOptions {
@@ -71,7 +71,7 @@ export function checkExperiment(
     failures.push(assertionVerdict(error, simulation.nowUs))
   }
   simulation.release()
-  const moveRows = hasMovesByMeaning(experiment) ? simulation.takeMoveRows() : []
+  const moveRows = hasUnresolvedMoves(experiment) ? simulation.takeMoveRows() : []
   const exact = exactExperiment(experiment, moveRows)
   if (exact !== experiment) checker.shorten(exact)
   const { verdicts, measures } = checker.assessment()

@@ -1,6 +1,13 @@
 /**
- * Derives a run's exact experiment from its rows: every move that was made, with its names and its time. Undo, Continue and
- * replay use that experiment. For the one that another seed, size or system gets, see `experimentByMeaning`.
+ * Writes a run's moves (faults, heals and interventions) back into its experiment, so that Undo, Continue and replay repeat
+ * the run exactly. The driver records a row for each move, and three kinds of row change the experiment:
+ *
+ * - A move that was not scheduled, such as a crash by the user, is appended.
+ * - A move that was scheduled as "crash the leader when it commits" is replaced by what happened: "crash n2 at 1.3 s".
+ * - A heal that was not scheduled becomes the end of its fault.
+ *
+ * An experiment lists its interventions under the stored key `deeds`. To repeat a run with another seed, size or system,
+ * see `experimentByMeaning`.
  */
 import { canonicalJson } from '../base/canonical-json.ts'
 import type { Json } from '../base/json.ts'
@@ -21,29 +28,33 @@ export function exactExperiment(started: Experiment, rows: readonly MoveRow[]): 
   return schedule.experiment
 }
 
-/** Whether the experiment has moves whose nodes or times only a run can tell. */
-export function hasMovesByMeaning({ faults, deeds = [] }: Experiment): boolean {
+/** Whether a move names a role, such as the leader, or a key moment, so that only a run can tell its node or time. */
+export function hasUnresolvedMoves({ faults, deeds = [] }: Experiment): boolean {
   return faults.some(hasMeaning) || deeds.some(hasMeaning)
 }
 
-/** A fold over the rows of a run in progress. */
+type TimedMove = IdentifiedMove & { readonly timeUs: number }
+
+/** Keeps the experiment of a run in progress up to date. */
 export class RunSchedule {
   #experiment: Experiment
-  /** The entry of each fault that has begun, by its id. */
-  readonly #faults = new Map<string, Fault>()
-  /** The faults that the user or another program has caused. */
-  readonly #manualFaults = new Set<string>()
-  readonly #takenIds = new Set<number>()
+  /** Each fault that has begun, as the experiment lists it, by its id. */
+  readonly #begunFaults = new Map<string, Fault>()
+  /** The ids of the faults that came from outside the run: from the user, or from a program that touched a node's file. */
+  readonly #externalFaultIds = new Set<string>()
+  readonly #seenRowIds = new Set<number>()
 
   /** `inherited` are the rows of the run that this one continues, whose moves the experiment has already. */
   constructor(experiment: Experiment, inherited: readonly MoveRow[] = []) {
     this.#experiment = experiment
     if (inherited.length === 0) return
-    for (const { id } of inherited) this.#takenIds.add(id)
-    for (const row of inherited) if (row.kind === 'fault') this.#faults.set(row.fault, row.action)
     const faults = allFaults(experiment)
-    for (const [i, row] of rowsOfEntries(faults, inherited).entries())
-      if (row?.kind === 'fault') this.#faults.set(row.fault, faults[i]!)
+    const listedFaults = new Map(rowsOfEntries(faults, inherited).map((row, i) => [row, faults[i]]))
+    for (const row of inherited) {
+      this.#seenRowIds.add(row.id)
+      // A row has the fault as it began. The experiment's version also has the end that a heal has given it since.
+      if (row.kind === 'fault') this.#begunFaults.set(row.fault, listedFaults.get(row) ?? row.action)
+    }
   }
 
   get experiment(): Experiment {
@@ -51,61 +62,74 @@ export class RunSchedule {
   }
 
   /**
-   * Takes new or changed rows in the order of their ids. With `isSteered`, they are the moves of a program that steers the
-   * run, which were not scheduled either.
+   * Takes rows in the order of their ids, and skips those that it has seen. A program that steers the run, such as a
+   * search, passes `areUnscheduled`, because the rows of its moves look like those of scheduled ones.
    */
-  take(rows: readonly (IdentifiedMove & { readonly timeUs: number })[], isSteered = false): void {
+  take(rows: readonly TimedMove[], areUnscheduled = false): void {
     for (const row of rows) {
-      if (this.#takenIds.has(row.id)) continue
-      this.#takenIds.add(row.id)
-      const isUnscheduled = row.isManual || row.isImplied === true || isSteered
-      if (row.kind === 'heal') this.#takeHeal(row.fault, row.timeUs, isUnscheduled, row.plannedUntilMs)
-      else {
-        const move = row.kind === 'fault' ? endingAfterStart(row.action) : row.action
-        if (row.kind === 'fault') this.#faults.set(row.fault, move as Fault)
-        if (row.kind === 'fault' && row.isManual) this.#manualFaults.add(row.fault)
-        if (row.planned !== undefined) this.#replace(row.planned, move)
-        else if (isUnscheduled) this.add(move)
-      }
+      if (this.#seenRowIds.has(row.id)) continue
+      this.#seenRowIds.add(row.id)
+      // An implied move is one that the simulator adds as the side effect of another.
+      const isUnscheduled = areUnscheduled || row.isManual || row.isImplied === true
+      if (row.kind === 'heal') this.#takeHeal(row, isUnscheduled)
+      else if (row.kind === 'fault') this.#takeFault(row, isUnscheduled)
+      else this.#record(row.action, row.planned, isUnscheduled)
     }
   }
 
   onFinished(nowUs: number): void {
-    this.#experiment = { ...unplanned(this.#experiment), durationSeconds: Math.ceil(nowUs) / 1_000_000 }
+    this.#experiment = { ...editable(this.#experiment), durationSeconds: Math.ceil(nowUs) / 1_000_000 }
   }
 
-  /** Adds a move that was not scheduled, ahead of its row. */
+  /** Appends a move that was not scheduled. A driver may call this before the move has a row. */
   add(move: ScheduledMove): void {
-    const before = unplanned(this.#experiment)
+    const before = editable(this.#experiment)
     if (isFaultMove(move)) return this.#set({ ...before, faults: [...before.faults, move] })
     const grown = move.kind === 'addNode' ? withAnotherNode(before, protocolInfoOf(before)) : before
     this.#set({ ...grown, deeds: [...(before.deeds ?? []), move] })
   }
 
-  #replace(planned: ScheduledMove, made: ScheduledMove): void {
-    // The budget would leave out other random faults around the new time.
-    const before = withoutBudget(this.#experiment)
-    const { faults, deeds = [] } = before
-    if (isFaultMove(made)) this.#set({ ...before, faults: faults.with(indexOf(faults, planned), made) })
-    else this.#set({ ...before, deeds: deeds.with(indexOf(deeds, planned), made) })
+  #takeFault(row: TimedMove & { readonly kind: 'fault' }, isUnscheduled: boolean): void {
+    const fault = endingAfterStart(row.action)
+    this.#begunFaults.set(row.fault, fault)
+    if (row.isManual) this.#externalFaultIds.add(row.fault)
+    this.#record(fault, row.planned, isUnscheduled)
   }
 
-  /** A fault that another program has caused has no planned end, and the driver heals it when it is over. */
-  #takeHeal(id: string, timeUs: number, isUnscheduled: boolean, plannedUntilMs: number | null): void {
-    const fault = this.#faults.get(id)
+  /** `planned` is the move as it was scheduled, if that left its node or time open. */
+  #record(actual: ScheduledMove, planned: ScheduledMove | undefined, isUnscheduled: boolean): void {
+    if (planned !== undefined) this.#replace(planned, actual)
+    else if (isUnscheduled) this.add(actual)
+  }
+
+  #replace(planned: ScheduledMove, actual: ScheduledMove): void {
+    // With the fault budget in force, the move's new time would change which random faults fit in.
+    const before = withoutBudget(this.#experiment)
+    const { faults, deeds = [] } = before
+    if (isFaultMove(actual)) this.#set({ ...before, faults: faults.with(indexOf(faults, planned), actual) })
+    else this.#set({ ...before, deeds: deeds.with(indexOf(deeds, planned), actual) })
+  }
+
+  /** Records the end of a fault, unless the experiment implies it already. */
+  #takeHeal(heal: TimedMove & { readonly kind: 'heal' }, isUnscheduled: boolean): void {
+    const id = heal.fault
+    const fault = this.#begunFaults.get(id)
     if (fault === undefined) return
-    const isOutside = !isUnscheduled && plannedUntilMs === null && this.#manualFaults.has(id)
-    if (!isUnscheduled && (!isOutside || isInstant(fault.kind))) return
-    const untilMs = timeUs / 1000
-    // A lock stalls the disk only until it ends.
-    const stall = isOutside &&
-      fault.kind === 'slow-disk' && { delayMs: Math.min(fault.delayMs, Math.ceil(untilMs - fault.atMs)) }
-    const healed = endingAfterStart({ ...fault, ...stall, untilMs })
-    const unbudgeted = unplanned(this.#experiment)
-    // If a random fault is healed early, the random faults are written into the schedule.
-    const before = indexOf(unbudgeted.faults, fault) === -1 ? withExplicitFaults(unbudgeted) : unbudgeted
-    this.#faults.set(id, healed)
-    this.#set({ ...before, faults: before.faults.with(indexOfInjected(before, id, fault), healed) })
+    const untilMs = heal.timeUs / 1000
+    if (isUnscheduled) return this.#setEnd(id, fault, { ...fault, untilMs })
+    // The driver itself reports the end of an external fault that had none planned, as when a file is unlocked again.
+    const hasEndedByItself = this.#externalFaultIds.has(id) && heal.plannedUntilMs === null
+    if (hasEndedByItself && !isInstant(fault.kind)) this.#setEnd(id, fault, endedByItself(fault, untilMs))
+  }
+
+  #setEnd(id: string, fault: Fault, ended: Fault): void {
+    const healed = endingAfterStart(ended)
+    const current = editable(this.#experiment)
+    // A random fault is not listed. To change it, all random faults are written into the schedule.
+    const isListed = indexOf(current.faults, fault) !== -1
+    const before = isListed ? current : withExplicitFaults(current)
+    this.#begunFaults.set(id, healed)
+    this.#set({ ...before, faults: before.faults.with(indexOfBegun(before, id, fault), healed) })
   }
 
   #set(experiment: Experiment): void {
@@ -113,9 +137,18 @@ export class RunSchedule {
   }
 }
 
-/** A budget and the liveness monitor hold only for the planned schedule. */
-function unplanned(experiment: Experiment): Experiment {
+/** Removes the limit on random faults (the fault budget) and the liveness monitor. Both assume an unchanged schedule. */
+function editable(experiment: Experiment): Experiment {
   return withoutLivenessMonitor(withoutBudget(experiment))
+}
+
+/**
+ * Another program's lock on a node's file is recorded as a slow disk, whose delay is the longest that a write would wait
+ * for the lock. Once the lock's end is known, the delay is cut to the time for which it was held.
+ */
+function endedByItself(fault: Fault, untilMs: number): Fault {
+  if (fault.kind !== 'slow-disk') return { ...fault, untilMs }
+  return { ...fault, delayMs: Math.min(fault.delayMs, Math.ceil(untilMs - fault.atMs)), untilMs }
 }
 
 /** On a busy machine, a live run may inject a fault after its planned end, or heal it before its planned start. */
@@ -124,16 +157,19 @@ export function endingAfterStart(fault: Fault): Fault {
   return fault.untilMs === null || fault.untilMs >= earliestMs ? fault : { ...fault, untilMs: earliestMs }
 }
 
-/** The fault `f3` is the third to begin, which tells equal faults apart. */
-function indexOfInjected(experiment: Experiment, id: string, fault: Fault): number {
-  const third = allFaults(experiment)[Number(id.slice(1)) - 1]
-  const index = experiment.faults.indexOf(third!)
-  return index !== -1 && indexOf([third!], fault) === 0 ? index : indexOf(experiment.faults, fault)
+/** The fault's index in `experiment.faults`. Among equal faults its id decides: `f3` is the third fault to begin. */
+function indexOfBegun(experiment: Experiment, id: string, fault: Fault): number {
+  const ordinal = Number(id.slice('f'.length))
+  const candidate = allFaults(experiment)[ordinal - 1]
+  const index = candidate && isSameMove(candidate, fault) ? experiment.faults.indexOf(candidate) : -1
+  return index === -1 ? indexOf(experiment.faults, fault) : index
+}
+
+function indexOf(moves: readonly ScheduledMove[], move: ScheduledMove): number {
+  return moves.findIndex((candidate) => isSameMove(candidate, move))
 }
 
 /** Compares by content, because random faults are drawn anew each time, and rows cross threads. */
-function indexOf(moves: readonly ScheduledMove[], move: ScheduledMove): number {
-  const textOf = (one: ScheduledMove): string => canonicalJson(one as unknown as Json)
-  const text = textOf(move)
-  return moves.findIndex((candidate) => candidate.atMs === move.atMs && textOf(candidate) === text)
+function isSameMove(a: ScheduledMove, b: ScheduledMove): boolean {
+  return a.atMs === b.atMs && canonicalJson(a as unknown as Json) === canonicalJson(b as unknown as Json)
 }
