@@ -4,7 +4,7 @@ import { topologyOf } from '../../../src/core/model/settings/sites.ts'
 import type { Wait, WaitSource, WaitSubject } from '../../../src/core/model/wait.ts'
 import { overdueClients } from '../../../src/core/narrative/overdue-clients.ts'
 import { chainText } from '../../../src/core/narrative/wait-text.ts'
-import { anyOneOf, fromNodes, referring, waiting } from '../../../src/core/protocol/_parts/waits.ts'
+import { anyOneOf, fromNodes, redirecting, waiting } from '../../../src/core/protocol/_parts/waits.ts'
 import type { Replayer } from '../../../src/core/replay/replayer.ts'
 import { WaitTracer } from '../../../src/core/replay/waits/wait-tracer.ts'
 import { verbatim } from '../../../src/core/text/catalogue-text.ts'
@@ -235,7 +235,7 @@ test('20 nodes that all wait for each other are each asked once', () => {
 
 test('a redirect is skipped, unless its target is out of reach', () => {
   const request = { kind: 'request', client: 'c1', seq: 1, operation } as const
-  const n1 = () => referring(verbatim('n1 refers to n2'), { to: 'n2', request })
+  const n1 = () => redirecting(verbatim('n1 refers to n2'), { to: 'n2', request })
   const n2 = () => wait('n2 needs a write', [{ kind: 'client' }])
   expect(reasons({ n1, n2 }, asks())).toEqual(['n2 needs a write'])
   expect(reasons({ n1, n2 }, [...asks(), crashed])).toEqual(['n1 refers to n2: n2 is down'])

@@ -4,7 +4,7 @@
  *
  * A node is asked about a subject: a client's request, or something that another wait depends on, such as a key or a
  * transaction. Null means that it lacks nothing. A node is `waiting` if it holds the request, `refusing` if it turns the
- * request away meanwhile, and `referring` if it redirects it. model/wait.ts describes the fields.
+ * request away meanwhile, and `redirecting` if it redirects it. model/wait.ts describes the fields.
  */
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import type {
@@ -69,7 +69,7 @@ export function refusing(text: CatalogueText, sources: readonly WaitSource[], de
 }
 
 /** The wait of a node that redirects the request to the node `to`, from which it expects these messages, if any. */
-export function referring(
+export function redirecting(
   text: CatalogueText,
   { to, request, messages = [] }: { to: NodeId; request: WaitSubject; messages?: readonly string[] },
   details: Details = {},

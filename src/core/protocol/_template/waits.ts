@@ -1,7 +1,7 @@
 /** The waits of a node that cannot answer a request. The owner lacks nothing, because it answers in the step that takes the request. */
 import type { Wait, WaitSubject } from '../../model/wait.ts'
 import { textFor } from '../../text/catalogue-text.ts'
-import { fromNodes, referring, refusing } from '../_parts/waits.ts'
+import { fromNodes, redirecting, refusing } from '../_parts/waits.ts'
 import type { TemplateNode } from './state.ts'
 
 export function waitOf(node: TemplateNode, subject: WaitSubject): Wait | null {
@@ -13,5 +13,8 @@ export function waitOf(node: TemplateNode, subject: WaitSubject): Wait | null {
       fromNodes([owner], ['Heartbeat']),
       { reason: 'recovery' },
     )
-  return referring(textFor('wait.shared.refers', { node: self, to: owner }), { to: owner, request: subject })
+  return redirecting(textFor('wait.shared.refers', { node: self, to: owner }), {
+    to: owner,
+    request: subject,
+  })
 }

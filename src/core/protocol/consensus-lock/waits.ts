@@ -11,7 +11,7 @@ import {
   fromTimer,
   isFor,
   majorityAmong,
-  referring,
+  redirecting,
   waiting,
 } from '../_parts/waits.ts'
 import { nextWorkerOf, resourceOf } from './membership.ts'
@@ -29,7 +29,7 @@ export function waitOf(node: LockNode, subject: WaitSubject): Wait | null {
   if (subject.kind === 'request') {
     if (node.kind === 'worker') return requestWait(node, subject)
     const to = nextWorkerOf(node)
-    return referring(textFor('wait.shared.refers', { node: node.self, to }), { to, request: subject })
+    return redirecting(textFor('wait.shared.refers', { node: node.self, to }), { to, request: subject })
   }
   if (node.kind === 'replica') return replicaWait(node, subject)
   if (node.kind === 'resource' || subject.kind !== 'key') return null

@@ -5,7 +5,7 @@
  */
 import type { RequestSubject, Wait, WaitSubject } from '../../model/wait.ts'
 import { textFor } from '../../text/catalogue-text.ts'
-import { fromNodes, fromOwnWait, fromTimer, isFor, referring, waiting } from '../_parts/waits.ts'
+import { fromNodes, fromOwnWait, fromTimer, isFor, redirecting, waiting } from '../_parts/waits.ts'
 import { isHeld } from './lock-store.ts'
 import { workerFor } from './membership.ts'
 import type { ActiveJob, LeaseLockNode, Store, Worker } from './state.ts'
@@ -14,7 +14,7 @@ export function waitOf(node: LeaseLockNode, subject: WaitSubject): Wait | null {
   if (subject.kind === 'request') {
     if (node.role === 'worker') return requestWait(node, subject)
     const to = workerFor(subject.client, node.layout)
-    return referring(textFor('wait.shared.refers', { node: node.self, to }), { to, request: subject })
+    return redirecting(textFor('wait.shared.refers', { node: node.self, to }), { to, request: subject })
   }
   if (subject.kind !== 'key' || node.role === 'resource') return null
   if (node.role === 'store') return leaseWait(node, subject.key)

@@ -11,7 +11,7 @@ import {
   fromNodesOrDisk,
   fromTimer,
   isFor,
-  referring,
+  redirecting,
   refusing,
   waiting,
 } from '../_parts/waits.ts'
@@ -129,7 +129,7 @@ function followerWait(state: PaxosState, request: RequestSubject): Wait {
   if (volatile.leader !== null) {
     const to = volatile.leader
     const text = textFor('wait.multi-paxos.follows', { node, to })
-    return referring(
+    return redirecting(
       text,
       { to, request, messages: proposerMessages },
       { reason: 'timeout', alsoEndedBy: [suspicion, ...alsoEndedBy] },

@@ -5,7 +5,7 @@
 import type { NodeId } from '../../model/identity.ts'
 import type { RequestSubject, Wait, WaitSource, WaitSubject } from '../../model/wait.ts'
 import { textFor } from '../../text/catalogue-text.ts'
-import { fromNodes, fromNodesOrDisk, fromTimer, referring, waiting } from '../_parts/waits.ts'
+import { fromNodes, fromNodesOrDisk, fromTimer, redirecting, waiting } from '../_parts/waits.ts'
 import { proposerFor } from './proposer.ts'
 import { retryTimer, type Campaign, type Decree, type PaxosNode } from './state.ts'
 
@@ -96,5 +96,5 @@ function otherBallots({ self, nodes, roles, isLearner }: PaxosNode): WaitSource[
 }
 
 function referral({ self }: PaxosNode, to: NodeId, request: RequestSubject): Wait {
-  return referring(textFor('wait.shared.refers', { node: self, to }), { to, request })
+  return redirecting(textFor('wait.shared.refers', { node: self, to }), { to, request })
 }

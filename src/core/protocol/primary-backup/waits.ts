@@ -10,7 +10,7 @@ import {
   fromTimer,
   indirect,
   isFor,
-  referring,
+  redirecting,
   refusing,
   waiting,
 } from '../_parts/waits.ts'
@@ -100,7 +100,7 @@ function refusalWait(node: Server, request: RequestSubject): Wait {
       to,
       service: viewServiceOf(node.nodes),
     })
-    const redirect = referring(
+    const redirect = redirecting(
       text,
       { to, request },
       { rule, reason: 'timeout', timeoutAt: viewServiceOf(node.nodes) },
@@ -144,7 +144,7 @@ function serviceWait(service: ViewService, subject: WaitSubject): Wait | null {
   if (hasHealthyPrimary(service, view)) {
     if (subject.kind !== 'request') return null
     const text = textFor('wait.primary-backup.refers', { node: self, to: primary })
-    return referring(
+    return redirecting(
       text,
       { to: primary, request: subject },
       { rule: 'silence', alsoEndedBy: [fromTimer('check')] },

@@ -4,7 +4,7 @@
  */
 import type { Wait, WaitSubject } from '../../model/wait.ts'
 import { textFor } from '../../text/catalogue-text.ts'
-import { fromNodes, referring, waiting } from '../_parts/waits.ts'
+import { fromNodes, redirecting, waiting } from '../_parts/waits.ts'
 import { publisherOf } from './membership.ts'
 import type { PubSubNode } from './state.ts'
 
@@ -14,7 +14,7 @@ export function waitOf(node: PubSubNode, subject: WaitSubject): Wait | null {
   const topic = subject.operation.key
   const to = publisherOf(topic, node.publishers)
   if (to !== self)
-    return referring(textFor('wait.publish-subscribe.refers', { node: self, topic, to }), {
+    return redirecting(textFor('wait.publish-subscribe.refers', { node: self, topic, to }), {
       to,
       request: subject,
     })

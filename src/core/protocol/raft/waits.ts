@@ -1,6 +1,12 @@
 /**
  * Says what a Raft node with a request is waiting for, in each role. This only explains a stall; the protocol never reads
- * it.
+ * it. A wait has a text, the sources that could supply what the node lacks, and these details:
+ *
+ * - `rule`: the rule of Raft that demands the wait, by its id in reasons.ts.
+ * - `reason`: the category in which a result counts the lost time. The default is ordinary `work`.
+ * - `count`: the answers that the node has, and the quorum that it needs.
+ * - `needs`: how many of which sources must still answer. The default is as many as `count` lacks, or else all.
+ * - `alsoEndedBy`: the inputs that end the wait without success, such as a higher term.
  */
 import type { NodeId } from '../../model/identity.ts'
 import { isReadOnly } from '../../model/operation.ts'
@@ -12,7 +18,7 @@ import {
   fromNodesOrDisk,
   fromTimer,
   isFor,
-  referring,
+  redirecting,
   refusing,
   waiting,
 } from '../_parts/waits.ts'
@@ -21,7 +27,7 @@ import { entryAt, lastIndex, type Leadership, type PendingRead, type RaftNode } 
 
 const leaderMessages = ['AppendEntries', 'Heartbeat', 'InstallSnapshot']
 
-/** Null if the node lacks nothing. A node that is repairing a damaged log refuses everything until its peers have answered. */
+/** Null if the node lacks nothing. A node with a damaged log refuses everything until some peer supplies the lost data. */
 export function waitOf(node: RaftNode, subject: WaitSubject): Wait | null {
   if (node.repair !== null) {
     const sources = fromNodes(node.repair.peers, ['RepairResponse'])
@@ -31,15 +37,15 @@ export function waitOf(node: RaftNode, subject: WaitSubject): Wait | null {
       needs: anyOneOf(node.repair.peers),
     })
   }
-  if (subject.kind === 'group') return logWait(node, subject)
+  if (subject.kind === 'group') return nextCommitWait(node, subject)
   if (subject.kind !== 'request') return null
   if (isReadOnly(subject.operation) && node.rules.readsLocally) return null
   if (node.leadership !== null) return leaderWait(node, node.leadership, subject)
   return node.role === 'follower' ? followerWait(node, subject) : candidateWait(node)
 }
 
-/** The wait for the log's next commit, for a protocol that embeds Raft. */
-function logWait(node: RaftNode, subject: WaitSubject): Wait | null {
+/** A protocol that runs several Raft groups asks about a `group` as a whole: why does its next entry not commit? */
+function nextCommitWait(node: RaftNode, subject: WaitSubject): Wait | null {
   const { leadership } = node
   if (leadership === null) return node.role === 'follower' ? followerWait(node, subject) : candidateWait(node)
   // `inherited` is the last index from earlier terms. Those entries commit only with the leader's first own entry.
@@ -134,6 +140,7 @@ function followerWait(node: RaftNode, subject: WaitSubject): Wait | null {
   const { self, leader } = node
   const election = fromTimer('election')
   if (leader === null && !members(configurationOf(node)).includes(self)) {
+    // The members may well be serving, so the time is lost by the client, which has asked the wrong node.
     const alsoEndedBy = fromNodes(otherVoters(node), leaderMessages)
     return refusing(textFor('wait.raft.notMember', { node: self }), [], { reason: 'client', alsoEndedBy })
   }
@@ -147,7 +154,8 @@ function followerWait(node: RaftNode, subject: WaitSubject): Wait | null {
   }
   if (subject.kind === 'request' && skipsLog(node, subject) && node.settings.followerReads)
     return followerReadWait(node, leader, subject)
-  return referring(
+  // If that leader is gone, the follower goes on redirecting to it until its election timeout.
+  return redirecting(
     textFor('wait.raft.follows', { node: self, leader }),
     { to: leader, request: subject, messages: leaderMessages },
     { rule: 'timeout', reason: 'timeout', alsoEndedBy: [election] },
@@ -230,24 +238,27 @@ function copiesOf(
 
 /**
  * An entry usually needs one quorum, of the newest configuration. RAFT-22: if the members were changed after the entry,
- * it also needs a quorum of its own configuration, unless it commits together with that change.
+ * it can commit in two ways. Alone, it needs quorums of both the newest configuration and its own. Or it commits together
+ * with the change, once a quorum of the newest configuration stores that.
  */
 function commitTallyOf(node: RaftNode, leadership: Leadership, index: number): Tally {
   const matchOf = (voter: NodeId): number =>
     voter === node.self ? leadership.selfMatch : (leadership.progress.get(voter)?.match ?? 0)
-  const storesEntry = (voter: NodeId): boolean => matchOf(voter) >= index
+  const copiesIn = (configuration: Configuration, entryIndex: number): Tally =>
+    tallyOf(node, configuration, (voter) => matchOf(voter) >= entryIndex)
   const newest = node.configurations.at(-1)!
-  const inNewest = tallyOf(node, newest.configuration, storesEntry)
-  if (index >= newest.index) return inNewest
+  if (index >= newest.index) return copiesIn(newest.configuration, index)
 
-  const inOwn = tallyOf(node, configurationAt(node, index), storesEntry)
-  const lacksNewestQuorum = inNewest.count.has < inNewest.count.needs
-  const withoutEntry = [...inNewest.missing, ...inOwn.missing]
-  const withoutChange = allVoters(newest.configuration).filter((voter) => matchOf(voter) < newest.index)
-  return {
-    count: lacksNewestQuorum ? inNewest.count : inOwn.count,
-    missing: [...new Set([...withoutEntry, ...withoutChange])],
-  }
+  const alone = bothOf(copiesIn(newest.configuration, index), copiesIn(configurationAt(node, index), index))
+  const withChange = copiesIn(newest.configuration, newest.index)
+  // The count is that of the first way, but a response that advances either way helps.
+  return { count: alone.count, missing: [...new Set([...alone.missing, ...withChange.missing])] }
+}
+
+/** Where two quorums are needed, it counts the first until that is complete, and then the second. */
+function bothOf(first: Tally, second: Tally): Tally {
+  const { count } = first.count.has < first.count.needs ? first : second
+  return { count, missing: [...first.missing, ...second.missing] }
 }
 
 /** In a joint configuration, it counts the half that lacks its quorum. */

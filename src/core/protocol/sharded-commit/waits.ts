@@ -12,7 +12,7 @@ import {
   fromTimer,
   isFor,
   majorityAmong,
-  referring,
+  redirecting,
   waiting,
 } from '../_parts/waits.ts'
 import { coordinatorName, nextRedirectTarget } from './membership.ts'
@@ -48,7 +48,7 @@ function refusalWait(
   // A member of the coordinator's group follows its leader until its election timeout fires.
   const following = membership && ({ reason: 'timeout', timeoutAt: node.self } as const)
   if (leader !== null && leader !== node.self)
-    return referring(
+    return redirecting(
       textFor('wait.shared.refers', { node: node.self, to: leader }),
       { to: leader, request },
       following,

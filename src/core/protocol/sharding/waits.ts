@@ -6,7 +6,7 @@
 import type { NodeId } from '../../model/identity.ts'
 import type { RequestSubject, Wait, WaitSubject } from '../../model/wait.ts'
 import { textFor } from '../../text/catalogue-text.ts'
-import { fromNodes, referring, refusing, waiting } from '../_parts/waits.ts'
+import { fromNodes, redirecting, refusing, waiting } from '../_parts/waits.ts'
 import { awaitedBy } from './recovery.ts'
 import { isServing, previousOwnerOf } from './requests.ts'
 import { controllerOf, lookUp, numberOf, type Server, type ShardingState } from './state.ts'
@@ -67,7 +67,7 @@ function referral({ self }: ShardingState, request: RequestSubject, key: string,
       rule: 'wrap-around',
       reason: 'operator',
     })
-  return referring(
+  return redirecting(
     textFor('wait.sharding.refers', { node: self, key, to }),
     { to, request },
     { rule: 'clockwise' },

@@ -6,7 +6,7 @@ import { blockers } from '../../../model/algorithms/lock-table.ts'
 import type { NodeId } from '../../../model/identity.ts'
 import type { RequestSubject, Wait, WaitSubject } from '../../../model/wait.ts'
 import { textFor } from '../../../text/catalogue-text.ts'
-import { fromDisk, fromNodes, fromOwnWait, fromTimer, isFor, referring, waiting } from '../waits.ts'
+import { fromDisk, fromNodes, fromOwnWait, fromTimer, isFor, redirecting, waiting } from '../waits.ts'
 import { coordinatorOf } from './membership.ts'
 import type { AnyCoordinator, AnyParticipant, Transaction } from './state.ts'
 import { missingFrom } from './transactions.ts'
@@ -89,7 +89,7 @@ export function participantWait(
 
 function referral({ self, nodes }: AnyParticipant, request: RequestSubject): Wait {
   const to = coordinatorOf(nodes)
-  return referring(textFor('wait.atomic-commitment.participant', { node: self, to }), { to, request })
+  return redirecting(textFor('wait.atomic-commitment.participant', { node: self, to }), { to, request })
 }
 
 function waitBeforeVote(node: AnyParticipant, txid: string, voteRequest: string): Wait | null {
