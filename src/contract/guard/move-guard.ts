@@ -10,8 +10,11 @@ import { meaningFields } from './meaning-guard.ts'
 
 const time = numberWithin(0, Number.MAX_SAFE_INTEGER)
 const count = wholeNumber(0, Number.MAX_SAFE_INTEGER)
-const position = { seq: count, timeUs: time }
-const settled = { ...position, hasEvent: flag() }
+const faultId = text(20, 1)
+const nodeName = text(40, 1)
+const tracePosition = { seq: count, timeUs: time }
+/** With `hasEvent`, the trace has an event for the move at this position. */
+const settled = { ...tracePosition, hasEvent: flag() }
 
 const outcome = v.variant(
   'kind',
@@ -25,39 +28,49 @@ const outcome = v.variant(
 )
 
 /**
- * A fault as it was made. The limits on a schedule's times do not apply to it: on a busy machine, a fault by hand may
- * begin after its planned end. The fault is therefore copied into `settings`, which is validated as a fault without times,
- * while the times are validated here. The last step merges the two again.
+ * A fault as it was injected. `faultGuard` would limit its times to those that a schedule may have, so the times are
+ * validated apart from the other fields.
  */
-const madeFault: v.GenericSchema<unknown, Fault> = v.pipe(
+const injectedFault: v.GenericSchema<unknown, Fault> = v.pipe(
   v.unknown(),
+  // `faultActionGuard` ignores the times, so it gets the whole fault as `settings`.
   v.transform((fault): unknown => (isObject(fault) ? { ...fault, settings: fault } : {})),
-  v.pipe(
-    v.object({ atMs: time, untilMs: v.nullable(time), settings: faultActionGuard }),
-    v.transform(({ settings, atMs, untilMs }) => ({ ...settings, atMs, untilMs })),
-  ) as v.GenericSchema<unknown, Fault>,
+  v.object({ atMs: time, untilMs: v.nullable(time), settings: faultActionGuard }),
+  v.transform(({ settings, atMs, untilMs }) => ({ ...settings, atMs, untilMs })),
 )
 
-const planned = v.lazy((move) => (isObject(move) && 'untilMs' in move ? faultGuard : interventionGuard))
+/** Only a fault has an end. */
+const faultOrIntervention = v.lazy((move) =>
+  isObject(move) && 'untilMs' in move ? faultGuard : interventionGuard,
+)
+
+/** Lets another run repeat the move, as in "the leader, once it has committed" in place of "n2 at 1.3 s". */
+const rolesAndMoment = record({
+  ...meaningFields,
+  // The time from which to wait for the moment.
+  fromMs: v.exactOptional(time),
+  // The node that a selector, such as `leader`, stood for.
+  selected: v.exactOptional(nodeName),
+})
+
 const common = {
   id: count,
   isManual: flag(),
-  meaning: v.exactOptional(
-    record({ ...meaningFields, fromMs: v.exactOptional(time), selected: v.exactOptional(text(40, 1)) }),
-  ),
-  planned: v.exactOptional(planned),
+  meaning: v.exactOptional(rolesAndMoment),
+  // The move as it was scheduled, if that left its node or time open.
+  planned: v.exactOptional(faultOrIntervention),
+  // The simulator has added the move as the side effect of another.
   isImplied: v.exactOptional(v.literal(true)),
-  ...position,
+  ...tracePosition,
   outcome,
 }
-const fault = text(20, 1)
 
 export const moveRowsGuard = list(
   v.variant(
     'kind',
     [
-      record({ kind: v.literal('fault'), fault, action: madeFault, ...common }),
-      record({ kind: v.literal('heal'), fault, plannedUntilMs: v.nullable(time), ...common }),
+      record({ kind: v.literal('fault'), fault: faultId, action: injectedFault, ...common }),
+      record({ kind: v.literal('heal'), fault: faultId, plannedUntilMs: v.nullable(time), ...common }),
       record({ kind: v.literal('intervention'), action: interventionGuard, ...common }),
     ],
     unknownChoice(['fault', 'heal', 'intervention']),

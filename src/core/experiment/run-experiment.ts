@@ -56,18 +56,18 @@ export function repeatableExperiment(run: RecordedMoves & StoppableRun): Experim
 }
 
 /** A slowed sandbox is often finished a fraction of a second after its last fault, and so before any failover. */
-const aftermathSecondsMin = 2
-const aftermathSeconds = 3
+const recoverySecondsMin = 2
+const recoverySeconds = 3
 
 /** Lengthens a sandbox that ends too soon after its last fault for another cluster to show whether it recovers. */
-export function withAftermath(experiment: Experiment): Experiment {
+export function withRecoveryTime(experiment: Experiment): Experiment {
   const { faults, durationSeconds } = experiment
   const startsMs = faults.map(({ atMs }) => atMs).filter((atMs) => atMs > 0 && atMs < 1000 * durationSeconds)
   const lastSeconds = startsMs.reduce((last, atMs) => Math.max(last, atMs), -Infinity) / 1000
-  if (!wasSandbox(experiment) || durationSeconds - lastSeconds >= aftermathSecondsMin) return experiment
+  if (!wasSandbox(experiment) || durationSeconds - lastSeconds >= recoverySecondsMin) return experiment
   return {
     ...experiment,
-    durationSeconds: Math.min(durationSecondsMax, Math.ceil(lastSeconds + aftermathSeconds)),
+    durationSeconds: Math.min(durationSecondsMax, Math.ceil(lastSeconds + recoverySeconds)),
   }
 }
 

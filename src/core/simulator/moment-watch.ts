@@ -1,22 +1,31 @@
-/** Finds the points at which a simulation has reached key moments. */
+/**
+ * Detects when a node reaches a key moment: a point in its protocol, such as "a participant has voted", at which a run can
+ * pause or a scheduled fault can strike. A node reaches it with a matching disk write or note (a line of its log). The
+ * moment counts only once the node's writes are durable, so a crash before that discards it.
+ */
 import type { NodeId } from '../model/identity.ts'
 import { isReachedBy, type KeyMoment } from '../protocol/_parts/key-moment.ts'
 import type { TraceEventBody } from '../trace/event.ts'
 
 export interface ReachedMoment {
   readonly node: NodeId
+  /** The id of the `KeyMoment`. */
   readonly moment: string
   readonly reachedUs: number
-  /** The ids of the messages that the node has sent since. The simulator sends them at the instant of the sync. */
-  readonly messages: readonly number[]
+  /**
+   * The messages that the node has sent since `reachedUs`. They wait for its writes, and leave at the instant at which those
+   * become durable. A crash at this moment must drop them.
+   */
+  readonly sentMessageIds: readonly number[]
 }
 
-/** A fold over a full trace. */
+/** Must observe every event of the simulation, also those that a recording leaves out. */
 export class MomentWatch {
+  /** The moments to watch for. */
   #moments: readonly KeyMoment[] = []
   /** The version of each node's last write, while that is not durable. */
   readonly #unsynced = new Map<NodeId, number>()
-  #reached: (ReachedMoment & { readonly messages: number[] })[] = []
+  #reached: (ReachedMoment & { readonly sentMessageIds: number[] })[] = []
 
   get moments(): readonly KeyMoment[] {
     return this.#moments
@@ -29,7 +38,8 @@ export class MomentWatch {
 
   observe(event: TraceEventBody, timeUs: number): void {
     if (event.kind === 'sent') {
-      for (const { node, messages } of this.#reached) if (node === event.from) messages.push(event.id)
+      for (const { node, sentMessageIds } of this.#reached)
+        if (node === event.from) sentMessageIds.push(event.id)
     } else if (event.kind === 'synced') {
       if (event.upTo === this.#unsynced.get(event.node)) this.#unsynced.delete(event.node)
     } else if (event.kind === 'crashed') {
@@ -42,13 +52,13 @@ export class MomentWatch {
       for (const moment of this.#moments) {
         const isKnown = this.#reached.some((one) => one.node === node && one.moment === moment.id)
         if (!isKnown && outputs.some((output) => isReachedBy(moment, output)))
-          this.#reached.push({ node, moment: moment.id, reachedUs: timeUs, messages: [] })
+          this.#reached.push({ node, moment: moment.id, reachedUs: timeUs, sentMessageIds: [] })
       }
     }
   }
 
-  /** A node that has reached a moment and whose writes are durable, once; null if there is none. */
-  take(): ReachedMoment | null {
+  /** Removes and returns the earliest reached moment whose node has no unsynced write. Null if there is none. */
+  takeDurable(): ReachedMoment | null {
     const index = this.#reached.findIndex(({ node }) => !this.#unsynced.has(node))
     return index === -1 ? null : this.#reached.splice(index, 1)[0]!
   }

@@ -482,7 +482,7 @@ export class Simulation {
    */
   #dropUnsentMessages(reached: ReachedMoment | null, cause: MoveCause): void {
     if (reached === null || this.#nodes.get(reached.node)!.isUp) return
-    for (const message of reached.messages) {
+    for (const message of reached.sentMessageIds) {
       const drop = { kind: 'handle', message, how: { kind: 'drop' }, atMs: this.nowUs / 1000 } as const
       if (this.problemOf(drop) === null) this.#accept(drop, cause, { isImplied: true })
     }

@@ -42,7 +42,7 @@ export class WaitingMoves {
 
   /** Called after each of the simulator's events. */
   onStep(): void {
-    for (let reached = this.#watch.take(); reached !== null; reached = this.#watch.take())
+    for (let reached = this.#watch.takeDurable(); reached !== null; reached = this.#watch.takeDurable())
       for (const moves of this.#armed)
         if (moves[0]!.atMoment === reached.moment && reached.reachedUs >= Math.round(1000 * moves[0]!.atMs))
           this.#setup.eventQueue.after(1, { kind: 'attempt', moves, reached })

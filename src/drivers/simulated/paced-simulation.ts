@@ -174,7 +174,7 @@ export class PacedSimulation {
   }
 
   #pausesAtMoment(): boolean {
-    const reached = this.isFinishing ? null : this.#watch.take()
+    const reached = this.isFinishing ? null : this.#watch.takeDurable()
     this.#pausedAt = reached && { ...reached, fromUs: Math.min(reached.reachedUs, this.#waitingSinceUs) }
     if (this.#pausedAt !== null) this.pause()
     return this.#pausedAt !== null

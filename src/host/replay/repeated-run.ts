@@ -1,12 +1,15 @@
 import type { Experiment } from '../../core/experiment/experiment.ts'
-import { experimentByMeaning, withAftermath } from '../../core/experiment/run-experiment.ts'
+import { experimentByMeaning, withRecoveryTime } from '../../core/experiment/run-experiment.ts'
 import { isOpenEnded } from '../../core/experiment/sandbox.ts'
 import { plannedExperiment } from '../../core/experiment/stopped-run.ts'
 import { durationSecondsMin } from '../../core/model/settings/run-length.ts'
 import { openRunFile } from '../recording/run-file.ts'
 import { moveRowsOf } from './run-moves.ts'
 
-/** The experiment that repeats the run in this file by its meaning. */
+/**
+ * The experiment that repeats a saved run with another seed, size or system. Its moves are given by their meaning: if the
+ * user crashed n2 while that was the leader, it crashes whichever node leads.
+ */
 export function experimentOfRunFile(path: string): Experiment {
   const file = openRunFile(path)
   try {
@@ -14,11 +17,15 @@ export function experimentOfRunFile(path: string): Experiment {
       experiment: plannedExperiment(file.record),
       moveRows: moveRowsOf(file),
     })
-    // A sandbox that was interrupted has not been shortened to its length.
-    const recordedSeconds = Math.max(durationSecondsMin, file.record.durationUs / 1_000_000)
-    const durationSeconds = Math.min(experiment.durationSeconds, recordedSeconds)
-    return withAftermath(isOpenEnded(experiment) ? { ...experiment, durationSeconds } : experiment)
+    return withRecoveryTime(withFiniteDuration(experiment, file.record.durationUs))
   } finally {
     file.close()
   }
+}
+
+/** An open-ended run gets its duration when the user stops it. If it was interrupted instead, the recording gives one. */
+function withFiniteDuration(experiment: Experiment, recordedUs: number): Experiment {
+  if (!isOpenEnded(experiment)) return experiment
+  const recordedSeconds = Math.max(durationSecondsMin, recordedUs / 1_000_000)
+  return { ...experiment, durationSeconds: Math.min(experiment.durationSeconds, recordedSeconds) }
 }

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { conclusionOf } from '../../../src/core/comparison/conclusion.ts'
 import { offeredSettings } from '../../../src/core/comparison/varied-settings.ts'
-import { experimentByMeaning, withAftermath } from '../../../src/core/experiment/run-experiment.ts'
+import { experimentByMeaning, withRecoveryTime } from '../../../src/core/experiment/run-experiment.ts'
 import { isRoleNote } from '../../../src/core/model/note.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
 import { protocolInfos } from '../../../src/core/protocol/protocol-infos.ts'
@@ -57,7 +57,7 @@ test('a sandbox that was finished right after its crash is repeated for long eno
     [4, null],
   ])
   const { experiment } = splitRaft()
-  expect(withAftermath(experiment)).toBe(experiment)
+  expect(withRecoveryTime(experiment)).toBe(experiment)
 })
 
 describe('the conclusion', () => {

@@ -2,7 +2,7 @@ import type { CampaignPlan, GridAxis } from '../../../src/contract/campaign.ts'
 import { baselineOf } from '../../../src/core/experiment/deadline.ts'
 import {
   experimentByMeaning,
-  withAftermath,
+  withRecoveryTime,
   type RecordedMoves,
 } from '../../../src/core/experiment/run-experiment.ts'
 import type { CatalogueText } from '../../../src/core/text/catalogue-text.ts'
@@ -17,7 +17,7 @@ const english = (text: CatalogueText): string => formatText(text, 'en')
 /** Repeats a run by its meaning, on this thread. */
 export function whatIf(run: RecordedMoves, path: string, values: GridAxis['values'], seedCount = 20) {
   const asked: CampaignPlan = {
-    experiment: withAftermath(experimentByMeaning(run)),
+    experiment: withRecoveryTime(experimentByMeaning(run)),
     source: '',
     grid: [{ path, values }],
     seeds: { from: 1, upTo: seedCount },

@@ -11,7 +11,7 @@ import {
   type LargestWait,
   type WaitChain,
 } from '../../model/results/wait-chain.ts'
-import { groupsOf, nodesOf } from './sample-groups.ts'
+import { nodesKeyOf, rankedGroups } from './sample-groups.ts'
 import type { LateRequest } from './wait-profile.ts'
 
 /** A wait that took less of the late time than this does not explain it. */
@@ -37,13 +37,13 @@ export function largestWait(
   )
   const stated = all.flatMap(({ chain, ...rest }) => (chain === null ? [] : { ...rest, chain }))
   const totalUs = totalClientUs(all)
-  const kinds = groupsOf(stated, ({ chain }) => chainKind(chain))
+  const kinds = rankedGroups(stated, ({ chain }) => chainKind(chain))
     .map((samples) => ({ samples, share: totalClientUs(samples) / totalUs }))
     .filter(({ share }) => share >= shareMin)
   const largest = kinds.sort((a, b) => weightOf(b) - weightOf(a))[0]
   if (largest === undefined) return null
   // The example is one of the nodes at which the wait took longest. A later sample has seen more, such as a round trip.
-  const alike = groupsOf(largest.samples, ({ chain }) => nodesOf(chain))[0]!
+  const alike = rankedGroups(largest.samples, ({ chain }) => nodesKeyOf(chain))[0]!
   const { client, seq, atUs, chain } = alike.findLast(
     (one) => one.client === alike[0]!.client && one.seq === alike[0]!.seq,
   )!

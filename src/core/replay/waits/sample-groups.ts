@@ -1,21 +1,28 @@
-/** Groups the samples of a profile. */
+/**
+ * Groups the samples of what late requests were waiting for, to find the wait that cost most. As in a CPU profile, each
+ * sample stands for a slice of time.
+ */
 import { groupBy } from '../../base/group-by.ts'
 import { totalClientUs } from '../../measure/availability/lost-parts.ts'
 import { blockedSources, type WaitChain } from '../../model/results/wait-chain.ts'
 
-interface Timed {
+interface WaitSample {
+  /** The time that the client lost in this slice. */
   readonly clientUs: number
 }
 
-/** The samples with equal keys, each group in its own order. The group with the most time comes first. */
-export function groupsOf<S extends Timed>(samples: readonly S[], keyOf: (sample: S) => string): S[][] {
+/** Groups the samples by their key, and ranks the groups by lost time, the most first. Samples keep their order. */
+export function rankedGroups<S extends WaitSample>(
+  samples: readonly S[],
+  keyOf: (sample: S) => string,
+): S[][] {
   return [...groupBy(samples, keyOf).values()]
-    .map((group) => ({ group, us: totalClientUs(group) }))
-    .sort((a, b) => b.us - a.us)
+    .map((group) => ({ group, lostUs: totalClientUs(group) }))
+    .sort((a, b) => b.lostUs - a.lostUs)
     .map(({ group }) => group)
 }
 
-/** The nodes that wait, and those in their way. */
-export function nodesOf(chain: WaitChain): string {
+/** A key for grouping, such as `n1,n2,n3`: the nodes that wait for one another, then those that cannot answer the last. */
+export function nodesKeyOf(chain: WaitChain): string {
   return [...chain, ...blockedSources(chain)].map(({ node }) => node).join()
 }

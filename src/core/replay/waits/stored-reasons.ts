@@ -18,7 +18,7 @@ import {
 import type { Need } from '../../model/results/need.ts'
 import { blockedSources, chainKind, type Obstacle, type WaitChain } from '../../model/results/wait-chain.ts'
 import type { RequestSubject } from '../../model/wait.ts'
-import { groupsOf, nodesOf } from './sample-groups.ts'
+import { nodesKeyOf, rankedGroups } from './sample-groups.ts'
 import type { LateRequest, Sample } from './wait-profile.ts'
 
 export interface ProfileContext {
@@ -111,10 +111,10 @@ function examplesOf(late: readonly LateRequest[], context: ProfileContext): Wait
     .flatMap(({ request, refusal, samples: own }) => own.map((sample) => ({ ...sample, request, refusal })))
     .filter(({ clientUs }) => clientUs > 0)
   const conditions = new ConditionFinder(history)
-  return groupsOf(samples, (sample) => `${countBefore(movesUs, sample.atUs + 1)} ${sample.reason}`)
+  return rankedGroups(samples, (sample) => `${countBefore(movesUs, sample.atUs + 1)} ${sample.reason}`)
     .slice(0, lostTimeLimits.examples)
     .map((group): WaitExample => {
-      const bySituation = groupsOf(group, ({ unmet, isCutOff }) => `${unmet?.members.join()} ${isCutOff}`)
+      const bySituation = rankedGroups(group, ({ unmet, isCutOff }) => `${unmet?.members.join()} ${isCutOff}`)
       const { reason, chain, request, refusal, atUs } = typicalOf(bySituation[0]!)
       const lackOf = (sample: (typeof group)[number]) =>
         lackAt(sample.atUs, sample.request, sample.chain, context, conditions)
@@ -139,10 +139,10 @@ function typicalOf<S extends Sample>(samples: readonly S[]): S {
   const naming = stated.filter(({ chain, unmet }) =>
     blockedSources(chain!).some(({ node }) => unmet?.members.includes(node)),
   )
-  const [ofOneKind = []] = groupsOf(naming.length > 0 ? naming : stated, ({ chain }) => chainKind(chain!))
-  const [alike = samples] = groupsOf(
+  const [ofOneKind = []] = rankedGroups(naming.length > 0 ? naming : stated, ({ chain }) => chainKind(chain!))
+  const [alike = samples] = rankedGroups(
     ofOneKind,
-    ({ chain }) => `${nodesOf(chain!)} ${chain!.at(-1)!.count?.has}`,
+    ({ chain }) => `${nodesKeyOf(chain!)} ${chain!.at(-1)!.count?.has}`,
   )
   return alike.toSorted((a, b) => a.atUs - b.atUs)[Math.floor(alike.length / 2)]!
 }

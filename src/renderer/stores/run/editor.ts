@@ -3,7 +3,7 @@ import { computed, shallowRef, watch } from 'vue'
 import type { Draft } from '../../../contract/draft.ts'
 import type { Program } from '../../../contract/launch.ts'
 import { driverCapabilities, type Experiment } from '../../../core/experiment/experiment.ts'
-import { experimentByMeaning, withAftermath } from '../../../core/experiment/run-experiment.ts'
+import { experimentByMeaning, withRecoveryTime } from '../../../core/experiment/run-experiment.ts'
 import { isOpenEnded } from '../../../core/experiment/sandbox.ts'
 import { sandboxSpeed } from '../../../core/model/settings/speed.ts'
 import { isBaseLatency } from '../../../core/moves/links.ts'
@@ -98,7 +98,7 @@ export const useEditor = defineStore('editor', () => {
     const own = experimentByMeaning({ experiment: workbench.wholeExperiment, moveRows: workbench.moveRows })
     const isListed = workbench.phase === 'done' && !replay.isPreview
     return {
-      experiment: withAftermath(own),
+      experiment: withRecoveryTime(own),
       rejected: {},
       ...(isListed && { fromRun: { id: workbench.runId!, key: situationKey(own) } }),
     }
