@@ -13,6 +13,7 @@ import { guaranteeOf } from './guarantees.ts'
 import { experimentByMeaning } from '../experiment/run-experiment.ts'
 import { namedTargets } from '../model/fault.ts'
 import { hasMeaning, type ScheduledMove } from '../model/meaning.ts'
+import { linkConditions, linkIdsAmong } from '../moves/links.ts'
 import type { MoveRow } from '../trace/move-row.ts'
 import { missedMoves } from './row-setup.ts'
 
@@ -28,7 +29,9 @@ export function runFacts(
   const planned = experimentByMeaning({ experiment, moveRows: rows })
   const scheduleOf = (moves: readonly ScheduledMove[]): unknown =>
     moves.map((move) => (hasMeaning(move) ? [move.kind, move.atMs] : move))
-  const inert = measures.faults.filter((report) => report.inert === true)
+  // A slow link that carried no message has spared the run nothing.
+  const links = linkIdsAmong(linkConditions(experiment), measures.faults)
+  const inert = measures.faults.filter((report) => report.inert === true && !links.has(report.fault))
   const ineffective = [
     ...inert.map(({ kind, fromUs }) => ({ kind, atMs: fromUs / 1000 })),
     ...unreachedFaults(experiment.faults, measures.faults).map(({ kind, atMs }) => ({ kind, atMs })),

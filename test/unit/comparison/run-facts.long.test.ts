@@ -38,3 +38,15 @@ test('an outage that lasts to the end counts as never recovered, although no fau
   expect(neverRecovered).toBe(true)
   expect(facts!.finalOutageMs! / 1000).toBeCloseTo(2, 0)
 })
+
+test.each([
+  ['a delay of the whole run describes the network, and is no fault that the run missed', null, 0],
+  ['a delay that ends is a fault, which the run missed', 2000, 1],
+])('on a link without messages, %s', (_, untilMs, missed) => {
+  // Two followers do not talk to each other, and n1 is elected before their timers can fire.
+  const deeds = [{ kind: 'fire', node: 'n1', timer: 'election', atMs: 10 }]
+  const faults = [{ kind: 'delay', links: 'n2>n3', meanMs: 20, atMs: 0, untilMs }]
+  const { facts } = seedResult(raftWith({ deeds, faults }))
+  expect(facts!.inertFaults).toBe(missed)
+  expect(facts!.ineffective ?? []).toHaveLength(missed)
+})
