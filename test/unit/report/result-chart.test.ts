@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { noOutcomes } from '../../../src/core/measure/availability/request-counts.ts'
 import { measure } from '../../../src/core/measure/measures.ts'
 import { interventionResult } from '../../../src/core/narrative/intervention-text.ts'
 import { serviceAnswer } from '../../../src/core/narrative/result/service-answer.ts'
@@ -728,6 +729,19 @@ test.each([
 ])('The legend of %i prompt answers does not hide the aborts among those on time', (onTime, name) => {
   const empty = measure([])
   const requests = { ...empty.requests, onTime, rejected: { onTime: 4, slow: 0, reasons: ['locked'] } }
+  const run = { measures: { ...empty, requests }, result: null, verdicts: [], faults: [], endUs: 1e6 }
+  const options = { width: 1000, height: 400, language: 'en', span: { fromUs: 0, untilUs: 1e6 }, gutter: 200 }
+  expect(markupText(layoutChart(run, { ...options, rows: ['requests'] }).draw())).toContain(`>${name}<`)
+})
+
+test.each([
+  [{ unanswered: 2 }, 'Unanswered'],
+  [{ unanswered: 1, refused: 1 }, 'No result'],
+  [{ waiting: 2 }, 'No result'],
+])('The legend calls two crosses that stand for %o “%s”', (counts, name) => {
+  const empty = measure([])
+  const outcomes = { ...noOutcomes, ...counts, atStartup: noOutcomes }
+  const requests = { ...empty.requests, unanswered: 2, outcomes }
   const run = { measures: { ...empty, requests }, result: null, verdicts: [], faults: [], endUs: 1e6 }
   const options = { width: 1000, height: 400, language: 'en', span: { fromUs: 0, untilUs: 1e6 }, gutter: 200 }
   expect(markupText(layoutChart(run, { ...options, rows: ['requests'] }).draw())).toContain(`>${name}<`)

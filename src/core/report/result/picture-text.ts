@@ -40,7 +40,7 @@ export function pictureRemarks(
   return [
     ...[anomaly ?? [], waits ?? []]
       .flat()
-      .map((text) => formatText(text, language, { fullStop: true, shortTimes: true })),
+      .map((text) => formatText(text, language, { initial: 'upper', fullStop: true, shortTimes: true })),
     ...legendOf(picture, language, form).filter((text) => !explained.includes(text)),
   ].join(formatKey('text.sentenceSeparator', language))
 }

@@ -2,7 +2,7 @@
 import { groupBy } from '../../base/group-by.ts'
 import { couldServeIn, shownOutages } from '../../measure/curves/curve-outages.ts'
 import type { RequestCounts, RequestState } from '../../measure/availability/answer.ts'
-import { drawnCounts, type Requests } from '../../measure/availability/request-counts.ts'
+import { drawnCounts, outcomesOf, type Requests } from '../../measure/availability/request-counts.ts'
 import type { ListedMiss } from '../../measure/availability/request-log.ts'
 import type { LostPart } from '../../measure/availability/lost-parts.ts'
 import type { Span } from '../../measure/availability/spans.ts'
@@ -487,10 +487,17 @@ function legend(
 /** The width of a legend line that its swatch and its gaps take. */
 const legendInset = 40
 
-/** A mark for answers also stands for the rejections. It counts them if there is room, and else says “answers”. */
+/**
+ * A mark for answers also stands for the rejections. It counts them if there is room, and else says “answers”. The cross also
+ * stands for requests that were refused or still waiting, and then gets a wider name.
+ */
 function markName(state: RequestState, requests: Requests, frame: ChartFrame): string {
   const name = frame.text(`page.state.${state}`)
-  const count = state === 'unanswered' ? 0 : (requests.rejected?.[state] ?? 0)
+  if (state === 'unanswered')
+    return drawnCounts(requests).unanswered === outcomesOf(requests).unanswered
+      ? name
+      : frame.text('page.requests.noResult')
+  const count = requests.rejected?.[state] ?? 0
   if (count === 0) return name
   const counted = frame.text('page.requests.aborted', { name, count })
   const line = counted + drawnCounts(requests)[state].toLocaleString(frame.language)
