@@ -93,3 +93,14 @@ test('Four systems fit a small screen as whole rows, and the keyboard adds one a
   await expect(comparison).toHaveAttribute('aria-busy', 'false')
   expect(await request(app, 'campaigns.list', 'en')).toHaveLength(1)
 })
+
+test('An open menu stays on the screen when a new setting on the bar moves it', async ({ app }) => {
+  await app.setViewportSize({ width: 1366, height: 718 })
+  await new Workbench(app).openLink(`${linkTo('primary-backup-asynchronous', {})}&tab=setup`)
+  const menu = app.getByTestId('all-settings')
+  await menu.locator('summary').first().click()
+  const choice = menu.getByLabel(t('comparison.compareValues'))
+  await choice.selectOption('config.backups')
+  await expect(app.getByTestId('compared-row')).toHaveCount(3)
+  await expect(choice).toBeInViewport({ ratio: 1 })
+})

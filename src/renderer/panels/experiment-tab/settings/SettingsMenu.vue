@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** A setting on the bar, with its value. Its fields stay in the page while it is closed, so that a problem can lead to them. */
-import { useEventListener } from '@vueuse/core'
-import { ref, useTemplateRef } from 'vue'
+import { useEventListener, useMutationObserver } from '@vueuse/core'
+import { computed, ref, useTemplateRef } from 'vue'
 import Icon from '../../../kit/Icon.vue'
 
 const { summary = '', width = 320 } = defineProps<{
@@ -12,6 +12,7 @@ const { summary = '', width = 320 } = defineProps<{
   width?: number
 }>()
 const root = useTemplateRef<HTMLDetailsElement>('root')
+const form = computed(() => root.value?.closest('form'))
 const shiftPx = ref(0)
 const marginPx = 12
 
@@ -20,11 +21,11 @@ function close(): void {
 }
 
 /** The menu moves to the left as far as the bar's right edge demands. */
-function onToggle(): void {
+function keepWithinBar(): void {
   // The event is queued, so the menu may have left the page.
-  const bar = root.value?.closest('form')?.getBoundingClientRect()
-  if (bar === undefined) return
-  const { left } = root.value!.getBoundingClientRect()
+  if (!form.value || !root.value?.open) return
+  const bar = form.value.getBoundingClientRect()
+  const { left } = root.value.getBoundingClientRect()
   shiftPx.value = Math.max(bar.left + marginPx - left, Math.min(0, bar.right - marginPx - left - width))
 }
 
@@ -35,6 +36,9 @@ function onEscape(event: KeyboardEvent): void {
   root.value!.querySelector('summary')!.focus()
 }
 
+// An edit in this menu can add a setting to the bar or change a value there, which moves the menu.
+useMutationObserver(form, keepWithinBar, { childList: true, characterData: true, subtree: true })
+useEventListener(window, 'resize', keepWithinBar)
 useEventListener(window, ['pointerdown', 'focusin'], ({ target }) => {
   // A click on text in the menu focuses an element around it.
   const isAround = (node: Node): boolean => document.activeElement === node && node.contains(root.value)
@@ -43,7 +47,7 @@ useEventListener(window, ['pointerdown', 'focusin'], ({ target }) => {
 </script>
 
 <template>
-  <details ref="root" class="setting" @toggle="onToggle" @keydown.esc="onEscape">
+  <details ref="root" class="setting" @toggle="keepWithinBar" @keydown.esc="onEscape">
     <summary :class="{ compared: isCompared, quiet: summary === '' }">
       <span class="soft truncate">{{ title }}</span> <b v-if="summary !== ''" class="truncate">{{
         summary
