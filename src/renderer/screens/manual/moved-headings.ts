@@ -161,6 +161,7 @@ export const movedHeadings: ReadonlyMap<string, string> = new Map(
     'readme.test-your-protocol': 'readme.test-your-own-work',
     'readme.test-your-system': 'readme.test-your-own-work',
     'readme.what-it-does': 'readme',
+    'results.the-steps': 'results.the-periods',
     'sites.results': 'sites',
     'sites.timeouts': 'sites',
     'teaching.beside-other-courses': 'teaching.not-covered',
