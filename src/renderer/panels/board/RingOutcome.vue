@@ -51,7 +51,7 @@ const showsLoads = computed(
 <template>
   <BoardRing :ring="ring" />
   <div class="figures">
-    <ul v-if="showsLoads" class="loads" data-testid="ring-loads">
+    <ul v-if="showsLoads" class="loads">
       <li
         v-for="{ node, count, lines, isTouched } in loads"
         :key="node"

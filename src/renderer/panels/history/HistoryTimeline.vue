@@ -90,7 +90,7 @@ function onPointerUp(event: PointerEvent): void {
 
 <template>
   <div class="picture">
-    <div ref="frame" class="frame" data-testid="history-frame" @scroll="view.scroll(frame!.scrollTop)">
+    <div ref="frame" class="frame" @scroll="view.scroll(frame!.scrollTop)">
       <!-- The canvas stays fixed; this element is as tall as all lanes together and provides the scroll range. -->
       <div class="all" :style="{ height: `${view.lanes.lanes.length * view.lanePx + headerPx + rulerPx}px` }">
         <div class="still" @wheel.prevent="onWheel">

@@ -148,7 +148,7 @@ async function load(): Promise<void> {
 </script>
 
 <template>
-  <div class="preview" data-testid="reading-preview">
+  <div class="preview">
     <p class="small soft">{{ dialect }}</p>
     <div
       v-if="reading.columns.length > 0"

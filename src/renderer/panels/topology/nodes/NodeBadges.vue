@@ -14,7 +14,6 @@ defineProps<{ badges: readonly BadgeDisplay[]; isCompact: boolean }>()
       class="badge"
       :class="tone"
       :title="label"
-      data-testid="node-badge"
     >
       <Icon :name="icon" /><template v-if="!isCompact">{{ text }}</template>
     </span>

@@ -45,7 +45,7 @@ const finding = computed(() => {
   <div class="crashes" data-testid="crashes">
     <ReadFailure v-if="error" :error="error" />
     <template v-else-if="crash">
-      <p v-if="finding" class="finding" data-testid="crash-finding">{{ localize(finding) }}</p>
+      <p v-if="finding" class="finding">{{ localize(finding) }}</p>
       <section class="memory" tabindex="0" :aria-label="t('restart.memory', { node: crash.node })">
         <header>
           <h2>{{ t('restart.memory', { node: crash.node }) }}</h2>

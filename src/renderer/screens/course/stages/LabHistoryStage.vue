@@ -81,7 +81,6 @@ function onEnter({ target }: KeyboardEvent): void {
             v-if="!isPassed || selected !== null"
             class="button"
             type="button"
-            data-testid="blame-operation"
             :aria-disabled="selected === null || isPassed"
             @click="answer(view.focused)"
           >

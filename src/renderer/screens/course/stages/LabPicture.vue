@@ -8,7 +8,7 @@ defineProps<{ picture: LocalizedText }>()
 </script>
 
 <template>
-  <div class="picture" data-testid="lab-picture">
+  <div class="picture">
     <Prose class="content" :text="picture[currentLanguage]" />
   </div>
 </template>

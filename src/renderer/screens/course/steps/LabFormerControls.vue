@@ -13,7 +13,7 @@ const isNamed = computed(() => formerName.test(JSON.stringify(step)))
 </script>
 
 <template>
-  <LabSection v-if="isNamed" class="small" data-testid="former-controls">
+  <LabSection v-if="isNamed" class="small">
     <Prose :text="t('labs.formerControls')" />
   </LabSection>
 </template>
