@@ -291,7 +291,7 @@ test('Experiment saves what it shows, also a setting that the live run has left 
 
 test('Require recovery is offered only for a system that can be simulated', async () => {
   openWorkbench()
-  const page = mounted(AllSettings, { offered: [] })
+  const page = mounted(AllSettings, { comparable: [] })
   expect(page.text()).toContain('Require recovery')
   useDraft().setProtocol('etcd')
   await flushPromises()

@@ -106,5 +106,6 @@ test('the user’s clients are named in each value that may hold a client, and i
     reader: textFor('clients.yours'),
     other: 'c1',
   })
-  expect(withOwnClientNamed(text)).toEqual(text)
+  const onKey = textFor('linearizable.went-back', { reader: 'u4', key: 'u4' })
+  expect(withOwnClientNamed(onKey).values).toEqual({ reader: textFor('clients.yours'), key: 'u4' })
 })
