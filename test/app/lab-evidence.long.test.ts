@@ -128,3 +128,24 @@ test('The explanation of Paxos opens at the decision, with the promise and the r
   await open.first().click()
   await expect(app.locator('[data-step]').nth(3)).toHaveAttribute('aria-current', 'step')
 })
+
+test('A step that is opened again has the settings of the run beside it, and keeps an edit for the next run', async ({
+  app,
+}) => {
+  const lab = labs.find(({ id }) => id === 'byzantine-replicas')!
+  const step = stepOf(lab, 'enough', ['experiment'])
+  await solve(app, lab, step)
+  const nodes = app.getByTestId('lab-panel').getByLabel(t('editor.nodes'), { exact: true })
+  await app.locator('[data-step]').first().click()
+  await app.locator('[data-step]').nth(lab.steps.indexOf(step)).click()
+  // Two liars need 3f + 1 replicas.
+  await expect(nodes).toHaveValue('7')
+  await app.reload()
+  await app.locator('[data-step]').nth(lab.steps.indexOf(step)).click()
+  await expect(nodes).toHaveValue('7')
+
+  await nodes.fill('8')
+  await nodes.press('Tab')
+  await new User(app).tab('cluster').click()
+  await expect(nodes).toHaveValue('8')
+})

@@ -37,6 +37,7 @@ import { goToStepKey } from './steps/step-state.ts'
 import { provideLiveStep } from './steps/use-live-step.ts'
 import { provideStepGoals } from './steps/use-step-goals.ts'
 import { useRunOpening } from './use-run-opening.ts'
+import { useRunSettings } from './use-run-settings.ts'
 import { useRunChecks } from './use-run-checks.ts'
 import { useLabComparison } from './use-lab-comparison.ts'
 import { labReference, useLabs } from '../../stores/library/labs.ts'
@@ -290,6 +291,7 @@ watch(
   // The lab may have arrived before the code of this screen.
   { flush: 'post', immediate: true },
 )
+useRunSettings(() => (step.value?.kind === 'experiment' ? step.value : null), stepGoals)
 
 watch(
   () => step.value?.id,
