@@ -6,6 +6,7 @@ import { isPrediction } from '../../src/core/lab/grading/answers.ts'
 import { coveredLabs } from '../../src/core/lab/course.ts'
 import { labFormat, type ExperimentStep, type Lab } from '../../src/core/lab/lab.ts'
 import { momentUs } from '../../src/core/lab/display/step-display.ts'
+import { isOwnClient } from '../../src/core/model/identity.ts'
 import { narrate } from '../../src/core/narrative/narration.ts'
 import { protocolInfoOf } from '../../src/core/protocol/protocol-info-of.ts'
 import { formatText } from '../../src/core/text/format.ts'
@@ -86,8 +87,12 @@ for (const lab of labs)
           const sentence = formatText(narrate(note, explain, id)[0]!, 'en').replace(/\.$/, '')
           await expect(main.getByRole('heading', { name: sentence })).toBeVisible()
         }
-        if (met?.kind === 'read')
-          await expect(main.getByRole('heading', { name: /^A read was stale/ })).toBeVisible()
+        if (met?.kind === 'read') {
+          const name = isOwnClient(met.client)
+            ? `Your ${met.request} returned ${met.result}, although`
+            : 'A read was stale'
+          await expect(main.getByRole('heading', { name: new RegExp(`^${name}`) })).toBeVisible()
+        }
         if (shows.panel === 'crash') await expect(app.getByTestId('crashes')).toBeVisible()
         if (shows.timestamps !== undefined)
           await expect(app.getByTestId('window')).toContainText(

@@ -308,16 +308,15 @@ test.runIf(isSoak)(
   'The happens-before lab keeps vector timestamps visible for its question, and its run does not block the next lab',
   async ({ app }) => {
     const user = await open(app, 'happens-before', 'not-after')
+    await runAndExpect(user, false)
+    await app.getByTestId('lab-panel').getByLabel('n3 sends at').fill('1000')
+    await app.press('Tab')
     await runAndExpect(user, true)
-    await user.button('timeline.eventList').click()
-    await app.getByText('n1 commits T1-1.').click()
-    await expect(app.getByRole('button', { name: t('bench.play'), exact: true })).toBeVisible()
-    await user.openTab('timeline')
-    await app.getByRole('combobox', { name: t('timeline.clock-label') }).selectOption('vector')
     await user.button('labs.next').click()
     await expect(app.locator('[data-option=concurrent]')).toBeVisible()
+    // n3 has heard from nobody when it sends C.
     await expect(
-      app.getByRole('button', { name: /^Vote from n2 .* timestamp \[7,5,3\] when sent/ }),
+      app.getByRole('button', { name: /^C from n3 .* timestamp \[0,0,1\] when sent/ }),
     ).toBeVisible()
 
     await user.open('app.labs')

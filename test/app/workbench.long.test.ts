@@ -226,8 +226,11 @@ test.runIf(isSoak)('A fault schedule is classified before it runs', async ({ app
   const kind = user.field('faults.kind')
   await kind.selectOption('rolling-restart')
   const label = app.getByTestId('budget')
+  await user.unfold('all-settings')
   await expect(label).toContainText('Must survive')
+  await app.locator('[data-bar]').first().click()
   await kind.selectOption('corrupt')
+  await user.unfold('all-settings')
   await expect(label).toContainText('Beyond the fault model')
 })
 

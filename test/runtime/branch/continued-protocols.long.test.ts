@@ -77,7 +77,8 @@ test.for(everyNth(17, cases))(
           ending.reason === 'down' && fault.faultKind === 'crash' && fault.targets.includes(ending.to)
         return ending.seq < fault.seq && !isOvertaken
       })
-      expect(missed, `from ${atUs} µs`).toEqual([])
+      const endings = later.filter((event) => 'id' in event && missed.includes(event.id))
+      expect(missed, `from ${atUs} µs: ${JSON.stringify(endings)}`).toEqual([])
     }
   },
 )
@@ -90,6 +91,8 @@ function arrivalsAfter(events: readonly TraceEvent[], seq: number): number[] {
     if (event.seq <= seq) {
       if (event.kind === 'sent') inFlight.add(event.id)
       if (event.kind === 'delivered' || event.kind === 'dropped') inFlight.delete(event.id)
+      // A live node may still read a message that had passed the switch when a partition began. A continuation drops it.
+      if (event.kind === 'injected' && event.faultKind === 'partition') inFlight.clear()
     } else if (event.kind === 'injected' || event.kind === 'healed') break
     else if (event.kind === 'delivered' && inFlight.has(event.id)) arrived.push(event.id)
   return arrived
