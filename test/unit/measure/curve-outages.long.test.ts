@@ -84,6 +84,36 @@ test('refused writes are no outage while reads are possible', () => {
   expect(text).not.toMatch(/No request|unanswered/)
 })
 
+test('if no key of the workload is served, that is an outage, although some nodes could serve', () => {
+  const stopped = (protocol: string, config: object, faults: object[]) => {
+    const experiment = validExperiment({
+      name: 'test',
+      protocol,
+      driver: 'simulated',
+      durationSeconds: 4,
+      config,
+      faults,
+    })
+    const { measures } = checkExperiment(experiment, { fingerprinted: false })
+    return answerText(serviceAnswer({ experiment, measures }), 'en').replaceAll(/\s/g, ' ')
+  }
+  const backups = [crash('backup', 1_000, 3_000), crash('backup', 1_010, 3_000)]
+  expect(stopped('primary-backup', { mode: 'semi-synchronous' }, backups)).toMatch(/^Not for (1\.9|2\.0) s/)
+  expect(play('sharding', [crash('n3', 1_000, 3_000)]).text).toMatch(/^Partly: no request for k1 succeeded/)
+})
+
+test('a key that is unserved at the end is stated beside longer harm', () => {
+  const twice = [
+    crash('n3', 1_000, 2_000),
+    crash('n3', 3_000, 5_000),
+    crash('n2', 6_000, 9_000),
+    crash('n3', 10_000),
+  ]
+  expect(play('sharding', twice, [], 11.5).text).toMatch(
+    /No request for k1 succeeded from 10\.\d+ to 11\.50 s/,
+  )
+})
+
 test('a request that is sent before the restart, and answered on time after it, raises the curve only then', () => {
   const send = { kind: 'ask', client: 'u1', operation: { f: 'read-balances' }, byUser: true, atMs: 2_950 }
   const { outage, measures } = play('two-phase-commit', [crash('n1', 1_300, 3_000)], [send])

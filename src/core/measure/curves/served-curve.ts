@@ -55,6 +55,7 @@ export class ServedCurve {
   readonly #aborts: Request[] = []
   readonly #keys = new KeyLog()
   readonly #pendingKeys = new Map<ClientId, string>()
+  readonly #workloadKeys = new Set<string>()
   readonly #firstRequestsUs = new Map<ClientId, number>()
   readonly #quiet: Span[] = []
   /** The requests that were on time and in flight during a quiet period. */
@@ -82,7 +83,10 @@ export class ServedCurve {
   }
 
   sent(client: ClientId, timeUs: number, operation: Operation): void {
-    if ('key' in operation) this.#pendingKeys.set(client, operation.key)
+    if ('key' in operation) {
+      this.#pendingKeys.set(client, operation.key)
+      if (!isOwnClient(client)) this.#workloadKeys.add(operation.key)
+    }
     if (!this.#firstRequestsUs.has(client)) this.#firstRequestsUs.set(client, timeUs)
     if (this.#isSilentAt(timeUs)) this.#quiet.push({ fromUs: this.#lastCompletedUs, untilUs: timeUs })
     this.#inFlight++
@@ -160,10 +164,9 @@ export class ServedCurve {
       const key = miss.isPending ? this.#pendingKeys.get(miss.client) : undefined
       return key === undefined ? [] : { ...miss, key }
     })
-    const unservedKeys = this.#keys.unservedIn(timesOf(track, 'partial'), overdue, {
-      nowUs,
-      deadlineUs: this.#deadlineUs,
-    })
+    const unservedKeys = this.#keys
+      .unservedIn(timesOf(track, 'partial'), overdue, { nowUs, deadlineUs: this.#deadlineUs })
+      .filter(({ keys }) => !this.#isWholeWorkload(keys))
     const successesUs = this.#successesUs
     const outages =
       typeof service === 'string'
@@ -178,6 +181,12 @@ export class ServedCurve {
       outages: outages.filter((outage) => !isForSomeKeys(outage)),
       ...(unservedKeys.length > 0 && { unservedKeys }),
     }
+  }
+
+  /** If these keys are unserved, the workload's clients have an outage. */
+  #isWholeWorkload(keys: readonly string[]): boolean {
+    const asked = [...this.#workloadKeys]
+    return asked.length > 0 && keys.length >= asked.length && asked.every((key) => keys.includes(key))
   }
 
   /** For each abort that overlaps a miss, the time from then until the next success of any client. */

@@ -292,7 +292,10 @@ function withOutages(run: MeasuredService, detail: CatalogueText, stated?: Span)
   const all = shownOutages(run)
   const ended = all.filter(({ isOpen }) => !isOpen)
   const open = all.filter((outage) => outage.isOpen && outage !== stated)
-  const keys = longestOf(run.curves?.unservedKeys?.filter((span) => span !== stated) ?? [])
+  const keySpans = run.curves?.unservedKeys?.filter((span) => span !== stated) ?? []
+  // Keys that are still unserved at the end matter more than a longer time that is over.
+  const keys =
+    keySpans.findLast(({ untilUs }) => untilUs === run.quorum?.at(-1)?.untilUs) ?? longestOf(keySpans)
   return [
     ...(ended.length > 0
       ? [
