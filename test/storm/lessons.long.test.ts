@@ -39,7 +39,7 @@ const lessons: Record<string, readonly [string, RegExp, RegExp, RegExp?]> = {
   ],
   'leader-in-minority': [
     'safe',
-    /^Not for 1\.0 s\. c1 and c5 had no answer for up to 4\.\d s/,
+    /^Not for 1\.0 s\. .* c1 and c5 had no answer for up to 4\.\d s/,
     /^Some clients were cut off.* The leader n5 was cut off, and n\d took over/,
   ],
   'two-empty-servers': [
@@ -48,9 +48,10 @@ const lessons: Record<string, readonly [string, RegExp, RegExp, RegExp?]> = {
     /disk is wiped forgets .* wipe of n2.* wipe of n3/,
     /leader changes:? 0/i,
   ],
+  // In this and in `participant-crash`, reads of all balances wait with their locks, so the other transfers abort too.
   'decision-never-arrives': [
     'safe',
-    /^Slowly/,
+    /^Not for 1\.\d s .* refused or aborted .*“locked”/,
     /n2 needs the lock on a1 .* n2 has voted yes .*: messages to or from n1 were lost/,
   ],
   'bare-majority': ['safe', /^Yes/, /^3 of 5 nodes were still a quorum/, /leader changes/i],
@@ -99,7 +100,11 @@ const lessons: Record<string, readonly [string, RegExp, RegExp, RegExp?]> = {
     /the coordinator n1: n1 is paused/,
     /under this fault: Delay|round trip may take/i,
   ],
-  'participant-crash': ['safe', /^Partly/, /^Requests needed the participant n3, which was down/],
+  'participant-crash': [
+    'safe',
+    /^Not for 4\.\d s\. .*“locked”/,
+    /^Requests needed the participant n3, which was down/,
+  ],
   'coordinator-crash': ['safe', /^Not for 4\.\d s/, /the coordinator n1: n1 is down/, /leader changes/i],
   'lossy-multi-paxos': ['safe', /^Not for/, /^Lost messages held up .* 40 % message loss/],
   'pbft-crash-and-liar': [

@@ -11,8 +11,12 @@ import { pageOf } from './statements/sandbox-page.ts'
 const [first = 0, count = breadth(1, 2_000)] = process.env.FAULTLINE_SANDBOXES?.split(':').map(Number) ?? []
 
 const foundSeeds = [
+  // After an outage, one key is unserved until the end.
+  153,
   // The only request is slow, and then the traffic is off.
   591,
+  // A request is in flight when the traffic goes off, and succeeds on time.
+  879,
   // The longer of two outages has no room for its label.
   1_477,
   // The quorum is lost for only a part of a zero without any answer.

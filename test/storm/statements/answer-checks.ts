@@ -95,6 +95,14 @@ export function checkServiceAnswer(
     wentUnanswered(clients)
   const periodText = ({ fromUs, untilUs }: Period): string =>
     `from ${(fromUs / 1e6).toFixed(2)} to ${(untilUs / 1e6).toFixed(2)} s`
+  const areUnserved = (names: string, when: string): boolean =>
+    measures.curves!.unservedKeys!.some(
+      (span) =>
+        when === periodText(span) &&
+        [`${span.keys.length} keys`, span.keys.join(' ')].includes(names.replaceAll(/,| and/g, '')) &&
+        span.keys.every((key) => missed.some((item) => item.keys.includes(key) && overlaps(item, span))) &&
+        !run.successesIn(span).some(({ keys }) => span.keys.includes(keys[0]!)),
+    )
   const ofKind = (kind: string): Request[] =>
     run.requestsAtEnd.filter(({ isRead }) => isRead === (kind === 'reads'))
   checkText(
@@ -147,19 +155,8 @@ export function checkServiceAnswer(
           Number(count) === ended.length &&
           longest === periodText(ended.toSorted((a, b) => lengthUs(b) - lengthUs(a))[0]!),
       ],
-      [
-        /(?:Partly: no|No) request for (.+?) succeeded (from [\d.]+ to [\d.]+ s)/,
-        (names, when) =>
-          measures.curves!.unservedKeys!.some(
-            (span) =>
-              when === periodText(span) &&
-              [`${span.keys.length} keys`, span.keys.join(' ')].includes(names.replaceAll(/,| and/g, '')) &&
-              span.keys.every((key) =>
-                missed.some((item) => item.keys.includes(key) && overlaps(item, span)),
-              ) &&
-              !run.successesIn(span).some(({ keys }) => span.keys.includes(keys[0]!)),
-          ),
-      ],
+      [/Partly: no request for (.+?) succeeded (from [\d.]+ to [\d.]+ s)/, areUnserved],
+      [/No request for (.+?) succeeded (from [\d.]+ to [\d.]+ s)/, areUnserved],
       [/Answered, but no request succeeded/, () => withOutcome('onTime').length === 0],
       [
         new RegExp(`(?:Not|No request succeeded) from ${time} to the end at ${time}`),
@@ -375,8 +372,11 @@ export function checkWhyAnswer(
   if (why.state === 'no-fault') expectOfState(reproduces([]))
   if (why.state === 'one' || why.state === 'together')
     expectOfState(reproduces(why.faults) && (named.length === 1) === (why.state === 'one'))
-  if (why.state === 'either' && !/sets is enough/.test(why.text))
-    expectOfState(why.faults.every((id) => reproduces([id])))
+  if (why.state === 'either') {
+    const { sets } = (isAboutData ? measures.dataBlame : measures.serviceBlame)!
+    const saysAlone = /enough alone/.test(why.text) && !/sets is enough/.test(why.text)
+    expectOfState((saysAlone ? why.faults.map((id) => [id]) : sets).every(reproduces))
+  }
   // These sentences name faults without blaming them.
   const blaming = why.text.replace(
     /(Before the violation|Also active|This lasted until period)[^:]*: .*?\.(?: |$)/g,

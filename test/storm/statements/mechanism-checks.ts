@@ -81,6 +81,7 @@ function lostService(run: ObservedRun, measures: Measures): Sentence[] {
     )
   }
   const hasFixedMembers =
+    [0, run.nodes.length].includes(Number(run.experiment.config['initialVoters'] ?? 0)) &&
     run.faults.every(({ faultKind }) => !/member/.test(faultKind)) &&
     !run.experiment.deeds?.some(({ kind }) => kind === 'addNode')
   const lacksMajority = (atUs: number): boolean =>

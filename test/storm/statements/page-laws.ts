@@ -259,10 +259,22 @@ export const laws = {
       )
     return us === 0 || gapsIn(whole, gapsIn(whole, [...zeros, ...timesWith(null, page)])).some(fits)
   },
-  'the curve is not zero when a request of the workload succeeds on time': (page) =>
-    timesWith(0, page).every((zero) =>
-      page.run.successesIn(zero).every((request) => isMissed(request) || request.client.startsWith('u')),
-    ),
+  'the curve is not zero when a request of the workload succeeds on time': (page) => {
+    // With the traffic off, a request counts only while it is in flight, as those of own clients always do.
+    const isTrafficOff = (atUs: number): boolean => {
+      const last = page.run.experiment.deeds?.findLast(
+        (move) => move.kind === 'traffic' && 1000 * move.atMs <= atUs,
+      )
+      return last?.kind === 'traffic' && last.ratePerSecond === 0
+    }
+    return timesWith(0, page).every((zero) =>
+      page.run
+        .successesIn(zero)
+        .every(
+          (request) => isMissed(request) || request.client.startsWith('u') || isTrafficOff(request.untilUs),
+        ),
+    )
+  },
   'the curve is zero while Raft has no leader and serves nobody'(page) {
     const { run, quorum } = page
     const unserved = [...timesWith(0, page), ...timesWith(null, page)]
