@@ -16,12 +16,6 @@ export function questionName({ id, question }: QuestionStep, language: Language)
   return textFor('text.quotedWith', { question: plainText(question[language]), id })
 }
 
-/** Like `questionName`, on one line and without the question's images. */
-export function questionLine({ id, question }: QuestionStep, language: Language): CatalogueText {
-  const words = plainText(question[language]).replace(/!\[[^\]]*\]\([^)]*\)/g, '')
-  return textFor('text.quotedWith', { question: words.trim().replace(/\s*\n\s*/g, ' '), id })
-}
-
 /** An answer for display: the text of the option, or the number with its unit. */
 export function answerText(step: QuestionStep, answer: LabAnswer, language: Language): string {
   if ('unit' in step && step.unit !== undefined) return `${answer} ${step.unit[language]}`

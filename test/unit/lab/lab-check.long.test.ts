@@ -160,6 +160,10 @@ test.each([
   ['\\(x', /^$/, /not closed/],
   ['![A figure](figure.svg)', /^$/, /^$/],
   ['![A figure](figure.png)', /^steps\[0\]\.text\.en: the image figure\.png does not exist/, /^$/],
+  ['![The vector [1,2]](figure.png)', /the image figure\.png does not exist/, /^$/],
+  ['![The vector [1,2]](figure.svg)', /^$/, /^$/],
+  ['![A figure][one]\n\n[one]: figure.png', /the image figure\.png does not exist/, /^$/],
+  ['Write `![A figure](figure.png)`', /^$/, /^$/],
   ['![A figure](https://example.org/figure.png)', /^$/, /cannot be shown/],
 ])('the text %j has the problems %s and the warnings %s', async (introText, problem, warning) => {
   const { problems, warnings } = await checkLabWith(solved, introText)

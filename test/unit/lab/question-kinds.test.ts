@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { questionLine } from '../../../src/core/lab/lab-names.ts'
 import { formatText } from '../../../src/core/text/format.ts'
 import { parseLab } from '../../../src/host/labs/files/lab-file.ts'
+import { questionLine } from '../../../src/host/labs/grading/class-text.ts'
 import { gradeSubmission } from '../../../src/host/labs/grading/submission-grading.ts'
 
 const file = JSON.parse(readFileSync('resources/labs/catching-up/lab.json', 'utf8')) as {
@@ -60,7 +60,7 @@ test.each([
 })
 
 test('a question on the command line is one line, without its image', () => {
-  const question = { en: '![A ring](ring.svg)\n\nYou are **n4**.\n\nWhat do you do?' }
+  const question = { en: '![A ring of [n1, n4]](ring.svg)\n\nYou are **n4**.\n\nWhat do you do?' }
   expect(formatText(questionLine({ id: 'ring', question }, 'en'), 'en')).toBe(
     '“You are n4. What do you do?” (ring)',
   )

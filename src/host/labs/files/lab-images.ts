@@ -4,8 +4,8 @@
  */
 import { base64Of } from '#platform/bytes.ts'
 import { joinPath, isFolder, pathExists, readBytes } from '#platform/files.ts'
-import { proseOf } from '../../../core/lab/display/formulas.ts'
 import type { Lab } from '../../../core/lab/lab.ts'
+import { imagesIn } from '../../../core/report/lab/markdown-images.ts'
 import { textsOf } from './lab-texts.ts'
 
 export const imageBytesMax = 1_000_000
@@ -18,13 +18,6 @@ const mediaTypes = new Map([
   ['svg', 'image/svg+xml'],
 ])
 export const imageExtensions: readonly string[] = [...mediaTypes.keys()]
-
-/** The targets of `![description](target)`, except data URLs. */
-export function imagesIn(markdown: string): string[] {
-  return [...proseOf(markdown).matchAll(/!\[[^\]]*\]\(\s*(?:<([^>]+)>|([^\s)]+))/g)]
-    .map(([, bracketed, bare]) => bracketed ?? bare!)
-    .filter((target) => !target.startsWith('data:'))
-}
 
 /**
  * Reads the images as data URLs, by target. An image that cannot be shown is left out; `labs check-file` reports it.

@@ -3,7 +3,8 @@ import { joinPath, pathExists } from '#platform/files.ts'
 import { formulasIn, katexOptions, proseOf, type Formula } from '../../../core/lab/display/formulas.ts'
 import type { Lab } from '../../../core/lab/lab.ts'
 import { problemAt, textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
-import { imageBytesMax, imageExtensions, imagesIn } from '../files/lab-images.ts'
+import { imagesIn } from '../../../core/report/lab/markdown-images.ts'
+import { imageBytesMax, imageExtensions } from '../files/lab-images.ts'
 import { textsOf } from '../files/lab-texts.ts'
 
 /** Fields that also appear in lists, tooltips and the names of runs, where nothing is typeset. */
