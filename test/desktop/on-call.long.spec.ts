@@ -1,3 +1,4 @@
+import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { isPersonalized } from '../../src/core/lab/for-student.ts'
 import { forStudent } from '../../src/host/labs/for-student.ts'
@@ -11,6 +12,7 @@ import { isSoak, widerInSoak } from '../soak.ts'
 import { expect, test } from './desktop.fixture.ts'
 
 const student = 'Student 1'
+const pictures = process.env.FAULTLINE_LAB_PICTURES
 const labs = readLabs((problem) => {
   throw new Error(problem)
 }).filter(({ steps }) => steps.some(isIncidentStep))
@@ -88,6 +90,7 @@ for (const lab of labs)
         step.incident.goals.length,
       )
       await expect(bench.button('labs.next')).toBeVisible()
+      if (pictures !== undefined) await app.screenshot({ path: join(pictures, `${lab.id}-incident.png`) })
       expect(await axeViolations(app)).toEqual([])
 
       await bench.button('labs.next').click()
