@@ -125,16 +125,17 @@ export function spareCrashBreaches({ run, experiment }: Profiled): { breaches: s
         ({ from, timeUs, message }) =>
           from === node && timeUs <= atUs && message.type.endsWith('AppendEntries'),
       )
+    // A message that an earlier fault has dropped is no obstacle, and yet its source cannot be counted on.
+    const wasCalm = run.faults.every(({ untilUs }) => untilUs > atUs || untilUs < atUs - 2e6)
     if (count === null)
       return (
         groupWaits.test(kind) &&
         !hasLed &&
         isWhole &&
+        wasCalm &&
         others.length >= 2 &&
         others.every(({ obstacle }) => !obstacle)
       )
-    // A message that an earlier fault has dropped is no obstacle, and yet its source cannot be counted on.
-    const wasCalm = run.faults.every(({ untilUs }) => untilUs > atUs || untilUs < atUs - 2e6)
     return (
       !awaitsResend &&
       wasCalm &&
