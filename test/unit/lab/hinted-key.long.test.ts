@@ -49,9 +49,11 @@ function hintsIn(events: readonly TraceEvent[]): { sent: number; counted: number
   const quorum = notes('stored').find(({ note }) =>
     note.by.some((node) => !replicas.get(note.key)!.includes(node)),
   )!
-  const counted = notes('hinted').findLast(
+  // A later write of the key may send its hints before this one has its quorum.
+  const began = notes('began').find(({ node, note }) => node === quorum.node && note.id === quorum.note.id)!
+  const counted = notes('hinted').find(
     ({ seq, node, note }) =>
-      seq < quorum.seq &&
+      seq > began.seq &&
       node === quorum.node &&
       note.key === quorum.note.key &&
       quorum.note.by.includes(note.at),
