@@ -238,3 +238,17 @@ test('a node is busy when it reports a step, so that the step cannot end before 
   expect(await write()).toHaveLength(1)
   expect(isBusyAtReport).toEqual([true])
 })
+
+test('the sync of a key moment is in the trace before the node reports it, since a crash may follow at once', async () => {
+  commit = () => true
+  beforePause = () => undefined
+  shared.halt.moment = 0
+  let traceAtReport = ''
+  onHeld = () => void (traceAtReport = recorded())
+  vi.spyOn(shared.halt, 'waitForRelease').mockImplementation(() => {
+    if (shared.halt.isHeld) shared.halt.end(() => 0)
+  })
+  await write()
+  expect(traceAtReport).toContain('"wrote"')
+  expect(traceAtReport).toContain('"synced"')
+})

@@ -296,6 +296,8 @@ export class NodeLoop {
     this.#reached.clear()
     // The workload may have ended during a slow sync.
     if (shared.halt.holdingMoments === 0) return true
+    // A move may kill this thread as soon as the run is held.
+    recorder.publish()
     shared.halt.hold()
     beforePause()
     onHeld?.(moments)
