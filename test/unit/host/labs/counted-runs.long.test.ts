@@ -27,6 +27,18 @@ function studentsFolder(): string {
   return folder
 }
 
+/** The same, as if the student had worked on the lab's present wording. */
+function folderOfPresentRevision(): string {
+  const folder = studentsFolder()
+  const { hash } = readLab('resources/labs/frozen-account/lab.json')
+  for (const name of globSync(['labs.json', 'lab-work/latest.json'], { cwd: folder })) {
+    const progress = JSON.parse(readFileSync(join(folder, name), 'utf8'))
+    progress.revisions[lab.id] = hash
+    writeFileSync(join(folder, name), JSON.stringify(progress))
+  }
+  return folder
+}
+
 /** Starts the app, closes it after `use`, and returns the runs that still have a file. */
 async function withApp(dataFolder: string, use: (api: AppApi) => Promise<unknown>): Promise<string[]> {
   const host = await createHost({ dataFolder, shell: 'browser' })
@@ -39,7 +51,7 @@ async function withApp(dataFolder: string, use: (api: AppApi) => Promise<unknown
 }
 
 test('deleting all runs frees their files, but a lab keeps the one that counts until Start over', async () => {
-  const folder = studentsFolder()
+  const folder = folderOfPresentRevision()
   const afterDeletion = await withApp(folder, async (api) => {
     const runs = await api['runs.list']()
     expect(runs).toMatchObject([
@@ -73,6 +85,14 @@ test('deleting all runs frees their files, but a lab keeps the one that counts u
     await api['labs.reset'](lab)
   })
   expect(afterReset).toEqual([])
+})
+
+test('Start over sets the work for an earlier revision aside, so its run is kept', async () => {
+  const left = await withApp(studentsFolder(), async (api) => {
+    await api['runs.delete'](passed)
+    await api['labs.reset'](lab)
+  })
+  expect(left).toContain(passed)
 })
 
 test('a kept run outlasts the damage of both progress files, and counts again after a backup is imported', async () => {
