@@ -105,7 +105,6 @@ export interface Expected {
   readonly restoredWork?: Record<string, object>
   /** By class list, its row with the grade for `leader-dies`. */
   readonly gradebooks?: Record<string, string>
-  readonly library?: object
   readonly linkWithCode?: object
 }
 

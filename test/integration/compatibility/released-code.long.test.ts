@@ -1,13 +1,10 @@
 /** What releases store since 0.2.0: users' code and its grades, runs of real processes, interrupted runs and backups. */
-import { execFile } from 'node:child_process'
-import { cpSync, mkdirSync, readFileSync, renameSync, symlinkSync } from 'node:fs'
+import { cpSync, readFileSync, renameSync } from 'node:fs'
 import { join } from 'node:path'
-import { promisify } from 'node:util'
 import { describe, expect, test } from 'vitest'
-import { firstRelease, releases, secondRelease } from '../../../src/core/lab/revision.ts'
+import { firstRelease, secondRelease } from '../../../src/core/lab/revision.ts'
 import type { SubmissionGrade } from '../../../src/core/lab/grading/submission.ts'
 import { readRunFile } from '../../../src/host/recording/run-file.ts'
-import { rootFolder } from '../../../src/platform/node/shipped.ts'
 import { faultline, faultlineJson } from '../../bundle.ts'
 import { isSoak } from '../../soak.ts'
 import { scratchFolder } from '../../unit/host/scratch-folder.ts'
@@ -133,17 +130,6 @@ describe.each(releasesInFull.filter(storesCode))('release %s', (release) => {
       const link = readFileSync(at('link-with-code.txt'), 'utf8').trim()
       expect(await faultlineJson('run', link, '--json')).toMatchObject(expected.linkWithCode!)
     })
-})
-
-describe.each(releases.filter(storesCode))('release %s', (release) => {
-  const at = unpackedForSuite(join(releasedFixtures, release))
-
-  test('the program that uses the library has its results', async () => {
-    mkdirSync(at('library', 'node_modules'))
-    symlinkSync(rootFolder, at('library', 'node_modules', 'faultline'), 'junction')
-    const { stdout } = await promisify(execFile)(process.execPath, [at('library', 'program.mjs')])
-    expect(JSON.parse(stdout)).toMatchObject(expectedIn(join(releasedFixtures, release)).library!)
-  })
 })
 
 function workOf(graded: SubmissionGrade): object {

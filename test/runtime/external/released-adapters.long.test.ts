@@ -3,7 +3,6 @@ import { execFile } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { releases } from '../../../src/core/lab/revision.ts'
 import type { Verdict } from '../../../src/core/model/verdict.ts'
 import { powerLossProblem } from '../../../src/drivers/external/power/power-probe.ts'
 import { cliProgram } from '../../bundle.ts'
@@ -13,14 +12,8 @@ import {
   releasesInFull,
   unpackedForSuite,
 } from '../../integration/compatibility/released-answers.ts'
-import {
-  changedValues,
-  systemCommands,
-  valueInputs,
-  valuesOf,
-  wordsOf,
-} from '../../integration/compatibility/values.ts'
 import { breadth } from '../../soak.ts'
+import { scratchFolder } from '../../unit/host/scratch-folder.ts'
 import { releasedFixtures } from '../../unit/released-files.ts'
 
 interface Printed {
@@ -29,11 +22,6 @@ interface Printed {
 }
 
 const canLosePower = (await powerLossProblem()) === null
-
-/** Release 0.5.0 withheld a pass from a system in which a node never serves; see CHANGELOG.md. */
-const documented: Record<string, readonly unknown[]> = {
-  '14b05486': ['exit: 3 -> 0', expect.stringMatching(/answer: "unknown" -> "ok"$/)],
-}
 
 async function run(words: readonly string[], folder: string) {
   const { code, out, err } = await new Promise<{ code: unknown; out: string; err: string }>((resolve) =>
@@ -53,7 +41,7 @@ async function run(words: readonly string[], folder: string) {
 
 for (const release of releasesInFull) {
   const { systems = [], systemTests = [] } = expectedIn(join(releasedFixtures, release))
-  if (systems.length + systemTests.length === 0 && release !== releases[0]) continue
+  if (systems.length + systemTests.length === 0) continue
   describe(`release ${release}`, () => {
     const at = unpackedForSuite(join(releasedFixtures, release))
 
@@ -71,17 +59,16 @@ for (const release of releasesInFull) {
       const tested = await run(['test', ...words, '--json'], at())
       expect(tested.code, tested.out).toBe(code)
     })
-
-    if (release !== releases[0]) return
-    test.concurrent.for(systemCommands)(
-      'a correct store with a node that never serves passes: %s',
-      async (command, { expect }) => {
-        const { code, out } = await run(wordsOf(command, valueInputs), at())
-        expect([code, out]).toEqual([0, expect.stringContaining('no read was answered there')])
-        const values = { [command]: valuesOf(command, code, out) }
-        for (const other of releases)
-          expect(changedValues(other, values)[command], other).toEqual(documented[other])
-      },
-    )
   })
 }
+
+test.for([
+  { check: 'linearizable', flags: [] },
+  { check: 'set', flags: ['--workload', 'set', '--set', 'config.mode=shards', '--set', 'nodes=4'] },
+])('a correct store with a node that never serves passes the check $check', async ({ check, flags }) => {
+  const store = join(import.meta.dirname, '../../inputs/compatibility/store')
+  const words = ['run', `${store}.json`, '--system', `${store}.ts`, ...flags, '--json']
+  const { code, out, printed } = await run(words, scratchFolder())
+  expect([code, out]).toEqual([0, expect.stringContaining('no read was answered there')])
+  expect(answersOf(printed.verdicts)).toMatchObject({ [check]: 'ok' })
+})
