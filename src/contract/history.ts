@@ -136,7 +136,7 @@ export type HistoryProgress =
    * A checker is running. `part` is its progress from 0 to 1; `done` counts the finished checks and `of` all checks.
    */
   | {
-      readonly kind: 'judging'
+      readonly kind: 'checking'
       readonly check: string
       readonly part: number
       readonly done: number

@@ -28,10 +28,10 @@ export interface SessionState extends PaceState {
   readonly plannedSeconds?: number | undefined
   /**
    * `starting`: nodes start. `running`: the workload runs. `paused`: time is stopped. `finishing`: faults are
-   * healed and clients do their final reads. `judging`: the checkers run. `done`: saved to the library. `failed`:
+   * healed and clients do their final reads. `checking`: the checkers run. `done`: saved to the library. `failed`:
    * see `problem`.
    */
-  readonly phase: 'starting' | 'running' | 'paused' | 'finishing' | 'judging' | 'done' | 'failed'
+  readonly phase: 'starting' | 'running' | 'paused' | 'finishing' | 'checking' | 'done' | 'failed'
   readonly problem: string | null
   /** Why the host ended the run early. */
   readonly warning?: CatalogueText
@@ -88,14 +88,14 @@ export interface SessionFrame {
   /** A sample of the messages sent since the last frame: at most a few dozen per 50 ms. */
   readonly messages: MessageSample
   /** Updated entries for messages of earlier frames that have since been delivered, lost or rescheduled. */
-  readonly retold: readonly MessageMark[]
+  readonly updatedMessages: readonly MessageMark[]
   readonly nodes: readonly NodeFrame[]
   /**
-   * The verdicts for the trace up to `judgedUs`, so ok means "so far". Null if there are no new ones since the
+   * The verdicts for the trace up to `checkedUs`, so ok means "so far". Null if there are no new ones since the
    * previous frame.
    */
   readonly verdicts: readonly Verdict[] | null
-  readonly judgedUs: number
+  readonly checkedUs: number
   /** The measures so far; null if unchanged since the previous frame. */
   readonly measures: Measures | null
   /** The measures cover the run up to this time. */

@@ -22,7 +22,7 @@ const invocationsMax = 600
 /** The limit on sampled messages in flight whose end is tracked. */
 const inFlightMax = 1_000
 
-export type FrameEvents = Pick<SessionFrame, 'events' | 'messages' | 'retold'>
+export type FrameEvents = Pick<SessionFrame, 'events' | 'messages' | 'updatedMessages'>
 
 type Mark = { -readonly [K in keyof MessageMark]: MessageMark[K] }
 
@@ -113,7 +113,7 @@ export class FrameSampler {
       events: this.#events,
       // Frames get copies, because a mark is updated when its message ends.
       messages: { sample: this.#marks.map((mark) => ({ ...mark })), of: this.#count },
-      retold: this.#updatedMarks,
+      updatedMessages: this.#updatedMarks,
     }
     this.#events = []
     this.#marks = []

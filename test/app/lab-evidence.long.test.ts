@@ -43,7 +43,7 @@ async function solve(app: App, lab: Lab, step: ExperimentStep): Promise<ReturnTy
   }
   if (step.against !== null) {
     const { experiment } = await solved(stepOf(lab, step.against, ['experiment']))
-    await request('labs.check', reference, step.against, await request('runs.carryOut', experiment, null))
+    await request('labs.check', reference, step.against, await request('runs.simulate', experiment, null))
   }
   const run = await solved(step)
   await app.goto(`#lab=${lab.id}`)

@@ -267,7 +267,7 @@ describe('A step that asks for a cut and its heal', () => {
 
   async function expectFullPoints(app: App): Promise<void> {
     await expect(app.getByTestId('lab-points')).toHaveText('3 of 3 points')
-    const submission = await app.host.request('labs.handIn', lab, 'Ada')
+    const submission = await app.host.request('labs.submit', lab, 'Ada')
     expect(await app.host.request('labs.grade', submission)).toMatchObject({ points: 3 })
   }
 

@@ -110,7 +110,7 @@ test('Two proposals in one pause go to different proposers at once, and get the 
   }
   await expect(app.locator('.clients .own.pending')).toHaveCount(2)
   await expect(user.field('clients.askIdle')).toHaveValue('propose lunch soup')
-  const { messages } = await host.request('session.underWay')
+  const { messages } = await host.request('session.inFlight')
   const requests = messages.filter(({ from }) => isOwnClient(from))
   expect(requests.map(({ to }) => to).sort()).toEqual(['n1', 'n2'])
   await user.button('bench.resume').click()

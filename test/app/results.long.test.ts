@@ -288,7 +288,7 @@ test('A sandbox that was undone is one row, with its name and its question', asy
     driver: 'simulated',
     durationSeconds: 1,
   } as const
-  const ids = [await host.request('runs.carryOut', cluster, null)]
+  const ids = [await host.request('runs.simulate', cluster, null)]
   const about = { author: 'Ada', question: 'Who leads?', prediction: 'n1', conclusion: 'n2' }
   await host.request('runs.setNotes', ids[0]!, '', about)
   for (const atUs of [900_000, 800_000, 700_000])

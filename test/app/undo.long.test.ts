@@ -105,8 +105,8 @@ test('A refusal stands at its button, and a late cluster does not take the user 
     driver: 'simulated',
     durationSeconds: 1,
   } as const
-  const light = await host.request('runs.carryOut', { ...cluster, recording: 'light' }, null)
-  const full = await host.request('runs.carryOut', cluster, null)
+  const light = await host.request('runs.simulate', { ...cluster, recording: 'light' }, null)
+  const full = await host.request('runs.simulate', cluster, null)
   await app.goto(`#run=${light}&tab=cluster&at=0.5`)
   await expect(app.getByTestId('past')).toContainText(t('bench.whyLight'))
   await expect(user.button('bench.goOn')).toBeDisabled()

@@ -176,7 +176,7 @@ export class User {
   async #hurry(): Promise<void> {
     const { request } = this.app.host
     await request('session.setSpeed', 100).catch(async (error: Error) =>
-      expect((await request('session.get'))!.state.phase, error.message).toMatch(/judging|done/),
+      expect((await request('session.get'))!.state.phase, error.message).toMatch(/checking|done/),
     )
   }
 

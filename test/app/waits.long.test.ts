@@ -48,7 +48,7 @@ test('a doubt that has no obstacle of its own leaves the heading to the overdue 
   const faults = ['n4', 'n5'].map((target) => ({ ...crash(target), atMs: 1700 }))
   const sandbox = sandboxOf(textbookCluster('sharded-commit'))
   const experiment = { ...sandbox, faults, name: 'Doubt', driver: 'simulated', durationSeconds: 4 } as const
-  const id = await app.host.request('runs.carryOut', experiment, null)
+  const id = await app.host.request('runs.simulate', experiment, null)
   await app.goto(`#run=${id}&tab=cluster&at=3.2`)
   await user.button('transcript.all').click()
   await expect(app.getByTestId('transcript')).toContainText('is in doubt')
@@ -70,7 +70,7 @@ test('the wait of a request that has failed is marked as past, and that of an op
     driver: 'simulated',
     durationSeconds: 4,
   } as const
-  const id = await app.host.request('runs.carryOut', experiment, null)
+  const id = await app.host.request('runs.simulate', experiment, null)
   const failure = eventsUntil(experiment, 4e6).find(
     (event) => event.kind === 'completed' && event.timeUs > 1.3e6 && !isAnswer(event),
   )!

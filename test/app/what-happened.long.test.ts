@@ -75,7 +75,7 @@ test.runIf(isSoak)(
     await user.button('happened.back').click()
     await expect(picture).toContainText(t('happened.title.passed'))
 
-    const grade = await host.request('labs.grade', await host.request('labs.handIn', lab, 'Ada'))
+    const grade = await host.request('labs.grade', await host.request('labs.submit', lab, 'Ada'))
     expect(grade).toMatchObject({ points: 4, remarks: [] })
     expect((await host.request('labs.report', lab, 'md', 'en', 'Ada')).content).toMatch(
       /attempt 1 · live[^]*attempt 2 · live/,

@@ -63,12 +63,12 @@ export async function lateClicks(
   const undoMs = await press('Enter')
   await secondsUntil(page, '[data-testid=past]', undoMs)
   // The host answers in order, so by then the page has its own answer too.
-  await request('runs.moment', runId, before.atUs, before.seq)
+  await request('runs.snapshot', runId, before.atUs, before.seq)
   const undo = since(undoMs)
 
   await button('Continue from here').focus()
   const measured = untilCovered(page, runId, 'measuredUs')
-  const judged = untilCovered(page, runId, 'judgedUs')
+  const judged = untilCovered(page, runId, 'checkedUs')
   const goOnMs = await press('Enter')
   const goOn = await secondsUntil(page, `[data-phase=paused]:not([data-bench-run="${runId}"])`, goOnMs)
   const nextId = await measured
@@ -86,7 +86,7 @@ export async function lateClicks(
     input.value = String(atUs)
     input.dispatchEvent(new Event('input'))
   }, middleUs)
-  await request('runs.moment', nextId, middleUs)
+  await request('runs.snapshot', nextId, middleUs)
   const past = since(pastMs)
 
   await button('Finish').click()
@@ -114,7 +114,7 @@ export async function lateClicks(
 }
 
 /** Waits for a continuation of that run whose curves or verdicts are up to date, and returns its id. */
-function untilCovered(page: Page, parentId: string, coverage: 'measuredUs' | 'judgedUs'): Promise<string> {
+function untilCovered(page: Page, parentId: string, coverage: 'measuredUs' | 'checkedUs'): Promise<string> {
   return page.evaluate(
     ([id, member]) =>
       new Promise<string>((resolve) => {

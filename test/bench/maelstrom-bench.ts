@@ -91,7 +91,7 @@ async function runHosted(options: MaelstromOptions, launch: MaelstromLaunch) {
         const isDue =
           samples.length === 0
             ? nowUs > (seconds * 1_000_000) / 3
-            : samples.length === 1 && phase === 'judging'
+            : samples.length === 1 && phase === 'checking'
         if (isDue) samples.push({ ...counts, bytes: heapBytes() })
       },
     })

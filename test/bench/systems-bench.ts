@@ -131,7 +131,7 @@ async function runRedis(ratePerSecond: number | null) {
         const isDue =
           samples.length === 0
             ? nowUs > (seconds * 1_000_000) / 3
-            : samples.length === 1 && phase === 'judging'
+            : samples.length === 1 && phase === 'checking'
         if (isDue) samples.push({ operations, bytes: heapBytes(), atMs: performance.now() })
       },
     })

@@ -244,7 +244,7 @@ function preset(name: string): Experiment {
 }
 
 async function openSummary({ app, bench }: Screen, experiment: Experiment): Promise<void> {
-  const id = await request(app, 'runs.carryOut', { ...experiment, driver: 'simulated' }, null)
+  const id = await request(app, 'runs.simulate', { ...experiment, driver: 'simulated' }, null)
   await app.evaluate((run) => void (location.hash = `#run=${run}`), id)
   await expect(bench.phase).toHaveAttribute('data-bench-run', id)
   await expect(bench.verdict).toHaveAttribute('data-final', 'true')

@@ -84,7 +84,7 @@ async function loseWrites(app: Page, protocol: string): Promise<void> {
 async function expectUnsafeRun(app: Page): Promise<void> {
   const runs = await request(app, 'runs.list')
   expect(runs).toHaveLength(1)
-  expect((await request(app, 'runs.story', runs[0]!.id)).result.data.state).toMatch(/lost|unknown/)
+  expect((await request(app, 'runs.summary', runs[0]!.id)).result.data.state).toMatch(/lost|unknown/)
 }
 
 test('A start right after closing the window gets a window, which does not call lost data safe', async ({

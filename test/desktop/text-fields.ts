@@ -43,7 +43,7 @@ export async function openLabCode(page: Page): Promise<Locator> {
 export async function openRunNotes(page: Page): Promise<Locator> {
   const bench = new Workbench(page)
   const experiment = { name: 'Short', protocol: 'raft', durationSeconds: 1 }
-  await request(page, 'runs.carryOut', experiment as never, 'short')
+  await request(page, 'runs.simulate', experiment as never, 'short')
   await bench.open('app.runs')
   await page.locator('[data-run]').getByRole('button').first().click()
   await bench.phase.getByText(t('bench.recorded'), { exact: true }).waitFor()

@@ -103,7 +103,7 @@ test(
     await expect(analysis.focusedOperation).toContainText('append x')
     expect(await screenProblemsOf(page)).toEqual([])
     await page.getByLabel(t('analysis.level')).selectOption('read-committed')
-    await page.getByRole('button', { name: t('analysis.judge'), exact: true }).click()
+    await page.getByRole('button', { name: t('analysis.check'), exact: true }).click()
     await expect(analysis.answer).toHaveAttribute('data-answer', 'ok')
   },
 )

@@ -261,7 +261,7 @@ export class LabPlayer {
       })
       .toBe(true)
     await request(page, 'session.setSpeed', 100).catch(async (error: unknown) => {
-      expect((await state())!.phase, String(error)).toMatch(/judging|done/)
+      expect((await state())!.phase, String(error)).toMatch(/checking|done/)
     })
     const { runId } = (await state())!
     this.#runs.set(step.id, runId)

@@ -70,7 +70,7 @@ test('Every protocol has the same fingerprint in the browser as in Node', widerI
   for (const { id, experiment } of isSoak ? simulable : onePerProtocol) {
     const durationSeconds = Math.min(experiment.durationSeconds, breadth(2, 5))
     const simulated = { ...experiment, driver: 'simulated', durationSeconds } as const
-    const run = await request(app, 'runs.carryOut', simulated, null)
+    const run = await request(app, 'runs.simulate', simulated, null)
     expect((await request(app, 'runs.open', run)).fingerprint, id).toBe(fingerprintInNode(simulated))
   }
 })

@@ -38,7 +38,7 @@ async function recorded(app: Page, change: object): Promise<string> {
     deeds: [ask('u1', 1000, { f: 'write', key, value: word('value') }), ask('u2', 3000, { f: 'read', key })],
     ...change,
   })
-  const run = await request(app, 'runs.carryOut', await request(app, 'experiments.parse', text), null)
+  const run = await request(app, 'runs.simulate', await request(app, 'experiments.parse', text), null)
   const about = {
     author: word('author'),
     question: word('question'),

@@ -12,7 +12,7 @@ const simulable = presets.filter(({ experiment }) => !driverCapabilities[experim
 const experimentOf = (id: string): Experiment => simulable.find((preset) => preset.id === id)!.experiment
 
 function simulate(page: Page, experiment: Experiment): Promise<string> {
-  return request(page, 'runs.carryOut', { ...experiment, driver: 'simulated' }, null)
+  return request(page, 'runs.simulate', { ...experiment, driver: 'simulated' }, null)
 }
 
 /** Adds the experiment's run to the library, shows its result, and returns the texts that overlap or are clipped. */

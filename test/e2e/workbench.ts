@@ -230,7 +230,7 @@ export class Workbench {
     } else if (state.experiment.driver === 'simulated')
       await request(this.page, 'session.setSpeed', 100).catch(async (error: unknown) => {
         // Setting the speed may fail only if the run has just ended.
-        expect((await request(this.page, 'session.get'))!.state.phase, String(error)).toMatch(/judging|done/)
+        expect((await request(this.page, 'session.get'))!.state.phase, String(error)).toMatch(/checking|done/)
       })
     await this.untilSaved()
   }
@@ -289,7 +289,7 @@ export class Workbench {
     const durationSeconds = Math.min(experiment.durationSeconds, Math.floor(atMs / 1000) + 1)
     const id = await request(
       this.page,
-      'runs.carryOut',
+      'runs.simulate',
       { ...experiment, driver: 'simulated', durationSeconds },
       null,
     )

@@ -10,7 +10,7 @@ test('The bundled app records the same build id as the sources', async () => {
   const dataFolder = scratchFolder()
   const window = new HiddenWindow({ appPath: fileURLToPath(new URL('../..', import.meta.url)), dataFolder })
   await window.until(1)
-  await window.request('runs.carryOut', { name: 'Short', protocol: 'raft', durationSeconds: 1 }, 'bundled')
+  await window.request('runs.simulate', { name: 'Short', protocol: 'raft', durationSeconds: 1 }, 'bundled')
   expect(await window.close()).toBe(0)
   expect(readRunFile(join(dataFolder, 'runs', 'bundled.faultline')).protocolVersion).toBe(buildId())
 })

@@ -162,7 +162,7 @@ test('a link with code shows it without executing it, and editing a copy preserv
   expect(requestsTo('code.setDraft')).toEqual([
     [{ ...stored, source: 'theirs', earlier: [{ file: 'mine.ts', source: stored.source }] }],
   ])
-  const executing = ['code.read', 'code.test', 'session.start', 'runs.carryOut']
+  const executing = ['code.read', 'code.test', 'session.start', 'runs.simulate']
   expect(app.calls.filter(({ channel }) => executing.includes(channel))).toEqual([])
 })
 

@@ -256,7 +256,9 @@ describe('The counterexample panel', () => {
         { kind: 'completed', client: 'c7', process: 0, op: 9, outcome: 'ok', value: 3, reason: null },
       ),
     )
-    const app = installApp(fakeApp({ 'runs.witness': () => Promise.resolve({ operations, events: [] }) }))
+    const app = installApp(
+      fakeApp({ 'runs.counterexample': () => Promise.resolve({ operations, events: [] }) }),
+    )
     const verdicts = [verdict('linearizable', 'illegal')]
     useSession().handleFrames(frame({ state: state({ phase: 'done' }), verdicts }))
     expect(app.calls).toEqual([])
@@ -267,8 +269,8 @@ describe('The counterexample panel', () => {
       frame({ state: useSession().state!, verdicts: structuredClone(useSession().verdicts) }),
     )
     await flushPromises()
-    expect(app.calls.filter(({ channel }) => channel === 'runs.witness')).toEqual([
-      { channel: 'runs.witness', parameters: ['run-1', 'linearizable'] },
+    expect(app.calls.filter(({ channel }) => channel === 'runs.counterexample')).toEqual([
+      { channel: 'runs.counterexample', parameters: ['run-1', 'linearizable'] },
     ])
     expect(page.find('.shown .press-line').text()).toMatch(/c7 .* x .*3/)
   })

@@ -47,7 +47,7 @@ function appWithExploration(result: ExploreResult, driver: 'simulated' | 'live' 
     fakeApp({
       'runs.open': () => Promise.resolve(detail),
       'runs.window': () => Promise.resolve(window),
-      'runs.lookAhead': () => Promise.resolve(result),
+      'runs.explore': () => Promise.resolve(result),
       'runs.branch': () => Promise.resolve(summary({ id: 'branch' })),
     }),
   )
@@ -72,7 +72,7 @@ test('exploring a simulated run lists the steps to a violation, and opens them a
   await flushPromises()
   await exploreButton.trigger('click')
   await flushPromises()
-  expect(app.calls).toContainEqual({ channel: 'runs.lookAhead', parameters: ['run-1', 2_440_000, 8] })
+  expect(app.calls).toContainEqual({ channel: 'runs.explore', parameters: ['run-1', 2_440_000, 8] })
   expect(page.findAll('.steps li').map((element) => element.text())).toEqual([
     expect.stringContaining('The election timer of n2 fires'),
     expect.stringContaining('n2 receives VoteResponse from n4'),

@@ -14,7 +14,7 @@ const inFlight = (id: number): MessageMark => ({
   from: 'n1',
   to: 'n2',
   type: 'Heartbeat',
-  says: {},
+  fields: {},
   sentUs: id,
   endUs: null,
   fate: null,
@@ -29,9 +29,9 @@ test('Frames that arrive in one task lose no message and no delivery', () => {
   app.emit('session', frame({ messages: { sample: [inFlight(1), inFlight(2)], of: 2 } }))
   vi.runOnlyPendingTimers()
 
-  app.emit('session', frame({ messages: { sample: [inFlight(3)], of: 10 }, retold: [delivered(1)] }))
-  app.emit('session', frame({ messages: { sample: [inFlight(4)], of: 5 }, retold: [delivered(2)] }))
-  app.emit('session', frame({ retold: [delivered(3)] }))
+  app.emit('session', frame({ messages: { sample: [inFlight(3)], of: 10 }, updatedMessages: [delivered(1)] }))
+  app.emit('session', frame({ messages: { sample: [inFlight(4)], of: 5 }, updatedMessages: [delivered(2)] }))
+  app.emit('session', frame({ updatedMessages: [delivered(3)] }))
   vi.runOnlyPendingTimers()
 
   expect(session.updatedMessages).toEqual([delivered(1), delivered(2)])

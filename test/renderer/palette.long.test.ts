@@ -151,7 +151,7 @@ test.each([
   ['time series', 'runs.reportFile'],
   ['shrink', 'runs.shrink'],
   ['point of no return', 'runs.turningPoints'],
-  ['explore', 'runs.lookAhead'],
+  ['explore', 'runs.explore'],
 ])('“%s” requests %s for the shown run', async (query, channel) => {
   const app = await openPalette(violated)
   useReplay().seek(0)

@@ -76,10 +76,10 @@ export function frame(change: Partial<SessionFrame> = {}): SessionFrame {
     state: state(),
     events: [],
     messages: { sample: [], of: 0 },
-    retold: [],
+    updatedMessages: [],
     nodes: ['n1', 'n2', 'n3'].map((node) => nodeFrame(node)),
     verdicts: null,
-    judgedUs: 0,
+    checkedUs: 0,
     measures: null,
     ...change,
   }

@@ -45,7 +45,7 @@ test('starting another run waits until the sandbox has been saved', async () => 
 })
 
 test.each([
-  ['judging', 'finished'],
+  ['checking', 'finished'],
   ['done', 'finished'],
   ['running', 'refused'],
 ])('a Finish that the host refuses while the run is %s counts as %s', async (phase, outcome) => {
@@ -271,7 +271,7 @@ describe('During a long sandbox run the renderer keeps', () => {
         from: 'n1',
         to: 'n2',
         type: 'Accept',
-        says: {},
+        fields: {},
         sentUs: seconds * second,
         endUs: null,
         fate: outcome,

@@ -117,7 +117,7 @@ describe('The session store', () => {
   test('accepts faults only while running or paused', () => {
     installApp()
     const session = useSession()
-    const accepts = (['starting', 'running', 'paused', 'finishing', 'judging', 'done'] as const).map(
+    const accepts = (['starting', 'running', 'paused', 'finishing', 'checking', 'done'] as const).map(
       (phase) => {
         session.handleFrames(frame({ state: state({ phase }) }))
         return session.acceptsFaults

@@ -49,8 +49,8 @@ function openWorkbench(loaded = Promise.resolve()) {
       }),
       'runs.window': () => loaded.then(() => ({ before: { nodes: [], faults: [] }, events: [], of: 0 })),
       'runs.branch': async () => ({ ...summary(), session: state({ runId: 'branch' }) }),
-      'runs.moment': vi.fn().mockResolvedValue({ atUs: 5_000_000 }),
-      'runs.keep': async () => undefined,
+      'runs.snapshot': vi.fn().mockResolvedValue({ atUs: 5_000_000 }),
+      'runs.save': async () => undefined,
       'runs.delete': async () => undefined,
       'runs.cancel': async () => simulations.at(-1)!.reject(new Error('The run was stopped.')),
       'session.start': async (started) => state({ runId: 'live', experiment: started }),
@@ -87,10 +87,10 @@ describe('A tab without a run', () => {
       isPlaying: true,
       timeUs: 0,
     })
-    expect([useDraft().experiment.name, sent('runs.keep')]).toEqual(['', []])
+    expect([useDraft().experiment.name, sent('runs.save')]).toEqual(['', []])
 
     await inSetup(useFaults).inject({ kind: 'crash', target: 'n1' })
-    expect(sent('runs.keep')).toEqual(['simulation-1'])
+    expect(sent('runs.save')).toEqual(['simulation-1'])
     expect(useWorkbench().runId).toBe('branch')
   })
 
@@ -137,7 +137,7 @@ test('Of two presets that are chosen in turn, the later is played and saved, whi
   await complete(1)
   await complete(0)
   expect([useDraft().experiment.name, useDraft().userDraft.experiment.name]).toEqual(['second', ''])
-  expect(sent('runs.keep')).toEqual(['simulation-2'])
+  expect(sent('runs.save')).toEqual(['simulation-2'])
 })
 
 test('The main button runs a simulated draft live and finishes it, and the saved run leaves when it is deleted', async () => {

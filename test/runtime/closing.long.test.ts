@@ -68,12 +68,12 @@ test('a cluster that cannot finish in time is unknown everywhere, until it is co
   await frameWith(host, ({ measuredUs }) => measuredUs > nowUs + 2_000_000)
   const { next, run } = await reopen()
   expect(run).toMatchObject({ name: 'Closed', data: 'unknown', dataText: { en: notReadBack } })
-  expect((await next.api['runs.story'](run.id)).result.data.state).toBe('unknown')
+  expect((await next.api['runs.summary'](run.id)).result.data.state).toBe('unknown')
   for (const format of ['md', 'html'] as const)
     expect((await next.api['runs.report'](run.id, format, 'en')).content).toContain(notReadBack)
   const { session } = await next.api['runs.branch'](run.id, 0, {}, { atEnd: true })
   await Promise.all([frameWith(next, ({ state }) => state.phase === 'done'), next.api['session.finish']()])
-  expect((await next.api['runs.story'](session!.runId)).result.data.state).toBe('lost')
+  expect((await next.api['runs.summary'](session!.runId)).result.data.state).toBe('lost')
 })
 
 test.runIf(isSoak)('a run that cannot be saved at closing is recovered at the next start', async () => {

@@ -80,7 +80,7 @@ test('Step and a double Resume make each move of a demonstration once', async ()
   await nextPause(host)
   await Promise.all([host.api['session.resume'](), host.api['session.resume']()])
   expect((await nextPause(host)).demonstration!.step).toBe(2)
-  while ((await host.api['session.underWay']()).atUs < 550_000) await host.api['session.step']()
+  while ((await host.api['session.inFlight']()).atUs < 550_000) await host.api['session.step']()
   expect(await playToEnd(host)).toMatchObject({ pausesMs: [550], outcome: { kind: 'harmed' } })
   const { experiment } = await nextPause(host)
   expect(experiment.deeds!.map(({ kind }) => kind).join(' ')).toBe(

@@ -55,10 +55,10 @@ test('after Undo, and when a saved run continues, the first frame has the curves
   await lab.close()
 
   const expectCurves = ({ runId, experiment, parent }: SessionState, afterUs: number): void => {
-    const { measures, measuredUs, judgedUs } = firstFrames.get(runId)!
+    const { measures, measuredUs, checkedUs } = firstFrames.get(runId)!
     expect(measuredUs).toBeGreaterThan(afterUs)
     expect(measuredUs).toBeLessThanOrEqual(parent!.atUs)
-    expect(judgedUs).toBe(0)
+    expect(checkedUs).toBe(0)
     expect(charted(measures!)).toEqual(chartedFromStart(experiment, lab.open(runId).trace, measuredUs))
   }
   expectCurves(undone, keptMove!.before.atUs)

@@ -67,7 +67,7 @@ test('a slowed live run steps, changes its speed during a pause and a restart, r
   const pausesUs = [state.nowUs]
   for (let step = 0; step < 4; step++) {
     await host.request('session.step', [])
-    pausesUs.push((await host.api['session.underWay']()).atUs)
+    pausesUs.push((await host.api['session.inFlight']()).atUs)
   }
   // At this speed, a step could end within the microsecond in which it began.
   await host.request('session.setSpeed', [0.02])
@@ -138,7 +138,7 @@ test.each(isSoak ? ['textbook', 'direct'] : ['direct'])(
     const pausesUs = [(await frameWith(host, ({ state }) => state.phase === 'paused')).state.nowUs]
     for (let step = 0; step < (isSoak ? 60 : 10); step++) {
       await host.request('session.step', [])
-      pausesUs.push((await host.api['session.underWay']()).atUs)
+      pausesUs.push((await host.api['session.inFlight']()).atUs)
     }
     const file = await finish()
     const trace = [...file.trace]
@@ -182,7 +182,7 @@ test('traffic, a request, a setting and a new node are recorded, and replay, re-
   )
   expect(JSON.stringify(await host.api['session.table']('n6', 'log', 0, 100))).toContain('4242')
   await frameWith(host, (frame) => frame.state.nowUs > state.nowUs + 300_000)
-  expect((await host.api['runs.moment'](state.runId, state.nowUs)).nodes).toHaveLength(6)
+  expect((await host.api['runs.snapshot'](state.runId, state.nowUs)).nodes).toHaveLength(6)
 
   const file = await finish()
   const { experiment } = file.record

@@ -29,8 +29,8 @@ const cases = breadth<readonly (readonly [Language, number])[]>(
 /** Closing leaves the run as a kill does. Events become durable between two checks, however slow the machine is. */
 async function killed(host: Host, folder: string): Promise<Host> {
   const { nowUs } = (await host.api['session.get']())!.state
-  const { judgedUs } = await frameWith(host, (frame) => frame.judgedUs > nowUs + 600_000)
-  await frameWith(host, (frame) => frame.judgedUs > judgedUs)
+  const { checkedUs } = await frameWith(host, (frame) => frame.checkedUs > nowUs + 600_000)
+  await frameWith(host, (frame) => frame.checkedUs > checkedUs)
   await host.close()
   return startHost(folder)
 }
@@ -87,7 +87,7 @@ test.for(cases)('the longest texts in %s survive, seed %i', async ([language, se
     [second, name, givenName, true],
     [first, name, givenName, true],
   ])
-  const { root, branches } = await api['runs.family'](last)
+  const { root, branches } = await api['runs.branchTree'](last)
   expect([root, ...branches].map(({ id }) => id)).toEqual([first, second, last])
   expect(await api['reports.text']({ run: first })).toEqual(text)
   expect((await api['reports.text']({ run: last })).about).toEqual({ ...about, conclusion: '' })

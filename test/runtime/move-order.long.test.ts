@@ -117,7 +117,7 @@ class User {
         async () => {
           // A live node takes a timeout at the next move or step, so one follows.
           if (!isPaused || notes.length === end - 1) return
-          const { timer } = (await this.#api['session.underWay']()).timers.find(({ node }) => node === 'n1')!
+          const { timer } = (await this.#api['session.inFlight']()).timers.find(({ node }) => node === 'n1')!
           await act({ kind: 'fire', node: 'n1', timer }, 'n1 times out').catch((error: Error) =>
             // The previous move may have cancelled it.
             expect(error.message).toContain('no pending timer'),

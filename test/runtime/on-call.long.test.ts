@@ -96,7 +96,7 @@ describe('a simulated attempt', () => {
     expect((await answers()).join()).not.toMatch(cause)
     expect((await openStep()).incident).toMatchObject({ causes: [], ways: [], why: { en: '' } })
     expect(await student.ask('runs.list')).toEqual([])
-    await expect(student.ask('runs.story', runId)).rejects.toThrow('give the cause away')
+    await expect(student.ask('runs.summary', runId)).rejects.toThrow('give the cause away')
     await expect(student.ask('runs.file', runId)).rejects.toThrow('give the cause away')
     await expect(student.ask('reports.draft', { run: runId }, 'en')).rejects.toThrow('give the cause away')
 

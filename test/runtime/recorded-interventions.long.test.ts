@@ -38,10 +38,10 @@ test('interventions in a live run are saved in its file, replay exactly, and can
   await frameWith(host, ({ nodes }) => nodes.some(({ view }) => view?.leads === true))
   const next = { type: 'AppendEntries' }
   await host.request('session.act', [{ kind: 'intercept', next, how: { kind: 'hold' } }])
-  let inFlight = await host.api['session.underWay']()
+  let inFlight = await host.api['session.inFlight']()
   while (inFlight.messages.length === 0 || !inFlight.timers.some(({ timer }) => timer === 'election')) {
     await frameWith(host, () => true)
-    inFlight = await host.api['session.underWay']()
+    inFlight = await host.api['session.inFlight']()
   }
   const [held] = inFlight.messages
   expect(held).toMatchObject({ message: next, dueUs: null })

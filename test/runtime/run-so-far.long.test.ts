@@ -27,7 +27,7 @@ test.each(['live', 'simulated'])(
       const { sample } = await host.api['runs.messages'](runId, query)
       const vote = sample.find(({ type }) => type === 'RequestVote')!
       const { causes } = await host.api['runs.causes'](runId, vote.seq)
-      return { causes, moment: await host.api['runs.moment'](runId, nowUs) }
+      return { causes, moment: await host.api['runs.snapshot'](runId, nowUs) }
     }
     const soFar = await queryPast()
     expect(soFar.causes.events).toContainEqual(expect.objectContaining({ kind: 'fired', timer: 'election' }))

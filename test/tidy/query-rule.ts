@@ -25,7 +25,7 @@ const silentChannels = [
   'session.prepare',
   // A refusal is an answer: the link is too long, the models disagree, the host is gone.
   'experiments.link',
-  'histories.judge',
+  'histories.check',
   'session.get',
   // The report is then requested without a file, and that request's error is shown.
   'runs.reportFile',

@@ -82,7 +82,7 @@ describe.runIf(node.path !== undefined)(`On Windows, for the user ${userName},`,
     expect(await player.report()).toContain(userName)
 
     const lab = { id: 'leader-dies', format: labFormat }
-    const { name, content } = await server.ask<FileContent>('labs.handIn', lab, userName)
+    const { name, content } = await server.ask<FileContent>('labs.submit', lab, userName)
     mkdirSync(join(user.home, '提交 1'))
     writeFileSync(join(user.home, '提交 1', name), content)
     const { stdout, stderr } = await user.faultline('labs', 'grade', '提交 1', '--json')

@@ -128,7 +128,7 @@ export class ProgressLine {
   }
 
   show(progress: HistoryCheckProgress): void {
-    if (!this.#terminal.isInteractive || progress.phase === 'judged' || progress.phase === 'refused') return
+    if (!this.#terminal.isInteractive || progress.phase === 'checked' || progress.phase === 'refused') return
     const text =
       progress.phase === 'reading'
         ? readingText(progress.bytes, progress.bytesTotal)

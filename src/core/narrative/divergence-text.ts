@@ -26,9 +26,9 @@ export function divergenceText(
       .join(' · '),
   )
   // The feed omits both events, or the detail in which they differ.
-  if (a === b) return textFor('compare.partingDetail', { time })
+  if (a === b) return textFor('compare.divergenceDetail', { time })
   const continues = textFor('compare.goesOn')
-  return textFor('compare.parting', { time, a: a || continues, b: b || continues })
+  return textFor('compare.divergence', { time, a: a || continues, b: b || continues })
 }
 
 function descriptionsOf(event: TraceEvent | null, protocol: ProtocolInfo | null): readonly CatalogueText[] {

@@ -38,7 +38,7 @@ interface SummaryContext extends NarratedRun {
   readonly info: ProtocolInfo
   readonly nodes: readonly NodeId[]
   readonly incidents: readonly Incident[]
-  readonly broken: readonly ViolatedCheck[]
+  readonly violations: readonly ViolatedCheck[]
   readonly contradiction: Contradiction | null
   readonly figures: readonly KeyFigure[]
 }
@@ -99,11 +99,11 @@ const untaggedMoment = (atUs: number, text: CatalogueText, nodes: readonly NodeI
 })
 
 /** The cause, the anomaly, and the operation that it contradicts. */
-function violationMoments({ nodes, broken, contradiction }: SummaryContext): KeyMoment[] {
+function violationMoments({ nodes, violations, contradiction }: SummaryContext): KeyMoment[] {
   const moments: KeyMoment[] = []
   const seen = contradiction?.seen ?? null
   const before = contradiction?.before ?? null
-  const cause = broken.find(({ isRule }) => isRule)?.verdict
+  const cause = violations.find(({ isRule }) => isRule)?.verdict
   if (cause?.atUs !== undefined && (seen === null || cause.atUs <= endUs(seen))) {
     const tag = before !== null && cause.atUs < before.callUs ? 'first' : 'cause'
     moments.push({ ...untaggedMoment(cause.atUs, describeCause(cause), nodesNamedIn(cause, nodes)), tag })

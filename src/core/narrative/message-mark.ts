@@ -16,7 +16,7 @@ export interface MessageMark {
   readonly to: string
   readonly type: string
   /** The main fields of the message. */
-  readonly says: MessageFields
+  readonly fields: MessageFields
   /** The message in its sender's words, if its protocol has them. A recording gives them only on request. */
   readonly words?: CatalogueText
   /** With the words: the decree, transaction or lock that they are about, and whether they belong to a periodic poll. */
@@ -44,7 +44,17 @@ export function messageMark(
   speaker: Speaker | null = null,
 ): MessageMark {
   const { id, seq, from, to, message, timeUs } = sent
-  const mark = { id, seq, from, to, type: message.type, says: fieldsOf(message), sentUs: timeUs, endUs, fate }
+  const mark = {
+    id,
+    seq,
+    from,
+    to,
+    type: message.type,
+    fields: fieldsOf(message),
+    sentUs: timeUs,
+    endUs,
+    fate,
+  }
   const words = speaker === null ? null : wordsOf(speaker, sent)
   return words === null ? mark : { ...mark, ...words }
 }

@@ -49,10 +49,10 @@ export interface RunNarrative {
   /** In order of time. */
   readonly moments: readonly KeyMoment[]
   /** The violated checks, earliest first. */
-  readonly broken: readonly ViolatedCheck[]
+  readonly violations: readonly ViolatedCheck[]
   readonly contradiction: Contradiction | null
   /** The injected fault that mattered most. */
-  readonly trouble: Incident | null
+  readonly mainIncident: Incident | null
   /** What the nodes said while clients were not served. */
   readonly said: QuotationList | null
   /** For programs: no screen or report shows these two. Every disruption is listed, so the count is 0. */
@@ -72,9 +72,9 @@ export function summarizeRun(input: NarratedRun): RunNarrative {
   const violations = violatedChecks(info, verdicts ?? [])
   const analysis = {
     figures: measures === null ? [] : keyFiguresOf({ ...run, measures }),
-    broken: violations,
+    violations,
     contradiction: counterexampleOf(violations, input),
-    trouble: mainIncidentOf(incidents, largest),
+    mainIncident: mainIncidentOf(incidents, largest),
   }
   const violation = violationOf(info, violations, analysis.contradiction)
   const counterexampleLines =

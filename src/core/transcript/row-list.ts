@@ -73,7 +73,7 @@ export class RowList {
 
   mergeMessage(message: SentMessage, weight: number, rowsMax: number): void {
     const { mark, step } = message
-    const like = this.#likeRows(message, mark.words ?? mark.says)
+    const like = this.#likeRows(message, mark.words ?? mark.fields)
     const row = like.sameWords.findLast((one) => this.#takesMessage(one, message))
     // Outside an expanded exchange, every later broadcast of the same message would claim the spare row.
     const limit = this.#expanded.has(step.exchange) ? withSpareRow(rowsMax, like) : rowsMax

@@ -195,9 +195,9 @@ export class HistoryService {
         of: update.bytesTotal,
         operations: update.records,
       })
-    else if (update.phase === 'judging') {
+    else if (update.phase === 'checking') {
       const { check, done, of, part } = update
-      this.#notify({ kind: 'judging', check, done, of, part })
+      this.#notify({ kind: 'checking', check, done, of, part })
     }
   }
 

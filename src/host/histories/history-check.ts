@@ -132,7 +132,7 @@ export type HistoryCheckProgress =
   | ({ readonly phase: 'reading' } & ReadProgress)
   /** A check is running. `part` is its progress from 0 to 1; `done` counts the finished checks and `of` all checks. */
   | {
-      readonly phase: 'judging'
+      readonly phase: 'checking'
       /** Id of the model. */
       readonly model: string
       readonly check: string
@@ -145,7 +145,7 @@ export type HistoryCheckProgress =
    * empty if the file itself is at fault.
    */
   | { readonly phase: 'refused'; readonly report: ReadingReport; readonly unmapped: readonly CatalogueText[] }
-  | { readonly phase: 'judged'; readonly verdict: Verdict }
+  | { readonly phase: 'checked'; readonly verdict: Verdict }
 
 export interface HistoryCheckOptions {
   /** Cancels the work: opening is refused with `stopped`, and checking returns `unknown`. */
@@ -316,8 +316,8 @@ async function runChecks(
   let [runningCheck, model] = ['', request.model]
   let limitReached: LimitReached = 'memory'
   thread.onProgress = (notification) => {
-    if (notification.phase === 'judged') done.push(notification.verdict)
-    else if (notification.phase === 'judging')
+    if (notification.phase === 'checked') done.push(notification.verdict)
+    else if (notification.phase === 'checking')
       [runningCheck, model] = [notification.check, notification.model]
     progress?.(notification)
   }

@@ -379,7 +379,7 @@ export class HistorySession {
           const nowMs = performance.now()
           if (part > 0 && nowMs - reportedMs < pollIntervalMs) return
           reportedMs = nowMs
-          this.#notify({ phase: 'judging', model: model.id, check, done, of: names.length, part })
+          this.#notify({ phase: 'checking', model: model.id, check, done, of: names.length, part })
         },
       }
       const [found] = checkRecordedHistory(history, model, options)
@@ -394,7 +394,7 @@ export class HistorySession {
         request.modelFile === null
           ? withEvidence(unknownIfChangeRepeats(supported, reading), reading)
           : supported
-      if (isFinal) this.#notify({ phase: 'judged', verdict: reported })
+      if (isFinal) this.#notify({ phase: 'checked', verdict: reported })
       return reported
     })
   }

@@ -180,7 +180,7 @@ function studentApi(
       return liveSteps.view(lab, step, runId)
     },
     ...progressApi(registry, progress, liveSteps.attempts, publishRevealed),
-    'labs.handIn': async (id, student, studentId = '') => {
+    'labs.submit': async (id, student, studentId = '') => {
       await liveSteps.finish(registry.find(id))
       const lab = forStudent(registry.find(id), student)
       return submissionFile(lab, progress.of(lab.id), { student, studentId }, library, (step) =>

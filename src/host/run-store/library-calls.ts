@@ -30,7 +30,7 @@ export function libraryCalls(library: RunLibrary, folders: LibraryFolders) {
     causes: (id: string, seq: number) => library.causes(id, seq),
     branch: (...args: ArgsOf<'branch'>) => library.branch(...args),
     turningPoints: (id: string) => library.turningPoints(id),
-    lookAhead: (id: string, atUs: number, steps: number) => library.explore(id, atUs, steps),
+    explore: (id: string, atUs: number, steps: number) => library.explore(id, atUs, steps),
     shrink: (id: string) => library.shrink(id),
     clusterEvents: (...args: ArgsOf<'clusterEvents'>) => library.clusterEvents(...args),
     narrative: (...args: ArgsOf<'narrative'>) => library.narrative(...args),

@@ -20,7 +20,7 @@ import { newRunId } from './run-id.ts'
 import { loadCode } from '../../drivers/code/load-code.ts'
 
 export interface RunProgress {
-  readonly phase: 'running' | 'judging'
+  readonly phase: 'running' | 'checking'
   readonly nowUs: number
   readonly eventCount: number
   /** The check that is running; null while the driver runs. */
@@ -90,8 +90,8 @@ export async function runExperiment(experiment: Experiment, options: RunOptions 
       ...options,
       onTime: (nowUs) => report('running', nowUs),
     })
-    report('judging', end.durationUs)
-    const checked = pipeline.end(end, { progress: ({ check }) => report('judging', end.durationUs, check) })
+    report('checking', end.durationUs)
+    const checked = pipeline.end(end, { progress: ({ check }) => report('checking', end.durationUs, check) })
     // Checking is synchronous: a signal that arrived meanwhile is seen only now.
     await yieldOrAbort(signal)
     // From here on the run is complete, and a signal ends only the re-runs.

@@ -53,7 +53,7 @@ export function startRecorder(
   const { call, abandon } = createCaller<CheckerCalls>(thread)
   thread.on('message', (message) => {
     const notice = message as CheckerNotice
-    if (['measured', 'judged', 'progress', 'recorded', 'full', 'failed'].includes(notice.kind))
+    if (['measured', 'checked', 'progress', 'recorded', 'full', 'failed'].includes(notice.kind))
       onNotice(notice)
   })
   thread.onFailure((error) => {

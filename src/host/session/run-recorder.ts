@@ -55,7 +55,7 @@ export type SavedRun = RunSummary & { readonly fingerprint: string }
 /** The notifications that the recorder pushes. */
 export type CheckerNotice =
   | { readonly kind: 'measured'; readonly measures: Measures }
-  | { readonly kind: 'judged'; readonly assessment: RunAssessment; readonly judgedUs: number }
+  | { readonly kind: 'checked'; readonly assessment: RunAssessment; readonly checkedUs: number }
   /**
    * Sent with every update. `pendingUs` is the time of the first event that is not measured yet, or null if there is none.
    * `isChecked`: the verdicts cover as much as the measures.
@@ -311,7 +311,7 @@ export class RunRecorder {
       trace: { [Symbol.iterator]: () => this.#file.store().after(0) },
     })
     const { verdicts, measures } = run
-    this.#notify({ kind: 'judged', assessment: { verdicts, measures }, judgedUs: durationUs })
+    this.#notify({ kind: 'checked', assessment: { verdicts, measures }, checkedUs: durationUs })
     const { head, runs } = this.#setup
     this.#isSaved = true
     const store = this.#file.store()
@@ -515,7 +515,7 @@ export class RunRecorder {
         },
       })
       this.#checkedLength = length
-      if (!this.#isEnded) this.#notify({ kind: 'judged', assessment, judgedUs: checkedUs })
+      if (!this.#isEnded) this.#notify({ kind: 'checked', assessment, checkedUs })
     }
     const idleMs = idleToWorkRatio * (performance.now() - startedMs)
     this.#checkTimer = setTimeout(() => this.#checkSoFar(), Math.max(flushMs, idleMs))

@@ -38,7 +38,7 @@ const recentEventsMax = 5_000
 const clockStepUs = 25_000
 const omittedKinds: readonly TraceEvent['kind'][] = ['fired', 'woke', 'wrote', 'synced']
 
-const noEvents: FrameEvents = { events: [], messages: { sample: [], of: 0 }, retold: [] }
+const noEvents: FrameEvents = { events: [], messages: { sample: [], of: 0 }, updatedMessages: [] }
 
 /** Steers a run in the user's place, and decides what the screen gets of it. */
 export interface SessionOwner {
@@ -290,7 +290,7 @@ export class Session {
     if (phase === 'done' || phase === 'failed') return
     this.#isHidden = true
     // A driver that fails reports that itself.
-    if (phase !== 'judging') await this.finishQuickly().catch(() => undefined)
+    if (phase !== 'checking') await this.finishQuickly().catch(() => undefined)
     if (!(await this.saved))
       throw new UserError(textFor('run.continue.notSaved', { problem: this.#state.problem ?? '' }))
   }
@@ -443,9 +443,9 @@ export class Session {
     this.#hasNewVerdicts = true
     if (notice.kind === 'measured') return
     this.#verdicts = notice.assessment.verdicts
-    this.#checkedUs = Math.max(this.#checkedUs, notice.judgedUs)
-    this.#measuredUs = Math.max(this.#measuredUs, notice.judgedUs)
-    if (this.#state.phase === 'judging') this.#updateState({})
+    this.#checkedUs = Math.max(this.#checkedUs, notice.checkedUs)
+    this.#measuredUs = Math.max(this.#measuredUs, notice.checkedUs)
+    if (this.#state.phase === 'checking') this.#updateState({})
   }
 
   #onMemoryFull(): void {
@@ -460,7 +460,7 @@ export class Session {
     if (this.#isOver) return
     const { experiment } = end
     this.#updateState({
-      phase: 'judging',
+      phase: 'checking',
       experiment,
       ...stopOf(this.#started, experiment),
       activeFaults: [],
@@ -496,16 +496,19 @@ export class Session {
     this.#frames.push(this.#frameWith(noEvents))
   }
 
-  #frameWith({ events, messages, retold }: FrameEvents, moveRows: readonly MoveRow[] = []): UnnumberedFrame {
+  #frameWith(
+    { events, messages, updatedMessages }: FrameEvents,
+    moveRows: readonly MoveRow[] = [],
+  ): UnnumberedFrame {
     const frame = {
       state: this.state,
       events,
       messages,
-      retold,
+      updatedMessages,
       ...(moveRows.length > 0 && { moveRows }),
       nodes: this.#nodes,
       verdicts: this.#verdicts,
-      judgedUs: this.#checkedUs,
+      checkedUs: this.#checkedUs,
       measures: this.#measures,
       measuredUs: Math.max(this.#measuredUs, this.#inheritedUs),
       takenAtMs: this.#takenAtMs,

@@ -79,7 +79,7 @@ export class TestHost extends EventEmitter {
   /** Simulates an experiment, by default two seconds of Raft, and returns the id of the saved run. */
   async saveRun(fields: object): Promise<string> {
     const text = JSON.stringify({ protocol: 'raft', driver: 'simulated', durationSeconds: 2, ...fields })
-    return this.request('runs.carryOut', await this.request('experiments.parse', text), null)
+    return this.request('runs.simulate', await this.request('experiments.parse', text), null)
   }
 
   /** Never resolves if the host leaves a timer or a thread that would keep its process alive. */

@@ -40,7 +40,7 @@ test('a run that is interrupted during its re-runs is saved whole, with inferred
     output: saveAs(() => path),
     signal: stop.signal,
     onProgress({ phase }) {
-      if (phase === 'judging') readsAfterChecks = 0
+      if (phase === 'checking') readsAfterChecks = 0
     },
   })
   const saved = readRunFile(path)

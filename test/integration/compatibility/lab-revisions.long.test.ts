@@ -46,7 +46,7 @@ test.runIf(isSoak)(
     const id = 'two-phase-commit-blocks'
     expect(await ask('labs.check', id, 'block', '20261225-101055-982d3f')).toMatchObject({ passed: true })
     expect(readFileSync(join(data, 'labs.json.format-1'), 'utf8')).toBe(original)
-    const file = await ask<FileContent>('labs.handIn', id, 'student')
+    const file = await ask<FileContent>('labs.submit', id, 'student')
     expect(await ask('labs.grade', file)).toMatchObject({ passed: true, remarks: earlierRemark })
 
     // The second release submitted the same run under its own revision.
@@ -95,10 +95,10 @@ test.runIf(isSoak)(
     await ask('settings.set', { layout: { [studentSetting]: 'student' } })
     const lab = await ask<Lab>('labs.open', 'no-answer')
     for (const step of ['forgetful', 'careful']) {
-      const run = await ask<string>('runs.carryOut', stepOf(lab, step, ['experiment']).experiment, null)
+      const run = await ask<string>('runs.simulate', stepOf(lab, step, ['experiment']).experiment, null)
       expect(await ask('labs.check', lab.id, step, run), step).toMatchObject({ passed: true })
     }
-    const grade = await ask<SubmissionGrade>('labs.grade', await ask('labs.handIn', 'no-answer', 'student'))
+    const grade = await ask<SubmissionGrade>('labs.grade', await ask('labs.submit', 'no-answer', 'student'))
     expect(grade.steps.find(({ step }) => step === 'careful')).toMatchObject({ passed: true })
 
     const { hash, format } = await ask<Lab>('labs.open', 'leader-dies', 3)
@@ -186,7 +186,7 @@ test.runIf(isSoak)('progress of release 0.2.0 is submitted with the points that 
     'labs.grade',
     asFile(fixture('28ac5f2d', 'hand-ins/leader-dies.handin')),
   )
-  const file = await ask<FileContent>('labs.handIn', 'leader-dies', 'student')
+  const file = await ask<FileContent>('labs.submit', 'leader-dies', 'student')
   // A prediction, an estimate and an experiment of 3 points.
   expect(released.steps.find(({ step }) => step === 'crash')).toMatchObject({ points: 3 })
   expect(await ask('labs.grade', file)).toMatchObject({ points: released.points, pointsMax: 5 })

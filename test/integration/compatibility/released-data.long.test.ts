@@ -411,7 +411,7 @@ async function checkDeleted(
 ): Promise<void> {
   for (const [id, { lab, points }] of Object.entries(deleted)) {
     expect(await ask('runs.open', id)).toMatchObject({ summary: { id } })
-    const submission = await ask('labs.handIn', { id: lab, format: labFormat }, 'student')
+    const submission = await ask('labs.submit', { id: lab, format: labFormat }, 'student')
     expect(await ask('labs.grade', submission), id).toMatchObject({ points })
   }
 }
@@ -422,7 +422,7 @@ async function checkSandboxes(
 ): Promise<void> {
   for (const [id, { steps, ...sandbox }] of Object.entries(sandboxes)) {
     const { summary, experiment } = await ask<RunDetail>('runs.open', id)
-    const { root, branches } = await ask<RunFamily>('runs.family', id)
+    const { root, branches } = await ask<RunFamily>('runs.branchTree', id)
     const { content } = await ask<FileContent>('runs.report', id, 'json', 'en')
     const requests = (JSON.parse(content) as ReportDocument).history
       .filter(({ client }) => client.startsWith('u'))
@@ -447,7 +447,7 @@ async function checkSandboxes(
     expect(rows.filter(({ kind }) => kind === 'move').length, id).toBeGreaterThanOrEqual(steps)
   }
   for (const { id, atUs, nodes } of snapshots)
-    expect(statusOf((await ask<RunSnapshot>('runs.moment', id, atUs)).nodes), id).toBe(nodes)
+    expect(statusOf((await ask<RunSnapshot>('runs.snapshot', id, atUs)).nodes), id).toBe(nodes)
 }
 
 async function checkHandmade(

@@ -49,7 +49,7 @@ test.skipIf(process.platform === 'win32')(
       ['session.launchSystem', withPath],
       ['session.launchSystem', experiment, other],
       ['session.launch', experiment, { bin: process.execPath, args: [other] }],
-      ['runs.carryOut', experiment, null],
+      ['runs.simulate', experiment, null],
       ['system.experiment', other],
       ['experiments.parse', JSON.stringify({ name: 'file', protocol: 'system', launched: other })],
     ]

@@ -47,7 +47,7 @@ test('the note says how far the charts are behind', async () => {
 
 test('a chart hatches the time that is not measured, and the time that is not checked', () => {
   const run = { measures: null, result: null, verdicts: null, faults: [], endUs: 10 * second }
-  const coverage = { measuredUs: 6 * second, judgedUs: 4 * second }
+  const coverage = { measuredUs: 6 * second, checkedUs: 4 * second }
   const chart = layoutChart(run, { width: 1_000, gutter: 0, language: 'en', nowUs: 8 * second, coverage })
   const hatches = markupText(chart.draw()).matchAll(/data-unmeasured="(\w+)"><path[^>]* d="M(\d+) \d+h(\d+)/g)
   expect([...hatches].map((match) => match.slice(1).join(' '))).toEqual([

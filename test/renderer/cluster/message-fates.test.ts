@@ -15,7 +15,7 @@ const sample = ['n2', 'n3'].map((to, id): MessageMark => ({
   type: 'RequestVote',
   from: 'n1',
   to,
-  says: {},
+  fields: {},
   sentUs: 990_000,
   endUs: null,
   fate: null,
@@ -47,8 +47,8 @@ test.for([
   const bubbles = inSetup(() => useBubbles({ ...stage, inFlight: useMessagesInFlight() }))
   useSession().handleFrames(frame({ state: paused, messages: { sample, of: 2 } }))
   await flushPromises()
-  const retold = fates.map((fate, i) => ({ ...sample[i]!, fate }))
-  useSession().handleFrames(frame({ state: paused, retold }))
+  const updatedMessages = fates.map((fate, i) => ({ ...sample[i]!, fate }))
+  useSession().handleFrames(frame({ state: paused, updatedMessages }))
   await flushPromises()
   expect(bubbles.value.map((one) => one.address || one.lines[0])).toEqual(addresses)
   useSession().handleFrames(frame({ state: state({ phase: 'running', speed: 0.1 }) }))

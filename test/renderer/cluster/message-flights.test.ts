@@ -11,7 +11,7 @@ const [from, to] = [-9, 1_009].map((x) => ({ x, y: 0 })) as [Point, Point]
 const routeOf: RouteOf = () => ({ from, to, control: { x: 500, y: 0 }, start: 0, end: 1 })
 
 function sent(change: Partial<MessageMark> = {}): MessageMark {
-  const message = { from: 'n1', to: 'n2', type: 'Vote', says: {} }
+  const message = { from: 'n1', to: 'n2', type: 'Vote', fields: {} }
   return { id: 1, seq: 1, ...message, sentUs: 0, endUs: 400_000, fate: 'delivered', ...change }
 }
 

@@ -18,7 +18,7 @@ const vote: MessageMark = {
   from: 'n3',
   to: 'n2',
   type: 'VoteResponse',
-  says: { term: 2, granted: true },
+  fields: { term: 2, granted: true },
   sentUs: 990_000,
   endUs: 1_010_000,
   fate: null,
@@ -41,7 +41,7 @@ function installPausedApp(recording: 'full' | 'light' = 'full') {
     fakeApp({
       'session.act': noop,
       'session.step': noop,
-      'session.underWay': () => Promise.resolve(inFlight),
+      'session.inFlight': () => Promise.resolve(inFlight),
     }),
   )
   useSession().handleFrames(
@@ -70,7 +70,9 @@ test('a selected message shows its fields and progress, and can be held, or its 
     .trigger('click')
   expect(sentInterventions()).toEqual([{ kind: 'handle', message: pattern, how: { kind: 'hold' } }])
   // The message has arrived meanwhile. This run cannot be continued, so the buttons apply to the next matching message.
-  useSession().handleFrames(frame({ state: useSession().state!, retold: [{ ...vote, fate: 'delivered' }] }))
+  useSession().handleFrames(
+    frame({ state: useSession().state!, updatedMessages: [{ ...vote, fate: 'delivered' }] }),
+  )
   await flushPromises()
   expect(side.text()).toContain('delivered after 20 ms')
   await side
@@ -129,14 +131,14 @@ test('in a recorded run a message shows its causes', async () => {
 
 test('the heading describes the event of a single step', async () => {
   const snapshots = [inFlight, { ...inFlight, atUs: 1_010_000, messages: inFlight.messages.slice(0, 1) }]
-  installApp(fakeApp({ 'session.underWay': () => Promise.resolve(snapshots.shift() ?? inFlight) }))
+  installApp(fakeApp({ 'session.inFlight': () => Promise.resolve(snapshots.shift() ?? inFlight) }))
   const paused = state({ phase: 'paused', experiment: experiment({ driver: 'simulated' }) })
   const session = useSession()
   session.handleFrames(frame({ state: paused, messages: { sample: [vote], of: 1 } }))
   const heading = mounted(StageHeading)
   await flushPromises()
   const arrived = { ...vote, fate: 'delivered' } as const
-  session.handleFrames(frame({ state: { ...paused, nowUs: 1_010_000 }, retold: [arrived] }))
+  session.handleFrames(frame({ state: { ...paused, nowUs: 1_010_000 }, updatedMessages: [arrived] }))
   await flushPromises()
   expect(heading.text()).toContain('n2 receives VoteResponse from n3')
 })

@@ -10,7 +10,7 @@ const accept: MessageMark = {
   id: 7,
   seq: 2,
   ...pattern,
-  says: {},
+  fields: {},
   sentUs: 990_000,
   endUs: 1_010_000,
   fate: 'delivered',

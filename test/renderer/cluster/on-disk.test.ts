@@ -133,7 +133,7 @@ test('a read that the end of the run refuses leaves no error', async () => {
   refusal.reject(new Error('The run was closed.'))
   await flushPromises()
   expect(panel.text()).toContain('The run was closed.')
-  useSession().handleFrames(frame({ state: state({ phase: 'judging' }) }))
+  useSession().handleFrames(frame({ state: state({ phase: 'checking' }) }))
   await flushPromises()
   expect(panel.text()).not.toContain('The run was closed.')
 })

@@ -23,7 +23,7 @@ const accept: MessageMark = {
   type: 'Accept',
   from: 'n1',
   to: 'n2',
-  says: {},
+  fields: {},
   sentUs: 990_000,
   endUs: 1_010_000,
   fate: 'delivered',

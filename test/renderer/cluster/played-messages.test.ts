@@ -21,7 +21,7 @@ async function sampledMessages(_: string, query: MessageQuery) {
         from: 'n1',
         to: 'n2',
         type: 'Vote',
-        says: {},
+        fields: {},
         sentUs: ms * 1000,
         endUs: null,
         fate: null,
@@ -55,7 +55,7 @@ test('playback shows each sampled message exactly once, from any starting time',
 })
 
 test('a message that is already in flight when playback begins is shown once', async () => {
-  const message = { id: 1, seq: 1, from: 'n1', to: 'n2', type: 'Vote', says: {} }
+  const message = { id: 1, seq: 1, from: 'n1', to: 'n2', type: 'Vote', fields: {} }
   const held = { ...message, sentUs: 1_000_000, endUs: 9_000_000, fate: 'delivered' } as const
   installApp(fakeApp({ 'runs.messages': () => Promise.resolve({ sample: [held], of: 1 }) }))
   const messages = new MessagePrefetcher('run-1')

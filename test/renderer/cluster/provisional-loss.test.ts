@@ -21,7 +21,7 @@ test.each([null, 2])(
     expect([
       lostWritesShown('running', known),
       lostWritesShown('finishing', 3),
-      lostWritesShown('judging', 3),
+      lostWritesShown('checking', 3),
       lostWritesShown('done', 3),
     ]).toEqual([known, known, known, 3])
   },

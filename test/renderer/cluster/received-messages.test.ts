@@ -5,8 +5,11 @@ import { appendReceived, receivedWithin } from '../../../src/renderer/stores/run
 const mark = (id: number): MessageMark => ({ id, sentUs: id, endUs: id }) as MessageMark
 
 test('messages that sampling omitted from a frame are still counted', () => {
-  const busy = appendReceived([], { messages: { sample: [mark(1), mark(2)], of: 100 }, retold: [] })
-  const received = appendReceived(busy, { messages: { sample: [mark(3)], of: 1 }, retold: [mark(2)] })
+  const busy = appendReceived([], { messages: { sample: [mark(1), mark(2)], of: 100 }, updatedMessages: [] })
+  const received = appendReceived(busy, {
+    messages: { sample: [mark(3)], of: 1 },
+    updatedMessages: [mark(2)],
+  })
   expect(receivedWithin(received, { fromUs: 0, untilUs: 9 }, 10).of).toBe(101)
   expect(receivedWithin(received, { fromUs: 3, untilUs: 9 }, 10).of).toBe(1)
 })

@@ -23,7 +23,7 @@ function appWith(recording: Recording): FakeApp {
     'runs.open': () => Promise.resolve(detail),
     'runs.window': () => Promise.resolve({ before: { nodes: [played], faults: [] }, events: [], of: 0 }),
     'runs.branch': () => Promise.resolve(detail.summary),
-    'runs.moment': (_, timeUs) => Promise.resolve(snapshotAt(timeUs)),
+    'runs.snapshot': (_, timeUs) => Promise.resolve(snapshotAt(timeUs)),
   })
 }
 
@@ -50,5 +50,5 @@ test('The inspector explains the limits of a light recording, and requests no sn
   const inspector = mounted(NodeInspector)
   await flushPromises()
   expect(inspector.text()).toContain('a light recording omits')
-  expect(app.calls.map(({ channel }) => channel)).not.toContain('runs.moment')
+  expect(app.calls.map(({ channel }) => channel)).not.toContain('runs.snapshot')
 })

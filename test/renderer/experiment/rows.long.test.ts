@@ -111,7 +111,7 @@ async function experimentTab(
         current = { ...state, plan }
       },
       'campaigns.stop': async () => undefined,
-      'campaigns.keep': async () => 'kept-run',
+      'campaigns.saveRun': async () => 'kept-run',
       'preview.run': () => new Promise(() => undefined),
       'preview.cancel': async () => undefined,
       'runs.rename': async () => undefined,
@@ -236,7 +236,7 @@ test('A dot opens by keyboard under a name that says its row, an example opens a
   expect(callsOf('runs.rename')).toEqual([['kept-run', `${experiment().name}: 5 % message loss, seed 8`]])
   await click('Details')
   await click('Open an example')
-  expect(callsOf('campaigns.keep')).toEqual([
+  expect(callsOf('campaigns.saveRun')).toEqual([
     [settings, 8],
     [settings, 7],
   ])

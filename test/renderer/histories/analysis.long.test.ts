@@ -69,7 +69,7 @@ function appWith(answer: OpenedHistory | HistoryProblem, modelsAgree = true): Fa
       'histories.open': async () => answer,
       'histories.operations': async (from, limit) => operations.slice(from, from + limit),
       'histories.models': async () => [modelInfo('register'), modelInfo('kv')],
-      'histories.judge': async ({ model }) =>
+      'histories.check': async ({ model }) =>
         model !== 'auto' || modelsAgree ? [illegal] : Promise.reject(new Error('Choose a model.')),
       'histories.cancel': async () => undefined,
     }),
@@ -89,7 +89,7 @@ describe('A history on the Analysis screen', () => {
       'histories.open',
       'histories.models',
       'histories.operations',
-      'histories.judge',
+      'histories.check',
     ])
     expect(calls.at(-1)!.parameters).toEqual([
       { model: 'auto', checks: null, level: null, initial: null, budgetSeconds: 30 },

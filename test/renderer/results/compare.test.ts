@@ -93,10 +93,10 @@ async function sideBySide(
         const found = lanes.includes('story') ? events[id as 'before' | 'after'] : []
         return { before, events: found, of: found.length }
       },
-      'runs.story': async () =>
+      'runs.summary': async () =>
         summarizeRun({ ...runDetail(), narratedEvents: [], endUs: 0, history: () => [] }),
-      'runs.family': async () => family,
-      'runs.parting': async () => ({
+      'runs.branchTree': async () => family,
+      'runs.divergence': async () => ({
         atUs: 4_000_000,
         events: [null, events.after[3]!],
         sentence: { key: 'restep.apart', values: {} },

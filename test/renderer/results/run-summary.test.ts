@@ -76,7 +76,7 @@ describe('The summary of a run', () => {
     session.handleFrames(frame({ events }))
     await flushPromises()
     expect(stage.view).toBe('cluster')
-    session.handleFrames(frame({ state: state({ phase: 'judging' }) }))
+    session.handleFrames(frame({ state: state({ phase: 'checking' }) }))
     await flushPromises()
     expect(stage.view).toBe('summary')
     stage.show('cluster')
@@ -97,7 +97,7 @@ describe('The summary of a run', () => {
       session.handleFrames(frame({ events }))
       stage.show(tab)
       await flushPromises()
-      session.handleFrames(frame({ state: state({ phase: 'judging' }) }))
+      session.handleFrames(frame({ state: state({ phase: 'checking' }) }))
       await flushPromises()
       expect(stage.view).toBe(tab)
     },
@@ -166,7 +166,7 @@ test("A finished run shows the host's summary, even if the renderer received non
     verdicts: null,
   }
   const runSummary = summarizeRun({ ...summaryInput, history: () => [] })
-  installApp(fakeApp({ 'runs.story': () => Promise.resolve(runSummary) }))
+  installApp(fakeApp({ 'runs.summary': () => Promise.resolve(runSummary) }))
   useSession().handleFrames(frame({ state: state({ phase: 'done' }) }))
   const head = mounted(SummaryView)
   await flushPromises()

@@ -46,7 +46,7 @@ function showRun(phase: SessionState['phase']): FakeApp {
   const app = installApp(
     fakeApp({
       'runs.measures': (_, deadlineMs) => Promise.resolve({ ...measures, deadlineMs, availability: 1 }),
-      'runs.story': () =>
+      'runs.summary': () =>
         Promise.resolve(
           summarizeRun({ ...runDetail({ measures }), narratedEvents: [], endUs: 0, history: () => [] }),
         ),
@@ -102,7 +102,7 @@ describe('The deadline', () => {
     useRunSummary()
     await mounted(RunFigures).get('input').setValue('900')
     await flushPromises()
-    expect(app.calls).toContainEqual({ channel: 'runs.story', parameters: ['run-1', 900] })
+    expect(app.calls).toContainEqual({ channel: 'runs.summary', parameters: ['run-1', 900] })
   })
 
   test('is set and cleared in the editor', async () => {

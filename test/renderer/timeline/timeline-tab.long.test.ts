@@ -46,9 +46,9 @@ async function open(id: string, atUs?: number) {
         Promise.resolve(
           runDetail({ experiment: record.experiment, measures, verdicts, summary: summary({ durationUs }) }),
         ),
-      'runs.story': () => Promise.resolve(narrativeOfRecord(record, events, events)),
+      'runs.summary': () => Promise.resolve(narrativeOfRecord(record, events, events)),
       'runs.clusterEvents': () => Promise.resolve(feedEvents),
-      'runs.moment': (_, timeUs) => Promise.resolve({ atUs: timeUs, nodes: [] }),
+      'runs.snapshot': (_, timeUs) => Promise.resolve({ atUs: timeUs, nodes: [] }),
       'runs.messages': (_, query) => Promise.resolve({ sample: marksIn(query), of: marksIn(query).length }),
       'runs.window': (_, { lanes }) => {
         const found = lanes.includes('operations') ? events.filter(isOperation) : feedEvents

@@ -47,7 +47,7 @@ function marksOf(...lines: string[]): MessageMark[] {
       type,
       from,
       to,
-      says: {},
+      fields: {},
       ...times,
       fate: fate === '-' ? null : fate,
     } as MessageMark

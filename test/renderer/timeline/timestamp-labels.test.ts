@@ -17,7 +17,7 @@ const lanes = layoutLanes({
 function mark(count: number, sentUs: number, endUs: number, outcome: 'delivered' | 'loss'): MessageMark {
   const sent = { lamport: count, vector: [count, 0] }
   const received = outcome === 'loss' ? null : { lamport: count + 1, vector: [count, count] }
-  const message = { id: count, seq: count, from: 'n1', to: 'n2', type: 'Ping', says: {} }
+  const message = { id: count, seq: count, from: 'n1', to: 'n2', type: 'Ping', fields: {} }
   return { ...message, sentUs, endUs, fate: outcome, timestamps: { sent, received } }
 }
 

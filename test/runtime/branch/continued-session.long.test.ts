@@ -58,7 +58,7 @@ test('a live continuation keeps the leader, its timers, the unsynced write and t
     (event) => event.kind === 'wrote' && event.timeUs > 1_200_000,
   ) as EventOf<'wrote'>
   const atUs = wrote.timeUs
-  const shown = await lab.host.api['runs.moment'](parent.record.id, atUs)
+  const shown = await lab.host.api['runs.snapshot'](parent.record.id, atUs)
   const { runId } = await lab.continue(parent.record.id, { atUs }, { speed: 0.2 })
   const { nodes, events } = (await lab.host.api['session.get']())!
   expect(nodes).toMatchObject(
@@ -66,8 +66,8 @@ test('a live continuation keeps the leader, its timers, the unsynced write and t
   )
   expect(events).toContainEqual(expect.objectContaining({ kind: 'injected', timeUs: 0 }))
   expect(await lab.host.api['runs.moves'](runId)).toEqual([])
-  expect(await lab.host.api['runs.moment'](runId, atUs)).toEqual(shown)
-  const { messages } = await lab.host.api['session.underWay']()
+  expect(await lab.host.api['runs.snapshot'](runId, atUs)).toEqual(shown)
+  const { messages } = await lab.host.api['session.inFlight']()
   const arrivals = [...parent.after(wrote.seq)].filter((event) => event.kind === 'delivered')
   const { inFlight } = await replayExactly(parent, atUs, {})
   const expected = arrivals.filter(({ id }) => inFlight.some((sent) => sent.id === id))
@@ -110,7 +110,7 @@ test.for(
     const moves = await api['runs.moves'](first.runId)
     expect(moves.map(({ event }) => event.kind)).toEqual(['injected', 'healed', 'injected', 'intervened'])
     const { atUs, seq } = moves[0]!.before
-    expect((await api['runs.moment'](first.runId, atUs, seq)).nodes.every(({ up }) => up)).toBe(true)
+    expect((await api['runs.snapshot'](first.runId, atUs, seq)).nodes.every(({ up }) => up)).toBe(true)
     if (first.databases !== undefined) {
       const held = openSqlite(join(first.databases.folder, 'n1.db'))
       onTestFinished(() => void held.close())
@@ -130,7 +130,7 @@ test.for(
     expect(await api['runs.moves'](second.runId)).toEqual(moves.slice(0, 1))
     expect(await api['runs.moves'](first.runId)).toEqual(moves)
     await lab.finishAfter(atUs)
-    expect((await api['runs.family'](second.runId)).branches).toMatchObject([
+    expect((await api['runs.branchTree'](second.runId)).branches).toMatchObject([
       {
         id: first.runId,
         of: parent.record.id,
@@ -238,7 +238,9 @@ test.runIf(isSoak)('a user’s protocol continues live with its leader, and cont
   const code = await loadExample('raft')
   let run = await lab.record({ ...raft, protocol: 'custom-small-raft', code })
   for (const atUs of [1_500_000, 1_550_000]) {
-    const roles = (await lab.host.api['runs.moment'](run.record.id, atUs)).nodes.map(({ view }) => view!.role)
+    const roles = (await lab.host.api['runs.snapshot'](run.record.id, atUs)).nodes.map(
+      ({ view }) => view!.role,
+    )
     expect(roles).toContain('code.role.leader')
     await lab.continue(run.record.id, { atUs }, { speed: 0.1 })
     expect((await lab.host.api['session.get']())!.nodes.map(({ view }) => view!.role)).toEqual(roles)
@@ -352,7 +354,7 @@ test('a moment that is chosen in a pause lacks its later moves, is saved, and pa
   for (const [index, caption] of ['n1', 'n2'].entries()) {
     const atUs = nowUs + index + 1
     await move(lab, 'session.inject', crash(caption))
-    while ((await api['runs.moment'](runId, atUs)).nodes.some(({ node, up }) => up && node === caption))
+    while ((await api['runs.snapshot'](runId, atUs)).nodes.some(({ node, up }) => up && node === caption))
       await frameWith(lab.host, () => true)
     await api['runs.setChosenMoments'](runId, [
       ...(await api['runs.chosenMoments'](runId)),
@@ -363,7 +365,9 @@ test('a moment that is chosen in a pause lacks its later moves, is saved, and pa
   const chosen = await api['runs.chosenMoments'](runId)
   const down: string[][] = []
   for (const { atUs, seq } of chosen)
-    down.push((await api['runs.moment'](runId, atUs, seq)).nodes.flatMap(({ up, node }) => (up ? [] : node)))
+    down.push(
+      (await api['runs.snapshot'](runId, atUs, seq)).nodes.flatMap(({ up, node }) => (up ? [] : node)),
+    )
   expect(down).toEqual([['n1'], ['n1', 'n2']])
   expect(await api['runs.chosenMoments'](undone.runId)).toEqual(chosen.slice(0, 1))
 

@@ -27,9 +27,9 @@ test('a run interrupted by SIGKILL is recovered into the library at the next sta
   await frameWith(first, (frame) => frame.state.phase === 'running')
   const fault = { kind: 'crash', target: 'n2', atMs: 0, untilMs: null }
   await first.ask('session.inject', fault)
-  const { judgedUs } = await frameWith(first, (frame) => frame.judgedUs > 2_000_000)
+  const { checkedUs } = await frameWith(first, (frame) => frame.checkedUs > 2_000_000)
   // Events become durable between two checks, however slow the machine is.
-  const last = await frameWith(first, (frame) => frame.judgedUs > judgedUs)
+  const last = await frameWith(first, (frame) => frame.checkedUs > checkedUs)
   first.child.kill('SIGKILL')
   await once(first.child, 'exit')
   // The folder may also contain a SQLite rollback journal, if the kill interrupted a write.
@@ -38,7 +38,7 @@ test('a run interrupted by SIGKILL is recovered into the library at the next sta
   const second = await startServer(folder)
   const runs = await second.ask<RunSummary[]>('runs.list')
   expect(runs).toMatchObject([{ id: last.state.runId, name: 'Interrupted' }])
-  expect(runs[0]!.durationUs).toBeGreaterThanOrEqual(judgedUs)
+  expect(runs[0]!.durationUs).toBeGreaterThanOrEqual(checkedUs)
   const detail = await second.ask('runs.open', runs[0]!.id)
   expect(detail).toMatchObject({ experiment: { faults: [{ kind: 'crash', target: 'n2' }] } })
   expect(readdirSync(join(folder, 'journals'))).toEqual([])

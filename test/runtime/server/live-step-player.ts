@@ -123,7 +123,7 @@ export class LiveStepPlayer {
 
   /** The submission is uploaded, as that of a long run has to be. */
   async submitAndGrade(): Promise<SubmissionGrade> {
-    const { name, content } = await this.server.ask<FileContent>('labs.handIn', this.#lab, this.#student)
+    const { name, content } = await this.server.ask<FileContent>('labs.submit', this.#lab, this.#student)
     const upload = await this.server.ask('runs.upload', name)
     await this.server.ask('runs.send', upload, Buffer.from(content).toString('base64'))
     return this.server.ask('labs.grade', { upload })

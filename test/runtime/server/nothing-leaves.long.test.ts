@@ -33,7 +33,7 @@ test('the server makes no outgoing connection while a live run is executed, chec
   const [run] = await server.ask<RunSummary[]>('runs.list')
   expect(await server.ask('runs.report', run!.id, 'html', 'en')).toMatchObject({ mediaType: 'text/html' })
   await server.ask('histories.open', { kind: 'run', id: run!.id }, 'auto')
-  await server.ask('histories.judge', { model: 'auto', checks: null, level: null, budgetSeconds: 10 })
+  await server.ask('histories.check', { model: 'auto', checks: null, level: null, budgetSeconds: 10 })
   expect(attempts()).toEqual([])
   // The guard was loaded in every thread: server, library, checker, cluster and nodes.
   expect(threads()).toBeGreaterThan(7)

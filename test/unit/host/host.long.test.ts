@@ -71,7 +71,7 @@ describe('a simulated run on the workbench', () => {
     await host.request('session.setSpeed', [10])
     const last = await done
     const phases = [...new Set(frames.map((frame) => frame.state.phase))]
-    expect(phases).toEqual(['running', 'finishing', 'judging', 'done'])
+    expect(phases).toEqual(['running', 'finishing', 'checking', 'done'])
     expect(last.verdicts!.every((verdict) => verdict.answer === 'ok')).toBe(true)
     expect(last.measures!.operations.ok).toBeGreaterThan(20)
     const events = frames.flatMap((frame) => frame.events.map((event) => event.seq))
@@ -223,7 +223,7 @@ describe('the labs', () => {
     expect(explanation.text.en).not.toMatch(/\{\w+\}/)
     expect(explanation.text['zh-CN']).not.toMatch(/\{\w+\}/)
 
-    const file = await host.api['labs.handIn']('leader-dies', 'Ada Lovelace')
+    const file = await host.api['labs.submit']('leader-dies', 'Ada Lovelace')
     expect(file.name).toBe('leader-dies-ada-lovelace.handin')
     const grade = await host.api['labs.grade'](file)
     expect(grade).toMatchObject({

@@ -10,7 +10,7 @@ test('closing the host rejects neither pending nor later requests', async () => 
   const failed = vi.fn()
   // The library's thread cannot answer before `close` is called in the same turn.
   host.request('runs.list', []).catch(failed)
-  host.request('runs.moment', ['some-run', 0]).catch(failed)
+  host.request('runs.snapshot', ['some-run', 0]).catch(failed)
   host.runFile('some-run', 'html').catch(failed)
   await host.close()
   host.request('runs.list', []).catch(failed)

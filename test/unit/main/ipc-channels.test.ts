@@ -71,9 +71,9 @@ describe("the main process's IPC handlers", () => {
   })
 
   test('forward frames until they are stopped', () => {
-    emitFrame({ judgedUs: 1 } as SessionFrame)
+    emitFrame({ checkedUs: 1 } as SessionFrame)
     stop()
-    emitFrame({ judgedUs: 2 } as SessionFrame)
-    expect(sent).toEqual([['stream:session', '{"judgedUs":1}']])
+    emitFrame({ checkedUs: 2 } as SessionFrame)
+    expect(sent).toEqual([['stream:session', '{"checkedUs":1}']])
   })
 })

@@ -617,7 +617,7 @@ describe('The two curves', () => {
   })
 
   test('hatch the availability that may still change, and keep its last measured value', () => {
-    const running = { nowUs: 8e6, coverage: { measuredUs: 8e6, judgedUs: 8e6 } }
+    const running = { nowUs: 8e6, coverage: { measuredUs: 8e6, checkedUs: 8e6 } }
     const { svg } = curvesOf({ served: [step(0, 1), step(6, 0.5)], settledUs: 6e6 }, running)
     expect(svg.match(/(?<=class="line" d="M200 \d+H)\d+"/g)).toEqual(['800"', '1000"'])
     expect(svg.match(/data-unmeasured="\w+"><path[^>]* d="M\d+/g)).toEqual([
@@ -656,7 +656,7 @@ describe('The two curves', () => {
   })
 
   test('end where measuring ends, with their values, and hatch the rest', () => {
-    const { svg, texts } = curvesOf({}, { nowUs: 8e6, coverage: { measuredUs: 6e6, judgedUs: 4e6 } })
+    const { svg, texts } = curvesOf({}, { nowUs: 8e6, coverage: { measuredUs: 6e6, checkedUs: 4e6 } })
     expect(svg.match(/(?<=class="line" d="M200 \d+H)\d+/g)).toEqual(['800', '800'])
     expect(svg.match(/(?<=class="unmeasured" d="M)800 \d+h200/g)).toHaveLength(3)
     expect(texts).toEqual(

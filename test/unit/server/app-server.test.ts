@@ -261,8 +261,8 @@ describe('the WebSocket stream', () => {
     const received = new Promise((resolve) =>
       opened.once('message', (data) => resolve(JSON.parse((data as Buffer).toString('utf8')))),
     )
-    emitFrame({ judgedUs: 7 } as SessionFrame)
-    expect(await received).toEqual({ stream: 'session', frame: { judgedUs: 7 } })
+    emitFrame({ checkedUs: 7 } as SessionFrame)
+    expect(await received).toEqual({ stream: 'session', frame: { checkedUs: 7 } })
     opened.close()
   })
 

@@ -12,7 +12,7 @@ import { isReadOnly, type Operation } from '../../model/operation.ts'
 import { shapeOf } from '../../trace/injection.ts'
 import { canBeMetEarly } from '../checks/checks-so-far.ts'
 import { crashesOf, type Crash } from '../run/crashes.ts'
-import { itemsOfTry, withJudgedTry } from '../checks/evaluate.ts'
+import { itemsOfTry, withCheckedTry } from '../checks/evaluate.ts'
 import type { ExperimentStep, LabCheck, LocalizedText, RestartCheck } from '../lab.ts'
 import { hitLeader } from '../run/main-fault.ts'
 import { quantityOf, type NoteFilter } from '../run/quantity.ts'
@@ -160,7 +160,7 @@ class Adviser {
 
   nextMove(): AdvisedMove {
     if (this.#isViolated()) return { kind: 'run-again', why: 'violated' }
-    const unmet = this.#unmetIn(withJudgedTry(this.#runData, this.#step))
+    const unmet = this.#unmetIn(withCheckedTry(this.#runData, this.#step))
     if (unmet.length === 0) return { kind: 'finish' }
     const current = this.#active.findLast((fault) => this.#isTry(fault))
     const isNeeded = (fault: FaultSpan): boolean =>

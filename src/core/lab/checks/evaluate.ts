@@ -56,7 +56,7 @@ export function evaluateChecks(
   experiment: StudentTask['experiment'] = { faults: [] },
   asked: readonly string[] = askedFaults({ checks, experiment }),
 ): LabCheckResult {
-  const runData = withJudgedTry(collectRunData(run, noteKindsFor(checks)), { checks, experiment }, asked)
+  const runData = withCheckedTry(collectRunData(run, noteKindsFor(checks)), { checks, experiment }, asked)
   const ratios = checks.filter((check) => check.kind === 'ratio')
   const baselineData =
     baselineRun === null || ratios.length === 0 ? null : collectRunData(baselineRun, noteKindsFor(ratios))
@@ -71,7 +71,7 @@ export function evaluateChecks(
  * A student may try a fault several times in one run. All checks and facts are then about one try: the first that meets
  * the checks or, failing that, the latest of those that come closest.
  */
-export function withJudgedTry(
+export function withCheckedTry(
   runData: LabRunData,
   task: StudentTask,
   asked: readonly string[] = askedFaults(task),
@@ -134,7 +134,7 @@ function restartDistanceIn(
   }
 }
 
-/** The results of some of a step's checks, in data from `withJudgedTry`. They must not include a `ratio`. */
+/** The results of some of a step's checks, in data from `withCheckedTry`. They must not include a `ratio`. */
 export function itemsOfTry(
   chosen: readonly LabCheck[],
   runData: LabRunData,
@@ -143,7 +143,7 @@ export function itemsOfTry(
   return chosen.map((check) => evaluate(check, runData, null, checks))
 }
 
-/** The read or transaction that these checks accept, in data from `withJudgedTry`. */
+/** The read or transaction that these checks accept, in data from `withCheckedTry`. */
 export function subjectIn(runData: LabRunData, { checks }: StudentTask): Evidence | null {
   const withSubject = checks.filter(
     (check) => check.kind === 'blocked' || check.kind === 'noted' || asksFor('staleReads', check),
@@ -152,8 +152,8 @@ export function subjectIn(runData: LabRunData, { checks }: StudentTask): Evidenc
 }
 
 /** The fault that the step's checks are about; null if the run has none but the latency of its links. */
-export function judgedFault(task: StudentTask, run: LabRun): FaultSpan | null {
-  const fault = mainFault(withJudgedTry(collectRunData(run, noteKindsFor(task.checks)), task))
+export function checkedFault(task: StudentTask, run: LabRun): FaultSpan | null {
+  const fault = mainFault(withCheckedTry(collectRunData(run, noteKindsFor(task.checks)), task))
   return fault?.isLatency === false ? fault : null
 }
 

@@ -94,7 +94,7 @@ export class AttemptFold {
       actedUs === undefined || servedUs === null ? null : Math.round((servedUs - actedUs) / 1000)
     return {
       ...this.replacements,
-      goals: incident.goals.map((goal) => ({ kind: goal.kind, ...this.#judge(goal) })),
+      goals: incident.goals.map((goal) => ({ kind: goal.kind, ...this.#stateOf(goal) })),
       actions: actions.map((taken) =>
         taken.status === 'pending' && this.#outcome !== null
           ? { ...taken, result: textFor('incident.result.unfinished') }
@@ -244,7 +244,7 @@ export class AttemptFold {
     return (this.#outcome ??= { kind, atUs, sentence })
   }
 
-  #judge(goal: IncidentGoal): Omit<GoalState, 'kind'> {
+  #stateOf(goal: IncidentGoal): Omit<GoalState, 'kind'> {
     switch (goal.kind) {
       case 'served':
         return this.#service.goal(goal.percent)
@@ -267,14 +267,14 @@ export class AttemptFold {
 
   #holds(...kinds: IncidentGoal['kind'][]): boolean {
     return this.#step.incident.goals.every(
-      (goal) => !kinds.includes(goal.kind) || this.#judge(goal).status === 'met',
+      (goal) => !kinds.includes(goal.kind) || this.#stateOf(goal).status === 'met',
     )
   }
 
   /** Describes the damage to the data, if a read has shown any. */
   get #harm(): CatalogueText | null {
     const goals = this.#step.incident.goals.filter(({ kind }) => kind === 'kept' || kind === 'guarantee')
-    return goals.map((goal) => this.#judge(goal)).find(({ status }) => status === 'unmet')?.sentence ?? null
+    return goals.map((goal) => this.#stateOf(goal)).find(({ status }) => status === 'unmet')?.sentence ?? null
   }
 
   /** Whether all goals but the drill hold, and no action is in progress. */

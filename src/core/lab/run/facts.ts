@@ -4,7 +4,7 @@ import type { Language } from '../../text/language.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { acknowledgedDuring, collectRunData, type LabRunData, type LabRun } from './run-data.ts'
 import { blockedMsOf, mainBlockedPeriod } from './blocked-transaction.ts'
-import { subjectIn, withJudgedTry } from '../checks/evaluate.ts'
+import { subjectIn, withCheckedTry } from '../checks/evaluate.ts'
 import { evidenceText } from '../checks/evidence.ts'
 import type { StudentTask } from '../advice/student-task.ts'
 import { mapProse, withoutFormulas } from '../display/formulas.ts'
@@ -70,7 +70,7 @@ export function factsOf(
   task: StudentTask = { checks: [], experiment: run.experiment },
 ): Facts {
   const noteKinds = noteKindsFor([...Object.values(stepFacts), ...task.checks])
-  const runData = withJudgedTry(collectRunData(run, noteKinds), task)
+  const runData = withCheckedTry(collectRunData(run, noteKinds), task)
   return {
     ...mapValues(readers, (read) => read(runData, task)),
     ...Object.fromEntries(labMeasures.map((measure) => [measure, quantityOf({ measure }, runData)])),

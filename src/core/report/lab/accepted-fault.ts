@@ -14,8 +14,7 @@ export interface MarkedFaults<Bar extends ChartFault> {
   readonly unaccepted: readonly string[]
 }
 
-/** `isSlip` is the API's released name for "unaccepted". */
-const unacceptedMark = { state: 'unblamed', isSlip: true, remark: null } as const
+const unacceptedMark = { state: 'unblamed', isUnaccepted: true, remark: null } as const
 
 /** `acceptedUs` has a time within each fault that the step's checks have accepted. */
 export function markAccepted<Bar extends ChartFault>(

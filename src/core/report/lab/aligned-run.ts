@@ -3,7 +3,7 @@
  * aligned, and the read or transaction to point at. It evaluates the step's checks, which the renderer must not load, so
  * only the host imports it.
  */
-import { evaluateStep, judgedFault } from '../../lab/checks/evaluate.ts'
+import { evaluateStep, checkedFault } from '../../lab/checks/evaluate.ts'
 import { stepEvidence } from '../../lab/checks/evidence.ts'
 import type { ExperimentStep } from '../../lab/lab.ts'
 import type { LabRun } from '../../lab/run/run-data.ts'
@@ -20,7 +20,7 @@ export function alignedRun(
   document: ReportDocument,
   language: Language,
 ): Side['run'] {
-  const fault = judgedFault(step, run)
+  const fault = checkedFault(step, run)
   if (fault === null) return 'no-fault'
   const { experiment, measures, result, verdicts, faults, endUs } = reportOverviewOf(document, language).page
   return {

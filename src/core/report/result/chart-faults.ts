@@ -21,7 +21,7 @@ export interface ChartFault {
   /** `made`: by hand, so that the result neither blames nor clears it. */
   readonly state: 'blamed' | 'unblamed' | 'made' | 'active' | 'planned'
   /** An attempt that a lab's step did not accept. It is grey whatever harm it did. The API has released this name. */
-  readonly isSlip?: true
+  readonly isUnaccepted?: true
   readonly remark: string | null
   /** The fault's effects, for its tooltip. */
   readonly effects?: string

@@ -166,7 +166,7 @@ export function layoutChart(run: ChartRun, options: ChartOptions): ChartLayout {
     verdict,
     isLog: run.experiment?.workload.kind === 'log',
     endUs,
-    nowUs: nowUs && Math.min(nowUs, options.coverage?.judgedUs ?? nowUs),
+    nowUs: nowUs && Math.min(nowUs, options.coverage?.checkedUs ?? nowUs),
   }
 
   function rowOf(id: ChartRowId, isCompact: boolean): ChartRow {

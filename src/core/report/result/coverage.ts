@@ -7,14 +7,14 @@ import { element, label, outline, path, type Content } from './markup.ts'
 
 export interface Coverage {
   readonly measuredUs: number
-  readonly judgedUs: number
+  readonly checkedUs: number
 }
 
 /** These rows are drawn from the events, which arrive with the picture, or claim nothing about a time. */
 const currentRows: readonly ChartRowId[] = ['steps', 'moves', 'faults', 'nodes', 'clients', 'verdict']
 
 export function unmeasured(
-  { measuredUs, judgedUs }: Coverage,
+  { measuredUs, checkedUs }: Coverage,
   nowUs: number,
   frame: ChartFrame,
   rows: readonly (RowPlace & { readonly id: ChartRowId })[],
@@ -22,7 +22,7 @@ export function unmeasured(
 ): Content {
   return rows.map(({ id, top, height }) => {
     const knownUs = id === 'availability' ? Math.min(settledUs, measuredUs) : measuredUs
-    const x = frame.x(id === 'consistency' ? judgedUs : knownUs)
+    const x = frame.x(id === 'consistency' ? checkedUs : knownUs)
     const width = frame.x(nowUs) - x
     if (currentRows.includes(id) || width < 1) return null
     const text = frame.text(id === 'consistency' ? 'chart.unchecked' : 'chart.unmeasured')

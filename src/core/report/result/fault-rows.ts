@@ -142,7 +142,7 @@ function repeatsOf(bars: readonly Bar[]): Placement['bars'][] {
   const groups: [Bar, ...Bar[]][] = []
   const latest = new Map<string, Bar[]>()
   for (const bar of bars.toSorted((a, b) => a.fault.fromUs - b.fault.fromUs)) {
-    const { actionWidth, fromUs, isSlip: isUnaccepted = false } = bar.fault
+    const { actionWidth, fromUs, isUnaccepted = false } = bar.fault
     const name = `${isUnaccepted} ${bar.fault.label}`
     const group = actionWidth === undefined ? latest.get(name) : undefined
     if (group !== undefined && (group.at(-1)!.fault.untilUs ?? Infinity) <= fromUs) group.push(bar)

@@ -48,8 +48,8 @@ function hiddenRunApi(api: Api, symptoms: Symptoms): Partial<Api> {
     'runs.window': async (id, query) => symptoms.window(await api['runs.window'](id, query)),
     'runs.clusterEvents': async (id) => symptoms.events(await api['runs.clusterEvents'](id)),
     'runs.messages': async (id, query) => symptoms.messages(await api['runs.messages'](id, query)),
-    'runs.moment': async (id, timeUs, seq) =>
-      symptoms.snapshot(await api['runs.moment'](id, upToEnd(timeUs), seq), timeUs),
+    'runs.snapshot': async (id, timeUs, seq) =>
+      symptoms.snapshot(await api['runs.snapshot'](id, upToEnd(timeUs), seq), timeUs),
     'runs.disks': (id, timeUs, query, seq) =>
       api['runs.disks'](id, upToEnd(timeUs), symptoms.diskQuery(query, timeUs), seq),
     'runs.transcript': (id, query) =>
@@ -62,7 +62,7 @@ function hiddenRunApi(api: Api, symptoms: Symptoms): Partial<Api> {
     'runs.setChosenMoments': api['runs.setChosenMoments'],
     'runs.rename': api['runs.rename'],
     'runs.copies': api['runs.copies'],
-    'runs.keep': api['runs.keep'],
+    'runs.save': api['runs.save'],
   }
 }
 

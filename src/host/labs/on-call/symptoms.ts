@@ -41,7 +41,7 @@ export class Symptoms {
   }
 
   frame(frame: UnnumberedFrame): UnnumberedFrame {
-    const { state, nodes, events, messages, retold, measures, moveRows } = frame
+    const { state, nodes, events, messages, updatedMessages, measures, moveRows } = frame
     return {
       ...frame,
       state: {
@@ -53,7 +53,7 @@ export class Symptoms {
       ...(moveRows && { moveRows: observedRows(moveRows) }),
       events: this.events(events),
       messages: this.messages(messages),
-      retold: this.#marks(retold),
+      updatedMessages: this.#marks(updatedMessages),
       measures: measures && this.measures(measures),
     }
   }

@@ -81,7 +81,7 @@ export function useFollowLink(): (address: string, arrival?: Arrival) => Promise
     const repeats = link.atUs !== null && !needsConsent
     const opensSaved = !repeats && (await isSaved(link.run))
     if (!isLast()) return
-    const repeat = (): Promise<string> => apiClient().request('runs.carryOut', experiment, link.run)
+    const repeat = (): Promise<string> => apiClient().request('runs.simulate', experiment, link.run)
     if (repeats || opensSaved) return showRun(repeats ? requestedRun(repeat) : link.run!, link, arrival)
     if (needsConsent) {
       await showDraft({ experiment, rejected: {} }, 'code')

@@ -22,8 +22,8 @@ const createBranch = useWhatIf()
 /** Other faults say little about a run in which an injected bug has shown itself. */
 const suggestions = computed(() => {
   if (!canBranch.value || workbench.protocol === null || summary.summary === null) return []
-  if (injectedBugOf(workbench.experiment) !== null && summary.summary.broken.length > 0) return []
-  return suggestWhatIfs(workbench.experiment, workbench.protocol, summary.summary.trouble)
+  if (injectedBugOf(workbench.experiment) !== null && summary.summary.violations.length > 0) return []
+  return suggestWhatIfs(workbench.experiment, workbench.protocol, summary.summary.mainIncident)
 })
 </script>
 

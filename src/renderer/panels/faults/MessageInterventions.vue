@@ -31,7 +31,7 @@ const delayMs = ref(100)
 const delayText = ref(String(delayMs.value))
 /** Only numbers and booleans can be edited, not lists or nested messages. */
 const editable = computed(() => {
-  const fields = controls.mark.value?.says ?? {}
+  const fields = controls.mark.value?.fields ?? {}
   if ('message' in fields) return []
   return Object.entries(fields).filter(([, value]) => typeof value !== 'string')
 })

@@ -108,11 +108,11 @@ const unavailableReason = computed(() => {
         <div class="fact">
           <dt>{{ t('message.says') }}</dt>
           <dd>
-            <span v-for="(value, name) in mark.says" :key="name" class="said">
+            <span v-for="(value, name) in mark.fields" :key="name" class="said">
               <span class="soft">{{ nameOf(String(name)) }}</span>
               <span class="mono">{{ valueOf(value) }}</span>
             </span>
-            <span v-if="Object.keys(mark.says).length === 0" class="soft">{{ t('message.nothing') }}</span>
+            <span v-if="Object.keys(mark.fields).length === 0" class="soft">{{ t('message.nothing') }}</span>
           </dd>
         </div>
         <div class="fact">

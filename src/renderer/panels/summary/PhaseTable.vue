@@ -10,7 +10,9 @@ import { useRunSummary } from '../../stores/run/result/run-summary.ts'
  */
 const summaryStore = useRunSummary()
 
-const phases = computed(() => (summaryStore.summary?.broken.length === 0 ? summaryStore.summary.phases : []))
+const phases = computed(() =>
+  summaryStore.summary?.violations.length === 0 ? summaryStore.summary.phases : [],
+)
 </script>
 
 <template>

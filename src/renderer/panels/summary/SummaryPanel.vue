@@ -49,7 +49,7 @@ const title = computed(() => {
 /** The other violations. */
 const otherViolations = computed(() => {
   const decisive = verdictState(workbench.verdicts, workbench.phase).check
-  return (summaryStore.summary?.broken ?? []).filter(({ verdict }) => verdict.check !== decisive)
+  return (summaryStore.summary?.violations ?? []).filter(({ verdict }) => verdict.check !== decisive)
 })
 /** Collapsed by default, because one violation causes others, which would look like separate bugs. */
 const showsAllViolations = ref(false)

@@ -20,7 +20,7 @@ export function keyEventsOf({ moments }: Pick<RunNarrative, 'moments'>, endUs: n
 /** The key event of the worst answer: the damage to the data, or else the cluster's reaction to the main fault. */
 export function openingEvent(
   events: readonly KeyMoment[],
-  { result, trouble }: Pick<RunNarrative, 'result' | 'trouble'>,
+  { result, mainIncident }: Pick<RunNarrative, 'result' | 'mainIncident'>,
   { leaders, faults }: Pick<Measures, 'leaders' | 'faults'>,
   workloadEndUs: number,
 ): KeyMoment | null {
@@ -41,13 +41,13 @@ export function openingEvent(
     loss !== undefined && isFailover(loss) && seen !== undefined && seen.atUs < workloadEndUs
   const damage = cause ?? (prefersRead ? seen : (loss ?? seen))
   if (damage !== undefined) return damage
-  if (trouble === null) return atNodes[0] ?? events[0] ?? null
-  const untilUs = result.service.period?.untilUs ?? trouble.untilUs ?? Infinity
-  const reactions = atNodes.filter(({ atUs }) => atUs > trouble.atUs && atUs <= untilUs)
+  if (mainIncident === null) return atNodes[0] ?? events[0] ?? null
+  const untilUs = result.service.period?.untilUs ?? mainIncident.untilUs ?? Infinity
+  const reactions = atNodes.filter(({ atUs }) => atUs > mainIncident.atUs && atUs <= untilUs)
   return (
     reactions.findLast(isFailover) ??
-    reactions.find(({ atUs }) => atUs < (trouble.untilUs ?? Infinity)) ??
-    events.find(({ atUs }) => atUs >= trouble.atUs) ??
+    reactions.find(({ atUs }) => atUs < (mainIncident.untilUs ?? Infinity)) ??
+    events.find(({ atUs }) => atUs >= mainIncident.atUs) ??
     events[0] ??
     null
   )

@@ -134,8 +134,8 @@ export function useWindowContent(
   )
 
   /** A client's request is named by its operation. */
-  function nameOf({ type, says }: MessageMark): string {
-    const operation = type === 'Request' ? says['operation'] : undefined
+  function nameOf({ type, fields }: MessageMark): string {
+    const operation = type === 'Request' ? fields['operation'] : undefined
     return typeof operation === 'string' && operation.length <= operationLengthMax
       ? operation
       : messageName(protocol.value, type)

@@ -65,7 +65,7 @@ async function pickFiles(): Promise<void> {
         <div class="scroll">
           <HistoryCheckOptions />
           <HistoryProgressBar v-if="analysis.isBusy" />
-          <HistoryVerdicts v-if="analysis.verdicts !== null && analysis.phase !== 'judging'" />
+          <HistoryVerdicts v-if="analysis.verdicts !== null && analysis.phase !== 'checking'" />
           <p v-else-if="analysis.phase === 'done' && analysis.model === null" class="empty">
             {{ t(analysis.opened.fitting.length === 0 ? 'analysis.noneFits' : 'analysis.chooseModel') }}
           </p>

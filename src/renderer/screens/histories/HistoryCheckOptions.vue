@@ -140,7 +140,7 @@ async function runChecks(): Promise<void> {
         :title="analysis.model === null ? t('analysis.noModel') : undefined"
         @click="runChecks"
       >
-        <Icon name="run" />{{ t('analysis.judge') }}
+        <Icon name="run" />{{ t('analysis.check') }}
       </button>
     </div>
   </section>

@@ -17,14 +17,14 @@ const fraction = computed(() => {
   const { progress } = analysis
   if (progress.kind === 'reading')
     return progress.of === null || progress.of === 0 ? null : progress.bytes / progress.of
-  if (progress.kind === 'judging') return (progress.done + progress.part) / Math.max(1, progress.of)
+  if (progress.kind === 'checking') return (progress.done + progress.part) / Math.max(1, progress.of)
   return null
 })
 const text = computed(() => {
   const { progress, phase } = analysis
-  if (phase === 'judging')
-    return progress.kind === 'judging'
-      ? t('analysis.judging', { check: checkTitle(progress.check, null) })
+  if (phase === 'checking')
+    return progress.kind === 'checking'
+      ? t('analysis.checking', { check: checkTitle(progress.check, null) })
       : t('verdict.checking')
   if (phase === 'loading') return t('analysis.loading')
   const label = t(phase === 'sending' ? 'analysis.sending' : 'analysis.reading', { name: analysis.name })

@@ -124,7 +124,7 @@ export const useTheory = defineStore('theory', () => {
 
   /** Saves one run of the selected curve at the current settings, and returns its id. */
   function saveRun(seed: number): Promise<string> {
-    return apiClient().request('theory.keep', pointAt(curve.value, settings.value[axis.value.name]!), seed)
+    return apiClient().request('theory.saveRun', pointAt(curve.value, settings.value[axis.value.name]!), seed)
   }
 
   return {

@@ -21,7 +21,7 @@ export function useSummaryOnFinish(): void {
     () => (workbench.isSaved ? null : workbench.phase),
     (phase, before) => {
       const wasActive = before === 'running' || before === 'paused' || before === 'finishing'
-      if (wasActive && (phase === 'judging' || phase === 'done')) openSummary()
+      if (wasActive && (phase === 'checking' || phase === 'done')) openSummary()
     },
   )
   const abortReason = useAbortReason()

@@ -42,7 +42,7 @@ export const useAnalysis = defineStore('analysis', () => {
   const verdicts = shallowRef<readonly Verdict[] | null>(null)
   const problem = shallowRef<HistoryProblem | null>(null)
   const progress = shallowRef<HistoryProgress>({ kind: 'idle' })
-  const phase = ref<'empty' | 'sending' | 'reading' | 'loading' | 'judging' | 'done'>('empty')
+  const phase = ref<'empty' | 'sending' | 'reading' | 'loading' | 'checking' | 'done'>('empty')
   /** The name of the history that is being opened or was rejected. */
   const name = ref('')
   const format = ref<HistoryFormat>('auto')
@@ -170,9 +170,9 @@ export const useAnalysis = defineStore('analysis', () => {
 
   /** Where several models fit, the host gives a verdict only if they agree. Otherwise the user is asked to choose. */
   async function checkFittingModels(first: string, requestId: number): Promise<void> {
-    phase.value = 'judging'
+    phase.value = 'checking'
     const agreedVerdicts = await apiClient()
-      .request('histories.judge', { ...checkOptions.value })
+      .request('histories.check', { ...checkOptions.value })
       .catch(() => null)
     if (requestId !== latestRequestId) return
     phase.value = 'done'
@@ -185,9 +185,9 @@ export const useAnalysis = defineStore('analysis', () => {
   async function runChecks(): Promise<void> {
     if (opened.value === null || model.value === null) return
     const requestId = latestRequestId
-    phase.value = 'judging'
+    phase.value = 'checking'
     try {
-      const result = await apiClient().request('histories.judge', {
+      const result = await apiClient().request('histories.check', {
         ...checkOptions.value,
         checks: checkOptions.value.checks && [...checkOptions.value.checks],
       })
@@ -199,7 +199,7 @@ export const useAnalysis = defineStore('analysis', () => {
 
   /** Reading stops at once; checks in progress return their partial results. */
   async function cancel(): Promise<void> {
-    if (phase.value !== 'judging') return close()
+    if (phase.value !== 'checking') return close()
     await apiClient().request('histories.cancel')
   }
 

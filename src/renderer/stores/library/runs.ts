@@ -110,7 +110,7 @@ export const useRuns = defineStore('runs', () => {
   /** Resolves to the run's id. The library lists the run if `isKept` holds by then. */
   async function simulate(experiment: Experiment, isKept: () => boolean): Promise<string> {
     const id = await cancellable(apiClient().request('runs.preview', experiment))
-    if (isKept()) await apiClient().request('runs.keep', id)
+    if (isKept()) await apiClient().request('runs.save', id)
     return id
   }
 

@@ -11,7 +11,7 @@ import { useOnCall } from './on-call.ts'
 export const useBranchTree = defineStore('branch-tree', () => {
   const onCall = useOnCall()
   const replay = useReplay()
-  const { data } = useQuery('runs.family', () =>
+  const { data } = useQuery('runs.branchTree', () =>
     replay.detail === null || onCall.isShown ? null : [replay.detail.summary.id],
   )
   // The tree stays while another of its runs is opened.

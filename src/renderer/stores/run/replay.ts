@@ -126,7 +126,7 @@ export const useReplay = defineStore('replay', () => {
   async function keep(): Promise<void> {
     if (!isPreview.value) return
     const previewId = id.value!
-    await apiClient().request('runs.keep', previewId)
+    await apiClient().request('runs.save', previewId)
     keptId.value = previewId
   }
 

@@ -13,7 +13,7 @@ export const useRunSnapshot = defineStore('run-snapshot', () => {
   const workbench = useWorkbench()
   const { isWanted, want } = useDemand()
   const { data, error } = useQuery(
-    'runs.moment',
+    'runs.snapshot',
     () => {
       const { pastRunId: id, isLightRecording, moment } = workbench
       if (id === null || isLightRecording || !isWanted.value) return null

@@ -116,15 +116,15 @@ export const useWorkbench = defineStore('workbench', () => {
     const shownAs = (measures: Measures | null) => ({ runId: runId.value, measures })
     if (measured === null) return shownAs(null)
     if (phase.value === 'failed') return shownAs(withoutFinalReads(measured))
-    const isReadingBack = phase.value === 'finishing' || phase.value === 'judging'
+    const isReadingBack = phase.value === 'finishing' || phase.value === 'checking'
     const earlier = before?.runId === runId.value ? before.measures : null
     return shownAs(isReadingBack ? withEarlierLosses(measured, earlier) : measured)
   })
   const measures = computed(() => shown.value.measures)
   /** How much of the run in progress its measures and verdicts cover. */
   const coverage = stable(() => {
-    const { measuredUs = 0, judgedUs = 0 } = session.currency ?? {}
-    return { measuredUs, judgedUs }
+    const { measuredUs = 0, checkedUs = 0 } = session.currency ?? {}
+    return { measuredUs, checkedUs }
   })
   /** Says that a finished run was stopped before its time. */
   const stop = computed(() => {

@@ -31,11 +31,11 @@ describe('the campaigns of a host', () => {
     expect(result.cells.map(({ failed }) => failed)).toEqual([0, result.failed])
     expect(await host.api['campaigns.get']()).toMatchObject({ isRunning: false, result: { runs: 6 } })
     const [{ first, check }] = result.groups as [(typeof result.groups)[0]]
-    const id = await host.request('campaigns.keep', [first.settings, first.seed])
+    const id = await host.request('campaigns.saveRun', [first.settings, first.seed])
     const { verdicts, experiment: saved } = await host.api['runs.open'](id as string)
     expect(saved).toMatchObject({ seed: first.seed, mutant: 'answers-reads-locally', driver: 'simulated' })
     expect(verdicts.find((verdict) => verdict.check === check)!.answer).toBe('illegal')
-    await expect(host.request('campaigns.keep', [[], 1])).rejects.toThrow('is not a cell of this campaign')
+    await expect(host.request('campaigns.saveRun', [[], 1])).rejects.toThrow('is not a cell of this campaign')
     const { content } = await host.api['campaigns.report']('html', 'en')
     expect(content.match(/<circle class="shape[^>]*data-seed/g), 'a dot per run').toHaveLength(6)
     expect(content.match(/data-row="availability"/g), 'a curve per row').toHaveLength(2)

@@ -79,7 +79,7 @@ test('deleting all runs frees their files, but a lab keeps the one that counts u
     expect(await api['runs.list']()).toEqual([])
     expect(await api['labs.attempt'](lab, 'repair')).toMatchObject({ runId: passed, passed: true })
     expect((await api['labs.whatHappened'](lab, 'repair', 'en')).repairs[0]).toMatchObject({ passed: true })
-    const { content } = await api['labs.handIn'](lab, 'student-1')
+    const { content } = await api['labs.submit'](lab, 'student-1')
     const { steps } = await gradeSubmission('', content, [readLab('resources/labs/frozen-account/lab.json')])
     expect(steps[0]).toMatchObject({ step: 'repair', points: 4 })
     await api['labs.reset'](lab)
@@ -108,6 +108,6 @@ test('a kept run outlasts the damage of both progress files, and counts again af
     expect(await withApp(folder, async () => undefined), start).toContain(passed)
   await withApp(folder, async (api) => {
     await api['labs.importProgress'](backup!)
-    expect((await api['labs.handIn'](lab, 'student-1')).content).toContain(passed)
+    expect((await api['labs.submit'](lab, 'student-1')).content).toContain(passed)
   })
 })

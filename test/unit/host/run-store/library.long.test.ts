@@ -218,13 +218,13 @@ test("a verdict's counterexample includes its operations and events", () => {
   const history = historyOf(run.events)
   const indices = [0, 7, history.length - 1]
   const witness = { ...run.verdicts[0]!.witness, operations: indices, events: [3, 500] }
-  const checkedRun = { ...run, id: 'judged', verdicts: [{ ...run.verdicts[0]!, check: 'mine', witness }] }
+  const checkedRun = { ...run, id: 'checked', verdicts: [{ ...run.verdicts[0]!, check: 'mine', witness }] }
   writeRunFile(join(runs, 'judged.faultline'), checkedRun)
-  expect(library.counterexample('judged', 'mine')).toEqual({
+  expect(library.counterexample('checked', 'mine')).toEqual({
     operations: indices.map((index) => history[index]),
     events: [run.events[2], run.events[499]],
   })
-  expect(library.counterexample('judged', 'another')).toEqual({ operations: [], events: [] })
+  expect(library.counterexample('checked', 'another')).toEqual({ operations: [], events: [] })
 })
 
 test('a deleted run can be restored until the trash is emptied', () => {

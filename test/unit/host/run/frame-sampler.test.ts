@@ -27,12 +27,12 @@ test('a message reported as in flight is updated in a later frame', () => {
   expect(first).toMatchObject({ id: 1, endUs: 90, fate: null })
   // Message 1 is held; message 2 arrives.
   sampler.add({ seq: 3, timeUs: 50, kind: 'delivered', id: 2, from: 'n1', to: 'n2' })
-  const { retold: updated } = sampler.drain([{ id: 1, dueUs: null }])
+  const { updatedMessages: updated } = sampler.drain([{ id: 1, dueUs: null }])
   expect(updated.map(({ id, endUs, fate: outcome }) => [id, endUs, outcome])).toEqual([
     [2, 50, 'delivered'],
     [1, null, null],
   ])
-  expect(sampler.drain([{ id: 1, dueUs: null }]).retold).toEqual([])
+  expect(sampler.drain([{ id: 1, dueUs: null }]).updatedMessages).toEqual([])
 })
 
 test('in a live run a message is dropped when its receiver crashes', () => {

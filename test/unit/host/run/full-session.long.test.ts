@@ -37,9 +37,9 @@ test('a run whose recorder is ended by the budget says so, and is recovered at t
   const ended = frameWhere(host, isOver)
   await host.request('session.start', [experiment])
   // The recorder writes to the file at least once between three checks.
-  let judgedUs = 0
+  let checkedUs = 0
   for (let check = 0; check < 3; check++)
-    judgedUs = (await frameWhere(host, (frame) => frame.judgedUs > judgedUs + 500_000)).judgedUs
+    checkedUs = (await frameWhere(host, (frame) => frame.checkedUs > checkedUs + 500_000)).checkedUs
   const index = spy.mock.calls.findIndex(([, { name }]) => name === 'checker')
   const recorder = spy.mock.results[index]!.value as Worker
   void recorder.terminate()

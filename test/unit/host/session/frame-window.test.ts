@@ -10,10 +10,10 @@ const frameAt = (i: number, phase = 'running') =>
     state: { phase, nowUs: i * frameMs * 1000 },
     events: [{ seq: i }],
     messages: { sample: [{ id: i }], of: 3 },
-    retold: [],
+    updatedMessages: [],
     nodes: [],
     verdicts: i % 7 === 0 ? [i] : null,
-    judgedUs: 0,
+    checkedUs: 0,
     measures: i % 7 === 0 ? { i } : null,
   }) as unknown as UnnumberedFrame
 

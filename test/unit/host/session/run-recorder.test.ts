@@ -67,7 +67,7 @@ test('events that arrive during an interim check are written before the check en
   // The check starts now and blocks this thread, so only the checker can receive the events just sent.
   post(run.events.slice(half))
   vi.advanceTimersByTime(100)
-  expect(kinds()).toContain('judged')
+  expect(kinds()).toContain('checked')
   expect(durableEventCount()).toBe(run.events.length)
 })
 
@@ -148,7 +148,7 @@ describe('a run that produces events faster than they are written', () => {
     let nowMs = 10_000
     vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 100))
     vi.advanceTimersByTime(100)
-    expect(kinds()).toContain('judged')
+    expect(kinds()).toContain('checked')
     expect(durableEventCount()).toBeGreaterThan(500)
     expect(durableEventCount()).toBeLessThan(1_000)
   })

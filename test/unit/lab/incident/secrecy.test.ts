@@ -57,7 +57,7 @@ function frameOf(phase: string, down: readonly string[]): UnnumberedFrame {
     state: { experiment, phase, nowUs: endUs + 5, activeFaults },
     nodes: ['n1', 'n2', 'n3'].map((node) => ({ node, up: !down.includes(node) })),
     messages: { sample: marks, of: 20 },
-    retold: marks,
+    updatedMessages: marks,
     events,
     measures,
   } as unknown as UnnumberedFrame
@@ -129,7 +129,7 @@ describe('The page of an attempt', () => {
         activeFaults: [{ targets: ['n2'] }],
       },
       messages: { sample: shownMarks, of: 19 },
-      retold: shownMarks,
+      updatedMessages: shownMarks,
       measures: { faults: [] },
     })
     expect(kindsOf(shown.events)).not.toContain('injected')
@@ -154,7 +154,7 @@ test.each(incidentIds)('%s has its causes once it is revealed, and its repairs o
 const query = { width: 1 } as DiskQuery
 const steering = ['session.inject', 'session.heal', 'session.administer', 'session.act']
 const revealing = [
-  'runs.story',
+  'runs.summary',
   'runs.report',
   'runs.branch',
   'runs.pictures',
@@ -191,7 +191,7 @@ function guarded(attempts: Attempts): (channel: string, ...parameters: unknown[]
     'runs.window': async () => ({ before: { faults: ['secret'] }, events, of: events.length }),
     'runs.clusterEvents': async () => events,
     'runs.messages': async () => ({ sample: marks, of: 7 }),
-    'runs.moment': async (_: string, atUs: number) => ({
+    'runs.snapshot': async (_: string, atUs: number) => ({
       atUs,
       nodes: ['n1', 'n2'].map((node) => ({ node, tables: ['log'] })),
     }),
@@ -248,7 +248,7 @@ describe('The routes, for the saved run of a failed attempt,', () => {
     expect([summary.durationUs, hidesCauses]).toEqual([endUs, true])
     expect(await ask('runs.window', 'failed')).toMatchObject({ of: symptoms.events(events).length })
     expect(await ask('runs.moves', 'failed')).toEqual([])
-    expect(await ask('runs.moment', 'failed', 2 * endUs)).toMatchObject({
+    expect(await ask('runs.snapshot', 'failed', 2 * endUs)).toMatchObject({
       atUs: endUs,
       nodes: [{ tables: [] }, { tables: ['log'] }],
     })

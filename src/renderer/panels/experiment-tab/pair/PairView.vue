@@ -51,7 +51,7 @@ const titleOf = useRunTitle()
 const clusterEvents = [useClusterEvents(() => left), useClusterEvents(() => right)]
 const rowsHeight = 320
 const detailsAreOpen = ref(false)
-const { data: divergence, pending: awaitsDivergence } = useQuery('runs.parting', () => [left, right])
+const { data: divergence, pending: awaitsDivergence } = useQuery('runs.divergence', () => [left, right])
 
 const isLoaded = computed(
   () =>

@@ -43,7 +43,7 @@ async function withDeadline(run: RunDetail, deadlineMs: number): Promise<Compare
     run.measures.deadlineMs === deadlineMs
       ? run.measures
       : apiClient().request('runs.measures', id, deadlineMs),
-    apiClient().request('runs.story', id, deadlineMs),
+    apiClient().request('runs.summary', id, deadlineMs),
   ])
   return { ...run, measures, result }
 }

@@ -122,7 +122,7 @@ async function save(row: number, seed: number): Promise<string> {
   const { result, plan } = drawn.value!
   const values = { name: titleOf(plan.experiment.name), row: names.value[row]!.change, seed: String(seed) }
   const name = t(result.cells.length > 1 ? 'comparison.runName' : 'comparison.runName.seed', values)
-  const id = await apiClient().request('campaigns.keep', result.cells[row]!.settings, seed)
+  const id = await apiClient().request('campaigns.saveRun', result.cells[row]!.settings, seed)
   await apiClient().request('runs.rename', id, name.slice(-runNameLengthMax))
   return id
 }

@@ -10,12 +10,12 @@ const fieldsMax = 5
 /** A message as its bubble shows it. */
 export function messageWords(
   info: ProtocolInfo,
-  { type, words, says }: MessageMark,
+  { type, words, fields }: MessageMark,
 ): { readonly name: string; readonly text: string } {
   const name = shortName(info, type)
   if (words !== undefined) return { name, text: localize(words) }
-  const fields = Object.entries(says).slice(0, fieldsMax)
-  return { name, text: fields.map(([field, value]) => `${fieldName(info, type, field)} ${value}`).join(', ') }
+  const shown = Object.entries(fields).slice(0, fieldsMax)
+  return { name, text: shown.map(([field, value]) => `${fieldName(info, type, field)} ${value}`).join(', ') }
 }
 
 /** The prefix of a wrapped message, as in `Raft.AppendEntries`, says nothing on a group's own links. */

@@ -35,7 +35,7 @@ const source: PuzzleSource = {
 async function openAsRun(): Promise<void> {
   await openRun(async () => {
     const experiment = await host().request('labs.playExperiment', labReference(lab.id), step.id)
-    return host().request('runs.carryOut', experiment, null)
+    return host().request('runs.simulate', experiment, null)
   })
 }
 </script>

@@ -53,7 +53,7 @@ onBeforeUnmount(autosave.flush)
 
 async function submit(): Promise<void> {
   await notices.attempt(async () => {
-    await saveFile(await host().request('labs.handIn', labReference(lab.id), ...(await rememberStudent())))
+    await saveFile(await host().request('labs.submit', labReference(lab.id), ...(await rememberStudent())))
   })
 }
 

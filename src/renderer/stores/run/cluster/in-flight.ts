@@ -13,7 +13,7 @@ export const useInFlight = defineStore('in-flight', () => {
   /** The description and start time of the last step. */
   const step = shallowRef<LastStep | null>(null)
 
-  const { data, retry } = useQuery('session.underWay', () => (isPaused.value ? [] : null), {
+  const { data, retry } = useQuery('session.inFlight', () => (isPaused.value ? [] : null), {
     subject: () => isPaused.value && workbench.runId,
     onData(found, before) {
       if (before === undefined || before.atUs === found.atUs) return

@@ -50,7 +50,7 @@ async function viewsBefore(
 ): Promise<ReadonlyMap<NodeId, NodeView>> {
   const found = new Map<NodeId, NodeView>()
   for (const { node, atUs } of crashes) {
-    const { nodes } = await apiClient().request('runs.moment', id, Math.max(0, atUs - 1))
+    const { nodes } = await apiClient().request('runs.snapshot', id, Math.max(0, atUs - 1))
     const view = nodes.find((candidate) => candidate.node === node)?.view ?? null
     if (view !== null) found.set(node, view)
   }

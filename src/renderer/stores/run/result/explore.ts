@@ -18,7 +18,7 @@ export const useExplore = defineStore('explore', () => {
     latest.value = {
       runId,
       atUs,
-      result: await apiClient().request('runs.lookAhead', runId, atUs, exploreDepthMax),
+      result: await apiClient().request('runs.explore', runId, atUs, exploreDepthMax),
     }
   }
 

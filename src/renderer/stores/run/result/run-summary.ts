@@ -33,7 +33,7 @@ export const useRunSummary = defineStore('run-summary', () => {
     error,
     pending,
   } = useQuery(
-    'runs.story',
+    'runs.summary',
     () => (storedId.value === null ? null : [storedId.value, ...deadlines.parameter(storedId.value)]),
     // A lab's hidden bug (`secret`) may be revealed while its run is open.
     { revision: () => workbench.experiment.secret },

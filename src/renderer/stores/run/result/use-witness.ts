@@ -14,7 +14,7 @@ export function useWitness(verdict: () => Verdict | null): ComputedRef<RunCounte
   const workbench = useWorkbench()
   const session = useSession()
   const savedId = computed(() => (workbench.phase === 'done' ? workbench.runId : null))
-  const { data: recorded } = useQuery('runs.witness', () => {
+  const { data: recorded } = useQuery('runs.counterexample', () => {
     const check = verdict()?.check
     return savedId.value === null || check === undefined ? null : [savedId.value, check]
   })

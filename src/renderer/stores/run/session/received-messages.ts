@@ -11,7 +11,10 @@ export type ReceivedMark = MessageMark & { readonly samplingRatio?: number }
 /** Adds one frame's new and updated messages to the list, newest last. */
 export function appendReceived(
   received: readonly ReceivedMark[],
-  { messages: { sample, of: total }, retold: updates }: Pick<SessionFrame, 'messages' | 'retold'>,
+  {
+    messages: { sample, of: total },
+    updatedMessages: updates,
+  }: Pick<SessionFrame, 'messages' | 'updatedMessages'>,
 ): readonly ReceivedMark[] {
   if (sample.length + updates.length === 0) return received
   const samplingRatio = total / sample.length

@@ -56,7 +56,7 @@ export const useSession = defineStore('session', () => {
   const verdicts = shallowRef<readonly Verdict[] | null>(null)
   const measures = shallowRef<Measures | null>(null)
   /** How old the latest frame is, and how much of the run its measures and verdicts cover. */
-  const currency = shallowRef<Pick<SessionFrame, 'takenAtMs' | 'measuredUs' | 'judgedUs'> | null>(null)
+  const currency = shallowRef<Pick<SessionFrame, 'takenAtMs' | 'measuredUs' | 'checkedUs'> | null>(null)
   const moveRows = shallowRef<readonly MoveRow[]>([])
   const events = createSessionEvents()
   const { feedEvents, operations, expired } = events
@@ -119,7 +119,7 @@ export const useSession = defineStore('session', () => {
     accepted.forEach(apply)
     const batch = messageBatch(accepted.filter((frame) => frame.state.runId === state.value?.runId))
     messages.value = batch.messages
-    updatedMessages.value = batch.retold
+    updatedMessages.value = batch.updatedMessages
     const isLate = state.value?.phase === 'running' && accepted.some(({ isMerged }) => isMerged)
     lateBatchCount.value = isLate ? lateBatchCount.value + 1 : 0
     const newest = accepted.at(-1)
@@ -146,7 +146,7 @@ export const useSession = defineStore('session', () => {
       nodes.value = shareStructure(nodes.value, frame.nodes)
     const allReceived = appendReceived(receivedMessages.value, frame)
     receivedMessages.value = isOpenEnded(frame.state.experiment) ? recentMessages(allReceived) : allReceived
-    currency.value = { takenAtMs: frame.takenAtMs, measuredUs: frame.measuredUs, judgedUs: frame.judgedUs }
+    currency.value = { takenAtMs: frame.takenAtMs, measuredUs: frame.measuredUs, checkedUs: frame.checkedUs }
     moveRows.value = withChangedRows(moveRows.value, frame.moveRows ?? [])
     if (frame.verdicts !== null) verdicts.value = frame.verdicts
     if (frame.measures !== null) measures.value = frame.measures
@@ -328,7 +328,7 @@ export const useSession = defineStore('session', () => {
     } catch (error) {
       // The run may have ended by itself while the page was behind.
       const now = await hostFrame()
-      if (now?.state.runId === current.runId && ['judging', 'done'].includes(now.state.phase)) return
+      if (now?.state.runId === current.runId && ['checking', 'done'].includes(now.state.phase)) return
       // The next frame shows the run as it is.
       finishingRunId = null
       throw error
