@@ -11,6 +11,7 @@ import type { DisplaySnapshot } from '../../../src/core/replay/display-snapshot.
 import { releases } from '../../../src/core/lab/revision.ts'
 import type { PlayState, PlayView } from '../../../src/core/lab/board/saved-play.ts'
 import type { ReportDocument } from '../../../src/core/report/document.ts'
+import type { Measures } from '../../../src/core/measure/measures.ts'
 import type { Verdict } from '../../../src/core/model/verdict.ts'
 import { temporaryFolder } from '../../../src/platform/node/folders.ts'
 import { faultlineJson } from '../../bundle.ts'
@@ -35,6 +36,7 @@ export interface Expected {
       readonly explanation?: object
       /** The clients that are overdue in `moment`. */
       readonly waits?: string
+      readonly findings?: object
     }
   >
   readonly experiments: Record<string, 'ok' | 'illegal'>
@@ -59,21 +61,28 @@ export interface Expected {
     /** By run: its parent, its moves and the author's additions. */
     readonly handmade?: Record<string, object>
     readonly moveRows?: Record<string, string>
+    /** By run, the roles and key moments of its moves. */
+    readonly meanings?: Record<string, string>
+    readonly findings?: Record<string, object>
+    /** By `LAB/STEP`, the problem that the student was given. */
+    readonly problems?: Record<string, object>
     /** The runs that have the label `recovered`. */
     readonly recovered?: readonly string[]
     /** By `LAB/STEP`, the runs that it shows side by side. */
     readonly sides?: Record<string, string>
     /** By run. The table of steps has at least `steps` rows for moves. */
-    readonly sandboxes?: Record<string, { readonly steps: number }>
+    readonly sandboxes?: Record<string, { readonly steps?: number }>
     /** The nodes at times for which a run has a checkpoint of the release's own build, or has none. */
     readonly snapshots?: readonly { readonly id: string; readonly atUs: number; readonly nodes: string }[]
     /** The deleted runs that count for a lab, with the points of that lab. */
     readonly deleted?: Record<string, { readonly lab: string; readonly points: number }>
     /** A run that continues from its end, and that time. */
     readonly continues?: { readonly id: string; readonly atUs: number }
-    /** The saved comparisons, by the `source` of their plans. */
+    /** The saved comparisons, by the `source` of their plans or by the setting that they vary. */
     readonly comparisons?: readonly {
-      readonly source: string
+      readonly source?: string
+      readonly varies?: string
+      readonly plan?: object
       readonly result: object
       readonly text?: object
     }[]
@@ -84,6 +93,8 @@ export interface Expected {
   /** The words that the Markdown report of each file contains. */
   readonly documents?: Record<string, readonly string[]>
   readonly playLinks?: Record<string, object>
+  /** Links to boards that start from a typed state. */
+  readonly givenLinks?: Record<string, object>
   readonly checks?: readonly { readonly words: readonly string[]; readonly result: object }[]
   readonly store?: { readonly latest: string; readonly workload: string; readonly run: object }
   readonly link?: object
@@ -103,6 +114,8 @@ export interface Expected {
   readonly replacedWork?: Record<string, object>
   /** By lab, the work that comes back from its copy in the data folder `damaged-progress`. */
   readonly restoredWork?: Record<string, object>
+  /** By lab, the work in the data folder `put-back`, whose `labs.json` is older than its copy. */
+  readonly putBack?: Record<string, object>
   /** By class list, its row with the grade for `leader-dies`. */
   readonly gradebooks?: Record<string, string>
   readonly linkWithCode?: object
@@ -202,4 +215,23 @@ export function placeOf({ position, state, skippedCount, problem, violations }: 
       .sort()
       .join(),
   }
+}
+
+/** The reasons for which a run's requests waited, and the fates of the user's writes. */
+export function findingsOf({ lostTime, writeFates = [] }: Measures): object {
+  const parts = [...(lostTime?.requests ?? []).flatMap(({ parts }) => parts), ...(lostTime?.sums ?? [])]
+  return {
+    reasons: Object.fromEntries(parts.map(({ reason }) => [reason, true])),
+    fates: writeFates.map(({ client, callUs, fate }) => `${client} ${callUs} ${fate}`).join(),
+  }
+}
+
+/** Each node's log as the terms or ballots of its entries: `n1 down,n2 1 2,n3 1 3 leads`. */
+export function logsOf({ position }: PlayView): string {
+  const words = position.nodes.map(({ node, view }) => {
+    if (view === null) return `${node} down`
+    const terms = view.log.map(({ epoch }) => epoch)
+    return [node, ...terms, ...(view.leads ? ['leads'] : [])].join(' ')
+  })
+  return words.join()
 }

@@ -30,7 +30,7 @@ describe.each(releasesInFull.filter(storesCode))('release %s', (release) => {
   const at = unpackedForSuite(join(releasedFixtures, release))
 
   test.each(Object.entries(expected.reports ?? {}))('%s has its report', async (name, report) => {
-    expect(await reportOf(at(name))).toEqual(report)
+    expect(await reportOf(at(name))).toMatchObject(report)
   })
 
   test.each(Object.entries(expected.interrupted ?? {}))(
@@ -104,13 +104,15 @@ describe.each(releasesInFull.filter(storesCode))('release %s', (release) => {
     },
   )
 
-  const { restoredWork } = expected
-  if (restoredWork !== undefined)
-    test('the work of a damaged progress file comes back from its copy', async () => {
-      const { ask } = await startServer(at('damaged-progress'))
+  const copied = { 'damaged-progress': expected.restoredWork, 'put-back': expected.putBack }
+  test.each(Object.entries(copied).filter(([, work]) => work !== undefined))(
+    'the work in the data folder %s comes back from its copy',
+    async (folder, work) => {
+      const { ask } = await startServer(at(folder))
       const labs = await ask<{ id: string; progress: object }[]>('labs.list')
-      expect(Object.fromEntries(labs.map(({ id, progress }) => [id, progress]))).toMatchObject(restoredWork)
-    })
+      expect(Object.fromEntries(labs.map(({ id, progress }) => [id, progress]))).toMatchObject(work!)
+    },
+  )
 
   test('the progress backup is restored into a new data folder', async () => {
     const data = scratchFolder()

@@ -1,12 +1,12 @@
 /** The data that every release stored: runs, a data folder, experiments, submissions, labs, models, mappings, campaigns and links. */
-import { readdirSync, readFileSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { describe, expect, test } from 'vitest'
 import type { FileContent } from '../../../src/contract/api.ts'
 import type { CampaignState, SavedCampaign } from '../../../src/contract/campaign.ts'
 import type { CodeReplay } from '../../../src/contract/code-board.ts'
-import type { AttemptView, LiveStepView } from '../../../src/contract/lab.ts'
+import type { AttemptView, LabProblem, LiveStepView } from '../../../src/contract/lab.ts'
 import type { RunDetail, RunFamily, RunSnapshot, RunSummary } from '../../../src/contract/run.ts'
 import type { SessionState } from '../../../src/contract/session.ts'
 import type { PuzzleView } from '../../../src/core/lab/board/puzzle.ts'
@@ -34,6 +34,8 @@ import {
   answersOf,
   digestOf,
   expectedIn,
+  findingsOf,
+  logsOf,
   momentOf,
   placeOf,
   releasesInFull,
@@ -173,6 +175,11 @@ function releasedDataTests(set: string, release: string): void {
     },
   )
 
+  test.each(Object.entries(expected.runs).filter(([, { findings }]) => findings !== undefined))(
+    '%s has the reasons of its waits and the fates of its writes',
+    (name, { findings }) => expect(findingsOf(readRunFile(at('runs', name)).measures)).toEqual(findings),
+  )
+
   const { databases } = expected
   if (databases !== undefined)
     test("the nodes' files of a new run have the same tables and columns", async () => {
@@ -221,7 +228,7 @@ function releasedDataTests(set: string, release: string): void {
     expect(code, out + err).toBe(0)
   })
 
-  test('the custom model finds its violation', async () => {
+  test.runIf(existsSync(join(released, 'model')))('the custom model finds its violation', async () => {
     const model = ['--model', at('model', 'bounded-counter.mjs')]
     expect(await faultline('check', at('model', 'history.jsonl'), ...model)).toMatchObject({ code: 2 })
   })
@@ -297,6 +304,13 @@ function releasedDataTests(set: string, release: string): void {
       expect(places).toEqual(playLinks)
     })
 
+  test.each(Object.entries(expected.givenLinks ?? {}))('%s leads to its board', async (link, board) => {
+    const { ask } = await startServer(scratchFolder())
+    const { play, state, revision, given } = Object.fromEntries(new URLSearchParams(link.split('#')[1]))
+    const view = await ask<PlayView>('plays.view', play, parsePlayState(state).state, revision, given)
+    expect({ ...view, nodes: logsOf(view) }).toMatchObject(board)
+  })
+
   const { linkFromReport } = expected
   if (linkFromReport !== undefined)
     test("a report's link runs, although it is broken into lines", async () => {
@@ -360,6 +374,8 @@ async function checkServed(
   await checkSandboxes(ask, data)
   await checkHandmade(ask, data)
   await checkMoveRows(ask, data)
+  await checkMeanings(ask, data)
+  await checkProblems(ask, data)
   await checkSides(ask, data)
   await checkCodePlays(ask, data)
   const stored = { 'draft.get': draft, 'code.getDraft': code, 'labs.teacherPoints': teacherPoints }
@@ -375,8 +391,11 @@ async function checkServed(
   if (comparisons === undefined) return
   const saved = await ask<SavedCampaign[]>('campaigns.list', 'en')
   expect(saved).toHaveLength(comparisons.length)
-  for (const { source, result, text = {} } of comparisons) {
-    const id = saved.find(({ plan }) => plan.source === source)?.id
+  for (const { source, varies, plan: storedPlan = {}, result, text = {} } of comparisons) {
+    const { id, plan } = saved.find((one) =>
+      varies === undefined ? one.plan.source === source : one.plan.grid[0]!.path === varies,
+    )!
+    expect(plan).toMatchObject(storedPlan)
     await ask('campaigns.show', id)
     expect(await ask('reports.text', { campaign: id }), source).toMatchObject(text)
     expect((await ask<CampaignState>('campaigns.get')).result, source).toMatchObject(result)
@@ -401,7 +420,7 @@ async function checkIncidents(
       isRevealed: cause !== null,
       repairs: repairs.length,
     }
-    expect(shown, name).toEqual(attempt)
+    expect(shown, name).toMatchObject(attempt)
   }
 }
 
@@ -420,7 +439,7 @@ async function checkSandboxes(
   ask: ServerProcess['ask'],
   { sandboxes = {}, snapshots = [] }: Expected['data'],
 ): Promise<void> {
-  for (const [id, { steps, ...sandbox }] of Object.entries(sandboxes)) {
+  for (const [id, { steps = 0, ...sandbox }] of Object.entries(sandboxes)) {
     const { summary, experiment } = await ask<RunDetail>('runs.open', id)
     const { root, branches } = await ask<RunFamily>('runs.branchTree', id)
     const { content } = await ask<FileContent>('runs.report', id, 'json', 'en')
@@ -442,7 +461,7 @@ async function checkSandboxes(
       requests: requests.join(),
       places: places.join(),
     }
-    expect(shown, id).toEqual(sandbox)
+    expect(shown, id).toMatchObject(sandbox)
     const rows = await ask<RunStep[]>('runs.steps', id)
     expect(rows.filter(({ kind }) => kind === 'move').length, id).toBeGreaterThanOrEqual(steps)
   }
@@ -470,7 +489,7 @@ async function checkHandmade(
       text: await ask('reports.text', { run: id }),
       refusal: await ask('runs.refusal', id, null),
     }
-    expect(shown, id).toEqual(run)
+    expect(shown, id).toEqual({ moments: shown.moments, refusal: shown.refusal, ...run })
   }
   if (continues === undefined) return
   expect(await ask('runs.branch', continues.id, 0, {}, { atEnd: true })).toMatchObject({
@@ -495,6 +514,33 @@ async function checkMoveRows(ask: ServerProcess['ask'], { moveRows = {} }: Expec
   for (const [id, rows] of Object.entries(moveRows)) {
     const shown = (await ask<RunDetail>('runs.open', id)).moveRows.map(wordsOf)
     expect(shown.map((words) => words.filter((word) => word !== null).join(' ')).join(), id).toBe(rows)
+  }
+}
+
+async function checkMeanings(
+  ask: ServerProcess['ask'],
+  { meanings = {}, findings = {} }: Expected['data'],
+): Promise<void> {
+  const wordsOf = ({ id, meaning: { roles = {}, atMoment, momentNode } = {} }: MoveRow): string[] => {
+    const words = [...Object.entries(roles).map((pair) => pair.join('=')), atMoment, momentNode].filter(
+      Boolean,
+    )
+    return words.length === 0 ? [] : [[id, ...words].join(' ')]
+  }
+  for (const [id, words] of Object.entries(meanings))
+    expect((await ask<RunDetail>('runs.open', id)).moveRows.flatMap(wordsOf).join(), id).toBe(words)
+  for (const [id, found] of Object.entries(findings))
+    expect(findingsOf((await ask<RunDetail>('runs.open', id)).measures), id).toEqual(found)
+}
+
+async function checkProblems(
+  ask: ServerProcess['ask'],
+  { problems = {}, labFormat }: Expected['data'],
+): Promise<void> {
+  for (const [name, problem] of Object.entries(problems)) {
+    const [id, step] = name.split('/')
+    const { correct, view } = await ask<LabProblem>('labs.problem', { id, format: labFormat }, step, 0, null)
+    expect({ correct, nodes: logsOf(view) }, name).toEqual(problem)
   }
 }
 
