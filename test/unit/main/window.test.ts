@@ -57,17 +57,23 @@ describe('the window', () => {
     expect(opened).toEqual(['https://example.org/'])
   })
 
-  test('denies every permission request', () => {
+  test('denies every permission but that to copy', () => {
     const answers: boolean[] = []
     denyPermissions({
       setPermissionRequestHandler: (decide) => {
-        for (const permission of ['media', 'geolocation', 'notifications', 'clipboard-read'])
+        for (const permission of [
+          'media',
+          'geolocation',
+          'notifications',
+          'clipboard-read',
+          'clipboard-sanitized-write',
+        ])
           decide(null, permission, (granted) => answers.push(granted))
       },
-      setPermissionCheckHandler: (decide) => answers.push(decide()),
+      setPermissionCheckHandler: (decide) => answers.push(decide(null, 'clipboard-read')),
       setDevicePermissionHandler: (decide) => answers.push(decide()),
     })
-    expect(answers).toEqual([false, false, false, false, false, false])
+    expect(answers).toEqual([false, false, false, false, true, false, false])
   })
 })
 
