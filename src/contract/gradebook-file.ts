@@ -1,6 +1,6 @@
 /** Decodes a gradebook's bytes as spreadsheets save them. Used by both the command line and the class view. */
 import { textFor } from '../core/text/catalogue-text.ts'
-import { checkSize, decodeGbk, decodeText, fileBytesMax, previewText } from './text-file.ts'
+import { checkSize, decodeText, EncodingError, encodingOf, fileBytesMax, lossyText } from './text-file.ts'
 import { UserError } from './user-error.ts'
 
 /** A zip archive (.xlsx, .ods, .numbers), and a compound file (.xls, .et). */
@@ -11,15 +11,24 @@ const workbookSignatures = [
 /** Registrars' systems export HTML or XML under the name .xls. */
 const markup = /^\s*<(?:!doctype|\?xml|html|table|meta)\b/i
 
-export function decodeGradebook(bytes: Uint8Array): { readonly text: string; readonly wasGbk: boolean } {
+/** `encoding` is the one that the teacher has named. */
+export function decodeGradebook(bytes: Uint8Array, encoding?: string): string {
   checkSize(bytes.length, fileBytesMax.gradebook)
   const isWorkbook =
     workbookSignatures.some((signature) => signature.every((byte, index) => bytes[index] === byte)) ||
-    markup.test(previewText(bytes.subarray(0, 512)))
+    markup.test(lossyText(bytes.subarray(0, 512)))
   if (isWorkbook) throw new UserError(textFor('grades.isWorkbook'))
-  const gbk = decodeGbk(bytes)
-  if (gbk !== null) return { text: forSpreadsheet(gbk), wasGbk: true }
-  return { text: decodeText(bytes, fileBytesMax.gradebook), wasGbk: false }
+  const [isUnicode, asUtf8] = [/^utf/i.test(encodingOf(bytes, encoding)), lossyText(bytes)]
+  // UTF-8 is often valid in the named encoding too, which would garble every name.
+  if (!isUnicode && /\P{ASCII}/u.test(asUtf8) && !asUtf8.includes('\uFFFD'))
+    throw new UserError(textFor('grades.isUtf8', { encoding: encoding! }))
+  try {
+    const text = decodeText(bytes, fileBytesMax.gradebook, { encoding, keepsMark: true })
+    return isUnicode ? text : forSpreadsheet(text)
+  } catch (error) {
+    if (!(error instanceof EncodingError)) throw error
+    throw new UserError(textFor('grades.nameEncoding', { problem: error.sentence }))
+  }
 }
 
 /** Adds the byte order mark without which Excel garbles every name outside ASCII. */

@@ -7,7 +7,7 @@ import { textFor } from '../core/text/catalogue-text.ts'
 import { exportUploaders } from './gradescope-metadata.ts'
 import { uploadersOf } from './upload-path.ts'
 import { UserError } from './user-error.ts'
-import { checkSize, decodeText, previewText, fileBytesMax, zipNameDecoder } from './text-file.ts'
+import { checkSize, decodeText, fileBytesMax, lossyText } from './text-file.ts'
 
 export const submissionKind = 'faultline-hand-in'
 export const submissionExtension = '.handin'
@@ -51,21 +51,20 @@ export function isMetadata(path: string): boolean {
 export function isSubmission(path: string, readStart: () => Uint8Array): boolean {
   if (path.toLowerCase().endsWith(submissionExtension) || isGradescopeMetadata(path)) return true
   try {
-    return previewText(readStart().subarray(0, 512)).includes(submissionKind)
+    return lossyText(readStart().subarray(0, 512)).includes(submissionKind)
   } catch {
     // The file may be a submission; grading reports why it cannot be read.
     return true
   }
 }
 
-/** Only a file that has a submission's kind is told to mend its encoding. Any other, such as a Word report, is no submission. */
+/** Invalid bytes cost a submission only their own characters. Another file with such bytes, as a Word report, is no submission. */
 export function submissionText(bytes: Uint8Array): string {
   checkSize(bytes.length, fileBytesMax.submission)
-  try {
-    return decodeText(bytes, fileBytesMax.submission)
-  } catch (error) {
-    throw previewText(bytes).includes(submissionKind) ? error : new UserError(textFor('grades.notSubmission'))
-  }
+  const text = lossyText(bytes)
+  if (text.includes(submissionKind) || !/[\0\uFFFD]/.test(text)) return text
+  const hasKind = text.replaceAll('\0', '').includes(submissionKind)
+  throw new UserError(hasKind ? textFor('input.zeroBytes') : textFor('grades.notSubmission'))
 }
 
 /** Completes a search: adds to each file who uploaded it, according to its path or the metadata of a Gradescope export. */
@@ -102,16 +101,20 @@ function isGradescopeMetadata(path: string): boolean {
 /** The maximum nesting of archives: a course platform's download, a student's archive inside it, and one more level. */
 const archiveDepthMax = 3
 
-/** Adds the entries of a zip archive to `found`, named `archive/entry`. Nothing is extracted to disk. */
+/**
+ * Adds the entries of a zip archive to `found`, named `archive/entry`. Nothing is extracted to disk. `encoding` is that of
+ * the names which the archive does not mark as UTF-8.
+ */
 export async function searchArchive(
   { file, read }: FoundFile,
   found: FoundSubmissions,
+  encoding?: string,
   depth = 1,
 ): Promise<void> {
   let entries: FoundFile[]
   try {
     if (depth > archiveDepthMax) throw new UserError(textFor('grades.zipNestedTooDeeply'))
-    entries = await entriesOf(read())
+    entries = await entriesOf(read(), encoding)
   } catch (error) {
     found.files.push(unreadableFile(file, error))
     return
@@ -119,14 +122,14 @@ export async function searchArchive(
   for (const entry of entries) {
     const nested = { ...entry, file: `${file}/${entry.file}` }
     if (isMetadata(entry.file)) found.skipped.push(nested.file)
-    else if (isArchive(entry.file)) await searchArchive(nested, found, depth + 1)
+    else if (isArchive(entry.file)) await searchArchive(nested, found, encoding, depth + 1)
     else if (isSubmission(entry.file, entry.read)) found.files.push(nested)
     else found.skipped.push(nested.file)
   }
 }
 
 /** Entries are identified by position, because an archive can hold a name twice. */
-async function entriesOf(archive: Uint8Array): Promise<FoundFile[]> {
+async function entriesOf(archive: Uint8Array, encoding?: string): Promise<FoundFile[]> {
   const { unzipSync } = await import('fflate')
   const listed: { readonly name: string; readonly originalSize: number }[] = []
   const unzip = (options: UnzipOptions): Uint8Array[] => {
@@ -136,9 +139,7 @@ async function entriesOf(archive: Uint8Array): Promise<FoundFile[]> {
       throw new UserError(textFor('grades.zipUnreadable'))
     }
   }
-  const unmarkedNames: Uint8Array[] = []
-  unzip({ filter: () => false, filenameDecoder: (name) => String(unmarkedNames.push(name)) })
-  unzip({ filter: (entry) => listed.push(entry) < 0, filenameDecoder: zipNameDecoder(unmarkedNames) })
+  unzip({ filter: (entry) => listed.push(entry) < 0, filenameDecoder: (name) => lossyText(name, encoding) })
   return listed
     .map(({ name, originalSize }, index) => ({
       file: name,

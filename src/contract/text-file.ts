@@ -5,8 +5,8 @@ import { UserError } from './user-error.ts'
 /** Declared here because this folder is compiled without Node or DOM types, although both runtimes provide it. */
 declare const TextDecoder: new (
   encoding: string,
-  options?: { readonly fatal: boolean; readonly ignoreBOM: boolean },
-) => { decode(bytes: Uint8Array): string }
+  options?: { readonly fatal: boolean; readonly ignoreBOM?: boolean },
+) => { readonly encoding: string; decode(bytes: Uint8Array): string }
 
 /** Size limits of files that people write or pass on, in bytes. `inApp` is for labs and progress backups, which the app sends in one request. */
 export const fileBytesMax = {
@@ -24,60 +24,55 @@ export function checkSize(bytes: number, bytesMax: number): void {
     throw new UserError(textFor('input.fileTooLarge', { megabytes: Math.floor(bytesMax / 1e6) }))
 }
 
-/**
- * Decodes UTF-8 or UTF-16 and rejects other encodings. A byte order mark is preserved, because a lab's former hashes
- * cover the text of its history files as it is.
- */
-export function decodeText(bytes: Uint8Array, bytesMax: number): string {
+/** Bytes that are not text in the encoding in which they were read. */
+export class EncodingError extends UserError {}
+
+export interface Decoding {
+  /** The encoding of a file without a byte order mark. */
+  readonly encoding?: string | undefined
+  /** For a text that is hashed or written back as it is. */
+  readonly keepsMark?: boolean
+}
+
+/** Decodes a whole file. Refuses invalid bytes with their position. */
+export function decodeText(bytes: Uint8Array, bytesMax: number, decoding: Decoding = {}): string {
   checkSize(bytes.length, bytesMax)
-  const encoding = encodingOf(bytes)
+  const encoding = encodingOf(bytes, decoding.encoding)
+  let text: string
   try {
-    return new TextDecoder(encoding, { fatal: true, ignoreBOM: true }).decode(bytes)
+    text = new TextDecoder(encoding, { fatal: true, ignoreBOM: decoding.keepsMark ?? false }).decode(bytes)
   } catch {
-    const lossy = new TextDecoder(encoding).decode(bytes)
+    const lossy = lossyText(bytes, encoding)
     const position = positionIn(lossy, lossy.indexOf('\uFFFD'))
-    throw new UserError(problemAt(position, textFor('input.invalidEncoding', { encoding })))
+    throw new EncodingError(problemAt(position, textFor('input.invalidEncoding', { encoding })))
   }
+  if (hasZeroBytes(text)) throw new EncodingError(textFor('input.zeroBytes'))
+  return text
 }
 
-/** Decodes the start of a file, tolerating invalid bytes. */
-export function previewText(bytes: Uint8Array): string {
-  return new TextDecoder(encodingOf(bytes)).decode(bytes)
+/** Decodes any bytes. Invalid ones become U+FFFD. */
+export function lossyText(bytes: Uint8Array, encoding?: string): string {
+  return new TextDecoder(encodingOf(bytes, encoding)).decode(bytes)
 }
 
-/**
- * Returns a decoder for the entry names of a zip archive that are not marked as UTF-8. macOS writes UTF-8 all the same,
- * and Chinese Windows writes GBK.
- */
-export function zipNameDecoder(names: readonly Uint8Array[]): (name: Uint8Array) => string {
-  const encoding = isGbk(names) ? 'GB18030' : 'UTF-8'
-  return (name) => decodeOrNull(name, encoding) ?? String.fromCharCode(...name)
+/** The encoding that a byte order mark states, as in the WHATWG Encoding Standard, or else `unmarked`. */
+export function encodingOf([first, second, third]: Uint8Array, unmarked = 'UTF-8'): string {
+  if (first === 0xff && second === 0xfe) return 'UTF-16LE'
+  if (first === 0xfe && second === 0xff) return 'UTF-16BE'
+  return first === 0xef && second === 0xbb && third === 0xbf ? 'UTF-8' : unmarked
 }
 
-/**
- * Decodes a text that Chinese Excel has saved; null if it is in another encoding. Both bytes of a common character are
- * outside ASCII, so such bytes mostly come in pairs, unlike those of Western text and of Big5.
- */
-export function decodeGbk(bytes: Uint8Array): string | null {
-  if (encodingOf(bytes) !== 'UTF-8' || !isGbk([bytes])) return null
-  const runs = new TextDecoder('latin1').decode(bytes).match(/\P{ASCII}+/gu) ?? []
-  const pairedCount = runs.filter(({ length }) => length % 2 === 0).length
-  return 2 * pairedCount > runs.length ? decodeOrNull(bytes, 'GB18030') : null
+/** Zero bytes are valid UTF-8, but no text begins with them. */
+export function hasZeroBytes(text: string): boolean {
+  return text.slice(0, 16).includes('\0')
 }
 
-/** Whether the texts that are not UTF-8 are GBK. Most Western names with accents are valid GBK too, but only of rare characters. */
-function isGbk(texts: readonly Uint8Array[]): boolean {
-  const hasCommonCharacter = (text: Uint8Array): boolean =>
-    text.some((byte, index) => byte >= 0xb0 && (text[index + 1] ?? 0) >= 0xa1)
-  const legacy = texts.filter((text) => decodeOrNull(text, 'UTF-8') === null)
-  return legacy.some(hasCommonCharacter) && legacy.every((text) => decodeOrNull(text, 'GB18030') !== null)
-}
-
-function decodeOrNull(bytes: Uint8Array, encoding: string): string | null {
+/** Validates the name of an encoding that the user has typed. */
+export function parseEncoding(name: string): string {
   try {
-    return new TextDecoder(encoding, { fatal: true, ignoreBOM: true }).decode(bytes)
+    return new TextDecoder(name).encoding
   } catch {
-    return null
+    throw new UserError(textFor('input.unknownEncoding', { name }))
   }
 }
 
@@ -85,11 +80,4 @@ function decodeOrNull(bytes: Uint8Array, encoding: string): string | null {
 export function positionIn(text: string, offset: number): CatalogueText {
   const lines = text.slice(0, offset).split(/\r\n?|\n/)
   return textFor('input.position', { line: lines.length, column: lines.at(-1)!.length + 1 })
-}
-
-/** Without a byte order mark, UTF-16 is recognised by the zero byte of the first character, which in JSON is ASCII. */
-function encodingOf([first, second]: Uint8Array): string {
-  if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'UTF-16LE'
-  if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) return 'UTF-16BE'
-  return 'UTF-8'
 }

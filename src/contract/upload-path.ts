@@ -2,6 +2,7 @@
  * Reads who uploaded a file from the names that Canvas and Moodle give to files and folders. Ordinary names can look like
  * Canvas's, so `withoutFalseUploaders` decides once the files have been read.
  */
+import { isUnreadable } from '../core/lab/grading/student-name.ts'
 import type { Uploader } from '../core/lab/grading/uploader.ts'
 
 /** A file or folder on a submission's path that a platform may have named. */
@@ -11,7 +12,7 @@ interface Upload {
 }
 
 /** `NAME[_LATE]_USERID_FILEID_ORIGINAL`, or `[LATE_]anon_ID_FILEID_ORIGINAL` (Canvas, lib/content_zipper.rb). */
-const canvasName = /^([\p{Ll}\p{Lm}\p{Lo}\p{M}\p{N}_-]*?)_(?:(LATE|late)_)?(\d+)_\d+_./u
+const canvasName = /^([\p{Ll}\p{Lm}\p{Lo}\p{M}\p{N}\uFFFD_-]*?)_(?:(LATE|late)_)?(\d+)_\d+_./u
 const anonymousCanvasName = /^(LATE_)?(anon_[A-Za-z\d]{5})_\d+_./
 
 /** `NAME_NUMBER_assignsubmission_file`, as a folder or as a prefix (Moodle, mod/assign). The default group has no number. */
@@ -31,7 +32,9 @@ export function uploadersOf(
   // Under anonymous grading, Moodle calls everybody "Participant", in the teacher's language.
   const moodle = uploaders.filter((uploader) => uploader?.platform === 'moodle') as Uploader[]
   const isAnonymous =
-    new Set(moodle.map(({ id }) => id)).size > 2 && new Set(moodle.map(accountNames)).size === 1
+    new Set(moodle.map(({ id }) => id)).size > 2 &&
+    new Set(moodle.map(accountNames)).size === 1 &&
+    !isUnreadable(accountNames(moodle[0]!))
   return uploaders.map((uploader) =>
     uploader?.platform === 'moodle' && (isAnonymous || accountNames(uploader) === 'Participant')
       ? { ...uploader, accounts: [] }

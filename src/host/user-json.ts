@@ -2,7 +2,7 @@
 import { printParseErrorCode, visit } from 'jsonc-parser'
 import { readChunks, readBytes, fileSize } from '#platform/files.ts'
 import { UserError } from '../contract/user-error.ts'
-import { checkSize, decodeText, positionIn, previewText } from '../contract/text-file.ts'
+import { checkSize, decodeText, positionIn, lossyText, type Decoding } from '../contract/text-file.ts'
 import { problemAt, textFor, type CatalogueText } from '../core/text/catalogue-text.ts'
 import { withDiskErrors } from '../platform/disk-problem.ts'
 
@@ -19,10 +19,10 @@ export class TruncatedJson extends UserError {}
  * Reads a text file. A file above the limit is rejected before it is read. Errors about the content do not include the
  * path.
  */
-export function readTextFile(path: string, bytesMax: number): string {
+export function readTextFile(path: string, bytesMax: number, decoding?: Decoding): string {
   return withDiskErrors(path, () => {
     checkSize(fileSize(path), bytesMax)
-    return decodeText(readBytes(path), bytesMax)
+    return decodeText(readBytes(path), bytesMax, decoding)
   })
 }
 
@@ -30,7 +30,7 @@ export function readTextFile(path: string, bytesMax: number): string {
 export function readFileStart(path: string): string {
   return withDiskErrors(path, () => {
     const [bytes = new Uint8Array()] = readChunks(path, 512)
-    return previewText(bytes)
+    return lossyText(bytes)
   })
 }
 

@@ -417,6 +417,9 @@ test('A lab with a free text is taken, submitted, graded from a zip archive and 
       'latin1',
     ),
   }
+  await user.openFiles('grading.fillGradebook', gradebook)
+  await expect(app.getByTestId('gradebook-messages')).toContainText('the text is not valid UTF-8')
+  await app.getByRole('combobox', { name: t('grading.encoding') }).selectOption('GBK')
   expect(String(await downloaded(() => user.openFiles('grading.fillGradebook', gradebook)))).toBe(
     '\uFEFF学号,姓名,Homework 1\nS001,Student 001,21\n',
   )

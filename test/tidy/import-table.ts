@@ -75,6 +75,7 @@ const rendererPackages = [
   '@lezer/highlight',
   '@tanstack/vue-virtual',
   '@vueuse/core',
+  'base64-js',
   'cytoscape',
   'd3-array',
   'docx',
@@ -346,7 +347,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
   contract: {
     zones: ['core/text', 'core/model', 'core/code', 'core/disk', 'core/fault', 'core/measure'],
     types: core,
-    packages: ['valibot', 'fflate'],
+    packages: ['valibot', 'fflate', 'js-yaml'],
   },
   'drivers/code': {
     zones: [...core, 'contract', 'platform'],
@@ -367,7 +368,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
   },
   'platform/web': {
     zones: ['core/base', 'core/text', 'core/model', 'contract', 'platform'],
-    packages: ['@noble/hashes', '@sqlite.org/sqlite-wasm', 'fflate', 'virtual:messages'],
+    packages: ['@noble/hashes', '@sqlite.org/sqlite-wasm', 'base64-js', 'fflate', 'virtual:messages'],
   },
   drivers: { zones: [...core, 'contract', 'platform', 'drivers/code', 'drivers/live/*'] },
   'drivers/external': {

@@ -6,6 +6,7 @@ import { forSpreadsheet } from '../../contract/gradebook-file.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { parseSeedBounds } from '../../contract/seed-range.ts'
 import { submissionText, type FoundSubmissions } from '../../contract/submission-file.ts'
+import { parseEncoding } from '../../contract/text-file.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { formatText } from '../../core/text/format.ts'
 import {
@@ -55,6 +56,8 @@ interface GradeFlags {
   readonly gradebook?: string
   readonly column?: string
   readonly outOf?: number
+  readonly encoding?: string
+  readonly zipEncoding?: string
   readonly gradescope?: boolean
   readonly out?: string
   readonly language: Settings['language']
@@ -76,6 +79,8 @@ export function addLabsGradeCommand(labs: Command, context: CommandContext): voi
     .addOption(new Option('--gradebook <file>', 'help.labsGrade.gradebook').conflicts(['csv', 'gradescope']))
     .option('--column <heading>', 'help.labsGrade.column')
     .option('--out-of <points>', 'help.labsGrade.outOf', parseMaximum)
+    .option('--encoding <name>', 'help.labsGrade.encoding', parseEncoding)
+    .option('--zip-encoding <name>', 'help.labsGrade.zipEncoding', parseEncoding)
     .addOption(new Option('--gradescope', 'help.labsGrade.gradescope').conflicts('csv'))
     .option('-o, --out <file>', 'help.labsGrade.out')
     .addOption(languageOption())
@@ -128,7 +133,9 @@ async function checkPaths(
     throw new UserError(
       problemAt(flags.column === undefined ? '--out-of' : '--column', textFor('grades.needsGradebook')),
     )
-  const found = await findSubmissions(paths)
+  if (flags.gradebook === undefined && flags.encoding !== undefined)
+    throw new UserError(problemAt('--encoding', textFor('grades.needsGradebook')))
+  const found = await findSubmissions(paths, flags.zipEncoding)
   const [files, skipped] = [found.files.map(({ file }) => file), found.skipped]
   const isTopLevel = (path: string): boolean => resolve(dirname(path)) === resolve(paths[0]!)
   const runFiles = skipped.filter((path) => isTopLevel(path) && isGradedFile(basename(path)))
@@ -159,7 +166,7 @@ async function checkSubmissions(
   context: CommandContext,
 ): Promise<number> {
   const [{ csv, json, language }, { terminal }] = [flags, context]
-  const gradebook = flags.gradebook === undefined ? null : readGradebookFile(flags.gradebook)
+  const gradebook = flags.gradebook === undefined ? null : readGradebookFile(flags.gradebook, flags.encoding)
   const labs = loadLabRevisions(terminal, language, flags.labs)
   const lab = gradebook === null || flags.lab === undefined ? undefined : findLab(labs, flags.lab).id
   const grading = await gradeWithProgress(

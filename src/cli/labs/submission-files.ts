@@ -7,11 +7,13 @@ import {
   isMetadata,
   isSubmission,
   searchArchive,
+  unreadableFile,
   withUploaders,
   type FoundFile,
   type FoundSubmissions,
 } from '../../contract/submission-file.ts'
 import { checkSize, fileBytesMax } from '../../contract/text-file.ts'
+import { isUnreadable } from '../../core/lab/grading/student-name.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import { withDiskErrors } from '../../platform/disk-problem.ts'
 import {
@@ -27,7 +29,10 @@ import {
  * Searches folders and zip archives recursively. Any other file given as an argument is treated as a submission.
  * Duplicates are ignored.
  */
-export async function findSubmissions(paths: readonly string[]): Promise<FoundSubmissions> {
+export async function findSubmissions(
+  paths: readonly string[],
+  zipEncoding?: string,
+): Promise<FoundSubmissions> {
   const found: FoundSubmissions = { files: [], skipped: [] }
   // Tracking real paths also prevents endless recursion through symbolic links.
   const seen = new Set<string>()
@@ -35,12 +40,14 @@ export async function findSubmissions(paths: readonly string[]): Promise<FoundSu
     const realPath = pathExists(path) ? realpathSync(path) : path
     if (seen.has(realPath)) return
     seen.add(realPath)
-    if (!isArgument && (isMetadata(basename(path)) || !pathExists(path))) found.skipped.push(path)
+    if (isUnreadable(path) && !pathExists(path))
+      found.files.push(unreadableFile(path, new UserError(textFor('grades.unreadableFileName'))))
+    else if (!isArgument && (isMetadata(basename(path)) || !pathExists(path))) found.skipped.push(path)
     else if (isFolder(path))
       for (const name of withDiskErrors(path, () => listFolder(path)).sort())
         await visit(join(path, name), false)
     else if (!isArgument && !statSync(path).isFile()) found.skipped.push(path)
-    else if (isArchive(path)) await searchArchive(fileAt(path, fileBytesMax.archive), found)
+    else if (isArchive(path)) await searchArchive(fileAt(path, fileBytesMax.archive), found, zipEncoding)
     else if (isArgument || isSubmission(path, () => firstBytes(path)))
       found.files.push(fileAt(path, fileBytesMax.submission))
     else found.skipped.push(path)

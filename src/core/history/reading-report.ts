@@ -119,7 +119,7 @@ export interface ReadingReport {
   /** Null if the format was not recognised. */
   readonly format: HistoryFormat | null
   /** Null for a run file. */
-  readonly encoding: 'utf-8' | 'utf-16le' | 'utf-16be' | null
+  readonly encoding: string | null
   /** Null unless the format is CSV. */
   readonly dialect: CsvDialect | null
   /** Null if the records have no named fields that could be mapped, as in logs and run files. */

@@ -40,7 +40,7 @@ export function linkedText(address: string): string | null {
   if (link.length > lengthMax) throw new UserError(textFor('link.tooLong', { count: link.length, lengthMax }))
   if (/^[2-9]/.test(link)) throw new UserError(textFor('link.fromNewerVersion'))
   try {
-    const packed = link.slice(version.length).replaceAll('-', '+').replaceAll('_', '/')
+    const packed = link.slice(version.length)
     // Base64 never ends with a lone character, so that belongs to a word after the link.
     const text = unpackText(bytesOf(packed.length % 4 === 1 ? packed.slice(0, -1) : packed, 'base64'))
     JSON.parse(text)

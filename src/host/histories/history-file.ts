@@ -1,6 +1,7 @@
 import { joinPath, createFileWriter } from '#platform/files.ts'
 import { temporaryFolder } from '#platform/folders.ts'
 import { groupBy } from '../../core/base/group-by.ts'
+import { encodingOf } from '../../contract/text-file.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { suggestKey } from '../../contract/guard/nearest-key.ts'
 import type { ColumnSurvey } from '../../core/history/mapping/column-survey.ts'
@@ -15,15 +16,7 @@ import type { Mapping } from '../../core/history/mapping/mapping.ts'
 import { emptyReport, type ColumnMap, type ReadingReport } from '../../core/history/reading-report.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import { shortNames, type HistoryInput } from './history-inputs.ts'
-import {
-  detectEncoding,
-  Gunzipped,
-  peek,
-  decodeUtf8,
-  decodeUtf16,
-  type Chunks,
-  type Encoding,
-} from './history-text.ts'
+import { decodeChunks, Gunzipped, peek, type Chunks } from './history-text.ts'
 import { lineMatcher } from './line-pattern.ts'
 import { tracedHistory } from './traced-history.ts'
 import { textParsers } from './text-parsers.ts'
@@ -156,11 +149,9 @@ export async function readHistory(
       parsers: textParsers,
       matchLine,
     })
-    const file = { name, reader, encoding: detectEncoding(head) }
+    const file = { name, reader, encoding: encodingOf(head) }
     files.push(file)
-    for await (const text of file.encoding === 'utf-8'
-      ? decodeUtf8(all, name)
-      : decodeUtf16(all, name, file.encoding)) {
+    for await (const text of decodeChunks(all, name, file.encoding)) {
       characters += text.length
       if (reader.push(text) !== null) break
     }
@@ -186,11 +177,11 @@ export async function readHistory(
 interface TextFile {
   readonly name: string
   readonly reader: HistoryReader
-  readonly encoding: Encoding
+  readonly encoding: string
 }
 
 function reportOf({ reader, encoding }: TextFile): ReadingReport {
-  return { ...reader.report, encoding }
+  return { ...reader.report, encoding: encoding.toLowerCase() }
 }
 
 function unreadable(file: TextFile, problem: HistoryProblem): UnreadableHistory {

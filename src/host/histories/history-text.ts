@@ -1,10 +1,10 @@
-/** Decompression and UTF-8 decoding, between a file and the core's readers. */
+/** Decompression and decoding, between a file and the core's readers. */
 import { gunzipStream } from '#platform/bytes.ts'
+import { hasZeroBytes } from '../../contract/text-file.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import { CorruptArchiveError } from '../../platform/file.ts'
-import { locationIn, type TextLocation } from '../../core/history/history-problem.ts'
-import type { ReadingReport } from '../../core/history/reading-report.ts'
+import { locationIn } from '../../core/history/history-problem.ts'
 
 export type Chunks = AsyncIterable<Uint8Array>
 
@@ -75,72 +75,29 @@ export class Gunzipped implements Chunks {
   }
 }
 
-export type Encoding = NonNullable<ReadingReport['encoding']>
-
-/** Detects the encoding by the byte order mark, or else by the zero bytes that ASCII has in UTF-16. */
-export function detectEncoding([first, second, third, fourth]: Uint8Array): Encoding {
-  if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0 && third !== 0 && fourth === 0))
-    return 'utf-16le'
-  const isBigEndian =
-    (first === 0xfe && second === 0xff) || (first === 0 && second !== 0 && third === 0 && fourth !== 0)
-  return isBigEndian ? 'utf-16be' : 'utf-8'
-}
-
-/** Decodes UTF-16 in chunks, dropping a byte order mark. Throws a `UserError` for invalid bytes. */
-export async function* decodeUtf16(chunks: Chunks, name: string, encoding: Encoding): AsyncGenerator<string> {
-  const decoder = new TextDecoder(encoding, { fatal: true })
+/** Decodes a file in chunks. Throws a `UserError` with the position of invalid bytes. */
+export async function* decodeChunks(chunks: Chunks, name: string, encoding: string): AsyncGenerator<string> {
+  // The strict decoder does not say where it failed.
+  const [strict, lossy] = [new TextDecoder(encoding, { fatal: true }), new TextDecoder(encoding)]
+  let [line, column] = [1, 1]
   const decode = (chunk?: Uint8Array): string => {
+    const options = { stream: chunk !== undefined }
+    const text = lossy.decode(chunk, options)
     try {
-      return decoder.decode(chunk, { stream: chunk !== undefined })
+      strict.decode(chunk, options)
     } catch {
-      throw new UserError(problemAt(name, textFor('history.invalidUtf16')))
+      const position = textFor('input.position', {
+        ...locationIn({ text, line, column }, text.indexOf('\ufffd')),
+      })
+      throw new UserError(
+        problemAt(name, problemAt(position, textFor('input.invalidEncoding', { encoding }))),
+      )
     }
+    if (line === 1 && column === 1 && hasZeroBytes(text))
+      throw new UserError(problemAt(name, textFor('input.zeroBytes')))
+    ;({ line, column } = locationIn({ text, line, column }, text.length))
+    return text
   }
   for await (const chunk of chunks) yield decode(chunk)
   yield decode()
-}
-
-/** Decodes UTF-8 in chunks, dropping a byte order mark. Throws a `UserError` with the position of invalid bytes. */
-export async function* decodeUtf8(chunks: Chunks, name: string): AsyncGenerator<string> {
-  const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
-  let [line, column] = [1, 1]
-  let rest: Uint8Array = new Uint8Array(0)
-  for await (const chunk of chunks) {
-    const bytes = rest.length === 0 ? chunk : concatBytes([rest, chunk])
-    const end = completeCharacterBytes(bytes)
-    rest = bytes.subarray(end)
-    const text = decodeOrThrow(decoder, bytes.subarray(0, end), name, { line, column })
-    for (let offset = text.indexOf('\n'); offset >= 0; offset = text.indexOf('\n', offset + 1)) line++
-    const lastBreak = text.lastIndexOf('\n')
-    column = lastBreak < 0 ? column + text.length : text.length - lastBreak
-    yield text
-  }
-  if (rest.length > 0) yield decodeOrThrow(decoder, rest, name, { line, column })
-}
-
-function decodeOrThrow(
-  decoder: InstanceType<typeof TextDecoder>,
-  bytes: Uint8Array,
-  name: string,
-  start: TextLocation,
-): string {
-  try {
-    return decoder.decode(bytes)
-  } catch {
-    const before = new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes).split('\ufffd')[0]!
-    const { line, column } = locationIn({ text: before, ...start }, before.length)
-    throw new UserError(problemAt(name, textFor('history.invalidUtf8', { line, column })))
-  }
-}
-
-/** The number of bytes that form complete characters. The last character may continue in the next chunk. */
-function completeCharacterBytes(bytes: Uint8Array): number {
-  for (let back = 1; back <= Math.min(3, bytes.length); back++) {
-    const byte = bytes[bytes.length - back]!
-    if (byte < 0x80) return bytes.length
-    if (byte < 0xc0) continue
-    const length = byte >= 0xf0 ? 4 : byte >= 0xe0 ? 3 : 2
-    return length > back ? bytes.length - back : bytes.length
-  }
-  return bytes.length
 }

@@ -5,7 +5,8 @@ import type { SourceLine } from '../../core/history/reading-report.ts'
 import { colourCodes } from '../../core/history/formats/text-line.ts'
 import type { ParsedHistory } from './history-file.ts'
 import type { HistoryInput } from './history-inputs.ts'
-import { decodeUtf16, decodeUtf8, detectEncoding, Gunzipped, peek } from './history-text.ts'
+import { encodingOf } from '../../contract/text-file.ts'
+import { decodeChunks, Gunzipped, peek } from './history-text.ts'
 
 export type Located = Partial<Pick<OperationDraft, 'line' | 'laterLines' | 'part'>>
 
@@ -63,9 +64,8 @@ async function recordsAt(
   const outer = await peek(input.chunks(), 16)
   const isArchive = outer.head[0] === 0x1f && outer.head[1] === 0x8b
   const { head, all } = isArchive ? await peek(new Gunzipped(outer.all, name), 16) : outer
-  const encoding = detectEncoding(head)
   let hasBareReturns: boolean | undefined
-  for await (const text of encoding === 'utf-8' ? decodeUtf8(all, name) : decodeUtf16(all, name, encoding)) {
+  for await (const text of decodeChunks(all, name, encodingOf(head))) {
     hasBareReturns ??= !text.includes('\n') && /\r./s.test(text)
     splitter.push(hasBareReturns ? text.replaceAll('\r', '\n') : text)
     if (records.size === wanted.size && open === null) return records

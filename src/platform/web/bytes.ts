@@ -3,6 +3,7 @@
  */
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
+import { toByteArray } from 'base64-js'
 import { deflateSync, FlateErrorCode, Gunzip, Inflate, type FlateError } from 'fflate'
 import { CorruptArchiveError } from '../file.ts'
 import { textBytesMax } from '../packed-text.ts'
@@ -43,18 +44,11 @@ export function newHash(): { add(text: string): void; digest(): string } {
 /** Decodes file content in either encoding that the renderer sends. */
 export function bytesOf(content: string, encoding: 'utf8' | 'base64'): Uint8Array {
   if (encoding === 'utf8') return utf8ToBytes(content)
-  const binary = atob(content)
-  const bytes = new Uint8Array(binary.length)
-  for (let i = 0; i < binary.length; i++) bytes[i] = binary.charCodeAt(i)
-  return bytes
+  // A link has no padding.
+  return toByteArray(content.padEnd(4 * Math.ceil(content.length / 4), '='))
 }
 
-export function base64Of(bytes: Uint8Array): string {
-  const parts: string[] = []
-  for (let from = 0; from < bytes.length; from += sliceBytes)
-    parts.push(String.fromCharCode(...bytes.subarray(from, from + sliceBytes)))
-  return btoa(parts.join(''))
-}
+export { fromByteArray as base64Of } from 'base64-js'
 
 /**
  * Decompresses a gzip stream. Each chunk comes with the number of compressed bytes read so far. Throws

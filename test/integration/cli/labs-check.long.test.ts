@@ -99,7 +99,13 @@ test("files under a teacher's names are found by a pattern, entered in a list in
   writeFileSync(list, gbk)
   const grade = (...words: string[]) => check(join(folder, '*.handin'), ...words)
 
-  expect((await grade('--gradebook', list, '-o', out)).out).toBe('')
+  expect(await grade('--gradebook', list)).toMatchObject({
+    code: 1,
+    out: '',
+    err: expect.stringContaining('--encoding'),
+  })
+  expect((await grade('--gradebook', list, '--encoding', 'gbq')).err).toContain('“gbq” is not an encoding')
+  expect((await grade('--gradebook', list, '--encoding', 'GBK', '-o', out)).out).toBe('')
   expect(readFileSync(out, 'utf8')).toBe('\uFEFF学号,姓名,Graded lab\n202630100101,学生甲,8\n')
   await grade('-o', out)
   expect(csvRows(readFileSync(out, 'utf8'))).toMatchObject([{ student: '学生甲', points: '8', remarks: '' }])

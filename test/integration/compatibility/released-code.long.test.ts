@@ -85,7 +85,7 @@ describe.each(releasesInFull.filter(storesCode))('release %s', (release) => {
   test.each(Object.entries(expected.gradebooks ?? {}))('%s gets its grade', async (name, row) => {
     const { code, err } = await faultline(
       ...['labs', 'grade', at('hand-ins', 'leader-dies.handin')],
-      ...['--gradebook', at(name), '-o', at('filled.csv')],
+      ...['--gradebook', at(name), '--encoding', 'gbk', '-o', at('filled.csv')],
     )
     expect(code, err).toBe(0)
     expect(readFileSync(at('filled.csv'), 'utf8').split(/\r?\n/)).toContain(row)

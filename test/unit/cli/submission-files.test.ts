@@ -23,12 +23,13 @@ test('every file in a submissions folder is either found once or listed as skipp
 })
 
 test.each([
-  ['d5c5c8fd', '张三'],
-  ['e5bca0e4b889', '张三'],
-  ['4dfc6c6c6572', 'Müller'],
+  ['d5c5c8fd', 'gbk', '张三'],
+  ['e5bca0e4b889', undefined, '张三'],
+  ['4dfc6c6c6572', 'latin1', 'Müller'],
+  ['4dfc6c6c6572', undefined, 'M\uFFFDller'],
 ])(
-  'the bytes %s in the name of a zip entry that is not marked as UTF-8 are read as %s',
-  async (hex, name) => {
+  'the bytes %s in the name of a zip entry that is not marked as UTF-8 are, with the encoding %s, %s',
+  async (hex, encoding, name) => {
     const bytes = Buffer.from(hex, 'hex')
     const placeholder = '#'.repeat(bytes.length)
     const archive = Buffer.from(
@@ -43,7 +44,7 @@ test.each([
       archive.toString('latin1').replaceAll(placeholder, bytes.toString('latin1')),
       'latin1',
     )
-    expect((await findSubmissions([path])).files).toMatchObject([
+    expect((await findSubmissions([path], encoding)).files).toMatchObject([
       { file: `${path}/${name}_71_assignsubmission_file/a.handin`, uploader: { accounts: [{ name }] } },
     ])
   },

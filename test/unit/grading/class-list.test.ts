@@ -4,7 +4,6 @@ import { zipSync } from 'fflate'
 import { describe, expect, test } from 'vitest'
 import { decodeGradebook, forSpreadsheet } from '../../../src/contract/gradebook-file.ts'
 import { fillGradebook } from '../../../src/core/report/gradebook/fill-gradebook.ts'
-import { formatText } from '../../../src/core/text/format.ts'
 import { readGradebookFile } from '../../../src/host/labs/grading/class-files.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
 import { fill, fillWith, grade } from './filled-gradebook.ts'
@@ -128,22 +127,35 @@ test.each([
 const bytesOf = (text: string) =>
   Buffer.concat(text.split(/[<>]/).map((part, index) => Buffer.from(part, index % 2 === 0 ? 'ascii' : 'hex')))
 
+const gbkList = bytesOf('<d1a7bac5>,<d0d5c3fb>\r\n202630100101,<d1a7c9fabcd7>\r\n')
+const unicodeList = '学号,姓名\r\n202630100101,学生甲\r\n'
+
 test.each([
-  ['GBK', bytesOf('<d1a7bac5>,<d0d5c3fb>\r\n202630100101,<d1a7c9fabcd7>\r\n')],
-  ['UTF-8', Buffer.from('学号,姓名\r\n202630100101,学生甲\r\n')],
-  ['UTF-8 with a byte order mark', Buffer.from('\uFEFF学号,姓名\r\n202630100101,学生甲\r\n')],
-  ['UTF-16', Buffer.from('\uFEFF学号,姓名\r\n202630100101,学生甲\r\n', 'utf16le')],
-])('a list in %s is saved with its names and one byte order mark', (encoding, bytes) => {
+  ['GBK', gbkList, 'gbk'],
+  ['UTF-8', Buffer.from(unicodeList), undefined],
+  [
+    'UTF-8 with a byte order mark, which outranks a named encoding,',
+    Buffer.from(`\uFEFF${unicodeList}`),
+    'gbk',
+  ],
+  ['UTF-16', Buffer.from(`\uFEFF${unicodeList}`, 'utf16le'), undefined],
+  ['UTF-16 without a byte order mark', Buffer.from(unicodeList, 'utf16le'), 'utf-16le'],
+])('a list in %s is saved with its names and one byte order mark', (_, bytes, encoding) => {
   const path = join(scratchFolder(), 'list.csv')
   writeFileSync(path, bytes)
-  const { text, notes } = fillGradebook(readGradebookFile(path), [first], [lab], 'en')
+  const { text } = fillGradebook(readGradebookFile(path, encoding), [first], [lab], 'en')
   expect(forSpreadsheet(text)).toBe('\uFEFF学号,姓名,Graded lab\r\n202630100101,学生甲,7\r\n')
-  expect(formatText(notes[0]!, 'en').includes('read as GBK')).toBe(encoding === 'GBK')
+})
+
+test('a named encoding reads Latin-1, and is refused for a list in UTF-8', () => {
+  expect(decodeGradebook(bytesOf('M<fc>ller,2'), 'latin1')).toBe('\uFEFFMüller,2')
+  expect(() => decodeGradebook(Buffer.from('Müller,2'), 'latin1')).toThrow('this file is valid UTF-8')
 })
 
 test.each([
-  ['Windows-1252', bytesOf('Name,ID\nConcei<e7e3>o,1\nM<fc>ller,2\n'), 'not valid UTF-8'],
-  ['Big5', bytesOf('Name,ID\n<bec7a5cda5d2>,1\n<bec7a5cda441>,2\n'), 'not valid UTF-8'],
+  ['GBK', gbkList, /not valid UTF-8.*--encoding/],
+  ['Windows-1252', bytesOf('Name,ID\nConcei<e7e3>o,1\n'), /line 2, column 7.*--encoding/],
+  ['UTF-16 without its mark', Buffer.from('Name,ID', 'utf16le'), /UTF-16 without.*--encoding/],
   ['.xlsx', zipSync({ 'xl/workbook.xml': new Uint8Array() }), 'this is a workbook'],
   ['.xls', bytesOf('<d0cf11e0a1b11ae1>'), 'this is a workbook'],
   ['HTML', Buffer.from('\uFEFF<html><table><tr><td>学号'), 'this is a workbook'],

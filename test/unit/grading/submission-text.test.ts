@@ -11,9 +11,13 @@ test.each([
     'not a lab submission',
   ],
   ['a PDF file', Buffer.from('%PDF-1.4\n%\xd3\xeb\xe9\xe1', 'latin1'), 'not a lab submission'],
-  ['a submission in Latin-1', Buffer.from(`${start}é"}`, 'latin1'), 'UTF-8'],
+  ['UTF-16 without its mark', Buffer.from(start, 'utf16le'), 'UTF-16 without a byte order mark'],
 ])('%s is refused with its own reason', (_, bytes, reason) => {
   expect(() => submissionText(bytes)).toThrow(reason)
+})
+
+test('a submission in Latin-1 loses only its invalid bytes', () => {
+  expect(submissionText(Buffer.from(`${start}José"}`, 'latin1'))).toBe(`${start}Jos\uFFFD"}`)
 })
 
 test('a submission is read wherever its kind stands', () => {

@@ -21,6 +21,9 @@ submission_11:
     :sid:
     :email: 'two@example.edu'
   :created_at: 2026-01-01 00:00:00.000000000 Z
+  :results: !ruby/hash:ActiveSupport::HashWithIndifferentAccess
+    score: !ruby/object:BigDecimal 18:0.7e1
+    tests: !ruby/array:Results [!!binary YQ==]
   :history:
   - :submitters:
     - :name: Student 003
@@ -75,6 +78,26 @@ test.each([
 ])('%s was uploaded by %s', (path, expected) => {
   const { uploader } = uploadersAt(path)[0]!
   expect(uploader && uploaderLabel(uploader)).toBe(expected)
+})
+
+test('what is left of an unreadable name is not taken for a classmate', () => {
+  const list = 'Name,Student ID\nJos Lee,S1\nJosé Lee,S2\n'
+  const moodle = (number: number): string => `\uFFFD\uFFFD_${number}_assignsubmission_file/a.handin`
+  const cases = [
+    [uploaded(['a.handin', 'Jos\uFFFD Lee', null, 7]), 'ask for the original file'],
+    [uploaded(['Jos\uFFFD Lee_71_assignsubmission_file/a.handin', 'Jos Lee', 'S1', 7]), '--zip-encoding'],
+    // Equal names would otherwise mean anonymous grading.
+    [
+      uploaded(...[71, 72, 73].map((number): Upload => [moodle(number), 'Jos Lee', null, 7])),
+      '--zip-encoding',
+    ],
+  ] as const
+  for (const [grades, advice] of cases) {
+    const { text, problems } = fill(list, ...grades)
+    expect(text).toBe('Name,Student ID,Graded lab\nJos Lee,S1,\nJosé Lee,S2,\n')
+    expect(problems).toEqual(containing(grades.map(() => advice)))
+    expect(remarksOn(grades)[0]![0]).toContain(advice)
+  }
 })
 
 test("a teacher's archive whose name looks like an upload is not one", () => {

@@ -81,8 +81,7 @@ const writers: { readonly [name: string]: Writer } = {
       `2025-12-25T${us % 2000 === 0 ? '18' : '20'}:00:00.${String(us / 1000).padStart(9, '0')}${us % 2000 === 0 ? 'Z' : '+02:00'}`,
   }),
   'UTF-16': (history) => Buffer.from(`\ufeff${csv({})(history)}`, 'utf16le'),
-  'big-endian UTF-16 without a byte order mark': (history) =>
-    Buffer.from(csv({})(history), 'utf16le').swap16(),
+  'big-endian UTF-16': (history) => Buffer.from(`\ufeff${csv({})(history)}`, 'utf16le').swap16(),
   'JSON Lines': (history) =>
     events(history)
       .map((entry) => JSON.stringify(entry))

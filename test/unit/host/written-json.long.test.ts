@@ -88,9 +88,12 @@ describe('decodeText', () => {
     ['UTF-8 with a byte order mark', Buffer.from(`\uFEFF${text}`)],
     ['UTF-16LE', littleEndian(`\uFEFF${text}`)],
     ['UTF-16BE', littleEndian(`\uFEFF${text}`).swap16()],
-    ['UTF-16LE without a byte order mark', littleEndian(text)],
-    ['UTF-16BE without a byte order mark', littleEndian(text).swap16()],
   ])('reads %s', (_, bytes) => expect(parseJson(decodeText(bytes, 100))).toEqual({ name: '领导者 é' }))
+
+  test('rejects UTF-16 without a byte order mark', () => {
+    for (const bytes of [littleEndian('{"a": 1}'), littleEndian('{"a": 1}').swap16()])
+      expect(() => decodeText(bytes, 100)).toThrow('UTF-16 without a byte order mark')
+  })
 
   test('rejects Latin-1 at the first invalid byte', () => {
     expect(() => decodeText(Buffer.from('{\n "é": 1}', 'latin1'), 100)).toThrow(

@@ -4,7 +4,7 @@ import type { LabAnswer } from './answers.ts'
 import { normalizeName } from '../for-student.ts'
 import { codeKeys, freeTextKeys, runKeys, saveKeys } from './identical-work.ts'
 import { studentLabel, type ClassQuestion, type SubmissionGrade } from './submission.ts'
-import { namesUploader, uploaderKey, uploaderLabel } from './uploader.ts'
+import { namesUploader, uploaderKey, uploaderLabel, unreadableName } from './uploader.ts'
 
 /**
  * The grades, with the remarks that follow from their uploaders and from comparing them. With `fillsGradebook`, a latest
@@ -30,6 +30,8 @@ export function withComparisonRemarks(
 
 function otherNameRemarks(grade: SubmissionGrade): CatalogueText[] {
   const { uploader } = grade
+  const unreadable = unreadableName(grade)
+  if (unreadable !== null) return [unreadable]
   if (uploader === undefined) return []
   const names = { uploader: uploaderLabel(uploader), author: studentLabel(grade) }
   return namesUploader(grade, uploader) ? [] : [textFor('grades.uploadedByOther', names)]

@@ -4,6 +4,11 @@ export function normalizeId(id: string): string {
   return id.normalize('NFKC').toLowerCase().replace(/[\s,]/g, '')
 }
 
+/** Whether a name had invalid bytes. What is left of it may be somebody else's name, so it resembles none. */
+export function isUnreadable(name: string): boolean {
+  return name.includes('\uFFFD')
+}
+
 /** Ignores case, accents, punctuation and spaces, and whether the family name comes first or last. */
 export function isSameName(a: string, b: string): boolean {
   const [first, second] = [wordsOf(a).join(''), wordsOf(b).join('')]
@@ -27,6 +32,7 @@ export function isSimilarName(typed: string, onPlatform: string): boolean {
 }
 
 function wordsOf(name: string): string[] {
+  if (isUnreadable(name)) return []
   const plain = name
     .normalize('NFKD')
     .toLowerCase()

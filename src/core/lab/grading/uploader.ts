@@ -1,5 +1,6 @@
 /** Who uploaded a file, according to the course platform. Unlike the name inside the file, students cannot choose this. */
-import { isSimilarName, normalizeId } from './student-name.ts'
+import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
+import { isSimilarName, isUnreadable, normalizeId } from './student-name.ts'
 
 export interface Account {
   /** As the platform writes it. Canvas drops the spaces and the case. */
@@ -32,6 +33,13 @@ export function namesUploader({ student, studentId }: Author, { accounts }: Uplo
     accounts.length === 0 ||
     accounts.some(({ name, ids }) => ids.some(isOwnId) || isSimilarName(student, name))
   )
+}
+
+/** Says which of a submission's names had invalid bytes, and how to mend it; null if none had. */
+export function unreadableName(grade: Author & { readonly uploader?: Uploader }): CatalogueText | null {
+  if (isUnreadable(grade.student)) return textFor('grades.unreadableAuthor')
+  const isDamaged = grade.uploader?.accounts.some(({ name }) => isUnreadable(name)) ?? false
+  return isDamaged ? textFor('grades.unreadableUploader') : null
 }
 
 /** Equal for two uploads by the same account or group. */

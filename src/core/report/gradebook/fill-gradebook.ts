@@ -44,7 +44,7 @@ export function fillGradebook(
   language: Language,
   options: FillOptions = {},
 ): FilledGradebook {
-  const messages: Messages = { problems: [], notes: gradebook.wasGbk ? [textFor('grades.readAsGbk')] : [] }
+  const messages: Messages = { problems: [], notes: [] }
   const submitted = [...new Set(grades.map((grade) => grade.lab))]
   const hasOneColumn = gradebook.worksheet !== null || options.column !== undefined
   const onlyLab = options.lab ?? (hasOneColumn ? majorityLab(latestGrades(grades)) : undefined)

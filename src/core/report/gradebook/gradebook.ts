@@ -30,8 +30,6 @@ export interface GradebookStudent {
 export interface Gradebook {
   /** A class list is like Moodle's gradebook export: neither has the numbers that uploads are named by. */
   readonly platform: 'canvas' | 'moodle'
-  /** Whether its file was in GBK, which is recognized by a guess. */
-  readonly wasGbk?: boolean
   readonly document: CsvDocument
   readonly header: CsvRow
   /** Canvas's row with the maximum of each assignment. */

@@ -1,7 +1,13 @@
 /** Finds the gradebook rows of a submission from its uploader, and checks that the file does not name somebody else. */
 import { isSameName, isSimilarName } from '../../lab/grading/student-name.ts'
 import { studentLabel, type SubmissionGrade } from '../../lab/grading/submission.ts'
-import { namesUploader, uploaderLabel, type Account, type Uploader } from '../../lab/grading/uploader.ts'
+import {
+  namesUploader,
+  unreadableName,
+  uploaderLabel,
+  type Account,
+  type Uploader,
+} from '../../lab/grading/uploader.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { Gradebook, GradebookStudent } from './gradebook.ts'
 import { fullName, hasId, hasName, linesOf, matchStudent } from './student-match.ts'
@@ -22,6 +28,9 @@ interface UploadRows {
 }
 
 export function matchRows(grade: SubmissionGrade, gradebook: Gradebook): RowMatch {
+  // Points depend on the student's own name, from which problems are drawn.
+  const unreadable = unreadableName(grade)
+  if (unreadable !== null) return { students: [], problem: unreadable }
   const { uploader } = grade
   const rows = uploader === undefined ? null : uploadRows(grade, uploader, gradebook)
   if (uploader === undefined || rows === null) {

@@ -16,7 +16,8 @@ export function readLabResource(
   const path = joinPath(folder, file)
   if (!pathExists(path)) throw new UserError(problemAt(fieldPath, textFor('labFile.missingFile', { path })))
   try {
-    return readTextFile(path, bytesMax)
+    // A lab's former hashes cover the text of its history files as it is.
+    return readTextFile(path, bytesMax, { keepsMark: true })
   } catch (error) {
     throw new UserError(problemAt(fieldPath, problemAt(file, reasonOf(error))))
   }

@@ -15,14 +15,13 @@ export { fillGradebook } from '../../../core/report/gradebook/fill-gradebook.ts'
 export { rosterOf } from '../../../core/report/gradebook/student-match.ts'
 
 /** Reads a gradebook export. Errors begin with its path. */
-export function readGradebookFile(path: string): Gradebook {
+export function readGradebookFile(path: string, encoding?: string): Gradebook {
   return readPlatformFile(path, () =>
     withDiskErrors(path, () => {
       checkSize(fileSize(path), fileBytesMax.gradebook)
-      const { text, wasGbk } = decodeGradebook(readBytes(path))
-      const gradebook = readGradebook(text)
+      const gradebook = readGradebook(decodeGradebook(readBytes(path), encoding))
       if ('problem' in gradebook) throw new UserError(gradebook.problem)
-      return { ...gradebook, wasGbk }
+      return gradebook
     }),
   )
 }

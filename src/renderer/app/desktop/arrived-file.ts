@@ -1,7 +1,8 @@
+import { toByteArray } from 'base64-js'
 import { uploadChunkBytes } from '../../../contract/history.ts'
 import type { ArrivedFile } from '../../../contract/window-channels.ts'
 import { apiClient } from '../../api/api-client.ts'
-import { bytesOfBase64, type ChosenFile, type FilePart } from '../../kit/files/file-dialog.ts'
+import type { ChosenFile, FilePart } from '../../kit/files/file-dialog.ts'
 
 /** Makes a file of the main process readable like a dropped one. Only the parts that are asked for are read. */
 export function readableFile({ path, name, size }: Extract<ArrivedFile, { path: string }>): ChosenFile {
@@ -14,7 +15,7 @@ export function readableFile({ path, name, size }: Extract<ArrivedFile, { path: 
         for (let done = 0; done < partSize; done += uploadChunkBytes) {
           const length = Math.min(uploadChunkBytes, partSize - done)
           bytes.set(
-            bytesOfBase64(await apiClient().request('window.readFile', path, start + done, length)),
+            toByteArray(await apiClient().request('window.readFile', path, start + done, length)),
             done,
           )
         }

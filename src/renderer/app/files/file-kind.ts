@@ -1,7 +1,7 @@
 import { isCampaignFile } from '../../../contract/campaign.ts'
 import { applicationIds, progressBackupKind } from '../../../contract/file-marks.ts'
 import { isArchive, submissionExtension, submissionKind } from '../../../contract/submission-file.ts'
-import { fileBytesMax, previewText } from '../../../contract/text-file.ts'
+import { fileBytesMax, lossyText } from '../../../contract/text-file.ts'
 import type { ChosenFile } from '../../kit/files/file-dialog.ts'
 import { isSourceName } from '../../kit/files/file-name.ts'
 import { jsonOutline } from '../../kit/files/json-outline.ts'
@@ -29,7 +29,7 @@ export async function kindOf(file: ChosenFile): Promise<FileKind | null> {
   const bytes = new Uint8Array(await file.slice(0, fileBytesMax.experiment).arrayBuffer())
   const isGzipped = bytes[0] === 0x1f && bytes[1] === 0x8b
   if (isGzipped) return 'history'
-  const text = previewText(bytes)
+  const text = lossyText(bytes)
   return text.startsWith('SQLite format 3\0') ? databaseKind(bytes) : textKind(text)
 }
 

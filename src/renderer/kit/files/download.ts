@@ -1,6 +1,6 @@
 /** The ways in which a file leaves a browser. */
+import { toByteArray } from 'base64-js'
 import type { Download, FileContent } from '../../../contract/api.ts'
-import { bytesOfBase64 } from './file-dialog.ts'
 
 export function download(file: FileContent | Download): void {
   const anchor = document.createElement('a')
@@ -29,7 +29,7 @@ export function printReport(report: FileContent): void {
 
 function temporaryAddress({ content, encoding, mediaType: type }: FileContent): string {
   const url = URL.createObjectURL(
-    new Blob([encoding === 'utf8' ? content : bytesOfBase64(content)], { type }),
+    new Blob([encoding === 'utf8' ? content : (toByteArray(content) as Uint8Array<ArrayBuffer>)], { type }),
   )
   // The download holds its own reference once it has begun.
   setTimeout(() => URL.revokeObjectURL(url), 10_000)

@@ -1,3 +1,4 @@
+import { fromByteArray } from 'base64-js'
 import type { FileContent } from '../../../contract/api.ts'
 import { checkSize, decodeText, fileBytesMax } from '../../../contract/text-file.ts'
 
@@ -43,20 +44,6 @@ export async function readTextFile(file: ChosenFile, bytesMax: number): Promise<
 /** Reads a file as base64 for the host to decode. Throws if the file is too large for a request. */
 export async function readFileContent(file: ChosenFile): Promise<FileContent> {
   checkSize(file.size, fileBytesMax.inApp)
-  const content = base64Of(new Uint8Array(await file.arrayBuffer()))
+  const content = fromByteArray(new Uint8Array(await file.arrayBuffer()))
   return { name: file.name, mediaType: '', encoding: 'base64', content }
-}
-
-export function base64Of(bytes: Uint8Array): string {
-  let text = ''
-  const chunk = 0x8000
-  for (let i = 0; i < bytes.length; i += chunk) text += String.fromCharCode(...bytes.subarray(i, i + chunk))
-  return btoa(text)
-}
-
-export function bytesOfBase64(base64: string): Uint8Array<ArrayBuffer> {
-  const text = atob(base64)
-  const bytes = new Uint8Array(text.length)
-  for (let i = 0; i < text.length; i++) bytes[i] = text.charCodeAt(i)
-  return bytes
 }

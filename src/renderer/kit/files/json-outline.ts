@@ -4,8 +4,7 @@ import { visit } from 'jsonc-parser'
  * The top-level keys of a JSON object, with their values where those are literals. It reads past syntax errors, so that
  * a damaged file still reaches the reader that can explain them. Empty for any other text, also for JSON lines.
  */
-export function jsonOutline(source: string): ReadonlyMap<string, unknown> {
-  const text = source.replace(/^\uFEFF/, '')
+export function jsonOutline(text: string): ReadonlyMap<string, unknown> {
   const members = new Map<string, unknown>()
   let key: string | null = null
   let end = text.length

@@ -1,7 +1,7 @@
 /** Turns a report's drawings into bitmaps, as they look on paper. */
+import { toByteArray } from 'base64-js'
 import { pageWidth } from '../../../core/report/style.ts'
 import { svgToPng } from '../drawing/element-image.ts'
-import { bytesOfBase64 } from '../files/file-dialog.ts'
 
 /** The size is in CSS pixels. */
 export interface DrawingPicture {
@@ -65,7 +65,7 @@ async function pictureOf(body: HTMLElement): Promise<DrawingPicture> {
     .map((part) => part.getAttribute('aria-label') ?? part.getAttribute('alt'))
     .join(' ')
   return {
-    png: bytesOfBase64(await svgToPng(svg, density * width, density * height)),
+    png: toByteArray(await svgToPng(svg, density * width, density * height)),
     width,
     height,
     description,

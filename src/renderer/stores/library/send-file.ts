@@ -1,6 +1,7 @@
+import { fromByteArray } from 'base64-js'
 import { uploadChunkBytes, type HistoryProgress, type HistorySource } from '../../../contract/history.ts'
 import { apiClient } from '../../api/api-client.ts'
-import { base64Of, type ChosenFile } from '../../kit/files/file-dialog.ts'
+import type { ChosenFile } from '../../kit/files/file-dialog.ts'
 
 /** Uploads the files of a history to the host; stops early when `isCurrent` returns false. */
 export async function sendFiles(
@@ -38,7 +39,7 @@ export async function sendParts(
   for (let offset = 0; offset < file.size && isCurrent(); offset += uploadChunkBytes) {
     onProgress(offset)
     const part = await file.slice(offset, offset + uploadChunkBytes).arrayBuffer()
-    await apiClient().request(`${routePrefix}.send`, id, base64Of(new Uint8Array(part)))
+    await apiClient().request(`${routePrefix}.send`, id, fromByteArray(new Uint8Array(part)))
   }
   return id
 }

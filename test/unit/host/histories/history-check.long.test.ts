@@ -65,11 +65,12 @@ test.each([
   [
     'binary junk',
     Buffer.from([0x7b, 0x0a, 0x20, 0xff, 0xfe, 0]),
-    'given: line 2, column 2: found invalid bytes',
+    'given: line 2, column 2: the text is not valid UTF-8',
   ],
   ['a truncated line', staleReadHistory.slice(0, -10), 'given: line 4, column 1: found an incomplete record'],
   ['a truncated archive', gzipSync(staleReadHistory).subarray(0, 60), 'an incomplete record'],
-  ['a truncated UTF-16 character', Buffer.from('\ufeff{}', 'utf16le').subarray(0, 5), 'begins as UTF-16'],
+  ['a truncated UTF-16 character', Buffer.from('\ufeff{}', 'utf16le').subarray(0, 5), 'not valid UTF-16LE'],
+  ['UTF-16 without its mark', Buffer.from(staleReadHistory, 'utf16le'), 'UTF-16 without a byte order mark'],
   [
     'a damaged archive',
     Buffer.concat([gzipSync(staleReadHistory).subarray(0, 20), Buffer.alloc(60, 7)]),

@@ -14,6 +14,7 @@ import { rosterOf } from '../../../../core/report/gradebook/student-match.ts'
 import { currentLanguage, localize, t } from '../../../kit/text/text.ts'
 import { chooseFile } from '../../../kit/files/file-dialog.ts'
 import { useClassResults } from './class-results.ts'
+import EncodingField from './EncodingField.vue'
 import Icon from '../../../kit/Icon.vue'
 import { useSaveFile } from '../../../stores/ui/use-save-file.ts'
 
@@ -24,6 +25,7 @@ const saveFile = useSaveFile()
 const column = ref('')
 const outOf = ref('')
 const lab = ref('')
+const encoding = ref('UTF-8')
 const isOutOfValid = computed(() => outOf.value.trim() === '' || (readNumber(outOf.value) ?? 0) > 0)
 
 const messages = shallowRef<Omit<FilledGradebook, 'text'> | null>(null)
@@ -42,11 +44,10 @@ async function fill(): Promise<void> {
   if (file === null) return
   try {
     checkSize(file.size, fileBytesMax.gradebook)
-    const { text, wasGbk } = decodeGradebook(new Uint8Array(await file.arrayBuffer()))
-    const gradebook = readGradebook(text)
+    const gradebook = readGradebook(decodeGradebook(new Uint8Array(await file.arrayBuffer()), encoding.value))
     if ('problem' in gradebook) throw new UserError(gradebook.problem)
     const grades = results.gradesFor(rosterOf(gradebook))
-    const filled = fillGradebook({ ...gradebook, wasGbk }, grades, results.revisions, currentLanguage.value, {
+    const filled = fillGradebook(gradebook, grades, results.revisions, currentLanguage.value, {
       column: column.value.trim() || undefined,
       outOf: readNumber(outOf.value) ?? undefined,
       lab: lab.value || undefined,
@@ -98,6 +99,7 @@ async function fill(): Promise<void> {
           :aria-invalid="!isOutOfValid"
         />
       </label>
+      <EncodingField v-model="encoding" :label="t('grading.encoding')" />
       <label v-if="results.labs.length > 1" class="soft">
         {{ t('labs.lab') }}
         <select v-model="lab">

@@ -13,6 +13,7 @@ import { useClassResults } from './class-results.ts'
 import ClassExports from './ClassExports.vue'
 import ClassQuestions from './ClassQuestions.vue'
 import ClassRow from './ClassRow.vue'
+import EncodingField from './EncodingField.vue'
 import Icon from '../../../kit/Icon.vue'
 
 /** The submissions of a class, one row each. Files that could not be graded are listed with the reason. */
@@ -33,6 +34,7 @@ const seeds = computed((): { range?: SeedRange; problem: CatalogueText | null } 
   }
 })
 const isRegrade = ref(false)
+const zipEncoding = ref('UTF-8')
 const seedsError = computed(() => seeds.value.problem)
 
 async function grade(choice: Promise<readonly File[]>): Promise<void> {
@@ -45,7 +47,9 @@ watch(
     if (!canGrade) return
     const files = results.waiting
     results.waiting = []
-    results.grade(files, { seeds: seeds.value.range, isRegrade: isRegrade.value }).catch(notices.showError)
+    results
+      .grade(files, { seeds: seeds.value.range, isRegrade: isRegrade.value, zipEncoding: zipEncoding.value })
+      .catch(notices.showError)
   },
   { immediate: true },
 )
@@ -90,6 +94,7 @@ onBeforeUnmount(stop)
               :aria-invalid="seedsError !== null"
             />
           </label>
+          <EncodingField v-model="zipEncoding" :label="t('grading.zipEncoding')" />
           <label class="soft"><input v-model="isRegrade" type="checkbox" /> {{ t('program.regrade') }}</label>
           <span v-if="seedsError" class="refused" role="alert">{{ localize(seedsError) }}</span>
         </template>

@@ -1,4 +1,5 @@
 /** The graded submissions of a class, with the points that the teacher has given for free text. */
+import { fromByteArray } from 'base64-js'
 import { defineStore } from 'pinia'
 import { computed, shallowRef } from 'vue'
 import type { FileContent } from '../../../../contract/api.ts'
@@ -14,7 +15,7 @@ import type { RejectedSubmission, SubmissionGrade } from '../../../../core/lab/g
 import { withEntry, withTeacherPoints, type FreeTextId } from '../../../../core/lab/grading/teacher-points.ts'
 import { textFor, verbatim } from '../../../../core/text/catalogue-text.ts'
 import { apiClient as host } from '../../../api/api-client.ts'
-import { base64Of, type ChosenFile } from '../../../kit/files/file-dialog.ts'
+import type { ChosenFile } from '../../../kit/files/file-dialog.ts'
 import { sendParts } from '../../../stores/library/send-file.ts'
 import { useSettings } from '../../../stores/ui/settings.ts'
 import { findSubmissions } from './chosen-submissions.ts'
@@ -22,6 +23,7 @@ import { findSubmissions } from './chosen-submissions.ts'
 interface GradingChoices {
   readonly seeds?: SeedRange | undefined
   readonly isRegrade?: boolean
+  readonly zipEncoding?: string
 }
 
 /** A browser has six connections to the server, and Stop needs one of them. */
@@ -61,7 +63,7 @@ export const useClassResults = defineStore('class-results', () => {
     progress.value = { done: 0, all: chosen.length, part: 0 }
     try {
       stored.value = await host().request('labs.teacherPoints')
-      const found = await findSubmissions(chosen)
+      const found = await findSubmissions(chosen, choices.zipEncoding)
       skipped.value = found.skipped
       const results = await gradeFiles(found.files, choices)
       graded.value = results.filter((result) => 'steps' in result)
@@ -138,7 +140,7 @@ export const useClassResults = defineStore('class-results', () => {
     use: (file: FileContent | { readonly upload: string }) => Promise<T>,
   ): Promise<T> {
     if (bytes.length <= fileBytesMax.inApp)
-      return use({ name, mediaType: 'application/json', encoding: 'base64', content: base64Of(bytes) })
+      return use({ name, mediaType: 'application/json', encoding: 'base64', content: fromByteArray(bytes) })
     const result = lastUpload.then(async () => {
       const upload = await sendParts(
         'runs',

@@ -77,7 +77,7 @@ async function load(): Promise<void> {
   const file = await chooseFile('.ts,.js,.mts,.mjs,.txt')
   if (file === null) return
   try {
-    replace((await readTextFile(file, fileBytesMax.protocol)).replace(/^\uFEFF/, ''))
+    replace(await readTextFile(file, fileBytesMax.protocol))
   } catch (problem) {
     notices.showError(problem)
   }
