@@ -30,12 +30,6 @@ export const freeTextLengthMax = 10_000
 
 export type Localised = { readonly [language in Language]: string }
 
-/**
- * A lab's id, with the newest lab format that the caller reads. The format selects the revision of a built-in lab that
- * has no work yet.
- */
-export type LabReference = string | { readonly id: string; readonly format: number }
-
 /** A guided lab's entry in the catalogue. */
 export interface LabInfo {
   readonly id: string

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { studentSetting } from '../../src/contract/api.ts'
 import { isPrediction } from '../../src/core/lab/grading/answers.ts'
 import { coveredLabs } from '../../src/core/lab/course.ts'
-import { labFormat, type ExperimentStep, type Lab } from '../../src/core/lab/lab.ts'
+import type { ExperimentStep, Lab } from '../../src/core/lab/lab.ts'
 import { momentUs } from '../../src/core/lab/display/step-display.ts'
 import { isOwnClient } from '../../src/core/model/identity.ts'
 import { narrate } from '../../src/core/narrative/narration.ts'
@@ -31,10 +31,9 @@ const sample = ['whose-value/live', 'happens-before/chain', 'acknowledged/your-c
 /** Simulates the solution, also of a live step, as the web edition does. Returns its trace. */
 async function solve(app: App, lab: Lab, step: ExperimentStep): Promise<ReturnType<typeof simulateAttempt>> {
   const { request } = app.host
-  const reference = { id: lab.id, format: labFormat }
   await request('settings.set', { layout: { [studentSetting]: student } })
   for (const earlier of lab.steps.slice(0, lab.steps.indexOf(step)).filter(isPrediction))
-    await request('labs.answer', reference, earlier.id, 'correct' in earlier ? earlier.correct : 50)
+    await request('labs.answer', lab.id, earlier.id, 'correct' in earlier ? earlier.correct : 50)
   const solutions = solutionsOf(readFileSync(`resources/labs/${lab.id}/lab.json`, 'utf8'), lab)
   const solved = async ({ id, experiment: { seed } }: ExperimentStep) => {
     const solution = solutions.get(id)!.solution!
@@ -43,7 +42,7 @@ async function solve(app: App, lab: Lab, step: ExperimentStep): Promise<ReturnTy
   }
   if (step.against !== null) {
     const { experiment } = await solved(stepOf(lab, step.against, ['experiment']))
-    await request('labs.check', reference, step.against, await request('runs.simulate', experiment, null))
+    await request('labs.check', lab.id, step.against, await request('runs.simulate', experiment, null))
   }
   const run = await solved(step)
   await app.goto(`#lab=${lab.id}`)
@@ -66,12 +65,7 @@ for (const lab of labs)
       async ({ app }) => {
         const user = new User(app)
         const { experiment, events } = await solve(app, lab, step)
-        const { evidence } = await app.host.request(
-          'labs.goals',
-          { id: lab.id, format: labFormat },
-          step.id,
-          null,
-        )
+        const { evidence } = await app.host.request('labs.goals', lab.id, step.id, null)
         const atUs = momentUs(shows.moment, evidence, experiment.durationSeconds)!
         await expect(user.tab(shows.view)).toHaveAttribute('aria-checked', 'true')
         await app.until(() => expect(Math.abs(user.seconds() - atUs / 1e6)).toBeLessThan(0.0011))

@@ -1,7 +1,6 @@
 import { globSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe } from 'vitest'
-import { labFormat } from '../../src/core/lab/lab.ts'
 import { t } from '../e2e/screen-text.ts'
 import { isSoak } from '../soak.ts'
 import { crashStep, labText, text } from '../unit/lab/small-lab.ts'
@@ -107,7 +106,7 @@ test('A second try counts without Finish, and the explanation opens during it', 
 
 test('A run that cannot count ticks no goal, and says why before it ends', async ({ app }) => {
   const user = await open(app, { free: [] })
-  const { steps } = await app.host.request('labs.open', { id: 'small', format: labFormat })
+  const { steps } = await app.host.request('labs.open', 'small')
   const { experiment } = steps.find((step) => step.kind === 'experiment')!
   await app.host.request('session.start', { ...experiment, seed: experiment.seed + 1 })
   await expect(app.getByTestId('goals').locator('[data-state=failed]')).toContainText('seed')
@@ -228,7 +227,7 @@ test('A written answer is saved, gets no tick, and stays erased', async ({ app }
 })
 
 describe('A step that asks for a cut and its heal', () => {
-  const lab = { id: 'small', format: labFormat }
+  const lab = 'small'
   const step = {
     ...crashStep,
     experiment: { ...crashStep.experiment, protocol: 'raft', durationSeconds: 1800, faults: [] },

@@ -4,7 +4,6 @@ import { zipSync } from 'fflate'
 import { selectedIn } from '../../src/core/lab/grading/answers.ts'
 import { coveredLabs } from '../../src/core/lab/course.ts'
 import { isDrawn } from '../../src/core/lab/display/illustration.ts'
-import { labFormat } from '../../src/core/lab/lab.ts'
 import { forStudent } from '../../src/host/labs/for-student.ts'
 import { readShippedLab } from '../../src/host/labs/labs.ts'
 import { problemOf } from '../../src/host/plays/lab-positions.ts'
@@ -219,7 +218,7 @@ test.runIf(isSoak)(
     await expect(app.getByRole('main')).not.toContainText('fsync')
     await app.locator('[data-step=experiment]').click()
     // A click on Finish would race with the power cut at 4 s.
-    const { steps } = await app.host.request('labs.open', 'find-the-planted-bug', labFormat)
+    const { steps } = await app.host.request('labs.open', 'find-the-planted-bug')
     const { experiment } = steps.find((step) => step.kind === 'experiment')!
     await app.host.request('session.start', { ...experiment, durationSeconds: 3 })
     await user.runToEnd()
@@ -265,7 +264,22 @@ test('A lab that was begun in release 0.4.0 can be finished, shows its key point
   app,
 }) => {
   const user = new User(app)
-  await app.host.request('labs.answer', { id: 'one-machine-more', format: 3 }, 'remainder-guess', 50)
+  const work = {
+    passed: ['remainder-guess'],
+    answers: { 'remainder-guess': { first: 50, last: 50 } },
+    runs: {},
+  }
+  const progress = {
+    labs: { 'one-machine-more': work },
+    revisions: { 'one-machine-more': '731da70a82126fe1' },
+  }
+  const backup = JSON.stringify({ kind: 'faultline-progress', format: 1, student: '', progress })
+  await app.host.request('labs.importProgress', {
+    name: 'a.json',
+    mediaType: '',
+    encoding: 'utf8',
+    content: backup,
+  })
   await user.open('app.labs')
   await app.locator('[data-lab=one-machine-more]').click()
   await enterStudentName(user)

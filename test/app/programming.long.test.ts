@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs'
-import { labFormat } from '../../src/core/lab/lab.ts'
 import { t } from '../e2e/screen-text.ts'
 import { test, type App } from './harness/app.ts'
 import { expect } from './harness/expect.ts'
@@ -40,7 +39,7 @@ test('A test that passes closes the board, so that the way to the next step is i
 }) => {
   const user = new User(app)
   const solution = readFileSync('resources/labs/write-raft/solution.ts', 'utf8')
-  await host.request('labs.saveCode', { id: 'write-raft', format: labFormat }, 'replicate', solution)
+  await host.request('labs.saveCode', 'write-raft', 'replicate', solution)
   await app.goto('#lab=write-raft')
   await app.locator('[data-step=prediction]').click()
   await app.locator('[data-option=partition]').click()

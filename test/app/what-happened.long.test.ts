@@ -1,18 +1,17 @@
 import { once } from 'node:events'
 import { forStudent } from '../../src/host/labs/for-student.ts'
 import { isIncidentStep, type WayOutcome } from '../../src/core/lab/incident/incident.ts'
-import { labFormat } from '../../src/core/lab/lab.ts'
 import { t } from '../e2e/screen-text.ts'
 import { isSoak } from '../soak.ts'
 import { test, type App } from './harness/app.ts'
 import { expect } from './harness/expect.ts'
 import { User } from './user.ts'
 
-const lab = { id: 'full-disk', format: labFormat }
+const lab = 'full-disk'
 
 async function openQuestion(app: App): Promise<User> {
   const user = new User(app)
-  await app.goto(`#lab=${lab.id}`)
+  await app.goto(`#lab=${lab}`)
   await app.locator('[data-step=question]').click()
   await user.field('labs.yourName').fill('Ada')
   await user.button('labs.begin').click()
@@ -37,7 +36,7 @@ test.runIf(isSoak)(
   'What happened reveals what has been earned, opens a live attempt, and goes into the submission',
   async ({ app, host }) => {
     const user = await openQuestion(app)
-    const [current] = await host.request('labs.revisions', lab.id)
+    const [current] = await host.request('labs.revisions', lab)
     const { incident, id } = forStudent(current!, 'Ada').steps.find(isIncidentStep)!
     const picture = app.getByTestId('what-happened')
 

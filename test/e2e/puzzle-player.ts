@@ -4,7 +4,7 @@ import { studentSetting } from '../../src/contract/api.ts'
 import { studentPuzzle } from '../../src/core/board/student-puzzle.ts'
 import { isPrediction } from '../../src/core/lab/grading/answers.ts'
 import { forStudent } from '../../src/host/labs/for-student.ts'
-import { labFormat, type Lab } from '../../src/core/lab/lab.ts'
+import type { Lab } from '../../src/core/lab/lab.ts'
 import type { PuzzleStep } from '../../src/core/lab/board/puzzle.ts'
 import { languages } from '../../src/core/text/language.ts'
 import { readLabs } from '../../src/host/labs/labs.ts'
@@ -33,7 +33,6 @@ export function builtInPuzzles(): LabPuzzle[] {
 export async function openPuzzle(page: Page, { lab, index }: LabPuzzle): Promise<void> {
   const { layout } = await request(page, 'settings.get')
   await request(page, 'settings.set', { layout: { ...layout, [studentSetting]: student } })
-  await request(page, 'labs.open', lab.id, labFormat)
   for (const step of lab.steps.slice(0, index).filter(isPrediction))
     await request(page, 'labs.answer', lab.id, step.id, 'options' in step ? step.options[0]!.id : 1)
   await page.evaluate((hash) => history.replaceState(null, '', hash), `#lab=${lab.id}`)

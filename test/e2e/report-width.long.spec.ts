@@ -1,6 +1,5 @@
 /** No text of the user's makes a report wider than its page. */
 import type { Page } from '@playwright/test'
-import { labFormat } from '../../src/core/lab/lab.ts'
 import { siteNameLengthMax } from '../../src/core/model/settings/sites.ts'
 import { request } from './app-request.ts'
 import { expect, test } from './app.fixture.ts'
@@ -73,7 +72,7 @@ test('The reports of a run, a violation, a comparison and a lab fit their page, 
   const run = await recorded(app, {})
   const violation = await recorded(app, { mutant: 'keeps-log-in-memory' })
   expect((await request(app, 'runs.open', violation)).summary.answer).toBe('illegal')
-  const lab = { id: 'whose-value', format: labFormat }
+  const lab = 'whose-value'
   await request(app, 'labs.answer', lab, 'conclusion', word('answer'))
   const reports = {
     run: await request(app, 'reports.draft', { run }, 'en'),

@@ -41,7 +41,7 @@ test('the app starts on a full disk, and the user reads, exports, deletes and th
   })
   expect(await ask('runs.file', runs[0].id)).toHaveProperty('content')
   expect(await ask('campaigns.get')).toMatchObject({ result: { runs: 4 } })
-  expect(await ask('labs.open', { id: 'own-heal', format: 8 })).toMatchObject({ id: 'own-heal' })
+  expect(await ask('labs.open', 'own-heal')).toMatchObject({ id: 'own-heal' })
 
   const [killed, ...others] = await ask<UnreadableRun[]>('runs.unreadable')
   expect([formatText(killed.problem, 'en'), others]).toEqual([

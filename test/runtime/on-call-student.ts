@@ -5,7 +5,6 @@ import type { AttemptView, LabProgress } from '../../src/contract/lab.ts'
 import type { SessionFrame } from '../../src/contract/session.ts'
 import { forStudent } from '../../src/host/labs/for-student.ts'
 import { isIncidentStep, type IncidentStep, type IncidentWay } from '../../src/core/lab/incident/incident.ts'
-import { labFormat } from '../../src/core/lab/lab.ts'
 import type { OperatorAction } from '../../src/core/model/operator-action.ts'
 import type { Host } from '../../src/host/host.ts'
 import { findLab, readLabs } from '../../src/host/labs/labs.ts'
@@ -28,7 +27,7 @@ export async function startHost(dataFolder = scratchFolder(), create = loadHost(
 }
 
 export class OnCallStudent {
-  readonly lab: { readonly id: string; readonly format: number }
+  readonly lab: string
   /** With everything that the page does not get. */
   readonly step: IncidentStep
   readonly #host: Pick<Host, 'request'>
@@ -36,7 +35,7 @@ export class OnCallStudent {
 
   constructor(host: Pick<Host, 'request'>, id: string) {
     this.#host = host
-    this.lab = { id, format: labFormat }
+    this.lab = id
     this.step = forStudent(findLab(labs, id), '').steps.find(isIncidentStep)!
   }
 
@@ -103,6 +102,6 @@ export class OnCallStudent {
   }
 
   async progress(): Promise<LabProgress> {
-    return (await this.ask('labs.list')).find(({ id }) => id === this.lab.id)!.progress
+    return (await this.ask('labs.list')).find(({ id }) => id === this.lab)!.progress
   }
 }

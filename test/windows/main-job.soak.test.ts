@@ -4,7 +4,6 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { ensureWindowsNode } from '../../build/bootstrap/wine.mjs'
 import type { FileContent } from '../../src/contract/api.ts'
-import { labFormat } from '../../src/core/lab/lab.ts'
 import { callApi } from '../bench/lab-process.ts'
 import type { ServerProcess } from '../integration/server-process.ts'
 import { LiveStepPlayer } from '../runtime/server/live-step-player.ts'
@@ -81,7 +80,7 @@ describe.runIf(node.path !== undefined)(`On Windows, for the user ${userName},`,
     expect(await player.finishAndCheck()).toMatchObject({ passed: true })
     expect(await player.report()).toContain(userName)
 
-    const lab = { id: 'leader-dies', format: labFormat }
+    const lab = 'leader-dies'
     const { name, content } = await server.ask<FileContent>('labs.submit', lab, userName)
     mkdirSync(join(user.home, '提交 1'))
     writeFileSync(join(user.home, '提交 1', name), content)

@@ -1,10 +1,11 @@
 import type { Command } from 'commander'
 import type { Settings } from '../../contract/api.ts'
+import type { Lab } from '../../core/lab/lab.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
 import { formatText } from '../../core/text/format.ts'
 import { languageOption, type CommandContext } from '../command-context.ts'
 import { exitCodes } from '../exit-code.ts'
-import { loadLabRevisions, loadLabs } from './load-labs.ts'
+import { loadLabs } from './load-labs.ts'
 import { addLabsGradeCommand } from './labs-grade-command.ts'
 import { checkFile } from './labs-check-file-command.ts'
 import { printJson, type Terminal } from '../output/terminal.ts'
@@ -34,7 +35,7 @@ export function addLabsCommand(context: CommandContext): void {
 }
 
 function listLabs({ json, language }: ListFlags, terminal: Terminal): number {
-  if (json === true) printJson(terminal, labSummaries(loadLabRevisions(terminal, language)))
+  if (json === true) printJson(terminal, loadLabs(terminal, language).map(labSummary))
   else
     for (const { id, title, summary, minutes, steps } of loadLabs(terminal, language)) {
       const experiments = steps.filter((step) => step.kind === 'experiment').map((step) => step.id)
@@ -45,20 +46,7 @@ function listLabs({ json, language }: ListFlags, terminal: Terminal): number {
   return exitCodes.ok
 }
 
-/** A lab's steps are followed by those that only its released revisions have, since work for them is still graded. */
-function labSummaries(revisions: ReturnType<typeof loadLabRevisions>): object[] {
-  return revisions
-    .filter(({ earlier }) => earlier === undefined)
-    .map(({ id, title, belief, summary, minutes, languages, needs, steps: current }) => {
-      const released = revisions.filter((lab) => lab.id === id && typeof lab.earlier?.release === 'string')
-      const all = [...current, ...released.flatMap(({ steps }) => steps)]
-      const steps = all
-        .filter((step) => all.find((other) => other.id === step.id) === step)
-        .map((step) => ({
-          id: step.id,
-          kind: step.kind,
-          ...(!current.includes(step) && { isRetired: true }),
-        }))
-      return { id, title, belief, summary, minutes, languages, needs, steps }
-    })
+function labSummary({ id, title, belief, summary, minutes, languages, needs, steps }: Lab): object {
+  const outline = steps.map((step) => ({ id: step.id, kind: step.kind }))
+  return { id, title, belief, summary, minutes, languages, needs, steps: outline }
 }

@@ -44,13 +44,6 @@ export function hasSameGrading(first: Lab, second: Lab): boolean {
   return criteria(first) === criteria(second)
 }
 
-/** Whether two revisions accept the same work for a step. */
-export function hasSameCriteria(first: Lab, second: Lab, stepId: string): boolean {
-  const criteria = ({ steps }: Lab): string =>
-    canonicalJson(steps.filter(({ id }) => id === stepId).flatMap(criteriaOf) as Json)
-  return criteria(first) === criteria(second)
-}
-
 /** Whether two revisions with the same grading also give each step the same points. */
 export function hasSamePoints(first: Lab, second: Lab): boolean {
   const points = ({ steps }: Lab): string => steps.filter(isScored).map(pointsOf).join()

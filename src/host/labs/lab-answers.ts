@@ -1,5 +1,4 @@
 /** Checks that an answer has the shape that its step takes. */
-import type { LabReference } from '../../contract/lab.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { selectedIn, type LabAnswer, type QuestionStep } from '../../core/lab/grading/answers.ts'
 import type { Lab } from '../../core/lab/lab.ts'
@@ -16,19 +15,14 @@ const questionKinds = [
   'free-text',
 ] as const
 
-/** The step, in the newest revision of its lab that takes the answer. Refuses an answer that none takes. */
+/** The step, with its lab. Refuses an answer of another shape. */
 export function answeredStep(
   registry: LabRegistry,
-  reference: LabReference,
+  id: string,
   stepId: string,
   answer: LabAnswer,
 ): { lab: Lab; step: QuestionStep } {
-  const found = registry.step(
-    reference,
-    stepId,
-    questionKinds,
-    (step) => answerProblem(step, answer) === null,
-  )
+  const found = registry.step(id, stepId, questionKinds)
   const problem = answerProblem(found.step, answer)
   if (problem !== null) throw new UserError(problem)
   return found

@@ -1,10 +1,9 @@
 import { studentSetting, type Settings } from '../../contract/api.ts'
-import type { LabReference } from '../../contract/lab.ts'
 import type { Preset } from '../../contract/preset.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { forStudent } from './for-student.ts'
-import { labFormat, type Lab, type LabStep } from '../../core/lab/lab.ts'
-import { findRevision, hasSameCriteria, hasSameGrading } from '../../core/lab/revision.ts'
+import type { Lab, LabStep } from '../../core/lab/lab.ts'
+import { findRevision, hasSameGrading } from '../../core/lab/revision.ts'
 import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { formatText } from '../../core/text/format.ts'
 import type { Language } from '../../core/text/language.ts'
@@ -12,7 +11,6 @@ import { archiveTeacherLab, earlierRevisions, isGradedAsCurrent } from './files/
 import {
   findLab,
   installLab,
-  isShipped,
   readShippedLab,
   readTeacherLabs,
   stepOf,
@@ -22,11 +20,6 @@ import {
 import { shippedOutlines, type LabOutline } from '../presets/shipped-labs.ts'
 import type { LabProgressStore, ReplacedWork } from './progress/lab-progress.ts'
 
-/** The format that a caller reads unless it names one. Up to release 0.3.0, none could. */
-export const defaultLabFormat = 2
-
-const labFormats = Array.from({ length: labFormat - defaultLabFormat + 1 }, (_, i) => defaultLabFormat + i)
-
 const warn = (sentence: string): void => console.warn(`faultline: skipped: ${sentence}`)
 
 /** The labs that are available while the app runs. A built-in lab is validated when it is first needed. */
@@ -35,11 +28,6 @@ export class LabRegistry {
   readonly #presets: Preset[]
   readonly #settings: () => Settings
   readonly #progress: LabProgressStore
-  /**
-   * For each lab, the format that a program was last given. Programs of release 0.4.0 name a format only when they open a
-   * lab, and then work on that revision by its id. The app neither sets nor reads this.
-   */
-  readonly #programFormats = new Map<string, number>()
   readonly #shippedOutlines: readonly LabOutline[]
   readonly #readShipped: typeof readShippedLab
   readonly #shipped = new Map<string, Lab>()
@@ -161,80 +149,19 @@ export class LabRegistry {
       : revisions.indexOf(replaced) < revisions.indexOf(inUse)
   }
 
-  /** The lab as `labs.open` returns it, which depends only on the request and on the student's stored work. */
-  open(reference: LabReference, format: number): Lab {
-    if (typeof reference !== 'string') return this.find(reference)
-    const lab = this.#inFormat(reference, format)
-    this.#programFormats.set(lab.id, format)
-    return lab
+  /** The lab for the current student, in the revision that they have begun, or else in the current one. */
+  find(id: string): Lab {
+    return forStudent(this.#inUse(findLab(this.#outlines, id).id), this.student)
   }
 
-  find(reference: LabReference): Lab {
-    if (typeof reference !== 'string') return this.#inFormat(reference.id, reference.format)
-    const { id } = findLab(this.#outlines, reference)
-    return this.#inFormat(id, this.#programFormats.get(id) ?? defaultLabFormat)
-  }
-
-  /** A step of one of these kinds, with its lab. Of several revisions that have it, one that `accepts` the call is preferred. */
+  /** A step of one of these kinds, with its lab. */
   step<K extends LabStep['kind']>(
-    reference: LabReference,
+    id: string,
     stepId: string,
     kinds: readonly K[],
-    accepts: (step: LabStep & { readonly kind: K }) => boolean = () => true,
   ): { lab: Lab; step: LabStep & { readonly kind: K } } {
-    const isNamed = (step: LabStep): step is LabStep & { readonly kind: K } =>
-      step.id === stepId && kinds.some((kind) => kind === step.kind)
-    const lab =
-      this.#revisionWith(reference, (step) => isNamed(step) && accepts(step)) ??
-      this.withStep(reference, isNamed)
+    const lab = this.find(id)
     return { lab, step: stepOf(lab, stepId, kinds) }
-  }
-
-  /** Like `find`, but a built-in lab may be in another revision, if only that has such a step. */
-  withStep(reference: LabReference, isWanted: (step: LabStep) => boolean): Lab {
-    return this.#revisionWith(reference, isWanted) ?? this.find(reference)
-  }
-
-  /**
-   * A format is a lab's syntax, and several released revisions share one. A call gets the newest revision that the caller
-   * can read, that has such a step, and that grades the work so far as it is graded now. A request that names no format
-   * may get any format.
-   */
-  #revisionWith(reference: LabReference, isWanted: (step: LabStep) => boolean): Lab | undefined {
-    const lab = this.find(reference)
-    if (lab.steps.some(isWanted)) return lab
-    if (!isShipped(lab.id)) return undefined
-    const { passed, answers, runs, programs, plays } = this.#progress.of(lab.id)
-    const hasWork = this.#progress.revisionOf(lab.id) !== null
-    const begun = hasWork ? [...passed, ...Object.keys({ ...answers, ...runs, ...programs, ...plays })] : []
-    const candidates = this.revisions
-      .filter(({ id, steps }) => id === lab.id && steps.some(isWanted))
-      .map((revision) => forStudent(revision, this.student))
-      .filter((revision) => begun.every((step) => hasSameCriteria(lab, revision, step)))
-    const readable = candidates.find(({ format }) => format <= lab.format)
-    const formats = typeof reference === 'string' ? labFormats : []
-    const found =
-      readable ?? formats.flatMap((format) => candidates.filter((one) => one.format === format))[0]
-    if (found === undefined) return undefined
-    if (found !== readable) this.#programFormats.set(lab.id, found.format)
-    this.#progress.allowCarryOver(lab, found)
-    return found
-  }
-
-  /**
-   * The lab for the current student. A built-in lab without work is in its newest revision of a format that the caller
-   * reads, so a program that predates a format gets the steps that it was written for. If the lab was never in
-   * such a format, its oldest format counts.
-   */
-  #inFormat(id: string, format: number): Lab {
-    const lab = this.#inUse(findLab(this.#outlines, id).id)
-    if (lab.format <= format || !isShipped(lab.id) || this.#progress.revisionOf(lab.id) !== null)
-      return forStudent(lab, this.student)
-    const revisions = this.revisions.filter((revision) => revision.id === lab.id)
-    const readable = revisions.find(
-      (revision) => revision.format <= Math.max(format, revisions.at(-1)!.format),
-    )
-    return forStudent(readable ?? lab, this.student)
   }
 
   get student(): string {

@@ -9,7 +9,6 @@ import { forStudent } from './for-student.ts'
 import { illustratedKinds } from '../../core/lab/display/illustration.ts'
 import { isIncidentStep } from '../../core/lab/incident/incident.ts'
 import type { ExperimentStep, HistoryStep, Lab } from '../../core/lab/lab.ts'
-import { withEventTimes } from '../../core/lab/checks/observation.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import { describeLabRun } from '../../core/report/lab-about.ts'
 import type { RunAbout } from '../../core/report/run-about.ts'
@@ -27,7 +26,7 @@ import { submissionFile } from './grading/submission.ts'
 import { recordCheckedRun } from './checked-run.ts'
 import { answerObservation } from './lab-observations.ts'
 import type { LabProgressStore } from './progress/lab-progress.ts'
-import { defaultLabFormat, type LabRegistry } from './lab-registry.ts'
+import type { LabRegistry } from './lab-registry.ts'
 import { labReportApi, type LabReportApi, type PdfPrinter } from './lab-report-api.ts'
 import { findLab, isShipped, stepOf } from './labs.ts'
 import { LiveSteps, type LabRuns } from './live-steps.ts'
@@ -115,14 +114,12 @@ function studentApi(
       registry.refresh()
       return registry.listed.map((lab) => progress.info(lab, isShipped(lab.id)))
     },
-    'labs.open': async (id, named = defaultLabFormat) => {
-      const format = typeof id === 'string' ? named : id.format
-      const lab = registry.open(id, format)
+    'labs.open': async (id) => {
+      const lab = registry.find(id)
       await liveSteps.settled(lab)
       const facts = await runFacts.of(lab, progress.of(lab.id).runs)
       const shown = withIncidentsHidden(progress.isBugRevealed(lab) ? withoutSecrets(lab) : lab, progress)
-      const filled = withFactsFilledIn(shown, facts)
-      return format < lab.format ? withEventTimes(filled) : filled
+      return withFactsFilledIn(shown, facts)
     },
     'labs.answer': async (id, stepId, answer) => {
       const { lab, step } = answeredStep(registry, id, stepId, answer)
@@ -198,7 +195,7 @@ function progressApi(
 ): Pick<LabsApi, 'labs.openStep' | 'labs.reset' | 'labs.exportProgress' | 'labs.importProgress'> {
   return {
     'labs.openStep': async (id, stepId) => {
-      const lab = registry.withStep(id, (step) => step.id === stepId)
+      const lab = registry.find(id)
       const kinds = lab.steps.map(({ kind }) => kind)
       progress.onOpened(lab, stepOf(lab, stepId, kinds).id)
     },

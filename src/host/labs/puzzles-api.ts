@@ -1,6 +1,5 @@
 /** The channels with which a student plays a puzzle. */
 import type { AppApi } from '../../contract/channels.ts'
-import type { LabReference } from '../../contract/lab.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { isWon } from '../../core/board/goal.ts'
 import { playMoves } from '../../core/board/play.ts'
@@ -35,7 +34,7 @@ export type PuzzlesApi = Pick<
 export function puzzlesApi(registry: LabRegistry, progress: LabProgressStore): PuzzlesApi {
   // Drawing a student's opening takes many replays.
   const puzzles = new Map<string, PuzzleStep>()
-  const open = (id: LabReference, stepId: string) => {
+  const open = (id: string, stepId: string) => {
     const { lab, step } = registry.step(id, stepId, ['puzzle'])
     const key = `${lab.hash} ${stepId} ${step.seed}`
     const puzzle = puzzles.get(key) ?? playablePuzzle(lab, step)

@@ -1,6 +1,5 @@
 /** The channels of saved plays. They store nothing: the page keeps the learner's place, and replays are only a cache. */
 import type { ApiSection, AppApi } from '../../contract/channels.ts'
-import type { LabReference } from '../../contract/lab.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { KeptReplays } from '../../core/board/kept-replays.ts'
 import { playExperiment, stepwiseView } from '../../core/board/play-view.ts'
@@ -66,8 +65,8 @@ async function revisionOf(
 export type LabPlaysApi = Pick<AppApi, 'labs.viewPlay' | 'labs.experimentOfPlay' | 'labs.problem'>
 
 /** A step with a position is played as the play that starts there. */
-export function labPlaysApi(stepOf: (lab: LabReference, step: string) => LabStep): LabPlaysApi {
-  const playOf = (lab: LabReference, id: string): SavedPlay => {
+export function labPlaysApi(stepOf: (lab: string, step: string) => LabStep): LabPlaysApi {
+  const playOf = (lab: string, id: string): SavedPlay => {
     const step = stepOf(lab, id)
     if (step.kind === 'play') return playOfStep(step)
     const { position } = illustrationOf(step)

@@ -2,14 +2,13 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse } from 'csv-parse/sync'
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { studentSetting, type FileContent } from '../../../src/contract/api.ts'
-import { labFormat, type Lab } from '../../../src/core/lab/lab.ts'
+import type { FileContent } from '../../../src/contract/api.ts'
 import { findRevision, firstRelease, secondRelease } from '../../../src/core/lab/revision.ts'
 import type { Submission, SubmissionGrade } from '../../../src/core/lab/grading/submission.ts'
 import { classCsv } from '../../../src/core/report/class-csv.ts'
 import { earlierRevisions } from '../../../src/host/labs/files/lab-revisions.ts'
 import { gradeSubmission } from '../../../src/host/labs/grading/submission-grading.ts'
-import { findLab, readLabs, stepOf } from '../../../src/host/labs/labs.ts'
+import { findLab, readLabs } from '../../../src/host/labs/labs.ts'
 import { faultline } from '../../bundle.ts'
 import { isSoak } from '../../soak.ts'
 import { scratchFolder } from '../../unit/host/scratch-folder.ts'
@@ -20,21 +19,6 @@ import { startServer } from '../server-process.ts'
 const fixture = (...names: string[]): string => readFileSync(join(releasedFixtures, ...names), 'utf8')
 const asFile = (content: string): FileContent => ({ name: 'file', mediaType: '', encoding: 'utf8', content })
 const earlierRemark = expect.arrayContaining([{ key: 'lab.hand-in.earlier-revision', values: {} }]) as unknown
-
-const hashesOf = (release: string) =>
-  (JSON.parse(fixture(release, 'revisions.json')) as { labs: Record<string, string> }).labs
-
-/** The last revisions of format 2, for the labs that have a later format now. One kept it until release 0.4.0, and four until 0.9.0. */
-const format2Hashes = (): Record<string, string> => ({
-  ...hashesOf('001e295a'),
-  'write-raft': hashesOf('79d9bcb0')['write-raft']!,
-  ...Object.fromEntries(
-    ['linearizability', 'write-skew', 'write-a-counter', 'write-abd'].map((id) => [
-      id,
-      hashesOf('ad745586')[id]!,
-    ]),
-  ),
-})
 
 test.runIf(isSoak)(
   'work of the first release passes for learner and teacher, until the learner starts over',
@@ -59,7 +43,7 @@ test.runIf(isSoak)(
     expect(grade.steps.find(({ step }) => step === 'block')).toMatchObject({ passed: true })
 
     await ask('labs.reset', id)
-    expect(await ask('labs.open', id, labFormat)).toMatchObject({ hash: findLab(labs, id).hash })
+    expect(await ask('labs.open', id)).toMatchObject({ hash: findLab(labs, id).hash })
   },
 )
 
@@ -82,69 +66,6 @@ test.runIf(isSoak)(
     expect(await ask('labs.open', 'four-nodes')).toMatchObject((JSON.parse(handed) as Submission).lab)
   },
 )
-
-test.runIf(isSoak)(
-  'a program that names no lab format gets the steps of release 0.3.0, and the app the current ones',
-  async () => {
-    const { ask } = await startServer(scratchFolder())
-    const released = format2Hashes()
-    const current = readLabs((problem) => expect.fail(problem))
-    for (const { id, format, hash } of current.filter((lab) => lab.id in released))
-      expect(await ask('labs.open', id), id).toMatchObject({ hash: format === 2 ? hash : released[id] })
-
-    await ask('settings.set', { layout: { [studentSetting]: 'student' } })
-    const lab = await ask<Lab>('labs.open', 'no-answer')
-    for (const step of ['forgetful', 'careful']) {
-      const run = await ask<string>('runs.simulate', stepOf(lab, step, ['experiment']).experiment, null)
-      expect(await ask('labs.check', lab.id, step, run), step).toMatchObject({ passed: true })
-    }
-    const grade = await ask<SubmissionGrade>('labs.grade', await ask('labs.submit', 'no-answer', 'student'))
-    expect(grade.steps.find(({ step }) => step === 'careful')).toMatchObject({ passed: true })
-
-    const { hash, format } = await ask<Lab>('labs.open', 'leader-dies', 3)
-    expect(format).toBe(3)
-    await ask('labs.answer', 'leader-dies', 'prediction', 'pause')
-    const opened = await ask<Lab>('labs.open', 'leader-dies')
-    expect(opened.hash).toBe(hash)
-    expect(stepOf(opened, 'own-run', ['observation']).figures[1]).toMatchObject({
-      unit: { en: 's' },
-      value: { note: 'role', where: { leads: true }, since: 'crash', take: 'firstAtSeconds' },
-    })
-  },
-)
-
-test('the revision that a caller gets does not depend on what another has asked for', async () => {
-  const { ask } = await startServer(scratchFolder())
-  const [of030, of040] = [hashesOf('001e295a'), hashesOf('79d9bcb0')]
-  const ofFormat2 = format2Hashes()
-  const current = readLabs((problem) => expect.fail(problem))
-  const inApp = (id: string) => ({ id, format: labFormat })
-  for (const { id, hash } of current.filter((lab) => lab.format > 2 && lab.id in of030)) {
-    expect(await ask('labs.open', inApp(id)), id).toMatchObject({ hash })
-    await ask('labs.open', id, 3)
-    expect(await ask('labs.open', id), id).toMatchObject({ hash: ofFormat2[id] })
-  }
-
-  /** The revision for which the first answer to a lab counts. */
-  const begun = async (lab: unknown, id: string): Promise<string> => {
-    await ask(
-      'labs.answer',
-      lab,
-      'prediction',
-      stepOf(findLab(current, id), 'prediction', ['prediction']).correct,
-    )
-    return (await ask<Lab>('labs.open', inApp(id))).hash
-  }
-  await ask('labs.open', inApp('fourth-node'))
-  expect(await begun('fourth-node', 'fourth-node')).toBe(of030['fourth-node'])
-  expect(await begun(inApp('one-phase-more'), 'one-phase-more')).toBe(findLab(current, 'one-phase-more').hash)
-  // This lab never had format 2, so a program that names no format gets the steps of its release.
-  expect(await ask('labs.open', 'several-machines')).toMatchObject({ hash: of040['several-machines'] })
-  // A program of release 0.4.0 names its format only when it opens the lab.
-  await ask('labs.open', 'holding-the-lock', 3)
-  expect(await begun('holding-the-lock', 'holding-the-lock')).toBe(of040['holding-the-lock'])
-  expect(await ask('labs.puzzle', 'new-disk', 'two-leaders')).toMatchObject({ step: { id: 'two-leaders' } })
-})
 
 test('the CSV columns of work for release 0.3.0 keep the step numbers of that release', async () => {
   const hashes = (JSON.parse(fixture('001e295a', 'revisions.json')) as { labs: Record<string, string> }).labs
@@ -232,19 +153,12 @@ test.runIf(isSoak)(
   },
 )
 
-test('of two revisions with the same format, a lab without work is in the newest that has the step', async () => {
+test('a lab without work is in its current revision, and refuses a step that only an earlier one has', async () => {
   const { ask } = await startServer(scratchFolder())
-  const lab = { id: 'one-machine-more', format: 4 }
-  const hashOf = async () => (await ask<Lab>('labs.open', lab)).hash
-  const newest = hashesOf('ad745586')[lab.id]
-  await expect(ask('labs.answer', { ...lab, format: 3 }, 'hand-over', 'both')).rejects.toThrow('has no step')
-  for (const reference of [lab, lab.id]) {
-    await ask('labs.openStep', reference, 'hand-over')
-    await ask('labs.answer', reference, 'hand-over', 'both')
-    expect(await hashOf()).toBe(hashesOf('14b05486')[lab.id])
-    await ask('labs.reset', lab)
-  }
-  await ask('labs.answer', lab, 'newcomer', 'before')
-  await expect(ask('labs.answer', lab, 'hand-over', 'both')).rejects.toThrow('has no step')
-  expect(await hashOf()).toBe(newest)
+  const { id, hash } = findLab(
+    readLabs((problem) => expect.fail(problem)),
+    'one-machine-more',
+  )
+  await expect(ask('labs.answer', id, 'hand-over', 'both')).rejects.toThrow('has no step')
+  expect(await ask('labs.open', id)).toMatchObject({ hash })
 })

@@ -44,7 +44,6 @@ export interface Expected {
   readonly labs: readonly string[]
   readonly data: {
     readonly settings: object
-    readonly labFormat?: number
     readonly runs: Record<string, object>
     readonly progress: object
     readonly campaign?: object

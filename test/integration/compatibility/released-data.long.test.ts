@@ -404,11 +404,10 @@ async function checkServed(
 
 async function checkIncidents(
   ask: ServerProcess['ask'],
-  { incidents = {}, labFormat }: Expected['data'],
+  { incidents = {} }: Expected['data'],
 ): Promise<void> {
   for (const [name, attempt] of Object.entries(incidents)) {
-    const [id, step] = name.split('/')
-    const lab = { id, format: labFormat }
+    const [lab, step] = name.split('/')
     const { runId, number, passed, status } = await ask<AttemptView>('labs.attempt', lab, step)
     const { cause, repairs } = await ask<IncidentAccount>('labs.whatHappened', lab, step, 'en')
     const shown = {
@@ -424,13 +423,10 @@ async function checkIncidents(
   }
 }
 
-async function checkDeleted(
-  ask: ServerProcess['ask'],
-  { deleted = {}, labFormat }: Expected['data'],
-): Promise<void> {
+async function checkDeleted(ask: ServerProcess['ask'], { deleted = {} }: Expected['data']): Promise<void> {
   for (const [id, { lab, points }] of Object.entries(deleted)) {
     expect(await ask('runs.open', id)).toMatchObject({ summary: { id } })
-    const submission = await ask('labs.submit', { id: lab, format: labFormat }, 'student')
+    const submission = await ask('labs.submit', lab, 'student')
     expect(await ask('labs.grade', submission), id).toMatchObject({ points })
   }
 }
@@ -533,26 +529,19 @@ async function checkMeanings(
     expect(findingsOf((await ask<RunDetail>('runs.open', id)).measures), id).toEqual(found)
 }
 
-async function checkProblems(
-  ask: ServerProcess['ask'],
-  { problems = {}, labFormat }: Expected['data'],
-): Promise<void> {
+async function checkProblems(ask: ServerProcess['ask'], { problems = {} }: Expected['data']): Promise<void> {
   for (const [name, problem] of Object.entries(problems)) {
     const [id, step] = name.split('/')
-    const { correct, view } = await ask<LabProblem>('labs.problem', { id, format: labFormat }, step, 0, null)
+    const { correct, view } = await ask<LabProblem>('labs.problem', id, step, 0, null)
     expect({ correct, nodes: logsOf(view) }, name).toEqual(problem)
   }
 }
 
-async function checkSides(
-  ask: ServerProcess['ask'],
-  { sides = {}, labFormat }: Expected['data'],
-): Promise<void> {
+async function checkSides(ask: ServerProcess['ask'], { sides = {} }: Expected['data']): Promise<void> {
   for (const [name, expected] of Object.entries(sides)) {
     const [id, step] = name.split('/')
-    const shown = (await ask<Side[]>('labs.sideBySide', { id, format: labFormat }, step, 'en')).map(
-      ({ number, run }) =>
-        typeof run === 'string' ? run : `${number} ${run.fault.kind} ${run.fault.fromUs}`,
+    const shown = (await ask<Side[]>('labs.sideBySide', id, step, 'en')).map(({ number, run }) =>
+      typeof run === 'string' ? run : `${number} ${run.fault.kind} ${run.fault.fromUs}`,
     )
     expect(shown.join(), name).toBe(expected)
   }

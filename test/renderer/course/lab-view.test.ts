@@ -125,7 +125,7 @@ test.each([crash, programming])(
     expect(page.find('[data-step=prediction]').text(), 'its number, and no tick').toBe('1')
     expect(page.text()).toContain('it fail over.')
     expect(page.text().includes('The skeleton.')).toBe(step === programming)
-    expect(requests(host, 'labs.openStep')).toMatchObject([[{ id: 'lab' }, step.id]])
+    expect(requests(host, 'labs.openStep')).toMatchObject([['lab', step.id]])
   },
 )
 

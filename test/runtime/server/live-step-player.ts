@@ -5,7 +5,7 @@ import type { FileContent } from '../../../src/contract/api.ts'
 import type { LabInfo, LiveStepView } from '../../../src/contract/lab.ts'
 import type { SessionFrame, SessionState } from '../../../src/contract/session.ts'
 import type { DriverKind } from '../../../src/core/experiment/experiment.ts'
-import { labFormat, type ExperimentStep, type Lab, type LabCheckResult } from '../../../src/core/lab/lab.ts'
+import type { ExperimentStep, Lab, LabCheckResult } from '../../../src/core/lab/lab.ts'
 import type { SubmissionGrade } from '../../../src/core/lab/grading/submission.ts'
 import { isOwnRequest } from '../../../src/core/model/intervention.ts'
 import { readLab } from '../../../src/host/labs/labs.ts'
@@ -17,7 +17,7 @@ const polling = { interval: 100, timeout: scaledTimeout(120_000) }
 
 export class LiveStepPlayer {
   readonly server: ServerProcess
-  readonly #lab: { readonly id: string; readonly format: number }
+  readonly #lab: string
   readonly #step: ExperimentStep
   readonly #student: string
   runId = ''
@@ -25,7 +25,7 @@ export class LiveStepPlayer {
   private constructor(server: ServerProcess, labId: string, step: ExperimentStep, student: string) {
     this.#student = student
     this.server = server
-    this.#lab = { id: labId, format: labFormat }
+    this.#lab = labId
     this.#step = step
   }
 
@@ -36,7 +36,7 @@ export class LiveStepPlayer {
     student = 'Ada',
   ): Promise<LiveStepPlayer> {
     await server.ask('settings.set', { layout: { student } })
-    const { steps } = await server.ask<Lab>('labs.open', { id: labId, format: labFormat })
+    const { steps } = await server.ask<Lab>('labs.open', labId)
     return new LiveStepPlayer(server, labId, steps.find(({ id }) => id === stepId) as ExperimentStep, student)
   }
 
@@ -92,7 +92,7 @@ export class LiveStepPlayer {
 
   /** Sends the requests that the model solution of a built-in lab types. */
   async sendOwnRequests(): Promise<void> {
-    const path = `resources/labs/${this.#lab.id}/lab.json`
+    const path = `resources/labs/${this.#lab}/lab.json`
     const { solution } = solutionsOf(readFileSync(path, 'utf8'), readLab(path)).get(this.#step.id)!
     for (const { atMs: _, ...request } of (solution!.experiment.deeds ?? []).filter(isOwnRequest))
       await this.server.ask('session.act', request)
@@ -114,7 +114,7 @@ export class LiveStepPlayer {
 
   async progress(): Promise<LabInfo['progress']> {
     const labs = await this.server.ask<LabInfo[]>('labs.list')
-    return labs.find(({ id }) => id === this.#lab.id)!.progress
+    return labs.find(({ id }) => id === this.#lab)!.progress
   }
 
   async report(): Promise<string> {

@@ -5,6 +5,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import type { SessionFrame } from '../../../src/contract/session.ts'
 import { createHost, type Host } from '../../../src/host/host.ts'
 import { scratchFolder } from './scratch-folder.ts'
+import { failoverLab } from '../../e2e/released-lab.ts'
 import { usePooledThreads } from '../../pooled-threads.ts'
 
 usePooledThreads()
@@ -169,28 +170,27 @@ test('a live run accepts faults, can be paused, and is saved to the library', as
 
 describe('the labs', () => {
   test('store predictions, and do not pass a step whose run fails its check', async () => {
-    const labs = await host.api['labs.list']()
-    expect(labs.map((lab) => lab.id)).toContain('leader-dies')
-    const lab = await host.api['labs.open']('leader-dies')
+    await host.api['labs.openFile'](failoverLab)
+    const lab = await host.api['labs.open']('failover')
     const prediction = lab.steps.find((step) => step.kind === 'prediction')!
-    const progress = await host.request('labs.answer', ['leader-dies', prediction.id, 'lost'])
+    const progress = await host.request('labs.answer', ['failover', prediction.id, 'lost'])
     expect(progress).toMatchObject({
       passed: [prediction.id],
       answers: { [prediction.id]: { last: 'lost' } },
     })
-    await expect(host.request('labs.answer', ['leader-dies', prediction.id, 'maybe'])).rejects.toThrow(
+    await expect(host.request('labs.answer', ['failover', prediction.id, 'maybe'])).rejects.toThrow(
       /^answer: "maybe" does not exist in step/,
     )
     const done = waitForPhase('done')
     await host.request('session.start', [{ ...shortExperiment, nodes: 5, faults: [] }])
     await host.request('session.setSpeed', [20])
     const { runId } = (await done).state
-    const result = await host.api['labs.check']('leader-dies', 'crash', runId)
+    const result = await host.api['labs.check']('failover', 'crash', runId)
     expect(result.passed).toBe(false)
-    const [labEntry] = (await host.api['labs.list']()).filter((entry) => entry.id === 'leader-dies')
+    const [labEntry] = (await host.api['labs.list']()).filter((entry) => entry.id === 'failover')
     expect(labEntry!.progress.passed).toEqual([prediction.id])
     expect(labEntry!.progress.runs).toEqual({ crash: runId })
-    expect(await host.api['labs.reset']('leader-dies')).toEqual({
+    expect(await host.api['labs.reset']('failover')).toEqual({
       passed: [],
       answers: {},
       runs: {},
@@ -200,9 +200,10 @@ describe('the labs', () => {
 
   test("fill explanations from the learner's run, and export a gradable submission file", async () => {
     await host.request('settings.set', [{ layout: { [studentSetting]: 'Ada Lovelace' } }])
-    const { steps } = await host.api['labs.open']('leader-dies', 3)
+    await host.api['labs.openFile'](failoverLab)
+    const { steps } = await host.api['labs.open']('failover')
     const { experiment } = steps.find((step) => step.kind === 'experiment')!
-    await host.api['labs.answer']('leader-dies', 'prediction', 'stop')
+    await host.api['labs.answer']('failover', 'prediction', 'stop')
     const done = waitForPhase('done')
     await host.request('session.start', [
       {
@@ -213,23 +214,22 @@ describe('the labs', () => {
     ])
     await host.request('session.setSpeed', [20])
     const { runId } = (await done).state
-    expect((await host.api['labs.check']('leader-dies', 'crash', runId)).passed).toBe(true)
+    expect((await host.api['labs.check']('failover', 'crash', runId)).passed).toBe(true)
     expect((await host.api['runs.open'](runId)).about).toMatchObject({
       question: 'You crash the leader of five nodes. What will the clients see?',
       prediction: 'Service stops until the old leader is restarted.',
     })
-    const lab = await host.api['labs.open']('leader-dies', 3)
+    const lab = await host.api['labs.open']('failover')
     const explanation = lab.steps.find((step) => step.kind === 'explanation')!
     expect(explanation.text.en).not.toMatch(/\{\w+\}/)
     expect(explanation.text['zh-CN']).not.toMatch(/\{\w+\}/)
 
-    const file = await host.api['labs.submit']('leader-dies', 'Ada Lovelace')
-    expect(file.name).toBe('leader-dies-ada-lovelace.handin')
+    const file = await host.api['labs.submit']('failover', 'Ada Lovelace')
+    expect(file.name).toBe('failover-ada-lovelace.handin')
     const grade = await host.api['labs.grade'](file)
     expect(grade).toMatchObject({
       student: 'Ada Lovelace',
       passed: false,
-      remarks: [{ key: 'lab.hand-in.earlier-revision' }],
     })
     const crash = grade.steps.find(({ step }) => step === 'crash')
     expect(crash).toMatchObject({ passed: true, run: { proof: 'repeated' } })

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { forStudent } from '../../../src/host/labs/for-student.ts'
-import { labFormat, type Lab } from '../../../src/core/lab/lab.ts'
+import type { Lab } from '../../../src/core/lab/lab.ts'
 import { findRevision } from '../../../src/core/lab/revision.ts'
 import { isScored, pointsOf } from '../../../src/core/lab/grading/score.ts'
 import { createHost } from '../../../src/host/host.ts'
@@ -45,9 +45,7 @@ test.each([release, 'ad745586'])(
     const host = await createHost({ dataFolder, shell: 'browser' })
     onTestFinished(() => host.close())
     for (const lab of begun)
-      expect(pointsBySteps(await host.api['labs.open'](lab.id, labFormat)), lab.id).toEqual(
-        pointsBySteps(lab),
-      )
+      expect(pointsBySteps(await host.api['labs.open'](lab.id)), lab.id).toEqual(pointsBySteps(lab))
     const listed = await host.api['labs.list']()
     for (const lab of begun)
       expect(listed.find(({ id }) => id === lab.id)!.progress).toMatchObject(workIn(lab))

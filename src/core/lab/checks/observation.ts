@@ -1,5 +1,4 @@
 /** Observations: events and numbers that a student finds in their own run, and whether an answer matches them. */
-import { inAllLanguages } from '../../text/language.ts'
 import type { LabAnswer } from '../grading/answers.ts'
 import type { Facts } from '../run/facts.ts'
 import type { Lab, NumberFigure, ObservationStep, ObservedFigure, Operand } from '../lab.ts'
@@ -125,19 +124,6 @@ export function figureKey({ id }: ObservationStep, index: number): string {
 
 export function observationsAbout({ steps }: Pick<Lab, 'steps'>, experiment: string): ObservationStep[] {
   return steps.filter((step) => step.kind === 'observation').filter(({ about }) => about === experiment)
-}
-
-/** For callers that read format 2, in which every figure has a `value`: that of an event is its time. */
-export function withEventTimes(lab: Lab): Lab {
-  const withTime = (figure: ObservedFigure): ObservedFigure => {
-    if (!('event' in figure)) return figure
-    const take = figure.event.take === 'last' ? 'lastAtSeconds' : 'firstAtSeconds'
-    return { ...figure, value: { ...figure.event, take }, unit: inAllLanguages(() => 's'), tolerance: 0 }
-  }
-  const steps = lab.steps.map((step) =>
-    step.kind === 'observation' ? { ...step, figures: step.figures.map(withTime) } : step,
-  )
-  return { ...lab, steps }
 }
 
 /** By default, half of the last digit on the screen: times are shown to the millisecond, and the rest as integers. */

@@ -1,6 +1,5 @@
 /** The routes of an attempt at an incident. */
 import type { AppApi } from '../../../contract/channels.ts'
-import type { LabReference } from '../../../contract/lab.ts'
 import { UserError } from '../../../contract/user-error.ts'
 import { isIncidentStep } from '../../../core/lab/incident/incident.ts'
 import type { Lab } from '../../../core/lab/lab.ts'
@@ -21,7 +20,7 @@ export function attemptsApi(
   progress: LabProgressStore,
   attempts: Attempts,
 ): AttemptsApi {
-  function incidentOf(id: LabReference, stepId: string): Incident {
+  function incidentOf(id: string, stepId: string): Incident {
     const { lab, step } = registry.step(id, stepId, ['experiment'])
     if (!isIncidentStep(step)) throw new UserError(textFor('run.attempt.noIncident', { step: stepId }))
     return { lab, step }

@@ -3,7 +3,7 @@ import type { AttemptView } from '../../../contract/lab.ts'
 import type { SessionState } from '../../../contract/session.ts'
 import { reasonOf, UserError } from '../../../contract/user-error.ts'
 import { goneAt, isIncidentStep, type IncidentStep } from '../../../core/lab/incident/incident.ts'
-import { labFormat, type Lab } from '../../../core/lab/lab.ts'
+import type { Lab } from '../../../core/lab/lab.ts'
 import { isPermanent } from '../../../core/model/fault.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import { textFor } from '../../../core/text/catalogue-text.ts'
@@ -150,7 +150,7 @@ export class Attempts {
   /** Null for an ordinary step, and if the lab has been removed. */
   #incidentOf(run: CheckedRun): Incident | null {
     try {
-      const { lab, step } = this.#registry.step({ id: run.lab, format: labFormat }, run.step, ['experiment'])
+      const { lab, step } = this.#registry.step(run.lab, run.step, ['experiment'])
       return isIncidentStep(step) ? { lab, step } : null
     } catch (error) {
       if (error instanceof UserError) return null

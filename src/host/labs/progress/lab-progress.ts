@@ -63,8 +63,6 @@ export class LabProgressStore {
   /** The runs that the learner has given up since the start, by passing a step with another run or by starting over. */
   readonly releasedRuns = new Set<string>()
   readonly #order: WriteOrder
-  /** Pairs of revisions, from the first of which the work goes on in the second. */
-  readonly #carryOvers = new Set<string>()
   /** The file or the copy, while it has other work and could not be set aside. Until then nothing is written. */
   #outdated: VersionedFile<AllProgress> | null = null
   /** The progress that was restored from the copy, while it cannot be written to the file. */
@@ -169,11 +167,6 @@ export class LabProgressStore {
       answers: { ...before.answers, [step.id]: { ...recorded, first } },
       passed: passes ? withStep(before.passed, step.id) : before.passed,
     })
-  }
-
-  /** Says that the work for one revision holds for another too, so that writing for the other replaces nothing. */
-  allowCarryOver(from: Lab, to: Lab): void {
-    this.#carryOvers.add(`${from.hash} ${to.hash}`)
   }
 
   /** Takes back a written answer, and its pass. */
@@ -388,7 +381,7 @@ export class LabProgressStore {
   #setAsideReplaced(before: AllProgress, after: AllProgress): void {
     for (const [lab, revision] of Object.entries(before.revisions)) {
       const next = after.revisions[lab] ?? revision
-      if (next !== revision && !this.#carryOvers.has(`${revision} ${next}`)) this.#setAside(before, lab)
+      if (next !== revision) this.#setAside(before, lab)
     }
   }
 

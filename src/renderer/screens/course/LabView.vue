@@ -40,7 +40,7 @@ import { useRunOpening } from './use-run-opening.ts'
 import { useRunSettings } from './use-run-settings.ts'
 import { useRunChecks } from './use-run-checks.ts'
 import { useLabComparison } from './use-lab-comparison.ts'
-import { labReference, useLabs } from '../../stores/library/labs.ts'
+import { useLabs } from '../../stores/library/labs.ts'
 import ReadFailure from '../../kit/ReadFailure.vue'
 import HappenedPanel from './on-call/HappenedPanel.vue'
 import HappenedStage from './on-call/HappenedStage.vue'
@@ -297,7 +297,7 @@ watch(
   () => step.value?.id,
   (stepId) => {
     if (lab.value?.steps.slice(0, index.value).some(isPrediction))
-      host().request('labs.openStep', labReference(lab.value.id), stepId!).catch(notices.showError)
+      host().request('labs.openStep', lab.value.id, stepId!).catch(notices.showError)
   },
   { immediate: true },
 )
@@ -332,16 +332,11 @@ async function keyTimeOf(stepId: string, run: string): Promise<number | null> {
   const { id: labId, steps } = lab.value!
   const explained = steps.find((other) => other.id === stepId) ?? null
   if (explained?.kind === 'experiment' && explained.incident === undefined) {
-    const { subject: shown } = (await host().request('labs.goals', labReference(labId), stepId, run)).evidence
+    const { subject: shown } = (await host().request('labs.goals', labId, stepId, run)).evidence
     if (shown?.kind === 'read' || shown?.kind === 'transaction') return shown.atUs
   }
   if (isHandsOn(explained)) {
-    const { crashes, accepted, faultUs } = await host().request(
-      'labs.liveStep',
-      labReference(labId),
-      stepId,
-      run,
-    )
+    const { crashes, accepted, faultUs } = await host().request('labs.liveStep', labId, stepId, run)
     if (accepted !== null) return crashes[accepted]!.atUs
     if (faultUs !== undefined) return faultUs
   }

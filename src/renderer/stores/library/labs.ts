@@ -3,11 +3,11 @@ import { computed, shallowRef } from 'vue'
 import type { LabAnswer } from '../../../core/lab/grading/answers.ts'
 import { coveredLabs } from '../../../core/lab/course.ts'
 import type { FileContent } from '../../../contract/api.ts'
-import { labFormat, type Lab, type LabCheckResult } from '../../../core/lab/lab.ts'
+import type { Lab, LabCheckResult } from '../../../core/lab/lab.ts'
 import type { OfferedMoves } from '../../../core/lab/checks/run-match.ts'
 import { lastReadableStep } from '../../../core/lab/display/spoilers.ts'
 import type { Staging } from '../../../core/lab/display/staging.ts'
-import type { LabInfo, LabProgress, LabReference } from '../../../contract/lab.ts'
+import type { LabInfo, LabProgress } from '../../../contract/lab.ts'
 import { apiClient } from '../../api/api-client.ts'
 import type { CodeOutcome } from './code-outcome.ts'
 import { useProgramTests } from './program-tests.ts'
@@ -28,11 +28,6 @@ function isStarted({ progress }: LabInfo): boolean {
 const lastLabPreference = 'lastLab'
 const noProgress: LabProgress = { passed: [], answers: {}, runs: {} }
 
-/** Names a lab in a request, so that the app gets its newest revision whatever other clients have asked for. */
-export function labReference(id: string): LabReference {
-  return { id, format: labFormat }
-}
-
 /** The guided labs, and the one that the place names. */
 export const useLabs = defineStore('labs', () => {
   const settings = useSettings()
@@ -51,7 +46,7 @@ export const useLabs = defineStore('labs', () => {
   async function readLab(
     id: string,
   ): Promise<{ readonly lab: Lab; readonly summaries?: readonly LabInfo[] }> {
-    const lab = await apiClient().request('labs.open', labReference(id))
+    const lab = await apiClient().request('labs.open', id)
     return opened.value !== null ? { lab } : { lab, summaries: await apiClient().request('labs.list') }
   }
   const opening = useQuery(readLab, () => (openId.value === null ? null : [openId.value]), {
@@ -114,7 +109,7 @@ export const useLabs = defineStore('labs', () => {
 
   async function answer(id: string, step: string, value: LabAnswer): Promise<void> {
     noteWork(id)
-    setProgress(id, await apiClient().request('labs.answer', labReference(id), step, value))
+    setProgress(id, await apiClient().request('labs.answer', id, step, value))
     // Once the injected bug is found, its name is shown.
     if (opened.value?.steps.some((candidate) => candidate.kind === 'question' && candidate.id === step))
       await opening.retry()
@@ -123,7 +118,7 @@ export const useLabs = defineStore('labs', () => {
   /** Submits a run in the library for a step. The explanations then refer to that run. */
   async function check(id: string, step: string, runId: string): Promise<LabCheckResult> {
     noteWork(id)
-    const result = await apiClient().request('labs.check', labReference(id), step, runId)
+    const result = await apiClient().request('labs.check', id, step, runId)
     await refresh()
     lastCheckedRun.value = runId
     return result
@@ -131,13 +126,13 @@ export const useLabs = defineStore('labs', () => {
 
   async function saveCode(id: string, step: string, source: string): Promise<void> {
     noteWork(id)
-    setProgress(id, await apiClient().request('labs.saveCode', labReference(id), step, source))
+    setProgress(id, await apiClient().request('labs.saveCode', id, step, source))
   }
 
   /** The draft is left alone, since the student may edit it while the test waits for its turn. */
   function testCode(id: string, step: string, source: string): Promise<CodeOutcome | null> {
     return programTests.start({ lab: id, step, source }, async () => {
-      const result = await apiClient().request('labs.testCode', labReference(id), step, source, true)
+      const result = await apiClient().request('labs.testCode', id, step, source, true)
       await load()
       return result
     })
@@ -145,7 +140,7 @@ export const useLabs = defineStore('labs', () => {
 
   async function reset(id: string): Promise<void> {
     programTests.discard(id)
-    setProgress(id, await apiClient().request('labs.reset', labReference(id)))
+    setProgress(id, await apiClient().request('labs.reset', id))
     if (opened.value?.earlier !== undefined) await reopen()
   }
 

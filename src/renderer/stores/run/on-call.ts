@@ -6,7 +6,7 @@ import type { IncidentStep } from '../../../core/lab/incident/incident.ts'
 import type { OperatorAction } from '../../../core/model/operator-action.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { useQuery } from '../host/use-query.ts'
-import { labReference, useLabs } from '../library/labs.ts'
+import { useLabs } from '../library/labs.ts'
 import { useNotices } from '../ui/notices.ts'
 import { useReplay } from './replay.ts'
 import { useSelection } from './selection.ts'
@@ -30,8 +30,7 @@ export const useOnCall = defineStore('on-call', () => {
   // The host answers once an attempt that has ended is in the progress.
   const saved = useQuery(
     'labs.attempt',
-    () =>
-      step.value && labs.opened && !isRunning.value ? [labReference(labs.opened.id), step.value.id] : null,
+    () => (step.value && labs.opened && !isRunning.value ? [labs.opened.id, step.value.id] : null),
     { revision: () => labs.progress, onData: () => void labs.refresh() },
   )
   /** The latest attempt at that step. Its last frame stands in until the saved attempt is read. */
@@ -62,9 +61,7 @@ export const useOnCall = defineStore('on-call', () => {
     replay.close()
     selection.clear()
     await notices.attempt(() =>
-      session.continueRun(attempt.value?.runId, () =>
-        apiClient().request('labs.startAttempt', labReference(lab), id),
-      ),
+      session.continueRun(attempt.value?.runId, () => apiClient().request('labs.startAttempt', lab, id)),
     )
   }
 

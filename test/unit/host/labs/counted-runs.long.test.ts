@@ -11,7 +11,7 @@ import { usePooledThreads } from '../../../pooled-threads.ts'
 
 usePooledThreads()
 
-const lab = { id: 'frozen-account', format: 6 } as const
+const lab = 'frozen-account'
 const [passed, failed, ordinary] = ['083452-8177e1', '083422-05b4a7', '083142-a69f6a'].map(
   (id) => `20270102-${id}`,
 ) as [string, string, string]
@@ -33,7 +33,7 @@ function folderOfPresentRevision(): string {
   const { hash } = readLab('resources/labs/frozen-account/lab.json')
   for (const name of globSync(['labs.json', 'lab-work/latest.json'], { cwd: folder })) {
     const progress = JSON.parse(readFileSync(join(folder, name), 'utf8'))
-    progress.revisions[lab.id] = hash
+    progress.revisions[lab] = hash
     writeFileSync(join(folder, name), JSON.stringify(progress))
   }
   return folder

@@ -1,6 +1,5 @@
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
-import { labFormat } from '../../../../src/core/lab/lab.ts'
 import { LabRegistry } from '../../../../src/host/labs/lab-registry.ts'
 import { readShippedLab } from '../../../../src/host/labs/labs.ts'
 import { LabProgressStore } from '../../../../src/host/labs/progress/lab-progress.ts'
@@ -22,7 +21,7 @@ test('a built-in lab is validated only when it is opened, and is listed as it wo
   const listed = registry.listed.map((lab) => progress.info(lab, true))
   expect([...registry.revealable, ...registry.restorableWork(), ...registry.problems]).toEqual([])
   expect(read).not.toHaveBeenCalled()
-  registry.open('leader-dies', labFormat)
+  registry.find('leader-dies')
   expect(read).toHaveBeenCalledOnce()
   expect(listed).toEqual(registry.labs.map((lab) => progress.info(lab, true)))
 })

@@ -6,7 +6,7 @@ import type { Lab, LabStep } from '../../../../core/lab/lab.ts'
 import { apiClient } from '../../../api/api-client.ts'
 import { currentLanguage, t } from '../../../kit/text/text.ts'
 import { useQuery } from '../../../stores/host/use-query.ts'
-import { labReference, useLabs } from '../../../stores/library/labs.ts'
+import { useLabs } from '../../../stores/library/labs.ts'
 import { useNavigation } from '../../../stores/ui/navigation.ts'
 import { useNotices } from '../../../stores/ui/notices.ts'
 import LabGoals from '../steps/LabGoals.vue'
@@ -54,7 +54,7 @@ async function tryAgain(): Promise<void> {
 
 async function reveal(): Promise<void> {
   await notices.attempt(async () => {
-    await apiClient().request('labs.reveal', labReference(lab.id), incident.id)
+    await apiClient().request('labs.reveal', lab.id, incident.id)
     await labs.reopen()
   })
 }

@@ -6,7 +6,7 @@ import type { LabStep } from '../../../../core/lab/lab.ts'
 import type { IncidentAccount } from '../../../../core/report/happened/account.ts'
 import { currentLanguage } from '../../../kit/text/text.ts'
 import { useQuery, type Query } from '../../../stores/host/use-query.ts'
-import { labReference, useLabs } from '../../../stores/library/labs.ts'
+import { useLabs } from '../../../stores/library/labs.ts'
 import { useReplay } from '../../../stores/run/replay.ts'
 import { usePlace } from '../../../stores/ui/place.ts'
 
@@ -29,7 +29,7 @@ export function useWhatHappened(step: () => LabStep | null): WhatHappened {
   )
   const account = useQuery(
     'labs.whatHappened',
-    () => (incident.value ? [labReference(labs.opened!.id), incident.value.id, currentLanguage.value] : null),
+    () => (incident.value ? [labs.opened!.id, incident.value.id, currentLanguage.value] : null),
     {
       revision: () => incident.value && [labs.progress.runs, labs.progress.attempts?.[incident.value.id]],
       isLong: true,

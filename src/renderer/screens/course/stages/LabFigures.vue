@@ -7,7 +7,7 @@ import type { StepFocus } from '../../../../core/lab/display/step-focus.ts'
 import { figureBars, figureBarsMarkup, figureBarsStyle } from '../../../../core/report/lab/figure-bars.ts'
 import { MarkupView } from '../../../kit/drawing/markup-view.ts'
 import { currentLanguage, t } from '../../../kit/text/text.ts'
-import { labReference, useLabs } from '../../../stores/library/labs.ts'
+import { useLabs } from '../../../stores/library/labs.ts'
 import { useWorkbench } from '../../../stores/run/workbench.ts'
 import '../steps/messages.ts'
 import { useQuery } from '../../../stores/host/use-query.ts'
@@ -28,7 +28,7 @@ const {
   data: figures,
   error,
   pending,
-} = useQuery('labs.figures', () => [labReference(lab), step.id, runId.value], {
+} = useQuery('labs.figures', () => [lab, step.id, runId.value], {
   revision: () => baselineId.value,
 })
 const markup = computed(() =>

@@ -7,7 +7,7 @@ import { operationText } from '../../../../core/history/recorded-text.ts'
 import { provideHistory } from '../../../panels/history/shown-history.ts'
 import { currentLanguage, localize, t } from '../../../kit/text/text.ts'
 import { useNotices } from '../../../stores/ui/notices.ts'
-import { labReference, useLabs } from '../../../stores/library/labs.ts'
+import { useLabs } from '../../../stores/library/labs.ts'
 import HistoryLegend from '../../../panels/history/HistoryLegend.vue'
 import HistoryTimeline from '../../../panels/history/HistoryTimeline.vue'
 import Icon from '../../../kit/Icon.vue'
@@ -23,7 +23,7 @@ const notices = useNotices()
 const isPassed = computed(() => labs.progress.passed.includes(step.id))
 /** Those of the first response, so that the verdicts of a later one do not reset the view. */
 const operations = shallowRef<RecordedOperation[]>([])
-const { data: loaded, error } = useQuery('labs.history', () => [labReference(lab), step.id], {
+const { data: loaded, error } = useQuery('labs.history', () => [lab, step.id], {
   revision: () => isPassed.value,
   onData(history, before) {
     if (before === undefined)

@@ -5,7 +5,6 @@ import { homeOf, type PlayState, type PlayStep } from '../../../../core/lab/boar
 import { apiClient as host } from '../../../api/api-client.ts'
 import { t } from '../../../kit/text/text.ts'
 import PlayScreen, { type PlaySource } from '../../../panels/play/PlayScreen.vue'
-import { labReference } from '../../../stores/library/labs.ts'
 import { formatPlayState, parsePlayState } from '../../../stores/library/play-address.ts'
 import LabSubmitForm from '../steps/LabSubmitForm.vue'
 
@@ -14,7 +13,7 @@ const { lab, step } = defineProps<{ lab: Lab; step: PlayStep }>()
 const index = defineModel<number>({ required: true })
 const stored = useSessionStorage(`play ${lab.id}/${step.id}`, '')
 
-const viewAt = (state: PlayState) => host().request('labs.viewPlay', labReference(lab.id), step.id, state)
+const viewAt = (state: PlayState) => host().request('labs.viewPlay', lab.id, step.id, state)
 /** Only the host knows at which step a given state is reached. */
 let opensAtGiven = step.given !== undefined && stored.value === ''
 

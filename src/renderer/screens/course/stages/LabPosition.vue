@@ -8,7 +8,7 @@ import { currentLanguage, localize, t } from '../../../kit/text/text.ts'
 import { addressColour } from '../../../panels/board/address-colour.ts'
 import BoardTerms from '../../../panels/board/BoardTerms.vue'
 import ClusterBoard from '../../../panels/board/ClusterBoard.vue'
-import { labReference, useLabs } from '../../../stores/library/labs.ts'
+import { useLabs } from '../../../stores/library/labs.ts'
 import { useQuery } from '../../../stores/host/use-query.ts'
 import ReadFailure from '../../../kit/ReadFailure.vue'
 import { usePractice } from '../steps/practice.ts'
@@ -28,15 +28,12 @@ const answer = computed(() => {
 const subject = (): unknown => [lab, step.id, position.seed, round.value]
 const still = useQuery(
   'labs.viewPlay',
-  () =>
-    position.isDerived
-      ? null
-      : [labReference(lab), step.id, { ...startOfPlay, step: Number(isDecided.value) }],
+  () => (position.isDerived ? null : [lab, step.id, { ...startOfPlay, step: Number(isDecided.value) }]),
   { subject },
 )
 const problem = useQuery(
   'labs.problem',
-  () => (position.isDerived ? [labReference(lab), step.id, round.value, answer.value] : null),
+  () => (position.isDerived ? [lab, step.id, round.value, answer.value] : null),
   { subject, revision: () => position.seed },
 )
 const view = computed(() => problem.data.value?.view ?? still.data.value)

@@ -5,7 +5,7 @@ import { apiClient as host } from '../../../api/api-client.ts'
 import { t } from '../../../kit/text/text.ts'
 import PuzzleScreen, { type PuzzleSource } from '../../../panels/puzzle/PuzzleScreen.vue'
 import { useOpenRun } from '../../../stores/actions/use-open-run.ts'
-import { labReference, useLabs } from '../../../stores/library/labs.ts'
+import { useLabs } from '../../../stores/library/labs.ts'
 import { useNotices } from '../../../stores/ui/notices.ts'
 import LabSubmitForm from '../steps/LabSubmitForm.vue'
 
@@ -24,17 +24,17 @@ function noteProgress(view: PuzzleView): PuzzleView {
 }
 
 const source: PuzzleSource = {
-  load: () => host().request('labs.puzzle', labReference(lab.id), step.id),
+  load: () => host().request('labs.puzzle', lab.id, step.id),
   play: (moves) =>
     host()
-      .request('labs.play', labReference(lab.id), step.id, [...moves])
+      .request('labs.play', lab.id, step.id, [...moves])
       .then(noteProgress),
-  predict: (move) => host().request('labs.predict', labReference(lab.id), step.id, move).then(noteProgress),
+  predict: (move) => host().request('labs.predict', lab.id, step.id, move).then(noteProgress),
 }
 
 async function openAsRun(): Promise<void> {
   await openRun(async () => {
-    const experiment = await host().request('labs.playExperiment', labReference(lab.id), step.id)
+    const experiment = await host().request('labs.playExperiment', lab.id, step.id)
     return host().request('runs.simulate', experiment, null)
   })
 }

@@ -6,18 +6,16 @@ import ReadFailure from '../../../kit/ReadFailure.vue'
 import { currentLanguage, localize, t } from '../../../kit/text/text.ts'
 import ResultChart from '../../../panels/result/ResultChart.vue'
 import { useQuery } from '../../../stores/host/use-query.ts'
-import { labReference, useLabs } from '../../../stores/library/labs.ts'
+import { useLabs } from '../../../stores/library/labs.ts'
 import '../steps/messages.ts'
 
 const { lab, step } = defineProps<{ lab: string; step: string }>()
 const labs = useLabs()
 
 const chartHeight = 300
-const { data: sides, error } = useQuery(
-  'labs.sideBySide',
-  () => [labReference(lab), step, currentLanguage.value],
-  { revision: () => labs.progress.runs },
-)
+const { data: sides, error } = useQuery('labs.sideBySide', () => [lab, step, currentLanguage.value], {
+  revision: () => labs.progress.runs,
+})
 const views = computed(() => (sides.value === undefined ? [] : sideViews(sides.value, currentLanguage.value)))
 </script>
 

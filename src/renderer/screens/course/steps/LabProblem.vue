@@ -4,7 +4,6 @@ import type { DerivedQuestion } from '../../../../core/lab/display/illustration.
 import ReadFailure from '../../../kit/ReadFailure.vue'
 import { t } from '../../../kit/text/text.ts'
 import { useQuery } from '../../../stores/host/use-query.ts'
-import { labReference } from '../../../stores/library/labs.ts'
 import LabQuestion from './LabQuestion.vue'
 import { usePractice } from './practice.ts'
 
@@ -15,7 +14,7 @@ onBeforeUnmount(practice.end)
 
 const current = computed(() => practice.of(step.id))
 const { data: problem, error } = useQuery('labs.problem', () =>
-  current.value === null ? null : [labReference(lab), step.id, current.value.round, null],
+  current.value === null ? null : [lab, step.id, current.value.round, null],
 )
 </script>
 

@@ -7,7 +7,7 @@ import { isScored } from '../../../../core/lab/grading/score.ts'
 import { apiClient as host } from '../../../api/api-client.ts'
 import { currentLanguage, t } from '../../../kit/text/text.ts'
 import { useAutosave } from '../../../kit/use-autosave.ts'
-import { labReference, useLabs } from '../../../stores/library/labs.ts'
+import { useLabs } from '../../../stores/library/labs.ts'
 import { useNotices } from '../../../stores/ui/notices.ts'
 import { useSettings } from '../../../stores/ui/settings.ts'
 import Icon from '../../../kit/Icon.vue'
@@ -53,7 +53,7 @@ onBeforeUnmount(autosave.flush)
 
 async function submit(): Promise<void> {
   await notices.attempt(async () => {
-    await saveFile(await host().request('labs.submit', labReference(lab.id), ...(await rememberStudent())))
+    await saveFile(await host().request('labs.submit', lab.id, ...(await rememberStudent())))
   })
 }
 
@@ -61,9 +61,8 @@ async function exportReport(format: DraftFormat): Promise<void> {
   if (isExporting.value || form.value?.reportValidity() === false) return
   isExporting.value = true
   await notices.attempt(async () => {
-    const reference = labReference(lab.id)
     const rest = [currentLanguage.value, ...(await rememberStudent())] as const
-    await saveReport(await host().request('labs.reportDraft', reference, ...rest), format)
+    await saveReport(await host().request('labs.reportDraft', lab.id, ...rest), format)
   })
   isExporting.value = false
 }

@@ -17,7 +17,7 @@ import type { ExperimentStep, Lab } from '../../../../core/lab/lab.ts'
 import { restartChecksOf } from '../../../../core/lab/checks/restart-check.ts'
 import { isHandsOn } from '../../../../core/lab/advice/student-task.ts'
 import { operationText } from '../../../../core/model/display/operation-text.ts'
-import { labReference, useLabs } from '../../../stores/library/labs.ts'
+import { useLabs } from '../../../stores/library/labs.ts'
 import { useRequestTarget } from '../../../stores/run/cluster/request-target.ts'
 import { useSession } from '../../../stores/run/session/session.ts'
 import { useWorkbench } from '../../../stores/run/workbench.ts'
@@ -67,7 +67,7 @@ export function provideLiveStep(
     () =>
       lab.value === null || step.value === null || runId.value === null
         ? null
-        : [labReference(lab.value.id), step.value.id, runId.value],
+        : [lab.value.id, step.value.id, runId.value],
     {
       revision: () => [session.isActive, polls.value],
       onData: (view) => (latest.value = { step: step.value!.id, runId: runId.value!, view }),

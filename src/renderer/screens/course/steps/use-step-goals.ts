@@ -15,7 +15,7 @@ import type { ExperimentStep } from '../../../../core/lab/lab.ts'
 import type { StepGoal } from '../../../../core/lab/display/step-goals.ts'
 import { stable } from '../../../kit/stable.ts'
 import { useQuery, type Query } from '../../../stores/host/use-query.ts'
-import { labReference, useLabs } from '../../../stores/library/labs.ts'
+import { useLabs } from '../../../stores/library/labs.ts'
 import { useWorkbench } from '../../../stores/run/workbench.ts'
 
 export interface StepGoals {
@@ -49,7 +49,7 @@ export function provideStepGoals(lab: () => string, step: () => ExperimentStep |
   const savedRun = computed(() => labs.progress.runs[stepId.value] ?? null)
   const { data, error } = useQuery(
     'labs.goals',
-    () => (step() === undefined ? null : [labReference(lab()), stepId.value, stagedRun.value]),
+    () => (step() === undefined ? null : [lab(), stepId.value, stagedRun.value]),
     {
       // The goals of another step are discarded at once.
       subject: () => [lab(), stepId.value],
