@@ -10,9 +10,8 @@ export const storedFormats = {
   // Formats 6 to 8 differ from 5 only in their plans.
   campaign: Math.max(10, measuresVersion),
   lab: labFormat,
-  progress: 3,
+  progress: 4,
   progressBackup: 1,
-  checkedRuns: 1,
   settings: 2,
   draft: 6,
   code: 1,

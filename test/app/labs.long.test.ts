@@ -456,9 +456,10 @@ test('Progress that an earlier release set aside as broken is offered, and resto
   await expect(notices).toContainText('labs.json.broken')
   await notices.getByRole('button', { name: t('storage.restoreFile') }).click()
   await expect(notices).toHaveText(t('storage.fileRestored', { name: 'progress' }))
-  expect(JSON.parse(readFileSync(join(app.host.dataFolder, 'labs.json'), 'utf8'))).toEqual(
-    JSON.parse(readFileSync(released, 'utf8')),
-  )
+  expect(JSON.parse(readFileSync(join(app.host.dataFolder, 'labs.json'), 'utf8'))).toMatchObject({
+    ...JSON.parse(readFileSync(released, 'utf8')),
+    format: 4,
+  })
 })
 
 test('The report of an unfinished lab is exported with its run, and as PDF', async ({ app }) => {

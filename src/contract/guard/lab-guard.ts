@@ -526,9 +526,17 @@ export const progressGuard = record({
   firstAnswers: v.exactOptional(mapOf(mapOf(v.nullable(storedAnswer)))),
 }) satisfies v.GenericSchema<unknown, { readonly labs: { readonly [lab: string]: LabProgress } }>
 
+/** The `lab-runs.json` beside a progress file of format 3. */
 export const checkedRunsGuard = record({
   runs: list(record({ lab: name, step: name, runId: name, passed: v.nullable(flag()) }), 1_000_000),
   revealed: list(record({ lab: name, step: name }), 1_000_000),
+})
+
+export const progressFileGuard = record({
+  ...progressGuard.entries,
+  checkedRuns: v.exactOptional(checkedRunsGuard.entries.runs),
+  revealed: v.exactOptional(checkedRunsGuard.entries.revealed),
+  writes: v.exactOptional(mapOf(attemptNumber)),
 })
 
 /** Format 2. Only the migration from format 1 supplies `revisions`. */

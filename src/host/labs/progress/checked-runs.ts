@@ -1,48 +1,16 @@
-/**
- * Every run that was checked for a lab's step, including the failed ones. They have a file of their own, because earlier
- * releases share the progress file and would refuse a new field in it.
- */
-import { checkedRunsGuard } from '../../../contract/guard/lab-guard.ts'
-import { validateWith } from '../../../contract/guard/validate.ts'
-import type { CatalogueText } from '../../../core/text/catalogue-text.ts'
-import { storedFormats } from '../../stored-formats.ts'
-import { VersionedFile } from '../../versioned-file.ts'
-
-export interface StepReference {
-  readonly lab: string
-  readonly step: string
-}
-
-export interface CheckedRun extends StepReference {
-  readonly runId: string
-  /** Null for an attempt at an incident that has begun, and is not checked yet. */
-  readonly passed: boolean | null
-}
-
-interface Content {
-  /** Oldest first. */
-  readonly runs: readonly CheckedRun[]
-  /** The incidents whose faults the student has asked to see. */
-  readonly revealed: readonly StepReference[]
-}
+/** Every run that was checked for a lab's step, including the failed ones. */
+import { isSameStep, type CheckedRun, type StepReference } from './merged-progress.ts'
+import type { ProgressFiles } from './progress-files.ts'
 
 export class CheckedRuns {
-  readonly #file: VersionedFile<Content>
+  readonly #files: ProgressFiles
 
-  constructor(path: string) {
-    this.#file = new VersionedFile<Content>(path, {
-      number: storedFormats.checkedRuns,
-      migrations: [],
-      validate: (content) => validateWith(checkedRunsGuard, content),
-    })
-  }
-
-  get problem(): CatalogueText | null {
-    return this.#file.problem
+  constructor(files: ProgressFiles) {
+    this.#files = files
   }
 
   get all(): readonly CheckedRun[] {
-    return this.#content.runs
+    return this.#files.content.checkedRuns ?? []
   }
 
   of(step: StepReference): CheckedRun[] {
@@ -53,36 +21,27 @@ export class CheckedRuns {
   set(run: CheckedRun): void {
     const index = this.all.findIndex((other) => other.runId === run.runId && isSameStep(other, run))
     if (this.all[index]?.passed === run.passed) return
-    this.#file.write({
-      ...this.#content,
-      runs: index === -1 ? [...this.all, run] : this.all.with(index, run),
-    })
+    this.#files.change({ checkedRuns: index === -1 ? [...this.all, run] : this.all.with(index, run) })
   }
 
   remove(runId: string): void {
-    this.#file.write({ ...this.#content, runs: this.all.filter((run) => run.runId !== runId) })
+    this.#files.change({ checkedRuns: this.all.filter((run) => run.runId !== runId) })
   }
 
   isRevealed(step: StepReference): boolean {
-    return this.#content.revealed.some((other) => isSameStep(other, step))
+    return this.#revealed.some((other) => isSameStep(other, step))
   }
 
   reveal(step: StepReference): void {
-    if (!this.isRevealed(step))
-      this.#file.write({ ...this.#content, revealed: [...this.#content.revealed, step] })
+    if (!this.isRevealed(step)) this.#files.change({ revealed: [...this.#revealed, step] })
   }
 
   clear(lab: string): void {
-    if (this.#file.content === null) return
     const isKept = (item: StepReference): boolean => item.lab !== lab
-    this.#file.write({ runs: this.all.filter(isKept), revealed: this.#content.revealed.filter(isKept) })
+    this.#files.change({ checkedRuns: this.all.filter(isKept), revealed: this.#revealed.filter(isKept) })
   }
 
-  get #content(): Content {
-    return this.#file.content ?? { runs: [], revealed: [] }
+  get #revealed(): readonly StepReference[] {
+    return this.#files.content.revealed ?? []
   }
-}
-
-function isSameStep(a: StepReference, b: StepReference): boolean {
-  return a.lab === b.lab && a.step === b.step
 }

@@ -1,9 +1,4 @@
-import { joinPath, parentFolder } from '#platform/files.ts'
-import { validateWith } from '../../../contract/guard/validate.ts'
-import { progressV1Guard, progressGuard, progressV2Guard } from '../../../contract/guard/lab-guard.ts'
 import type { LabInfo, LabProgress, ProgressImport } from '../../../contract/lab.ts'
-import { UserError } from '../../../contract/user-error.ts'
-import { storedFormats } from '../../stored-formats.ts'
 import {
   recordAnswer,
   selectedIn,
@@ -18,25 +13,11 @@ import type { FreeTextStep, Lab, ObservationStep, ProgrammingStep } from '../../
 import { figureKey, numbersOf } from '../../../core/lab/checks/observation.ts'
 import type { StoredPlay } from '../../../core/lab/board/puzzle.ts'
 import { isScored } from '../../../core/lab/grading/score.ts'
-import { currentLabId, firstRelease, secondRelease } from '../../../core/lab/revision.ts'
-import { textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
-import { VersionedFile, type StoredFormat } from '../../versioned-file.ts'
+import type { CatalogueText } from '../../../core/text/catalogue-text.ts'
 import { CheckedRuns } from './checked-runs.ts'
-import { KeptWork } from './kept-work.ts'
 import type { LabOutline } from '../../presets/shipped-labs.ts'
-import {
-  attemptsOf,
-  completedFromCopy,
-  emptyProgress,
-  hasLaterAttempts,
-  hasOtherWork,
-  hasWork,
-  merged,
-  noProgress,
-  replacing,
-  type AllProgress,
-} from './merged-progress.ts'
-import { WriteOrder } from './write-order.ts'
+import { attemptsOf, emptyProgress, hasWork, merged, replacing, type AllProgress } from './merged-progress.ts'
+import { ProgressFiles } from './progress-files.ts'
 
 /** The work for one revision of a lab, which work for another revision has replaced. */
 export interface ReplacedWork {
@@ -46,47 +27,32 @@ export interface ReplacedWork {
   readonly progress: LabProgress
 }
 
-const progressFormat: StoredFormat<AllProgress> = {
-  number: storedFormats.progress,
-  migrations: [migrateFromV1, migrateFromV2],
-  validate: (content) => validateWith(progressGuard, content),
-  merge: (current, restored) => merged(current, restored).progress,
-}
-
-/** A learner's progress, stored in one file of the data folder and in a copy. Each repairs the other at a start. */
+/** A learner's progress through the labs. */
 export class LabProgressStore {
-  readonly file: VersionedFile<AllProgress>
-  readonly kept: KeptWork<AllProgress>
+  readonly file: ProgressFiles['file']
+  readonly kept: ProgressFiles['kept']
   readonly checkedRuns: CheckedRuns
   /** The problems of the files at the start, and how each was handled. */
   readonly problems: CatalogueText[] = []
   /** The runs that the learner has given up since the start, by passing a step with another run or by starting over. */
   readonly releasedRuns = new Set<string>()
-  readonly #order: WriteOrder
-  /** The file or the copy, while it has other work and could not be set aside. Until then nothing is written. */
-  #outdated: VersionedFile<AllProgress> | null = null
-  /** The progress that was restored from the copy, while it cannot be written to the file. */
-  #unsaved: AllProgress | null = null
+  readonly #files: ProgressFiles
 
   constructor(path: string) {
-    this.file = new VersionedFile(path, progressFormat)
-    this.kept = new KeptWork(parentFolder(path), progressFormat)
-    this.checkedRuns = new CheckedRuns(joinPath(parentFolder(path), 'lab-runs.json'))
-    this.#order = new WriteOrder(joinPath(this.kept.folder, 'write-order.txt'))
-    const { content, problem, isNewer } = this.file
-    if (problem !== null) this.problems.push(problem)
-    if (this.checkedRuns.problem !== null) this.problems.push(this.checkedRuns.problem)
-    if (isNewer) return
-    if (content === null && this.kept.problem !== null) this.problems.push(this.kept.problem)
-    this.#reconcile(path)
+    this.#files = new ProgressFiles(path, (problem) => this.problems.push(problem))
+    this.file = this.#files.file
+    this.kept = this.#files.kept
+    this.checkedRuns = new CheckedRuns(this.#files)
   }
 
+  /** The work, as a backup has it. */
   get all(): AllProgress {
-    return this.#unsaved ?? this.file.content ?? noProgress
+    const { checkedRuns: _runs, revealed: _revealed, writes: _writes, ...work } = this.#files.content
+    return work
   }
 
   of(lab: string): LabProgress {
-    return this.all.labs[lab] ?? emptyProgress
+    return this.#files.content.labs[lab] ?? emptyProgress
   }
 
   /** The revision that the learner's work was done for; null if there is no work. */
@@ -269,8 +235,8 @@ export class LabProgressStore {
 
   merge(backup: AllProgress): Omit<ProgressImport, 'student'> {
     const { progress, restored } = merged(this.all, backup)
-    if (restored.some((id) => hasWork(this.of(id)))) this.file.keepAsReplaced(this.all)
-    this.#write(progress)
+    if (restored.some((id) => hasWork(this.of(id)))) this.file.keepAsReplaced(this.#files.content)
+    this.#files.change(progress)
     return { restored, kept: Object.keys(backup.labs).filter((id) => !restored.includes(id)) }
   }
 
@@ -285,60 +251,14 @@ export class LabProgressStore {
 
   /** The present work for the lab is set aside in its turn. Attempts and predictions since then still count. */
   restore({ path, lab, revision, progress }: ReplacedWork): void {
-    this.#setAside(this.all, lab)
+    this.#files.setAside(this.all, lab)
     this.#set({ id: lab, hash: revision }, replacing(this.of(lab), progress))
     this.kept.markRestored(path)
   }
 
   /** Restores a `.broken` file that is valid. */
   restoreFile(): void {
-    if (this.#unsaved !== null || this.#outdated !== null) this.#write(this.all)
-    this.file.restore()
-    this.#tryToCopy()
-  }
-
-  /**
-   * Makes the file and its copy agree. The later one wins. If that is not known, each step has the work of the one that
-   * seems later, or else that of the other. If the result cannot be written, it is used all the same, and the next write
-   * saves it.
-   */
-  #reconcile(path: string): void {
-    const { copy, copyPath } = this.kept
-    const [own, copied] = [this.all, copy.content ?? noProgress]
-    const known = this.#order.laterOf(own, copied)
-    const isCopyLater = known === null ? hasLaterAttempts(copied, own) : known === copied && own !== copied
-    const [later, earlier] = isCopyLater ? [copied, own] : [own, copied]
-    const result = known ?? completedFromCopy(later, earlier)
-    // The copy's work for another revision gets a file of its own, and an offer to restore it.
-    const isOtherRevision = (lab: string): boolean => earlier.revisions[lab] !== result.revisions[lab]
-    const losesWork = Object.entries(earlier.labs).some(
-      ([lab, work]) => hasOtherWork(work, result.labs[lab]) && (isCopyLater || !isOtherRevision(lab)),
-    )
-    if (losesWork) this.#outdated = isCopyLater ? this.file : copy
-    if (result !== own) {
-      this.#unsaved = result
-      this.problems.push(textFor('file.restoredFromCopy', { path, copyPath }))
-    }
-    try {
-      if (losesWork && !isCopyLater) this.#setAsideReplaced(copied, result)
-      const keptPath = this.#setAsideOutdated()
-      // A copy that has only missed the last writes is no news.
-      if (keptPath !== null && known !== own)
-        this.problems.push(
-          textFor('file.otherAnswersKept', { path: isCopyLater ? path : copyPath, keptPath }),
-        )
-      if (result !== own) this.#write(result)
-      else if (this.file.content !== null) this.#tryToCopy()
-    } catch (error) {
-      if (!(error instanceof UserError)) throw error
-      this.problems.push(error.sentence)
-    }
-  }
-
-  #setAsideOutdated(): string | null {
-    const keptPath = this.#outdated?.setAside() ?? null
-    this.#outdated = null
-    return keptPath
+    this.#files.restoreFile()
   }
 
   #set(
@@ -347,48 +267,12 @@ export class LabProgressStore {
     extra: Partial<AllProgress> = {},
   ): LabProgress {
     const { labs, revisions } = this.all
-    const changed = {
-      ...this.all,
+    this.#files.change({
       ...extra,
       labs: { ...labs, [id]: progress },
       revisions: { ...revisions, [id]: hash },
-    }
-    this.#write(changed)
+    })
     return progress
-  }
-
-  #write(changed: AllProgress): void {
-    this.#setAsideOutdated()
-    this.#setAsideReplaced(this.all, changed)
-    this.#order.add(changed)
-    this.file.write(changed)
-    this.#unsaved = null
-    this.#tryToCopy()
-  }
-
-  /** The progress itself is saved, so a full disk is no error here. The next write tries again. */
-  #tryToCopy(): void {
-    this.#order.add(this.all)
-    try {
-      this.#setAsideReplaced(this.kept.latest ?? noProgress, this.all)
-      this.kept.saveLatest(this.all)
-    } catch (error) {
-      if (!(error instanceof UserError)) throw error
-      console.warn(`faultline: ${error.message}`)
-    }
-  }
-
-  #setAsideReplaced(before: AllProgress, after: AllProgress): void {
-    for (const [lab, revision] of Object.entries(before.revisions)) {
-      const next = after.revisions[lab] ?? revision
-      if (next !== revision) this.#setAside(before, lab)
-    }
-  }
-
-  #setAside({ labs, revisions }: AllProgress, lab: string): void {
-    const [progress = emptyProgress, revision] = [labs[lab], revisions[lab]]
-    if (hasWork(progress) && revision !== undefined)
-      this.kept.setAside(lab, { labs: { [lab]: progress }, revisions: { [lab]: revision } })
   }
 }
 
@@ -410,25 +294,6 @@ function isAnswerTo(step: QuestionStep, answer: LabAnswer | null): boolean {
   if (step.kind === 'observation') return numbersOf(step, answer) !== null
   if (!('options' in step)) return typeof answer === 'number'
   return selectedIn(answer).every((selected) => step.options.some(({ id }) => id === selected))
-}
-
-/** Format 1 stored only the last answer. */
-function migrateFromV1(value: unknown): AllProgress {
-  const labs: { [lab: string]: LabProgress } = {}
-  for (const [id, { answers, ...progress }] of Object.entries(validateWith(progressV1Guard, value))) {
-    const recorded = Object.entries(answers).map(([step, answer]) => [step, { first: answer, last: answer }])
-    labs[currentLabId(id)] = { ...progress, answers: Object.fromEntries(recorded) as LabProgress['answers'] }
-  }
-  return { labs, revisions: revisionsOfRelease(labs, firstRelease) }
-}
-
-function migrateFromV2(value: unknown): AllProgress {
-  const { labs, revisions = revisionsOfRelease(labs, secondRelease) } = validateWith(progressV2Guard, value)
-  return { labs, revisions }
-}
-
-function revisionsOfRelease(labs: AllProgress['labs'], release: string): AllProgress['revisions'] {
-  return Object.fromEntries(Object.keys(labs).map((id) => [id, release]))
 }
 
 function withStep(passed: readonly string[], step: string): readonly string[] {

@@ -1,7 +1,7 @@
 /**
  * Combines two versions of a learner's progress through the labs, without losing work. There are three occasions:
  *
- * - `completedFromCopy`: the progress file and the app's copy of it differ, and it is not known which is the later one.
+ * - `combined`: two stored versions differ, such as the progress file and the app's copy of it.
  * - `merged`: the learner restores a backup.
  * - `replacing`: a lab's progress is replaced, but its code, attempt counts and predictions must survive.
  *
@@ -22,14 +22,66 @@ export interface AllProgress {
   readonly firstAnswers?: { readonly [lab: string]: FirstAnswers }
 }
 
+export interface StepReference {
+  readonly lab: string
+  readonly step: string
+}
+
+export interface CheckedRun extends StepReference {
+  readonly runId: string
+  /** Null for an attempt at an incident that has begun, and is not checked yet. */
+  readonly passed: boolean | null
+}
+
+/** The content of the progress file. */
+export interface StoredProgress extends AllProgress {
+  /** Oldest first. */
+  readonly checkedRuns?: readonly CheckedRun[]
+  /** The incidents whose faults the student has asked to see. */
+  readonly revealed?: readonly StepReference[]
+  /** A version vector: how many writes of each writer this version has seen. File times change when a file is copied. */
+  readonly writes?: { readonly [writer: string]: number }
+}
+
 export const emptyProgress: LabProgress = { passed: [], answers: {}, runs: {} }
 export const noProgress: AllProgress = { labs: {}, revisions: {} }
 
-/**
- * Adds the work of the copy that the file has lost. The file's own work takes precedence. A lab's work for another
- * revision is not added, and neither is work that the learner has discarded.
- */
-export function completedFromCopy(file: AllProgress, copy: AllProgress): AllProgress {
+export function isSameStep(a: StepReference, b: StepReference): boolean {
+  return a.lab === b.lab && a.step === b.step
+}
+
+/** Whether `later` was written by someone who had `earlier`. */
+export function hasSeen(later: StoredProgress, earlier: StoredProgress): boolean {
+  const isAhead = (a: StoredProgress, b: StoredProgress): boolean =>
+    Object.entries(a.writes ?? {}).some(([writer, count]) => count > (b.writes?.[writer] ?? 0))
+  return isAhead(later, earlier) && !isAhead(earlier, later)
+}
+
+/** The version that has seen the other. If neither has, each step has the work of the one that seems later, or else the other's. */
+export function combined(own: StoredProgress, other: StoredProgress): StoredProgress {
+  if (hasSeen(own, other)) return own
+  if (hasSeen(other, own)) return other
+  const [later, earlier] = hasLaterAttempts(other, own) ? [other, own] : [own, other]
+  const writes = { ...later.writes }
+  for (const [writer, count] of Object.entries(earlier.writes ?? {}))
+    writes[writer] = Math.max(count, writes[writer] ?? 0)
+  const checkedRuns = union(later.checkedRuns, earlier.checkedRuns, (run) => [run.lab, run.step, run.runId])
+  const revealed = union(later.revealed, earlier.revealed, ({ lab, step }) => [lab, step])
+  return {
+    ...completedFromCopy(later, earlier),
+    ...(checkedRuns.length > 0 && { checkedRuns }),
+    ...(revealed.length > 0 && { revealed }),
+    writes,
+  }
+}
+
+function union<T>(own: readonly T[] = [], other: readonly T[] = [], keyOf: (item: T) => string[]): T[] {
+  const keys = new Set(own.map((item) => keyOf(item).join(' ')))
+  return [...own, ...other.filter((item) => !keys.has(keyOf(item).join(' ')))]
+}
+
+/** Adds the work of the copy that the file lacks. The file's own work takes precedence. Work for another revision is not added. */
+function completedFromCopy(file: StoredProgress, copy: AllProgress): StoredProgress {
   let completed = file
   for (const [lab, copied] of Object.entries(copy.labs)) {
     if (!hasLostWork(file, copy, lab)) continue
@@ -51,9 +103,7 @@ export function completedFromCopy(file: AllProgress, copy: AllProgress): AllProg
 function hasLostWork(file: AllProgress, copy: AllProgress, lab: string): boolean {
   const own = file.labs[lab]
   if (own === undefined) return true
-  const copied = copy.labs[lab]!
-  const isSameRevision = file.revisions[lab] === copy.revisions[lab]
-  return isSameRevision && lacksWork(own, copied) && !wasStartedOver(file, lab, copied)
+  return file.revisions[lab] === copy.revisions[lab] && lacksWork(own, copy.labs[lab]!)
 }
 
 /** The members that hold work, by step or by file. */
@@ -75,21 +125,12 @@ export function hasOtherWork(own: LabProgress, other: LabProgress = emptyProgres
 }
 
 /** Counts of attempts only grow, so they tell that `first` was written after `second` if only `first` has higher ones. */
-export function hasLaterAttempts(first: AllProgress, second: AllProgress): boolean {
+function hasLaterAttempts(first: AllProgress, second: AllProgress): boolean {
   const shared = Object.keys(first.labs).filter((lab) => lab in second.labs)
   const isAhead = (a: AllProgress, b: AllProgress): boolean =>
     shared.some((lab) => higherAttempts(b.labs[lab]!, a.labs[lab]!).length > 0)
   const hasSameRevisions = shared.every((lab) => first.revisions[lab] === second.revisions[lab])
   return hasSameRevisions && isAhead(first, second) && !isAhead(second, first)
-}
-
-/**
- * Tells a lab that the learner has reset with "Start over" from one whose work was lost. Starting over stores the first
- * answers and keeps every count of attempts, which a damaged file does not.
- */
-function wasStartedOver({ labs, firstAnswers }: AllProgress, lab: string, before: LabProgress): boolean {
-  const hasKeptAttempts = (): boolean => higherAttempts(labs[lab]!, before).length === 0
-  return firstAnswers?.[lab] !== undefined && hasKeptAttempts()
 }
 
 /** Returns `own` with the work of `other` for every step that it has no work for. */

@@ -20,7 +20,7 @@ const labs = [first, second]
 const freeTextOf = (lab: Lab) => lab.steps.find((step) => step.kind === 'free-text')!
 const choicesOf = (lab: Lab) => lab.steps.filter((step) => 'options' in step)
 
-const [file, copy, order] = ['labs.json', 'lab-work/latest.json', 'lab-work/write-order.txt']
+const [file, copy] = ['labs.json', 'lab-work/latest.json']
 const damages = {
   zeroed: (path: string) => writeFileSync(path, Buffer.alloc(300)),
   truncated: (path: string) => writeFileSync(path, readFileSync(path).subarray(0, 40)),
@@ -106,9 +106,17 @@ test.each([
   }
 })
 
+/** Makes both files those of a release before 0.10.0. */
+function forgetOrder(): void {
+  for (const name of [file, copy]) {
+    const { writes: _, ...content } = JSON.parse(readFileSync(join(data, name), 'utf8'))
+    writeFileSync(join(data, name), JSON.stringify({ ...content, format: 3 }))
+  }
+}
+
 test('without the order of the writes, the higher counts of attempts tell the later one', () => {
   const work = putBackEarlier(file)
-  rmSync(join(data, order))
+  forgetOrder()
   const store = start()
   expect(store.of(second.id)).toMatchObject({
     answers: work.answers,
@@ -119,7 +127,7 @@ test('without the order of the writes, the higher counts of attempts tell the la
 
 test('if nothing tells the later one, the file wins, and a message names the copy', () => {
   putBackEarlier(file, { passesQuestion: false })
-  rmSync(join(data, order))
+  forgetOrder()
   const store = start()
   expect(Object.values(answersIn(store, second))).toContain('The')
   expect(namedContentOf(store)).toContain('The whole essay.')
@@ -206,7 +214,7 @@ test('an answer that could not be read again is refused, and the longest one is 
 test('after any saves, restarts and one file that is damaged or put back between two starts, the answers are those last given', () => {
   const lab = fc.constantFrom(...labs)
   const harm = fc.record({
-    name: fc.constantFrom(file, copy, order),
+    name: fc.constantFrom(file, copy),
     how: fc.constantFrom(...Object.values(damages)),
   })
   const action = fc.oneof(
@@ -227,7 +235,7 @@ test('after any saves, restarts and one file that is damaged or put back between
       weight: 2,
       arbitrary: fc.record({
         kind: fc.constant('put back'),
-        name: fc.constantFrom(file, copy, order),
+        name: fc.constantFrom(file, copy),
         version: fc.nat(),
       }),
     },
@@ -236,8 +244,8 @@ test('after any saves, restarts and one file that is damaged or put back between
   const property = fc.property(fc.array(action, { minLength: 8, maxLength: 14 }), (actions) => {
     data = scratchFolder()
     const expected = new Map<string, Record<string, string>>(labs.map(({ id }) => [id, {}]))
-    const versions = new Map<string, Buffer[]>([file, copy, order].map((name) => [name, []]))
-    let [store, isDamaged, hasLostOrder] = [start(), false, false]
+    const versions = new Map<string, Buffer[]>([file, copy].map((name) => [name, []]))
+    let [store, isDamaged] = [start(), false]
     for (const next of [...actions, { kind: 'restart' } as const]) {
       if (next.kind === 'answer') {
         const choice = choicesOf(next.lab)[next.step]
@@ -265,16 +273,7 @@ test('after any saves, restarts and one file that is damaged or put back between
       if (!isDamaged)
         for (const [name, earlier] of versions)
           if (existsSync(join(data, name))) earlier.push(readFileSync(join(data, name)))
-      // Without their order, two versions may be merged. An answer that gives way is then in a file that a message names.
-      hasLostOrder ||= (next.kind === 'put back' ? next.name : 'harm' in next && next.harm.name) === order
-      for (const one of labs) {
-        if (hasLostOrder) {
-          for (const [step, answer] of Object.entries(expected.get(one.id)!))
-            if (answersIn(store, one)[step] !== answer)
-              expect(namedContentOf(store)).toContain(`"last": "${answer}"`)
-          expected.set(one.id, answersIn(store, one) as Record<string, string>)
-        } else expect(answersIn(store, one), one.id).toEqual(expected.get(one.id))
-      }
+      for (const one of labs) expect(answersIn(store, one), one.id).toEqual(expected.get(one.id))
     }
   })
   fc.assert(property, { seed: 1, numRuns: breadth(40, 1_000) })

@@ -97,12 +97,12 @@ describe('a progress file', () => {
   })
 
   test('from a newer version is not modified, and writing reports an error', () => {
-    const newer = JSON.stringify({ format: 4, students: [] })
+    const newer = JSON.stringify({ format: 99, students: [] })
     writeFileSync(path, newer)
     const store = new LabProgressStore(path)
     expect(store.of(bugLab.id).passed).toEqual([])
     expect(() => store.reset(bugLab)).toThrow(
-      /a newer version of Faultline wrote this file \(format 4\).*Upgrade Faultline/,
+      /a newer version of Faultline wrote this file \(format 99\).*Upgrade Faultline/,
     )
     expect(readFileSync(path, 'utf8')).toBe(newer)
   })
