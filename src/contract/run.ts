@@ -221,8 +221,8 @@ export interface RunDetail {
   readonly about?: RunAbout
   /** Set only if the run is a branch. */
   readonly parent?: RunParent
-  /** One for each fault, heal and intervention. For a run of a release up to 0.8.0, they are inferred. */
-  readonly moveRows?: readonly MoveRow[]
+  /** One for each fault, heal and intervention. */
+  readonly moveRows: readonly MoveRow[]
 }
 
 /** A run and all its direct and indirect branches. */

@@ -32,10 +32,10 @@ export async function experimentResult(file: object): Promise<ExperimentResult> 
       if (isInSummary(event)) narratedEvents.push(event)
     },
   })
-  const { verdicts, measures, fingerprint } = await withBlame({ ...checked, experiment })
+  const { verdicts, measures, moveRows, fingerprint } = await withBlame({ ...checked, experiment })
   return {
     answer: overallAnswer(verdicts),
-    result: resultText(resultOf({ experiment, measures, verdicts, narratedEvents, endUs }), 'en'),
+    result: resultText(resultOf({ experiment, measures, verdicts, moveRows, narratedEvents, endUs }), 'en'),
     fingerprint,
     verdicts: verdicts.map(({ check, answer, sentence, promised, applies }) => ({
       check,

@@ -40,6 +40,7 @@ function appWithExploration(result: ExploreResult, driver: 'simulated' | 'live' 
     appVersion: '',
     verdicts: [],
     notes: '',
+    moveRows: [],
     measures: measure(events),
   }
   const window = { before: { nodes: [], faults: [] }, events, of: events.length }

@@ -122,6 +122,7 @@ export function runDetail(change: Partial<RunDetail> = {}): RunDetail {
     verdicts: [],
     measures: measure([]),
     notes: '',
+    moveRows: [],
     ...change,
   }
 }

@@ -31,6 +31,7 @@ function detailOf(events: readonly TraceEvent[]): RunDetail {
     verdicts: [verdict('linearizable', 'ok')],
     measures: measure(events),
     notes: '',
+    moveRows: [],
   }
 }
 

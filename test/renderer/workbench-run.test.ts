@@ -46,6 +46,7 @@ function openWorkbench(loaded = Promise.resolve()) {
         verdicts: [],
         measures: measure([]),
         notes: '',
+        moveRows: [],
       }),
       'runs.window': () => loaded.then(() => ({ before: { nodes: [], faults: [] }, events: [], of: 0 })),
       'runs.branch': async () => ({ ...summary(), session: state({ runId: 'branch' }) }),

@@ -88,7 +88,7 @@ const isCommand = (row: MoveRow): boolean => row.kind === 'intervention' && row.
 
 /** A naive reference: each node has a queue of the commands that it has been sent, which a crash empties. */
 function commandOutcomes({ record, trace }: RunFile): (number | 'lost')[] {
-  const commands = record.moveRows!.filter(isCommand)
+  const commands = record.moveRows.filter(isCommand)
   const outcomes = new Map<MoveRow, number | 'lost'>()
   for (const event of trace) {
     if (event.kind !== 'administered' && event.kind !== 'crashed') continue
@@ -121,7 +121,7 @@ test.each(drivers.flatMap((driver) => seeds.map((seed) => ({ driver, seed }))))(
     await user.pause()
     while (user.notes.length < 24) await random.pick(moves)()
     const file = await user.finish()
-    const rows = manualRows(file.record.moveRows!)
+    const rows = manualRows(file.record.moveRows)
 
     expect(rows.map(noteOf)).toEqual(user.notes)
     expect(rows.filter(isCommand).map((row) => eventPositionOf(row)?.seq ?? row.outcome.kind)).toEqual(
@@ -160,7 +160,7 @@ test.each(drivers)(
     await user.snapshot('n2')
     await user.inject('crash', 'n3')
     const file = await user.finish()
-    const rows = manualRows(file.record.moveRows!)
+    const rows = manualRows(file.record.moveRows)
     const outcomesOf = (all: readonly MoveRow[]) => all.filter(isCommand).map(({ outcome }) => outcome.kind)
     expect(outcomesOf(rows)).toEqual(['lost', 'applied'])
 
@@ -191,7 +191,7 @@ test.each(drivers)(
     await lab.continue(user.runId, momentBefore(rows[2]!, file.record))
     await api['session.heal'](pause)
     const { record } = await lab.finishAfter(rows[2]!.timeUs + 20_000)
-    expect(record.moveRows!.filter(isCommand)).toMatchObject([
+    expect(record.moveRows.filter(isCommand)).toMatchObject([
       { id: rows[1]!.id, outcome: { kind: 'applied' } },
     ])
     await isDone
@@ -206,7 +206,7 @@ test('healing a live fault that has ended records nothing, so a continuation kee
   await frameWith(user.lab.host, ({ events }) => events.some(({ kind }) => kind === 'healed'))
   await user.api['session.heal']('f1')
   const file = await user.finish()
-  expect(manualRows(file.record.moveRows!)).toEqual([])
-  const injected = file.record.moveRows!.find(({ kind }) => kind === 'fault')!
+  expect(manualRows(file.record.moveRows)).toEqual([])
+  const injected = file.record.moveRows.find(({ kind }) => kind === 'fault')!
   expect((await continuedSandbox(file, { atUs: injected.timeUs + 1 })).experiment.faults).toEqual([pause])
 })

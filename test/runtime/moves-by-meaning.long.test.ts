@@ -100,7 +100,7 @@ test.each(everyNth(2, ['simulated', 'live'] as const))(
       atMs: expect.any(Number),
       untilMs: null,
     })
-    const atUs = made.moveRows!.find(({ planned }) => planned !== undefined)!.timeUs
+    const atUs = made.moveRows.find(({ planned }) => planned !== undefined)!.timeUs
     await lab.continue(made.summary.id, { atUs: atUs + 1 })
     expect(experimentByMeaning(await finish()).faults[1]).toEqual({
       ...crash,

@@ -14,17 +14,13 @@ import { withExplicitFaults } from '../experiment/all-faults.ts'
 import { type Experiment, driverCapabilities } from '../experiment/experiment.ts'
 import type { Fault } from '../model/fault.ts'
 import { addedNodesOf, initialNodesOf } from '../model/intervention.ts'
-import type { ManualMarks } from '../moves/inferred-rows.ts'
 import { eventPositionOf, receiverOf, rowsOfEntries, type MoveRow } from '../trace/move-row.ts'
 import { type RunMoment, driverAt, isBefore } from '../replay/segment.ts'
 import type { TraceEvent } from '../trace/event.ts'
 import { type BranchDifference, type RunParent, segmentsOf } from './branch.ts'
 
-/**
- * Stored with a run that the user has continued, or finished in a pause. Only files of older releases have the
- * `ManualMarks`.
- */
-export interface ManualRecord extends ManualMarks {
+/** Stored with a run that the user has continued, or finished in a pause. */
+export interface ManualRecord {
   /** The time of the pause in which the user has finished the run. */
   readonly pausedUs?: number
 }

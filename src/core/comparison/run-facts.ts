@@ -17,7 +17,7 @@ import { linkConditions, linkIdsAmong } from '../moves/links.ts'
 import type { MoveRow } from '../trace/move-row.ts'
 import { missedMoves } from './row-setup.ts'
 
-/** `experiment` is the run's own, with the faults that triggers added. `rows` are those of its moves by meaning. */
+/** `experiment` is the run's own, with the faults that triggers added. `rows` are those of its moves. */
 export function runFacts(
   experiment: Experiment,
   measures: Measures,

@@ -37,8 +37,7 @@ export interface CheckedExperiment extends RunAssessment {
   readonly fingerprint: string
   /** The same run with the names and times that its moves have had. */
   readonly experiment: Experiment
-  /** The rows of its moves, if any was planned by its meaning. An empty list would say that no move was made. */
-  readonly moveRows?: readonly MoveRow[]
+  readonly moveRows: readonly MoveRow[]
 }
 
 /**
@@ -71,8 +70,8 @@ export function checkExperiment(
     failures.push(assertionVerdict(error, simulation.nowUs))
   }
   simulation.release()
-  const moveRows = hasUnresolvedMoves(experiment) ? simulation.takeMoveRows() : []
-  const exact = exactExperiment(experiment, moveRows)
+  const moveRows = simulation.takeMoveRows()
+  const exact = hasUnresolvedMoves(experiment) ? exactExperiment(experiment, moveRows) : experiment
   if (exact !== experiment) checker.shorten(exact)
   const { verdicts, measures } = checker.assessment()
   return {
@@ -80,7 +79,7 @@ export function checkExperiment(
     measures,
     fingerprint: simulation.fingerprint,
     experiment: exact,
-    ...(moveRows.length > 0 && { moveRows }),
+    moveRows,
   }
 }
 

@@ -5,7 +5,6 @@ import { noWitness, type Verdict } from '../model/verdict.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
 import { ByzantineNodes } from '../trace/byzantine-nodes.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
-import { earlierConclusion } from '../model/results/earlier-verdicts.ts'
 import { undecided, type Conclusion } from '../model/results/finding.ts'
 
 const unfinished: Verdict = {
@@ -60,10 +59,7 @@ export class LivenessCollector {
 export function monitoredLiveness(last: TraceEvent | undefined): Verdict | null {
   if (last?.kind !== 'monitored') return unfinished
   const { answer, finding: kind, sentence, atUs } = last
-  const conclusion =
-    kind === undefined
-      ? earlierConclusion(answer, sentence, 'unavailability')
-      : ({ answer, kind, sentence } as Conclusion)
+  const conclusion = { answer, ...(kind && { kind }), sentence } as Conclusion
   if (conclusion.kind === 'not-required') return null
   return { check: 'liveness', ...conclusion, witness: noWitness, ...(answer === 'illegal' && { atUs }) }
 }

@@ -23,14 +23,14 @@ import { wasSandbox } from '../workload/workload.ts'
 export interface RecordedMoves {
   /** With the names and times of the run. */
   readonly experiment: Experiment
-  readonly moveRows?: readonly MoveRow[] | undefined
+  readonly moveRows: readonly MoveRow[]
 }
 
 /**
  * Gives each move the meaning that its row has recorded. A run of a release up to 0.9.0 has none, so its moves keep their
  * names and times, and only the largest side of a partition by hand becomes the rest.
  */
-export function experimentByMeaning({ experiment, moveRows = [] }: RecordedMoves): Experiment {
+export function experimentByMeaning({ experiment, moveRows }: RecordedMoves): Experiment {
   const isMeant = ({ isManual, planned }: MoveRow): boolean => isManual || planned !== undefined
   if (!moveRows.some(isMeant) || driverCapabilities[experiment.driver].needsLaunch) return experiment
   const entries = [...experiment.faults, ...(experiment.deeds ?? [])]

@@ -83,3 +83,6 @@ export function toneOf({ answer, promised }: Pick<Verdict, 'answer' | 'promised'
 export function listedToneOf(verdict: Verdict): ReturnType<typeof toneOf> | 'inapplicable' {
   return verdict.applies === false ? 'inapplicable' : toneOf(verdict)
 }
+
+/** A verdict as any release stored it. */
+export type StoredVerdict = Omit<Verdict, 'kind'> & { readonly kind?: NonNullable<Verdict['kind']> }

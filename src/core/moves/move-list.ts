@@ -8,9 +8,9 @@
  * that the data can be read back.
  */
 import { isInstant } from '../fault/kinds/index.ts'
+import type { Fault } from '../model/fault.ts'
 import type { Intervention } from '../model/intervention.ts'
 import type { TraceEvent } from '../trace/event.ts'
-import { inferredRows, type Schedule } from './inferred-rows.ts'
 import { linkConditions, linkIdsAmong } from './links.ts'
 import { eventPositionOf, rowsOfEntries, type MoveRow } from '../trace/move-row.ts'
 import { faultsIn, type RunFault } from './recorded.ts'
@@ -42,10 +42,15 @@ export interface InterventionMove extends MoveBase {
 
 export type Move = FaultMove | InterventionMove
 
+export interface Schedule {
+  readonly faults: readonly Fault[]
+  readonly deeds?: readonly Intervention[]
+  readonly durationSeconds: number
+}
+
 export interface MovedRun {
   readonly experiment: Schedule
-  /** Undefined for a run of a release up to 0.8.0, whose rows are then inferred from its events. */
-  readonly moveRows?: readonly MoveRow[] | undefined
+  readonly moveRows: readonly MoveRow[]
   /** The trace. The events of messages and disks may be left out. */
   readonly events?: readonly TraceEvent[]
   /** The injected faults, as the measures have them. By default, those of the events. */
@@ -54,9 +59,8 @@ export interface MovedRun {
 
 /** In the order in which they were made. Interventions that are still to come are included; see `movesUntil`. */
 export function movesOf(run: MovedRun): Move[] {
-  const rows = run.moveRows ?? inferredRows(run)
   const events = new Map(run.events?.map((event) => [event.seq, event]))
-  return [...faultMoves(run, rows), ...interventionMoves(run.experiment, rows)]
+  return [...faultMoves(run), ...interventionMoves(run.experiment, run.moveRows)]
     .map((move) => ({ ...move, event: events.get(eventSeqOf(move)) }))
     .sort(byOrder)
 }
@@ -94,8 +98,8 @@ export function isHealMove(
   return isManual || endsDuringWorkload
 }
 
-function faultMoves(run: MovedRun, rows: readonly MoveRow[]): FaultMove[] {
-  const { experiment, events = [], faults = faultsIn(events) } = run
+function faultMoves(run: MovedRun): FaultMove[] {
+  const { experiment, moveRows: rows, events = [], faults = faultsIn(events) } = run
   const starts = new Map(rows.flatMap((row) => (row.kind === 'fault' ? [[row.fault, row]] : [])))
   const ends = new Map(rows.flatMap((row) => (row.kind === 'heal' ? [[row.fault, row]] : [])))
   const linkConditionIds = linkIdsAmong(linkConditions(experiment), faults)

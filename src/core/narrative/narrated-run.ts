@@ -18,7 +18,7 @@ export interface NarratedRun {
   readonly experiment: NarratedExperiment
   /** At least the run's `summaryEvents`, oldest first. */
   readonly narratedEvents: readonly TraceEvent[]
-  readonly moveRows?: readonly MoveRow[] | undefined
+  readonly moveRows: readonly MoveRow[]
   readonly endUs: number
   /** Whether the workload goes on, so that the end of the measures is not the end of the run. */
   readonly isRunning?: boolean

@@ -41,7 +41,7 @@ export interface StepMove {
 export interface RunWithMoves {
   readonly experiment: NarratedExperiment
   readonly measures: Measures
-  readonly moveRows?: readonly MoveRow[] | undefined
+  readonly moveRows: readonly MoveRow[]
   readonly events: readonly TraceEvent[]
 }
 

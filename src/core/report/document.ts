@@ -44,7 +44,7 @@ export interface ReportDocument extends StoppableRun {
   readonly labTitle?: ReportedPreset['title']
   /** Present in a branch. */
   readonly parent?: RunParent | undefined
-  readonly moveRows?: readonly MoveRow[] | undefined
+  readonly moveRows: readonly MoveRow[]
   /** Present if the run was shrunk from another. */
   readonly shrunk?: ShrunkFrom
   /**

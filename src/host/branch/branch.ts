@@ -21,7 +21,6 @@ import { replayableExperiment, recordedSetup } from '../replay/replay-setup.ts'
 import { runExperiment, type RunOptions } from '../run/run-experiment.ts'
 import type { RunFile } from '../recording/run-file.ts'
 import { divergenceError } from '../replay/run-version.ts'
-import { moveRowsOf } from '../replay/run-moves.ts'
 
 export interface BranchOptions extends RunOptions {
   /** The driver from the branch point on. The default is the simulator. */
@@ -102,7 +101,7 @@ export async function branchRun(
 
 /** A branch has its parent's moves by hand as its schedule. */
 function inheritedRows(file: RunFile, moment: RunMoment): MoveRow[] {
-  return rowsUpTo(moveRowsOf(file), moment).map((row) => ({ ...row, isManual: false }))
+  return rowsUpTo(file.record.moveRows, moment).map((row) => ({ ...row, isManual: false }))
 }
 
 function* prefixPages(

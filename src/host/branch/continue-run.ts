@@ -28,7 +28,6 @@ import { measuresUpTo, type MeasuresCheckpoint } from '../replay/kept-measures.t
 import { checkCopies } from './copied-code-state.ts'
 import { replayableExperiment } from '../replay/replay-setup.ts'
 import { type ReplayOptions, type WrittenRun, reasonsKeptUs } from '../replay/replayed-run.ts'
-import { moveRowsOf } from '../replay/run-moves.ts'
 import { checkTimeInRun, replayExactly } from '../replay/run-snapshot.ts'
 import type { MoveRow } from '../../core/trace/move-row.ts'
 
@@ -87,7 +86,7 @@ function lastMoment(run: WrittenRun): RunMoment {
   const recordedUs = durationUs ?? run.events(run.trace.length - 1, 1)[0]?.timeUs ?? 0
   const workloadUs = Math.round(experiment.durationSeconds * 1_000_000)
   const endUs = manual?.pausedUs ?? Math.min(recordedUs, workloadUs - earlyUsMax)
-  const lastMove = manualRows(moveRowsOf(run)).at(-1)
+  const lastMove = manualRows(run.record.moveRows).at(-1)
   const latestUs = Math.max(endUs, parent?.atUs ?? 0, lastMove === undefined ? 0 : startOf(lastMove).timeUs)
   // A recovered run ends with its last event, which may be before the pause that it was in.
   return { atUs: Math.min(latestUs, workloadUs, durationUs ?? Infinity) }
@@ -111,7 +110,7 @@ export async function continuedSandbox(
   options: ReplayOptions & { readonly driver?: DriverKind } = {},
 ): Promise<ContinuedRun> {
   const moment = continuableMoment(file, wanted)
-  const rows = moveRowsOf(file)
+  const rows = file.record.moveRows
   const experiment = withoutLaterMoves(plannedExperiment(file.record), rows, moment)
   const { driver = sandboxDriver(experiment) } = options
   const sandbox = replayableExperiment({
@@ -148,7 +147,7 @@ export async function continuedRun(
   atUs: number,
   experiment: Experiment,
   options: ReplayOptions,
-  moveRows: readonly MoveRow[] = rowsUpTo(moveRowsOf(file), moment),
+  moveRows: readonly MoveRow[] = rowsUpTo(file.record.moveRows, moment),
 ): Promise<ContinuedRun> {
   // A run in progress gets this fingerprint, unless it is saved.
   const { id, fingerprint = interruptedFingerprint, experiment: recorded } = file.record

@@ -10,7 +10,6 @@ import { openRunFile } from '../recording/run-file.ts'
 import { branchesOf, noteOf, type BranchNote } from './branch-notes.ts'
 import { replayableExperiment } from '../replay/replay-setup.ts'
 import { ownMoves } from '../../core/branch/undo.ts'
-import { moveRowsOf } from '../replay/run-moves.ts'
 
 /**
  * Reads the tree from the run's oldest available ancestor. `pathOf` returns null for a missing run, and `childrenOf`
@@ -77,9 +76,7 @@ function withOutcome(branch: Omit<RunBranch, 'isKept'>, path: string | null): Ru
   try {
     const file = openRunFile(path, 'trusting')
     try {
-      const difference = file.record.manual
-        ? ownMoves({ ...file.record, moveRows: moveRowsOf(file) })
-        : branch.difference
+      const difference = file.record.manual ? ownMoves(file.record) : branch.difference
       return { ...branch, difference, ...outcomeOf(file.record), isKept: true }
     } finally {
       file.close()

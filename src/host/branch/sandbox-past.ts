@@ -77,7 +77,7 @@ export async function continuedSoFar(
 }
 
 /** Whether the experiment has every move by hand that has a row. */
-function hasEntryForEachRow({ record: { experiment, moveRows = [] } }: WrittenRun): boolean {
+function hasEntryForEachRow({ record: { experiment, moveRows } }: WrittenRun): boolean {
   const faults = begunFaults(allFaults(experiment), moveRows)
   const rowsWithEntry = new Set(rowsOfEntries(experiment.deeds ?? [], moveRows))
   return manualRows(moveRows).every((row) => {

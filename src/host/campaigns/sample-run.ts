@@ -13,7 +13,7 @@ export async function sampleRun(schedule: Experiment): Promise<SampleRun> {
   await loadCode(schedule)
   const isInSummary = summaryFilter(protocolInfoOf(schedule))
   const narratedEvents: TraceEvent[] = []
-  const { outcome, verdicts, measures } = runSeed(schedule, {
+  const { outcome, verdicts, measures, moveRows } = runSeed(schedule, {
     fingerprinted: false,
     onEvent(event) {
       if (isInSummary(event)) narratedEvents.push(event)
@@ -22,6 +22,7 @@ export async function sampleRun(schedule: Experiment): Promise<SampleRun> {
   const run = { experiment: outcome.experiment, verdicts, measures }
   const { data, why } = resultOf({
     ...run,
+    moveRows,
     narratedEvents,
     endUs: run.experiment.durationSeconds * 1_000_000,
   })

@@ -44,7 +44,7 @@ export function seedResult(experiment: Experiment, baseline?: Baseline, charted 
     charted,
     onEvent,
   })
-  const run = { experiment: outcome.experiment, measures, verdicts }
+  const run = { experiment: outcome.experiment, measures, verdicts, moveRows }
   const reported = mayViolateLiveness(run) ? reportedVerdicts(run) : verdicts
   const data = dataAnswer({ ...run, narratedEvents: [] })
   return {

@@ -21,7 +21,7 @@ export async function itemsSoFar(
 
 /** Null until the run has been measured, and if it has failed. */
 export function runSoFar({ frame }: Session): Omit<LabRun, 'events'> | null {
-  const { state, measures, verdicts, moveRows } = frame
+  const { state, measures, verdicts, moveRows = [] } = frame
   if (state.phase === 'failed' || measures === null) return null
   return { experiment: state.experiment, measures, verdicts: verdicts ?? [], moveRows }
 }

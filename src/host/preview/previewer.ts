@@ -66,6 +66,8 @@ export class Previewer {
 }
 
 function answersOf({ record, summaryEvents: narratedEvents }: PreviewedRun): PreviewBlame {
-  const { experiment, measures, verdicts, durationUs: endUs } = record
-  return { measures, result: resultOf({ experiment, measures, verdicts, endUs, narratedEvents }) }
+  return {
+    measures: record.measures,
+    result: resultOf({ ...record, endUs: record.durationUs, narratedEvents }),
+  }
 }

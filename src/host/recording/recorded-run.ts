@@ -39,7 +39,7 @@ export interface RunHead {
   /** Present in a branch. */
   readonly parent?: RunParent
   readonly manual?: ManualRecord
-  /** In the order of their ids. A run of a release up to 0.8.0 has none; see `moveRowsOf`. */
+  /** In the order of their ids. */
   readonly moveRows?: readonly MoveRow[] | undefined
   /** The name that the user has given it. The experiment keeps its own, by which presets and labs know their runs. */
   readonly givenName?: string | undefined
@@ -51,6 +51,7 @@ export interface RunHead {
 
 /** Everything in a run file except the events. */
 export interface RunRecord extends RunHead {
+  readonly moveRows: readonly MoveRow[]
   readonly fingerprint: string
   readonly durationUs: number
   readonly verdicts: readonly Verdict[]
@@ -61,6 +62,9 @@ export interface RunRecord extends RunHead {
   /** Present in the result of shrinking. */
   readonly shrunk?: ShrunkFrom
 }
+
+/** A record as it is written. Without rows, they are inferred when the file is opened. */
+export type EndedRun = RunHead & Omit<RunRecord, 'moveRows'>
 
 /** The part of a headless run that stays in memory. */
 export interface CheckedRun {

@@ -15,8 +15,8 @@ import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import { findProtocolInfo, knownProtocolIds } from '../../core/protocol/protocol-info-of.ts'
 import { interruptedFingerprint } from '../../core/report/document.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
-import type { RunRecord } from './recorded-run.ts'
-import { withKinds } from '../../core/model/results/earlier-verdicts.ts'
+import type { EndedRun } from './recorded-run.ts'
+import { withKinds } from './earlier-verdicts.ts'
 import { endingAfterStart } from '../../core/experiment/run-schedule.ts'
 
 /**
@@ -66,7 +66,7 @@ export function finishedExperiment({
 }
 
 /** A record without its measures, which depend on the file's format. */
-export type StoredRecord = Omit<RunRecord, 'measures'>
+export type StoredRecord = Omit<EndedRun, 'measures'>
 
 export function recordedRun(value: {
   readonly [member in keyof Omit<StoredRecord, 'moveRows'>]: unknown

@@ -5,6 +5,7 @@ import { isRepeatable } from '../../core/branch/branch.ts'
 import { RunChecker } from '../../core/experiment/run-checker.ts'
 import { hasAllFinalReads } from '../../core/experiment/read-back.ts'
 import { interruptedFingerprint } from '../../core/report/document.ts'
+import { withFinding } from './earlier-verdicts.ts'
 import { prefixLengthOf } from './recorded-run.ts'
 import { RunFileWriter } from './run-file.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
@@ -51,7 +52,7 @@ export function recoverRun(
     }
     const checker = new RunChecker(experiment)
     for (const event of trace) {
-      checker.observe(event)
+      checker.observe(withFinding(event))
       if (event.seq % eventsPerReport === 0)
         notify({ kind: 'recovering', name, part: event.seq / trace.length })
     }

@@ -24,39 +24,37 @@ export class RunPipeline {
   readonly #head: RunHead
   readonly #file: GrowingFile | null
   readonly #fingerprint = createFingerprint()
-  #moveRows: Map<number, MoveRow> | undefined
+  readonly #moveRows = new Map<number, MoveRow>()
 
   constructor(head: RunHead, file: GrowingFile | null) {
     this.#head = head
     this.#file = file
     this.checker = new RunChecker(head.experiment)
-    if (head.moveRows !== undefined) this.takeMoveRows(head.moveRows)
+    this.takeMoveRows(head.moveRows)
   }
 
-  /** In the order of their ids. Undefined if the events have come without them. */
-  get moveRows(): MoveRow[] | undefined {
-    return this.#moveRows && [...this.#moveRows.values()].sort((a, b) => a.id - b.id)
+  /** In the order of their ids. */
+  get moveRows(): MoveRow[] {
+    return [...this.#moveRows.values()].sort((a, b) => a.id - b.id)
   }
 
   /** For a caller that writes the file itself. */
-  takeMoveRows(changed: readonly MoveRow[]): void {
-    this.#moveRows ??= new Map()
+  takeMoveRows(changed: readonly MoveRow[] = []): void {
     for (const row of changed) this.#moveRows.set(row.id, row)
   }
 
   take(events: readonly TraceEvent[], moveRows?: readonly MoveRow[]): void {
     this.#file?.append(events, moveRows)
-    if (moveRows !== undefined) this.takeMoveRows(moveRows)
+    this.takeMoveRows(moveRows)
     for (const event of events) this.#fingerprint.observe(event)
     for (const event of events) this.checker.observe(event)
   }
 
   /** Runs the checks on the history. The checker must have seen every event. */
   end({ experiment, durationUs }: DriverEnd, options: CheckOptions = {}): RunRecord {
-    const { moveRows } = this
     return {
       ...this.#head,
-      ...(moveRows && { moveRows }),
+      moveRows: this.moveRows,
       experiment,
       ...stopOf(this.#head.experiment, experiment),
       notes: experiment.notes,

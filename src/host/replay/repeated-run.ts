@@ -4,7 +4,6 @@ import { isOpenEnded } from '../../core/experiment/sandbox.ts'
 import { plannedExperiment } from '../../core/experiment/stopped-run.ts'
 import { durationSecondsMin } from '../../core/model/settings/run-length.ts'
 import { openRunFile } from '../recording/run-file.ts'
-import { moveRowsOf } from './run-moves.ts'
 
 /**
  * The experiment that repeats a saved run with another seed, size or system. Its moves are given by their meaning: if the
@@ -13,10 +12,7 @@ import { moveRowsOf } from './run-moves.ts'
 export function experimentOfRunFile(path: string): Experiment {
   const file = openRunFile(path)
   try {
-    const experiment = experimentByMeaning({
-      experiment: plannedExperiment(file.record),
-      moveRows: moveRowsOf(file),
-    })
+    const experiment = experimentByMeaning({ ...file.record, experiment: plannedExperiment(file.record) })
     return withRecoveryTime(withFiniteDuration(experiment, file.record.durationUs))
   } finally {
     file.close()

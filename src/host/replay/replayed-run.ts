@@ -14,7 +14,9 @@ import { loadCode } from '../../drivers/code/load-code.ts'
 
 /** The recorded part of a run, finished or not. */
 export interface WrittenRun extends Pick<RunFile, 'trace' | 'after' | 'events' | 'window' | 'majorEvents'> {
-  readonly record: RunHead & Partial<Pick<RunRecord, 'durationUs' | 'fingerprint'>>
+  readonly record: RunHead &
+    Pick<RunRecord, 'moveRows'> &
+    Partial<Pick<RunRecord, 'durationUs' | 'fingerprint'>>
   /** For a run that still grows: its major events after `seq`. */
   readonly majorAfter?: (seq: number) => Iterable<TraceEvent>
 }

@@ -25,9 +25,7 @@ import { yieldOrAbort } from '../../platform/event-loop.ts'
 import { observedEvent } from '../../core/lab/incident/observed-event.ts'
 import { recordedSetup } from './replay-setup.ts'
 import { replayUntil, type ReplayOptions, type WrittenRun } from './replayed-run.ts'
-import type { MoveRow } from '../../core/trace/move-row.ts'
 import { withLostMoves } from '../../core/transcript/lost-moves.ts'
-import { moveRowsOf } from './run-moves.ts'
 
 export const transcriptRowsMax = 100
 /** With more requests per second than this, the workload's requests are not listed. */
@@ -59,7 +57,6 @@ export class TranscriptReader {
   /** The templates of messages and reasons that a healthy cluster has too; see core/transcript/routine.ts. */
   #routine: ReadonlySet<string> | null = null
   #reading: Reading | null = null
-  #inferredRows: readonly MoveRow[] | undefined
 
   constructor(replay: Pick<ReplayOptions, 'states' | 'signal'> = {}, hidesFaults = false) {
     this.#replay = replay
@@ -68,9 +65,8 @@ export class TranscriptReader {
 
   /** Calls must not overlap. */
   async read(run: WrittenRun, query: TranscriptQuery): Promise<Transcript> {
-    const { experiment } = run.record
+    const { experiment, moveRows } = run.record
     const subjects = this.#scan(run)
-    const moveRows = this.#moveRowsOf(run)
     const end = subjects.endOf(experiment, moveRows)
     const asked = {
       timeUs: Math.min(query.timeUs, end.timeUs),
@@ -101,12 +97,6 @@ export class TranscriptReader {
       endedUs: endUs < query.timeUs ? endUs : null,
       limit: reading.replayer?.difference ? 'diverged' : reading.limit,
     }
-  }
-
-  #moveRowsOf(run: WrittenRun): readonly MoveRow[] {
-    if (run.record.moveRows) return run.record.moveRows
-    this.#inferredRows ??= moveRowsOf(run)
-    return this.#inferredRows
   }
 
   /** Selects the rows from what has been read, or returns the previous ones if nothing has changed. */
@@ -150,7 +140,6 @@ export class TranscriptReader {
       const shown = event.seq > seq && event.seq <= length ? this.#shown(event) : null
       if (shown !== null) this.#subjects.observe(shown)
     }
-    if (length !== seq) this.#inferredRows = undefined
     this.#scannedSeq = length
     return this.#subjects
   }

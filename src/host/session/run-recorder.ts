@@ -330,9 +330,8 @@ export class RunRecorder {
     return { ...summary, fingerprint: run.fingerprint }
   }
 
-  get #moveRows(): readonly MoveRow[] | undefined {
-    const { moveRows } = this.#pipeline
-    return moveRows && rowsWithin(moveRows, this.#written)
+  get #moveRows(): readonly MoveRow[] {
+    return rowsWithin(this.#pipeline.moveRows, this.#written)
   }
 
   get #hasPrefix(): boolean {
@@ -350,7 +349,7 @@ export class RunRecorder {
   }
 
   #record(events: readonly TraceEvent[], moveRows?: readonly MoveRow[]): void {
-    if (moveRows !== undefined) this.#pipeline.takeMoveRows(moveRows)
+    this.#pipeline.takeMoveRows(moveRows)
     for (const event of events) if (event.kind === 'intervened') this.#makeRoom(event)
     if (!this.#write(() => this.#file.append(events, moveRows))) return
     this.#written += events.length

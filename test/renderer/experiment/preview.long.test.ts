@@ -55,7 +55,7 @@ async function start(shown: Experiment, prepare = (): void => useDraft().load(sh
 /** Answers a request with a preview whose first answer is that text. */
 async function answer(lead: string, request = requests.at(-1)!): Promise<void> {
   const durationUs = request.experiment.durationSeconds * 1_000_000
-  const run = { measures: createMeter({}).snapshot(), verdicts: [], events: [], durationUs }
+  const run = { measures: createMeter({}).snapshot(), verdicts: [], events: [], moveRows: [], durationUs }
   const result = resultOf({ ...run, experiment: request.experiment, narratedEvents: [], endUs: durationUs })
   const data = { ...result.data, lead: verbatim(lead) }
   request.resolve({ kind: 'preview', id: 1, fingerprint: '', ...run, result: { ...result, data } })

@@ -20,7 +20,7 @@ import { experiment, runDetail, summary, trace } from '../samples.ts'
 const empty = measure([])
 
 function run(change: Partial<Measures>): RunDetail {
-  const metadata = { fingerprint: 'f', appVersion: '0', verdicts: [], notes: '' }
+  const metadata = { fingerprint: 'f', appVersion: '0', verdicts: [], notes: '', moveRows: [] }
   return { summary: summary(), experiment: experiment(), measures: { ...empty, ...change }, ...metadata }
 }
 

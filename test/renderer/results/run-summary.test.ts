@@ -62,6 +62,7 @@ const recorded = {
   appVersion: '',
   verdicts: [],
   notes: '',
+  moveRows: [],
 }
 const notStarted = { up: false, paused: false, incarnation: 0, role: null }
 const before = { nodes: ['n1', 'n2', 'n3'].map((node) => ({ node, ...notStarted })), faults: [] }
@@ -164,6 +165,7 @@ test("A finished run shows the host's summary, even if the renderer received non
     endUs: 5e6,
     measures: measure([]),
     verdicts: null,
+    moveRows: [],
   }
   const runSummary = summarizeRun({ ...summaryInput, history: () => [] })
   installApp(fakeApp({ 'runs.summary': () => Promise.resolve(runSummary) }))

@@ -156,6 +156,7 @@ test('the headline of an aborted run gives the reason, without the last lines', 
   const { result } = summarizeRun({
     ...checkRun(experiment, trace),
     experiment,
+    moveRows: [],
     narratedEvents: events,
     endUs: 0,
     history: () => [],

@@ -9,13 +9,13 @@ const deadlinesMs = [300, 2_000]
 
 /** For the run's own deadline and then the others: the sentences of the mechanism, without their names and numbers. */
 function mechanismsByDeadline({ recording }: Trial) {
-  const { experiment, verdicts, events, durationUs: endUs } = recording
+  const { experiment, verdicts, moveRows, events, durationUs: endUs } = recording
   const { saidWithoutFaults, dataBlame, deadlineMs: ownMs, impact } = recording.measures
   if (impact === null) return []
   const options = runMeterOptions(experiment)
   return [ownMs, ...deadlinesMs].flatMap((deadlineMs) => {
     const measures = { ...measure(events, { ...options, deadlineMs }), saidWithoutFaults, dataBlame }
-    const { why } = resultOf({ experiment, measures, verdicts, narratedEvents: events, endUs })
+    const { why } = resultOf({ experiment, measures, verdicts, moveRows, narratedEvents: events, endUs })
     if (!why.hasMechanism || why.state === 'nothing') return []
     const sentences = mechanismOf(why).map((text) =>
       text

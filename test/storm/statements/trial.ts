@@ -66,10 +66,18 @@ export async function trialOf(experiment: Experiment): Promise<Trial> {
     fingerprinted: false,
     onEvent: (event) => void trace.push(event),
   })
-  const { measures, verdicts } = await withBlame({ ...checked, experiment }, { trace })
+  const { measures, verdicts, moveRows } = await withBlame({ ...checked, experiment }, { trace })
   const narratedEvents = trace.filter(summaryFilter(protocolInfoOf(experiment)))
   const endUs = trace.at(-1)!.timeUs
-  const summary = summarizeRun({ experiment, measures, verdicts, narratedEvents, endUs, history: () => [] })
+  const summary = summarizeRun({
+    experiment,
+    measures,
+    verdicts,
+    moveRows,
+    narratedEvents,
+    endUs,
+    history: () => [],
+  })
   const result = resultText(summary.result, 'en')
   const said = (summary.said?.items ?? []).map(
     ({ atUs, sentence }) => `${(atUs / 1e6).toFixed(6)} s: ${formatText(sentence, 'en')}.`,
@@ -87,7 +95,7 @@ export async function trialOf(experiment: Experiment): Promise<Trial> {
         fingerprint: '',
         notes: '',
       },
-      ...{ experiment, measures, verdicts, events: trace, durationUs: trace.at(-1)!.timeUs },
+      ...{ experiment, measures, verdicts, moveRows, events: trace, durationUs: trace.at(-1)!.timeUs },
     },
   }
 }

@@ -4,7 +4,7 @@ import { checkRecordedHistory } from '../../../src/core/check/history/check-hist
 import { historyModels } from '../../../src/core/check/history/history-models.ts'
 import { checkExperiment } from '../../../src/core/experiment/check-experiment.ts'
 import { codeExperiment } from '../../../src/core/experiment/code-experiment.ts'
-import { withKinds } from '../../../src/core/model/results/earlier-verdicts.ts'
+import { withKinds } from '../../../src/host/recording/earlier-verdicts.ts'
 import { violationKinds } from '../../../src/core/model/results/finding.ts'
 import type { Verdict } from '../../../src/core/model/verdict.ts'
 import { textFor } from '../../../src/core/text/catalogue-text.ts'

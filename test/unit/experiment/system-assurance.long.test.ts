@@ -381,7 +381,7 @@ test('a transactional violation dates from the first read that shows it', () => 
 test('the result of a real system claims no recovery bound, and blames no fault for an earlier violation', () => {
   const experiment = experimentWith()
   const trace = traceOf({ before: [...add(1), ...read(1, [1, 9])] })
-  const run = { experiment, ...checkRun(experiment, trace), narratedEvents: [] }
+  const run = { experiment, ...checkRun(experiment, trace), moveRows: [], narratedEvents: [] }
   expect(livenessOf(run)).toMatchObject({ answer: 'unknown', kind: 'not-required' })
   expect(answersOf({ ...run, endUs: 0 }).why.state).toBe('no-fault')
 })
@@ -401,7 +401,7 @@ describe('the lost writes of a real system', () => {
   function resultOf(change: Partial<typeof passing>, fields: Partial<ExperimentFile> = {}) {
     const experiment = experimentWith(fields)
     const trace = traceOf(change)
-    const run = { experiment, ...checkRun(experiment, trace), narratedEvents: [] }
+    const run = { experiment, ...checkRun(experiment, trace), moveRows: [], narratedEvents: [] }
     const result = answersOf({ ...run, endUs: trace.at(-1)!.timeUs })
     const settledUs = trace.find((event) => event.kind === 'noted' && event.note.kind === 'settled')?.timeUs
     return { run, result, settledUs, ...result }
@@ -463,7 +463,7 @@ test('the result of a real system calls an error an error, and names an action t
   const refused = Array.from({ length: 10 }, (_, i) => add(10 + i, 'fail')).flat()
   const fault = inject('action', 'f1', { name: 'promote' })
   const trace = traceOf({ fault, after: [...refused, ...add(2)], finalReads: read(1, [1]) })
-  const run = { experiment, ...checkRun(experiment, trace), narratedEvents: [] }
+  const run = { experiment, ...checkRun(experiment, trace), moveRows: [], narratedEvents: [] }
   const result = answersOf({ ...run, endUs: trace.at(-1)!.timeUs })
   const lines = resultLines({ ...run, durationUs: 4_000_000, periods: [] } as never, result, 'en').join('\n')
   expect(lines).toMatch(/^Store \(external processes/)
@@ -513,6 +513,7 @@ describe('the disruptions of a real system', () => {
       experiment: experimentWith(),
       measures: measuresOf(parts),
       verdicts: [],
+      moveRows: [],
       narratedEvents: [],
     }
     const { why } = answersOf({ ...run, endUs: 0 })

@@ -33,8 +33,8 @@ function runOf(lab: Lab, student: string) {
   const step = stepOf(forStudent(lab, student), observationOf(lab).about, ['experiment'])
   // In the current lab, the student makes the cut.
   const byHand = lab === current ? solution : { faults: [], finishAtMs: null }
-  const { experiment, events } = simulateAttempt({ ...byHand, experiment: step.experiment })
-  return { experiment, events, verdicts: [], measures: measureRun(experiment, events) }
+  const { experiment, events, moveRows } = simulateAttempt({ ...byHand, experiment: step.experiment })
+  return { experiment, events, moveRows, verdicts: [], measures: measureRun(experiment, events) }
 }
 
 /** In seconds: the first hint, the one for the first quorum with a node outside its preference list, and the last handoff. */

@@ -8,6 +8,7 @@ import type { TraceEventBody, TraceEvent } from '../../../src/core/trace/event.t
 import { measureRun } from '../../../src/host/recording/remeasure.ts'
 import { noEffect, type FaultEffect } from '../../../src/core/trace/fault-effect.ts'
 import { workloadDefaults } from '../../../src/core/workload/workload.ts'
+import { inferredRows } from '../../../src/host/recording/inferred-rows.ts'
 import { injected } from '../../injected.ts'
 
 /** A builder for the trace of a test run. Times are in milliseconds. */
@@ -72,7 +73,14 @@ export class RunBuilder {
       workload: workloadDefaults,
       ...change,
     }
-    return { experiment, events: this.events, verdicts, measures: measureRun(experiment, this.events) }
+    const moveRows = inferredRows({ experiment, events: this.events })
+    return {
+      experiment,
+      events: this.events,
+      moveRows,
+      verdicts,
+      measures: measureRun(experiment, this.events),
+    }
   }
 }
 

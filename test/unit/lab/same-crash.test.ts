@@ -28,13 +28,13 @@ function runOf(step: ExperimentStep, ...outages: Outage[]): LabRun {
     ...(step.experiment.deeds ?? []),
     ...(step.experiment.protocol === 'paxos' ? [proposal] : []),
   ]
-  const { experiment, events } = simulateAttempt({
+  const { experiment, events, moveRows } = simulateAttempt({
     experiment: { ...step.experiment, deeds },
     faults: outages.map(([target, atMs, untilMs]) => ({ kind: 'crash', target, atMs, untilMs })),
     finishAtMs: 14_000,
   })
   const verdicts = checkTrace(checkSetup(experiment), events)
-  return { experiment, events, verdicts, measures: measureRun(experiment, events) }
+  return { experiment, events, moveRows, verdicts, measures: measureRun(experiment, events) }
 }
 
 const crashesIn = ({ experiment, events }: LabRun) =>

@@ -78,9 +78,9 @@ const wrongTries: { readonly [step: string]: readonly Fault[] } = {
 const wrongMs = 4000
 
 function runOf(attempt: Attempt): LabRun {
-  const { experiment, events } = simulateAttempt(attempt)
+  const { experiment, events, moveRows } = simulateAttempt(attempt)
   const verdicts = checkTrace(checkSetup(experiment), events)
-  return { experiment, events, verdicts, measures: measureRun(experiment, events) }
+  return { experiment, events, moveRows, verdicts, measures: measureRun(experiment, events) }
 }
 
 function after(wrong: readonly Fault[], { experiment, faults, finishAtMs }: Attempt): Attempt {

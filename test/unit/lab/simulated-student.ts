@@ -101,9 +101,10 @@ export class SimulatedStudent {
     this.#simulation.run()
     const events = this.#events
     const verdicts = checkTrace(checkSetup(experiment), events)
+    const moveRows = this.#simulation.takeMoveRows()
     return evaluateStep(
       this.#step,
-      { experiment, events, verdicts, measures: measureRun(experiment, events) },
+      { experiment, events, moveRows, verdicts, measures: measureRun(experiment, events) },
       null,
     )
   }

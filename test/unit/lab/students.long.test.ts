@@ -37,9 +37,9 @@ async function loadCodeOf({ steps }: Lab): Promise<void> {
 }
 
 function runOf(attempt: Attempt): LabRun {
-  const { experiment, events } = simulateAttempt(attempt)
+  const { experiment, events, moveRows } = simulateAttempt(attempt)
   const verdicts = checkTrace(checkSetup(experiment), events)
-  return { experiment, events, verdicts, measures: measureRun(experiment, events) }
+  return { experiment, events, moveRows, verdicts, measures: measureRun(experiment, events) }
 }
 
 /** The run without the notes that the event list omits. */

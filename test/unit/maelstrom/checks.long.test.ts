@@ -32,7 +32,7 @@ function checkCalls(options: MaelstromOptions, calls: readonly Call[]) {
   })
   const experiment = maelstromExperiment({ timeLimit: 1, recoveryTime: 1, ...options })
   const run = checkRun(experiment, events)
-  const result = resultOf({ ...run, experiment, narratedEvents: [], endUs: 3_000_000 })
+  const result = resultOf({ ...run, experiment, moveRows: [], narratedEvents: [], endUs: 3_000_000 })
   return {
     run,
     data: resultText(result, 'en').data.text,

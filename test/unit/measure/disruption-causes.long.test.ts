@@ -20,13 +20,14 @@ function run(protocol: string, file: { faults: object[]; [key: string]: unknown 
   const experiment = withExperimentDefaults({ ...defaults, protocol, ...file, faults }, info)
   const events: TraceEvent[] = []
   const onEvent = (event: TraceEvent) => events.push(event)
-  const { measures, verdicts } = checkExperiment(experiment, { fingerprinted: false, onEvent })
+  const { measures, verdicts, moveRows } = checkExperiment(experiment, { fingerprinted: false, onEvent })
   const runSummary = summarizeRun({
     experiment,
     narratedEvents: summaryEvents(info, events),
     endUs: events.at(-1)!.timeUs,
     measures,
     verdicts,
+    moveRows,
     history: () => historyOf(events),
   })
   expect(JSON.stringify(summaryText(runSummary, 'zh-CN'))).not.toMatch(/\{\w+[}:]|(figure|disruption)\.\w/)

@@ -17,7 +17,7 @@ import { isSoak } from '../../soak.ts'
 
 function run(experiment: Experiment) {
   const events: TraceEvent[] = []
-  const { measures, verdicts } = checkExperiment(experiment, {
+  const { measures, verdicts, moveRows } = checkExperiment(experiment, {
     fingerprinted: false,
     onEvent: (event) => events.push(event),
   })
@@ -27,6 +27,7 @@ function run(experiment: Experiment) {
     endUs: events.at(-1)!.timeUs,
     measures,
     verdicts,
+    moveRows,
     history: () => historyOf(events),
   })
   const [summary, chinese] = [summaryText(runSummary, 'en'), summaryText(runSummary, 'zh-CN')]

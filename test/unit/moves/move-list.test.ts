@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { withoutLaterMoves } from '../../../src/core/branch/undo.ts'
 import { textbookCluster } from '../../../src/core/experiment/sandbox.ts'
 import { inForceAfter } from '../../../src/core/moves/in-force.ts'
-import { inferredRows } from '../../../src/core/moves/inferred-rows.ts'
+import { inferredRows } from '../../../src/host/recording/inferred-rows.ts'
 import { movesOf, movesUntil, type MovedRun } from '../../../src/core/moves/move-list.ts'
 import { sandboxMoves } from '../../../src/core/report/result/sandbox-moves.ts'
 import { faultsIn } from '../../../src/core/moves/recorded.ts'
@@ -21,11 +21,12 @@ const healed = (fault: string, timeUs: number) => ({ kind: 'healed', fault, effe
 const intervened = ({ atMs, ...deed }) => ({ kind: 'intervened', deed, timeUs: Math.floor(1000 * atMs) })
 
 function runOf(schedule: object, events: readonly object[], manual?: object) {
-  return {
+  const run = {
     experiment: { ...cluster, ...schedule },
     events: events.map((event, i) => ({ ...event, seq: i + 1 })),
     manual,
   }
+  return { ...run, moveRows: inferredRows(run) }
 }
 const idsOf = (run: MovedRun): string[] => movesOf(run).map(({ id }) => id)
 
@@ -89,14 +90,14 @@ test('Undo of a heal keeps the fault with its earlier end, and a second Undo rem
   const manual = { faults: ['f1'], heals: [{ fault: 'f1', untilMs: 800 }], scheduledDeeds: 0 }
   const run = runOf({ faults: [crash] }, [injected('f1', crash), healed('f1', 300_000)], manual)
   const faults = [2, 1, 0].map(
-    (seq) => withoutLaterMoves(run.experiment, inferredRows(run), { atUs: Infinity, seq }).faults,
+    (seq) => withoutLaterMoves(run.experiment, run.moveRows, { atUs: Infinity, seq }).faults,
   )
   expect(faults).toEqual([[crash], [{ ...crash, untilMs: 800 }], []])
 })
 
 test('Results lists a heal, and no move that was scheduled for after the end', () => {
   const schedule = { faults: [crash], deeds: [{ kind: 'traffic', ratePerSecond: 0, atMs: 2000 }] }
-  const { experiment, events } = runOf(schedule, [injected('f1', crash), healed('f1', 300_000)])
-  const names = sandboxMoves({ experiment, faults: faultsIn(events), narratedEvents: events })
+  const { experiment, events, moveRows } = runOf(schedule, [injected('f1', crash), healed('f1', 300_000)])
+  const names = sandboxMoves({ experiment, faults: faultsIn(events), moveRows, narratedEvents: events })
   expect(names.map((name) => formatText(name, 'en'))).toEqual(['crash of n1', 'crash of n1 healed'])
 })

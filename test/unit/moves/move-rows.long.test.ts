@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { prng } from '../../../src/core/base/prng.ts'
 import { manualRows, withoutLaterMoves } from '../../../src/core/branch/undo.ts'
 import { allFaults } from '../../../src/core/experiment/all-faults.ts'
-import { inferredRows } from '../../../src/core/moves/inferred-rows.ts'
+import { inferredRows } from '../../../src/host/recording/inferred-rows.ts'
 import { movesOf } from '../../../src/core/moves/move-list.ts'
 import { eventPositionOf, withChangedRows, type MoveRow } from '../../../src/core/trace/move-row.ts'
 import type { CatalogueText } from '../../../src/core/text/catalogue-text.ts'
@@ -38,7 +38,7 @@ const run = await sampleRun(
   },
   options,
 )
-const rows = run.moveRows!
+const rows = run.moveRows
 const commands = rows.filter(({ kind }) => kind === 'intervention')
 
 test('equal commands each have their own outcome: lost, without effect, and applied', () => {
@@ -54,7 +54,7 @@ test('equal commands each have their own outcome: lost, without effect, and appl
 
 test('a light recording has the same outcomes, although it has no event for a command', async () => {
   const light = await sampleRun({ ...run.experiment, recording: 'light' }, options)
-  const outcomes = light.moveRows!.flatMap(({ kind, outcome }) => (kind === 'intervention' ? outcome : []))
+  const outcomes = light.moveRows.flatMap(({ kind, outcome }) => (kind === 'intervention' ? outcome : []))
   expect(outcomes).toMatchObject(['lost', 'no-effect', 'applied'].map((kind) => ({ kind, hasEvent: false })))
 })
 
@@ -150,7 +150,7 @@ describe('A run file', () => {
     writer.flush()
     writer.close()
     recoverRun(journal, path, () => undefined)
-    expect(readRunFile(path).moveRows!.map(({ outcome }) => outcome.kind)).toEqual(outcomes)
+    expect(readRunFile(path).moveRows.map(({ outcome }) => outcome.kind)).toEqual(outcomes)
   })
 
   test('keeps 10,000 moves, each with its own event, and its run accepts no more', async () => {

@@ -12,7 +12,7 @@ import { momentBefore, ownMoves, withoutLaterMoves } from '../../../src/core/bra
 import { textbookCluster } from '../../../src/core/experiment/sandbox.ts'
 import type { Intervention } from '../../../src/core/model/intervention.ts'
 import { experimentAfter, inForceAfter, settingsAt } from '../../../src/core/moves/in-force.ts'
-import { inferredRows } from '../../../src/core/moves/inferred-rows.ts'
+import { inferredRows } from '../../../src/host/recording/inferred-rows.ts'
 import { isBaseLatency, linkConditions } from '../../../src/core/moves/links.ts'
 import { interventionMoves, movesOf } from '../../../src/core/moves/move-list.ts'
 import { faultsIn } from '../../../src/core/moves/recorded.ts'

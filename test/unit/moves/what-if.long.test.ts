@@ -197,7 +197,12 @@ describe('a row says what it could not repeat', () => {
       ...experiment.faults,
       { kind: 'crash', target: 'leader', atMs: 1000, untilMs: null } as const,
     ]
-    const [, paxos] = whatIf({ experiment: { ...experiment, faults } }, 'protocol', ['raft', 'paxos'], 1).rows
+    const [, paxos] = whatIf(
+      { experiment: { ...experiment, faults }, moveRows: [] },
+      'protocol',
+      ['raft', 'paxos'],
+      1,
+    ).rows
     expect([paxos!.hits, paxos!.notes]).toEqual([
       ['crash of n1'],
       ['Paxos has no lasting leader, so n1 is hit in its place.'],
@@ -214,7 +219,7 @@ describe('a row says what it could not repeat', () => {
       untilMs: null,
     } as const
     const [row] = whatIf(
-      { experiment: { ...experiment, faults: [...experiment.faults, fault] } },
+      { experiment: { ...experiment, faults: [...experiment.faults, fault] }, moveRows: [] },
       'nodes',
       [5],
       3,

@@ -33,6 +33,7 @@ function runWith({ experiment = {}, measures = {}, consistency = {}, verdicts = 
       consistency: { ...record.measures.consistency, ...consistency },
     },
     verdicts,
+    moveRows: record.moveRows,
     narratedEvents: [],
     endUs: record.durationUs,
     info: protocolInfoOf(record.experiment),

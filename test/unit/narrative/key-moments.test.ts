@@ -8,6 +8,7 @@ import { verbatim } from '../../../src/core/text/catalogue-text.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { noEffect } from '../../../src/core/trace/fault-effect.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
+import { inferredRows } from '../../../src/host/recording/inferred-rows.ts'
 import { injected } from '../../injected.ts'
 import { TraceScript } from '../measure/trace-script.ts'
 
@@ -16,7 +17,8 @@ const experiment = validExperiment({ name: 'Moments', protocol: 'dynamo', driver
 function summaryOf(narratedEvents: TraceEvent[], rest = {}) {
   const measures = measure(narratedEvents)
   const run = { experiment, narratedEvents, measures, endUs: 7e6, verdicts: [], history: () => [] }
-  return summarizeRun({ ...run, ...rest })
+  const whole = { ...run, ...rest }
+  return summarizeRun({ ...whole, moveRows: inferredRows({ ...whole, events: narratedEvents }) })
 }
 
 describe('Live crashes that are recorded late, and whose nodes restart slowly,', () => {

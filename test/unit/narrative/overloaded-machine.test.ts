@@ -74,7 +74,10 @@ describe('a stall of this computer', () => {
   const stall = (script: TraceScript, fromMs: number, untilMs: number) =>
     script.at(untilMs, { kind: 'starved', node: 'n1', waitedUs: (untilMs - fromMs) * 1000 })
   const answers = (measures: Measures) =>
-    resultText(resultOf({ experiment, measures, verdicts: [], narratedEvents: [], endUs: 0 }), 'en')
+    resultText(
+      resultOf({ experiment, measures, verdicts: [], moveRows: [], narratedEvents: [], endUs: 0 }),
+      'en',
+    )
   /** One request waits from 1 s for `waitMs`, and the next second is healthy. */
   const waiting = (waitMs: number) =>
     started()

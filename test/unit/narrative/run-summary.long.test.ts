@@ -22,7 +22,7 @@ const presets = readPresets(() => undefined)
 
 /** Simulates and checks the experiment, and returns the input for its summary. */
 async function simulate(experiment: Experiment): Promise<NarratedRun> {
-  const { events, measures, verdicts } = await runExperiment({ ...experiment, driver: 'simulated' })
+  const { events, measures, verdicts, moveRows } = await runExperiment({ ...experiment, driver: 'simulated' })
   const summary = summaryEvents(protocolInfoOf(experiment), events)
   return {
     experiment,
@@ -30,6 +30,7 @@ async function simulate(experiment: Experiment): Promise<NarratedRun> {
     endUs: events.at(-1)!.timeUs,
     measures,
     verdicts,
+    moveRows,
     history: () => historyOf(events),
   }
 }

@@ -7,10 +7,14 @@ import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import { formatText } from '../../../src/core/text/format.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import type { WrittenRun } from '../../../src/host/replay/replayed-run.ts'
+import { inferredRows } from '../../../src/host/recording/inferred-rows.ts'
 
 export function writtenRun(experiment: Experiment, events: readonly TraceEvent[]): WrittenRun {
   return {
-    record: { experiment: { ...experiment, format: experimentFormatOf(experiment) } } as WrittenRun['record'],
+    record: {
+      experiment: { ...experiment, format: experimentFormatOf(experiment) },
+      moveRows: inferredRows({ experiment, events }),
+    } as WrittenRun['record'],
     trace: events,
     majorEvents: events,
     after: (seq) => events.slice(seq),

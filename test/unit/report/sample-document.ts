@@ -48,6 +48,7 @@ export function sampleDocument(): ReportDocument {
       seed: 7,
     },
     fingerprint: '0123456789abcdef',
+    moveRows: [],
     durationUs: 500_000,
     verdicts: [
       {

@@ -20,8 +20,7 @@ export interface LabRun {
   readonly measures: Measures
   readonly events: Iterable<TraceEvent>
   readonly verdicts: readonly Verdict[]
-  /** Undefined for a run of a release up to 0.8.0. */
-  readonly moveRows?: readonly MoveRow[] | undefined
+  readonly moveRows: readonly MoveRow[]
   /** The version that the student made the run with. By default, the current one. */
   readonly appVersion?: string
 }

@@ -16,12 +16,10 @@ import { textFor } from '../../text/catalogue-text.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import type { ClusterScene, SceneDisks, SceneNode } from '../cluster/scene.ts'
 import { nodeStates, type NodeStateSpan } from './node-states.ts'
-import type { MoveRow } from '../../trace/move-row.ts'
 
 export interface PicturedRun {
   readonly experiment: Experiment
   readonly measures: Measures
-  readonly moveRows?: readonly MoveRow[] | undefined
   /** At least those for which `isClusterEvent` holds. For a moment with a `seq`, also those of faults. */
   readonly events: readonly TraceEvent[]
 }

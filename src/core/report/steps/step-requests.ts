@@ -12,6 +12,7 @@ import type { Intervention } from '../../model/intervention.ts'
 import { movesOf } from '../../moves/move-list.ts'
 import type { CatalogueText } from '../../text/catalogue-text.ts'
 import type { HistoryOperation } from '../../trace/history.ts'
+import type { MoveRow } from '../../trace/move-row.ts'
 import type { PicturedRun } from '../result/pictured-cluster.ts'
 import { fateText, lossText } from './write-fate-text.ts'
 
@@ -38,7 +39,10 @@ export interface SingleRequest {
   readonly fate: CatalogueText | null
 }
 
-export type RequestedRun = PicturedRun & { readonly history: readonly HistoryOperation[] }
+export type RequestedRun = PicturedRun & {
+  readonly history: readonly HistoryOperation[]
+  readonly moveRows: readonly MoveRow[]
+}
 
 /** The end of a request that is still open when the run ends. It is later than every step. */
 const neverUs = Infinity

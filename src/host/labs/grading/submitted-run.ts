@@ -11,7 +11,6 @@ import { problemAt, textFor } from '../../../core/text/catalogue-text.ts'
 import { interruptedFingerprint } from '../../../core/report/document.ts'
 import { quotedReason } from '../../../core/report/happened/quote.ts'
 import { recordedSetup } from '../../replay/replay-setup.ts'
-import type { TracedRun } from '../../recording/recorded-run.ts'
 import { measureRun } from '../../recording/remeasure.ts'
 import { openRunFile, writeRunFile, type RunFile } from '../../recording/run-file.ts'
 import { excerptOf, needsWholeRecording } from './incident-recording.ts'
@@ -65,7 +64,7 @@ function submittedExcerpt(
 }
 
 /** The run's file in base64, without its caches, which can be most of it. */
-function fileText(run: TracedRun): string {
+function fileText(run: Parameters<typeof writeRunFile>[1]): string {
   const folder = temporaryFolder()
   try {
     const path = joinPath(folder.path, 'run')

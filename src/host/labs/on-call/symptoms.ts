@@ -107,7 +107,7 @@ export class Symptoms {
       summary: { ...summary, headline: title, durationUs: Math.min(summary.durationUs, this.endUs) },
       experiment: this.experiment(detail.experiment),
       measures: this.measures(detail.measures),
-      moveRows: observedRows(detail.moveRows ?? []),
+      moveRows: observedRows(detail.moveRows),
       notes: '',
     }
   }

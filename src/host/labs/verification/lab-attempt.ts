@@ -5,6 +5,7 @@ import type { Fault } from '../../../core/model/fault.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import { Simulation } from '../../../core/simulator/simulation.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
+import type { MoveRow } from '../../../core/trace/move-row.ts'
 
 export interface Attempt {
   /** The step's experiment with the student's settings. */
@@ -19,6 +20,7 @@ export interface Attempt {
 export function simulateAttempt({ experiment, faults, finishAtMs }: Attempt): {
   experiment: Experiment
   events: TraceEvent[]
+  moveRows: MoveRow[]
 } {
   const events: TraceEvent[] = []
   const simulation = new Simulation(runSetup(experiment), (event) => events.push(event))
@@ -42,6 +44,7 @@ export function simulateAttempt({ experiment, faults, finishAtMs }: Attempt): {
   return {
     experiment: { ...experiment, durationSeconds, faults: [...experiment.faults, ...injected] },
     events,
+    moveRows: simulation.takeMoveRows(),
   }
 }
 

@@ -170,15 +170,18 @@ function evaluate(
   const step = { ...result.step, experiment: { ...result.step.experiment, seed } }
   // An attempt that chooses a seed keeps it.
   const keepsSeed = attempt.experiment.seed !== result.step.experiment.seed
-  const { experiment: recorded, events } = simulateAttempt(
-    keepsSeed ? attempt : { ...attempt, experiment: { ...attempt.experiment, seed } },
-  )
+  const {
+    experiment: recorded,
+    events,
+    moveRows,
+  } = simulateAttempt(keepsSeed ? attempt : { ...attempt, experiment: { ...attempt.experiment, seed } })
   const { durationSeconds } = rules === 'current' ? recorded : attempt.experiment
   const experiment = { ...recorded, durationSeconds }
   const verdicts = checkTrace(checkSetup(experiment), events)
   const run = {
     experiment,
     events,
+    moveRows,
     verdicts,
     measures: measureRun(experiment, events),
     ...(rules !== 'current' && { appVersion: rules }),

@@ -248,7 +248,7 @@ function fromRecording(): Partial<Fields> {
     isInterrupted: () => replay.detail!.fingerprint === interruptedFingerprint,
     verdicts: () => replay.detail!.verdicts,
     measures: () => replay.detail!.measures,
-    moveRows: () => replay.detail!.moveRows ?? none,
+    moveRows: () => replay.detail!.moveRows,
     elapsedUs: () => replay.detail!.summary.durationUs,
     endUs: () => Math.max(1, replay.endUs),
     nowUs: () => replay.timeUs,

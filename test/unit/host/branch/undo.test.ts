@@ -4,7 +4,7 @@ import { ownMoves } from '../../../../src/core/branch/undo.ts'
 import { isOpenEnded } from '../../../../src/core/experiment/sandbox.ts'
 import type { RunMoment } from '../../../../src/core/replay/segment.ts'
 import { continuableMoment, continuedSandbox } from '../../../../src/host/branch/continue-run.ts'
-import { moveRowsOf, movesOfRun } from '../../../../src/host/replay/run-moves.ts'
+import { movesOfRun } from '../../../../src/host/replay/run-moves.ts'
 import type { RecordedRun } from '../../../../src/host/recording/recorded-run.ts'
 import { injected, started, traceOf } from '../../moves/hand-made.ts'
 import { savedRun } from '../../report/saved-run.ts'
@@ -110,7 +110,7 @@ test('a continuation is a live sandbox, with the moments that were chosen until 
 
 test('a continuation’s own moves are those after its beginning', async () => {
   const { parent } = await continuedSandbox(fileOf(), { atUs: 750_000 })
-  const moveRows = moveRowsOf(fileOf())
+  const moveRows = fileOf().record.moveRows
   expect(ownMoves({ ...recorded, moveRows, parent })).toMatchObject({
     added: [],
     healed: [{ kind: 'crash' }],

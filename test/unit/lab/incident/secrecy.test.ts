@@ -187,7 +187,7 @@ function guarded(attempts: Attempts): (channel: string, ...parameters: unknown[]
   const routes = {
     ...Object.fromEntries(echoing.map((channel) => [channel, async (...given: unknown[]) => given])),
     'runs.list': async () => [{ id: 'failed' }, { id: 'other' }],
-    'runs.open': async () => ({ summary, experiment, measures, notes: 'secret' }),
+    'runs.open': async () => ({ summary, experiment, measures, notes: 'secret', moveRows: [] }),
     'runs.window': async () => ({ before: { faults: ['secret'] }, events, of: events.length }),
     'runs.clusterEvents': async () => events,
     'runs.messages': async () => ({ sample: marks, of: 7 }),

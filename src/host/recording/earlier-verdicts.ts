@@ -2,12 +2,10 @@
  * Releases up to 0.3.0 stored verdicts without kinds. These tables list the keys of their messages, and serve only to
  * read their files. A new message needs no entry.
  */
-import type { CatalogueText } from '../../text/catalogue-text.ts'
-import type { Conclusion, Step, UnknownReason, ViolationKind } from './finding.ts'
-import type { Answer, Verdict } from '../verdict.ts'
-
-/** A verdict as any release stored it. */
-export type StoredVerdict = Omit<Verdict, 'kind'> & { readonly kind?: NonNullable<Verdict['kind']> }
+import type { CatalogueText } from '../../core/text/catalogue-text.ts'
+import type { Conclusion, Step, UnknownReason, ViolationKind } from '../../core/model/results/finding.ts'
+import type { Answer, StoredVerdict, Verdict } from '../../core/model/verdict.ts'
+import type { TraceEvent } from '../../core/trace/event.ts'
 
 export function withKinds(stored: StoredVerdict): Verdict {
   if (stored.kind !== undefined) return stored as Verdict
@@ -26,11 +24,14 @@ export function withKinds(stored: StoredVerdict): Verdict {
   } as Verdict
 }
 
-export function earlierConclusion(
-  answer: Answer,
-  sentence: CatalogueText,
-  fallback: ViolationKind,
-): Conclusion {
+/** The liveness monitor's event has a verdict too. */
+export function withFinding(event: TraceEvent): TraceEvent {
+  if (event.kind !== 'monitored' || event.finding !== undefined) return event
+  const conclusion = earlierConclusion(event.answer, event.sentence, 'unavailability')
+  return conclusion.answer === 'ok' ? event : { ...event, finding: conclusion.kind }
+}
+
+function earlierConclusion(answer: Answer, sentence: CatalogueText, fallback: ViolationKind): Conclusion {
   if (answer === 'illegal') return { answer, kind: lookUp(violations, sentence) ?? fallback, sentence }
   if (answer === 'unknown') return { answer, kind: lookUp(reasons, sentence) ?? 'inconclusive', sentence }
   const kind = lookUp({ 'invariant-held': ['invariant.ok'] }, sentence)

@@ -3,14 +3,20 @@
  * it, and which event of the trace records it. Releases up to 0.8.0 did not. For their files, this infers the rows by
  * matching the experiment's schedule with the events of the trace. An experiment lists its interventions under `deeds`.
  */
-import type { Fault } from '../model/fault.ts'
-import { isOwnRequest, type Intervention, type InterventionAction } from '../model/intervention.ts'
-import type { TraceEvent } from '../trace/event.ts'
-import type { MoveContent, MoveResult, MoveRow } from '../trace/move-row.ts'
-import { earlyUsMax, faultsIn, type RunFault } from './recorded.ts'
+import type { ManualRecord } from '../../core/branch/undo.ts'
+import { allFaults } from '../../core/experiment/all-faults.ts'
+import { plannedExperiment } from '../../core/experiment/stopped-run.ts'
+import type { Fault } from '../../core/model/fault.ts'
+import { isOwnRequest, type Intervention, type InterventionAction } from '../../core/model/intervention.ts'
+import type { TraceEvent } from '../../core/trace/event.ts'
+import type { MoveContent, MoveResult, MoveRow } from '../../core/trace/move-row.ts'
+import { earlyUsMax, faultsIn, type RunFault } from '../../core/moves/recorded.ts'
+import type { Schedule } from '../../core/moves/move-list.ts'
+import type { RunRecord } from './recorded-run.ts'
+import type { TraceStore } from './trace-store.ts'
 
 /** How releases 0.7.0 and 0.8.0 distinguished the user's moves from the schedule. In earlier ones, all count as scheduled. */
-export interface ManualMarks {
+interface ManualMarks extends ManualRecord {
   /** The ids of the faults that the user has injected. */
   readonly faults?: readonly string[]
   /** The faults that the user has healed, each with the end that it had before. */
@@ -19,18 +25,9 @@ export interface ManualMarks {
   readonly scheduledDeeds?: number
 }
 
-export interface Schedule {
-  /** In order of time, and with the random ones, if the rows are to name them. */
-  readonly faults: readonly Fault[]
-  readonly deeds?: readonly Intervention[]
-  readonly durationSeconds: number
-}
-
 interface RunWithoutRows {
   readonly experiment: Schedule
-  readonly events?: readonly TraceEvent[] | undefined
-  /** The injected faults, as the measures have them. By default, those of the events. */
-  readonly faults?: readonly RunFault[] | undefined
+  readonly events: readonly TraceEvent[]
   readonly manual?: ManualMarks | undefined
   /**
    * Set if `events` also has the events of operators' commands. A command that was due by this time and has no event was
@@ -44,6 +41,50 @@ type UnnumberedRow = MoveContent & Pick<MoveRow, 'seq' | 'timeUs' | 'outcome'>
 /** A time in milliseconds and one in whole microseconds are the same if they differ by less. */
 const roundingUs = 1.5
 
+export function rowsOfTrace(
+  run: Pick<RunRecord, 'experiment' | 'manual' | 'durationUs' | 'plannedSeconds'>,
+  store: TraceStore,
+): MoveRow[] {
+  const { manual, durationUs } = run
+  const experiment = { ...run.experiment, faults: allFaults(plannedExperiment(run)) }
+  const major = [...store.after(0, ['story'])]
+  // A light recording has no events of commands.
+  if (experiment.recording === 'light') return inferredRows({ experiment, events: major, manual })
+  return inferredRows({
+    experiment,
+    events: [...major, ...commandEvents(experiment, store, major)].sort((a, b) => a.seq - b.seq),
+    manual,
+    completeUntilUs: Math.min(durationUs, Math.round(experiment.durationSeconds * 1_000_000)),
+  })
+}
+
+/** The events of the experiment's administrative commands. They are not major events, so the trace is searched for each. */
+function commandEvents(
+  { deeds = [] }: Schedule,
+  store: TraceStore,
+  major: readonly TraceEvent[],
+): Iterable<TraceEvent> {
+  const commands = new Map<number, TraceEvent>()
+  for (const deed of deeds) {
+    if (deed.kind !== 'administer') continue
+    // A live run may follow its schedule a little early.
+    const fromUs = deed.atMs * 1000 - earlyUsMax
+    const searchAfterSeq = major.findLast(({ timeUs }) => timeUs < fromUs)?.seq ?? 0
+    const isItsEvent = (event: TraceEvent): boolean =>
+      event.kind === 'administered' &&
+      event.timeUs >= fromUs &&
+      event.node === deed.node &&
+      event.command.kind === deed.command.kind
+    for (const event of store.after(searchAfterSeq)) {
+      // Of two like commands, the second gets the second event.
+      if (!isItsEvent(event) || commands.has(event.seq)) continue
+      commands.set(event.seq, event)
+      break
+    }
+  }
+  return commands.values()
+}
+
 export function inferredRows(run: RunWithoutRows): MoveRow[] {
   return [...faultRows(run), ...interventionRows(run)]
     .sort((a, b) => a.timeUs - b.timeUs || a.seq - b.seq)
@@ -54,19 +95,14 @@ export function inferredRows(run: RunWithoutRows): MoveRow[] {
  * Faults of one kind are injected in the order of the schedule, so each injected fault is matched with the first unmatched
  * entry of its kind.
  */
-function faultRows({
-  experiment,
-  events = [],
-  faults = faultsIn(events),
-  manual,
-}: RunWithoutRows): UnnumberedRow[] {
+function faultRows({ experiment, events, manual }: RunWithoutRows): UnnumberedRow[] {
   const starts = new Map(events.flatMap((event) => (event.kind === 'injected' ? [[event.fault, event]] : [])))
   const ends = new Map(events.flatMap((event) => (event.kind === 'healed' ? [[event.fault, event]] : [])))
   const manualStarts = new Set(manual?.faults)
   const manualEnds = new Map(manual?.heals?.map(({ fault, untilMs }) => [fault, untilMs]))
   const unmatched = [...experiment.faults]
   const rows: UnnumberedRow[] = []
-  for (const one of faults) {
+  for (const one of faultsIn(events)) {
     const { fault, fromUs, untilUs } = one
     const action = takeFirstOfKind(unmatched, one.kind) ?? recordedAction(one)
     if (action !== undefined) {
@@ -107,12 +143,7 @@ function isFinalHealing(atUs: number, { faults, durationSeconds }: Schedule): bo
   return !isScheduledEnd
 }
 
-function interventionRows({
-  experiment,
-  events = [],
-  manual,
-  completeUntilUs,
-}: RunWithoutRows): UnnumberedRow[] {
+function interventionRows({ experiment, events, manual, completeUntilUs }: RunWithoutRows): UnnumberedRow[] {
   const { deeds = [] } = experiment
   const scheduledCount = manual?.scheduledDeeds ?? deeds.length
   const matched = interventionEvents(deeds, events)
