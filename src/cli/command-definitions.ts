@@ -37,6 +37,7 @@ export function addRunCommand({ program, terminal, signal, end }: CommandContext
     .addOption(generatorOption('help.common.generator'))
     .option('--without <faults>', 'help.run.without')
     .option('--by-meaning', 'help.common.byMeaning')
+    .addOption(new Option('--by-name', 'help.common.byName').conflicts('byMeaning'))
     .option('--keep-databases <folder>', 'help.run.keepDatabases')
     .option('--system <file>', 'help.run.system')
     .addOption(new Option('--workload <name>', 'help.run.workload').choices(systemWorkloads))

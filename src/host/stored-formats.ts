@@ -1,3 +1,4 @@
+import { experimentFormat } from '../core/experiment/experiment-format.ts'
 import { labFormat } from '../core/lab/lab.ts'
 import { measuresVersion } from '../core/measure/definitions.ts'
 
@@ -6,17 +7,17 @@ import { measuresVersion } from '../core/measure/definitions.ts'
  * for a damaged one unless its number is higher.
  */
 export const storedFormats = {
-  run: 9,
+  run: 10,
   // Formats 6 to 8 differ from 5 only in their plans.
-  campaign: Math.max(10, measuresVersion),
+  campaign: Math.max(11, measuresVersion),
   lab: labFormat,
   progress: 4,
   progressBackup: 1,
   settings: 2,
-  draft: 6,
+  draft: 7,
   code: 1,
   codePlays: 1,
   teacherPoints: 1,
-  submission: 6,
-  experiment: 6,
+  submission: 7,
+  experiment: experimentFormat,
 } as const

@@ -53,7 +53,7 @@ it('publish-subscribe: a subscriber with a long backlog catches up before the fi
     protocol: 'publish-subscribe',
     durationSeconds: 2,
     config: { resendMs: 200, retention: 10_000 },
-    workload: { clients: 3, keys: 1, ratePerSecond: 1_500, mix: { read: 0 } },
+    workload: { clients: 3, keys: 1, ratePerSecond: 1_500, mix: { write: 40, cas: 10 } },
     faults: [isolation('n3', 0, 2_000)],
   })
   const appended = completions(trace).filter(({ value }) => value === null).length

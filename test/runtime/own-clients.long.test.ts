@@ -73,5 +73,4 @@ test('own clients and added nodes keep their sides in a continuation, its branch
     expect(cut).toEqual(['u1', 'u3', 'u5'])
     expect(events.filter((one) => one.kind === 'completed' && isOwnClient(one.client))).toHaveLength(5)
   }
-  expect(file.record.experiment.format).toBe(5)
 })

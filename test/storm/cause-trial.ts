@@ -88,7 +88,7 @@ export function overlappingFaults(seed: number, protocol?: string): Experiment {
   const workload = {
     kind: random.pick(info.workloads),
     ratePerSecond: 40,
-    mix: { cas: info.id === 'dynamo' || info.rejectsCas === true ? 0 : 10 },
+    mix: { read: 50, write: 40, cas: info.id === 'dynamo' || info.rejectsCas === true ? 0 : 10 },
     policy: random.pick(policies),
   }
   const [east, west] = halves()

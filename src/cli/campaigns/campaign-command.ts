@@ -14,7 +14,7 @@ import { writeAtomically } from '../../platform/node/files.ts'
 import { coreCount } from '../../platform/node/threads.ts'
 import { Campaign, estimatedSeconds, type CampaignOptions } from '../../host/campaigns/campaign.ts'
 import { campaignReport, cellProblems } from '../../host/campaigns/campaign-text.ts'
-import { cellCountOf, cellsMax, loneNodeWarnings, runCountOf } from '../../host/campaigns/cells.ts'
+import { cellCountOf, cellsMax, runCountOf } from '../../host/campaigns/cells.ts'
 import { parseAxis } from '../../host/experiments/setting-text.ts'
 import { formatText } from '../../core/text/format.ts'
 import { linkedText } from '../../host/experiments/experiment-link.ts'
@@ -30,7 +30,7 @@ import {
 } from '../command-context.ts'
 import { warnOfAmbiguousFile, warnOfIneffectiveSettings } from '../output/experiment-warning.ts'
 import { exitCodes } from '../exit-code.ts'
-import { loadExperiment, withOverrides } from '../run/experiment-source.ts'
+import { forSettings, readExperimentSource, withOverrides } from '../run/experiment-source.ts'
 import { reportSaved, warn, warnOfSkipped } from '../output/notice.ts'
 import { checkTextOutputPath } from '../output/out-file.ts'
 import { collect, milliseconds, numeric } from '../option-values.ts'
@@ -44,6 +44,7 @@ interface CampaignFlags {
   readonly grid: readonly string[]
   readonly systems?: string
   readonly byMeaning?: boolean
+  readonly byName?: boolean
   readonly swarm?: boolean
   readonly generator?: GeneratorVersion
   readonly budget?: string
@@ -69,7 +70,8 @@ export function addCampaignCommand({ program, terminal, signal, end }: CommandCo
     .option('--seeds <seeds>', 'help.common.seeds', parseSeeds)
     .option('--grid <setting=values>', 'help.campaign.grid', collect, [])
     .option('--systems <ids>', 'help.campaign.systems')
-    .option('--by-meaning', 'help.common.byMeaning')
+    .option('--by-meaning', 'help.campaign.byMeaning')
+    .addOption(new Option('--by-name', 'help.common.byName').conflicts('byMeaning'))
     .option('--swarm', 'help.common.swarm')
     .addOption(generatorOption('help.common.generator'))
     .addOption(budgetOption())
@@ -197,12 +199,11 @@ async function createCampaign(
   )
   if (deadline !== undefined && axes.some(({ path }) => path === 'deadlineMs'))
     throw new UserError(problemAt('--deadline', textFor('campaigns.deadlineAlsoInGrid')))
-  const run = savedRunExperiment(sourceName, presets)
+  const original =
+    savedRunExperiment(sourceName, presets) ?? (await readExperimentSource(sourceName, presets))
   const plan = {
     experiment: {
-      ...(run === null
-        ? await loadExperiment(sourceName, presets)
-        : await withOverrides(sourceName, run, {})),
+      ...(await withOverrides(sourceName, forSettings(original, presets, grid, flags), {})),
       ...(deadline !== undefined && { deadlineMs: validateWith(deadlineGuard, deadline, '--deadline') }),
     },
     // A link that was copied from a report has line breaks, which the printed commands cannot keep.
@@ -210,7 +211,7 @@ async function createCampaign(
     grid: axes,
     seeds: toSeedRange(seeds),
     swarm,
-    ...((flags.byMeaning === true || run !== null) && { byMeaning: true }),
+    ...(flags.byName !== true && { byMeaning: true }),
     ...(generator !== undefined && { generator }),
   }
   warnOfAmbiguousFile({ source: sourceName, language: flags.language }, plan.experiment, terminal)
@@ -218,10 +219,7 @@ async function createCampaign(
   if (count <= runsMaxUnconfirmed || yes === true) {
     const campaign = Campaign.create(plan, out)
     warnOfIneffectiveSettings(campaign.firstExperiment, axes, flags.language, terminal)
-    for (const problem of [...cellProblems(campaign.result), ...loneNodeWarnings(campaign.cells)].slice(
-      0,
-      problemsListedMax,
-    ))
+    for (const problem of cellProblems(campaign.result).slice(0, problemsListedMax))
       warn(terminal, problem, flags.language)
     return campaign
   }
@@ -236,10 +234,10 @@ async function createCampaign(
 function resumeCampaign(
   path: string,
   source: string | undefined,
-  { seeds, systems, byMeaning, grid, swarm, generator, budget, deadline, out }: CampaignFlags,
+  { seeds, systems, byMeaning, byName, grid, swarm, generator, budget, deadline, out }: CampaignFlags,
 ) {
   const hasConflictingFlags =
-    [source, seeds, systems, byMeaning, swarm, generator, budget, deadline, out].some(
+    [source, seeds, systems, byMeaning, byName, swarm, generator, budget, deadline, out].some(
       (flag) => flag !== undefined,
     ) || grid.length > 0
   if (hasConflictingFlags)

@@ -2,25 +2,20 @@ import { existsSync } from 'node:fs'
 import type { GridAxis } from '../../contract/campaign.ts'
 import type { Language } from '../../core/text/language.ts'
 import { problemAt } from '../../core/text/catalogue-text.ts'
-import {
-  clockFaultWarning,
-  ineffectiveSettings,
-  partialMixWarning,
-} from '../../host/experiments/experiment-text.ts'
-import { readExperimentFields, type Experiment } from '../run/experiment-source.ts'
+import { clockFaultWarning, ineffectiveSettings } from '../../host/experiments/experiment-text.ts'
+import type { Experiment } from '../run/experiment-source.ts'
 import { warn } from './notice.ts'
 import type { Terminal } from './terminal.ts'
 
-/** Warns if an experiment file meant something else in an earlier release, or is easy to misread. Presets and links are unambiguous. */
+/** Warns if an experiment file meant something else in an earlier release. Presets and links are unambiguous. */
 export function warnOfAmbiguousFile(
   { source, language }: { readonly source: string; readonly language: Language },
   experiment: Experiment,
   terminal: Terminal,
 ): void {
   if (!existsSync(source) || source.toLowerCase().endsWith('.faultline')) return
-  const mix = readExperimentFields(source)?.workload?.mix
-  for (const warning of [clockFaultWarning(experiment), partialMixWarning(mix, experiment)])
-    if (warning !== null) warn(terminal, problemAt(source, warning), language)
+  const warning = clockFaultWarning(experiment)
+  if (warning !== null) warn(terminal, problemAt(source, warning), language)
 }
 
 /** Warns of settings without effect. `axes` are those of `--set` or `--grid`. */

@@ -4,6 +4,7 @@ import { findClosestName } from '../../contract/guard/nearest-key.ts'
 import type { Preset } from '../../contract/preset.ts'
 import { reasonOf, UserError } from '../../contract/user-error.ts'
 import { fileBytesMax } from '../../contract/text-file.ts'
+import { asTemplate } from '../../core/experiment/experiment-format.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { recordedSchedule } from '../../host/experiments/recorded-schedule.ts'
 import { overrideOf } from '../../host/experiments/setting-text.ts'
@@ -16,7 +17,7 @@ import {
 } from '../../host/experiments/experiment-text.ts'
 import { withoutListedFaults } from '../../host/experiments/without-faults.ts'
 import { readFileStart, parseJson, readTextFile } from '../../host/user-json.ts'
-import { withAdaptedSettings } from '../../host/experiments/adapted-settings.ts'
+import { withAdaptedSettings, withGivenSettings } from '../../host/experiments/adapted-settings.ts'
 
 export interface ExperimentOverrides extends RandomFaults {
   readonly driver?: string | undefined
@@ -29,8 +30,10 @@ export interface ExperimentOverrides extends RandomFaults {
   readonly set?: readonly string[] | undefined
   /** The ids of faults to leave out, as `f1,f3`. */
   readonly without?: string | undefined
-  /** The moves are carried over to the system and the size that `set` gives, and the source may be a saved run. */
+  /** The settings are applied as in a campaign's cell. With this or `byName`, the source may be a saved run. */
   readonly byMeaning?: boolean | undefined
+  /** The moves stay as they are written, whatever the system and the size. */
+  readonly byName?: boolean | undefined
   /** Takes each sentence about a move that could not be carried over as it was. */
   readonly onNote?: (note: CatalogueText) => void
 }
@@ -44,10 +47,27 @@ export async function resolveExperiment(
   overrides: ExperimentOverrides,
 ): Promise<Experiment> {
   const run =
-    overrides.byMeaning === true
+    overrides.byMeaning === true || overrides.byName === true
       ? (await import('./saved-run-experiment.ts')).savedRunExperiment(source, presets)
       : null
-  return withOverrides(source, run ?? (await readExperimentSource(source, presets)), overrides)
+  const original = run ?? (await readExperimentSource(source, presets))
+  return withOverrides(source, forSettings(original, presets, overrides.set ?? [], overrides), overrides)
+}
+
+/**
+ * A `follower` that a setting puts into a preset has the current meaning, whatever the preset's format. Random faults
+ * keep the preset's.
+ */
+export function forSettings<T extends object>(
+  original: T,
+  presets: readonly Preset[],
+  settings: readonly string[],
+  { swarm, generator }: RandomFaults,
+): T | Experiment {
+  const preset = presets.find(({ experiment }) => experiment === original)
+  const isRandom = swarm === true || generator !== undefined
+  const namesFollower = settings.some((setting) => /=.*\bfollower\b/.test(setting))
+  return preset !== undefined && namesFollower && !isRandom ? asTemplate(preset.experiment) : original
 }
 
 /** Applies the overrides to the fields that were read from `source`, and validates the result. */
@@ -68,7 +88,8 @@ export async function withOverrides(
   let changed: Experiment
   try {
     const flagged = unvalidatedExperiment({ ...original, ...flags })
-    const adapted = overrides.byMeaning === true ? withAdaptedSettings(flagged, settings) : null
+    const adapt = overrides.byMeaning === true ? withAdaptedSettings : withGivenSettings
+    const adapted = overrides.byName === true ? null : adapt(flagged, settings)
     for (const note of adapted === null ? [] : [adapted.exclusion ?? [], adapted.notes].flat())
       overrides.onNote?.(note)
     changed = runnableExperiment(adapted?.experiment ?? withSettings(flagged, settings))
@@ -120,7 +141,7 @@ function isFile(source: string): boolean {
 }
 
 /** Returns an experiment that is well-formed but not yet validated against its protocol. */
-async function readExperimentSource(source: string, presets: readonly Preset[]): Promise<object> {
+export async function readExperimentSource(source: string, presets: readonly Preset[]): Promise<object> {
   if (isSourceCode(source)) return (await import('../protocols/protocol-file.ts')).experimentOfFile(source)
   const file = readExperimentFields(source)
   if (file?.protocol === 'system' && file.system === undefined)

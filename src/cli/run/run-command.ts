@@ -2,7 +2,6 @@ import type { Settings } from '../../contract/api.ts'
 import { isLivenessCheck } from '../../core/model/results/check-table.ts'
 import { localLaunch } from '../../contract/launch.ts'
 import { UserError } from '../../contract/user-error.ts'
-import { followerWarnings } from '../../core/narrative/follower-warnings.ts'
 import { sequenceLines } from '../../core/narrative/sequence/sequence-text.ts'
 import { formatText } from '../../core/text/format.ts'
 import type { Language } from '../../core/text/language.ts'
@@ -26,7 +25,6 @@ import { runAndSave } from '../inspect/saved-run.ts'
 import type { SystemOptions } from '../systems/system-source.ts'
 import { printJson, type Terminal } from '../output/terminal.ts'
 import { escapeLine } from '../output/visible-text.ts'
-import { loneNodeWarning } from '../../host/experiments/adapted-settings.ts'
 
 export type TraceEvent = Parameters<NonNullable<RunOptions['onEvent']>>[0]
 
@@ -92,8 +90,6 @@ export async function runCommand(
     experiment: requested,
     launch: localLaunch(requested),
   }
-  const lone = command.set?.length ? loneNodeWarning(experiment) : null
-  if (lone !== null) warn(terminal, lone, command.language)
   warnOfAmbiguousFile({ ...command, source }, experiment, terminal)
   warnOfIneffectiveSettings(experiment, (command.set ?? []).map(parseAxis), command.language, terminal)
   return runAndPrint(experiment, { ...command, launch }, terminal, signal)
@@ -162,8 +158,6 @@ export async function runAndPrint(
     )
   if (command.source !== undefined)
     await warnOfDifferentRun({ ...command, source: command.source }, run.record, terminal)
-  const faulted = { experiment, faults: run.record.measures.faults, narratedEvents: run.summaryEvents }
-  for (const warning of followerWarnings(faulted)) warn(terminal, warning, command.language)
   const result = runResult(run, command.language)
   if (command.json === true)
     printJson(terminal, { ...result, ...(isShortened && { endedEarlyAtSeconds: durationSeconds }) })

@@ -2,6 +2,7 @@ import * as v from 'valibot'
 import { diskChecks, scrubBoundsMs } from '../../core/disk/protection.ts'
 import type { DriverKind, Recording } from '../../core/experiment/experiment.ts'
 import type { ExperimentFile } from '../../core/experiment/experiment-file.ts'
+import { experimentFormat } from '../../core/experiment/experiment-format.ts'
 import { faultKinds } from '../../core/fault/kinds/index.ts'
 import { faultBudgetKinds } from '../../core/model/results/budget.ts'
 import { decreeChoices, openings, workloadIds } from '../../core/model/operation.ts'
@@ -187,8 +188,8 @@ export const experimentNameLengthMax = 200
  */
 export const experimentGuard = record({
   format: v.exactOptional(
-    v.picklist([1, 2, 3, 4, 5, 6], (issue) =>
-      problem('validation.expectedFormat', { input: describeValue(issue.input) }),
+    v.picklist([1, 2, 3, 4, 5, 6, experimentFormat], (issue) =>
+      problem('validation.expectedFormat', { input: describeValue(issue.input), max: experimentFormat }),
     ),
   ),
   name: text(experimentNameLengthMax, 1),
@@ -204,6 +205,11 @@ export const experimentGuard = record({
   latencies: v.exactOptional(list(latency, sitesMax ** 2)),
   workload: v.exactOptional(workload),
   faults: v.exactOptional(list(faultGuard, scheduleLengthMax)),
+  looseTargets: v.exactOptional(
+    v.literal(true, (issue) =>
+      problem('validation.unknownChoice', { input: describeValue(issue.input), options: 'true' }),
+    ),
+  ),
   deeds: v.exactOptional(list(interventionGuard, scheduleLengthMax)),
   storm: v.exactOptional(v.nullable(storm)),
   budget: v.exactOptional(choice(faultBudgetKinds)),

@@ -12,9 +12,9 @@ const fileLengthMax = 200_000_000
 
 /** The submitted runs are verified later, by rerunning them. */
 export const submissionGuard = record({
-  // An incident needs format 4, and an experiment of format 5 or 6 needs that. Any other submission is written as format 1.
-  format: v.picklist([1, 2, 3, 4, 5, 6], (issue) =>
-    problem('validation.expectedFormat', { input: describeValue(issue.input) }),
+  // An incident needs format 4, and an experiment of format 5 or later needs that. Any other submission is written as format 1.
+  format: v.picklist([1, 2, 3, 4, 5, 6, 7], (issue) =>
+    problem('validation.expectedFormat', { input: describeValue(issue.input), max: 7 }),
   ),
   kind: v.literal(submissionKind),
   student: text(200, 1),

@@ -27,6 +27,8 @@ export interface RunSetup extends Placement {
   readonly nodeNames?: readonly NodeId[] | undefined
   readonly workload: WorkloadSettings
   readonly faults: readonly Fault[]
+  /** The nodes that the selector `follower` may take. If omitted, it takes any. */
+  readonly replicas?: readonly NodeId[] | undefined
   /** Faults end and clients finish at this time, in whole microseconds. */
   readonly durationUs: number
   /** The time allowed after that for the clients' final reads. */

@@ -29,6 +29,7 @@ import { idleNodes, partitionChange, quorumChange, unequalSides, type Placed } f
 import { withMoves } from './run-experiment.ts'
 import { withSitesResized } from './site-edits.ts'
 import { moveProblem } from './validation/experiment-problem.ts'
+import { ungroupedCount } from './validation/ungrouped-nodes.ts'
 import { wasSandbox } from '../workload/workload.ts'
 
 export interface AdaptedExperiment {
@@ -37,6 +38,8 @@ export interface AdaptedExperiment {
   readonly notes: readonly CatalogueText[]
   /** Why it does not get the same faults; null if it does. */
   readonly exclusion: CatalogueText | null
+  /** Those of its sentences that are about a move that it lacks. */
+  readonly leftOut: readonly CatalogueText[]
 }
 
 /** `nodes` counts those that are added during the run, as an experiment's does. */
@@ -125,7 +128,12 @@ export function adaptedExperiment(
   ]
   const isRepeat = (note: CatalogueText, i: number): boolean =>
     [exclusion, ...notes.slice(0, i)].some((other) => JSON.stringify(other) === JSON.stringify(note))
-  return { experiment, exclusion, notes: notes.filter((note, i) => !isRepeat(note, i)) }
+  return {
+    experiment,
+    exclusion,
+    notes: notes.filter((note, i) => !isRepeat(note, i)),
+    leftOut: [...leftOut.exclusions, ...leftOut.notes],
+  }
 }
 
 /** The new cluster, with room for the nodes that are added. Its only faults are its links' latency, and those that `configure` gives it. */
@@ -168,11 +176,15 @@ function fittedMove(move: ScheduledMove, transfer: Transfer): ScheduledMove | nu
   return renamed && steps.reduce((fitted, step) => step(fitted, transfer), renamed)
 }
 
-/** In a cluster of another size, the largest of the sides that divide all nodes by name becomes the rest. */
+/** In a cluster of another size, the largest side takes the rest. Selectors stay, and names make way. */
 function withRest<M extends ScheduledMove>(move: M, { from, to }: Transfer): M {
   if (move.kind !== 'partition' || move.shape !== 'groups' || from.nodes === to.nodes) return move
   const groups = (move.groups ?? []).filter(({ length }) => length > 0)
-  if (!groups.flat().every((member) => nodeNamePattern.test(member))) return move
+  if (!groups.flat().every((member) => nodeNamePattern.test(member))) {
+    if (ungroupedCount(move, to) <= ungroupedCount(move, from)) return move
+    const rest = restIndexOf(groups)
+    return { ...move, groups: groups.with(rest, [...groups[rest]!, 'all']) }
+  }
   const sides = [...groups, ...without(initialNodesOf(from), groups.flat()).map((node) => [node])]
   return withRoles({ ...move, groups: sides.with(restIndexOf(sides), ['all']) }, move.roles ?? {})
 }

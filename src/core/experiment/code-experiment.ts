@@ -7,6 +7,8 @@ import type { Experiment } from './experiment.ts'
 /** Ten simulated seconds without faults, on the protocol's default cluster. */
 export function codeExperiment(code: ProtocolCode): Experiment {
   const file = {
+    // The seeds of a test keep their runs, in which clients contend for decrees.
+    format: 1,
     name: code.manifest.name,
     protocol: protocolIdOf(code),
     code,

@@ -1,6 +1,4 @@
 import { detectorDefaults } from '../detect/settings.ts'
-import { namedTargets } from '../model/fault.ts'
-import { isOwnRequest, traitsOf, type InterventionAction } from '../model/intervention.ts'
 import { problemAt, textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { findProtocolInfo, knownProtocolIds } from '../protocol/protocol-info-of.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
@@ -10,15 +8,14 @@ import {
   siteClientTimeouts,
   type ClientPolicy,
 } from '../workload/policy/client-policy.ts'
-import { workloadDefaults, type WorkloadSettings } from '../workload/workload.ts'
+import { emptyMix, workloadDefaults, type WorkloadSettings } from '../workload/workload.ts'
 import type { ExperimentFile, PolicyFile } from './experiment-file.ts'
+import { experimentFormat, hasEarlierMeanings, withFormat } from './experiment-format.ts'
 import { withMaelstromWorkload } from './maelstrom-workload.ts'
 import { experimentProblem } from './validation/experiment-problem.ts'
 import { experimentDefaults, type Experiment } from './experiment.ts'
 import { configWithSiteDefaults } from './site-defaults.ts'
 import type { Placement } from '../model/settings/sites.ts'
-import { isOwnClient } from '../model/identity.ts'
-import { hasMeaning } from '../model/meaning.ts'
 
 export type ExperimentParseResult =
   | { readonly kind: 'experiment'; readonly experiment: Experiment }
@@ -49,12 +46,12 @@ export function experimentOf(file: ExperimentFile): ExperimentParseResult {
 /** Fills in the default of every field that was omitted, or was added after the file was written. */
 export function withExperimentDefaults(file: ExperimentFile, protocol: ProtocolInfo): Experiment {
   const nodes = file.nodes ?? nodeCountOf(file) ?? protocol.nodeCount.default
-  return {
+  return withFormat({
     ...experimentDefaults,
     nodes,
     ...(protocol.external !== undefined && { driver: 'external' }),
     ...file,
-    format: experimentFormatOf(file),
+    format: file.format ?? experimentFormat,
     config: configWithSiteDefaults({ ...file, nodes, config: file.config ?? {} }, protocol),
     workload: completeWorkload(withMaelstromWorkload(file, nodes), protocol, file),
     detector:
@@ -65,31 +62,7 @@ export function withExperimentDefaults(file: ExperimentFile, protocol: ProtocolI
       file.supervisor === undefined || file.supervisor === null
         ? null
         : { ...supervisorDefaults, ...file.supervisor },
-  }
-}
-
-/**
- * Format 2 adds power loss, the workload `lock` and the selector `backup`. Format 3 adds `workload.decrees`,
- * `workload.finalReadRetries`, the user's own requests, and the interventions `traffic` and `addNode`. Format 4 adds
- * `once` and `operate`, format 5 own clients, `beside` and `workload.opening`, and format 6 a move's roles and moment.
- */
-export function experimentFormatOf(file: ExperimentFile): Experiment['format'] {
-  const { faults = [], deeds = [], storm, workload, system } = file
-  if (faults.some(hasMeaning) || deeds.some(hasMeaning)) return 6
-  if (workload?.opening !== undefined) return 5
-  const steered = deeds.reduce((format, one) => Math.max(format, interventionFormatOf(one)), 1)
-  if (steered > 2) return steered as Experiment['format']
-  if (workload?.decrees !== undefined || workload?.finalReadRetries !== undefined) return 3
-  const kinds = [...faults.map(({ kind }) => kind), ...(storm?.kinds ?? [])]
-  const hasLock = [workload?.kind, ...(system?.workloads ?? [])].includes('lock')
-  const hasBackup = faults.some((fault) => namedTargets(fault).includes('backup'))
-  return kinds.includes('power-loss') || hasLock || hasBackup ? 2 : 1
-}
-
-function interventionFormatOf(action: InterventionAction): number {
-  if (action.kind === 'ask' ? isOwnClient(action.client) : 'beside' in action) return 5
-  if (action.kind === 'ask' && action.once) return 4
-  return isOwnRequest(action) ? 3 : traitsOf(action).format
+  })
 }
 
 /** The number of nodes that the sites list; null without any. */
@@ -100,10 +73,18 @@ function nodeCountOf({ sites = [] }: Placement): number | null {
 function completeWorkload(
   partial: NonNullable<ExperimentFile['workload']>,
   protocol: ProtocolInfo,
-  placement: Placement,
+  file: ExperimentFile,
 ): WorkloadSettings {
+  const isEarlier = hasEarlierMeanings(file)
   const kind = partial.kind ?? protocol.workloads[0] ?? workloadDefaults.kind
-  const rejectsCas = protocol.rejectsCas === true && (kind === 'register' || kind === 'kv')
+  const lacksCas =
+    (protocol.rejectsCas === true && (kind === 'register' || kind === 'kv')) ||
+    protocol.code?.manifest.workload === 'register' ||
+    file.system?.hasCas === false
+  const omittedWeights =
+    partial.mix === undefined || isEarlier
+      ? { ...workloadDefaults.mix, ...(lacksCas && { cas: 0 }) }
+      : emptyMix
   return {
     ...workloadDefaults,
     kind,
@@ -111,13 +92,10 @@ function completeWorkload(
     ...(protocol.code?.manifest.consistency === 'eventual' && {
       clients: Math.max(workloadDefaults.clients, ...protocol.code.manifest.nodes),
     }),
+    ...(kind === 'decree' && !isEarlier && { decrees: 'new' }),
     ...partial,
-    mix: {
-      ...workloadDefaults.mix,
-      ...((rejectsCas || protocol.code?.manifest.workload === 'register') && { cas: 0 }),
-      ...partial.mix,
-    },
-    policy: completePolicy(partial.policy ?? {}, placement),
+    mix: { ...omittedWeights, ...partial.mix },
+    policy: completePolicy(partial.policy ?? {}, file),
   }
 }
 

@@ -74,8 +74,8 @@ export interface Storm {
 
 /** An experiment as data: one JSON file. */
 export interface Experiment {
-  /** The earliest format that has everything it uses, so that earlier releases open what they can run. */
-  readonly format: 1 | 2 | 3 | 4 | 5 | 6
+  /** Some meanings depend on it; see `experiment-format.ts`. */
+  readonly format: 1 | 2 | 3 | 4 | 5 | 6 | 7
   readonly name: string
   readonly protocol: string
   /** A user's protocol, which runs only in the sandbox. If omitted, `protocol` names a built-in protocol. */
@@ -95,6 +95,8 @@ export interface Experiment {
   readonly latencies?: readonly SiteLatency[]
   readonly workload: WorkloadSettings
   readonly faults: readonly Fault[]
+  /** As before format 7: `follower` may be a node without a replica, and a node in no group of a partition is isolated. */
+  readonly looseTargets?: true
   /** The manual and scheduled interventions, if any. */
   readonly deeds?: readonly Intervention[]
   readonly storm: Storm | null
@@ -141,6 +143,7 @@ export interface Experiment {
 export const settleSeconds = 5
 
 export const experimentDefaults: Omit<Experiment, 'name' | 'protocol' | 'workload' | 'nodes'> = {
+  // The generators of random runs build on these, and their seeds keep the meanings with which they were released.
   format: 1,
   config: {},
   mutant: null,

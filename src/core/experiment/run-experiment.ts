@@ -13,7 +13,7 @@ import {
   type ScheduledMove,
 } from '../model/meaning.ts'
 import { rowsOfEntries, type MoveRow } from '../trace/move-row.ts'
-import { experimentFormatOf } from './experiment-of.ts'
+import { withFormat } from './experiment-format.ts'
 import { driverCapabilities, type Experiment } from './experiment.ts'
 import { endingAfterStart } from './run-schedule.ts'
 import { plannedExperiment, type StoppableRun } from './stopped-run.ts'
@@ -89,7 +89,7 @@ export function withMoves(experiment: Experiment, given: readonly ScheduledMove[
     faults: moves.filter(isFaultMove),
     ...((deeds.length > 0 || earlier?.length === 0) && { deeds }),
   }
-  return { ...changed, format: experimentFormatOf(changed) }
+  return withFormat(changed)
 }
 
 /** A node that is added has no role until then, so it keeps its name. */

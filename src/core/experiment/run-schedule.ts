@@ -18,7 +18,7 @@ import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import { rowsOfEntries, type IdentifiedMove, type MoveRow } from '../trace/move-row.ts'
 import { withAnotherNode } from './added-nodes.ts'
 import { allFaults, withExplicitFaults, withoutBudget, withoutLivenessMonitor } from './all-faults.ts'
-import { experimentFormatOf } from './experiment-of.ts'
+import { withFormat } from './experiment-format.ts'
 import type { Experiment } from './experiment.ts'
 
 /** The experiment of a run that began as `started`. */
@@ -133,7 +133,7 @@ export class RunSchedule {
   }
 
   #set(experiment: Experiment): void {
-    this.#experiment = { ...experiment, format: experimentFormatOf(experiment) }
+    this.#experiment = withFormat(experiment)
   }
 }
 

@@ -6,7 +6,8 @@ import type { Opening } from '../model/operation.ts'
 import type { TextbookMove } from '../protocol/_parts/textbook-move.ts'
 import { linkConditions } from '../moves/links.ts'
 import { findProtocolInfo, protocolInfoOf } from '../protocol/protocol-info-of.ts'
-import { experimentFormatOf, withExperimentDefaults } from './experiment-of.ts'
+import { withFormat } from './experiment-format.ts'
+import { withExperimentDefaults } from './experiment-of.ts'
 
 /** Light enough that requests seldom overlap. It has no compare-and-set, which mostly fails and which some systems refuse. */
 export const sandboxTraffic = { clients: 3, ratePerSecond: 6, mix: { read: 40, write: 60, cas: 0 } } as const
@@ -57,7 +58,7 @@ export function withTextbookCluster(experiment: Experiment): Experiment {
     config,
     workload: { ...experiment.workload, ...workload, ...opening },
   }
-  return { ...changed, format: experimentFormatOf(changed) }
+  return withFormat(changed)
 }
 
 export function isTextbookCluster(experiment: Experiment): boolean {
@@ -80,7 +81,7 @@ export function withoutEnd(experiment: Experiment): Experiment {
   )
   const workload = { finalReadRetries: sandboxFinalReadRetries, ...experiment.workload }
   const changed = { ...experiment, faults, workload, durationSeconds: durationSecondsMax }
-  return { ...changed, format: experimentFormatOf(changed) }
+  return withFormat(changed)
 }
 
 /** The same cluster and workload without an end, and without scheduled faults and interventions. */

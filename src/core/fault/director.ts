@@ -16,7 +16,7 @@ import { byzantineCountsOf } from './byzantine.ts'
 import { kindOfFault } from './kinds/index.ts'
 import type { ActionOf, ActiveFault, ActiveFaultData, FaultContext } from './kinds/fault-definition.ts'
 import type { NetworkRule, RuleCounts } from './network.ts'
-import { isSelector, resolveTarget, type NodeStatus } from './selector.ts'
+import { isSelector, resolveTarget, withReplicas, type NodeStatus } from './selector.ts'
 import { withNewcomers, type Topology } from '../model/settings/sites.ts'
 import { chooseSides, type Link, type Sides } from './partition.ts'
 import { scopeOf } from './scope.ts'
@@ -49,6 +49,7 @@ export class FaultDirector {
   #topology: Topology
   readonly #emit: EmitFaultEvent
   readonly #supervision: Supervision | null
+  readonly #replicas: readonly NodeId[] | undefined
   #count = 0
 
   constructor(
@@ -57,7 +58,9 @@ export class FaultDirector {
     topology: Topology,
     emit: EmitFaultEvent,
     supervisor: SupervisorSetup | null = null,
+    replicas?: readonly NodeId[],
   ) {
+    this.#replicas = replicas
     this.#actuator = actuator
     this.#prng = prng
     this.#topology = topology
@@ -80,13 +83,14 @@ export class FaultDirector {
     const outside = cause === 'schedule' || cause === 'user' ? undefined : cause
     const id = this.nextId()
     const cluster = this.#actuator.cluster()
+    const selectable = withReplicas(cluster, this.#replicas)
     const selector =
       'target' in fault && fault.target !== undefined ? fault.target : 'links' in fault ? fault.links : null
     const pinned = selector !== null && isSelector(selector) ? fault.pinned : undefined
     const targets =
       pinned?.filter((node) => this.#topology.nodes.includes(node)) ??
-      (selector === null ? [] : resolveTarget(selector, cluster, this.#prng, this.#topology.sites))
-    const { rule, sides } = this.#networkOf(fault, targets, cluster)
+      (selector === null ? [] : resolveTarget(selector, selectable, this.#prng, this.#topology.sites))
+    const { rule, sides } = this.#networkOf(fault, targets, selectable)
     const active = this.#activate(id, { fault, sinceUs: nowUs, targets, sides }, rule)
     // The events give the fault's start and end, which may differ from the schedule if it is healed manually.
     const { atMs: _, untilMs: __, ...action } = fault

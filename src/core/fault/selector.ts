@@ -12,6 +12,24 @@ export interface NodeStatus {
   readonly epoch: number
   /** Whether it holds a replica and does not lead. */
   readonly isBackup: boolean
+  /** Whether it can ever be a backup. If omitted, `follower` takes any node. */
+  readonly canBeBackup?: boolean
+}
+
+/** Marks the nodes that can be backups. A driver's statuses may be objects with getters, which a spread would lose. */
+export function withReplicas(
+  cluster: readonly NodeStatus[],
+  replicas?: readonly NodeId[],
+): readonly NodeStatus[] {
+  if (replicas === undefined) return cluster
+  return cluster.map(({ node, up, leads, epoch, isBackup }) => ({
+    node,
+    up,
+    leads,
+    epoch,
+    isBackup,
+    canBeBackup: replicas.includes(node),
+  }))
 }
 
 export function isSelector(target: Target): target is Selector {
@@ -35,10 +53,7 @@ export function resolveTarget(
       return leader(cluster)
     case 'follower':
     case 'participant':
-      return oneOf(
-        cluster.filter((status) => status.up && !leader(cluster).includes(status.node)),
-        prng,
-      )
+      return oneOf(othersThan(leader(cluster), target, cluster), prng)
     case 'backup':
       return oneOf(
         cluster.filter((status) => status.up && status.isBackup),
@@ -72,10 +87,7 @@ export function resolveGroups(
   const resolve = (member: Target): NodeId[] => {
     const free = cluster.filter(({ node }) => !placed.has(node))
     if (member === 'follower' || member === 'participant')
-      return oneOf(
-        free.filter(({ node, up }) => up && !leaders.includes(node)),
-        prng,
-      )
+      return oneOf(othersThan(leaders, member, free), prng)
     if (member === 'minority' || member === 'majority')
       return prng.shuffle(free.map(({ node }) => node)).slice(
         0,
@@ -108,6 +120,18 @@ export function expandTarget(target: Target, nodes: readonly NodeId[]): readonly
   if (target === 'all') return nodes
   if (target === 'minority') return Array<Target>(Math.floor((nodes.length - 1) / 2)).fill('random')
   return target === 'majority' ? Array<Target>(Math.floor(nodes.length / 2) + 1).fill('random') : [target]
+}
+
+/** The running nodes that do not lead. A follower is a backup or, while there is none, a node that can become one. */
+function othersThan(
+  leaders: readonly NodeId[],
+  selector: 'follower' | 'participant',
+  cluster: readonly NodeStatus[],
+): NodeStatus[] {
+  const others = cluster.filter(({ node, up }) => up && !leaders.includes(node))
+  if (selector === 'participant') return others
+  const backups = others.filter(({ canBeBackup, isBackup }) => canBeBackup === true && isBackup)
+  return backups.length > 0 ? backups : others.filter(({ canBeBackup }) => canBeBackup !== false)
 }
 
 function leader(cluster: readonly NodeStatus[]): NodeId[] {

@@ -6,8 +6,9 @@ import type { Meaning } from './meaning.ts'
 
 /**
  * A fault's target: a node (`n3`), a site (`site:west`), or a selector that is resolved when the fault begins: `leader` and `coordinator`
- * (the node that leads in the highest epoch), `follower` and `participant` (any other running node), `backup` (a
- * running node that holds a replica and does not lead), `random`, `minority`, `majority` (that many nodes, by seed), `all`.
+ * (the node that leads in the highest epoch), `participant` (any other running node), `backup` (a running node that holds
+ * a replica and does not lead), `follower` (a backup; in a system without any, a participant),
+ * `random`, `minority`, `majority` (that many nodes, by seed), `all`.
  */
 export type Target = NodeId | Selector
 export type Selector =
@@ -46,7 +47,7 @@ export type PartitionShape =
   | 'bridge'
   /** Every node sees a majority, no two nodes the same one. */
   | 'ring'
-  /** Explicit sides in `groups`, whose members are nodes, sites or selectors. A node in no group is isolated. */
+  /** Explicit sides in `groups`, whose members are nodes, sites or selectors. */
   | 'groups'
 
 /**

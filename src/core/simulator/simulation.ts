@@ -226,6 +226,7 @@ export class Simulation {
       (unsequenced, move) =>
         this.#emit(unsequenced, move && { move: this.#moves.identify(move), result: applied }),
       this.#supervisor(nodes),
+      setup.replicas,
     )
     this.#interventions = new Interventions({
       protocol,

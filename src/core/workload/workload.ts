@@ -23,6 +23,8 @@ export interface Mix {
   readonly cas: number
 }
 
+export const emptyMix: Mix = { read: 0, write: 0, cas: 0 }
+
 export interface WorkloadSettings {
   readonly kind: WorkloadId
   readonly clients: number
@@ -32,7 +34,7 @@ export interface WorkloadSettings {
   readonly keys: number
   /** The number of accounts of the bank, if it differs from the default. */
   readonly accounts?: number | undefined
-  /** For `decree`. `shared`, the default: the clients contend for each decree. `new`: each request opens its own. */
+  /** For `decree`. `new`: each request opens its own. `shared`, or absent before format 7: the clients contend for each. */
   readonly decrees?: DecreeChoice
   readonly opening?: Opening
   /** How often each client may repeat a final read that did not succeed. The default is 0. */

@@ -313,6 +313,7 @@ function commandOf(plan: CampaignPlan, source: string): string {
   return [
     `faultline campaign ${source} --seeds ${seeds.from}..${seeds.upTo}`,
     ...grid.map(({ path, values }) => `--grid ${quoted(`${path}=${values.map(shown).join(',')}`)}`),
+    ...(plan.byMeaning === true ? [] : ['--by-name']),
     ...(swarm ? ['--swarm'] : []),
     ...(generator === undefined ? [] : [`--generator ${generator}`]),
   ].join(' ')

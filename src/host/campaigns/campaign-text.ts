@@ -114,7 +114,7 @@ function runArguments(plan: CampaignPlan, settings: readonly Setting[], seed: nu
     '--seed',
     String(seed),
     ...set,
-    ...(plan.byMeaning === true ? ['--by-meaning'] : []),
+    plan.byMeaning === true ? '--by-meaning' : '--by-name',
     ...(swarm ? ['--swarm'] : []),
     ...(generator === undefined ? [] : ['--generator', String(generator)]),
   ]

@@ -14,7 +14,6 @@ import { overrideOf, settingText } from '../experiments/setting-text.ts'
 import { withRandomFaults, withSettings, type Override, type RandomFaults } from '../experiments/setting.ts'
 import { rowSetupOf, type RowSetup } from '../../core/comparison/row-setup.ts'
 import { withAdaptedSettings } from '../experiments/adapted-settings.ts'
-import { loneNodeWarning } from '../../core/experiment/validation/lone-nodes.ts'
 import { unsafeHint } from '../../core/experiment/validation/config-problem.ts'
 
 export interface Cell {
@@ -70,17 +69,14 @@ export function cellsOf(plan: CampaignPlan): Cell[] {
       return { settings, experiment: adapted.experiment, problem: null, setup: rowSetupOf(adapted) }
     } catch (error) {
       if (!(error instanceof UserError)) throw error
-      return {
-        settings,
-        experiment: null,
-        problem: plan.byMeaning === true ? withoutPath(error.sentence) : error.sentence,
-      }
+      return { settings, experiment: null, problem: error.sentence }
     }
   })
   const [first] = cells
   if (first?.problem && cells.every(({ problem }) => problem !== null))
     throw new UserError(problemInCell(first.problem, first.settings))
-  return cells
+  if (plan.byMeaning !== true) return cells
+  return cells.map((cell) => (cell.problem === null ? cell : { ...cell, problem: withoutPath(cell.problem) }))
 }
 
 /** The plan and the cells of a new campaign, whose systems get the operations that all of them serve, and keep their settings. */
@@ -99,19 +95,10 @@ export function withSharedWorkload({ omitsCas: _, omitsMoves: _moves, ...asked }
   return { plan, cells: cellsOf(plan) }
 }
 
-/** A problem names its setting, so the cell's settings are added only if there are several. */
+/** Adds the cell's settings, unless the problem names the only one. */
 export function problemInCell(problem: CatalogueText, settings: readonly Setting[]): CatalogueText {
-  if (settings.length < 2) return problem
+  if (settings.length <= (pathAndProblem(problem) === null ? 0 : 1)) return problem
   return textFor('campaigns.problemInCell', { problem, settings: settings.map(settingText).join(', ') })
-}
-
-/** For each cell in which a partition isolates nodes only because its groups do not name them. */
-export function loneNodeWarnings(cells: readonly Cell[]): CatalogueText[] {
-  return cells.flatMap(({ settings, experiment }) => {
-    const warning = experiment && loneNodeWarning(experiment)
-    if (warning === null) return []
-    return settings.length === 0 ? warning : problemAt(settings.map(settingText).join(', '), warning)
-  })
 }
 
 /** The row's name says which setting has the problem, and the hint about `unsafe` is for files. */

@@ -18,7 +18,7 @@ import { textFor } from '../../core/text/catalogue-text.ts'
 import type { Language } from '../../core/text/language.ts'
 import { runnableExperiment } from '../experiments/experiment-text.ts'
 import { overrideOf } from '../experiments/setting-text.ts'
-import { withSettings } from '../experiments/setting.ts'
+import { withGivenSettings } from '../experiments/adapted-settings.ts'
 import { mapOnWorkers, type PoolOptions } from './worker-pool.ts'
 import { experimentByMeaning, type RecordedMoves } from '../../core/experiment/run-experiment.ts'
 
@@ -77,7 +77,7 @@ export function remediesReport(search: RemedySearch, experiment: Experiment, lan
 /** Null if the settings give an invalid experiment. */
 export function withValidSettings(experiment: Experiment, set: readonly string[]): Experiment | null {
   try {
-    return runnableExperiment(withSettings(experiment, set.map(overrideOf)))
+    return runnableExperiment(withGivenSettings(experiment, set.map(overrideOf)).experiment)
   } catch (error) {
     if (error instanceof UserError) return null
     throw error

@@ -28,7 +28,7 @@ export function readDemonstration(protocol: string, rule: string): Demonstration
   const unknown = (): UserError => new UserError(textFor('demonstration.unknown', { protocol, rule }))
   if (!listFolder(folder).includes(protocol) || !rulesIn(protocol).includes(rule)) throw unknown()
   const { cluster, steps, ...file } = readFile(protocol, rule)
-  const { format: _, ...sandbox } = textbookCluster(protocol)
+  const sandbox = textbookCluster(protocol)
   const withRule = withoutEnd(
     validExperiment({
       ...sandbox,

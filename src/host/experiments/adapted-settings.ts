@@ -6,20 +6,38 @@ import {
   type Configure,
 } from '../../core/experiment/adapted-experiment.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
+import { experimentOf } from '../../core/experiment/experiment-of.ts'
 import { fittingHeartbeatMs } from '../../core/experiment/short-timeout.ts'
 import { findProtocolInfo } from '../../core/protocol/protocol-info-of.ts'
 import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { validExperiment } from './experiment-text.ts'
 import { withSettings, type Override } from './setting.ts'
 
-export { loneNodeWarning } from '../../core/experiment/validation/lone-nodes.ts'
-
 const heartbeatPath = 'config.heartbeatMs'
 
-/** Like `withSettings`, which throws a `UserError` also for a move that does not fit. */
+/**
+ * Changes only what the settings name, but carries the moves over if they change the nodes or the system. Throws a
+ * `UserError` rather than leave a move out.
+ */
+export function withGivenSettings(experiment: Experiment, settings: readonly Override[]): AdaptedExperiment {
+  const changesCluster = settings.some(
+    ({ path, value }) =>
+      path === 'placement' || ((path === 'nodes' || path === 'protocol') && value !== experiment[path]),
+  )
+  // The settings may be what makes the experiment valid.
+  if (!changesCluster || experimentOf(experiment).kind === 'refused')
+    return { experiment: withSettings(experiment, settings), notes: [], exclusion: null, leftOut: [] }
+  const adapted = withAdaptedSettings(experiment, settings, { isLiteral: true })
+  const [reason] = adapted.leftOut
+  if (reason !== undefined) throw new UserError(textFor('repeat.wouldLeaveOut', { reason }))
+  return adapted
+}
+
+/** Like `withSettings`, which throws a `UserError` also for a move that does not fit. Unless `isLiteral`, heartbeats follow a short timeout. */
 export function withAdaptedSettings(
   experiment: Experiment,
   settings: readonly Override[],
+  { isLiteral = false } = {},
 ): AdaptedExperiment {
   const isOfMoves = ({ path }: Override): boolean => /^(faults|deeds)\b/.test(path)
   const [protocol, nodes] = ['protocol', 'nodes'].map(
@@ -31,13 +49,16 @@ export function withAdaptedSettings(
   }
   const notes: CatalogueText[] = []
   const configure: Configure = (cluster, initialNodes) => {
-    if (initialNodes !== undefined) checkSize(cluster, initialNodes, change.nodes! - initialNodes)
+    const added = initialNodes === undefined ? 0 : change.nodes! - initialNodes
+    const isUnsafe = settings.find(({ path }) => path === 'unsafe')?.value ?? cluster.unsafe
+    if (initialNodes !== undefined && isUnsafe !== true && (added > 0 || !isLiteral))
+      checkSize(cluster, initialNodes, added)
     const own = settings
       .filter((setting) => !isOfMoves(setting))
       .map((setting) =>
         setting.path === 'nodes' ? { ...setting, value: initialNodes ?? setting.value } : setting,
       )
-    const ms = heartbeatMsFor(cluster, own)
+    const ms = isLiteral ? null : heartbeatMsFor(cluster, own)
     if (ms === null) return withSettings(cluster, own)
     notes.push(textFor('repeat.heartbeat', { ms }))
     return withSettings(cluster, [...own, { path: heartbeatPath, value: ms }])
@@ -49,7 +70,7 @@ export function withAdaptedSettings(
 /** Validation would count only the nodes with which the run starts. */
 function checkSize(cluster: Experiment, nodes: number, added: number): void {
   const info = findProtocolInfo(cluster)
-  if (info === null || cluster.unsafe === true) return
+  if (info === null) return
   const { min, max } = info.nodeCount
   if (nodes < min || nodes > max)
     throw new UserError(textFor('repeat.nodeRange', { system: textFor(info.title), min, max, added }))

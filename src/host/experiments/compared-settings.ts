@@ -2,12 +2,12 @@ import { experimentNameLengthMax } from '../../contract/guard/experiment-guard.t
 import { withoutOverwrites } from '../../core/comparison/overwriting-moves.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { shouldOmitCas, withoutCas } from '../../core/experiment/shared-workload.ts'
+import { withGivenSettings } from './adapted-settings.ts'
 import { overrideOf } from './setting-text.ts'
-import { withSettings } from './setting.ts'
 
 /** Applies settings such as `nodes=3`, and adds them to the name if they fit, so that the two runs of a comparison can be told apart. */
 export function withComparedSettings(experiment: Experiment, settings: readonly string[]): Experiment {
-  const changed = withSettings(experiment, settings.map(overrideOf))
+  const changed = withGivenSettings(experiment, settings.map(overrideOf)).experiment
   const name = `${experiment.name} (${settings.join(', ')})`
   return name.length > experimentNameLengthMax ? changed : { ...changed, name }
 }

@@ -13,10 +13,7 @@ import { protocolInfoOf, findProtocolInfo } from '../../core/protocol/protocol-i
 import { parseJson } from '../user-json.ts'
 
 export { clockFaultWarning } from '../../core/experiment/clock-migration.ts'
-export {
-  ineffectiveSettings,
-  partialMixWarning,
-} from '../../core/experiment/validation/ineffective-settings.ts'
+export { ineffectiveSettings } from '../../core/experiment/validation/ineffective-settings.ts'
 
 /** Returns a complete, valid experiment, or throws a `UserError`. */
 export function parseExperiment(text: string): Experiment {

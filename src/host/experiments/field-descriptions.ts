@@ -26,7 +26,9 @@ export const experimentFields: Descriptions = {
     nodeNames: "Other names for a Maelstrom program's nodes.",
     unsafe:
       "Allows settings that violate the protocol's requirements, such as PBFT with fewer than 3f + 1 nodes.",
-    format: 'Written by Faultline: the format number.',
+    format: 'The format number. Without one, the file has the meanings of the newest format.',
+    looseTargets:
+      'Written by Faultline when it converts an earlier format: follower may be a node without a replica, and a node in no group of a partition is isolated.',
     launched: 'Written by Faultline: the command that started real processes.',
     secret: 'Written by Faultline when a lab hides the injected bug.',
     code: "Written by Faultline: your protocol's source.",
@@ -38,11 +40,11 @@ export const experimentFields: Descriptions = {
     keys: 'The number of keys in use at a time. Default: 3.',
     accounts: 'The number of accounts of the workload bank. Default: 6.',
     decrees:
-      'With shared, the default, every client proposes three times for each decree, so most answers are already learned. With new, each request opens a decree.',
+      'With new, the default, each request opens a decree. With shared, every client proposes three times for each decree, so most answers are already learned.',
     opening:
       'With write-read, each client begins with a write, and reads as soon as that has ended. With race, they also begin at the same instant, and on the same decree. With either, counters are named k1, k2 and so on. Default: none.',
     finalReadRetries: 'How often a client may repeat a final read that did not succeed. Default: 0.',
-    mix: 'The weights of the operations, by default 50, 40 and 10. An omitted weight keeps its default, so to only read, set write and cas to 0.',
+    mix: 'The weights of the operations, by default 50, 40 and 10. A weight that the mix omits is 0.',
     policy: 'How clients time out and retry. They share what they learn about a node, such as its latency.',
   },
   policy: withDefaults(clientPolicyDefaults, {

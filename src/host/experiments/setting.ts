@@ -12,6 +12,7 @@ import type { Fault } from '../../core/model/fault.ts'
 import type { GeneratorVersion } from '../../core/model/settings/generator.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
+import { emptyMix } from '../../core/workload/workload.ts'
 import { validExperiment, unvalidatedExperiment } from './experiment-text.ts'
 import { sitesMatchSize, withNodeCounts, withSitesResized } from '../../core/experiment/site-edits.ts'
 import { withSiteDefaultsUpdated } from '../../core/experiment/site-defaults.ts'
@@ -169,7 +170,9 @@ function quantityOf({ path, value }: Override, { max, unit }: (typeof linkFaultS
 
 function withSetting(experiment: object, { path, value }: Override): object {
   if (!/^\w+(\.\w+|\[\d+\])*$/.test(path)) throw new UserError(textFor('campaigns.unknownSetting', { path }))
-  return setAtPath(experiment, path.match(/\w+/g)!, value, '') as object
+  // A preset may have a format in which omitted weights keep their defaults.
+  const isMix = path === 'workload.mix' && typeof value === 'object' && value !== null
+  return setAtPath(experiment, path.match(/\w+/g)!, isMix ? { ...emptyMix, ...value } : value, '') as object
 }
 
 /** The result may have any shape, and is validated by a guard afterwards. */

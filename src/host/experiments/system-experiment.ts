@@ -67,7 +67,6 @@ export async function withSystem(
       ratePerSecond: 100,
       targeting: 'home',
       ...workload,
-      mix: { ...(!system.hasCas && { cas: 0 }), ...workload.mix },
       policy: { timeoutMs, giveUpMs: 2 * timeoutMs, retries: 0, ...workload.policy },
     },
   }

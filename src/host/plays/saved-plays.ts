@@ -129,7 +129,12 @@ function parsePlayFile(protocol: string, text: string): PlayFile {
   const file = validateWith(playFileGuard, written, protocol)
   const boardNamed = (name: string, title: LocalizedText): BoardRules => {
     const { label: _, ...board } = file.boards[name]!
-    const experiment = validExperiment({ name: title.en, driver: 'simulated', ...board.experiment })
+    const experiment = validExperiment({
+      format: 1,
+      name: title.en,
+      driver: 'simulated',
+      ...board.experiment,
+    })
     const [problem] = boardProblems({ ...board, experiment })
     if (problem !== undefined) throw new UserError(prefixed(`${protocol}.boards.${name}.`, problem))
     return { ...board, experiment }

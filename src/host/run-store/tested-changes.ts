@@ -33,6 +33,7 @@ function keyOf({
   driver: _driver,
   deadlineMs: _deadline,
   format: _format,
+  looseTargets: _looseTargets,
   ...rest
 }: Experiment): string {
   return canonicalJson(JSON.parse(JSON.stringify(rest)) as Json)

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer, type AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -130,7 +130,7 @@ test('--systems runs the same workload and faults against several protocols', as
 
 test('an invalid cell says why, also after --resume, and the others finish under a conclusion', async () => {
   const out = join(folder, 'kept.campaign')
-  const grid = ['--systems', 'raft,two-phase-commit,multi-paxos', '--workers', '1', '--out', out]
+  const grid = ['--systems', 'raft,two-phase-commit,multi-paxos', '--by-name', '--workers', '1', '--out', out]
   expect(await faultline('campaign', experimentFile(), '--seeds', '1', ...grid)).toBe(1)
   const [firstLine] = stdout.split('\n')
   expect(firstLine).toMatch(/^One run each, so there is no winner\..* the experiment cannot be run\.$/)
@@ -203,7 +203,7 @@ test.each([
   [['leader-dies', '--seeds', '1..2', '--grid', 'nods=3'], 'nods: unknown key, did you mean nodes?'],
   [
     ['leader-dies', '--seeds', '1..2', '--grid', 'nodes=99', '--grid', 'loss=5'],
-    'nodes: 99 is out of range, expected 1 to 9 (with nodes=99, loss=5)',
+    'Raft needs 1 to 9 nodes. (with nodes=99, loss=5)',
   ],
   [
     ['leader-dies', '--seeds', '1..2', '--grid', 'loss=101'],
@@ -276,7 +276,7 @@ describe('a campaign by meaning', () => {
     })
   })
 
-  test('needs its flag for a file, whose names otherwise stay, with a warning about nodes in no group', async () => {
+  test('is the default for a file, and cuts off no added node', async () => {
     const path = fileWith({
       ...partition,
       groups: [
@@ -284,18 +284,32 @@ describe('a campaign by meaning', () => {
         ['n2', 'n3', 'n4'],
       ],
     })
-    const named = await report(path, '--seeds', '1', '--grid', 'nodes=3,5,7')
-    expect(named.cells.map(({ runs, setup }) => [runs, setup])).toEqual([
-      [0, undefined],
-      [1, undefined],
-      [1, undefined],
-    ])
-    expect(stderr).toContain('nodes=7: n6, n7 are in no group of a partition, so each is isolated.')
-    await faultline('campaign', path, '--seeds', '1', '--grid', 'nodes=5,7', '--by-meaning')
-    expect(stderr).not.toContain('in no group')
+    await faultline('campaign', path, '--seeds', '1', '--grid', 'nodes=5,7')
     expect(stdout).toContain(
       'nodes=7: 7 nodes, 2 clients, reads and writes\n  partition isolating n1 and n5\n',
     )
+    const named = await report(path, '--seeds', '1', '--grid', 'nodes=3,5,7', '--by-name')
+    expect(named.cells.map(({ runs }) => runs)).toEqual([0, 1, 0])
+    expect(stderr).toContain('n6, n7 are in no group')
+  })
+
+  test.each([[[]], [['--by-name']]])('with %j, the printed commands repeat the figures', async (flags) => {
+    const [file, saved, page] = ['split.json', 'split.campaign', 'split.md'].map((name) => join(folder, name))
+    const faults = [{ ...partition, groups: [['n1'], ['n2', 'n3']], untilMs: null }]
+    const cluster = { format: 6, name: 'Split', protocol: 'raft', nodes: 3, durationSeconds: 2 }
+    writeFileSync(file!, JSON.stringify({ ...cluster, faults }))
+    rmSync(saved!, { force: true })
+    const { cells } = await report(file!, '--seeds', '1', '--grid', 'nodes=5', '-o', saved!, ...flags)
+    const availability = cells[0]!.measures.availability!.mean
+    // By name, only two of the five nodes stay together.
+    expect(availability < 0.5).toBe(flags.length > 0)
+    await faultline(...cells[0]!.open.split(' ').slice(1), '--json')
+    expect(JSON.parse(stdout)).toMatchObject({ measures: { availability } })
+    await faultline('run', file!, '--driver', 'simulated', '--set', 'nodes=5', '--json', ...flags)
+    expect(JSON.parse(stdout)).toMatchObject({ measures: { availability } })
+    await faultline('report', saved!, '-o', page!)
+    const [, command] = /faultline campaign \S+ (.*)/.exec(readFileSync(page!, 'utf8'))!
+    expect((await report(file!, ...command!.split(' '))).cells[0]!.measures).toEqual(cells[0]!.measures)
   })
 
   test('says of a run of an earlier release that it keeps names and times', async () => {

@@ -73,7 +73,7 @@ function singleKey(faults: readonly object[], isOverwritten = false, rest = {}) 
     protocol: 'erasure-coded',
     nodes: 5,
     config: { k: 3, m: 2 },
-    workload: { kind: 'register', mix: { read: 1, write: 0 }, ratePerSecond: 10 },
+    workload: { kind: 'register', mix: { read: 1 }, ratePerSecond: 10 },
     deeds: [write(7, 500), ...(isOverwritten ? [write(8, 3000)] : [])],
     faults,
     durationSeconds: 4,

@@ -49,7 +49,7 @@ test.each([
   'a change from %s to %s gives the decrees %s, and compare-and-set the weight %i',
   (from, to, decrees, cas) => {
     const { workload } = withProtocol(
-      validExperiment({ name: 'New', protocol: from }),
+      validExperiment({ format: 1, name: 'New', protocol: from }),
       protocolInfoOf({ protocol: to }),
     )
     expect([workload.decrees, workload.mix.cas]).toEqual([decrees, cas])

@@ -16,7 +16,7 @@ import { runExperiment } from '../../../src/host/run/run-experiment.ts'
 afterEach(() => void vi.useRealTimers())
 
 function experimentWith(change: object = {}): Experiment {
-  const workload = { kind: 'kv', clients: 2, ratePerSecond: 200, mix: { cas: 0, write: 0 } }
+  const workload = { kind: 'kv', clients: 2, ratePerSecond: 200, mix: { read: 50 } }
   return validExperiment({
     name: 'x',
     protocol: 'maelstrom',
@@ -117,7 +117,7 @@ test('a restarted node that asks a peer before it is ready gets the answer, but 
     clients: 2,
     ratePerSecond: 200,
     targeting: 'home',
-    mix: { cas: 0, write: 0 },
+    mix: { read: 50 },
   }
   const trace = await traceOf(experimentWith({ faults, workload }), create)
   const readyAt = trace.findIndex((event) => event.kind === 'noted' && event.note.kind === 'ready')

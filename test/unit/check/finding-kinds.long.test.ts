@@ -90,7 +90,7 @@ test.each([
   ['abort-without-undo', { policy: { retries: 0 } }, 'dirty-read', 'A dirty read saw uncommitted data'],
   [
     'delayed-cas',
-    { ratePerSecond: 200, keys: 1, mix: { write: 1, cas: 50 } },
+    { ratePerSecond: 200, keys: 1, mix: { read: 50, write: 1, cas: 50 } },
     'lost-update',
     'Two updates replaced the same version',
   ],

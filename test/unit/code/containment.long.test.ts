@@ -62,7 +62,7 @@ test('Opening a run file, an experiment file or a link executes nothing', async 
 test.each([
   [{ protocol: 'raft' }, 'protocol: "raft" does not match the code, expected "custom-mine"'],
   [{ recording: 'light' }, 'recording: a light recording would hide'],
-  [{ workload: { mix: { cas: 1 } } }, 'workload.mix.cas'],
+  [{ workload: { mix: { read: 1, cas: 1 } } }, 'workload.mix.cas'],
   [
     { checks: ['durable-before-send'] },
     'expected one of linearizable, read-your-writes, monotonic-reads, exception, agree',

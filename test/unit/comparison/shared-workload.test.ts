@@ -20,12 +20,16 @@ const weightsOf = (cells: readonly Cell[]) =>
 test.each([
   ['protocol=raft,dynamo', {}, [0, 0]],
   ['protocol=raft,dynamo', { protocol: 'dynamo', workload: { kind: 'kv' } }, [0, 0]],
-  ['protocol=raft,dynamo', { workload: { mix: { read: 90 } } }, [0, 0]],
+  ['protocol=raft,dynamo', { workload: { mix: { read: 90, write: 40, cas: 10 } } }, [0, 0]],
   ['changes=,protocol=dynamo;config.R=1', {}, [0, 0]],
   ['protocol=raft,multi-paxos', {}, [10, 10]],
-  ['protocol=raft,dynamo', { workload: { mix: { cas: 30 } } }, [30, 30]],
-  ['protocol=raft,dynamo', { workload: { mix: { read: 0, write: 0 } } }, [10, 10]],
-  ['protocol=raft,dynamo', { protocol: 'dynamo', workload: { kind: 'kv', mix: { cas: 10 } } }, [10, 10]],
+  ['protocol=raft,dynamo', { workload: { mix: { read: 50, write: 40, cas: 30 } } }, [30, 30]],
+  ['protocol=raft,dynamo', { workload: { mix: { cas: 10 } } }, [10, 10]],
+  [
+    'protocol=raft,dynamo',
+    { protocol: 'dynamo', workload: { kind: 'kv', mix: { read: 50, write: 40, cas: 10 } } },
+    [10, 10],
+  ],
   ['protocol=raft,dynamo workload.mix.cas=10', {}, [10, 10]],
   ['protocol=raft,dynamo config.preVote=false', {}, [10]],
 ])('the valid cells of %s with %j give compare-and-set the weights %j', (axes, change, weights) => {

@@ -1,11 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { checkExperiment } from '../../../src/core/experiment/check-experiment.ts'
 import { formatText } from '../../../src/core/text/format.ts'
-import {
-  ineffectiveSettings,
-  partialMixWarning,
-  runnableExperiment,
-} from '../../../src/host/experiments/experiment-text.ts'
+import { ineffectiveSettings, runnableExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { replayableExperiment } from '../../../src/host/replay/replay-setup.ts'
 import { traceOf } from '../replay/replayed-run.ts'
 import { experimentFile } from './experiment-file.ts'
@@ -88,19 +84,6 @@ describe('fields without effect', () => {
       ineffectiveSettings(experimentFile('halves-with-groups')).map((item) => formatText(item, 'en')),
     ).toEqual(['faults[0].groups: has no effect when faults[0].shape is "halves"'])
   })
-
-  test.each([
-    [{ read: 100 }, 'register', 'write 40, cas 10'],
-    [{ read: 100 }, 'set', 'write 40'],
-    [{ read: 100, write: 0, cas: 0 }, 'register', null],
-    [{ cas: 0 }, 'register', null],
-  ])(
-    'the partial mix %j of a %s workload warns about the default weights that remain: %s',
-    (mix, kind, remainingDefaults) => {
-      const warning = partialMixWarning(mix, raftExperiment({ workload: { kind, mix } }))
-      expect(warning && /\((.*)\)/.exec(formatText(warning, 'en'))![1]).toBe(remainingDefaults)
-    },
-  )
 })
 
 test('a violation mentions that a wiped coordinator reused the transaction id', () => {

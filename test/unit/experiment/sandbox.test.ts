@@ -58,7 +58,7 @@ test('a sandbox that is finished during a fault repeats its final reads, until t
 
 test('only an experiment that chooses its decrees or repeats its final reads needs format 3', () => {
   const formatOf = (workload: object) =>
-    validExperiment({ name: 'Paxos', protocol: 'paxos', workload }).format
+    validExperiment({ format: 1, name: 'Paxos', protocol: 'paxos', workload }).format
   expect([formatOf({}), formatOf({ decrees: 'new' }), formatOf({ finalReadRetries: 1 })]).toEqual([1, 3, 3])
 })
 
@@ -72,7 +72,9 @@ test('only a single attempt at a node needs format 4, also without an end', () =
     atMs: 0,
   }
   const formatOf = (deed: object) =>
-    withoutEnd(validExperiment({ name: 'Raft', protocol: 'raft', driver: 'simulated', deeds: [deed] })).format
+    withoutEnd(
+      validExperiment({ format: 1, name: 'Raft', protocol: 'raft', driver: 'simulated', deeds: [deed] }),
+    ).format
   expect([formatOf(ask), formatOf({ ...ask, once: true })]).toEqual([3, 4])
 })
 

@@ -27,7 +27,8 @@ test.each(cases)(
       sites: names.map((name, site) => ({ name, nodes: nodes.filter((_, i) => i % names.length === site) })),
       latencies: allPairs(names, oneWayMs),
       // Contenders for a lock that is held across sites would overload it.
-      workload: protocol.family === 'locks' ? { clients: 2, ratePerSecond: 1 } : { mix: { cas: 0 } },
+      workload:
+        protocol.family === 'locks' ? { clients: 2, ratePerSecond: 1 } : { mix: { read: 50, write: 40 } },
     })
     const { verdicts, measures } = checkExperiment(experiment, { fingerprinted: false })
 

@@ -309,7 +309,7 @@ test('only an experiment that uses power loss or a lock has format 2, and only a
     { faults },
     { system: { ...manifest, workloads: ['lock'] } } as const,
   ]
-  expect(formats.map((fields) => experimentWith(fields).format)).toEqual([1, 2, 2])
+  expect(formats.map((fields) => experimentWith({ format: 1, ...fields }).format)).toEqual([1, 2, 2])
   expect(experimentOf({ name: 'test', protocol: 'raft', faults })).toMatchObject({ kind: 'refused' })
 })
 

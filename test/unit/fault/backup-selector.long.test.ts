@@ -5,7 +5,6 @@ import { experimentOf } from '../../../src/core/experiment/experiment-of.ts'
 import { runSetup } from '../../../src/core/experiment/run-setup.ts'
 import type { Fault } from '../../../src/core/model/fault.ts'
 import { faultsIn } from '../../../src/core/moves/recorded.ts'
-import { followerWarnings } from '../../../src/core/narrative/follower-warnings.ts'
 import { rolesIn } from '../../../src/core/protocol/_parts/roles.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
 import { protocolInfos } from '../../../src/core/protocol/protocol-infos.ts'
@@ -40,7 +39,6 @@ function simulate(file: Partial<ExperimentFile>) {
       views
         .filter(({ view }) => view?.role === `${experiment.protocol}.role.${role}`)
         .map(({ node }) => node),
-    warnings: followerWarnings({ experiment, faults, narratedEvents }).map((text) => formatText(text, 'en')),
   }
 }
 
@@ -69,24 +67,23 @@ describe('the selector `backup`', () => {
     ['lease-lock', 5, { replicatedStore: true }, 'replica', 1],
     ['dynamo', 3, {}, 'replica', 3],
   ])(
-    'in %s with %i nodes and %j hits exactly the role %s, on %i nodes',
+    'in %s with %i nodes and %j hits exactly the role %s, on %i nodes, and so does `follower`',
     (protocol, nodes, config, role, count) => {
-      const { hit, nodesShownAs, warnings } = simulate({ protocol, nodes, config, faults: probes('backup') })
+      const { hit, nodesShownAs } = simulate({ protocol, nodes, config, faults: probes('backup') })
       expect(hit).toEqual(nodesShownAs(role))
       expect(hit).toHaveLength(count)
-      expect(warnings).toEqual([])
+      expect(simulate({ protocol, nodes, config, faults: probes('follower') }).hit).toEqual(hit)
     },
   )
 
-  test('stands for another backup each time in the groups of a partition, even after `follower`', () => {
+  test('stands for another backup each time in the groups of a partition, even after `participant`', () => {
     for (const seed of [1, 2, 3, 4]) {
-      const groups = [['follower'], ['backup', 'backup'], ['leader']]
+      const groups = [['participant'], ['backup', 'backup'], ['leader']]
       const faults: Fault[] = [{ kind: 'partition', shape: 'groups', groups, atMs: 899, untilMs: null }]
       const run = simulate({ protocol: 'primary-backup', seed, faults })
       expect(run.faults).toMatchObject([
         { sides: [['n1'], expect.arrayContaining(run.nodesShownAs('backup')), run.nodesShownAs('primary')] },
       ])
-      expect(run.warnings).toEqual([expect.stringContaining('n1 (view service)')])
     }
   })
 
@@ -103,42 +100,26 @@ describe('the selector `backup`', () => {
 
   test('needs format 2, and `follower` does not', () => {
     expect(
-      ['backup', 'follower'].map((target) => buildExperiment({ faults: probes(target) }).format),
+      ['backup', 'follower'].map((target) => buildExperiment({ format: 1, faults: probes(target) }).format),
     ).toEqual([2, 1])
   })
 
-  test('is within the budget of primary-backup, where `follower` may crash the view service', () => {
+  test('is within the budget of primary-backup, where `participant` may crash the view service', () => {
     const kindFor = (target: string) => {
       const faults: Fault[] = [{ kind: 'crash', target, atMs: 5000, untilMs: 6000 }]
       const experiment = buildExperiment({ protocol: 'primary-backup', faults })
       return faultBudget(experiment, protocolInfoOf(experiment)).kind
     }
-    expect(['backup', 'follower'].map(kindFor)).toEqual(['must-survive', 'may-lose-availability'])
+    expect(['backup', 'follower', 'participant'].map(kindFor)).toEqual([
+      'must-survive',
+      'must-survive',
+      'may-lose-availability',
+    ])
   })
 })
 
 describe('the selector `follower`', () => {
-  test('warns once of each node that is no backup, with its role and the other selector', () => {
-    const { warnings, nodesShownAs } = simulate({
-      protocol: 'primary-backup',
-      nodes: 5,
-      faults: probes('follower'),
-    })
-    const expected = ['n1 (view service)', `${nodesShownAs('idle')[0]} (idle server)`]
-    expect(warnings.map((text) => /n\d \(.*?\)/.exec(text)?.[0]).sort()).toEqual(expected)
-    for (const warning of warnings) expect(warning).toContain('The target "backup" hits only replicas')
-  })
-
-  test('warns of a Raft node that is not a member, unless it was added', () => {
-    const file = { nodes: 4, config: { initialVoters: 3 } }
-    const addition: Fault = { kind: 'add-member', target: 'n4', atMs: 600, untilMs: null }
-    expect(simulate({ ...file, faults: probes('follower') }).warnings).toEqual([
-      expect.stringContaining('n4 (not a member)'),
-    ])
-    expect(simulate({ ...file, faults: [addition, ...probes('follower')] }).warnings).toEqual([])
-  })
-
-  test('does not call an isolated former leader the leader', () => {
+  test('spares an isolated former leader', () => {
     const isolation: Fault = {
       kind: 'partition',
       shape: 'isolate',
@@ -146,32 +127,24 @@ describe('the selector `follower`', () => {
       atMs: 400,
       untilMs: null,
     }
-    const { faults, warnings, nodesShownAs } = simulate({
+    const { faults, nodesShownAs } = simulate({
       nodes: 3,
       config: { checkQuorum: false },
       faults: [isolation, ...probes('follower')],
     })
     expect(nodesShownAs('leader')).toHaveLength(2)
-    expect(warnings).toEqual([
-      expect.stringContaining(`hit ${faults[0]!.targets[0]}, which also claimed to lead`),
-    ])
+    expect([...new Set(faults.slice(1).flatMap(({ targets }) => targets))]).toEqual(nodesShownAs('follower'))
   })
 
-  test('says so if the cluster has no backups', () => {
-    expect(
-      simulate({ protocol: 'lease-lock', nodes: 3, faults: probes('follower') }).warnings.sort(),
-    ).toEqual([
-      expect.stringMatching(/n2 \(resource\).* has no replica/),
-      expect.stringMatching(/n3 \(worker\).* has no replica/),
-    ])
+  test('takes a node that can become a backup while there is none', () => {
+    const faults = probes('follower').map((fault) => ({ ...fault, atMs: 0 }))
+    expect(simulate({ protocol: 'primary-backup', nodes: 4, faults }).hit).toEqual(['n2', 'n3', 'n4'])
   })
 
-  test.each(['raft', 'pbft', 'multi-paxos', 'paxos', 'two-phase-commit', 'dynamo'])(
-    'does not warn in %s, whose other nodes are all alike',
-    (protocol) => {
-      const { hit, warnings } = simulate({ protocol, faults: probes('follower') })
-      expect(hit.length).toBeGreaterThan(1)
-      expect(warnings).toEqual([])
-    },
-  )
+  test('takes any other node in a cluster without backups', () => {
+    expect(simulate({ protocol: 'lease-lock', nodes: 3, faults: probes('follower') }).hit).toEqual([
+      'n2',
+      'n3',
+    ])
+  })
 })

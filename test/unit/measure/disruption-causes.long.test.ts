@@ -154,7 +154,7 @@ describe('a fault during another', () => {
     const { disruptions } = run('dynamo', {
       nodes: 3,
       config: { N: 3, R: 2, W: 3, sloppy: false },
-      workload: { kind: 'kv', ratePerSecond: 100, clients: 20, mix: { cas: 0 } },
+      workload: { kind: 'kv', ratePerSecond: 100, clients: 20, mix: { read: 50, write: 40 } },
       faults: [
         { kind: 'crash', atMs: 500, target: 'n2', untilMs: 3_500 },
         { kind: 'crash', atMs: 2_500, target: 'n3', untilMs: 3_000 },
@@ -303,7 +303,7 @@ describe('a crash of the two-phase commit coordinator', () => {
       { kind: 'delay', links: 'all', meanMs: 5, jitterMs: 0, atMs: 0 },
       { kind: 'crash', target: 'coordinator', atMs: 1_000, untilMs: 3_000 },
     ]
-    const workload = { ratePerSecond: 200, mix: { read: 0 } }
+    const workload = { ratePerSecond: 200, mix: { write: 40, cas: 10 } }
     const { disruptions, summary, consistency } = run('two-phase-commit', { faults, workload })
     expect(consistency.inDoubtMax).toBeGreaterThan(0)
     expect(disruptions.find(({ evidence }) => evidence.role === 'coordinator')?.cause).toBe('in-doubt')

@@ -145,7 +145,9 @@ describe('Without a fault', () => {
 
   test('Dynamo serves its default mix, and its refusal of an explicit one is named', async () => {
     expect((await run('healthy-dynamo')).result.service.state).toBe('served')
-    const { result } = await run('healthy-dynamo', { workload: { kind: 'register', mix: { cas: 20 } } })
+    const { result } = await run('healthy-dynamo', {
+      workload: { kind: 'register', mix: { read: 50, write: 40, cas: 20 } },
+    })
     expect(result.service.text).toContain('“Dynamo does not serve cas”')
   })
 })

@@ -20,7 +20,7 @@ test.each(['full', 'light'])(
       (event) => event.kind === 'synced' && event.node === 'n1' && event.seq > decision.seq,
     )!.timeUs
     const experiment = validExperiment({ ...file, recording, faults: [crash] })
-    expect(experiment.format).toBe(6)
+    expect(experiment.format).toBe(7)
     const { moveRows } = simulate(experiment)
     const atMs = (syncUs + 1) / 1000
     expect(exactExperiment(experiment, moveRows).faults).toEqual([

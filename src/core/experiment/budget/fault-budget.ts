@@ -12,6 +12,7 @@ import { completeConfig, type ProtocolInfo, type Cluster } from '../../protocol/
 import { possibleBackups, rolesIn } from '../../protocol/_parts/roles.ts'
 import { reasonsOutsideModel } from './outside-model.ts'
 import { violatedConfigRule } from '../validation/config-problem.ts'
+import { replicasOf } from '../experiment-format.ts'
 import type { Experiment } from '../experiment.ts'
 import {
   changesMembers,
@@ -198,6 +199,7 @@ function isServedWithout(unavailable: readonly Target[], context: BudgetContext)
 function candidatesFor(selector: Target, context: BudgetContext): readonly NodeId[] {
   const { info, planned, nodes } = context
   if (selector === 'backup') return possibleBackups(rolesIn(info, planned))
+  if (selector === 'follower') return replicasOf(planned, info) ?? nodes
   return selector === 'leader' ? (info.faultModel.mayLead?.(context) ?? nodes) : nodes
 }
 

@@ -20,14 +20,15 @@ import { diskFaultProblem } from './disk-problem.ts'
 import type { Experiment } from '../experiment.ts'
 import { siteNameOf, targetedSite, type Site } from '../../model/settings/sites.ts'
 import { isSelector } from '../../fault/selector.ts'
+import { hasLooseTargets } from '../experiment-format.ts'
 import { nameableNodes } from './meaning-problem.ts'
+import { ungroupedProblem } from './ungrouped-nodes.ts'
 
 /** The first problem, such as `target: "n9" does not exist, …`, or null. Assumes the right shape. */
 export function faultProblem(
   fault: Fault,
-  experiment: Pick<Experiment, 'nodes' | 'nodeNames' | 'sites' | 'config' | 'unsafe' | 'system'> & {
-    readonly durationSeconds?: number
-  },
+  experiment: Pick<Experiment, 'nodes' | 'nodeNames' | 'sites' | 'config' | 'unsafe' | 'system'> &
+    Partial<Pick<Experiment, 'durationSeconds' | 'format' | 'looseTargets' | 'deeds'>>,
   info: ProtocolInfo,
 ): CatalogueText | null {
   const nodes = nameableNodes(fault, experiment)
@@ -52,7 +53,11 @@ export function faultProblem(
     )
   const absence = siteTargetProblem(fault, experiment.sites ?? []) ?? backupProblem(fault, experiment, info)
   if (absence !== null) return absence
-  if (fault.kind === 'partition') return partitionProblem(fault, nodes, experiment.unsafe === true)
+  if (fault.kind === 'partition') {
+    const isUnsafe = experiment.unsafe === true
+    const ungrouped = isUnsafe || hasLooseTargets(experiment) ? null : ungroupedProblem(fault, experiment)
+    return partitionProblem(fault, nodes, isUnsafe) ?? (ungrouped && problemAt('groups', ungrouped))
+  }
   if (fault.kind === 'random-failures')
     return targetProblem(fault.target, nodes) ?? failuresProblem(fault, experiment)
   return 'links' in fault

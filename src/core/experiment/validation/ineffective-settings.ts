@@ -16,8 +16,12 @@ interface UnusedSettings {
 
 const defaults = { workload: workloadDefaults, detector: detectorDefaults, supervisor: supervisorDefaults }
 
-/** Values that never need a warning, because they match what happens anyway: one key, no compare-and-set. */
-const noOpValues: { readonly [path: string]: number } = { 'workload.keys': 1, 'workload.mix.cas': 0 }
+/** Values that never need a warning, because they match what happens anyway: one key, no compare-and-set, no shared decrees. */
+const noOpValues: { readonly [path: string]: number | string } = {
+  'workload.decrees': 'new',
+  'workload.keys': 1,
+  'workload.mix.cas': 0,
+}
 
 const detectorFields: { readonly [kind in DetectorKind]: readonly (keyof DetectorSettings)[] } = {
   heartbeat: ['timeoutMs', 'growMs'],
@@ -142,28 +146,6 @@ function unusedPartitionFields({ faults }: Experiment, campaignAxes: readonly st
         ),
       )
   })
-}
-
-/**
- * Warns if a file sets only some weights of the mix, such as `{"read": 100}`, because the other weights keep their
- * defaults.
- */
-export function partialMixWarning(
-  partialMix: Partial<Experiment['workload']['mix']> | undefined,
-  experiment: Experiment,
-): CatalogueText | null {
-  // Setting weights to 0 only removes operations, and says nothing about the others.
-  if (partialMix === undefined || Object.values(partialMix).every((weight) => weight === 0)) return null
-  const unused = unusedSettings(experiment).flatMap(({ paths }) => paths)
-  const defaulted = Object.entries(experiment.workload.mix).filter(
-    ([name, weight]) =>
-      !(name in partialMix) &&
-      weight === valueAt(defaults, `workload.mix.${name}`) &&
-      !unused.includes(`workload.mix.${name}`),
-  )
-  if (defaulted.length === 0) return null
-  const weights = defaulted.map(([name, weight]) => `${name} ${weight}`).join(', ')
-  return problemAt('workload.mix', textFor('experiment.omittedWeights', { weights }))
 }
 
 function valueAt(root: unknown, path: string): unknown {

@@ -3,6 +3,7 @@ import type { Json } from '../../base/json.ts'
 import { jsonDifference } from '../../base/json-difference.ts'
 import { protectionOf } from '../../disk/protection.ts'
 import { withExplicitFaults, withoutLivenessMonitor } from '../../experiment/all-faults.ts'
+import { inCurrentFormat } from '../../experiment/experiment-format.ts'
 import { driverCapabilities, type Experiment } from '../../experiment/experiment.ts'
 import { isOwnRequest } from '../../model/intervention.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
@@ -17,7 +18,15 @@ export const defaultFreeFields = ['faults', 'deeds', 'seed'] as const
  * The fields that do not affect what ran. A run that is finished early has a shorter duration, and a request that is sent
  * by hand raises its format.
  */
-const ignoredFields = ['format', 'name', 'notes', 'durationSeconds', 'unsafe', 'secret'] as const
+const ignoredFields = [
+  'format',
+  'looseTargets',
+  'name',
+  'notes',
+  'durationSeconds',
+  'unsafe',
+  'secret',
+] as const
 
 /** The moves that a student can make during a step's run. The screen offers exactly those that the grader accepts. */
 export interface OfferedMoves {
@@ -74,7 +83,7 @@ type Members = { readonly [name: string]: unknown }
 
 function fixedFields(experiment: Experiment, free: readonly string[]): Members {
   const { configFields } = protocolInfoOf(experiment)
-  const { protocol, mutant, ...rest } = experiment
+  const { protocol, mutant, ...rest } = inCurrentFormat(experiment)
   const complete: Members = {
     // Report a different protocol or bug before different settings.
     protocol,

@@ -1,6 +1,6 @@
 /** Simulates an attempt at an incident, with the fold that drives a live one. */
 import { withAnotherNode } from '../../experiment/added-nodes.ts'
-import { experimentFormatOf } from '../../experiment/experiment-of.ts'
+import { withFormat } from '../../experiment/experiment-format.ts'
 import type { Experiment } from '../../experiment/experiment.ts'
 import { runSetup } from '../../experiment/run-setup.ts'
 import type { OperatorAction } from '../../model/operator-action.ts'
@@ -113,8 +113,7 @@ export class SimulatedAttempt {
     this.#simulation.finish()
     this.#simulation.run()
     this.#simulation.release()
-    const format = experimentFormatOf(this.#experiment)
-    const experiment = { ...this.#experiment, format, durationSeconds: nowUs / 1_000_000 }
+    const experiment = withFormat({ ...this.#experiment, durationSeconds: nowUs / 1_000_000 })
     return { experiment, events: this.#events, state: { ...this.fold.state, outcome } }
   }
 }

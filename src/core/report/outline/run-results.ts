@@ -34,9 +34,7 @@ export function resultBlocks(runs: readonly RunColumn[], language: Language): Bl
       ...documentLabels(run.document)
         .filter(({ kind }) => !clockLabels.includes(kind))
         .map((item) => upperInitial(labelLine(item, language))),
-      ...[...run.page.warnings, ...ruleWarnings(run.document, run.page.result.data)].map((text) =>
-        formatText(text, language),
-      ),
+      ...ruleWarnings(run.document, run.page.result.data).map((text) => formatText(text, language)),
     ].map((text): Block => ({ kind: 'warning', text: ofRun(run, text, language) })),
   )
   const answers = questions.map((question, i): RowSource => [

@@ -2,10 +2,8 @@
 import { interventionResult } from '../../narrative/intervention-text.ts'
 import { toneOf, type Verdict } from '../../model/verdict.ts'
 import { faultPeriods, type FaultPeriod } from '../../narrative/fault-periods.ts'
-import { followerWarnings } from '../../narrative/follower-warnings.ts'
 import type { RunNarrative } from '../../narrative/run-summary.ts'
 import { findProtocolInfo } from '../../protocol/protocol-info-of.ts'
-import type { CatalogueText } from '../../text/catalogue-text.ts'
 import { formatText } from '../../text/format.ts'
 import type { Language } from '../../text/language.ts'
 import { chartFaults, interventionBars } from './chart-faults.ts'
@@ -16,7 +14,6 @@ export type ResultPage = Omit<ChartRun, keyof PicturedRun | 'result'> &
   PicturedRun & {
     readonly result: RunNarrative['result']
     readonly periods: readonly FaultPeriod[]
-    readonly warnings: readonly CatalogueText[]
   }
 
 export function resultPage(
@@ -25,8 +22,12 @@ export function resultPage(
   language: Language,
 ): ResultPage {
   const { experiment, measures, events, verdicts, durationUs } = run
-  const faulted = { experiment, faults: measures.faults, narratedEvents: events, why: result.why }
-  const periods = faultPeriods(faulted)
+  const periods = faultPeriods({
+    experiment,
+    faults: measures.faults,
+    narratedEvents: events,
+    why: result.why,
+  })
   const interventions = (measures.interventions ?? []).map((item) => ({
     atUs: item.atUs,
     label: formatText(interventionResult(item, experiment.protocol), language),
@@ -35,7 +36,6 @@ export function resultPage(
     experiment,
     measures,
     periods,
-    warnings: followerWarnings(faulted),
     events,
     verdicts,
     result,

@@ -181,6 +181,7 @@ export class ClusterControl implements Calls {
       alarms: this.#alarms,
       seed: data.seed,
       placement: { sites: data.sites, latencies: data.latencies },
+      replicas: data.replicas,
       supervisor: data.supervisor ?? null,
       protection: protectionOf(data),
       tick: () => this.#pace.tick(),

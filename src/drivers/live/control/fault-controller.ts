@@ -34,6 +34,7 @@ export interface FaultControllerSetup {
   readonly alarms: RunAlarms
   readonly seed: number
   readonly placement: Placement
+  readonly replicas: readonly NodeId[] | undefined
   readonly supervisor: SupervisorSettings | null
   readonly protection: DiskProtection
   /** Gives a change to a node's file a microsecond of its own. */
@@ -60,6 +61,7 @@ export class FaultController {
       topologyOf(this.#nodes, addressBook.clients, placement),
       emit,
       this.#supervisor(),
+      setup.replicas,
     )
     this.outside = new OutsideFaults({
       nextId: () => this.#director.nextId(),

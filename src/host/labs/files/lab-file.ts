@@ -10,6 +10,7 @@ import type { Json } from '../../../core/base/json.ts'
 import { offeredSettings } from '../../../core/comparison/varied-settings.ts'
 import { withAnotherNode } from '../../../core/experiment/added-nodes.ts'
 import { migrateClockFaults } from '../../../core/experiment/clock-migration.ts'
+import { asTemplate } from '../../../core/experiment/experiment-format.ts'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
 import { runSetup } from '../../../core/experiment/run-setup.ts'
 import { selectionOf } from '../../../core/lab/grading/answers.ts'
@@ -45,6 +46,9 @@ export interface LabSources {
   readonly folder: string | null
 }
 
+/** With the lab's format, which decides the meanings of an experiment that states none. */
+type StepSources = LabSources & Pick<LabFile, 'format'>
+
 type CompleteFile = Completed<LabFile>
 type FileStep = CompleteFile['steps'][number]
 type DerivedFileStep = Extract<FileStep, { position: { given: unknown } }>
@@ -57,12 +61,13 @@ const checkouts: readonly ((text: string) => string)[] = [
 ]
 
 /** Parses, completes and validates a lab.json. Throws a `UserError` with the path of the problem. */
-export function parseLab(text: string, sources: LabSources): Lab {
+export function parseLab(text: string, given: LabSources): Lab {
   const raw = parseJson(text)
   const value = migrateLab(raw)
   const schemaProblems = problemsOf(labGuard, value)
   if (schemaProblems.length > 0) throw new LabError(schemaProblems)
   const file = validateWith(labGuard, value)
+  const sources = { ...given, format: file.format }
   const languages = supportedLanguages.filter((language) => file.title[language] !== undefined)
   if (languages.length === 0) throw new UserError(problemAt('title', textFor('labFile.noLanguage')))
   const complete = completeTexts(file, languages)
@@ -106,7 +111,7 @@ export function parseLab(text: string, sources: LabSources): Lab {
   return withDerivedKeys(Object.keys(images).length === 0 ? lab : { ...lab, images })
 }
 
-function completeStep(step: FileStep, path: string, file: CompleteFile, sources: LabSources): LabStep {
+function completeStep(step: FileStep, path: string, file: CompleteFile, sources: StepSources): LabStep {
   switch (step.kind) {
     case 'story':
       return withIllustration(step, path, file, sources)
@@ -175,7 +180,7 @@ function completeIncident(
   { incident, ...step }: Extract<FileStep, { incident: unknown }>,
   path: string,
   { format, title }: CompleteFile,
-  sources: LabSources,
+  sources: StepSources,
 ): IncidentStep {
   if (format < 6) throw new UserError(problemAt(`${path}.incident`, textFor('labFile.incident.needsFormat')))
   if (format < 7 && incident.replaceable !== undefined)
@@ -215,7 +220,7 @@ function resolvePlay(
   { id, play, given }: FileStep & { kind: 'play' },
   path: string,
   { format, title }: CompleteFile,
-  sources: LabSources,
+  sources: StepSources,
 ): PlayStep['play'] {
   if (format < 4) throw new UserError(problemAt(`${path}.kind`, textFor('play.needsFormat')))
   if (isReachableState({ play, ...(given && { given }) }, path, format) && typeof play === 'string')
@@ -245,7 +250,7 @@ function withIllustration<
   { comparison, ...step }: S,
   path: string,
   { format, title }: CompleteFile,
-  sources: LabSources,
+  sources: StepSources,
 ): Omit<S, 'comparison'> & Pick<Illustrated, 'comparison'> {
   const { id, kind, position } = step
   if (position === undefined && comparison === undefined) return step
@@ -295,7 +300,7 @@ function resolveExperiment(
   path: string,
   raw: { readonly [name: string]: unknown },
   defaultName: string,
-  { presets, folder }: LabSources,
+  { presets, folder, format }: StepSources,
 ): Experiment {
   const { preset: id, ...change } = withSource(path, raw, folder)
   const preset = presets.find((candidate) => candidate.id === id)
@@ -305,11 +310,19 @@ function resolveExperiment(
     )
   const overrides = { name: defaultName, driver: 'simulated', ...change }
   try {
-    return validExperiment(preset === undefined ? overrides : deepMerge({ ...preset.experiment }, overrides))
+    if (format < 10) return validExperiment(deepMerge({ format: 1, ...preset?.experiment }, overrides))
+    return validExperiment(preset === undefined ? overrides : withOverrides(preset.experiment, overrides))
   } catch (error) {
     if (error instanceof UserError) throw new UserError(prefixed(`${path}.`, error.sentence))
     throw error
   }
+}
+
+/** A mix replaces the preset's as a whole, since a weight that it omits is 0. */
+function withOverrides(preset: Experiment, overrides: JsonObject): JsonObject {
+  const template = asTemplate(preset)
+  const hasMix = isJsonObject(overrides['workload']) && 'mix' in overrides['workload']
+  return deepMerge({ ...template, workload: { ...template.workload, ...(hasMix && { mix: {} }) } }, overrides)
 }
 
 /** A protocol's `code` may leave out its `source`, if its `file` lies beside the lab. */
@@ -343,7 +356,7 @@ function isJsonObject(value: unknown): value is JsonObject {
 function finalExperimentOf(
   { yourWay, title }: CompleteFile,
   steps: readonly LabStep[],
-  sources: LabSources,
+  sources: StepSources,
 ): Experiment | null {
   const name = `${title.en}: your way`
   if (yourWay !== undefined)

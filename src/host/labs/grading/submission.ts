@@ -91,7 +91,7 @@ export async function submissionOf(
       throw new UserError(textFor('puzzle.wonUnderOtherName', { number: index + 1, student }))
   }
   const formats = Object.values(submitted).map(({ experiment }) => experiment.format)
-  const experimentFormat = ([6, 5] as const).find((format) => formats.includes(format))
+  const experimentFormat = ([7, 6, 5] as const).find((format) => formats.includes(format))
   return {
     kind: submissionKind,
     format: experimentFormat ?? (lab.steps.some(isIncidentStep) ? 4 : 1),

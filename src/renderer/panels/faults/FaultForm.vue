@@ -6,8 +6,6 @@ import { faultKinds, isFaultSupported, kindOfFault } from '../../../core/fault/k
 import type { FaultAction, FaultKind } from '../../../core/model/fault.ts'
 import { withoutMeaning, withRoles, type Meaning } from '../../../core/model/meaning.ts'
 import { keyMomentsOf } from '../../../core/protocol/_parts/key-moment.ts'
-import { unlistedNodes } from '../../../core/experiment/validation/lone-nodes.ts'
-import { commaList } from '../../../core/narrative/name-list.ts'
 import ChoiceField from '../../kit/ChoiceField.vue'
 import { localize, t } from '../../kit/text/text.ts'
 import { useFaultLimit } from '../../stores/actions/use-fault-limit.ts'
@@ -75,11 +73,9 @@ const description = computed(() =>
 )
 /** Ways in which a valid fault probably does not do what was meant. */
 const warnings = computed(() => {
-  const { ids, experiment, protocol } = workbench
-  const unlisted = unlistedNodes(action, ids, experiment.sites)
+  const { protocol } = workbench
   const targetsLeader = isLeaderSelector(targetOf(action))
   return [
-    unlisted.length > 0 && t('schedule.unlisted', { nodes: commaList(unlisted) }),
     targetsLeader && protocol?.leaderless === true && t('schedule.noLeader'),
     targetsLeader && protocol?.leadsBriefly === true && t('schedule.briefLeader'),
   ].filter((warning) => warning !== false)

@@ -24,7 +24,6 @@ import { useWorkbench } from '../../stores/run/workbench.ts'
 import ResultChart from '../result/ResultChart.vue'
 import ResultPicture from '../result/ResultPicture.vue'
 import ResultRemedies from '../result/ResultRemedies.vue'
-import ResultWarnings from '../result/ResultWarnings.vue'
 import CompareButton from './CompareButton.vue'
 import { useStepView } from '../chart/use-workbench-chart.ts'
 import SequenceDiagram from './SequenceDiagram.vue'
@@ -203,7 +202,6 @@ function goToMove(atUs: number): Promise<void> {
       </p>
       <DemonstrationHeading v-if="demonstration.shown?.outcome" :view="demonstration.shown" data-no-picture />
       <UntestedRule v-else />
-      <ResultWarnings v-if="page" :warnings="page.warnings" />
       <ResultRemedies
         v-if="isDone && page && (narrowed?.questions.includes('why') ?? true)"
         :experiment="{ ...workbench.wholeExperiment, deadlineMs: page.measures.deadlineMs }"

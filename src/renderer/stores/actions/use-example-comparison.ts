@@ -1,4 +1,3 @@
-import { experimentFormatOf } from '../../../core/experiment/experiment-of.ts'
 import { textbookSandbox } from '../../../core/experiment/sandbox.ts'
 import type { Fault } from '../../../core/model/fault.ts'
 import { t } from '../../kit/text/text.ts'
@@ -17,7 +16,7 @@ export function useExampleComparison(): () => Promise<void> {
     const faults = [...cluster.faults, leaderCrash]
     const experiment = { ...cluster, name: t('start.compared'), faults, durationSeconds: 7 }
     return show({
-      experiment: { ...experiment, format: experimentFormatOf(experiment) },
+      experiment,
       rejected: {},
       varied: { grid: [{ path: 'protocol', values: introductorySystems }] },
     })

@@ -2,7 +2,8 @@ import type { Draft } from '../../../contract/draft.ts'
 import { workloadDefaults } from '../../../core/workload/workload.ts'
 import { configProblem } from '../../../core/experiment/validation/config-problem.ts'
 import { detectorProblem } from '../../../core/experiment/validation/detector-problem.ts'
-import { experimentFormatOf, withExperimentDefaults } from '../../../core/experiment/experiment-of.ts'
+import { withFormat } from '../../../core/experiment/experiment-format.ts'
+import { withExperimentDefaults } from '../../../core/experiment/experiment-of.ts'
 import { checksProblem } from '../../../core/experiment/validation/experiment-problem.ts'
 import {
   driverCapabilities,
@@ -121,7 +122,7 @@ function withFittingRequests(after: Experiment, before: Experiment, info: Protoc
 function withNewDecrees(experiment: Experiment): Experiment {
   if (experiment.workload.kind !== 'decree') return experiment
   const changed = { ...experiment, workload: { decrees: 'new', ...experiment.workload } } as const
-  return { ...changed, format: experimentFormatOf(changed) }
+  return withFormat(changed)
 }
 
 /** The experiment with the duration "Until I stop". */

@@ -15,6 +15,6 @@ export function offeredSelectors(
   if (protocol?.family === 'atomic-commitment')
     return ['coordinator', ...backup, 'participant', ...genericSelectors]
   return protocol?.roleNames?.follower === 'other'
-    ? ['leader', ...backup, 'follower', ...genericSelectors]
+    ? ['leader', ...backup, 'participant', ...genericSelectors]
     : ['leader', 'follower', ...backup, ...genericSelectors]
 }

@@ -123,7 +123,6 @@ test('with the traffic off, clients send only the requests of the user, which ar
   expect(new Set(steered.all('invoked', onUs).map(({ client }) => client)).size).toBe(raft.workload.clients)
   const experiment = steered.finish()
   const { measures } = checkRun(experiment, steered.trace)
-  expect(experiment.format).toBe(3)
   expect(measures.interventions!.map(({ action }) => action.kind)).toEqual(['traffic', 'traffic'])
   expect(measures.downtimes.filter(({ untilUs }) => untilUs > offUs)).toEqual([])
 })

@@ -12,7 +12,6 @@ import { useEditor } from '../../../stores/run/editor.ts'
 import '../../on-disk/messages.ts'
 import PresetDescription from '../../experiment/PresetDescription.vue'
 import ExternalFields from './ExternalFields.vue'
-import ResultWarnings from '../../result/ResultWarnings.vue'
 import PreviewStatusLine from './PreviewStatusLine.vue'
 import { previewedFaults } from '../schedule/schedule-bars.ts'
 import ScheduleChart from '../schedule/ScheduleChart.vue'
@@ -87,7 +86,6 @@ const chartHeight = computed(() =>
           :aria-busy="status === 'simulating' || status === 'blaming'"
         >
           <div ref="answersBox"><MarkupView v-if="answers" :markup="answers" /></div>
-          <ResultWarnings v-if="page" :warnings="page.warnings" />
         </div>
       </div>
       <ScheduleChart

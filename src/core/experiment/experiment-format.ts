@@ -1,0 +1,86 @@
+/**
+ * Formats 2 to 6 only add fields, so such an experiment states the earliest one that has all it uses. Format 7 changes
+ * meanings: a weight that a mix omits is 0, `decrees` defaults to `new`, `follower` is a replica, and a partition's
+ * groups must hold every node. An earlier experiment keeps its format, and with it its hash, until it needs format 7.
+ */
+import { namedTargets } from '../model/fault.ts'
+import { isOwnClient, type NodeId } from '../model/identity.ts'
+import { isOwnRequest, traitsOf, type InterventionAction } from '../model/intervention.ts'
+import { hasMeaning } from '../model/meaning.ts'
+import { possibleBackups, rolesIn } from '../protocol/_parts/roles.ts'
+import type { ProtocolInfo } from '../protocol/contract.ts'
+import type { ExperimentFile } from './experiment-file.ts'
+import type { Experiment } from './experiment.ts'
+import { ungroupedCount } from './validation/ungrouped-nodes.ts'
+
+export const experimentFormat = 7
+
+/** A file without a format has the current meanings. */
+export function hasEarlierMeanings({ format = experimentFormat }: Pick<ExperimentFile, 'format'>): boolean {
+  return format < experimentFormat
+}
+
+/** See `Experiment.looseTargets`. */
+export function hasLooseTargets(experiment: Pick<ExperimentFile, 'format' | 'looseTargets'>): boolean {
+  return hasEarlierMeanings(experiment) || experiment.looseTargets === true
+}
+
+/** The nodes that `follower` may take; undefined if it takes any, as in a system without backups. */
+export function replicasOf(experiment: Experiment, info: ProtocolInfo): NodeId[] | undefined {
+  const replicas = hasLooseTargets(experiment) ? [] : possibleBackups(rolesIn(info, experiment))
+  return replicas.length === 0 ? undefined : replicas
+}
+
+/** The experiment with the format that it needs after a change. */
+export function withFormat(experiment: Experiment): Experiment {
+  const format = experimentFormatOf(experiment)
+  return format === experimentFormat ? inCurrentFormat(experiment) : { ...experiment, format }
+}
+
+/** The same experiment in the current format, with each earlier meaning written out. It gives the same trace. */
+export function inCurrentFormat(experiment: Experiment): Experiment {
+  if (!hasEarlierMeanings(experiment)) return experiment
+  const { workload } = experiment
+  return {
+    ...experiment,
+    format: experimentFormat,
+    workload: workload.kind === 'decree' ? { decrees: 'shared', ...workload } : workload,
+    looseTargets: true,
+  }
+}
+
+/** Like `inCurrentFormat`, for a preset that is about to be changed: its targets stay loose only if its own faults need that. */
+export function asTemplate(preset: Experiment): Experiment {
+  const { looseTargets: _, ...strict } = inCurrentFormat(preset)
+  const needsLooseTargets =
+    preset.storm !== null ||
+    preset.faults.some(
+      (fault) => namedTargets(fault).includes('follower') || ungroupedCount(fault, preset) > 0,
+    )
+  return needsLooseTargets ? inCurrentFormat(preset) : strict
+}
+
+/**
+ * Format 2 adds power loss, the workload `lock` and the selector `backup`. Format 3 adds `workload.decrees`,
+ * `workload.finalReadRetries`, the user's own requests, and the interventions `traffic` and `addNode`. Format 4 adds
+ * `once` and `operate`, format 5 own clients, `beside` and `workload.opening`, and format 6 a move's roles and moment.
+ */
+export function experimentFormatOf(file: ExperimentFile): Experiment['format'] {
+  const { faults = [], deeds = [], storm, workload, system } = file
+  if (!hasEarlierMeanings(file) || file.looseTargets !== undefined) return experimentFormat
+  if (faults.some(hasMeaning) || deeds.some(hasMeaning)) return 6
+  if (workload?.opening !== undefined) return 5
+  const steered = deeds.reduce((format, one) => Math.max(format, interventionFormatOf(one)), 1)
+  if (steered > 2) return steered as Experiment['format']
+  if (workload?.decrees !== undefined || workload?.finalReadRetries !== undefined) return 3
+  const kinds = [...faults.map(({ kind }) => kind), ...(storm?.kinds ?? [])]
+  const hasLock = [workload?.kind, ...(system?.workloads ?? [])].includes('lock')
+  const hasBackup = faults.some((fault) => namedTargets(fault).includes('backup'))
+  return kinds.includes('power-loss') || hasLock || hasBackup ? 2 : 1
+}
+
+function interventionFormatOf(action: InterventionAction): number {
+  if (action.kind === 'ask' ? isOwnClient(action.client) : 'beside' in action) return 5
+  if (action.kind === 'ask' && action.once) return 4
+  return isOwnRequest(action) ? 3 : traitsOf(action).format
+}
