@@ -6,6 +6,7 @@ import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { runSetup } from '../../../src/core/experiment/run-setup.ts'
 import { runMismatchProblem } from '../../../src/core/lab/checks/run-match.ts'
 import type { ExperimentStep } from '../../../src/core/lab/lab.ts'
+import { faultsIn } from '../../../src/core/moves/recorded.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { withGivenSettings } from '../../../src/host/experiments/adapted-settings.ts'
@@ -101,8 +102,10 @@ describe('a partition into groups', () => {
             input('named-groups', { format, faults: [partition(groups)] }),
             `nodes=${nodes}`,
           )
-          const { sides } = eventsOf(experiment, 'injected', 501_000)[0]!
-          expect(sides!.map(({ length }) => length)).toEqual([1, nodes - 1])
+          const [fault] = faultsIn(eventsOf(experiment, 'injected', 501_000))
+          expect(fault).toMatchObject({
+            sides: [1, nodes - 1].map((length) => Array<unknown>(length).fill(expect.any(String))),
+          })
         }
     },
   )
