@@ -1,5 +1,6 @@
 import type { Advice } from '../core/lab/advice/advice.ts'
 import type { AttemptsByStep, GivenAnswer } from '../core/lab/grading/answers.ts'
+import type { DrawnFor } from '../core/lab/for-student.ts'
 import type { StepEvidence } from '../core/lab/checks/evidence.ts'
 import type { RecordedHistory } from '../core/history/recorded-history.ts'
 import type { AttemptState } from '../core/lab/incident/attempt.ts'
@@ -8,7 +9,7 @@ import type { MemoryChange } from '../core/lab/run/memory-changes.ts'
 import type { StoredPlay } from '../core/lab/board/puzzle.ts'
 import type { PlayView } from '../core/lab/board/saved-play.ts'
 import type { StepGoal } from '../core/lab/display/step-goals.ts'
-import type { TeacherPoints } from '../core/lab/grading/teacher-points.ts'
+import type { TeacherDecisions } from '../core/lab/grading/teacher-points.ts'
 import type { Language } from '../core/text/language.ts'
 import type { CatalogueText } from '../core/text/catalogue-text.ts'
 import type { NodeId } from '../core/model/identity.ts'
@@ -68,6 +69,7 @@ export interface LabProgress {
   readonly programs?: { readonly [step: string]: string }
   /** The moves in each puzzle, by step id. */
   readonly plays?: { readonly [step: string]: StoredPlay }
+  readonly drawnFor?: DrawnFor
 }
 
 /** The result of testing a student's code; `refused` if the code does not load, and `unfinished` if it neither passed nor failed. */
@@ -163,8 +165,7 @@ export interface ProgressImport {
   readonly kept: readonly string[]
 }
 
-export interface StoredTeacherPoints {
-  readonly entries: readonly TeacherPoints[]
+export interface StoredTeacherPoints extends TeacherDecisions {
   /** The reason why the stored file could not be used; null if it is valid or absent. */
   readonly problem: CatalogueText | null
 }

@@ -14,7 +14,7 @@ import { DraftStore, validDraft } from './draft-store.ts'
 import { LabProgressStore, type ReplacedWork } from './labs/progress/lab-progress.ts'
 import type { LabRegistry } from './labs/lab-registry.ts'
 import { findLab } from './labs/labs.ts'
-import { TeacherPointsStore } from './labs/grading/teacher-points-store.ts'
+import { teacherPointsFileName, TeacherPointsStore } from './labs/grading/teacher-points-store.ts'
 import { SettingsStore } from './settings.ts'
 import type { RestorableFile } from './versioned-file.ts'
 
@@ -36,7 +36,7 @@ export function openUserFiles(folder: DataFolder, language: Settings['language']
     folder: folder.path,
     settings: new SettingsStore(folder.settings, language),
     progress: new LabProgressStore(folder.labs),
-    teacherPoints: new TeacherPointsStore(joinPath(folder.path, 'teacher-points.json')),
+    teacherPoints: new TeacherPointsStore(joinPath(folder.path, teacherPointsFileName)),
     draft: new DraftStore(folder.draft, validDraft),
     code: new DraftStore(joinPath(folder.path, 'code.json'), validCode, storedFormats.code),
     codePlays: new DraftStore(joinPath(folder.path, 'code-plays.json'), validPlays, storedFormats.codePlays),

@@ -384,7 +384,7 @@ test('A lab with a free text is taken, submitted, graded from a zip archive and 
   await app.getByTestId('keep-guess').click()
   await runStep(user)
   await user.runToEnd()
-  await expect(app.getByTestId('lab-points')).toHaveText('4 of 13 points')
+  await expect(app.getByTestId('lab-points')).toHaveText('4 of 13 points, 2 not shown yet')
   await user.button('labs.next').click()
   for (const option of ['one', 'two']) {
     await app.locator(`[data-option=${option}]`).click()
@@ -472,7 +472,7 @@ test('The report of an unfinished lab is exported with its run, and as PDF', asy
   await app.getByTestId('keep-guess').click()
   await runStep(user)
   await user.runToEnd()
-  await expect(app.getByTestId('lab-points')).toHaveText('4 of 13 points')
+  await expect(app.getByTestId('lab-points')).toHaveText('4 of 13 points, 2 not shown yet')
 
   await app.getByTestId('lab-report').click()
   await app.getByLabel(t('labs.yourName')).fill('Student 1')

@@ -60,7 +60,7 @@ test(
     expect(await downloaded(await fileMenuItem('code.download'))).toBe(solution)
     await bench.button('code.saveAndTest').click()
     await expect(result).toContainText(t('code.ok', { seeds: 36 }))
-    await expect(app.getByTestId('lab-points')).toHaveText('5 of 9 points')
+    await expect(app.getByTestId('lab-points')).toHaveText('5 of 9 points, 1 not shown yet')
 
     // The second stage is submitted as it is in the editor.
     await editor.fill('for (;;) {}')

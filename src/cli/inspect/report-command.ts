@@ -97,7 +97,7 @@ async function submissionReportOf(
   if (deadline !== undefined) throw new UserError(problemAt('--deadline', textFor('labReport.noDeadline')))
   if (!existsSync(path)) throw new UserError(problemAt(path, textFor('file.noSuchFile')))
   if (out !== undefined) checkReportOutputPath(out, path, format, force === true)
-  const [{ loadLabRevisions }, { submissionReport }] = await Promise.all([
+  const [{ loadLabRevisions, loadTeacherDecisions }, { submissionReport }] = await Promise.all([
     import('../labs/load-labs.ts'),
     import('../../host/labs/grading/submission-report.ts'),
   ])
@@ -107,7 +107,7 @@ async function submissionReportOf(
     const { text, pointsWithheld: points } = await submissionReport(
       readTextFile(path, fileBytesMax.submission),
       labs,
-      options,
+      { ...options, decisions: loadTeacherDecisions() },
     )
     if (points > 0) warn(terminal, problemAt(path, textFor('labReport.revealHint', { points })), language)
     return text

@@ -36,7 +36,7 @@ import { isFolder, pathExists } from '../../platform/node/files.ts'
 import { requireSqlite } from '../../platform/node/sqlite.ts'
 import { languageOption, validateWorkers, type CommandContext } from '../command-context.ts'
 import { exitCodes } from '../exit-code.ts'
-import { loadLabRevisions } from './load-labs.ts'
+import { loadLabRevisions, loadTeacherDecisions } from './load-labs.ts'
 import { warn } from '../output/notice.ts'
 import { withOutputToFile } from '../output/output-to-file.ts'
 import { numeric } from '../option-values.ts'
@@ -50,6 +50,7 @@ interface GradeFlags {
   readonly labs?: string
   readonly seeds?: SeedRange
   readonly regrade?: boolean
+  readonly acceptRevision?: readonly string[]
   readonly workers?: number
   readonly csv?: boolean
   readonly json?: boolean
@@ -73,6 +74,7 @@ export function addLabsGradeCommand(labs: Command, context: CommandContext): voi
     .option('--labs <folder>', 'help.labsGrade.labs')
     .option('--seeds <range>', 'help.labsGrade.seeds', parseProgramSeeds)
     .option('--regrade', 'help.labsGrade.regrade')
+    .option('--accept-revision <revisions>', 'help.labsGrade.acceptRevision', parseRevisions)
     .option('--workers <number>', 'help.common.workers', numeric)
     .option('--csv', 'help.labsGrade.csv')
     .option('--json', 'help.common.json')
@@ -111,6 +113,10 @@ function parseProgramSeeds(text: string): SeedRange {
   const problem = seedsProblem(seeds)
   if (problem !== null) throw new UserError(problem)
   return seeds
+}
+
+function parseRevisions(text: string, earlier: readonly string[] = []): string[] {
+  return [...earlier, ...text.split(',').map((revision) => revision.trim())]
 }
 
 function parseMaximum(text: string): number {
@@ -232,7 +238,7 @@ async function checkForGradescope(
 async function gradeWithProgress(
   { files }: FoundSubmissions,
   labs: ReturnType<typeof loadLabRevisions>,
-  { language, seeds, regrade, workers }: GradeFlags,
+  { language, seeds, regrade, workers, gradescope, acceptRevision = [] }: GradeFlags,
   { terminal, signal }: CommandContext,
   roster?: ReturnType<typeof rosterOf>,
 ): Promise<ClassGrading> {
@@ -240,12 +246,18 @@ async function gradeWithProgress(
     ...found,
     read: () => submissionText(found.read()),
   }))
+  const { entries, acceptedRevisions } = loadTeacherDecisions()
   let lastLine = ''
   const grading = await gradeClass(texts, labs, {
     signal,
     seeds,
     isRegrade: regrade,
     roster,
+    decisions: {
+      // Gradescope adds the points of its own question for free text.
+      entries: gradescope === true ? [] : entries,
+      acceptedRevisions: [...acceptedRevisions, ...acceptRevision],
+    },
     workers: validateWorkers(workers),
     onProgress: ({ file, number, part }) => {
       const begun = textFor('cli.gradingProgress', { done: number, total: files.length, file })

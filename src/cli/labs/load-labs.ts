@@ -1,10 +1,12 @@
-import { resolve } from 'node:path'
+import { join, resolve } from 'node:path'
+import type { StoredTeacherPoints } from '../../contract/lab.ts'
 import { UserError } from '../../contract/user-error.ts'
 import type { Language } from '../../core/text/language.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import { isFolder, pathExists, listFolder } from '../../platform/node/files.ts'
 import { defaultDataFolder } from '../../platform/node/folders.ts'
 import { earlierRevisions } from '../../host/labs/files/lab-revisions.ts'
+import { teacherPointsFileName, TeacherPointsStore } from '../../host/labs/grading/teacher-points-store.ts'
 import { readAllLabs, readLab } from '../../host/labs/labs.ts'
 import { labFileName } from '../../host/presets/shipped-labs.ts'
 import { warnOfSkipped } from '../output/notice.ts'
@@ -25,6 +27,11 @@ export function loadLabRevisions(
   // An invalid lab is an error here, because the user asked for this folder explicitly.
   const folderLabs = files.map((path) => readLab(path))
   return [...folderLabs, ...loadLabs(terminal, language), ...earlierRevisions(defaultDataFolder(), files)]
+}
+
+/** What the teacher has decided in the app. A file that cannot be used is reported, and its points stay pending. */
+export function loadTeacherDecisions(): StoredTeacherPoints {
+  return new TeacherPointsStore(join(defaultDataFolder(), teacherPointsFileName)).read()
 }
 
 /** The lab files in the folder of one lab, or in a folder of lab folders. */

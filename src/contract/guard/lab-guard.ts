@@ -506,6 +506,8 @@ export const attemptsGuard = v.exactOptional(
   mapOf(record({ count: attemptNumber, passedAt: v.nullable(attemptNumber) })),
 )
 export const sourcesGuard = v.exactOptional(mapOf(editedText))
+const formerName = v.exactOptional(text(200, 1))
+export const drawnForGuard = v.exactOptional(record({ problems: formerName, runs: formerName }))
 const progress = record({
   passed: list(name, 1_000),
   answers: storedAnswersGuard,
@@ -515,6 +517,7 @@ const progress = record({
   drafts: sourcesGuard,
   programs: sourcesGuard,
   plays: playsGuard,
+  drawnFor: drawnForGuard,
 })
 
 /** The stored progress of each lab, by its id. */

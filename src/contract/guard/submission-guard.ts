@@ -3,7 +3,7 @@ import * as v from 'valibot'
 import { submissionKind } from '../submission-file.ts'
 import { experimentGuard } from './experiment-guard.ts'
 import { id, mapOf, problem, record, describeValue, text, wholeNumber } from './field.ts'
-import { storedAnswersGuard, attemptsGuard, sourcesGuard } from './lab-guard.ts'
+import { storedAnswersGuard, attemptsGuard, drawnForGuard, sourcesGuard } from './lab-guard.ts'
 import { playsGuard } from './puzzle-guard.ts'
 import { catalogueTextGuard } from './run-guard.ts'
 
@@ -12,13 +12,14 @@ const fileLengthMax = 200_000_000
 
 /** The submitted runs are verified later, by rerunning them. */
 export const submissionGuard = record({
-  // An incident needs format 4, and an experiment of format 5 or later needs that. Any other submission is written as format 1.
+  // An incident needs format 4, an experiment of format 5 or later needs that, and `drawnFor` 7. Any other submission is written as format 1.
   format: v.picklist([1, 2, 3, 4, 5, 6, 7], (issue) =>
     problem('validation.expectedFormat', { input: describeValue(issue.input), max: 7 }),
   ),
   kind: v.literal(submissionKind),
   student: text(200, 1),
   studentId: v.exactOptional(text(200)),
+  drawnFor: drawnForGuard,
   lab: record({ id, hash: text(100, 1) }),
   tasks: v.exactOptional(mapOf(text(100, 1))),
   madeAt: text(40, 1),

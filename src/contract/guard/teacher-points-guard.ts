@@ -19,4 +19,5 @@ export const freeTextIdGuard = record(members) satisfies v.GenericSchema<unknown
 
 export const teacherPointsGuard = record({
   entries: list(record({ ...members, points: pointsGuard }), Number.MAX_SAFE_INTEGER),
+  acceptedRevisions: list(text(100, 1), 10_000),
 })

@@ -12,6 +12,7 @@ import {
   type PlayView,
   type SavedPlay,
 } from '../lab/board/saved-play.ts'
+import { shuffledOptions } from '../lab/display/spoilers.ts'
 import { listedRules, rulesOf } from '../protocol/_parts/guide.ts'
 import { protocolOf } from '../protocol/protocol-of.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
@@ -77,7 +78,11 @@ export function* stepwiseView(play: SavedPlay, requested: PlayState, kept: KeptR
     latest,
     legalMoves,
     next: nextText === undefined ? null : run.play.legalMove(nextText),
-    question,
+    // A protocol lists a node's choices in one order, in which the first is mostly right.
+    question: question && {
+      ...question,
+      choices: shuffledOptions(question.choices, moves.join()),
+    },
     rules,
     activeRules: [...new Set(activeRules)],
     usedRules: [...new Set(usedRules)],

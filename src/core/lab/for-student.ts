@@ -1,28 +1,35 @@
 /** Personalizes a lab by deriving seeds from the student's name. */
 import { hashOf } from '../base/hash.ts'
-import type { Lab } from './lab.ts'
+import type { Lab, LabStep } from './lab.ts'
 import { differsByStudent } from './board/puzzle.ts'
 import { illustrationOf, isDrawn } from './display/illustration.ts'
 import { isIncidentStep } from './incident/incident.ts'
 import { shufflesOf, withShuffle } from './incident/shuffle.ts'
 
 /**
+ * The names from which a lab's work was drawn, where the student has since taken another. Starting over discards the
+ * `runs` (experiments and incidents), but not the first answers to the `problems` (drawn states and puzzles).
+ */
+export type DrawnFor = { readonly [part in 'problems' | 'runs']?: string }
+
+/**
  * Per-student experiments, puzzles and drawn states derive their seed from the name, and incidents the order of their
  * nodes. The host's `forStudent` then adds the keys that depend on these seeds.
  */
-export function withStudentSeeds(lab: Lab, student: string): Lab {
+export function withStudentSeeds(lab: Lab, student: string, drawnFor: DrawnFor = {}): Lab {
   if (!isPersonalized(lab)) return lab
-  const seed = studentSeed(lab.id, student)
+  const problemSeed = studentSeed(lab.id, drawnFor.problems ?? student)
+  const runSeed = studentSeed(lab.id, drawnFor.runs ?? student)
   const steps = lab.steps.map((step) => {
     const subject = lab.steps.find(({ id }) => id === (illustrationOf(step).whatHappened ?? step.id))
     if (isIncidentStep(subject)) {
       const orders = shufflesOf(subject.incident)
-      return withShuffle(step, subject.incident, orders[seed % orders.length]!)
+      return withShuffle(step, subject.incident, orders[runSeed % orders.length]!)
     }
-    if (isDrawn(step)) return { ...step, position: { ...step.position, seed } }
-    if (step.kind === 'puzzle') return differsByStudent(step) ? { ...step, seed } : step
+    if (isDrawn(step)) return { ...step, position: { ...step.position, seed: problemSeed } }
+    if (step.kind === 'puzzle') return differsByStudent(step) ? { ...step, seed: problemSeed } : step
     return step.kind === 'experiment' && step.perStudent
-      ? { ...step, experiment: { ...step.experiment, seed } }
+      ? { ...step, experiment: { ...step.experiment, seed: runSeed } }
       : step
   })
   return { ...lab, steps }
@@ -37,14 +44,23 @@ const seedMax = 999_999
 
 /** Whether the lab needs the student's name. */
 export function isPersonalized({ steps }: Pick<Lab, 'steps'>): boolean {
-  return (
-    steps.some(isDrawn) ||
-    steps.some((step) =>
-      step.kind === 'puzzle'
-        ? differsByStudent(step)
-        : step.kind === 'experiment' && (step.perStudent || (step.incident?.shuffled.length ?? 0) > 1),
-    )
-  )
+  return steps.some((step) => drawnPartOf(step) !== null)
+}
+
+/** Names `student` for each part of the lab in which a step that depends on the name is begun. */
+export function drawnForStudent(
+  { steps }: Lab,
+  student: string,
+  isBegun: (step: string) => boolean,
+): DrawnFor {
+  const parts = steps.flatMap((step) => (isBegun(step.id) ? (drawnPartOf(step) ?? []) : []))
+  return Object.fromEntries(parts.map((part) => [part, student]))
+}
+
+function drawnPartOf(step: LabStep): keyof DrawnFor | null {
+  if (step.kind === 'experiment')
+    return step.perStudent || (step.incident?.shuffled.length ?? 0) > 1 ? 'runs' : null
+  return (step.kind === 'puzzle' ? differsByStudent(step) : isDrawn(step)) ? 'problems' : null
 }
 
 /** Normalizes a name, so that case and spacing do not matter. */

@@ -2,6 +2,7 @@ import { studentSetting, type Settings } from '../../contract/api.ts'
 import type { Preset } from '../../contract/preset.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { forStudent } from './for-student.ts'
+import { normalizeName } from '../../core/lab/for-student.ts'
 import type { Lab, LabStep } from '../../core/lab/lab.ts'
 import { findRevision, hasSameGrading } from '../../core/lab/revision.ts'
 import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
@@ -151,7 +152,7 @@ export class LabRegistry {
 
   /** The lab for the current student, in the revision that they have begun, or else in the current one. */
   find(id: string): Lab {
-    return forStudent(this.#inUse(findLab(this.#outlines, id).id), this.student)
+    return this.#forStudent(this.#inUse(findLab(this.#outlines, id).id))
   }
 
   /** A step of one of these kinds, with its lab. */
@@ -162,6 +163,19 @@ export class LabRegistry {
   ): { lab: Lab; step: LabStep & { readonly kind: K } } {
     const lab = this.find(id)
     return { lab, step: stepOf(lab, stepId, kinds) }
+  }
+
+  #forStudent(lab: Lab): Lab {
+    return forStudent(lab, this.student, this.#progress.of(lab.id).drawnFor)
+  }
+
+  /** Call it before the settings change. Work that is begun keeps its problems and seeds under a new name. */
+  beforeChange({ layout = {} }: Partial<Settings>): void {
+    if (normalizeName(String(layout[studentSetting] ?? this.student)) === normalizeName(this.student)) return
+    const { all, checkedRuns } = this.#progress
+    for (const { id } of this.#outlines)
+      if (id in all.labs || checkedRuns.all.some(({ lab }) => lab === id))
+        this.#progress.keepDrawnFor(this.#inUse(id), this.student)
   }
 
   get student(): string {

@@ -1,12 +1,11 @@
 /** The channels with which a student exports a lab report. */
 import { exportFile } from '../../contract/export-formats.ts'
 import type { AppApi } from '../../contract/channels.ts'
-import { forStudent } from './for-student.ts'
 import type { LibraryThread } from './lab-library.ts'
 import type { LabProgressStore } from './progress/lab-progress.ts'
 import type { LabRegistry } from './lab-registry.ts'
 import type { LiveSteps } from './live-steps.ts'
-import { submissionName, submissionOf } from './grading/submission.ts'
+import { submissionName, submissionOf, workToSubmit } from './grading/submission.ts'
 import type { FileContent } from '../../contract/api.ts'
 
 /** Turns a report into a PDF. */
@@ -24,10 +23,8 @@ export function labReportApi(
   // The report is made from a submission, so that it is the one that the teacher gets.
   const draft: LabReportApi['labs.reportDraft'] = async (id, language, student, studentId = '') => {
     await liveSteps.finish(registry.find(id))
-    const lab = forStudent(registry.find(id), student)
-    const submission = await submissionOf(lab, progress.of(lab.id), { student, studentId }, library, (step) =>
-      progress.runsOf(lab.id, step),
-    )
+    const { lab, author, runsOf } = workToSubmit(registry, progress, id, { student, studentId })
+    const submission = await submissionOf(lab, progress.of(lab.id), author, library, runsOf)
     const revisions = registry.revisions.filter((revision) => revision.id === lab.id)
     return library.call(
       'labReport',

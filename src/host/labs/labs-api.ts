@@ -5,7 +5,6 @@ import { UserError } from '../../contract/user-error.ts'
 import { decodeText, fileBytesMax } from '../../contract/text-file.ts'
 import { isKey, type QuestionStep, type LabAnswer } from '../../core/lab/grading/answers.ts'
 import type { Facts } from '../../core/lab/run/facts.ts'
-import { forStudent } from './for-student.ts'
 import { illustratedKinds } from '../../core/lab/display/illustration.ts'
 import { isIncidentStep } from '../../core/lab/incident/incident.ts'
 import type { ExperimentStep, HistoryStep, Lab } from '../../core/lab/lab.ts'
@@ -22,7 +21,7 @@ import { stepFiguresOf } from './lab-figures.ts'
 import { goalsOfStep } from './lab-goals.ts'
 import { isCorrectAnswer, isDecided, checkedHistory, withMarkedOperations } from './lab-history.ts'
 import { checkedSides } from './lab-side-by-side.ts'
-import { submissionFile } from './grading/submission.ts'
+import { submissionFile, workToSubmit } from './grading/submission.ts'
 import { recordCheckedRun } from './checked-run.ts'
 import { answerObservation } from './lab-observations.ts'
 import type { LabProgressStore } from './progress/lab-progress.ts'
@@ -43,6 +42,7 @@ type TeacherChannel =
   | 'labs.revisions'
   | 'labs.teacherPoints'
   | 'labs.givePoints'
+  | 'labs.acceptRevision'
   | 'labs.openFile'
 
 /** The host's API for the guided labs. */
@@ -59,7 +59,7 @@ export function labsApi(
   pdf: PdfPrinter | undefined,
 ): LabsApi {
   const liveSteps = new LiveSteps(runs, library, progress, () =>
-    registry.labs.map((lab) => forStudent(lab, registry.student)),
+    registry.labs.map(({ id }) => registry.find(id)),
   )
   return {
     ...studentApi(registry, progress, library, liveSteps),
@@ -179,10 +179,8 @@ function studentApi(
     ...progressApi(registry, progress, liveSteps.attempts, publishRevealed),
     'labs.submit': async (id, student, studentId = '') => {
       await liveSteps.finish(registry.find(id))
-      const lab = forStudent(registry.find(id), student)
-      return submissionFile(lab, progress.of(lab.id), { student, studentId }, library, (step) =>
-        progress.runsOf(lab.id, step),
-      )
+      const { lab, author, runsOf } = workToSubmit(registry, progress, id, { student, studentId })
+      return submissionFile(lab, progress.of(lab.id), author, library, runsOf)
     },
   }
 }
@@ -243,6 +241,7 @@ function teacherApi(
     },
     'labs.teacherPoints': async () => teacherPoints.read(),
     'labs.givePoints': async (freeText, points) => teacherPoints.set(freeText, points),
+    'labs.acceptRevision': async (revision, isAccepted) => teacherPoints.accept(revision, isAccepted),
     'labs.openFile': async ({ name, content, encoding }) => {
       try {
         return progress.info(

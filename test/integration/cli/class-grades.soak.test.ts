@@ -102,8 +102,8 @@ test("a class's points match an independent calculation in CSV, JSON, Canvas, Mo
     'Student,ID,SIS User ID,SIS Login ID,Section,Graded lab (7),Final Score\n    Points Possible,,,,,26.00,(read only)\n' +
     students
       .map(
-        ({ number, studentId, points }, index) =>
-          `"${number}, Student",${500 + index},${studentId},u${index},A,${cell(points)},0.00\n`,
+        ({ number, studentId, points, pending }, index) =>
+          `"${number}, Student",${500 + index},${studentId},u${index},A,${pending > 0 ? '' : cell(points)},0.00\n`,
       )
       .join('')
   writeFileSync(
@@ -118,15 +118,15 @@ test("a class's points match an independent calculation in CSV, JSON, Canvas, Mo
     '\uFEFF"First name";"Last name";"ID number";"Email address";"Assignment: Graded lab (Real)";"Last downloaded from this course"\r\n' +
     students
       .map(
-        ({ number, studentId, points }) =>
-          `Student;${number};${studentId};${studentId}@example.edu;${cell(points)};1700000000\r\n`,
+        ({ number, studentId, points, pending }) =>
+          `Student;${number};${studentId};${studentId}@example.edu;${pending > 0 ? '-' : cell(points)};1700000000\r\n`,
       )
       .join('')
   writeFileSync(
     pathOf('moodle.csv'),
     moodle(() => '-'),
   )
-  expect((await check('moodle.zip', '--gradebook', pathOf('moodle.csv'))).out).toBe(
+  expect((await check('moodle.zip', '--gradebook', pathOf('moodle.csv'), '--out-of', '13')).out).toBe(
     moodle((points) => points),
   )
 

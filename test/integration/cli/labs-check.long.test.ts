@@ -73,20 +73,26 @@ test('every entry of a zip archive is graded, refused with a reason or named as 
 
 test('a student who is missing from the gradebook is an error, and the others are still entered', async () => {
   mkdirSync(join(folder, 'class'))
-  writeFileSync(join(folder, 'class/a.handin'), (await completeLab(perfectPlan)).content)
+  writeFileSync(join(folder, 'class/a.handin'), (await completeLab({ ...perfectPlan, text: null })).content)
   writeFileSync(
     join(folder, 'class/b.handin'),
     (await completeLab({ ...perfectPlan, student: 'Student 002', studentId: 'S002' })).content,
   )
   writeFileSync(join(folder, 'book.csv'), 'First name,Last name,ID number\nStudent,001,S001\n')
-  const { code, out, err } = await check(join(folder, 'class'), '--gradebook', join(folder, 'book.csv'))
+  const { code, out, err } = await check(
+    join(folder, 'class'),
+    '--gradebook',
+    join(folder, 'book.csv'),
+    '--out-of',
+    '13',
+  )
   expect(out).toBe('First name,Last name,ID number,Graded lab\nStudent,001,S001,8\n')
   expect(err).toMatch(/Student 002 \[S002\] .*not entered \(8 of 13 points\)/)
   expect(code).toBe(1)
 })
 
 test("files under a teacher's names are found by a pattern, entered in a list in GBK, and saved for Excel", async () => {
-  const plan = { ...perfectPlan, student: '学生甲', studentId: '202630100101' }
+  const plan = { ...perfectPlan, student: '学生甲', studentId: '202630100101', text: null }
   const [submission, list, out] = ['lab_1_202630100101_学生甲.handin', 'list.csv', 'out.csv'].map((name) =>
     join(folder, name),
   )

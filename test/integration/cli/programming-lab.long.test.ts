@@ -86,12 +86,11 @@ test('a test that a clock stops leaves the points pending, in the gradebook and 
   expect(classLines(grading, [lab], 'en').join('\n')).toMatch(
     /^pending .*\n.*could not be finished.*more than 1 s/,
   )
-  expect(gradescopeResults(grading, lab, [lab], 'en').tests).toEqual([
-    { name: 'persist (5 points pending)', output: expect.stringContaining('pending') },
-  ])
-  expect(gradescopeResults(grading, lab, [lab], 'en').output).toMatch(/^This score is not final/)
+  const { score, tests, output } = gradescopeResults(grading, lab, [lab], 'en')
+  expect([score, tests]).toEqual([undefined, []])
+  expect(output).toMatch(/^There is no score yet.*\n.*could not be finished/)
   const book = readGradebook('First name,Last name,ID number\nStudent,001,S001\n') as Gradebook
-  const { problems } = fillGradebook(book, [grade], [lab], 'en', {})
+  const { problems } = fillGradebook(book, [grade], [lab], 'en', { outOf: 5 })
   expect(problems.map((problem) => formatText(problem, 'en'))).toEqual([
     expect.stringContaining('still pending'),
   ])

@@ -83,9 +83,21 @@ describe.each(releasesInFull.filter(storesCode))('release %s', (release) => {
   )
 
   test.each(Object.entries(expected.gradebooks ?? {}))('%s gets its grade', async (name, row) => {
+    const { lab } = JSON.parse(readFileSync(at('hand-ins', 'leader-dies.handin'), 'utf8')) as {
+      lab: { hash: string }
+    }
     const { code, err } = await faultline(
       ...['labs', 'grade', at('hand-ins', 'leader-dies.handin')],
-      ...['--gradebook', at(name), '--encoding', 'gbk', '-o', at('filled.csv')],
+      ...[
+        '--gradebook',
+        at(name),
+        '--encoding',
+        'gbk',
+        '--accept-revision',
+        lab.hash,
+        '-o',
+        at('filled.csv'),
+      ],
     )
     expect(code, err).toBe(0)
     expect(readFileSync(at('filled.csv'), 'utf8').split(/\r?\n/)).toContain(row)

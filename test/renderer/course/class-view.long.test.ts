@@ -1,5 +1,5 @@
 import { flushPromises, type VueWrapper } from '@vue/test-utils'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import type { AppApi } from '../../../src/contract/channels.ts'
 import { uploadChunkBytes } from '../../../src/contract/history.ts'
 import type { Lab } from '../../../src/core/lab/lab.ts'
@@ -65,8 +65,9 @@ async function mountGraded(
     fakeApp({
       'labs.grade': async () => grade,
       'labs.revisions': async () => [lab],
-      'labs.teacherPoints': async () => ({ entries, problem: null }),
+      'labs.teacherPoints': async () => ({ entries, acceptedRevisions: [], problem: null }),
       'labs.givePoints': givePoints,
+      'labs.acceptRevision': async () => undefined,
     }),
   )
   const page = mounted(ClassView)
@@ -119,6 +120,35 @@ test.each([
   expect(page.text().includes('Earlier you gave this student 2.5 of 3 points')).toBe(isNamed)
 })
 
+test.each([
+  ['', '15', '', '0 of 3 points, 3 pending'],
+  ['2', '15', '2', '2 of 3 points'],
+  ['2', '1.5', '1.5', '1.5 of 3 points'],
+])('with "%s" points, typing %s slowly leaves "%s"', async (before, typed, left, points) => {
+  const page = await mountGraded(submission({}), [])
+  await enter(page, before)
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  const field = page.find<HTMLInputElement>('.give input')
+  for (const text of ['1', typed]) {
+    field.element.value = text
+    await field.trigger('input')
+    await vi.runOnlyPendingTimersAsync()
+  }
+  await field.trigger('blur')
+  expect([field.element.value, page.find('td.points').text()]).toEqual([left, points])
+})
+
+test('an old revision is accepted in its row, and that can be taken back', async () => {
+  const page = await mountGraded({ ...submission({}), oldRevision: 'unaccepted' }, [])
+  for (const isAccepted of [true, false]) {
+    await page.get('tbody [type=checkbox]').setValue(isAccepted)
+    await flushPromises()
+    expect(useClassResults().grades[0]!.oldRevision).toBe(isAccepted ? 'accepted' : 'unaccepted')
+    expect(page.get('tbody').text().includes('only once the teacher accepts')).toBe(!isAccepted)
+  }
+})
+
 test('points that cannot be stored are reported, and still count for the exports', async () => {
   const page = await mountGraded(submission({}), [], () => Promise.reject(new Error('The disk is full.')))
   await enter(page, '2')
@@ -154,7 +184,7 @@ test('submissions that exceed a request are uploaded whole, and each is graded b
         return submission({})
       },
       'labs.revisions': async () => [lab],
-      'labs.teacherPoints': async () => ({ entries: [], problem: null }),
+      'labs.teacherPoints': async () => ({ entries: [], acceptedRevisions: [], problem: null }),
     }),
   )
   const large = (name: string): File => new File([new Uint8Array(uploadChunkBytes + 1)], name)

@@ -37,16 +37,18 @@ test.each([
   ['English headings', list.replace('序号,学号,姓名,成绩', 'ID,Student No.,Name,Score')],
   ["some of Moodle's headings", list.replace('序号,学号,姓名,成绩', 'No,Student ID,Student,Email address')],
   [
-    'two columns for the name',
-    'Last name,First name,Student ID\n学,生甲,202630100101\n学,生乙,202630100102\n',
-  ],
-  [
     'numbered classes',
     '班级,姓名,学号,性别,成绩\n计科1,学生甲,202630100101,,\n计科1,学生乙,202630100102,,\n',
   ],
 ])('a class list with %s gets a column with the points', (_, text) => {
   const filled = fill(text, first, second)
   expect([lastCells(filled.text).slice(-3), filled.problems]).toEqual([['Graded lab', '7', '4'], []])
+})
+
+test("a list with two columns for the name may be Moodle's, so it needs a maximum", () => {
+  const text = 'Last name,First name,Student ID\n学,生甲,202630100101\n学,生乙,202630100102\n'
+  expect(fill(text, first, second).text).toBe(text)
+  expect(lastCells(fillWith({ outOf: 10 }, text, first, second).text)).toEqual(['Graded lab', '7', '4'])
 })
 
 test.each([

@@ -74,8 +74,7 @@ test("points are scaled to the column's maximum", () => {
 test.each([
   ['3', 0, '7', 'replaced the grade 3 with 7'],
   ['EX', 0, 'EX', 'kept the grade EX'],
-  ['9.5', 3, '9.5', 'kept the grade 9.5'],
-  ['', 3, '7', '3 points for free text are pending'],
+  ['EX', 3, 'EX', 'kept the grade EX'],
 ])('a cell with "%s" and %d pending points becomes %s', (before, pointsPending, after, note) => {
   const { text, notes } = fill(
     canvas.replace(',,80', `,${before},80`),
@@ -91,7 +90,8 @@ test('a BOM, semicolons, CRLF, quotes and decimal commas are kept, and each lab 
     'Student;001;;one@example.edu;-;"Said ""a;b""\r\non two lines";1,50',
     '=1+1;"002";007;two@example.edu;-;;2,00',
   ]
-  const { text, problems } = fill(
+  const { text, problems } = fillWith(
+    { outOf: 10 },
     lines.join('\r\n'),
     grade('Student 001', 'S1', 7.5),
     grade('=1+1 002', '007', 4, { lab: 'other' }),
@@ -114,7 +114,11 @@ test('a new Canvas column gets a Points Possible value', () => {
 })
 
 test('a translated Moodle export is matched, with the family name first', () => {
-  const { text } = fill('名,姓,学号,电子邮件\n甲,学生,,a@example.edu\n', grade('学生甲', null, 7))
+  const { text } = fillWith(
+    { outOf: 10 },
+    '名,姓,学号,电子邮件\n甲,学生,,a@example.edu\n',
+    grade('学生甲', null, 7),
+  )
   expect(text).toBe('名,姓,学号,电子邮件,Graded lab\n甲,学生,,a@example.edu,7\n')
 })
 
@@ -164,20 +168,26 @@ test.each([
   ['Aufgabe: Graded lab (Prozent),Aufgabe: Graded lab (Punkte)', '0.00 %,-', '0.00 %,7'],
   ['Graded lab retake (2),Graded lab (1),Graded lab Current Score', ',,', ',7,'],
 ])("the lab's column is found among %s", (headings, before, after) => {
-  expect(fill(moodle(headings, before), seven)).toMatchObject({ text: moodle(headings, after), problems: [] })
+  expect(fillWith({ outOf: 10 }, moodle(headings, before), seven)).toMatchObject({
+    text: moodle(headings, after),
+    problems: [],
+  })
 })
 
 test.each(['Ungraded labs (1)', 'Graded labs (1)', 'Quiz on graded (1)'])(
   '%s is not taken for the lab',
   (heading) => {
-    expect(fill(moodle(heading, '3'), seven).text).toBe(moodle(`${heading},Graded lab`, '3,7'))
+    expect(fillWith({ outOf: 10 }, moodle(heading, '3'), seven).text).toBe(
+      moodle(`${heading},Graded lab`, '3,7'),
+    )
   },
 )
 
 test.each([
   [{}, 'A: Graded lab,B: Graded lab', '-,-', '2 columns match: “A: Graded lab”, “B: Graded lab”'],
-  [{}, 'Quiz: Graded lab', '3', 'the cell has the grade 3, which may be of another assignment'],
-  [{}, 'Graded lab', '85', "states no maximum for “Graded lab”, and line 2 has more than the lab's 10"],
+  [{ outOf: 10 }, 'Quiz: Graded lab', '3', 'the cell has the grade 3, which may be of another assignment'],
+  [{}, 'Graded lab', '-', 'states no maximum for “Graded lab”; give it with --out-of'],
+  [{}, 'Essay', '-', 'states no maximum for “Graded lab”; give it with --out-of'],
   [
     { column: 'Lab 1' },
     'Lab 12 (5)',
@@ -198,19 +208,39 @@ test('a column that the teacher names is filled in, out of the maximum that they
   expect(text).toBe(moodle(headings, '70,-,-'))
 })
 
-test('a gradebook without a maximum gets unscaled points, with a note', () => {
-  const { text, notes } = fill(canvas.replace('10.00', ''), seven)
-  expect(column(text)[0]).toBe('7')
-  expect(notes[0]).toContain('the gradebook states no maximum')
+test.each(['', '0'])('a column whose maximum is "%s" is filled in only with a given one', (maximum) => {
+  const before = canvas.replace('10.00', maximum)
+  expect(fill(before, seven)).toMatchObject({
+    text: before,
+    problems: [expect.stringContaining('states no maximum')],
+  })
+  expect(column(fillWith({ outOf: 100 }, before, seven).text)[0]).toBe('70')
 })
 
-test('a grade that pending free text cannot explain is kept, and the submission is reported', () => {
-  const before = canvas.replace(',,80', ',2,80')
+test.each(['', '2', '7', '9.5'])('a cell with "%s" stays as it is while points are pending', (cell) => {
+  const before = canvas.replace(',,80', `,${cell},80`)
   expect(fill(before, { ...seven, pointsPending: 3 })).toMatchObject({
     text: before,
-    problems: [
-      expect.stringContaining('the cell has the grade 2, and 3 points for free text are still pending'),
-    ],
+    problems: [expect.stringContaining('3 points for free text are pending')],
+  })
+})
+
+test('a submission after a change of name replaces the earlier one, in either order', () => {
+  const earlier = grade('Studnet 001', 'S1', 3)
+  const later = grade('Student 001', 'S1', 7, { drawnFor: { runs: 'Studnet 001' } })
+  for (const grades of [
+    [earlier, later],
+    [later, earlier],
+  ]) {
+    const { text, problems } = fill(canvas, ...grades)
+    expect([column(text)[0], problems]).toEqual(['7', []])
+  }
+})
+
+test("runs that were made under a classmate's name are not entered", () => {
+  expect(fill(canvas, { ...seven, drawnFor: { runs: 'Student 002' } })).toMatchObject({
+    text: canvas,
+    problems: [expect.stringContaining('its runs were made under the name Student 002')],
   })
 })
 

@@ -8,7 +8,7 @@ import { uploaderLabel } from '../../../src/core/lab/grading/uploader.ts'
 import { readGradebook, type Gradebook } from '../../../src/core/report/gradebook/gradebook.ts'
 import { rosterOf } from '../../../src/core/report/gradebook/student-match.ts'
 import { formatText } from '../../../src/core/text/format.ts'
-import { fill, grade } from './filled-gradebook.ts'
+import { fill, fillWith, grade } from './filled-gradebook.ts'
 import { csvRows } from './generated-submissions.ts'
 
 const gradescopeMetadata = `---
@@ -241,7 +241,7 @@ test.each<[string, string, Upload[], string, string[]]>([
     ['Student 003 uploaded it'],
   ],
 ])('grades go to the uploader, with %s', (_, gradebook, uploads, grades, reasons) => {
-  const { text, problems } = fill(gradebook, ...uploaded(...uploads))
+  const { text, problems } = fillWith({ outOf: 10 }, gradebook, ...uploaded(...uploads))
   const cells = csvRows(text)
     .slice(-3)
     .map((row) => row['Graded lab (7)'] ?? row['Graded lab (Real)'] ?? row['Grade'] ?? row['Bewertung'])

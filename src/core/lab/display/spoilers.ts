@@ -1,14 +1,14 @@
 /** Keeps a lab's presentation from revealing its answers. */
 import { hashOf } from '../../base/hash.ts'
 import { isPrediction, type AttemptsByStep } from '../grading/answers.ts'
-import type { Lab, LabOption } from '../lab.ts'
+import type { Lab } from '../lab.ts'
 import { gradedAttemptsMax } from '../checks/observation.ts'
 import { isScored } from '../grading/score.ts'
 
 /** The options in a pseudorandom order that depends only on the seed and their ids. */
-export function shuffledOptions(options: readonly LabOption[], seed: string): LabOption[] {
+export function shuffledOptions<T extends { readonly id: string }>(options: readonly T[], seed: string): T[] {
   // A single round leaves the hashes of similar ids correlated.
-  const rank = ({ id }: LabOption): string => hashOf(hashOf(`${id} ${seed}`))
+  const rank = ({ id }: T): string => hashOf(hashOf(`${id} ${seed}`))
   return [...options].sort((a, b) => (rank(a) < rank(b) ? -1 : 1))
 }
 

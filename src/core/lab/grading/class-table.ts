@@ -8,7 +8,7 @@ import { namesUploader, uploaderKey, uploaderLabel, unreadableName } from './upl
 
 /**
  * The grades, with the remarks that follow from their uploaders and from comparing them. With `fillsGradebook`, a latest
- * submission under another name gets no remark on that, since the gradebook's messages say whether it was entered.
+ * submission under another name or for an old revision gets no remark on that, since the gradebook's messages say whether it was entered.
  */
 export function withComparisonRemarks(
   grades: readonly SubmissionGrade[],
@@ -23,9 +23,14 @@ export function withComparisonRemarks(
     const replaced = file === undefined ? [] : [textFor('lab.hand-in.newer', { file })]
     const name = fillsGradebook && file === undefined ? [] : otherNameRemarks(grade)
     const late = grade.uploader?.isLate === true ? [textFor('grades.uploadedLate')] : []
-    const added = [...name, ...late, ...identicalWorkRemarks(grade), ...unclear, ...replaced]
+    const old = fillsGradebook && file === undefined ? [] : oldRevisionRemarks(grade)
+    const added = [...old, ...name, ...late, ...identicalWorkRemarks(grade), ...unclear, ...replaced]
     return { ...grade, remarks: [...grade.remarks, ...added] }
   })
+}
+
+function oldRevisionRemarks({ oldRevision, revision }: SubmissionGrade): CatalogueText[] {
+  return oldRevision === 'unaccepted' ? [textFor('grades.oldRevisionRemark', { revision })] : []
 }
 
 function otherNameRemarks(grade: SubmissionGrade): CatalogueText[] {
@@ -86,6 +91,7 @@ function replacements(grades: readonly SubmissionGrade[]): Map<SubmissionGrade, 
  * ids must match too or, without ids, the submissions must share a run or their save time.
  */
 function isSameStudent(a: SubmissionGrade, b: SubmissionGrade): boolean {
+  if (isRenamed(a, b) || isRenamed(b, a)) return true
   if (a.uploader !== undefined && b.uploader !== undefined)
     return (
       isSameUploader(a, b) &&
@@ -96,6 +102,19 @@ function isSameStudent(a: SubmissionGrade, b: SubmissionGrade): boolean {
   if (a.studentId !== null && b.studentId !== null)
     return normalizeName(a.studentId) === normalizeName(b.studentId)
   return a.madeAt === b.madeAt || runKeys(a).some((key) => runKeys(b).includes(key))
+}
+
+/** Whether `later` continues the work of `earlier` under a new name, with the same student id and uploader. */
+function isRenamed(earlier: SubmissionGrade, later: SubmissionGrade): boolean {
+  const [, id] = identityKeys(earlier)
+  const hasSameUploader = (earlier.uploader ?? later.uploader) === undefined || isSameUploader(earlier, later)
+  const formerNames = Object.values(later.drawnFor ?? {}).map(normalizeName)
+  return (
+    hasSameUploader &&
+    id !== undefined &&
+    id === identityKeys(later)[1] &&
+    formerNames.includes(normalizeName(earlier.student))
+  )
 }
 
 function isSameUploader({ uploader: a }: SubmissionGrade, { uploader: b }: SubmissionGrade): boolean {
@@ -115,8 +134,9 @@ function identityRemarks(grade: SubmissionGrade, other: SubmissionGrade): Catalo
     if (!hasSameId || isSameUploader(grade, other)) return []
     return [textFor('grades.idInOtherUpload', { file: other.file })]
   }
+  if (isSameStudent(grade, other)) return []
   if (nameKey(grade) !== nameKey(other)) return [textFor('grades.duplicateStudentId', { file: other.file })]
-  if (isSameStudent(grade, other) || (grade.studentId !== null && other.studentId !== null)) return []
+  if (grade.studentId !== null && other.studentId !== null) return []
   return [textFor('grades.duplicateName', { file: other.file })]
 }
 

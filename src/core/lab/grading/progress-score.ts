@@ -1,8 +1,8 @@
 /** The points that a student sees while taking a lab. */
-import { isClose, isKey, type AttemptsByStep, type GivenAnswer } from './answers.ts'
+import { isClose, isKey, isPrediction, type AttemptsByStep, type GivenAnswer } from './answers.ts'
 import type { Lab } from '../lab.ts'
 import type { StoredPlay } from '../board/puzzle.ts'
-import { figuresScore, stepScore, type Score, type ScoredStep } from './score.ts'
+import { figuresScore, isScored, stepScore, totalScore, type Score, type ScoredStep } from './score.ts'
 import { pendingSteps } from '../display/spoilers.ts'
 
 interface Progress {
@@ -13,6 +13,23 @@ interface Progress {
   readonly plays?: { readonly [step: string]: StoredPlay }
   readonly attempts?: AttemptsByStep
   readonly marks?: { readonly [step: string]: readonly boolean[] }
+}
+
+/** The points so far. `pointsWithheld` is the most that the predictions which are not explained yet can add. */
+export function progressTotal(
+  lab: Pick<Lab, 'steps'>,
+  progress: Progress,
+): Score & { readonly pointsWithheld: number } {
+  const steps = lab.steps.filter(isScored)
+  const scoreOf = (step: ScoredStep): Score =>
+    progressScore(lab, step, progress) ?? stepScore(step, { isRight: false, passed: false })
+  const withheld = steps.filter((step) => isWithheld(lab, step, progress))
+  return { ...totalScore(steps.map(scoreOf)), pointsWithheld: totalScore(withheld.map(scoreOf)).pointsMax }
+}
+
+/** Whether the step is an answered prediction whose points would reveal its result too early. */
+export function isWithheld(lab: Pick<Lab, 'steps'>, step: ScoredStep, progress: Progress): boolean {
+  return isPrediction(step) && step.id in progress.answers && progressScore(lab, step, progress) === null
 }
 
 /**

@@ -3,6 +3,7 @@ import type { Experiment } from '../../experiment/experiment.ts'
 import type { Reason } from '../../model/display/guide.ts'
 import type { CatalogueText } from '../../text/catalogue-text.ts'
 import type { AttemptsByStep, GivenAnswer, LabAnswer } from './answers.ts'
+import type { DrawnFor } from '../for-student.ts'
 import type { LabCheckItem, LabStep } from '../lab.ts'
 import type { StoredPlay } from '../board/puzzle.ts'
 import type { Score } from './score.ts'
@@ -15,6 +16,7 @@ export interface Submission {
   readonly kind: 'faultline-hand-in'
   readonly student: string
   readonly studentId?: string
+  readonly drawnFor?: DrawnFor
   readonly lab: { readonly id: string; readonly hash: string }
   /** Recorded for a teacher's lab, so that a corrected key can be told from a changed task or question. */
   readonly tasks?: Tasks
@@ -84,11 +86,17 @@ export interface SubmissionGrade extends Score {
   readonly file: string
   readonly student: string
   readonly studentId: string | null
+  readonly drawnFor?: DrawnFor
   /** Absent unless the file is from a course platform. */
   readonly uploader?: Uploader
   readonly lab: string
   /** The hash of the revision that the submission names. */
   readonly revision: string
+  /**
+   * Present if that revision is graded like neither the current one nor that of the previous release. A file can name
+   * any revision, such as an easier one, so its points enter a gradebook only once the teacher has accepted it.
+   */
+  readonly oldRevision?: 'accepted' | 'unaccepted'
   readonly madeAt: string
   readonly passed: boolean
   readonly steps: readonly GradedStep[]

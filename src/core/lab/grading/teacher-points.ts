@@ -1,4 +1,4 @@
-/** The points that a teacher gives for free text. They belong to the content of one submission. */
+/** What a teacher decides: the points for free text, which belong to the content of one submission, and the old revisions that count. */
 import { canonicalJson } from '../../base/canonical-json.ts'
 import { hashOf } from '../../base/hash.ts'
 import type { Json } from '../../base/json.ts'
@@ -23,6 +23,14 @@ export interface FreeTextId {
 export interface TeacherPoints extends FreeTextId {
   readonly points: number
 }
+
+export interface TeacherDecisions {
+  readonly entries: readonly TeacherPoints[]
+  /** As submissions name them. */
+  readonly acceptedRevisions: readonly string[]
+}
+
+export const noDecisions: TeacherDecisions = { entries: [], acceptedRevisions: [] }
 
 export function freeTextId(grade: SubmissionGrade, step: GradedStep): FreeTextId {
   const { student, studentId, lab, madeAt, steps } = grade
@@ -53,9 +61,13 @@ export function withEntry(
   return points === null ? others : [...others, { ...id, points }]
 }
 
-export function withTeacherPoints(
+export function withAcceptance(accepted: readonly string[], revision: string, isAccepted: boolean): string[] {
+  return [...accepted.filter((other) => other !== revision), ...(isAccepted ? [revision] : [])]
+}
+
+export function withDecisions(
   grade: SubmissionGrade,
-  entries: readonly TeacherPoints[],
+  { entries, acceptedRevisions }: TeacherDecisions,
 ): SubmissionGrade {
   const steps = grade.steps.map((step) => {
     if (freeTextOf(step) === null) return step
@@ -63,7 +75,8 @@ export function withTeacherPoints(
     const entry = entries.find((candidate) => isSameId(candidate, id))
     return entry === undefined ? step : { ...step, points: entry.points, pointsPending: 0 }
   })
-  return { ...grade, ...totalScore(steps), steps }
+  const isAccepted = grade.oldRevision !== undefined && acceptedRevisions.includes(grade.revision)
+  return { ...grade, ...totalScore(steps), steps, ...(isAccepted && { oldRevision: 'accepted' }) }
 }
 
 /** The latest points for the same text by the same student, in any submission and on any scale. */

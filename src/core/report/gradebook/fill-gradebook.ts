@@ -27,7 +27,7 @@ export interface FilledGradebook {
   readonly text: string
   /** The submissions that were not entered, each with the reason. */
   readonly problems: readonly CatalogueText[]
-  /** The columns used, students without a submission, and grades that were replaced, kept or are incomplete. */
+  /** The columns used, students without a submission, and grades that were replaced or kept. */
   readonly notes: readonly CatalogueText[]
 }
 
@@ -142,26 +142,21 @@ function enterGrade(
 ): void {
   const { row, isLocked } = student
   // Moodle skips a grade above the maximum, which rounding could produce.
-  const scaled = (points: number): number =>
-    points === 0
+  const points =
+    grade.points === 0
       ? 0
-      : Math.min(column.pointsMax, roundedPoints((points * column.pointsMax) / grade.pointsMax))
-  const [points, pending] = [scaled(grade.points), scaled(grade.pointsPending)]
+      : Math.min(column.pointsMax, roundedPoints((grade.points * column.pointsMax) / grade.pointsMax))
   const written = cellValue(row, column.index)
   const before = cellNumber(written)
   // Moodle writes a dash for no grade.
   const hasOtherGrade = written !== '' && written !== '-' && before !== points
   const refuse = (reason: CatalogueText): void => void problems.push(notEntered(grade, reason))
-  const [reason] = failureReasons(grade.steps.filter(isUndecided))
-  if (reason !== undefined) return refuse(textFor('grades.hasUndecidedStep', { reason }))
-  // The teacher may have excused the student, or added the points of the free text.
-  if (
-    hasOtherGrade &&
-    (before === null || (before > points && before <= scaled(grade.points + grade.pointsPending)))
-  )
-    return void notes.push(gradeMessage(grade, textFor('grades.keptGrade', { written, points, pending })))
+  // The teacher may have excused the student.
+  if (hasOtherGrade && before === null)
+    return void notes.push(gradeMessage(grade, textFor('grades.keptGrade', { written })))
+  const pending = pendingReason(grade)
+  if (pending !== null) return refuse(pending)
   if (isLocked && before !== points) return refuse(textFor('grades.gradeLocked', { line: row.line }))
-  if (hasOtherGrade && pending > 0) return refuse(textFor('grades.incompleteGrade', { written, pending }))
   if (hasOtherGrade && column.isInferred) return refuse(textFor('grades.inferredColumnHasGrade', { written }))
   if (before !== points) setCell(row, column.index, String(points).replace('.', column.decimalSeparator))
   if (isForeign(grade)) {
@@ -169,7 +164,19 @@ function enterGrade(
     notes.push(gradeMessage(grade, textFor('grades.enteredDespiteName', names)))
   }
   if (hasOtherGrade) notes.push(gradeMessage(grade, textFor('grades.replacedGrade', { written, points })))
-  if (pending > 0) notes.push(gradeMessage(grade, textFor('grades.freeTextPending', { pending })))
+}
+
+/** Why the points are not final; null if they are. */
+function pendingReason({
+  oldRevision,
+  revision,
+  steps,
+  pointsPending,
+}: SubmissionGrade): CatalogueText | null {
+  if (oldRevision === 'unaccepted') return textFor('grades.oldRevision', { revision })
+  const [reason] = failureReasons(steps.filter(isUndecided))
+  if (reason !== undefined) return textFor('grades.hasUndecidedStep', { reason })
+  return pointsPending > 0 ? textFor('grades.freeTextPending', { pending: pointsPending }) : null
 }
 
 function notEntered(grade: SubmissionGrade, reason: CatalogueText): CatalogueText {

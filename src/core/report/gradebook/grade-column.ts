@@ -11,7 +11,7 @@ import { derivedHeading, itemName } from './platform-words.ts'
 export interface ColumnRequest {
   readonly lab: string
   readonly title: string
-  /** The lab's own maximum. */
+  /** The lab's own maximum, which a new column gets. */
   readonly pointsMax: number
   /** The heading that the teacher gave, or a part of it. */
   readonly column?: string | undefined
@@ -49,6 +49,9 @@ export function gradeColumn(
     }
   if (found.length === 1)
     return existingColumn(gradebook, found[0]!, request, name === undefined && exact.length === 0)
+  // Moodle gives an imported column a maximum of its own choice.
+  if (name === undefined && gradebook.isMoodleExport && request.outOf === undefined)
+    return { problem: textFor('grades.unknownMaximum', { title, header: title }) }
   if (name === undefined) return addColumn(gradebook, request)
   return {
     problem: textFor('grades.noSuchColumn', { title, name, headers: list(pointColumns(gradebook)) || '–' }),
@@ -132,7 +135,7 @@ function addColumn(gradebook: Gradebook, { title, pointsMax: labMax, outOf }: Co
 function existingColumn(
   gradebook: Gradebook,
   index: number,
-  { title, pointsMax: labMax, outOf }: ColumnRequest,
+  { title, outOf }: ColumnRequest,
   isInferred: boolean,
 ): GradeColumn | { readonly problem: CatalogueText } {
   const { pointsPossible, worksheet, students } = gradebook
@@ -141,20 +144,10 @@ function existingColumn(
   const written = maximumRow === undefined ? '' : cellValue(maximumRow, worksheet?.maximum ?? index)
   if (written !== '' && cellNumber(written) === null)
     return { problem: textFor('grades.invalidColumnMaximum', { title, line: maximumRow!.line, written }) }
-  const column = { index, decimalSeparator: decimalSeparatorOf(gradebook), isInferred }
   const pointsMax = cellNumber(written) || outOf
-  if (pointsMax !== undefined)
-    return { ...column, pointsMax, note: textFor('grades.filledColumn', { header, pointsMax }) }
-  const higher = students.find(({ row }) => (cellNumber(cellValue(row, index)) ?? 0) > labMax)
-  if (higher !== undefined)
-    return {
-      problem: textFor('grades.unknownMaximum', { title, header, line: higher.row.line, pointsMax: labMax }),
-    }
-  return {
-    ...column,
-    pointsMax: labMax,
-    note: textFor('grades.filledUnscaled', { header, pointsMax: labMax }),
-  }
+  if (pointsMax === undefined) return { problem: textFor('grades.unknownMaximum', { title, header }) }
+  const note = textFor('grades.filledColumn', { header, pointsMax })
+  return { index, pointsMax, decimalSeparator: decimalSeparatorOf(gradebook), isInferred, note }
 }
 
 function decimalSeparatorOf({ document, worksheet, students }: Gradebook): string {

@@ -30,6 +30,8 @@ export interface GradebookStudent {
 export interface Gradebook {
   /** A class list is like Moodle's gradebook export: neither has the numbers that uploads are named by. */
   readonly platform: 'canvas' | 'moodle'
+  /** Whether it has, like Moodle's export, the two parts of a name in two columns, and no row of maxima. */
+  readonly isMoodleExport: boolean
   readonly document: CsvDocument
   readonly header: CsvRow
   /** Canvas's row with the maximum of each assignment. */
@@ -162,6 +164,7 @@ function gradebookOf(
   const platform = worksheet === null && platformId !== -1 ? 'canvas' : 'moodle'
   return {
     platform,
+    isMoodleExport: given !== -1 && pointsPossible === undefined,
     document,
     header,
     pointsPossible,

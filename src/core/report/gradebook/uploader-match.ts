@@ -31,6 +31,20 @@ export function matchRows(grade: SubmissionGrade, gradebook: Gradebook): RowMatc
   // Points depend on the student's own name, from which problems are drawn.
   const unreadable = unreadableName(grade)
   if (unreadable !== null) return { students: [], problem: unreadable }
+  const match = rowsOfAuthor(grade, gradebook)
+  // A change of name keeps the runs, so it must not pass a classmate's runs on.
+  const name = grade.drawnFor?.runs ?? ''
+  const owners = gradebook.students.filter((student) => hasName(student, name))
+  if (
+    match.students.length === 0 ||
+    owners.length === 0 ||
+    owners.some((owner) => match.students.includes(owner))
+  )
+    return match
+  return { students: [], problem: textFor('grades.runsOfOtherRow', { name, lines: linesOf(owners) }) }
+}
+
+function rowsOfAuthor(grade: SubmissionGrade, gradebook: Gradebook): RowMatch {
   const { uploader } = grade
   const rows = uploader === undefined ? null : uploadRows(grade, uploader, gradebook)
   if (uploader === undefined || rows === null) {

@@ -1,11 +1,10 @@
 /** The input of a lab report, and the rules for the parts of it that the report may show. */
 import type { RecordedHistory, RecordedOperation } from '../../history/recorded-history.ts'
-import { isPrediction } from '../../lab/grading/answers.ts'
 import type { BoardRules } from '../../lab/board/board.ts'
 import type { Crash } from '../../lab/run/crashes.ts'
 import type { Lab, LabCheckItem, LocalizedText } from '../../lab/lab.ts'
 import type { MemoryChange } from '../../lab/run/memory-changes.ts'
-import { progressScore } from '../../lab/grading/progress-score.ts'
+import { isWithheld } from '../../lab/grading/progress-score.ts'
 import { isScored, totalScore, type Score, type ScoredStep } from '../../lab/grading/score.ts'
 import type { StepFigures } from '../../lab/display/step-figures.ts'
 import type { GradedStep, Submission, SubmissionGrade } from '../../lab/grading/submission.ts'
@@ -90,8 +89,8 @@ export function reportedSteps({ lab, submission, grade }: LabWork, isRevealed: b
   return lab.steps.flatMap((step, index): ReportedStep[] => {
     const graded = grade.steps.find((candidate) => candidate.step === step.id && candidate.kind === step.kind)
     if (graded === undefined || !isScored(step)) return []
-    const isWithheld = !isRevealed && isPrediction(step) && progressScore(lab, step, progress) === null
-    const state = !touched.includes(graded) ? 'untouched' : isWithheld ? 'withheld' : 'shown'
+    const isShown = isRevealed || !isWithheld(lab, step, progress)
+    const state = !touched.includes(graded) ? 'untouched' : isShown ? 'shown' : 'withheld'
     return [{ step, number: index + 1, graded, state }]
   })
 }

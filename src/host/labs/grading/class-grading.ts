@@ -9,6 +9,11 @@ import type {
   SubmissionGrade,
 } from '../../../core/lab/grading/submission.ts'
 import type { Lab } from '../../../core/lab/lab.ts'
+import {
+  noDecisions,
+  withDecisions,
+  type TeacherDecisions,
+} from '../../../core/lab/grading/teacher-points.ts'
 import type { Uploader } from '../../../core/lab/grading/uploader.ts'
 import { GraderPool, type PoolGradingOptions } from './grader-pool.ts'
 import { gradeSubmission } from './submission-grading.ts'
@@ -27,6 +32,7 @@ export interface ClassGrading {
 export interface GradingOptions extends Omit<PoolGradingOptions, 'onProgress'> {
   /** The students of the gradebook, if one will be filled in. */
   readonly roster?: readonly RosterEntry[] | undefined
+  readonly decisions?: TeacherDecisions
   /** The number of submissions that are graded at once. The default is one per core. */
   readonly workers?: number | undefined
   /** Called before each file, and whenever a file gets further. */
@@ -54,7 +60,7 @@ interface SubmissionFile {
 export async function gradeClass(
   files: readonly SubmissionFile[],
   labs: readonly Lab[],
-  { roster, workers = coreCount, onProgress, ...options }: GradingOptions = {},
+  { roster, decisions = noDecisions, workers = coreCount, onProgress, ...options }: GradingOptions = {},
 ): Promise<ClassGrading> {
   const pool = new GraderPool(workers)
   const results = files.map((): SubmissionGrade | RejectedSubmission | null => null)
@@ -78,7 +84,7 @@ export async function gradeClass(
       const grade = await (files.length === 1
         ? gradeSubmission(file, read(), labs, { ...own, threadsMax: workers })
         : pool.grade(file, read(), labs, own))
-      results[index] = { ...grade, ...(uploader !== undefined && { uploader }) }
+      results[index] = { ...withDecisions(grade, decisions), ...(uploader !== undefined && { uploader }) }
     } catch (error) {
       if (isAborted()) return
       if (!(error instanceof UserError)) throw error

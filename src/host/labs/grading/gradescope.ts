@@ -24,7 +24,8 @@ interface GradescopeTest {
 }
 
 export interface GradescopeResults {
-  readonly score: number
+  /** Absent while points are pending, which Gradescope would record as zero. */
+  readonly score?: number
   readonly output: string
   readonly output_format: 'text'
   readonly test_output_format: 'text'
@@ -66,19 +67,22 @@ export function gradescopeResults(
     return { score: 0, output: [...output, ...ignored].join('\n'), ...plainText, tests: [] }
   }
   const summary = `${studentLabel(grade)} (${title}): ${format(scoreText(grade))}`
-  const warnings = grade.steps.some(isUndecided) ? [format(textFor('grades.scoreIncomplete'))] : []
+  const output = [summary, ...grade.remarks.map(format), ...ignored]
+  const undecided = grade.steps.filter(isUndecided)
+  // Without a total, Gradescope would add up the tests.
+  if (undecided.length > 0 || grade.oldRevision === 'unaccepted') {
+    const reasons = [textFor('grades.scoreIncomplete'), ...failureReasons(undecided)].map(format)
+    return { output: [...reasons, ...output].join('\n'), ...plainText, tests: [] }
+  }
   return {
     score: grade.points,
-    output: [...warnings, summary, ...grade.remarks.map(format), ...ignored].join('\n'),
+    output: output.join('\n'),
     ...plainText,
     tests: grade.steps.map((step) => testOf(step, format)),
   }
 }
 
-/**
- * Converts a step to a Gradescope test. A free text gets no score, because the teacher grades it in a separate
- * question. Nor does a step that is undecided and has earned nothing yet.
- */
+/** Converts a step to a Gradescope test. A free text gets no score, because the teacher grades it in a separate question. */
 function testOf(step: GradedStep, format: (sentence: CatalogueText) => string): GradescopeTest {
   const reasons = failureReasons([step])
   if (step.kind === 'free-text')
@@ -86,13 +90,7 @@ function testOf(step: GradedStep, format: (sentence: CatalogueText) => string): 
       name: format(textFor('grades.gradedByTeacher', { step: step.step, pointsMax: step.pointsMax })),
       output: freeTextOf(step) ?? reasons.map(format).join('\n'),
     }
-  if (isUndecided(step) && step.points === 0)
-    return {
-      name: format(textFor('grades.pendingStep', { step: step.step, points: step.pointsPending })),
-      output: reasons.map(format).join('\n'),
-    }
-  if (step.passed && step.points + step.pointsPending < step.pointsMax)
-    reasons.push(textFor('grades.firstAnswerCounts'))
+  if (step.passed && step.points < step.pointsMax) reasons.push(textFor('grades.firstAnswerCounts'))
   return {
     name: step.step,
     score: step.points,

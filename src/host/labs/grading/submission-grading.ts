@@ -45,7 +45,7 @@ import type { RoutineRemark } from '../../../core/lab/grading/submission.ts'
 import { isLiveStep } from '../../../core/lab/checks/restart-check.ts'
 import { runMismatchProblem } from '../../../core/lab/checks/run-match.ts'
 import { seedCountOf, seedsProblem, type SeedRange } from '../../../core/lab/program.ts'
-import { findRevision, firstRelease } from '../../../core/lab/revision.ts'
+import { findRevision, firstRelease, releases } from '../../../core/lab/revision.ts'
 import {
   figuresScore,
   isScored,
@@ -158,7 +158,7 @@ export async function withGradedWork<T>(
   const { id } = current
   const revisions = labs.filter((lab) => lab.id === id && !isFormerFile(lab, current))
   const { revision, remarks: revisionRemarks } = revisionFor(submission, revisions)
-  const lab = forStudent(revision, submission.student)
+  const lab = forStudent(revision, submission.student, submission.drawnFor)
   const replays = new SubmissionReplays(submission, signal)
   try {
     const isEdited = findRevision(revisions, id, submission.lab.hash) === undefined
@@ -167,18 +167,23 @@ export async function withGradedWork<T>(
       isEdited && !isShipped(id)
         ? await gradeAfterEdit(work, findRevision(labs, id, submission.lab.hash))
         : { steps: await (isEdited ? gradeUnknownRevision(work) : gradeSteps(work)), remarks: [] }
-    const { student, madeAt } = submission
+    const { student, drawnFor, madeAt } = submission
     const studentId = submission.studentId?.trim() || null
     const passed = steps.every((step) => step.passed)
     const routineRemarks = routineRemarksOn(steps, lab)
     const runRemarks = [...remarksOn(steps, lab), ...routineRemarks.map(({ remark }) => remark)]
-    const remarks = [...revisionRemarks, ...editRemarks, ...runRemarks]
+    const nameRemarks = [...new Set(Object.values(drawnFor ?? {}))].map((name) =>
+      textFor('grades.drawnForName', { name }),
+    )
+    const remarks = [...nameRemarks, ...revisionRemarks, ...editRemarks, ...runRemarks]
     const grade = {
       file,
       student,
       studentId,
+      ...(drawnFor !== undefined && { drawnFor }),
       lab: lab.id,
       revision: submission.lab.hash,
+      ...(!isEdited && isOld(revision, revisions) && { oldRevision: 'unaccepted' as const }),
       madeAt,
       passed,
       ...totalScore(steps),
@@ -188,7 +193,9 @@ export async function withGradedWork<T>(
     }
     const former = isEdited ? findRevision(labs, id, submission.lab.hash) : undefined
     const asSeen =
-      former === undefined ? lab : withCurrentKeys(forStudent(former, student), lab, isRegrade ?? false)
+      former === undefined
+        ? lab
+        : withCurrentKeys(forStudent(former, student, drawnFor), lab, isRegrade ?? false)
     const isRevisionKnown = !isEdited || former !== undefined
     return await read({ lab: asSeen, submission, grade, remarks, isRevisionKnown, replays })
   } finally {
@@ -246,7 +253,8 @@ async function gradeAfterEdit(
   formerFile: Lab | undefined,
 ): Promise<Pick<SubmissionGrade, 'steps' | 'remarks'>> {
   const { lab, submission, isRegrade = false } = work
-  const former = formerFile === undefined ? null : forStudent(formerFile, submission.student)
+  const former =
+    formerFile === undefined ? null : forStudent(formerFile, submission.student, submission.drawnFor)
   const [tasks, asked] = [tasksOf(lab), former === null ? submission.tasks : tasksOf(former)]
   const rekeyed = former === null ? null : withCurrentKeys(former, lab, isRegrade)
   const steps: GradedStep[] = []
@@ -303,7 +311,7 @@ function isDecidedByKey({ step: id, passed, answer }: GradedStep, { steps }: Lab
 
 /** The released revision that a submission was done for, or else the current one, as after a teacher's correction. */
 function revisionFor(
-  { lab: { id, hash }, runs, student }: Submission,
+  { lab: { id, hash }, runs, student, drawnFor }: Submission,
   labs: readonly Lab[],
 ): { revision: Lab; remarks: CatalogueText[] } {
   const current = findLab(labs, id)
@@ -312,7 +320,7 @@ function revisionFor(
     // The student's release may have had other presets, from which a teacher's lab inherits.
     const readings = isShipped(current.id) ? [] : labs
     const fitting = readings.find((lab) =>
-      forStudent(lab, student).steps.every(
+      forStudent(lab, student, drawnFor).steps.every(
         (step) =>
           step.kind !== 'experiment' ||
           !(step.id in runs) ||
@@ -336,6 +344,12 @@ function revisionFor(
     revision,
     remarks: isGradedAsCurrent(revision, current) ? [] : [textFor('lab.hand-in.earlier-revision')],
   }
+}
+
+/** Whether a revision is graded like neither the current one nor that of the previous release. */
+function isOld(revision: Lab, revisions: readonly Lab[]): boolean {
+  const recent = [findLab(revisions, revision.id), findRevision(revisions, revision.id, releases[0]!)]
+  return !recent.some((lab) => lab !== undefined && isGradedAsCurrent(revision, lab))
 }
 
 /** A remark on each run whose replay is in doubt. */
@@ -578,7 +592,7 @@ async function checkRun(step: ExperimentStep, work: StudentWork): Promise<Pick<G
       step.perStudent && problem.values['place'] === 'seed'
         ? textFor('grades.runOfOtherName', {
             name,
-            student: work.submission.student,
+            student: work.submission.drawnFor?.runs ?? work.submission.student,
             has: String(experiment.seed),
             asked: String(step.experiment.seed),
           })
@@ -612,7 +626,11 @@ async function checkAttempt(
   if (hasOtherOpening(step, attempt))
     return {
       run: null,
-      items: [failedItem(textFor('grades.otherOpening', { name, student: submission.student }))],
+      items: [
+        failedItem(
+          textFor('grades.otherOpening', { name, student: submission.drawnFor?.runs ?? submission.student }),
+        ),
+      ],
     }
   if (problem === null) {
     const { items, passed } = resultOfAttempt(attempt)

@@ -2,6 +2,11 @@
 import { parseFactReference, factsOf } from '../../../core/lab/run/facts.ts'
 import { evaluateStep } from '../../../core/lab/checks/evaluate.ts'
 import { failedRunsOf } from '../../../core/lab/grading/failed-runs.ts'
+import {
+  noDecisions,
+  withDecisions,
+  type TeacherDecisions,
+} from '../../../core/lab/grading/teacher-points.ts'
 import { katexOptions } from '../../../core/lab/display/formulas.ts'
 import { illustrationOf, positionPlay } from '../../../core/lab/display/illustration.ts'
 import { isIncidentStep, type IncidentStep } from '../../../core/lab/incident/incident.ts'
@@ -41,9 +46,14 @@ import type { SubmissionReplay } from './submission-replays.ts'
 export async function submissionReport(
   text: string,
   labs: readonly Lab[],
-  options: LabReportOptions & SubmissionOptions,
+  {
+    decisions = noDecisions,
+    ...options
+  }: LabReportOptions & SubmissionOptions & { readonly decisions?: TeacherDecisions },
 ): Promise<RenderedLabReport> {
-  const work = await withGradedWork('', text, labs, options, (graded) => labWorkOf(graded, options))
+  const work = await withGradedWork('', text, labs, options, (graded) =>
+    labWorkOf({ ...graded, grade: withDecisions(graded.grade, decisions) }, options),
+  )
   const { default: katex } = await import('katex')
   // MathML needs neither KaTeX's style sheet nor its fonts.
   return renderLabReport(work, options, ({ tex, display }) =>

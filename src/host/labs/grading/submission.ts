@@ -5,6 +5,7 @@ import { UserError } from '../../../contract/user-error.ts'
 import { submissionExtension, submissionKind } from '../../../contract/submission-file.ts'
 import type { SubmittedRun, Submission } from '../../../core/lab/grading/submission.ts'
 import { failedRunKey, failedRunsMax } from '../../../core/lab/grading/failed-runs.ts'
+import { normalizeName, type DrawnFor } from '../../../core/lab/for-student.ts'
 import { isIncidentStep } from '../../../core/lab/incident/incident.ts'
 import type { ExperimentStep, Lab } from '../../../core/lab/lab.ts'
 import { runMismatchProblem } from '../../../core/lab/checks/run-match.ts'
@@ -12,7 +13,9 @@ import { tasksOf } from '../../../core/lab/grading/tasks.ts'
 import { winProblem } from '../../../core/board/puzzle-result.ts'
 import { studentPuzzle } from '../../../core/board/student-puzzle.ts'
 import { problemAt, textFor } from '../../../core/text/catalogue-text.ts'
+import { forStudent } from '../for-student.ts'
 import type { LibraryThread } from '../lab-library.ts'
+import type { LabRegistry } from '../lab-registry.ts'
 import { safeFileName } from '../../run-store/safe-file-name.ts'
 import type { LabProgressStore } from '../progress/lab-progress.ts'
 import { isShipped } from '../labs.ts'
@@ -21,9 +24,29 @@ interface Student {
   readonly student: string
   /** It is left out if it is empty. */
   readonly studentId: string
+  readonly drawnFor?: DrawnFor
 }
 
 type CheckedRunsOf = (step: string) => ReturnType<LabProgressStore['runsOf']>
+
+/** The lab as the student worked on it, whatever the name under which they submit. */
+export function workToSubmit(
+  registry: LabRegistry,
+  progress: LabProgressStore,
+  id: string,
+  author: Student,
+): { readonly lab: Lab; readonly author: Student; readonly runsOf: CheckedRunsOf } {
+  const lab = registry.find(id)
+  const formerNames = Object.entries(progress.drawnFor(lab, registry.student)).filter(
+    ([, name]) => normalizeName(name) !== normalizeName(author.student),
+  )
+  const drawnFor = Object.fromEntries(formerNames)
+  return {
+    lab: forStudent(lab, author.student, drawnFor),
+    author: { ...author, ...(formerNames.length > 0 && { drawnFor }) },
+    runsOf: (step) => progress.runsOf(lab.id, step),
+  }
+}
 
 /** A student's answers, runs and code for a lab, as one file. */
 export async function submissionFile(
@@ -55,7 +78,7 @@ export function submissionName(lab: Lab, { student, studentId = '' }: Submission
 export async function submissionOf(
   lab: Lab,
   progress: LabProgress,
-  { student, studentId }: Student,
+  { student, studentId, drawnFor }: Student,
   { call }: LibraryThread,
   runsOf: CheckedRunsOf = () => [],
 ): Promise<Submission> {
@@ -94,9 +117,10 @@ export async function submissionOf(
   const experimentFormat = ([7, 6, 5] as const).find((format) => formats.includes(format))
   return {
     kind: submissionKind,
-    format: experimentFormat ?? (lab.steps.some(isIncidentStep) ? 4 : 1),
+    format: drawnFor === undefined ? (experimentFormat ?? (lab.steps.some(isIncidentStep) ? 4 : 1)) : 7,
     student,
     ...(studentId === '' ? {} : { studentId }),
+    ...(drawnFor === undefined ? {} : { drawnFor }),
     lab: { id: lab.id, hash: lab.hash },
     ...(isShipped(lab.id) ? {} : { tasks: tasksOf(lab) }),
     madeAt: new Date().toISOString(),

@@ -1,17 +1,23 @@
-/** The points that a teacher has given for free text, in one file of the data folder. */
+/** The points that a teacher has given for free text and the revisions that they accept, in one file of the data folder. */
 import { numberWithin, record } from '../../../contract/guard/field.ts'
 import { validateWith } from '../../../contract/guard/validate.ts'
 import { teacherPointsGuard } from '../../../contract/guard/teacher-points-guard.ts'
 import type { StoredTeacherPoints } from '../../../contract/lab.ts'
 import { storedFormats } from '../../stored-formats.ts'
-import { withEntry, type FreeTextId } from '../../../core/lab/grading/teacher-points.ts'
+import {
+  noDecisions,
+  withAcceptance,
+  withEntry,
+  type FreeTextId,
+  type TeacherDecisions,
+} from '../../../core/lab/grading/teacher-points.ts'
 import { VersionedFile, type StoredFormat } from '../../versioned-file.ts'
 
-type Content = Pick<StoredTeacherPoints, 'entries'>
+export const teacherPointsFileName = 'teacher-points.json'
 
-const format: StoredFormat<Content> = {
+const format: StoredFormat<TeacherDecisions> = {
   number: storedFormats.teacherPoints,
-  migrations: [],
+  migrations: [(content) => ({ ...(content as object), acceptedRevisions: [] })],
   validate: (content) => validateWith(teacherPointsGuard, content),
   // The current points were given later.
   merge: (current, restored) => ({
@@ -19,28 +25,35 @@ const format: StoredFormat<Content> = {
       (entries, entry) => withEntry(entries, entry, entry.points),
       restored.entries,
     ),
+    acceptedRevisions: [...new Set([...restored.acceptedRevisions, ...current.acceptedRevisions])],
   }),
 }
 
 export class TeacherPointsStore {
   readonly #path: string
-  #file: VersionedFile<Content> | null = null
+  #file: VersionedFile<TeacherDecisions> | null = null
 
   constructor(path: string) {
     this.#path = path
   }
 
   /** It is opened on first use, so that it cannot prevent a start. */
-  get file(): VersionedFile<Content> {
+  get file(): VersionedFile<TeacherDecisions> {
     return (this.#file ??= new VersionedFile(this.#path, format))
   }
 
   read(): StoredTeacherPoints {
-    return { entries: this.file.content?.entries ?? [], problem: this.file.problem }
+    return { ...(this.file.content ?? noDecisions), problem: this.file.problem }
   }
 
   set(id: FreeTextId, points: number | null): void {
     if (points !== null) validateWith(record({ points: numberWithin(0, id.pointsMax) }), { points })
-    this.file.write({ entries: withEntry(this.read().entries, id, points) })
+    const { entries, acceptedRevisions } = this.read()
+    this.file.write({ entries: withEntry(entries, id, points), acceptedRevisions })
+  }
+
+  accept(revision: string, isAccepted: boolean): void {
+    const { entries, acceptedRevisions } = this.read()
+    this.file.write({ entries, acceptedRevisions: withAcceptance(acceptedRevisions, revision, isAccepted) })
   }
 }

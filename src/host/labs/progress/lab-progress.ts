@@ -9,6 +9,7 @@ import {
   type QuestionStep,
   type LabAnswer,
 } from '../../../core/lab/grading/answers.ts'
+import { drawnForStudent, type DrawnFor } from '../../../core/lab/for-student.ts'
 import type { FreeTextStep, Lab, ObservationStep, ProgrammingStep } from '../../../core/lab/lab.ts'
 import { figureKey, numbersOf } from '../../../core/lab/checks/observation.ts'
 import type { StoredPlay } from '../../../core/lab/board/puzzle.ts'
@@ -133,6 +134,25 @@ export class LabProgressStore {
       answers: { ...before.answers, [step.id]: { ...recorded, first } },
       passed: passes ? withStep(before.passed, step.id) : before.passed,
     })
+  }
+
+  /** The names from which the lab's work was drawn, if the learner is now called `student`. */
+  drawnFor(lab: Lab, student: string): DrawnFor {
+    const { answers, runs, attempts, plays, drawnFor } = this.of(lab.id)
+    const begun = { ...answers, ...runs, ...attempts, ...plays }
+    // Starting over keeps the attempts at an experiment, but not its runs. An incident's run is listed from its start.
+    const isBegun = (step: string): boolean =>
+      lab.steps.some(({ id, kind }) => id === step && kind === 'experiment')
+        ? step in runs || this.checkedRuns.of({ lab: lab.id, step }).length > 0
+        : step in begun
+    return { ...(student !== '' && drawnForStudent(lab, student, isBegun)), ...drawnFor }
+  }
+
+  /** Lets the lab's work keep its problems and seeds when the learner gives up the name `student`. */
+  keepDrawnFor(lab: Lab, student: string): void {
+    const [before, drawnFor] = [this.of(lab.id), this.drawnFor(lab, student)]
+    if (Object.keys(drawnFor).length > Object.keys(before.drawnFor ?? {}).length)
+      this.#set({ id: lab.id, hash: this.all.revisions[lab.id] ?? lab.hash }, { ...before, drawnFor })
   }
 
   /** Takes back a written answer, and its pass. */

@@ -178,7 +178,10 @@ export function merged(
 export function replacing(own: LabProgress, progress: LabProgress): LabProgress {
   const withAttempts = withAttemptsOf(progress, own)
   const withDrafts = withDraftsOf(withAttempts, own)
-  return withPredictionsOf(withDrafts, own)
+  const replaced = withPredictionsOf(withDrafts, own)
+  // The attempts and predictions are about the problems that were asked.
+  const problems = hasWork(progress) ? undefined : own.drawnFor?.problems
+  return problems === undefined ? replaced : { ...replaced, drawnFor: { problems } }
 }
 
 /** Returns the attempt counts. For answers stored before attempts were counted, infers the smallest possible count. */

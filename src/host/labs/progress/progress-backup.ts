@@ -28,7 +28,11 @@ export function importProgress(store: LabProgressStore, student: string, file: F
   try {
     const backup = parse(file)
     if (backup?.kind === kind) refuseNewerFormat(backup, format)
-    if (backup?.kind !== kind || backup.format !== format || typeof backup.student !== 'string')
+    if (
+      backup?.kind !== kind ||
+      (backup.format !== 1 && backup.format !== format) ||
+      typeof backup.student !== 'string'
+    )
       throw new UserError(textFor('lab.notProgressFile'))
     if (student !== '' && backup.student !== '' && normalizeName(student) !== normalizeName(backup.student))
       throw new UserError(textFor('lab.progressOfAnotherStudent', { owner: backup.student, student }))

@@ -3,8 +3,8 @@ import { PopoverContent, PopoverPortal, PopoverRoot, PopoverTrigger } from 'reka
 import { computed } from 'vue'
 import { isPersonalized } from '../../../core/lab/for-student.ts'
 import type { Lab } from '../../../core/lab/lab.ts'
-import { progressScore } from '../../../core/lab/grading/progress-score.ts'
-import { isScored, scoreText, stepScore, totalScore } from '../../../core/lab/grading/score.ts'
+import { progressTotal } from '../../../core/lab/grading/progress-score.ts'
+import { scoreText } from '../../../core/lab/grading/score.ts'
 import { localize, t } from '../../kit/text/text.ts'
 import { useLabs } from '../../stores/library/labs.ts'
 
@@ -12,21 +12,16 @@ import { useLabs } from '../../stores/library/labs.ts'
 const { lab } = defineProps<{ lab: Lab }>()
 const labs = useLabs()
 
-const notStarted = { isRight: false, passed: false }
-const score = computed(() =>
-  totalScore(
-    lab.steps
-      .filter(isScored)
-      .map((step) => progressScore(lab, step, labs.progress) ?? stepScore(step, notStarted)),
-  ),
-)
+const score = computed(() => progressTotal(lab, labs.progress))
+const text = computed(() => {
+  const [shown, points] = [localize(scoreText(score.value)), score.value.pointsWithheld]
+  return points === 0 ? shown : t('grading.withWithheld', { shown, points })
+})
 </script>
 
 <template>
   <PopoverRoot v-if="score.pointsMax > 0 || isPersonalized(lab)">
-    <PopoverTrigger class="button quiet small" data-testid="lab-points">{{
-      localize(scoreText(score))
-    }}</PopoverTrigger>
+    <PopoverTrigger class="button quiet small" data-testid="lab-points">{{ text }}</PopoverTrigger>
     <PopoverPortal>
       <PopoverContent :side-offset="4" :collision-padding="8" as-child>
         <div class="rule">

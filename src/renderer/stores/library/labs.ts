@@ -140,8 +140,9 @@ export const useLabs = defineStore('labs', () => {
 
   async function reset(id: string): Promise<void> {
     programTests.discard(id)
+    const hasOtherSteps = opened.value?.earlier !== undefined || progress.value.drawnFor?.runs !== undefined
     setProgress(id, await apiClient().request('labs.reset', id))
-    if (opened.value?.earlier !== undefined) await reopen()
+    if (hasOtherSteps) await reopen()
   }
 
   /** Imports a teacher's lab.json file. */

@@ -47,13 +47,23 @@ function earlierPoints(step: GradedStep): string {
 const pointsText = (step: GradedStep): string => (step.pointsPending > 0 ? '' : String(step.points))
 const boundsOf = (step: GradedStep): NumberBounds => ({ min: 0, max: step.pointsMax, optional: true })
 
+/** The points before the edit in progress, by step. A refused text restores them, or its first digit would count. */
+const pointsBefore = new Map<string, number | null>()
+
 function onPointsTyped(step: GradedStep, text: string): void {
+  if (!pointsBefore.has(step.step)) pointsBefore.set(step.step, step.pointsPending > 0 ? null : step.points)
   const points = parseNumberField(text, boundsOf(step))
-  if (points !== undefined) awardPoints(step, points)
+  awardPoints(step, points === undefined ? pointsBefore.get(step.step)! : points)
 }
 
 function onPointsLeft(step: GradedStep, input: HTMLInputElement): void {
-  if (validateNumberInput(input, boundsOf(step)) === undefined) input.value = pointsText(step)
+  if (validateNumberInput(input, boundsOf(step)) === undefined)
+    input.value = String(pointsBefore.get(step.step) ?? '')
+  pointsBefore.delete(step.step)
+}
+
+function accept({ target }: Event): void {
+  results.acceptRevision(grade.revision, (target as HTMLInputElement).checked).catch(notices.showError)
 }
 
 function awardPoints(step: GradedStep, points: number | null): void {
@@ -80,6 +90,10 @@ function awardPoints(step: GradedStep, points: number | null): void {
       <p v-for="(line, index) in [...failureReasons(grade.steps), ...studentRemarks(grade)]" :key="index">
         {{ localize(line) }}
       </p>
+      <label v-if="grade.oldRevision">
+        <input type="checkbox" :checked="grade.oldRevision === 'accepted'" @change="accept" />
+        {{ t('grading.acceptRevision') }}
+      </label>
     </td>
   </tr>
   <tr v-if="programs.length > 0">

@@ -12,7 +12,13 @@ import { withComparisonRemarks } from '../../../../core/lab/grading/class-table.
 import type { Lab } from '../../../../core/lab/lab.ts'
 import type { SeedRange } from '../../../../core/lab/program.ts'
 import type { RejectedSubmission, SubmissionGrade } from '../../../../core/lab/grading/submission.ts'
-import { withEntry, withTeacherPoints, type FreeTextId } from '../../../../core/lab/grading/teacher-points.ts'
+import {
+  noDecisions,
+  withAcceptance,
+  withDecisions,
+  withEntry,
+  type FreeTextId,
+} from '../../../../core/lab/grading/teacher-points.ts'
 import { textFor, verbatim } from '../../../../core/text/catalogue-text.ts'
 import { apiClient as host } from '../../../api/api-client.ts'
 import type { ChosenFile } from '../../../kit/files/file-dialog.ts'
@@ -41,7 +47,7 @@ export const useClassResults = defineStore('class-results', () => {
   const progress = shallowRef<{ readonly done: number; readonly all: number; readonly part: number } | null>(
     null,
   )
-  const stored = shallowRef<StoredTeacherPoints>({ entries: [], problem: null })
+  const stored = shallowRef<StoredTeacherPoints>({ ...noDecisions, problem: null })
   /** Opened files that the screen has yet to grade, with the options that it shows. */
   const waiting = shallowRef<readonly ChosenFile[]>([])
   let isStopped = false
@@ -51,9 +57,8 @@ export const useClassResults = defineStore('class-results', () => {
 
   /** A gradebook's students can show whether the files come from Canvas. */
   function gradesFor(roster: readonly RosterEntry[]): SubmissionGrade[] {
-    return withComparisonRemarks(withoutFalseUploaders(graded.value, roster)).map((submission) =>
-      withTeacherPoints(submission, stored.value.entries),
-    )
+    const decided = graded.value.map((submission) => withDecisions(submission, stored.value))
+    return withComparisonRemarks(withoutFalseUploaders(decided, roster))
   }
 
   async function grade(chosen: readonly ChosenFile[], choices: GradingChoices = {}): Promise<void> {
@@ -166,6 +171,12 @@ export const useClassResults = defineStore('class-results', () => {
     await host().request('labs.givePoints', id, points)
   }
 
+  async function acceptRevision(revision: string, isAccepted: boolean): Promise<void> {
+    await host().request('labs.acceptRevision', revision, isAccepted)
+    const acceptedRevisions = withAcceptance(stored.value.acceptedRevisions, revision, isAccepted)
+    stored.value = { ...stored.value, acceptedRevisions }
+  }
+
   return {
     grades,
     gradesFor,
@@ -179,5 +190,6 @@ export const useClassResults = defineStore('class-results', () => {
     grade,
     stop,
     givePoints,
+    acceptRevision,
   }
 })

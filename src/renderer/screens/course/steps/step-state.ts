@@ -2,7 +2,7 @@ import type { InjectionKey } from 'vue'
 import type { LabProgress } from '../../../../contract/lab.ts'
 import { isPrediction } from '../../../../core/lab/grading/answers.ts'
 import type { Lab, LabStep } from '../../../../core/lab/lab.ts'
-import { progressScore } from '../../../../core/lab/grading/progress-score.ts'
+import { isWithheld, progressScore } from '../../../../core/lab/grading/progress-score.ts'
 import { isScored, pointsOf } from '../../../../core/lab/grading/score.ts'
 import { lastReadableStep } from '../../../../core/lab/display/spoilers.ts'
 import { t } from '../../../kit/text/text.ts'
@@ -30,6 +30,7 @@ export function stepState(
 export function stepPointsText(lab: Lab, step: LabStep, progress: LabProgress): string {
   if (!isScored(step) || pointsOf(step) === 0) return ''
   const [score, max] = [progressScore(lab, step, progress), pointsOf(step)]
+  if (isWithheld(lab, step, progress)) return t('grading.stepPoints', { points: t('grading.withheld'), max })
   if (score !== null && score.pointsPending > 0)
     return t('grading.stepPoints', { points: t('grading.pending'), max })
   return t('board.points', { points: score?.points ?? '–', max })
